@@ -103,6 +103,12 @@ export const commands = {
     summary: "Explains one of check's rules, with a fix and examples.",
     load: async () => (await import("./commands/explain.ts")).runExplain,
   },
+  drill: {
+    topic: "check",
+    hasVerdict: true,
+    summary: "Fails your running cluster over once per node, and checks what its clients see.",
+    load: async () => (await import("./commands/drill.ts")).runDrill,
+  },
   generate: {
     topic: "routing",
     summary: "Generates a proxy or Kubernetes configuration that routes to the leader.",

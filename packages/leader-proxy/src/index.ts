@@ -14,7 +14,9 @@ export { getsTraffic, type TrafficContract, trafficContracts } from "@leaderlab/
 export type { Choice, ElectionSight, LeaderTurn, Standing, Turn } from "./deprecated.ts";
 export { type LeaderProxy, startLeaderProxy } from "./leader-proxy.ts";
 export type { LeaderProxyOptions } from "./proxy-options.ts";
+export { parseBundle, verifyServer } from "./sockets/certificate-bundle.ts";
 export type { Gate } from "./sockets/gate.ts";
+export { frameMessage } from "./sockets/grpc-frames.ts";
 export { parseAddress, type SocketAddress } from "./sockets/parse-address.ts";
 export type { GateCounters, GateName } from "./sockets/proxy-counters.ts";
 export { defaultGateTimings, type GateTimings } from "./sockets/routed-connection.ts";
@@ -31,6 +33,6 @@ export {
   LeaderTracker,
   type LeaderTrackerOptions,
 } from "./tracker/leader-tracker.ts";
-export { stateConnectionOver } from "./tracker/rpc-state-connection.ts";
+export { probeMetadata, stateConnectionOver } from "./tracker/rpc-state-connection.ts";
 export type { StateConnection, StateSource } from "./tracker/state-source.ts";
 export { defaultTimings, type TrackerTimings } from "./tracker/tracker-timings.ts";

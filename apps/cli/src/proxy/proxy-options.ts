@@ -16,13 +16,10 @@ import {
   repeatedFlag,
   toggle,
 } from "../command-line/flag.ts";
-import {
-  defaultNodePorts,
-  nodeAddressForm,
-  parseNodeAddress,
-} from "../command-line/node-address.ts";
+import { nodeAddressForm } from "../command-line/node-address.ts";
+import { parseBackends } from "../command-line/parse-backends.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { readInputFile } from "../files/read-file.ts";
+import { readPem } from "../files/read-pem.ts";
 
 /** The options of `leaderlab proxy`. */
 export interface ProxyOptions {
@@ -59,8 +56,6 @@ export interface ProxyEtcd {
   readonly prefix: string;
 }
 
-const maxBackends = 100;
-const maxPemBytes = 1024 * 1024;
 const readCheckMs = millisecondsBetween(10, 600_000);
 
 const flags = {
@@ -161,6 +156,11 @@ export const proxyCommandLine: CommandLine<typeof flags, ProxyOptions> = {
   examples: ["--node 127.0.0.1:10009:8080 --node 127.0.0.1:10010:8081"],
   notes: "Exit code 0: stopped by a signal; 1: a port is not available; 2: bad input.",
   read(values) {
+    if (values.node.length === 0) {
+      throw new UsageError(
+        "at least one node is required, such as --node lnd-1=127.0.0.1:10009:8080 --node lnd-2=…",
+      );
+    }
     const backends = parseBackends(values.node);
     const rest = listenAddress(chooseRestAddress(values.rest, backends), "rest");
     if (values.grpc === undefined && rest === undefined) {
@@ -183,45 +183,6 @@ export const proxyCommandLine: CommandLine<typeof flags, ProxyOptions> = {
 };
 
 type Values = FlagValues<typeof flags>;
-
-function parseBackends(texts: readonly string[]): readonly Backend[] {
-  if (texts.length === 0) {
-    throw new UsageError(
-      "at least one node is required, such as --node lnd-1=127.0.0.1:10009:8080 --node lnd-2=…",
-    );
-  }
-  if (texts.length > maxBackends) {
-    throw new UsageError(`--node can be given ${maxBackends} times at most`);
-  }
-  const backends = texts.map(parseBackend);
-  for (const [index, { name, grpcAddress }] of backends.entries()) {
-    const earlierBackends = backends.slice(0, index);
-    if (earlierBackends.some((other) => other.name === name)) {
-      throw new UsageError(`two nodes are called "${name}"; names must be unique`);
-    }
-    if (earlierBackends.some((other) => other.grpcAddress === grpcAddress)) {
-      throw new UsageError(`two nodes are at ${grpcAddress}; name each node once`);
-    }
-  }
-  return backends;
-}
-
-function parseBackend(text: string): Backend {
-  const equalsIndex = text.indexOf("=");
-  const [grpcAddress = "", restAddress, ...extra] = text.slice(equalsIndex + 1).split(",");
-  const name = equalsIndex < 0 ? grpcAddress : text.slice(0, equalsIndex);
-  const addresses = restAddress === undefined ? [grpcAddress] : [grpcAddress, restAddress];
-  const hasPorts = addresses.every((address) => parseAddress(address)?.port);
-  if (hasPorts && extra.length === 0 && name !== "") return { name, grpcAddress, restAddress };
-  const node = { ...defaultNodePorts, ...parseNodeAddress(text, "node") };
-  const host = /^[^[].*:|^:/.test(node.host) ? `[${node.host}]` : node.host;
-  const address = `${host}:${node.grpcPort}`;
-  return {
-    name: node.name ?? address,
-    grpcAddress: address,
-    restAddress: `${host}:${node.restPort}`,
-  };
-}
 
 function chooseRestAddress(flagValue: string | undefined, backends: readonly Backend[]): string {
   const grpcOnlyBackend = backends.find(({ restAddress }) => restAddress === undefined);
@@ -278,15 +239,4 @@ function readEtcdTls(values: Values): NonNullable<ProxyEtcd["tls"]> {
     ...(cert && { cert }),
     ...(key && { key }),
   };
-}
-
-function readPem(path: string, name: string): Buffer {
-  let content: Buffer;
-  try {
-    content = readInputFile(path, maxPemBytes);
-  } catch (error) {
-    throw new UsageError(`--${name}: ${error instanceof Error ? error.message : String(error)}`);
-  }
-  if (content.includes("-----BEGIN ")) return content;
-  throw new UsageError(`--${name} takes a PEM file; ${path} is not one`);
 }

@@ -1,4 +1,3 @@
-import type { CheckReport } from "../model/check-report.ts";
 import { escaped } from "./markup.ts";
 import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
@@ -8,21 +7,30 @@ import { visibleLines, visibleText } from "./visible-text.ts";
  * Formats reports as JUnit XML, with one suite per target. Notices become skipped tests, and
  * problems become errors.
  */
-export const formatJunit: ReportFormat = (reports) => {
-  const suites = reports.map(renderSuite);
-  const all = reports.flatMap(casesOf);
+export const formatJunit: ReportFormat = (reports) =>
+  formatJunitSuites(
+    "leaderlab check",
+    reports.map((report) => ({ name: report.target, cases: casesOf(report) })),
+  );
+
+interface Suite {
+  readonly name: string;
+  readonly cases: readonly ReportCase[];
+}
+
+/** Formats the cases of any command as JUnit XML. */
+export function formatJunitSuites(command: string, suites: readonly Suite[]): string {
   return `${[
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites name="leaderlab check"${renderCounts(all)}>`,
-    ...suites,
+    `<testsuites name="${command}"${renderCounts(suites.flatMap(({ cases }) => cases))}>`,
+    ...suites.map(renderSuite),
     "</testsuites>",
   ].join("\n")}\n`;
-};
+}
 
-function renderSuite(report: CheckReport): string {
-  const cases = casesOf(report);
+function renderSuite({ name, cases }: Suite): string {
   return [
-    `  <testsuite name="${attribute(report.target)}"${renderCounts(cases)}>`,
+    `  <testsuite name="${attribute(name)}"${renderCounts(cases)}>`,
     ...cases.map((item) => renderCase(item)),
     "  </testsuite>",
   ].join("\n");

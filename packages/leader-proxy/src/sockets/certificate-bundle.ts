@@ -1,5 +1,5 @@
 import { X509Certificate } from "node:crypto";
-import { checkServerIdentity, type TLSSocket } from "node:tls";
+import { checkServerIdentity, type PeerCertificate, type TLSSocket } from "node:tls";
 import { createRealClock } from "@leaderlab/clock/real";
 
 /** Parses concatenated PEM certificates. Malformed ones are skipped, so they are never trusted. */
@@ -22,7 +22,9 @@ export function parseBundle(pem: Buffer): readonly X509Certificate[] {
  * bundle is accepted too, if it is current and valid for `host`.
  */
 export function verifyServer(
-  socket: TLSSocket,
+  socket: Pick<TLSSocket, "authorized" | "authorizationError"> & {
+    getPeerCertificate(): PeerCertificate;
+  },
   host: string,
   bundle: readonly X509Certificate[],
 ): Error | undefined {

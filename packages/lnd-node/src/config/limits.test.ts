@@ -186,7 +186,10 @@ test("settings reach the configuration in the node's units, with gRPC's defaults
     externalAddresses: ["a:9735", "b:1"],
     channelSettings: { maxSize: 1e9 },
   });
-  assertHas(describeFlags(parseConfig("--db.etcd.pass=x --tlsextradomain=a --tlsextradomain=b")), {
+  const copy = { ...parseConfig("--db.etcd.pass=x --tlsextradomain=a --tlsextradomain=b") };
+  assertHas(describeFlags(copy), {
+    "cluster.id": copy.cluster.id,
+    "healthcheck.leader.interval": "1m0s",
     "db.etcd.pass": "[redacted]",
     "db.postgres.dsn": "",
     tlsextradomain: "[a b]",

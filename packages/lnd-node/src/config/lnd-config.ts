@@ -1,4 +1,4 @@
-import { goDirOfPath, goJoinPath, toMs } from "@leaderlab/golang";
+import { formatGoDuration, goDirOfPath, goJoinPath, toMs } from "@leaderlab/golang";
 import { sessionTtlSeconds } from "@leaderlab/lnd-timing";
 import { configTexts } from "../errors/config-texts.ts";
 import type { DebugLevels } from "../log/debug-level.ts";
@@ -194,6 +194,8 @@ export interface LndConfig {
     readonly leaderSessionTtlSeconds: number;
   };
   readonly leaderCheck: HealthCheckConfig;
+  /** Set if the host gives its nodes one database in place of their own files. */
+  readonly isDatabaseShared?: boolean;
 }
 
 /** An `LndConfig` with its optional Lightning settings filled in, as the parser returns it. */
@@ -277,25 +279,32 @@ export function buildLndConfig(
       backoffMs: toMs(values.get("healthcheck.leader.backoff")),
     },
   };
-  flagValues.set(config, values);
+  flagValues.set(config.cluster, values);
   return config;
 }
 
-/** The flag values that each configuration was built from. */
-const flagValues = new WeakMap<LndConfig, FlagValues>();
+/** The flag values that each configuration was built from, by a section that its copies share. */
+const flagValues = new WeakMap<LndConfig["cluster"], FlagValues>();
 const secretFlagPattern = /pass|dsn|pw$|macaroonrootkey/i;
 
-/** Returns every flag's value as a string, with passwords redacted. */
-export function describeFlags(config: LndConfig): Readonly<Record<string, string>> {
-  const values = flagValues.get(config);
+/** Returns every flag's value as Go prints it, with passwords redacted. Mirrors: lnd configToFlatMap. */
+export function describeFlags({
+  cluster,
+  isDatabaseShared,
+}: LndConfig): Readonly<Record<string, string>> {
+  const values = flagValues.get(cluster);
   if (values === undefined) return {};
-  return Object.fromEntries(
-    getReleaseFlags(values.release).rows.map(({ name }) => {
-      const value = values.get(name as FlagName);
-      const text = Array.isArray(value) ? `[${value.join(" ")}]` : String(value ?? "");
-      return [name, secretFlagPattern.test(name) && text !== "" ? "[redacted]" : text];
-    }),
-  );
+  const entries = getReleaseFlags(values.release).rows.map(({ name }) => {
+    const value = values.get(name as FlagName);
+    if (typeof value === "bigint") return [name, formatGoDuration(value)];
+    const text = Array.isArray(value) ? `[${value.join(" ")}]` : String(value ?? "");
+    return [name, secretFlagPattern.test(name) && text !== "" ? "[redacted]" : text];
+  });
+  return {
+    ...Object.fromEntries(entries),
+    "cluster.id": cluster.id,
+    ...(isDatabaseShared && { "db.backend": "shared" }),
+  };
 }
 
 function buildDatabase(values: FlagValues): LndConfig["db"] {

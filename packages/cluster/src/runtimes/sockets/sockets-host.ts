@@ -62,7 +62,8 @@ export class SocketsHost extends DiskHost implements Host {
     });
     if (result.outcome === "config") {
       this.machine.configure(result.config);
-      return result.config;
+      const isShared = this.#options.openDatabase && result.config.cluster.enableLeaderElection;
+      return isShared ? { ...result.config, isDatabaseShared: true } : result.config;
     }
     throw new Error(result.stderr.at(-1) ?? "the node's flags were refused");
   }

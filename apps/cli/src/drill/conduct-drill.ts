@@ -1,0 +1,123 @@
+import { formatSeconds } from "@leaderlab/clock";
+import { createEndpoint, type Deployment, runDrill } from "@leaderlab/drill";
+import { writeOutput } from "@leaderlab/files";
+import { parseAddress, type SocketAddress } from "@leaderlab/leader-proxy";
+import { InputError } from "../command-line/usage-error.ts";
+import { createStyle } from "../terminal/style.ts";
+import {
+  type ExitStatus,
+  exitBySignal,
+  type ShutdownSignal,
+  type Terminal,
+} from "../terminal/terminal.ts";
+import { verdictCodes } from "../terminal/verdict-text.ts";
+import type { DrillCommandOptions } from "./drill-options.ts";
+import { renderFinding, renderReport, renderVerdict } from "./drill-report.ts";
+import { toShellCommand } from "./shell-command.ts";
+
+/** A step that takes this long says that it is still waiting. */
+const heartbeatMs = 20_000;
+
+/** Runs a drill in a terminal: asks, shows its progress, and writes its report. */
+export async function conductDrill(
+  options: DrillCommandOptions,
+  terminal: Terminal,
+): Promise<ExitStatus> {
+  const { stop, format, output, timeoutMs } = options;
+  const { clock, random } = terminal;
+  const needsAnswer = stop !== undefined && !options.isConfirmed;
+  if (needsAnswer && !terminal.input.isTerminal)
+    throw new InputError("--stop needs your confirmation, but there is no terminal; pass --yes");
+  const write = (path: string, text: string) =>
+    writeOutput(path, text, clock).catch((error: Error) => {
+      throw new InputError(`--output: ${error.message}`);
+    });
+  // This finds a bad path before anything is stopped, and removes an earlier run's verdict.
+  if (output !== undefined) await write(output, "");
+  const abortController = new AbortController();
+  const { signal } = abortController;
+  let receivedSignal: ShutdownSignal | undefined;
+  terminal.onSignal((name) => {
+    if (receivedSignal !== undefined) terminal.end(exitBySignal(name));
+    receivedSignal = name;
+    abortController.abort();
+  });
+  const printsText = format === "text" || output !== undefined;
+  const style = createStyle(printsText && terminal.hasColor);
+  const progress = createProgress(terminal);
+  const report = await runDrill(createDeployment(options, terminal), {
+    clock,
+    random,
+    timeoutMs,
+    signal,
+    confirm: needsAnswer
+      ? (leader) => {
+          progress.stop();
+          return askToStop(options, leader, terminal, signal);
+        }
+      : undefined,
+    onFinding: (finding) => terminal[printsText ? "out" : "err"](renderFinding(finding, style)),
+    onProgress: progress.begin,
+  }).finally(progress.stop);
+  terminal.out(printsText ? renderVerdict(report, style) : renderReport(report, format, style));
+  if (output !== undefined) await write(output, renderReport(report, format, createStyle(false)));
+  if (receivedSignal !== undefined && report.status !== "fail") return exitBySignal(receivedSignal);
+  return { code: verdictCodes[report.status] };
+}
+
+function createDeployment(options: DrillCommandOptions, terminal: Terminal): Deployment {
+  const { rest, grpc, ca, macaroon, stop, restore } = options;
+  const clients = [
+    ...(rest === undefined ? [] : [createEndpoint({ protocol: "REST", ...rest, ca, macaroon })]),
+    ...(grpc === undefined ? [] : [createEndpoint({ protocol: "gRPC", ...grpc, ca, macaroon })]),
+  ];
+  const aliases = clients.map(({ host }) => host);
+  const toEndpoint = (protocol: "gRPC" | "REST", address: string) =>
+    createEndpoint({
+      protocol,
+      ...(parseAddress(address) as SocketAddress),
+      ca,
+      macaroon,
+      aliases,
+    });
+  return {
+    clients,
+    nodes: options.nodes.map(({ name, grpcAddress, restAddress }) => ({
+      name,
+      grpc: toEndpoint("gRPC", grpcAddress),
+      rest: restAddress === undefined ? undefined : toEndpoint("REST", restAddress),
+    })),
+    stop: stop === undefined ? undefined : toShellCommand(stop, terminal),
+    restore: restore === undefined ? undefined : toShellCommand(restore, terminal),
+  };
+}
+
+async function askToStop(
+  { stop, nodes }: DrillCommandOptions,
+  leader: string,
+  terminal: Terminal,
+  signal: AbortSignal,
+): Promise<boolean> {
+  terminal.err(
+    `\nThe drill will run this command ${nodes.length} times, first with LEADER=${leader}:\n\n  ${stop}\n\n` +
+      "Each time causes an outage, and a defect can leave the cluster down. Continue? [y/N] ",
+  );
+  return /^y(es)?$/i.test(String(await terminal.input.readLine(signal)).trim());
+}
+
+/** Prints each step to standard error as it begins, and again while it lasts. */
+function createProgress({ clock, err }: Terminal) {
+  let step = { text: "", startMs: 0 };
+  const heartbeat = clock.setTimer(heartbeatMs, () => {
+    err(`  ${step.text}, ${formatSeconds(clock.now() - step.startMs, 0)} so far …\n`);
+    heartbeat.reset(heartbeatMs);
+  });
+  return {
+    begin(text: string) {
+      step = { text, startMs: clock.now() };
+      err(`  ${text} …\n`);
+      heartbeat.reset(heartbeatMs);
+    },
+    stop: () => heartbeat.cancel(),
+  };
+}

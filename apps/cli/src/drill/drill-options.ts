@@ -1,0 +1,175 @@
+import {
+  type Backend,
+  parseAddress,
+  parseBundle,
+  type SocketAddress,
+} from "@leaderlab/leader-proxy";
+import type { CommandLine } from "../command-line/command-line.ts";
+import {
+  anyString,
+  choice,
+  flag,
+  repeatedFlag,
+  secondsBetween,
+  toggle,
+} from "../command-line/flag.ts";
+import { nodeAddressForm } from "../command-line/node-address.ts";
+import { parseBackends } from "../command-line/parse-backends.ts";
+import { UsageError } from "../command-line/usage-error.ts";
+import { checkOutput } from "../files/check-output.ts";
+import { decodeText, readInputFile } from "../files/read-file.ts";
+import { readPem } from "../files/read-pem.ts";
+
+/** The options of `leaderlab drill`. */
+export interface DrillCommandOptions {
+  /** The addresses that clients use. */
+  readonly rest: SocketAddress | undefined;
+  readonly grpc: SocketAddress | undefined;
+  readonly nodes: readonly Backend[];
+  readonly ca: Buffer | undefined;
+  /** In hex. */
+  readonly macaroon: string;
+  readonly stop: string | undefined;
+  readonly restore: string | undefined;
+  readonly timeoutMs: number;
+  readonly isConfirmed: boolean;
+  readonly format: "text" | "json" | "junit";
+  readonly output: string | undefined;
+}
+
+const maxNodes = 10;
+const maxMacaroonBytes = 1024 * 1024;
+
+const flags = {
+  url: flag({
+    placeholder: "URL",
+    help: "The REST address that your apps use, such as https://lnd:8080.",
+    read: readUrl,
+  }),
+  grpc: flag({
+    placeholder: "HOST:PORT",
+    help: "The gRPC address that your apps use.",
+    read: readAddress,
+  }),
+  node: repeatedFlag({
+    placeholder: nodeAddressForm,
+    help: "A node's own address, as in `leaderlab proxy`. Repeat it for every node. NAME becomes $LEADER.",
+    read: anyString,
+  }),
+  cert: flag({
+    placeholder: "FILE",
+    help: "The certificates that your apps trust, usually lnd's tls.cert. Default: the system's authorities.",
+    read: anyString,
+  }),
+  macaroon: flag({
+    placeholder: "FILE",
+    help: "lnd's readonly.macaroon. It is sent only to a server whose certificate was verified.",
+    read: anyString,
+  }),
+  stop: flag({
+    placeholder: "COMMAND",
+    help: "A shell command that stops, kills or freezes the node $LEADER. Without it, the drill only observes.",
+    read: readCommand,
+  }),
+  restore: flag({
+    placeholder: "COMMAND",
+    help: "A shell command that brings $LEADER back, if nothing else does. It also runs after a failure and after Ctrl-C.",
+    read: readCommand,
+  }),
+  timeout: flag({
+    placeholder: "DURATION",
+    help: "The longest acceptable outage. A stopped node has as long again to come back.",
+    initial: "5m",
+    read: secondsBetween(1, 7200),
+  }),
+  yes: toggle("Runs --stop without asking."),
+  format: choice({
+    placeholder: "FORMAT",
+    help: "text, json or junit. Default: text.",
+    names: ["text", "json", "junit"],
+  }),
+  output: flag({
+    placeholder: "FILE",
+    short: "o",
+    help: "Writes the report to a file, and the text to standard output.",
+    read: anyString,
+  }),
+  json: toggle("The same as --format json."),
+};
+
+/** The command-line definition of `leaderlab drill`. */
+export const drillCommandLine: CommandLine<typeof flags, DrillCommandOptions> = {
+  name: "drill",
+  forms: ["--url URL --node NODE ... --macaroon FILE [--stop COMMAND] [flags]"],
+  about:
+    "Proves that your running lnd cluster fails over. It stops the leader with your command until every node has taken over once, and checks what clients see. It only reads from lnd, and stops nothing on mainnet, on bolt or sqlite, or if something is already wrong.",
+  flags,
+  examples: [
+    "--url https://lnd:8080 --node lnd-0=lnd-0.lnd-nodes --node lnd-1=lnd-1.lnd-nodes --cert tls.cert --macaroon readonly.macaroon --stop 'kubectl delete pod $LEADER'",
+  ],
+  notes: "Exit code 0: pass; 1: fail; 2: inconclusive, or bad input.",
+  read(values) {
+    const { url: rest, grpc, cert, macaroon, stop, restore, output, json } = values;
+    if (rest === undefined && grpc === undefined)
+      throw new UsageError("pass the addresses that your apps use: --url, --grpc or both");
+    if (macaroon === undefined) throw new UsageError("pass lnd's readonly.macaroon as --macaroon");
+    if (restore !== undefined && stop === undefined)
+      throw new UsageError("--restore requires --stop");
+    if (values.node.length > maxNodes)
+      throw new UsageError(`--node can be given ${maxNodes} times at most`);
+    const format = values.format ?? (json ? "json" : "text");
+    if (json && format !== "json") throw new UsageError(`pass either --json or --format ${format}`);
+    if (output !== undefined) checkOutput("--output", output, [macaroon, cert ?? macaroon]);
+    return {
+      rest,
+      grpc,
+      nodes: parseBackends(values.node),
+      ca: cert === undefined ? undefined : readCertificates(cert),
+      macaroon: readMacaroon(macaroon),
+      stop,
+      restore,
+      timeoutMs: values.timeout * 1000,
+      isConfirmed: values.yes,
+      format,
+      output,
+    };
+  },
+};
+
+function readUrl(text: string): SocketAddress {
+  const url = URL.canParse(text) ? new URL(text) : undefined;
+  if (url?.protocol === "https:" && url.href === `${url.origin}/`)
+    return readAddress(`${url.hostname}:${url.port || 443}`, "url");
+  // The value is not quoted, because it may contain a password.
+  throw new UsageError(
+    "--url takes https://HOST[:PORT], without a path. For REST without TLS, pass only --grpc",
+  );
+}
+
+function readAddress(text: string, name: string): SocketAddress {
+  const address = parseAddress(text);
+  if (address?.port) return address;
+  throw new UsageError(`--${name} takes a host and a port, such as lnd:10009, not "${text}"`);
+}
+
+function readCommand(text: string, name: string): string {
+  if (text.trim() !== "") return text;
+  throw new UsageError(`--${name} takes a command, such as 'docker restart $LEADER'`);
+}
+
+function readCertificates(path: string): Buffer {
+  const pem = readPem(path, "cert");
+  if (parseBundle(pem).length > 0) return pem;
+  throw new UsageError(`--cert: ${path} contains no valid certificate; pass lnd's tls.cert`);
+}
+
+/** Accepts lnd's binary file, and its hex or base64 as a Kubernetes secret or a script stores it. */
+function readMacaroon(path: string): string {
+  const bytes = readInputFile(path, maxMacaroonBytes);
+  const text = decodeText(bytes).replace(/\s/g, "");
+  const candidates = [bytes, Buffer.from(text, "hex"), Buffer.from(text, "base64")];
+  // A macaroon starts with its version, 2, and the tag of its location, 1.
+  const macaroon = candidates.find(([version, tag]) => version === 2 && tag === 1);
+  if (macaroon !== undefined) return macaroon.toString("hex");
+  throw new UsageError(`--macaroon: ${path} is not a macaroon; pass lnd's readonly.macaroon`);
+}

@@ -1,0 +1,74 @@
+import { formatJunitSuites } from "@leaderlab/check/junit";
+import type { DrillReport, Finding } from "@leaderlab/drill";
+import { formatCommand } from "../terminal/format-command.ts";
+import { formatJsonReport } from "../terminal/json-report.ts";
+import type { Style } from "../terminal/style.ts";
+
+const listAdvice = ({ likelyCause, repair }: Finding) => [
+  ...(likelyCause === undefined ? [] : [`Likely cause: ${likelyCause}`]),
+  ...(repair === undefined ? [] : [`To do: ${repair}`]),
+];
+
+const describeFinalState = ({ finalState }: DrillReport) => `Now: ${finalState.join("; ")}.`;
+
+export function renderFinding(finding: Finding, style: Style): string {
+  const marks = { pass: style.good("✓"), warning: "!", fail: style.bad("✗"), inconclusive: "?" };
+  const advice = listAdvice(finding).map((line) => `  ${line}\n`);
+  return `${marks[finding.status]} ${finding.message}\n${advice.join("")}`;
+}
+
+/** Renders what follows the findings. */
+export function renderVerdict(report: DrillReport, style: Style): string {
+  const { status, failovers, notTested } = report;
+  const lines = {
+    pass: [`${style.good("Pass.")} Not tested: ${notTested.join(", ")}.`],
+    fail: [`${style.bad("Fail.")} ${describeFinalState(report)}`],
+    inconclusive: [`Inconclusive. ${describeFinalState(report)}`],
+  }[status];
+  if (failovers.length > 0) {
+    const seconds =
+      Math.ceil(Math.max(100, ...failovers.map(({ takeoverMs }) => takeoverMs)) / 100) / 10;
+    const command = formatCommand(["timing", "--takeover", `${seconds}s`, "lnd.conf"]);
+    lines.push(`For the worst case with this takeover: ${command}`);
+  }
+  return `${lines.join("\n")}\n`;
+}
+
+/** Renders a whole report. */
+export function renderReport(report: DrillReport, format: "text" | "json" | "junit", style: Style) {
+  if (format === "json") return formatJsonReport(report, report.status);
+  if (format === "junit") return renderJunit(report);
+  const findings = report.findings.map((finding) => renderFinding(finding, style));
+  return findings.join("") + renderVerdict(report, style);
+}
+
+const outcomes = {
+  pass: "passed",
+  warning: "passed",
+  fail: "failed",
+  inconclusive: "errored",
+} as const;
+
+function renderJunit(report: DrillReport): string {
+  const cases = report.findings.map((finding, index) => {
+    const { check, status, message } = finding;
+    const outcome = outcomes[status];
+    return {
+      id: `${index + 1}/${check}`,
+      group: "drill",
+      name: `${index + 1}. ${check}`,
+      outcome,
+      message: status === "warning" ? `warning: ${message}` : message,
+      detail: outcome === "passed" ? [] : [...listAdvice(finding), describeFinalState(report)],
+    };
+  });
+  const skipped = report.notTested.map((name) => ({
+    id: `notTested/${name}`,
+    group: "drill",
+    name,
+    outcome: "skipped" as const,
+    message: "not tested",
+    detail: [],
+  }));
+  return formatJunitSuites("leaderlab drill", [{ name: "drill", cases: [...cases, ...skipped] }]);
+}

@@ -1,0 +1,39 @@
+import { spawn } from "node:child_process";
+import type { Deployment } from "@leaderlab/drill";
+import { isWindows } from "@leaderlab/files/system";
+import type { Terminal } from "../terminal/terminal.ts";
+
+/**
+ * Returns a function that runs the operator's command with `$LEADER` set. Its output goes to standard
+ * error. It has its own process group, so that Ctrl-C does not reach a restore, and a timeout reaches
+ * every part of a pipeline.
+ */
+export function toShellCommand(command: string, { env }: Terminal): Deployment["stop"] {
+  return (node, signal) =>
+    new Promise((resolve) => {
+      const child = spawn(command, {
+        shell: true,
+        detached: !isWindows(),
+        env: { ...env, LEADER: node },
+        stdio: ["ignore", 2, 2],
+      });
+      const kill = () => {
+        try {
+          process.kill(isWindows() ? Number(child.pid) : -Number(child.pid), "SIGKILL");
+        } catch {
+          // It has just exited.
+        }
+      };
+      const finish = (failure: string | undefined) => {
+        signal.removeEventListener("abort", kill);
+        resolve(failure);
+      };
+      signal.addEventListener("abort", kill);
+      child.once("error", (error) => finish(`could not be started (${error.message})`));
+      child.once("exit", (code, exitSignal) => {
+        if (code === 0) finish(undefined);
+        else if (signal.aborted) finish("did not exit in time");
+        else finish(code === null ? `was killed by ${exitSignal}` : `exited with code ${code}`);
+      });
+    });
+}

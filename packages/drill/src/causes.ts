@@ -1,0 +1,102 @@
+/** The likely cause of each observation that ends a drill, and the step that repairs it. */
+import type { Monitor } from "./monitor.ts";
+
+export const causes = {
+  twoLeaders: {
+    likelyCause:
+      "The nodes are not in one election: their etcd, db.etcd.namespace or cluster.etcd-election-prefix differs, or election is off.",
+    repair: "Stop all but one of them now, and give them the same election settings.",
+  },
+  twoElected: {
+    likelyCause:
+      "One of them had lost its etcd lease while it waited, or they are not in one election. lnd does not notice a lost lease until it has been elected.",
+    repair:
+      "Stop all but one of them now. Restart any standby that was frozen or cut off from etcd.",
+  },
+  passedOver: {
+    likelyCause:
+      "It is not in the election: it cannot reach etcd, or has lost its lease. Such a node says WAITING_TO_START too.",
+    repair: "Check its db.etcd settings and its route to etcd, then restart it.",
+  },
+  noElection: {
+    likelyCause:
+      "No standby is in the election, etcd is unavailable, or the old leader's lease outlasts --timeout.",
+    repair: "Start the old leader again. Then check etcd, each standby's route to it, and the TTL.",
+  },
+  locked: {
+    likelyCause: "It has no wallet-unlock-password-file. It holds the leadership meanwhile.",
+    repair: "Run `lncli unlock` on it or stop it, and give every node the password file.",
+  },
+  slowTakeover: {
+    likelyCause: "It is still starting, or waits for its database or its chain backend.",
+    repair: "Read its log. If it is only slow, raise --timeout.",
+  },
+  crashed: {
+    likelyCause: "It cannot start with its settings, wallet password, database or chain backend.",
+    repair: "Read its log, and start the old leader again.",
+  },
+  ownDatabase: {
+    likelyCause: "It has another database, or an outdated copy of it.",
+    repair:
+      "Stop it now, because an outdated channel state can lose funds. Give every node the same db.etcd or db.postgres settings.",
+  },
+  localDatabase: {
+    likelyCause: "Nodes cannot share such a database, so a standby would start with other data.",
+    repair: "Use db.backend=etcd or postgres on every node.",
+  },
+  standbyGetsTraffic: {
+    likelyCause:
+      "The health check accepts a standby, which also answers /v1/state with 200, or the address is fixed to one node.",
+    repair: "Route only to the node whose /v1/state contains SERVER_ACTIVE.",
+  },
+  otherLeader: {
+    likelyCause: "The address belongs to another cluster, or to a node that no --node names.",
+    repair: "Correct --url, --grpc or --node.",
+  },
+  certificate: {
+    likelyCause:
+      "Each node has generated its own certificate, or it lacks the name that clients dial.",
+    repair:
+      "Give every node the same tls.cert and tls.key, with that name in tlsextradomain. If clients trust several certificates, put all in --cert.",
+  },
+  hangingStream: {
+    likelyCause:
+      "The proxy keeps its connections to a node that is down, so an app would wait forever.",
+    repair:
+      "Close them when a health check fails. In HAProxy, add `on-marked-down shutdown-sessions`.",
+  },
+  stillLeading: {
+    likelyCause:
+      "It has not noticed that it lost the election. lnd before 0.18.3 has no leader check.",
+    repair: "Stop it now, and lower healthcheck.leader.interval.",
+  },
+} as const;
+
+const portForwardHint =
+  " If you use `kubectl port-forward`, it stays with one pod and ends with it: run the drill in the cluster.";
+
+/** Adds the symptom of `kubectl port-forward` to a cause, if the address could be one. */
+const withHint = (text: string, { endpoint }: Monitor) =>
+  text + (/^(localhost|127\.|::1$)/.test(endpoint.host) ? portForwardHint : "");
+
+/** Explains why clients are not served although a node is. */
+export function explainRouting(client: Monitor, sample = client.latest) {
+  if (sample?.state !== undefined) return causes.standbyGetsTraffic;
+  if (sample?.certificate !== undefined) return causes.certificate;
+  const cause = `The proxy cannot reach that node's ${client.endpoint.protocol} port, or does not count it as healthy.`;
+  return {
+    likelyCause: withHint(cause, client),
+    repair: "Compare the proxy's addresses with each node's rpclisten and restlisten.",
+  };
+}
+
+/** Explains why a node does not answer. */
+export function explainAbsence(node: Monitor) {
+  return {
+    likelyCause: withHint(
+      `Nothing has started it, or it is not at ${node.endpoint.address}.`,
+      node,
+    ),
+    repair: `Start ${node.name}. A drill needs a supervisor that restarts a node, or --restore.`,
+  };
+}

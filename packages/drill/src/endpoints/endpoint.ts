@@ -1,0 +1,40 @@
+import type { LndState } from "@leaderlab/lnd-timing";
+import type * as lnd from "@leaderlab/proto/lnd";
+
+/** The only calls that a drill makes with the macaroon. All of them only read. */
+export interface Reads {
+  GetInfo: [Record<string, never>, lnd.GetInfoResponseInput];
+  GetDebugInfo: [Record<string, never>, lnd.GetDebugInfoResponseInput];
+  ListInvoices: [lnd.ListInvoiceRequestInput, lnd.ListInvoiceResponseInput];
+  ListPayments: [lnd.ListPaymentsRequestInput, lnd.ListPaymentsResponseInput];
+}
+
+/** A server's certificate, as `--cert` judges it. */
+export interface Certificate {
+  readonly fingerprint: string;
+  /** Returns why a client that dials `host` would reject it, or undefined if it would not. */
+  verify(host: string): string | undefined;
+}
+
+/** An address at which lnd, or a proxy in front of it, serves one protocol. Each call uses a new connection. */
+export interface Endpoint {
+  readonly protocol: "gRPC" | "REST";
+  readonly host: string;
+  /** `HOST:PORT`. */
+  readonly address: string;
+  /** Calls GetState, which needs no macaroon, whatever the certificate. */
+  getState(signal: AbortSignal): Promise<{ state: LndState; certificate: Certificate }>;
+  /** Calls SubscribeState. Resolves at its first message, with a promise for the end of the stream. */
+  openStream(signal: AbortSignal): Promise<{ ended: Promise<void> }>;
+  /** Makes a call with the macaroon, but only after it has verified the certificate. */
+  read<Name extends keyof Reads>(
+    method: Name,
+    request: Reads[Name][0],
+    signal: AbortSignal,
+  ): Promise<Reads[Name][1]>;
+}
+
+/** A server has answered a call with an error. Other errors mean that there was no answer. */
+export class CallError extends Error {
+  override readonly name = "CallError";
+}

@@ -1,0 +1,203 @@
+/** Checks a deployment at rest: before the first failover, and after each. */
+import { causes, explainAbsence, explainRouting } from "./causes.ts";
+import { CallError, type Endpoint } from "./endpoints/endpoint.ts";
+import { DrillEnd } from "./model.ts";
+import { describeError, isServing, isStandby, Monitor } from "./monitor.ts";
+import type { Observer } from "./observer.ts";
+import { findLostData, readWalletData, type WalletData } from "./wallet-data.ts";
+
+/** How long a deployment must be steady. */
+export const inspectionMs = 5000;
+/** Each address must have answered, or failed, this often. */
+const minSamples = 15;
+const maxInspectionMs = 30_000;
+
+/** What a leader says about itself. */
+interface Identity {
+  readonly publicKey: string | undefined;
+  readonly network: string | undefined;
+  /** Undefined if GetDebugInfo failed, for the reason in `configError`. */
+  readonly config: Readonly<Record<string, string>> | undefined;
+  readonly configError?: string;
+}
+
+export interface Inspection extends Identity {
+  readonly leader: Monitor;
+  readonly fingerprint: string | undefined;
+  readonly data: WalletData;
+}
+
+/** Throws a DrillEnd unless one node serves, the others wait, and clients reach only that one. */
+export async function inspect(observer: Observer, previous?: Inspection): Promise<Inspection> {
+  const { all, options } = observer;
+  options.onProgress("Checking the nodes and the route to them");
+  for (const monitor of all) monitor.clear();
+  await options.clock.sleep(inspectionMs, options.signal);
+  const hasEnough = () => all.every(({ samples }) => samples.length >= minSamples);
+  await observer.waitFor(hasEnough, maxInspectionMs, options.signal);
+  const leader = findLeader(observer);
+  await checkRestPorts(observer);
+  checkCertificates(observer, leader);
+  checkClients(observer, leader);
+  const fingerprint = leader.latest?.certificate?.fingerprint;
+  const { identity, data } = await readLeader(observer, leader, previous);
+  checkConfig(leader, identity);
+  if (observer.nodes.length > 0) await checkClientsReach(observer, leader, identity);
+  return { leader, fingerprint, data, ...identity };
+}
+
+/** Without nodes, the leader is whatever the clients reach. */
+function findLeader({ nodes, clients }: Observer): Monitor {
+  if (nodes.length === 0) return clients[0] as Monitor;
+  const fail = (message: string, advice: object) =>
+    new DrillEnd("fail", { check: "nodes", message, ...advice });
+  const leaders = nodes.filter(({ samples }) => samples.some(isServing));
+  if (leaders.filter(({ latest }) => latest && isServing(latest)).length > 1)
+    throw fail(`${listNames(leaders)} serve at the same time`, causes.twoLeaders);
+  const [leader] = leaders;
+  for (const node of nodes) {
+    const isExpected = node === leader ? isServing : isStandby;
+    const wrong = node.samples.findLast((sample) => !isExpected(sample));
+    if (wrong === undefined && node.samples.length > 0) continue;
+    if (wrong?.state === undefined) throw fail(node.describe(wrong), explainAbsence(node));
+    const advice = wrong.state === "LOCKED" ? causes.locked : causes.slowTakeover;
+    if (leader === undefined || leader === node) throw fail(node.describe(wrong), advice);
+    throw fail(`${node.describe(wrong)} while ${leader.name} serves`, causes.twoLeaders);
+  }
+  if (leader !== undefined) return leader;
+  throw fail("every node is WAITING_TO_START", {
+    likelyCause: "The leader is a node that no --node names, or no node reaches etcd.",
+    repair: "Name every node, and check etcd.",
+  });
+}
+
+export const listNames = (monitors: readonly Monitor[]): string =>
+  new Intl.ListFormat("en-GB").format(monitors.map(({ name }) => name));
+
+async function checkRestPorts({ deployment, options }: Observer): Promise<void> {
+  for (const { name, rest } of deployment.nodes) {
+    const { error } =
+      (await (rest && new Monitor(rest, options.clock, name).probe(options.signal))) ?? {};
+    if (error === undefined) continue;
+    throw new DrillEnd("fail", {
+      check: "nodes",
+      message: `${name} answers gRPC, but not REST at ${rest?.address} (${error})`,
+      likelyCause: "Its restlisten is another address. By default, lnd listens on localhost only.",
+      repair: "Correct restlisten. If the node has no REST over TLS, write --node NAME=HOST:GRPC.",
+    });
+  }
+}
+
+/** Where TLS passes through the proxy, clients will be shown each node's certificate in turn. */
+function checkCertificates({ nodes, clients }: Observer, leader: Monitor): void {
+  const getCertificate = ({ latest }: Monitor) => latest?.certificate;
+  const hosts = clients.map(({ endpoint }) => endpoint.host);
+  const isTrusted = (node: Monitor) =>
+    [node.endpoint.host, ...hosts].some((host) => getCertificate(node)?.verify(host) === undefined);
+  const passedThrough = clients.filter(
+    (client) => getCertificate(client)?.fingerprint === getCertificate(leader)?.fingerprint,
+  );
+  for (const node of new Set([leader, ...nodes])) {
+    const verify = ({ endpoint }: Monitor) => getCertificate(node)?.verify(endpoint.host);
+    const rejecting = node === leader ? undefined : passedThrough.find(verify);
+    if (rejecting !== undefined) {
+      const message = `${rejecting.name} would reject ${node.name}: ${verify(rejecting)}`;
+      throw new DrillEnd("fail", { check: "certificate", message, ...causes.certificate });
+    }
+    if (isTrusted(node)) continue;
+    throw new DrillEnd("inconclusive", {
+      check: "certificate",
+      message: `the macaroon was not sent to ${node.endpoint.address}: ${verify(node)}`,
+      repair: "Pass lnd's tls.cert as --cert. If there are several certificates, concatenate them.",
+    });
+  }
+}
+
+function checkClients({ clients, nodes }: Observer, leader: Monitor): void {
+  for (const client of clients) {
+    const wrong = client.samples.filter((sample) => !isServing(sample));
+    if (wrong.length === 0 && client.samples.length > 0) continue;
+    const share = `in ${wrong.length} of ${client.samples.length} requests`;
+    const context = nodes.length === 0 ? "" : `, while ${leader.name} serves`;
+    const message = `${client.describe(wrong.at(-1))} ${share}${context}`;
+    throw new DrillEnd("fail", {
+      check: "routing",
+      message,
+      ...explainRouting(client, wrong.at(-1)),
+    });
+  }
+}
+
+async function identify(observer: Observer, endpoint: Endpoint): Promise<Identity> {
+  const { identity_pubkey, chains } = await observer.read(endpoint, "GetInfo", {});
+  const debugInfo = await observer.read(endpoint, "GetDebugInfo", {}).then(
+    ({ config }) => ({ config }),
+    (error) => ({ config: undefined, configError: describeError(error) }),
+  );
+  return { publicKey: identity_pubkey, network: chains?.[0]?.network, ...debugInfo };
+}
+
+/** Reads the leader's identity and data, and compares them with those of the previous leader. */
+async function readLeader(observer: Observer, { name, endpoint }: Monitor, previous?: Inspection) {
+  const fail = (message: string) =>
+    new DrillEnd("fail", { check: "data", message, ...causes.ownDatabase });
+  try {
+    const identity = await identify(observer, endpoint);
+    if (previous !== undefined && identity.publicKey !== previous.publicKey)
+      throw fail(`${name} has another public key than ${previous.leader.name}`);
+    const lost = previous && (await findLostData(observer, endpoint, previous.data));
+    if (lost)
+      throw fail(`${name} lacks ${lost} that ${previous.leader.name} had, or their settlement`);
+    return { identity, data: await readWalletData(observer, endpoint) };
+  } catch (error) {
+    if (error instanceof DrillEnd) throw error;
+    const reason = describeError(error);
+    if (
+      previous !== undefined &&
+      error instanceof CallError &&
+      /macaroon|signature|root key/.test(reason)
+    )
+      throw fail(`${name} rejects the macaroon that ${previous.leader.name} accepted: ${reason}`);
+    throw new DrillEnd(previous === undefined ? "inconclusive" : "fail", {
+      check: "macaroon",
+      message: `a call to ${endpoint.address} failed: ${reason}`,
+      repair: "Pass this cluster's readonly.macaroon as --macaroon, and read the node's log.",
+    });
+  }
+}
+
+function checkConfig({ name }: Monitor, { config }: Identity): void {
+  const backend = config?.["db.backend"];
+  if (backend === "bolt" || backend === "sqlite") {
+    const message = `${name} keeps its data in ${backend}`;
+    throw new DrillEnd("fail", { check: "data", message, ...causes.localDatabase });
+  }
+  if (config?.["cluster.enable-leader-election"] === "false") {
+    const repair = "Set cluster.enable-leader-election on every node.";
+    throw new DrillEnd("fail", {
+      check: "nodes",
+      message: `${name} has leader election off`,
+      repair,
+    });
+  }
+}
+
+/** GetInfo does not say which node has answered, but `cluster.id` in GetDebugInfo does. */
+async function checkClientsReach(observer: Observer, leader: Monitor, expected: Identity) {
+  const getId = ({ config }: Identity) => config?.["cluster.id"];
+  for (const { name, endpoint } of observer.clients) {
+    const actual = await identify(observer, endpoint).catch((error) => {
+      throw new DrillEnd("fail", {
+        check: "routing",
+        message: `GetInfo works on ${leader.name}, but fails for ${name}: ${describeError(error)}`,
+        likelyCause: "The proxy does not pass the macaroon on, or leads to another cluster.",
+        repair: "Check the proxy's headers and its addresses.",
+      });
+    });
+    if (getId(actual) === undefined) observer.notTested.add(`which serving node ${name} reach`);
+    const isOtherNode = getId(actual) !== undefined && getId(actual) !== getId(expected);
+    if (actual.publicKey === expected.publicKey && !isOtherNode) continue;
+    const message = `${name} reach a serving node that is not ${leader.name}`;
+    throw new DrillEnd("fail", { check: "routing", message, ...causes.otherLeader });
+  }
+}

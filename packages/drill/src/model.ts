@@ -1,0 +1,81 @@
+import type { Clock, Random } from "@leaderlab/clock";
+import type { Endpoint } from "./endpoints/endpoint.ts";
+
+export interface DrillNode {
+  readonly name: string;
+  readonly grpc: Endpoint;
+  readonly rest: Endpoint | undefined;
+}
+
+/** The cluster under test, and the operator's commands for it. */
+export interface Deployment {
+  /** The addresses that apps use. */
+  readonly clients: readonly Endpoint[];
+  readonly nodes: readonly DrillNode[];
+  readonly stop?: Command | undefined;
+  readonly restore?: Command | undefined;
+}
+
+/**
+ * Runs a command for a node. Resolves when it has exited, with how it failed, such as `exited with
+ * code 1`, or with undefined. The signal kills it.
+ */
+export type Command = (node: string, signal: AbortSignal) => Promise<string | undefined>;
+
+export interface DrillOptions {
+  readonly clock: Clock;
+  readonly random: Random;
+  /** The limit of an outage, and of each other wait. */
+  readonly timeoutMs: number;
+  /** Ends the drill early. It still restores the node that it has stopped. */
+  readonly signal: AbortSignal;
+  /** Asks before the first stop. Without it, nobody is asked. */
+  readonly confirm?: ((leader: string) => Promise<boolean>) | undefined;
+  readonly onFinding: (finding: Finding) => void;
+  /** Says what the drill is waiting for. */
+  readonly onProgress: (text: string) => void;
+}
+
+/** One line of a report. */
+export interface Finding {
+  /** A stable name for what was checked, such as `routing` or `failover`. */
+  readonly check: string;
+  readonly status: "pass" | "warning" | "fail" | "inconclusive";
+  /** What was observed. */
+  readonly message: string;
+  readonly likelyCause?: string;
+  readonly repair?: string;
+}
+
+/** One failover, in milliseconds. The three phases add up to the downtime. */
+export interface Failover {
+  readonly from: string;
+  readonly to: string;
+  /** From the last answer of the old leader until clients reach the new one over every protocol. */
+  readonly downtimeMs: number;
+  /** Until the successor leaves WAITING_TO_START. */
+  readonly electionMs: number;
+  /** From there to SERVER_ACTIVE. */
+  readonly takeoverMs: number;
+  readonly routingMs: number;
+}
+
+export interface DrillReport {
+  readonly status: "pass" | "fail" | "inconclusive";
+  readonly findings: readonly Finding[];
+  readonly failovers: readonly Failover[];
+  readonly notTested: readonly string[];
+  /** What each node and client address answered last, such as `lnd-2 is LOCKED`. */
+  readonly finalState: readonly string[];
+}
+
+/** Ends a drill with a finding. */
+export class DrillEnd extends Error {
+  override readonly name = "DrillEnd";
+  readonly finding: Finding;
+
+  constructor(status: "fail" | "inconclusive", finding: Omit<Finding, "status">) {
+    super(finding.message);
+    this.finding = { ...finding, status };
+  }
+}

@@ -1,0 +1,100 @@
+import { type Clock, type Random, TimeoutError, withTimeout } from "@leaderlab/clock";
+import type { LndState } from "@leaderlab/lnd-timing";
+import type { Certificate, Endpoint } from "./endpoints/endpoint.ts";
+
+/** The mean interval between probes. It varies, so that probes do not fall into step with a round robin. */
+export const probeIntervalMs = 200;
+const probeTimeoutMs = 5000;
+const maxErrorLength = 200;
+
+/** One call of GetState. It has a state or an error. */
+export interface Sample {
+  readonly sentMs: number;
+  readonly receivedMs: number;
+  readonly state?: LndState;
+  readonly certificate?: Certificate;
+  readonly error?: string;
+}
+
+export const isServing = ({ state }: Sample): boolean => state === "SERVER_ACTIVE";
+export const isStandby = ({ state }: Sample): boolean => state === "WAITING_TO_START";
+
+/** Describes a failed call briefly, such as `ECONNREFUSED`. */
+export function describeError(error: unknown): string {
+  if (error instanceof TimeoutError) return "timeout";
+  const { code, message } = error as NodeJS.ErrnoException;
+  const text = typeof code === "string" && /^E[A-Z_]+$/.test(code) ? code : String(message);
+  return text.replace(/\s+/g, " ").slice(0, maxErrorLength);
+}
+
+/** Probes one endpoint until it is stopped. Probes overlap, so that one that hangs hides no recovery. */
+export class Monitor {
+  readonly endpoint: Endpoint;
+  /** A node's name, or such as `REST clients`. */
+  readonly name: string;
+  /** The probes that have completed, in the order in which they were sent. */
+  samples: Sample[] = [];
+  readonly #clock: Clock;
+  readonly #isClient: boolean;
+  #clearedMs = 0;
+
+  /** Without a node's name, the endpoint is one of the clients', which reject an untrusted certificate. */
+  constructor(endpoint: Endpoint, clock: Clock, node?: string) {
+    this.endpoint = endpoint;
+    this.name = node ?? `${endpoint.protocol} clients`;
+    this.#clock = clock;
+    this.#isClient = node === undefined;
+  }
+
+  get latest(): Sample | undefined {
+    return this.samples.at(-1);
+  }
+
+  /** Returns the samples that were sent at or after `fromMs`. */
+  since(fromMs: number): readonly Sample[] {
+    return this.samples.slice(this.samples.findLastIndex(({ sentMs }) => sentMs < fromMs) + 1);
+  }
+
+  /** Forgets all samples, and those still under way. This bounds memory by the length of a round. */
+  clear(): void {
+    this.samples = [];
+    this.#clearedMs = this.#clock.now();
+  }
+
+  /** Describes a sample, such as `lnd-2 is LOCKED` or `REST clients get ECONNRESET`. */
+  describe(sample = this.latest): string {
+    const { state, error = "timeout" } = sample ?? {};
+    if (this.#isClient) return `${this.name} ${state ? `get ${state}` : `fail (${error})`}`;
+    return `${this.name} ${state ? `is ${state}` : `does not answer (${error})`}`;
+  }
+
+  async run(random: Random, signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      void this.probe(signal).then((sample) => {
+        if (signal.aborted || sample.sentMs < this.#clearedMs) return;
+        const index = this.samples.findLastIndex(({ sentMs }) => sentMs <= sample.sentMs);
+        this.samples.splice(index + 1, 0, sample);
+      });
+      const delayMs = probeIntervalMs / 2 + (random.nextUint32() % probeIntervalMs);
+      await this.#clock.sleep(delayMs, signal).catch(() => {});
+    }
+  }
+
+  /** Sends one probe, without recording it. */
+  async probe(signal: AbortSignal): Promise<Sample> {
+    const sentMs = this.#clock.now();
+    const outcome = await withTimeout(
+      this.#clock,
+      probeTimeoutMs,
+      (probeSignal) => this.endpoint.getState(probeSignal),
+      { signal },
+    ).then(
+      ({ state, certificate }) => {
+        const error = this.#isClient ? certificate.verify(this.endpoint.host) : undefined;
+        return error === undefined ? { state, certificate } : { error, certificate };
+      },
+      (error) => ({ error: describeError(error) }),
+    );
+    return { sentMs, receivedMs: this.#clock.now(), ...outcome };
+  }
+}

@@ -1,0 +1,64 @@
+import { setMaxListeners } from "node:events";
+import { withTimeout } from "@leaderlab/clock";
+import type { Endpoint, Reads } from "./endpoints/endpoint.ts";
+import type { Deployment, DrillOptions } from "./model.ts";
+import { Monitor, probeIntervalMs } from "./monitor.ts";
+
+const readTimeoutMs = 30_000;
+
+/** Watches every node and client address of a deployment for the length of a drill. */
+export class Observer {
+  readonly deployment: Deployment;
+  readonly options: DrillOptions;
+  readonly nodes: readonly Monitor[];
+  readonly clients: readonly Monitor[];
+  readonly all: readonly Monitor[];
+  /** What a pass does not cover. */
+  readonly notTested = new Set<string>();
+  readonly #stopped = new AbortController();
+
+  constructor(deployment: Deployment, options: DrillOptions) {
+    const { clock, random } = options;
+    this.deployment = deployment;
+    this.options = options;
+    this.nodes = deployment.nodes.map(({ name, grpc }) => new Monitor(grpc, clock, name));
+    this.clients = deployment.clients.map((endpoint) => new Monitor(endpoint, clock));
+    this.all = [...this.nodes, ...this.clients];
+    // Every probe under way listens to this signal.
+    setMaxListeners(0, this.#stopped.signal);
+    for (const monitor of this.all) void monitor.run(random, this.#stopped.signal);
+  }
+
+  /** Describes the latest answer of each node and client address. */
+  describe(): string[] {
+    return this.all.map((monitor) => monitor.describe());
+  }
+
+  /** Waits until `find` returns something, for up to `timeoutMs`. */
+  async waitFor<T>(
+    find: () => T | undefined | false,
+    timeoutMs: number,
+    signal: AbortSignal | undefined,
+  ): Promise<T | undefined> {
+    const { clock } = this.options;
+    for (const endMs = clock.now() + timeoutMs; ; await clock.sleep(probeIntervalMs, signal)) {
+      const found = find();
+      if (found) return found;
+      if (clock.now() >= endMs) return undefined;
+    }
+  }
+
+  read<Name extends keyof Reads>(
+    endpoint: Endpoint,
+    method: Name,
+    request: Reads[Name][0],
+  ): Promise<Reads[Name][1]> {
+    const { clock, signal } = this.options;
+    const read = (readSignal: AbortSignal) => endpoint.read(method, request, readSignal);
+    return withTimeout(clock, readTimeoutMs, read, { signal });
+  }
+
+  stop(): void {
+    this.#stopped.abort();
+  }
+}

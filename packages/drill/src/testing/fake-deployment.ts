@@ -1,0 +1,157 @@
+import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
+import type { LndState } from "@leaderlab/lnd-timing";
+import { CallError, type Endpoint } from "../endpoints/endpoint.ts";
+import type { Command, DrillOptions, DrillReport } from "../model.ts";
+import { runDrill } from "../run-drill.ts";
+
+export const timeoutMs = 60_000;
+const ttlMs = 10_000;
+const takeoverMs = 4000;
+
+/** A node whose fields a test changes to plant a defect. */
+export class FakeNode {
+  state: LndState | "down" | "frozen" = "WAITING_TO_START";
+  /** The state in which a takeover ends. */
+  finalState: FakeNode["state"] = "SERVER_ACTIVE";
+  reachesEtcd = true;
+  certificate = "shared";
+  publicKey = "key";
+  network = "regtest";
+  config: Record<string, string> | undefined = { "db.backend": "etcd" };
+  invoices = [{ add_index: 1, r_hash: Buffer.from("first"), state: "SETTLED" }];
+  acceptsMacaroon = true;
+  readonly streams: (() => void)[] = [];
+  readonly name: string;
+
+  constructor(name: string) {
+    this.name = name;
+  }
+}
+
+/** An election queue, a supervisor and a proxy on a virtual clock. */
+export class FakeDeployment {
+  readonly clock = createVirtualClock();
+  readonly abortController = new AbortController();
+  readonly nodes: FakeNode[];
+  /** The commands that have run, such as `stop lnd-1`. */
+  readonly commands: string[] = [];
+  restarts = true;
+  trusted = ["shared"];
+  route = (_protocol: string) => this.nodes.find(({ state }) => state === "SERVER_ACTIVE");
+  stop: ((node: FakeNode) => unknown) | undefined = (node) => this.kill(node);
+  restore: ((node: FakeNode) => void) | undefined;
+  /** The leader, and then the standbys. */
+  #queue: FakeNode[];
+
+  constructor(count = 2) {
+    this.nodes = Array.from({ length: count }, (_, index) => new FakeNode(`lnd-${index + 1}`));
+    this.#queue = [...this.nodes];
+    this.node(1).state = "SERVER_ACTIVE";
+  }
+
+  node(number: number): FakeNode {
+    return this.nodes[number - 1] as FakeNode;
+  }
+
+  kill(node: FakeNode): void {
+    this.freeze(node);
+    node.state = "down";
+    this.endStreams(node);
+    if (this.restarts) this.clock.setTimer(1000, () => this.start(node));
+  }
+
+  freeze(node: FakeNode): void {
+    const wasLeader = this.#queue[0] === node;
+    node.state = "frozen";
+    this.#queue = this.#queue.filter((other) => other !== node && other.reachesEtcd);
+    if (wasLeader) this.clock.setTimer(ttlMs, () => this.#queue[0] && this.elect(this.#queue[0]));
+  }
+
+  endStreams(node: FakeNode): void {
+    for (const end of node.streams.splice(0)) end();
+  }
+
+  start(node: FakeNode): void {
+    node.state = "WAITING_TO_START";
+    this.#queue.push(node);
+  }
+
+  elect(node: FakeNode): void {
+    node.state = "LOCKED";
+    this.clock.setTimer(takeoverMs, () => {
+      node.state = node.finalState;
+    });
+  }
+
+  async drill(options: Partial<DrillOptions> = {}, nodes = this.nodes): Promise<DrillReport> {
+    const { clock } = this;
+    const deployment = {
+      clients: (["REST", "gRPC"] as const).map((protocol) =>
+        this.#createEndpoint(protocol, "lnd", () => this.route(protocol)),
+      ),
+      nodes: nodes.map((node) => ({
+        name: node.name,
+        grpc: this.#createEndpoint("gRPC", node.name, () => node),
+        rest: undefined,
+      })),
+      stop: this.stop && this.#toCommand("stop", this.stop),
+      restore: this.restore && this.#toCommand("restore", this.restore),
+    };
+    const { signal } = this.abortController;
+    const hooks = { onFinding() {}, onProgress() {} };
+    const random = createSeededRandom(1);
+    let isDone = false;
+    const report = runDrill(deployment, { clock, random, timeoutMs, signal, ...hooks, ...options });
+    const finish = () => {
+      isDone = true;
+    };
+    report.then(finish, finish);
+    while (!isDone) await clock.advance(1000);
+    return report;
+  }
+
+  #toCommand(name: string, run: (node: FakeNode) => unknown): Command {
+    return async (leader) => {
+      this.commands.push(`${name} ${leader}`);
+      const failure = run(this.nodes.find((node) => node.name === leader) as FakeNode);
+      return typeof failure === "string" ? failure : undefined;
+    };
+  }
+
+  #createEndpoint(
+    protocol: Endpoint["protocol"],
+    host: string,
+    find: () => FakeNode | undefined,
+  ): Endpoint {
+    const connect = async (signal: AbortSignal) => {
+      const node = find();
+      do await this.clock.sleep(node?.state === "frozen" ? 500 : 1, signal);
+      while (node?.state === "frozen");
+      if (node === undefined || node.state === "down") throw new Error("ECONNREFUSED");
+      return node;
+    };
+    return {
+      protocol,
+      host,
+      address: `${host}:1`,
+      getState: async (signal) => {
+        const { state, certificate: fingerprint } = await connect(signal);
+        const verify = () => (this.trusted.includes(fingerprint) ? undefined : "not trusted");
+        return { state: state as LndState, certificate: { fingerprint, verify } };
+      },
+      async openStream(signal) {
+        const { streams } = await connect(signal);
+        return { ended: new Promise((resolve) => streams.push(resolve)) };
+      },
+      async read(method, _request, signal) {
+        const { name, publicKey, network, config, invoices, acceptsMacaroon } =
+          await connect(signal);
+        if (!acceptsMacaroon) throw new CallError("verification failed: signature mismatch");
+        if (method === "GetDebugInfo" && config === undefined)
+          throw new CallError("unknown method");
+        const info = { identity_pubkey: publicKey, chains: [{ network }] };
+        return { ...info, config: { ...config, "cluster.id": name }, invoices } as never;
+      },
+    };
+  }
+}
