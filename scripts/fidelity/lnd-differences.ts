@@ -25,7 +25,7 @@ export const lndDifferences: Differences = {
   Signer:
     "Schnorr signatures are valid, but not byte for byte lnd's. Without `key_loc`, SignOutputRaw finds only the keys of the wallet's addresses and about the last 250 derived keys. DeriveSharedKey searches 200 keys of a family. Some errors, such as for a malformed transaction, are worded differently.",
   Files:
-    "A node does not write lnd's log files, and GetDebugInfo returns the last 1,000 lines. It refuses a folder in which a real lnd has run, and never replaces a certificate or deletes a macaroon that it did not write.",
+    "A node does not write lnd's log files, and GetDebugInfo returns the last 1,000 lines. In a stored lab's cluster, its `db.backend` is `shared`, which lnd does not have. It refuses a folder in which a real lnd has run, and never replaces a certificate or deletes a macaroon that it did not write.",
   gRPC: "Only the first 64 KiB of a message are read before the state and macaroon checks. A client that offers only HTTP/1.1 is rejected during the TLS handshake, not after it.",
   REST: "A body has at most 1,000,000 JSON values. Of several invalid query parameters, the error names the first, not a random one. `--http-header-timeout` applies only to a connection's first request. SubscribeState ends without the error line that lnd often sends.",
   "Integer overflow":

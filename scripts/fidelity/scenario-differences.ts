@@ -16,9 +16,9 @@ export const scenarioDifferences: Differences = {
   "With `--compare`":
     "The simulated runs vary key derivation from 1.0 to 4.2 s, a process's start from 0.1 to 2 s, the delay after an `await` up to 0.3 s, and one-way latency from 0.1 to 1 ms. A slower machine shows as a difference in every takeover.",
   "Worst cases":
-    'With Postgres, `timing` assumes that it is nearby and stays reachable. `check` and "Your cluster" calculate with the data in etcd, so there is no TIME004 with Postgres. The search aims only a scenario\'s first fault.',
+    '`timing`, `check` and "Your cluster" assume that Postgres is nearby and stays reachable. `check` assumes the takeover of a node without channels, and simulates rollouts with the data in etcd. The search aims only a scenario\'s first fault.',
   "Your cluster":
-    "A node that exits is restarted. Unless its YAML says otherwise, the probe runs every 10 s, and three failures mark a node as not ready. In runs with clients, an invoice goes to the next ready node every 2 s, and times out after 5 s. A saved scenario uses the default probe, so its downtime can differ. The limits are 5 nodes, 5 etcd members, a round trip of 500 ms, an incident of 900 s, and 600 s for each of lnd's times.",
+    "A node that exits is restarted. Unless its YAML says otherwise, the probe runs every 10 s, and three failures mark a node as not ready. In runs with clients, an invoice goes to the next ready node every 2 s, and times out after 5 s. A saved scenario uses the default probe, so its downtime can differ. The limits are 5 nodes, 5 etcd members, a round trip of 500 ms, an incident of 900 s, a takeover of 3,600 s, and 600 s for each of lnd's times.",
 };
 
 /** How `leaderlab check` models Kubernetes. */

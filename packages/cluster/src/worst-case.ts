@@ -8,6 +8,7 @@
  */
 
 export { longestWindowMs } from "./timing/longest-window.ts";
+export { searchSettings } from "./timing/search-settings.ts";
 export { simulateSuggestion } from "./timing/simulate-suggestion.ts";
 export { type SearchedTimings, searchTimings } from "./timing/simulate-timings.ts";
 export { type SearchRun, WorstCaseSearch } from "./timing/worst-case-search.ts";

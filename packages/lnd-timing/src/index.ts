@@ -47,7 +47,11 @@ export {
   type TrafficContract,
   trafficContracts,
 } from "./lnd-states.ts";
-export { explainSplitBrainOutage, splitBrainOutageMs } from "./outage-threshold.ts";
+export {
+  explainAdviceLimit,
+  explainSplitBrainOutage,
+  splitBrainOutageMs,
+} from "./outage-threshold.ts";
 export { type SerialChecks, takenOutMs } from "./proxy-detection.ts";
 export {
   type Suggestion,
@@ -66,5 +70,6 @@ export {
   type ProbeSettings,
   type TimingSettings,
   takeoverRange,
+  takeoverUpTo,
 } from "./timing-settings.ts";
 export { getsTraffic, statesWithTraffic } from "./traffic-contract.ts";

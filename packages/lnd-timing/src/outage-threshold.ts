@@ -41,3 +41,11 @@ export function explainSplitBrainOutage(
     `${seconds(grantedTtlMs(settings))}: gRPC's reconnect backoff can outlast a standby's lease, and lnd doesn't notice that it has expired, so the standby can become a second leader`
   );
 }
+
+/** Says up to which length of an etcd outage the advice to use these settings holds. */
+export function explainAdviceLimit(
+  settings: Pick<TimingSettings, "ttlSeconds" | "etcdLatencyMs">,
+): string {
+  const limit = seconds(Math.max(1000, splitBrainOutageMs(settings)));
+  return `this holds for etcd outages below ${limit}, and a longer one can cause split brain`;
+}

@@ -52,6 +52,11 @@ export const defaultTakeover = {
   maxMs: takeoverWork.maxMs + lndCosts.kdfMs,
 } as const;
 
+/** Returns the range for a node whose longest takeover is known. */
+export function takeoverUpTo(maxMs: number): TimingSettings["takeover"] {
+  return { minMs: Math.min(defaultTakeover.minMs, maxMs), maxMs };
+}
+
 /** Returns how many sequential calls to etcd a node makes while it takes over and stops. */
 export function etcdRoundTrips({ database }: Pick<TimingSettings, "database">) {
   // With Postgres, a successor only gets a watch event and reads the keys, and a leader only resigns.

@@ -1,5 +1,7 @@
 import {
   computeTimings,
+  defaultTakeover,
+  explainAdviceLimit,
   explainLateNotice,
   explainSplitBrainOutage,
   listCosts,
@@ -52,8 +54,17 @@ function renderWorstCase({ settings }: TimedNode, style: Style): string[] {
     style.bold(
       `Worst case: no leader ${lasting("outageAfterCrash")} after a crash, and split brain ${splitBrain}.`,
     ),
+    ...wrapText(describeTakeover(settings)),
     `The readiness probe lags behind: it can show no ready node ${lasting("outageSeen")}, and two ${lasting("overlapSeen")}.`,
   ];
+}
+
+/** Says which takeover the times assume, because a real one can be a thousand times longer. */
+function describeTakeover({ takeover }: TimingSettings): string {
+  const assumption = `This assumes a takeover of up to ${seconds(takeover.maxMs)}`;
+  return takeover.maxMs === defaultTakeover.maxMs
+    ? `${assumption}, as for a node without channels. Large nodes have taken 3 to 45 minutes: measure yours with leaderlab drill, and pass it as --takeover.`
+    : `${assumption}.`;
 }
 
 /** Says which database the times are for, and what they assume about it. */
@@ -109,6 +120,7 @@ function renderChanges(
     ...(isConf ? toConfLines(changes) : changes),
     ...label("Cost", costs).map((line) => style.bold(line)),
     ...label("Gain", describeGains(settings, suggestion)),
+    ...label("Limit", changes.length === 0 ? [] : [explainAdviceLimit(suggestion.settings)]),
     ...label("Note", notes).map((line) => style.dim(line)),
   ].map((line) => `  ${line}`);
 }

@@ -16,6 +16,7 @@ import {
   readConfSettings,
   readLeaderSettings,
 } from "@leaderlab/lnd-sim/leader-settings";
+import { takeoverUpTo } from "@leaderlab/lnd-timing";
 import type { CommandLine, GivenFlags } from "../command-line/command-line.ts";
 import {
   duration,
@@ -133,7 +134,7 @@ const flags = {
   }),
   takeover: flag({
     placeholder: "DURATION",
-    help: "The longest time from a won election to SERVER_ACTIVE, with a nearby etcd.",
+    help: "The longest time from a won election to SERVER_ACTIVE, with a nearby etcd. `leaderlab drill` measures it. The default is for a node without channels.",
     initial: toDurationFlag(defaultTakeover.maxMs),
     read: duration,
   }),
@@ -184,7 +185,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
         failureThreshold: values["probe.failure-threshold"],
         successThreshold: values["probe.success-threshold"],
       },
-      takeover: { minMs: Math.min(defaultTakeover.minMs, maxMs), maxMs },
+      takeover: takeoverUpTo(maxMs),
       ...(etcdLatencyMs !== undefined && { etcdLatencyMs }),
     };
     if (worstRunPath !== undefined) checkOutput("--save-worst", worstRunPath, paths);

@@ -49,6 +49,8 @@ export interface Suggestion {
   readonly checkedIncidents: readonly string[];
   readonly runsPerCheck: number;
   readonly tradeoffs: readonly Regression[];
+  /** Up to which length of an etcd outage it holds. It is a clause without a full stop. */
+  readonly limit: string;
   /** Set if short outages make the leader exit more often. It is a clause without a full stop. */
   readonly needlessFailovers: string | undefined;
 }

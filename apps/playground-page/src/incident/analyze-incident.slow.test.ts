@@ -127,8 +127,8 @@ test("input that cannot be simulated is rejected with its field", async () => {
 
 test("a database that is not simulated is named", async () => {
   assert.match(
-    JSON.stringify(await firstAnswer({ conf: "db.backend=postgres" })),
-    /in etcd, not postgres/,
+    JSON.stringify(await firstAnswer({ conf: "db.backend=sqlite" })),
+    /in etcd, because nodes cannot share sqlite/,
   );
 });
 

@@ -1,5 +1,5 @@
 import { type HarmKind, harmKinds, worstHarm } from "@leaderlab/cluster/state";
-import { explainNeedlessFailovers } from "@leaderlab/lnd-timing";
+import { explainAdviceLimit, explainNeedlessFailovers } from "@leaderlab/lnd-timing";
 import {
   type AnalysisProgress,
   type Regression,
@@ -15,7 +15,7 @@ import {
   listDeviations,
   listSafetyChecks,
   type SafetyCheck,
-  toElectionSettings,
+  toTimingSettings,
   validateIncident,
 } from "./incident-setup.ts";
 import { describeIncident, runTrial } from "./run-trial.ts";
@@ -159,9 +159,10 @@ class IncidentAnalysis {
       checkedIncidents: checks.map(describeIncident),
       runsPerCheck: checks[0]?.tries ?? 0,
       tradeoffs,
+      limit: explainAdviceLimit(toTimingSettings(change.setup)),
       needlessFailovers: explainNeedlessFailovers(
-        toElectionSettings(this.#setup),
-        toElectionSettings(change.setup),
+        toTimingSettings(this.#setup),
+        toTimingSettings(change.setup),
       ),
     };
     return { kind: "suggestion", suggestion };

@@ -22,3 +22,12 @@ test("an lnd.conf that lnd rejects has no bounds, and neither has a single node"
   assert.equal(calculateBounds({ ...exampleIncident, nodes: "1" }), undefined);
   assert.equal(calculateBounds({ ...exampleIncident, conf: "cluster.ttl=15" }), undefined);
 });
+
+test("the bounds follow the database and the takeover, and name both", () => {
+  const postgres = calculateBounds({ ...exampleIncident, conf: "db.backend=postgres" });
+  assert.equal(Math.round((postgres?.splitBrainMs ?? 0) / 100), 72);
+  assert.match(postgres?.assumptions ?? "", /Postgres.* 3 s, as for a node without channels/);
+  const slow = calculateBounds({ ...exampleIncident, takeover: "600" });
+  assert.equal(slow?.noLeaderMs, 690_500);
+  assert.match(slow?.assumptions ?? "", /in etcd, and a takeover of 600 s\.$/);
+});

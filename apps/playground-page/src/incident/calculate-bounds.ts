@@ -1,12 +1,13 @@
 import {
   computeTimings,
-  defaultProbe,
   defaultTakeover,
+  seconds,
+  type TimingSettings,
   timingOf,
   worstCaseOf,
 } from "@leaderlab/lnd-timing";
 import type { IncidentInput } from "./incident-input.ts";
-import { FieldError, readIncident, toElectionSettings } from "./incident-setup.ts";
+import { FieldError, readIncident, toTimingSettings } from "./incident-setup.ts";
 
 /** The upper bounds that `leaderlab timing` calculates, in milliseconds. Infinity means none. */
 export interface Bounds {
@@ -14,6 +15,8 @@ export interface Bounds {
   readonly noLeaderMs: number;
   /** How long split brain lasts if the leader is partitioned from etcd or paused. */
   readonly splitBrainMs: number;
+  /** What the bounds, and the runs, assume. */
+  readonly assumptions: string;
 }
 
 /** Calculates the bounds for a form's settings. Returns undefined if it is invalid, or has no standby. */
@@ -21,19 +24,22 @@ export function calculateBounds(formValues: IncidentInput): Bounds | undefined {
   try {
     const incident = readIncident(formValues);
     if (incident.nodes === 1) return undefined;
-    const settings = {
-      ...toElectionSettings(incident),
-      etcdLatencyMs: incident.etcdLatencyMs,
-      takeover: defaultTakeover,
-      // Neither bound depends on the probe.
-      probe: defaultProbe,
-    };
+    const settings = toTimingSettings(incident);
     return {
       noLeaderMs: timingOf(computeTimings(settings), "outageAfterCrash").maxMs,
       splitBrainMs: worstCaseOf(settings).overlapMs,
+      assumptions: describeAssumptions(settings),
     };
   } catch (error) {
     if (error instanceof FieldError) return undefined;
     throw error;
   }
+}
+
+function describeAssumptions({ takeover, database }: TimingSettings): string {
+  const data = database === "postgres" ? "a Postgres that stays reachable" : "lnd's data in etcd";
+  const text = `All figures assume ${data}, and a takeover of ${seconds(takeover.maxMs)}`;
+  return takeover.maxMs === defaultTakeover.maxMs
+    ? `${text}, as for a node without channels. Large nodes have taken 3 to 45 minutes, and “leaderlab drill” measures yours.`
+    : `${text}.`;
 }

@@ -57,7 +57,10 @@ export const failureModes = {
  * names.
  */
 export type IncidentInput = Readonly<
-  Record<"conf" | "probe" | "nodes" | "members" | "latency" | "broke" | "seconds" | "tries", string>
+  Record<
+    "conf" | "probe" | "nodes" | "members" | "latency" | "takeover" | "broke" | "seconds" | "tries",
+    string
+  >
 >;
 
 /** The form's initial values, which are lnd's defaults. */
@@ -77,6 +80,7 @@ export const exampleIncident: IncidentInput = {
   nodes: "3",
   members: "1",
   latency: "0",
+  takeover: "3",
   broke: "etcd",
   seconds: "45",
   tries: "24",

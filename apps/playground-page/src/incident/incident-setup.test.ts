@@ -6,7 +6,6 @@ import {
   type IncidentSetup,
   listDeviations,
   listSafetyChecks,
-  toFlags,
   validateIncident,
 } from "./incident-setup.ts";
 
@@ -21,6 +20,8 @@ const setup: IncidentSetup = {
   nodes: 3,
   members: 1,
   etcdLatencyMs: 0,
+  takeoverSeconds: 3,
+  database: "etcd",
   broke: "etcd",
   seconds: 45,
   tries: 24,
@@ -29,12 +30,8 @@ const setup: IncidentSetup = {
   probeNotes: [],
 };
 
-test("the example has lnd's defaults, which become the flags of its nodes", async () => {
+test("the example has lnd's defaults", async () => {
   assert.deepEqual(await read({}), setup);
-  assert.deepEqual(toFlags(setup), [
-    "--cluster.leader-session-ttl=90",
-    ...["interval=60s", "timeout=5s", "backoff=5s", "attempts=1"].map((one) => `--${check}.${one}`),
-  ]);
   assert.deepEqual(readIncidentLink("#cluster&nodes=2&colour=red"), {
     ...exampleIncident,
     nodes: "2",
@@ -195,9 +192,4 @@ test("YAML that the page cannot simulate is rejected, never run as a command", a
   ] as const) {
     await assert.rejects(read({ probe }), { field: "probe", message });
   }
-});
-
-test("an lnd.conf with Postgres is told where to get its own times", () => {
-  assert.match(listDeviations("db.backend=postgres")[0] ?? "", /in etcd, not.*leaderlab timing/);
-  assert.doesNotMatch(listDeviations("db.backend=bolt")[0] ?? "", /leaderlab timing/);
 });

@@ -1,11 +1,13 @@
 import { readLeaderSettings } from "@leaderlab/cluster/memory";
 import {
-  type ElectionSettings,
+  defaultProbe,
   explainBadCheck,
   type LndState,
   maxEtcdLatencyMs,
   type ProbeSettings,
   readConfLines,
+  type TimingSettings,
+  takeoverUpTo,
 } from "@leaderlab/lnd-timing";
 import { findPassingStates, usesUnknownProgram } from "../simulation/start-run.ts";
 import { exampleIncident, failureModes, type IncidentInput } from "./incident-input.ts";
@@ -39,6 +41,9 @@ export interface IncidentSetup {
   readonly members: number;
   /** The round trip to etcd, in milliseconds. */
   readonly etcdLatencyMs: number;
+  /** The time from a won election to SERVER_ACTIVE, with a nearby etcd. */
+  readonly takeoverSeconds: number;
+  readonly database: "etcd" | "postgres";
   readonly broke: keyof typeof failureModes;
   readonly seconds: number;
   /** The number of trials, each with its own conditions and seed. */
@@ -83,6 +88,7 @@ export function readIncident(formValues: IncidentInput) {
     nodes: count("nodes", 5),
     members: count("members", 5),
     etcdLatencyMs,
+    takeoverSeconds: count("takeover", 3600),
     seconds: count("seconds", 900),
     tries: count("tries", 60),
   };
@@ -92,7 +98,8 @@ export function readIncident(formValues: IncidentInput) {
     throw new FieldError("broke", "With one member, choose “etcd outage”.");
   }
   const broke = formValues.broke as IncidentSetup["broke"];
-  return { settings, ...sizes, broke };
+  const isPostgres = readOptions(formValues.conf).get("db.backend") === "postgres";
+  return { settings, ...sizes, database: isPostgres ? "postgres" : "etcd", broke } as const;
 }
 
 async function evaluateProbe(text: string) {
@@ -147,17 +154,16 @@ function isInRange(setting: Setting, value: number): boolean {
   return value >= settingSpecs[setting].min && value <= settingSpecs[setting].max;
 }
 
+const readOptions = (conf: string) =>
+  new Map(readConfLines(conf).lines.map(({ name, value }) => [name, value]));
+
 /** Lists where the simulated nodes differ from a valid lnd.conf. */
 export function listDeviations(conf: string): readonly string[] {
-  const values = new Map(readConfLines(conf).lines.map(({ name, value }) => [name, value]));
+  const values = readOptions(conf);
   const backend = values.get("db.backend") ?? "etcd";
   const notes: string[] = [];
-  if (backend !== "etcd") {
-    const hint = backend === "postgres" ? " For times with Postgres, run leaderlab timing." : "";
-    notes.push(
-      `Simulated with lnd's data in etcd, not ${backend}: your leader can still save invoices without etcd.${hint}`,
-    );
-  }
+  if (backend !== "etcd" && backend !== "postgres")
+    notes.push(`Simulated with lnd's data in etcd, because nodes cannot share ${backend}.`);
   if (/^(0|f)/i.test(values.get("cluster.enable-leader-election") ?? "false")) {
     notes.push(
       "Simulated with cluster.enable-leader-election=true, which this lnd.conf does not set.",
@@ -171,18 +177,20 @@ function formatLine(setting: Setting, value: number): string {
   return `${name}=${value}${unit}`;
 }
 
-/** Returns the settings as lnd flags. */
-export function toFlags({ settings }: IncidentSetup): string[] {
-  return settingNames.map((setting) => `--${formatLine(setting, settings[setting])}`);
-}
-
-/** Returns the settings in the form that the timing formulas take. */
-export function toElectionSettings({
-  settings,
-}: Pick<IncidentSetup, "settings">): ElectionSettings {
-  const { ttl, interval, timeout, backoff, attempts } = settings;
+/** Returns the settings in the form that `leaderlab timing` analyzes, with the default probe. */
+export function toTimingSettings(
+  setup: Pick<IncidentSetup, "settings" | "etcdLatencyMs" | "takeoverSeconds" | "database">,
+): TimingSettings {
+  const { ttl, interval, timeout, backoff, attempts } = setup.settings;
   const [intervalMs, timeoutMs, backoffMs] = [interval * 1000, timeout * 1000, backoff * 1000];
-  return { ttlSeconds: ttl, leaderCheck: { intervalMs, attempts, timeoutMs, backoffMs } };
+  return {
+    ttlSeconds: ttl,
+    leaderCheck: { intervalMs, attempts, timeoutMs, backoffMs },
+    probe: defaultProbe,
+    takeover: takeoverUpTo(setup.takeoverSeconds * 1000),
+    etcdLatencyMs: setup.etcdLatencyMs,
+    database: setup.database,
+  };
 }
 
 /** The setup that results from changing one line. */

@@ -1,18 +1,17 @@
-import { scenarioSchema } from "@leaderlab/cluster/scenarios";
 import {
   measureService,
   type TimelineEvent,
   timelineEventLine,
   timelineHeaderLine,
 } from "@leaderlab/cluster/state";
-import { formatRunFile, type SearchRun, WorstCaseSearch } from "@leaderlab/cluster/worst-case";
+import { formatRunFile, type SearchRun, searchSettings } from "@leaderlab/cluster/worst-case";
 import { Lanes } from "../view/lanes.ts";
 import type { Trial } from "./analysis-progress.ts";
 import { failureModes, type TrialLink } from "./incident-input.ts";
 import {
   candidateChanges,
   type IncidentSetup,
-  toFlags,
+  toTimingSettings,
   validateIncident,
 } from "./incident-setup.ts";
 import type { TrialTask } from "./trial-scheduler.ts";
@@ -83,28 +82,19 @@ async function repeatTrial({ formValues, phase, line }: TrialLink) {
 }
 
 /** Sets up a Kubernetes-like cluster: nodes restart when they exit, and clients use the ready nodes. */
-function createSearch(setup: IncidentSetup): WorstCaseSearch {
+function createSearch(setup: IncidentSetup) {
   const { begin, end } = failureModes[setup.broke];
-  const scenario = scenarioSchema.parse({
+  const incident = {
     scenario: "incident",
     title: describeIncident(setup),
     nodes: setup.nodes,
     ...(setup.members > 1 && { etcdMembers: setup.members }),
-    ttl: `${setup.settings.ttl}s`,
-    lnd: { "*": toFlags(setup) },
     supervised: true,
     probes: true,
-    steps: [
-      { await: { kind: "state", state: "SERVER_ACTIVE" } },
-      begin,
-      { after: `${setup.seconds}s`, ...end },
-    ],
-    expect: [],
-  });
-  return new WorstCaseSearch({
-    scenario,
-    etcdLatencyMs: setup.etcdLatencyMs,
-    abridgesStartup: true,
+    steps: [begin, { after: `${setup.seconds}s`, ...end }],
+  };
+  return searchSettings(toTimingSettings(setup), incident, {
+    takeoverEnd: "maxMs",
     probes: { readiness: (state) => setup.readyIn.includes(state), settings: setup.probeTiming },
   });
 }

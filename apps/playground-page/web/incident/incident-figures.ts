@@ -62,17 +62,17 @@ function drawFigure(comparison: Comparison, kind: HarmKind): readonly PageChild[
 }
 
 /** Draws the calculated bounds, which are known before the first run. */
-export function drawBounds({ noLeaderMs, splitBrainMs }: Bounds): PageChild {
+export function drawBounds({ noLeaderMs, splitBrainMs, assumptions }: Bounds): PageChild {
   const lasting = (ms: number) =>
     make("strong", {}, Number.isFinite(ms) ? `for up to ${formatDuration(ms)}` : "without a limit");
   return make(
     "p",
     { class: "incident-card", "data-part": "bounds" },
-    "Calculated from your settings, for a node without channels: after a crash, the cluster has no leader ",
+    "Calculated from your settings: after a crash, the cluster has no leader ",
     lasting(noLeaderMs),
     ". If the leader is partitioned or frozen, split brain can last ",
     lasting(splitBrainMs),
-    ".",
+    `. ${assumptions}`,
   );
 }
 
@@ -100,6 +100,7 @@ export function drawSuggestion(suggestion: Suggestion): readonly PageChild[] {
       make("ins", {}, `+ ${newLine}`),
     ),
     make("div", { class: "incident-tradeoff", "data-part": "tradeoff" }, ...verdict),
+    make("p", { "data-part": "limit" }, make("strong", {}, "Limit: "), `${suggestion.limit}.`),
     make(
       "p",
       { class: "quiet" },

@@ -44,6 +44,7 @@ export class IncidentForm {
       field("Incident", "select", { name: "broke" }, ...choices),
       field("Duration (seconds)", "input", { name: "seconds", inputmode: "numeric" }),
       field("Round trip to etcd (ms)", "input", { name: "latency", inputmode: "numeric" }),
+      field("Takeover (seconds)", "input", { name: "takeover", inputmode: "numeric" }),
       // The number of trials can only be changed through a link, so hide it while it has its
       // default.
       make(
@@ -68,18 +69,8 @@ export class IncidentForm {
   }
 
   get formValues(): IncidentInput {
-    const names = [
-      "conf",
-      "probe",
-      "nodes",
-      "members",
-      "latency",
-      "broke",
-      "seconds",
-      "tries",
-    ] satisfies Field[];
     return Object.fromEntries(
-      names.map((name) => [name, this.#input(name).value]),
+      Object.keys(exampleIncident).map((name) => [name, this.#input(name).value]),
     ) as IncidentInput;
   }
 

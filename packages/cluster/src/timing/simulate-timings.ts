@@ -1,19 +1,16 @@
 import {
   computeTimings,
-  electionOptions,
-  grantedTtlMs,
-  kdfTimeFor,
-  lndCosts,
   longestShutdownMs,
   type TimingName,
   type TimingSettings,
   takeoverRange,
   timingOf,
 } from "@leaderlab/lnd-timing";
-import { type ScenarioStep, scenarioSchema } from "../scenarios/scenario.ts";
+import type { ScenarioStep } from "../scenarios/scenario.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { toSpan } from "./incident-steps.ts";
-import { type SearchRun, WorstCaseSearch } from "./worst-case-search.ts";
+import { searchSettings } from "./search-settings.ts";
+import type { SearchRun } from "./worst-case-search.ts";
 
 /** The names of the timings that are simulated, in display order. */
 export const simulatedTimings = [
@@ -195,31 +192,9 @@ export async function searchTimings(
 }
 
 function createSearch(id: string, incident: TimedIncident, settings: TimingSettings) {
-  const { takeover, etcdLatencyMs = 0 } = settings;
-  const kdfMs = kdfTimeFor(settings, incident.takeover);
-  const flags = [
-    ...Object.entries(electionOptions(settings)).filter(([name]) =>
-      name.startsWith("healthcheck."),
-    ),
-    ...(kdfMs === lndCosts.kdfMs ? [] : [["sim.kdf-time", toSpan(kdfMs)]]),
-  ];
-  const scenario = scenarioSchema.parse({
-    scenario: id,
-    title: incident.title,
-    nodes: incident.nodes,
-    ttl: toSpan(grantedTtlMs(settings)),
-    ...(settings.database === "postgres" && { database: "postgres" }),
-    lnd: { "*": flags.map(([name, value]) => `--${name}=${value}`) },
-    steps: [{ await: { kind: "state", state: "SERVER_ACTIVE" } }, ...incident.steps(settings)],
-    expect: [],
-  });
-  return new WorstCaseSearch({
-    scenario,
-    etcdLatencyMs,
-    takeover,
-    triesInvoices: false,
-    abridgesStartup: true,
-  });
+  const { title, nodes, takeover } = incident;
+  const scenario = { scenario: id, title, nodes, steps: incident.steps(settings) };
+  return searchSettings(settings, scenario, { takeoverEnd: takeover, triesInvoices: false });
 }
 
 /**

@@ -290,7 +290,8 @@ export class WorstCaseSearch {
   #withSteps(leader: RunPlan["leader"], steps: readonly ScenarioStep[]): Scenario {
     const { scenario } = this.#options;
     const extraMs = takeoverRange(this.#settings).maxMs - defaultTakeover.maxMs;
-    const within = toSpan(awaitMs + 2 * extraMs);
+    // The first start, which creates the wallet, lasts up to three takeovers.
+    const within = toSpan(awaitMs + 3 * extraMs);
     return {
       ...scenario,
       version: 2,

@@ -87,7 +87,11 @@ export async function lintProbes(
       ...sameIdFindings(nodes),
     ],
     judged: lintedProbes.length + lintedNodes.length,
-    notices: [...notices, ...items.flatMap((item) => item.notices), ...notePostgres(nodes)],
+    notices: [
+      ...notices,
+      ...items.flatMap((item) => item.notices),
+      ...notePostgres(nodes, etcdLatencyMs),
+    ],
     unjudged: [...unjudged, ...items.flatMap((item) => item.unjudged)],
     tables: applyStartupGate(
       containers,

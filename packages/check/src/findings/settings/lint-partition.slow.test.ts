@@ -27,19 +27,21 @@ test("a distant etcd delays the successor, and can fail every check", async () =
   assert.match((await findRule("TIME001", lines, 200))?.message ?? "", /at least 210ms/);
 });
 
-test("the figure is not claimed for a node whose data is in Postgres", async () => {
-  assert.equal(await findRule("TIME004", ["db.backend=postgres"]), undefined);
+test("with Postgres, the leader exits sooner, because only its resignation hangs", async () => {
+  const { message } = (await findRule("TIME004", ["db.backend=postgres"])) ?? assert.fail();
+  assert.ok(readSeconds(message) > 3 && readSeconds(message) < 8, message);
 });
 
-test("a file with Postgres is told that the times are for etcd, and where to get its own", async () => {
-  const listNotices = async (backend: string) => {
+test("a file with Postgres and a distant etcd is told that rollouts are timed for etcd", async () => {
+  const listNotices = async (backend: string, etcdLatencyMs: number) => {
     const text = `cluster.enable-leader-election=true\ncluster.id=a\ndb.backend=${backend}\n`;
-    const { notices } = await judgeFile({ file: "lnd.conf", text }, { contract: "serving" });
+    const settings = { contract: "serving", etcdLatencyMs } as const;
+    const { notices } = await judgeFile({ file: "lnd.conf", text }, settings);
     return notices.map(({ position, message }) => `${position?.line}: ${message}`);
   };
-  assert.deepEqual(await listNotices("etcd"), []);
+  assert.deepEqual([await listNotices("etcd", 20), await listNotices("postgres", 0)], [[], []]);
   assert.match(
-    (await listNotices("postgres")).join(),
+    (await listNotices("postgres", 20)).join(),
     /^3: .*Postgres.* in etcd.*leaderlab timing/,
   );
 });

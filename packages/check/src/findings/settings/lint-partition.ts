@@ -1,5 +1,6 @@
 import {
   computeTimings,
+  explainAdviceLimit,
   listCosts,
   seconds,
   type TimingSettings,
@@ -29,34 +30,38 @@ export async function lintPartitions(
   return [];
 }
 
-/** Returns one notice if a node with an election keeps its data in Postgres, which `check` does not simulate. */
-export function notePostgres(nodes: readonly LndSettings[]): readonly Notice[] {
+/**
+ * Returns one notice if a node keeps its data in Postgres and etcd is far away. Rollouts are
+ * simulated with the data in etcd, which makes a takeover slower only then.
+ */
+export function notePostgres(nodes: readonly LndSettings[], etcdLatencyMs = 0): readonly Notice[] {
+  if (etcdLatencyMs === 0) return [];
   const entry = nodes
     .filter(({ entries }) => enablesElection(entries))
     .map(({ entries }) => findLastEntry(entries, "db.backend"))
     .find((backend) => backend?.value === "postgres");
   const message =
-    "failover times and split brain with Postgres, because check simulates lnd's data in etcd: run leaderlab timing for those";
+    "rollout times with Postgres and a distant etcd, because check simulates rollouts with lnd's data in etcd: run leaderlab timing for the time of a failover";
   return entry === undefined ? [] : [{ message, position: entry.position }];
 }
 
-/**
- * Returns a note if the search for the worst case finds split brain during a partition. This rule
- * simulates lnd's data in etcd, so a node with another database gets no note.
- */
+/** Returns a note if the search for the worst case finds split brain during a partition. */
 async function lintPartition(
   settings: LndSettings,
   etcdLatencyMs: number | undefined,
 ): Promise<readonly Finding[]> {
   const sound = readSoundTimings(settings, etcdLatencyMs);
   const backend = findLastEntry(settings.entries, "db.backend")?.value ?? "etcd";
-  if (sound === undefined || backend !== "etcd" || !canOverlap(sound.timings)) return [];
-  const { timings, anchor } = sound;
+  if (sound === undefined || (backend !== "etcd" && backend !== "postgres")) return [];
+  const timings: TimingSettings = { ...sound.timings, database: backend };
+  if (!canOverlap(timings)) return [];
   const overlapMs = await searchPartition(timings);
   if (overlapMs === 0) return [];
   const message = `in the worst simulated partition from etcd, the leader keeps serving next to its successor for ${seconds(Math.round(overlapMs / 100) * 100)}`;
   return [
-    settingFinding(settings.subject, "TIME004", message, anchor, { advice: adviseTtl(timings) }),
+    settingFinding(settings.subject, "TIME004", message, sound.anchor, {
+      advice: adviseTtl(timings),
+    }),
   ];
 }
 
@@ -69,7 +74,7 @@ function adviseTtl(current: TimingSettings): string | undefined {
   for (let ttlSeconds = current.ttlSeconds + 1; ttlSeconds <= maxTtlSeconds; ttlSeconds++) {
     const changed = { ...current, ttlSeconds };
     if (canOverlap(changed)) continue;
-    return `To rule it out in a partition, though not after a pause, set cluster.leader-session-ttl=${ttlSeconds}. The cost: ${listCosts(current, changed).join("; ")}.`;
+    return `To rule it out in a partition, though not after a pause, set cluster.leader-session-ttl=${ttlSeconds}. The cost: ${listCosts(current, changed).join("; ")}. The limit: ${explainAdviceLimit(changed)}.`;
   }
   return undefined;
 }

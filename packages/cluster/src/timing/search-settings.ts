@@ -1,0 +1,55 @@
+import {
+  electionOptions,
+  grantedTtlMs,
+  kdfTimeFor,
+  lndCosts,
+  type TimingSettings,
+} from "@leaderlab/lnd-timing";
+import { type Scenario, type ScenarioStep, scenarioSchema } from "../scenarios/scenario.ts";
+import { toSpan } from "./incident-steps.ts";
+import { type SearchOptions, WorstCaseSearch } from "./worst-case-search.ts";
+
+/** An incident whose steps begin once a leader serves. */
+type IncidentScenario = Pick<Scenario, "scenario" | "title" | "nodes"> &
+  Partial<Pick<Scenario, "etcdMembers" | "supervised" | "probes">> & {
+    readonly steps: readonly ScenarioStep[];
+  };
+
+interface Options extends Pick<SearchOptions, "probes" | "triesInvoices"> {
+  /** Whether the nodes take over in the shortest or the longest time of `settings.takeover`. */
+  readonly takeoverEnd: "minMs" | "maxMs";
+}
+
+/**
+ * Returns the search for an incident's worst run on nodes with these settings. `timing`, `check`
+ * and the page all start here, so that they simulate the same nodes for one lnd.conf.
+ */
+export function searchSettings(
+  settings: TimingSettings,
+  incident: IncidentScenario,
+  { takeoverEnd, ...options }: Options,
+): WorstCaseSearch {
+  const { takeover, etcdLatencyMs = 0 } = settings;
+  const kdfMs = kdfTimeFor(settings, takeoverEnd);
+  const flags = [
+    ...Object.entries(electionOptions(settings)).filter(([name]) =>
+      name.startsWith("healthcheck."),
+    ),
+    ...(kdfMs === lndCosts.kdfMs ? [] : [["sim.kdf-time", toSpan(kdfMs)]]),
+  ];
+  const scenario = scenarioSchema.parse({
+    ...incident,
+    ttl: toSpan(grantedTtlMs(settings)),
+    ...(settings.database === "postgres" && { database: "postgres" }),
+    lnd: { "*": flags.map(([name, value]) => `--${name}=${value}`) },
+    steps: [{ await: { kind: "state", state: "SERVER_ACTIVE" } }, ...incident.steps],
+    expect: [],
+  });
+  return new WorstCaseSearch({
+    scenario,
+    etcdLatencyMs,
+    takeover,
+    abridgesStartup: true,
+    ...options,
+  });
+}
