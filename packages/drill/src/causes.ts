@@ -13,15 +13,18 @@ export const causes = {
     repair:
       "Stop all but one of them now. Restart any standby that was frozen or cut off from etcd.",
   },
-  passedOver: {
-    likelyCause:
-      "It is not in the election: it cannot reach etcd, or has lost its lease. Such a node says WAITING_TO_START too.",
-    repair: "Check its db.etcd settings and its route to etcd, then restart it.",
+  noLeader: {
+    likelyCause: "The leader is a node that no --node names, or no node reaches etcd.",
+    repair: "Name every node, and check etcd.",
   },
   noElection: {
     likelyCause:
-      "No standby is in the election, etcd is unavailable, or the old leader's lease outlasts --timeout.",
-    repair: "Start the old leader again. Then check etcd, each standby's route to it, and the TTL.",
+      "No standby is in the election, the old leader's lease outlasts --timeout, or the successor hangs while it opens its database.",
+    repair: "Read each standby's log. Check its route to etcd and to its database, and the TTL.",
+  },
+  standbyStopped: {
+    likelyCause: "It was elected and could not open its database, or --stop acts on it too.",
+    repair: "Read its log, and make --stop act on $LEADER alone.",
   },
   locked: {
     likelyCause: "It has no wallet-unlock-password-file. It holds the leadership meanwhile.",
@@ -33,7 +36,7 @@ export const causes = {
   },
   crashed: {
     likelyCause: "It cannot start with its settings, wallet password, database or chain backend.",
-    repair: "Read its log, and start the old leader again.",
+    repair: "Read its log, and make sure that another node runs.",
   },
   ownDatabase: {
     likelyCause: "It has another database, or an outdated copy of it.",
@@ -58,6 +61,13 @@ export const causes = {
       "Each node has generated its own certificate, or it lacks the name that clients dial.",
     repair:
       "Give every node the same tls.cert and tls.key, with that name in tlsextradomain. If clients trust several certificates, put all in --cert.",
+  },
+  bufferedStream: {
+    likelyCause: "The proxy buffers responses.",
+    repair: "Pass streams through. In nginx, set `proxy_buffering off`.",
+  },
+  refusedStream: {
+    repair: "Check that the proxy passes SubscribeState on, and check its timeouts.",
   },
   hangingStream: {
     likelyCause:
@@ -91,12 +101,26 @@ export function explainRouting(client: Monitor, sample = client.latest) {
 }
 
 /** Explains why a node does not answer. */
-export function explainAbsence(node: Monitor) {
+export function explainAbsence(node: Monitor, sample = node.latest) {
+  if (sample?.error === "ENOTFOUND") {
+    return {
+      likelyCause: `${node.endpoint.host} does not resolve. On Kubernetes, a pod that is not ready has no DNS name by default.`,
+      repair: "Correct --node, or set publishNotReadyAddresses on the headless Service.",
+    };
+  }
   return {
     likelyCause: withHint(
       `Nothing has started it, or it is not at ${node.endpoint.address}.`,
       node,
     ),
     repair: `Start ${node.name}. A drill needs a supervisor that restarts a node, or --restore.`,
+  };
+}
+
+/** Explains why standbys were not elected in their turn. */
+export function explainPassedOver(names: string) {
+  return {
+    likelyCause: `The election does not include ${names}. A node that cannot reach etcd, or has lost its lease, says WAITING_TO_START too.`,
+    repair: `On ${names}, check the db.etcd settings and the route to etcd, and restart lnd.`,
   };
 }

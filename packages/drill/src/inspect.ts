@@ -1,16 +1,11 @@
 /** Checks a deployment at rest: before the first failover, and after each. */
-import { causes, explainAbsence, explainRouting } from "./causes.ts";
+import { causes } from "./causes.ts";
 import { CallError, type Endpoint } from "./endpoints/endpoint.ts";
-import { DrillEnd } from "./model.ts";
-import { describeError, isServing, isStandby, Monitor } from "./monitor.ts";
+import { DrillEnd, fail } from "./model.ts";
+import { describeError, Monitor } from "./monitor.ts";
 import type { Observer } from "./observer.ts";
+import { checkClients, findLeader, watch } from "./steady-state.ts";
 import { findLostData, readWalletData, type WalletData } from "./wallet-data.ts";
-
-/** How long a deployment must be steady. */
-export const inspectionMs = 5000;
-/** Each address must have answered, or failed, this often. */
-const minSamples = 15;
-const maxInspectionMs = 30_000;
 
 /** What a leader says about itself. */
 interface Identity {
@@ -29,50 +24,19 @@ export interface Inspection extends Identity {
 
 /** Throws a DrillEnd unless one node serves, the others wait, and clients reach only that one. */
 export async function inspect(observer: Observer, previous?: Inspection): Promise<Inspection> {
-  const { all, options } = observer;
-  options.onProgress("Checking the nodes and the route to them");
-  for (const monitor of all) monitor.clear();
-  await options.clock.sleep(inspectionMs, options.signal);
-  const hasEnough = () => all.every(({ samples }) => samples.length >= minSamples);
-  await observer.waitFor(hasEnough, maxInspectionMs, options.signal);
+  observer.options.onProgress("Checking the nodes and the route to them");
+  await watch(observer);
   const leader = findLeader(observer);
   await checkRestPorts(observer);
   checkCertificates(observer, leader);
   checkClients(observer, leader);
-  const fingerprint = leader.latest?.certificate?.fingerprint;
+  const fingerprint = leader.samples.find(({ certificate }) => certificate)?.certificate
+    ?.fingerprint;
   const { identity, data } = await readLeader(observer, leader, previous);
   checkConfig(leader, identity);
   if (observer.nodes.length > 0) await checkClientsReach(observer, leader, identity);
   return { leader, fingerprint, data, ...identity };
 }
-
-/** Without nodes, the leader is whatever the clients reach. */
-function findLeader({ nodes, clients }: Observer): Monitor {
-  if (nodes.length === 0) return clients[0] as Monitor;
-  const fail = (message: string, advice: object) =>
-    new DrillEnd("fail", { check: "nodes", message, ...advice });
-  const leaders = nodes.filter(({ samples }) => samples.some(isServing));
-  if (leaders.filter(({ latest }) => latest && isServing(latest)).length > 1)
-    throw fail(`${listNames(leaders)} serve at the same time`, causes.twoLeaders);
-  const [leader] = leaders;
-  for (const node of nodes) {
-    const isExpected = node === leader ? isServing : isStandby;
-    const wrong = node.samples.findLast((sample) => !isExpected(sample));
-    if (wrong === undefined && node.samples.length > 0) continue;
-    if (wrong?.state === undefined) throw fail(node.describe(wrong), explainAbsence(node));
-    const advice = wrong.state === "LOCKED" ? causes.locked : causes.slowTakeover;
-    if (leader === undefined || leader === node) throw fail(node.describe(wrong), advice);
-    throw fail(`${node.describe(wrong)} while ${leader.name} serves`, causes.twoLeaders);
-  }
-  if (leader !== undefined) return leader;
-  throw fail("every node is WAITING_TO_START", {
-    likelyCause: "The leader is a node that no --node names, or no node reaches etcd.",
-    repair: "Name every node, and check etcd.",
-  });
-}
-
-export const listNames = (monitors: readonly Monitor[]): string =>
-  new Intl.ListFormat("en-GB").format(monitors.map(({ name }) => name));
 
 async function checkRestPorts({ deployment, options }: Observer): Promise<void> {
   for (const { name, rest } of deployment.nodes) {
@@ -90,7 +54,8 @@ async function checkRestPorts({ deployment, options }: Observer): Promise<void> 
 
 /** Where TLS passes through the proxy, clients will be shown each node's certificate in turn. */
 function checkCertificates({ nodes, clients }: Observer, leader: Monitor): void {
-  const getCertificate = ({ latest }: Monitor) => latest?.certificate;
+  const getCertificate = ({ samples }: Monitor) =>
+    samples.findLast(({ certificate }) => certificate)?.certificate;
   const hosts = clients.map(({ endpoint }) => endpoint.host);
   const isTrusted = (node: Monitor) =>
     [node.endpoint.host, ...hosts].some((host) => getCertificate(node)?.verify(host) === undefined);
@@ -113,21 +78,6 @@ function checkCertificates({ nodes, clients }: Observer, leader: Monitor): void 
   }
 }
 
-function checkClients({ clients, nodes }: Observer, leader: Monitor): void {
-  for (const client of clients) {
-    const wrong = client.samples.filter((sample) => !isServing(sample));
-    if (wrong.length === 0 && client.samples.length > 0) continue;
-    const share = `in ${wrong.length} of ${client.samples.length} requests`;
-    const context = nodes.length === 0 ? "" : `, while ${leader.name} serves`;
-    const message = `${client.describe(wrong.at(-1))} ${share}${context}`;
-    throw new DrillEnd("fail", {
-      check: "routing",
-      message,
-      ...explainRouting(client, wrong.at(-1)),
-    });
-  }
-}
-
 async function identify(observer: Observer, endpoint: Endpoint): Promise<Identity> {
   const { identity_pubkey, chains } = await observer.read(endpoint, "GetInfo", {});
   const debugInfo = await observer.read(endpoint, "GetDebugInfo", {}).then(
@@ -139,29 +89,28 @@ async function identify(observer: Observer, endpoint: Endpoint): Promise<Identit
 
 /** Reads the leader's identity and data, and compares them with those of the previous leader. */
 async function readLeader(observer: Observer, { name, endpoint }: Monitor, previous?: Inspection) {
-  const fail = (message: string) =>
-    new DrillEnd("fail", { check: "data", message, ...causes.ownDatabase });
+  const differs = (message: string) => fail("data", `${name} ${message}`, causes.ownDatabase);
   try {
     const identity = await identify(observer, endpoint);
     if (previous !== undefined && identity.publicKey !== previous.publicKey)
-      throw fail(`${name} has another public key than ${previous.leader.name}`);
+      throw differs(`has a different public key from ${previous.leader.name}`);
     const lost = previous && (await findLostData(observer, endpoint, previous.data));
-    if (lost)
-      throw fail(`${name} lacks ${lost} that ${previous.leader.name} had, or their settlement`);
-    return { identity, data: await readWalletData(observer, endpoint) };
+    if (lost) throw differs(`lacks what ${previous.leader.name} had stored: ${lost}`);
+    return { identity, data: await readWalletData(observer, endpoint, identity.config) };
   } catch (error) {
+    observer.options.signal.throwIfAborted();
     if (error instanceof DrillEnd) throw error;
     const reason = describeError(error);
-    if (
-      previous !== undefined &&
-      error instanceof CallError &&
-      /macaroon|signature|root key/.test(reason)
-    )
-      throw fail(`${name} rejects the macaroon that ${previous.leader.name} accepted: ${reason}`);
+    const isRejected =
+      error instanceof CallError && /macaroon|signature|root key|permission/.test(reason);
+    if (previous !== undefined && isRejected)
+      throw differs(`rejects the macaroon that ${previous.leader.name} accepted: ${reason}`);
     throw new DrillEnd(previous === undefined ? "inconclusive" : "fail", {
-      check: "macaroon",
+      check: isRejected ? "macaroon" : "data",
       message: `a call to ${endpoint.address} failed: ${reason}`,
-      repair: "Pass this cluster's readonly.macaroon as --macaroon, and read the node's log.",
+      repair: isRejected
+        ? "Pass this cluster's readonly.macaroon as --macaroon."
+        : "Read that node's log, and check its database.",
     });
   }
 }
@@ -194,8 +143,9 @@ async function checkClientsReach(observer: Observer, leader: Monitor, expected: 
         repair: "Check the proxy's headers and its addresses.",
       });
     });
-    if (getId(actual) === undefined) observer.notTested.add(`which serving node ${name} reach`);
-    const isOtherNode = getId(actual) !== undefined && getId(actual) !== getId(expected);
+    const hasIds = getId(actual) !== undefined && getId(expected) !== undefined;
+    if (!hasIds) observer.notTested.add(`which serving node ${name} reach`);
+    const isOtherNode = hasIds && getId(actual) !== getId(expected);
     if (actual.publicKey === expected.publicKey && !isOtherNode) continue;
     const message = `${name} reach a serving node that is not ${leader.name}`;
     throw new DrillEnd("fail", { check: "routing", message, ...causes.otherLeader });

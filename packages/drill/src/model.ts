@@ -79,3 +79,10 @@ export class DrillEnd extends Error {
     this.finding = { ...finding, status };
   }
 }
+
+/** Returns the error for a failure that was observed. */
+export const fail = (
+  check: string,
+  message: string,
+  advice: Pick<Finding, "likelyCause" | "repair">,
+) => new DrillEnd("fail", { check, message, ...advice });

@@ -36,7 +36,8 @@ export class Monitor {
   samples: Sample[] = [];
   readonly #clock: Clock;
   readonly #isClient: boolean;
-  #clearedMs = 0;
+  /** When each probe that is under way was sent. */
+  readonly #pending = new Set<{ readonly sentMs: number }>();
 
   /** Without a node's name, the endpoint is one of the clients', which reject an untrusted certificate. */
   constructor(endpoint: Endpoint, clock: Clock, node?: string) {
@@ -58,7 +59,12 @@ export class Monitor {
   /** Forgets all samples, and those still under way. This bounds memory by the length of a round. */
   clear(): void {
     this.samples = [];
-    this.#clearedMs = this.#clock.now();
+    this.#pending.clear();
+  }
+
+  /** Whether every probe that was sent before `untilMs` has been answered or has failed. */
+  hasCompleted(untilMs: number): boolean {
+    return [...this.#pending].every(({ sentMs }) => sentMs >= untilMs);
   }
 
   /** Describes a sample, such as `lnd-2 is LOCKED` or `REST clients get ECONNRESET`. */
@@ -70,8 +76,10 @@ export class Monitor {
 
   async run(random: Random, signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
+      const entry = { sentMs: this.#clock.now() };
+      this.#pending.add(entry);
       void this.probe(signal).then((sample) => {
-        if (signal.aborted || sample.sentMs < this.#clearedMs) return;
+        if (!this.#pending.delete(entry) || signal.aborted) return;
         const index = this.samples.findLastIndex(({ sentMs }) => sentMs <= sample.sentMs);
         this.samples.splice(index + 1, 0, sample);
       });
@@ -98,3 +106,6 @@ export class Monitor {
     return { sentMs, receivedMs: this.#clock.now(), ...outcome };
   }
 }
+
+export const listNames = (monitors: readonly Monitor[]): string =>
+  new Intl.ListFormat("en-GB").format(monitors.map(({ name }) => name));

@@ -1,26 +1,12 @@
 /** Derives the facts of one round from its samples, which begin just before the stop. */
 import { formatSeconds } from "@leaderlab/clock";
-import type { Failover, Finding } from "./model.ts";
-import { isServing, isStandby, type Monitor, type Sample } from "./monitor.ts";
+import { causes } from "./causes.ts";
+import { findElection } from "./election.ts";
+import { type Failover, type Finding, fail } from "./model.ts";
+import { isServing, isStandby, type Monitor } from "./monitor.ts";
 
-/** One lost probe does not mean that a node is down, but this many in a row do. */
-const failureThreshold = 3;
-
-export function isDown({ samples }: Monitor): boolean {
-  const latest = samples.slice(-failureThreshold);
-  return latest.length === failureThreshold && latest.every(({ state }) => state === undefined);
-}
-
-/**
- * Returns the first sample that shows a node elected in this round. The old leader counts only
- * after a restart, because a frozen one still says SERVER_ACTIVE when it resumes.
- */
-export function findElection({ samples }: Monitor, isOldLeader = false): Sample | undefined {
-  const hasRestarted = (sample: Sample) => sample.state !== undefined && !isServing(sample);
-  const start = isOldLeader ? samples.findIndex(hasRestarted) : 0;
-  if (start < 0) return undefined;
-  return samples.find((sample, index) => index >= start && sample.state && !isStandby(sample));
-}
+/** How long a proxy may take to notice that the node it routes to has become a standby. */
+const maxMisroutingMs = 10_000;
 
 /** Returns undefined until the successor serves, and every client has been answered since. */
 export function measureFailover(
@@ -48,6 +34,23 @@ export function measureFailover(
   return { from: leader.name, to: successor.name, downtimeMs, electionMs, takeoverMs, routingMs };
 }
 
+/** Returns a client's samples since it first reached the successor. */
+function listAfterRecovery(client: Monitor, successor: Monitor) {
+  const activeMs = successor.samples.find(isServing)?.receivedMs ?? Number.POSITIVE_INFINITY;
+  const answer = client.since(activeMs).find(isServing);
+  return answer === undefined ? [] : client.since(answer.receivedMs);
+}
+
+/** Throws a DrillEnd if a standby goes on answering clients after they have reached the successor. */
+export function checkMisrouting(successor: Monitor, clients: readonly Monitor[]): void {
+  for (const client of clients) {
+    const answers = listAfterRecovery(client, successor).filter(isStandby);
+    if ((answers.at(-1)?.sentMs ?? 0) - (answers[0]?.sentMs ?? 0) < maxMisroutingMs) continue;
+    const message = `a standby has answered ${client.name} for ${formatSeconds(maxMisroutingMs)}, while ${successor.name} serves`;
+    throw fail("routing", message, causes.standbyGetsTraffic);
+  }
+}
+
 /** Lists what went wrong for a while, and has ended. */
 export function listWarnings(
   leader: Monitor,
@@ -59,28 +62,23 @@ export function listWarnings(
     warnings.push({ check, status: "warning", message });
   const activeMs = successor.samples.find(isServing)?.receivedMs ?? 0;
   const overlap = leader.since(activeMs).filter(isServing);
-  const [first, last] = [overlap[0], overlap.at(-1)];
-  if (first !== undefined && last !== undefined) {
-    const durationMs = last.receivedMs - first.receivedMs;
+  if (overlap.length > 0) {
+    const durationMs = (overlap.at(-1)?.receivedMs ?? 0) - (overlap[0]?.receivedMs ?? 0);
+    const duration = formatSeconds(Math.max(100, durationMs), 1);
     warn(
       "splitBrain",
-      `split brain: ${leader.name} served beside ${successor.name} for ${formatSeconds(Math.max(100, durationMs), 1)}`,
+      `split brain: ${leader.name} and ${successor.name} both served for ${duration}`,
     );
   }
   for (const client of clients) {
-    const standbyCount = client.samples.filter(isStandby).length;
-    if (standbyCount > 0)
-      warn(
-        "routing",
-        `a standby answered ${standbyCount} of the requests of ${client.name} during the failover`,
-      );
-    const { receivedMs = 0 } = client.since(activeMs).find(isServing) ?? {};
-    const failed = client.since(receivedMs).filter(({ state }) => state === undefined);
+    const count = ({ length }: readonly unknown[]) =>
+      `${length} ${client.endpoint.protocol} request${length === 1 ? "" : "s"}`;
+    const answers = client.samples.filter(isStandby);
+    if (answers.length > 0)
+      warn("routing", `a standby answered ${count(answers)} during the failover`);
+    const failed = listAfterRecovery(client, successor).filter(({ state }) => state === undefined);
     if (failed.length > 0)
-      warn(
-        "routing",
-        `${failed.length} of the requests of ${client.name} failed after they had reached ${successor.name}`,
-      );
+      warn("routing", `${count(failed)} failed after clients had reached ${successor.name}`);
   }
   return warnings;
 }

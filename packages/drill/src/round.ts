@@ -1,52 +1,63 @@
-import { formatSeconds, withTimeout } from "@leaderlab/clock";
+import { formatSeconds, TimeoutError, withTimeout } from "@leaderlab/clock";
 import { causes, explainAbsence, explainRouting } from "./causes.ts";
-import { listNames } from "./inspect.ts";
-import { type Command, DrillEnd, type Failover } from "./model.ts";
-import { describeError, isServing, isStandby, type Monitor, type Sample } from "./monitor.ts";
+import { findSuccessor, isDown } from "./election.ts";
+import { DrillEnd, type Failover, fail } from "./model.ts";
+import {
+  describeError,
+  isServing,
+  isStandby,
+  listNames,
+  type Monitor,
+  type Sample,
+} from "./monitor.ts";
 import type { Observer } from "./observer.ts";
-import { findElection, isDown, listWarnings, measureFailover } from "./read-samples.ts";
+import { checkMisrouting, listWarnings, measureFailover } from "./read-samples.ts";
+import { RoundCommands } from "./round-commands.ts";
+import { checkClients, findLeader } from "./steady-state.ts";
 
-/** How long the leader may go on serving after the stop command has exited. */
-const maxStopDelayMs = 30_000;
+/** How long the leader is watched after the stop command has failed. */
+const failedStopMs = 10_000;
+/** How long a stream must have been open before the stop, so that its end means something. */
+const streamAgeMs = 1000;
 /** How long a stream may stay open after clients have reached the new leader. */
 const streamGraceMs = 15_000;
 /** How long clients must get only the leader's answers before a round is over. */
 const settleMs = 3000;
 
-const fail = (check: string, message: string, advice: object) =>
-  new DrillEnd("fail", { check, message, ...advice });
-
 /** Stops the leader, and follows the deployment until that node is a standby again. */
 export class Round {
+  readonly commands: RoundCommands;
   readonly #observer: Observer;
   readonly #leader: Monitor;
-  /** The standbys that have waited longest. The election is a queue, so one of them is next. */
   readonly #candidates: readonly Monitor[];
-  readonly #commands = new AbortController();
   readonly #streams = new AbortController();
-  #stopCommand: Promise<void> | undefined;
-  #stopResult: { readonly exitedMs: number; readonly failure: string | undefined } | undefined;
-  #restoreCommand: Promise<void> | undefined;
 
+  /** `candidates` are the standbys whose turn it is. */
   constructor(observer: Observer, leader: Monitor, candidates: readonly Monitor[]) {
+    this.commands = new RoundCommands(observer, leader.name);
     this.#observer = observer;
     this.#leader = leader;
     this.#candidates = candidates;
   }
 
-  /** Throws a DrillEnd if the failover does not work. Call `cleanUp` afterwards in any case. */
-  async run(stop: Command): Promise<Failover> {
-    const { options, clients, all } = this.#observer;
+  /** Throws a DrillEnd if the failover does not work. The caller must then call `commands.restore`. */
+  async run(): Promise<Failover> {
+    try {
+      return await this.#failOver(await this.#openStreams());
+    } finally {
+      this.#streams.abort();
+    }
+  }
+
+  async #failOver(openStreams: ReadonlySet<Monitor>): Promise<Failover> {
+    const { options, clients, all, notTested } = this.#observer;
     const { clock, timeoutMs, onProgress, onFinding } = options;
-    const openStreams = await this.#openStreams();
-    // The command may find the leader by itself, and must not run after an interruption.
+    // Something may have broken since the inspection.
+    checkClients(this.#observer, findLeader(this.#observer));
     options.signal.throwIfAborted();
     const startMs = clock.now();
     for (const monitor of all) monitor.samples = monitor.samples.slice(-1);
-    onProgress(`Stopping ${this.#leader.name}`);
-    this.#stopCommand = stop(this.#leader.name, this.#commands.signal).then((failure) => {
-      this.#stopResult = { exitedMs: clock.now(), failure };
-    });
+    this.commands.stop();
     await this.#awaitStop();
     const remainingMs = () => startMs + timeoutMs - clock.now();
     const successor = await this.#awaitTakeover(remainingMs);
@@ -56,65 +67,65 @@ export class Round {
     if (failover === undefined)
       throw this.#explainOutage(successor, successor.samples.find(isServing)?.sentMs);
     onFinding({ check: "failover", status: "pass", message: describeFailover(failover) });
-    onProgress(`Waiting for the streams to ${this.#leader.name} to end`);
+    if (openStreams.size > 0) onProgress(`Waiting for the streams to ${this.#leader.name} to end`);
     if (!(await this.#waitFor(() => openStreams.size === 0, streamGraceMs))) {
       const message = `${listNames([...openStreams])} still have a silent stream to ${this.#leader.name}, ${formatSeconds(streamGraceMs)} after the failover`;
       throw fail("streams", message, causes.hangingStream);
     }
     await this.#awaitReturn(successor);
+    // A process that exits closes its own streams, whatever the proxy does.
+    if (!this.#leader.samples.some(({ error }) => error === "timeout"))
+      notTested.add("a frozen leader");
     for (const warning of listWarnings(this.#leader, successor, clients)) onFinding(warning);
     return failover;
-  }
-
-  /** Closes the streams, ends the stop command, and restores the node unless that was done. */
-  async cleanUp(): Promise<void> {
-    this.#streams.abort();
-    if (this.#stopCommand === undefined) return;
-    this.#commands.abort();
-    await this.#stopCommand;
-    await this.#restore();
   }
 
   /** Opens a stream at each client address. Returns a set that each leaves when its stream ends. */
   async #openStreams(): Promise<ReadonlySet<Monitor>> {
     const { clients, options } = this.#observer;
     const open = new Set(clients);
+    const refuse = (names: string, reason: string, advice: { readonly repair: string }) =>
+      fail("streams", `${names} cannot keep a stream open: ${reason}`, advice);
     for (const client of clients) {
       const opening = client.endpoint.openStream(this.#streams.signal);
       const { ended } = await withTimeout(options.clock, streamGraceMs, opening, options).catch(
         (error) => {
-          throw fail("streams", `${client.name} cannot open a stream: ${describeError(error)}`, {
-            likelyCause: "The proxy buffers responses, or does not pass this method on.",
-            repair: "Pass streams through. In nginx, set `proxy_buffering off`.",
-          });
+          options.signal.throwIfAborted();
+          const advice =
+            error instanceof TimeoutError ? causes.bufferedStream : causes.refusedStream;
+          throw refuse(client.name, describeError(error), advice);
         },
       );
       void ended.then(() => open.delete(client));
     }
+    await options.clock.sleep(streamAgeMs, options.signal);
+    const closed = clients.filter((client) => !open.has(client));
+    if (closed.length > 0)
+      throw refuse(listNames(closed), "it ended at once", causes.refusedStream);
     return open;
   }
 
-  /** Waits for evidence that the command has stopped the leader. */
+  /** Waits for evidence that the leader has stopped. lnd says SERVER_ACTIVE until the end of its shutdown. */
   async #awaitStop(): Promise<void> {
-    const { nodes, options } = this.#observer;
+    const { clock, timeoutMs } = this.#observer.options;
     const leader = this.#leader;
+    const startMs = clock.now();
     const hasStopped = () =>
       isDown(leader) || leader.samples.some(isStandby) || this.#findSuccessor() !== undefined;
-    const hasGivenUp = () => {
-      const { exitedMs = Number.POSITIVE_INFINITY, failure } = this.#stopResult ?? {};
-      return options.clock.now() - exitedMs >= (failure ? maxStopDelayMs / 3 : maxStopDelayMs);
+    const hasFailed = () => {
+      const { exitedMs = 0, failure } = this.commands.stopResult ?? {};
+      return failure !== undefined && clock.now() - exitedMs >= failedStopMs;
     };
-    await this.#waitFor(() => hasStopped() || hasGivenUp(), options.timeoutMs);
+    await this.#waitFor(() => hasStopped() || hasFailed(), timeoutMs);
     if (hasStopped()) return;
-    const stopped = nodes.filter((node) => node !== leader && !node.samples.every(isStandby));
-    const outcome = this.#stopResult === undefined ? "has not exited" : this.#stopResult.failure;
-    const effect =
-      stopped.length > 0 ? `stopped ${listNames(stopped)}, a standby` : "stopped nothing";
+    const { failure = "exited with code 0" } = this.commands.stopResult ?? {
+      failure: "has not exited",
+    };
     throw new DrillEnd("inconclusive", {
       check: "stop",
-      message: `the command ${outcome ? `${outcome} and ` : ""}${effect}: ${leader.name} still serves`,
-      repair:
-        "Make --stop act on $LEADER, which is a NAME of --node. Put the command in single quotes.",
+      message: `${leader.name} still serves after ${formatSeconds(clock.now() - startMs, 0)}, and the command ${failure}`,
+      likelyCause: "The command stopped nothing, or the node is still shutting down.",
+      repair: "Make --stop act on $LEADER, which is a NAME of --node, and put it in single quotes.",
     });
   }
 
@@ -129,7 +140,7 @@ export class Round {
         const repair = "Stop it for longer than the session TTL.";
         throw new DrillEnd("inconclusive", { check: "stop", message, repair });
       }
-      throw fail("election", `no node was elected within ${limit}`, causes.noElection);
+      throw fail("election", `no standby left WAITING_TO_START within ${limit}`, causes.noElection);
     }
     onProgress(`Waiting for ${successor.name} to take over`);
     if (await this.#waitFor(() => successor.samples.some(isServing), remainingMs()))
@@ -145,9 +156,8 @@ export class Round {
     const leader = this.#leader;
     const limit = formatSeconds(timeoutMs);
     options.onProgress(`Waiting for ${leader.name} to come back`);
-    // A restore that ran before the stop command has exited could be undone by it.
-    await this.#waitFor(() => this.#stopResult, timeoutMs);
-    void this.#restore();
+    await this.#waitFor(() => this.commands.stopResult, timeoutMs);
+    void this.commands.restore();
     const isSteady = (monitor: Monitor, isExpected: (sample: Sample) => boolean) => {
       const samples = monitor.since(clock.now() - settleMs);
       return samples.length > 0 && samples.every(isExpected);
@@ -175,58 +185,23 @@ export class Round {
     return fail("routing", message, explainRouting(client, findWrong(client)));
   }
 
-  #restore(): Promise<void> {
-    const { deployment, options } = this.#observer;
-    const { restore } = deployment;
-    if (restore === undefined) return Promise.resolve();
-    const { name } = this.#leader;
-    this.#restoreCommand ??= withTimeout(options.clock, options.timeoutMs, (signal) =>
-      restore(name, signal),
-    ).then((failure) => {
-      if (failure === undefined) return;
-      const message = `--restore ${failure} for ${name}`;
-      options.onFinding({ check: "restore", status: "warning", message });
-    });
-    return this.#restoreCommand;
-  }
-
-  /** Waits like `Observer.waitFor`, but ends the drill as soon as the election goes wrong. */
+  /** Waits like `Observer.waitFor`, but ends the drill as soon as the election or the routing goes wrong. */
   #waitFor<T>(find: () => T | undefined | false, timeoutMs: number): Promise<T | undefined> {
     const findChecked = () => {
-      this.#findSuccessor();
+      const successor = this.#findSuccessor();
+      if (successor !== undefined) checkMisrouting(successor, this.#observer.clients);
       return find();
     };
     return this.#observer.waitFor(findChecked, timeoutMs, this.#observer.options.signal);
   }
 
-  /** Returns the node that has been elected. Throws a DrillEnd if it is the wrong one, or has failed. */
   #findSuccessor(): Monitor | undefined {
-    const leader = this.#leader;
-    const elected = this.#observer.nodes.filter((node) => findElection(node, node === leader));
-    const [successor] = elected;
-    if (successor === undefined) return undefined;
-    for (const node of elected) {
-      const { sentMs = 0 } = findElection(node, node === leader) ?? {};
-      if (node.latest?.state === "NON_EXISTING")
-        throw fail("takeover", `${node.name} was elected, but has no wallet`, causes.ownDatabase);
-      if (isDown(node) || node.since(sentMs).some(isStandby))
-        throw fail("takeover", `${node.name} was elected, but then stopped`, causes.crashed);
-    }
-    if (elected.length > 1)
-      throw fail(
-        "election",
-        `${listNames(elected)} were elected at the same time`,
-        causes.twoElected,
-      );
-    if (this.#candidates.includes(successor)) return successor;
-    const restarted = this.#candidates.filter(({ samples }) => !samples.every(isStandby));
-    if (restarted.length > 0) {
-      const message = `${listNames(restarted)} stopped too, so ${successor.name} was elected`;
-      const repair = "Make --stop act on $LEADER alone.";
-      throw new DrillEnd("inconclusive", { check: "stop", message, repair });
-    }
-    const message = `${successor.name} was elected again, ahead of ${listNames(this.#candidates)}`;
-    throw fail("election", message, causes.passedOver);
+    return findSuccessor({
+      nodes: this.#observer.nodes,
+      leader: this.#leader,
+      candidates: this.#candidates,
+      stopExitedMs: this.commands.stopResult?.exitedMs,
+    });
   }
 }
 

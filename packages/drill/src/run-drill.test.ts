@@ -40,7 +40,11 @@ test("every node takes over once, and each phase is measured", async () => {
       "same key, certificate, macaroon and data; streams ended; every node came back",
     ],
   );
-  assert.deepEqual(report.notTested, ["a partitioned leader", "connections to peers"]);
+  assert.deepEqual(report.notTested, [
+    "a partitioned leader",
+    "connections to peers",
+    "a frozen leader",
+  ]);
 });
 
 test("a resumed leader that exits at its leader check is a warning", async () => {
@@ -50,7 +54,7 @@ test("a resumed leader that exits at its leader check is a warning", async () =>
   assert.equal(report.status, "pass");
   assert.match(
     listMessages(report, "warning")[0] ?? "",
-    /^split brain: lnd-1 served beside lnd-2 for (19|20)\.\d s$/,
+    /^split brain: lnd-1 and lnd-2 both served for (19|20)\.\d s$/,
   );
   assert.deepEqual(lab.commands, ["stop lnd-1", "restore lnd-1", "stop lnd-2", "restore lnd-2"]);
 });
@@ -70,7 +74,7 @@ test("a standby's answers during the gap, several certificates and an empty wall
     /^a standby answered \d+ .* different certificates/,
   );
   assert.match(listMessages(report, "pass").join(), /same key and macaroon;/);
-  assert.match(report.notTested[0] ?? "", /^the data/);
+  assert.match(report.notTested.join(), /,the data/);
 });
 
 type Plant = (lab: FakeDeployment) => unknown;
@@ -118,13 +122,13 @@ const defects: Record<string, readonly [Plant, DrillReport["status"], number, Re
     (lab) => Object.assign(lab, { stop: () => "exited with code 1" }),
     "inconclusive",
     1,
-    /exited with code 1 and stopped nothing: lnd-1 still serves/,
+    /lnd-1 still serves after 10 s, and the command exited with code 1/,
   ],
   "a command that stops a standby": [
     (lab) => Object.assign(lab, { stop: () => lab.kill(lab.node(2)) }),
     "inconclusive",
     1,
-    /stopped lnd-2, a standby/,
+    /lnd-2, a standby, stopped answering .* lnd-1 is SERVER_ACTIVE/,
   ],
   "a standby without etcd": [
     set(2, { reachesEtcd: false }),
@@ -143,16 +147,16 @@ const defects: Record<string, readonly [Plant, DrillReport["status"], number, Re
     set(2, { finalState: "down" }),
     "fail",
     1,
-    /lnd-2 was elected, but then stopped/,
+    /lnd-2 was elected, but no longer answers/,
   ],
-  "another key": [set(2, { publicKey: "other" }), "fail", 1, /another public key/],
+  "another key": [set(2, { publicKey: "other" }), "fail", 1, /different public key/],
   "another root key": [set(2, { acceptsMacaroon: false }), "fail", 1, /rejects the macaroon/],
-  "a lost invoice": [set(2, { invoices: [] }), "fail", 1, /lacks 1 of the latest 1 invoices/],
+  "a lost invoice": [set(2, { invoices: [] }), "fail", 1, /had stored: 1 invoice$/],
   "a lost settlement": [
     set(2, { invoices: [{ add_index: 1, r_hash: Buffer.from("first"), state: "OPEN" }] }),
     "fail",
     1,
-    /lacks 1 of/,
+    /the settlement of 1 invoice/,
   ],
   "no restart": [
     (lab) => Object.assign(lab, { restarts: false }),
@@ -174,6 +178,56 @@ const defects: Record<string, readonly [Plant, DrillReport["status"], number, Re
     "fail",
     1,
     /REST clients and gRPC clients still have a silent stream to lnd-1/,
+  ],
+  "a lost payment": [set(1, { payments: [1, 2] }), "fail", 1, /had stored: 2 payments/],
+  "a standby that dies after the inspection": [
+    (lab) => lab.clock.setTimer(5500, () => set(2, { state: "down" })(lab)),
+    "fail",
+    0,
+    /lnd-2 does not answer/,
+  ],
+  "a backend that swallows a third of the requests": [
+    (lab) => {
+      const frozen = Object.assign(new FakeNode("frozen"), { state: "frozen" as const });
+      let count = 0;
+      lab.route = () => (++count % 3 === 0 ? frozen : lab.node(1));
+    },
+    "fail",
+    0,
+    /clients fail \(timeout\) in \d+ of/,
+  ],
+  "a stream that ends by itself": [
+    (lab) => lab.clock.setTimer(5800, () => lab.endStreams(lab.node(1))),
+    "fail",
+    0,
+    /cannot keep a stream open/,
+  ],
+  "a command that restarts every node": [
+    (lab) => {
+      lab.stop = async () => {
+        for (const node of lab.nodes) lab.kill(node);
+        await lab.clock.sleep(1000);
+      };
+    },
+    "inconclusive",
+    1,
+    /lnd-2, a standby, stopped answering/,
+  ],
+  "a successor that crashes before it leaves WAITING_TO_START": [
+    (lab) => Object.assign(lab, { elect: (node: FakeNode) => lab.kill(node) }),
+    "fail",
+    1,
+    /lnd-2, a standby, stopped answering/,
+  ],
+  "a route that returns to the old leader for a while": [
+    (lab) => {
+      const { route } = lab;
+      lab.clock.setTimer(21_500, () => Object.assign(lab, { route: () => lab.node(1) }));
+      lab.clock.setTimer(60_000, () => Object.assign(lab, { route }));
+    },
+    "fail",
+    1,
+    /a standby has answered \w+ clients for 10 s/,
   ],
   "no leader check": [
     (lab) => useFreeze(lab, () => {}),
@@ -243,4 +297,54 @@ test("a failure or an interruption restores the node, and reports the state that
       "REST clients fail (ECONNREFUSED)",
     ]);
   }
+});
+
+const harmless: Record<string, Plant> = {
+  "a slow shutdown": (lab) => {
+    lab.stop = (node) => lab.clock.setTimer(40_000, () => lab.kill(node));
+  },
+  "a brief loss of the link to the successor": (lab) => {
+    lab.clock.setTimer(21_500, () => set(2, { state: "down" })(lab));
+    lab.clock.setTimer(22_500, () => set(2, { state: "SERVER_ACTIVE" })(lab));
+  },
+  "one lost probe": (lab) => {
+    const { route } = lab;
+    let count = 0;
+    lab.route = (protocol) => (++count === 10 ? undefined : route(protocol));
+  },
+  "an older payment that succeeds during the drill": (lab) => {
+    const payments = Array.from({ length: 30 }, (_, index) => index + 1);
+    lab.node(1).payments = payments.filter((index) => index !== 29);
+    lab.node(2).payments = payments;
+    lab.clock.setTimer(10_000, () => set(1, { payments })(lab));
+  },
+};
+
+for (const [name, plant] of Object.entries(harmless)) {
+  test(`${name} does not fail a sound cluster`, async () => {
+    const lab = new FakeDeployment();
+    plant(lab);
+    const report = await lab.drill();
+    assert.equal(report.status, "pass", JSON.stringify(report.findings.at(-1)));
+  });
+}
+
+test("commands that never exit are given up, and Ctrl-C during the restore keeps the failure", async () => {
+  const lab = new FakeDeployment();
+  lab.node(2).finalState = "NON_EXISTING";
+  const never = new Promise(() => {});
+  lab.stop = (node) => {
+    lab.kill(node);
+    return never;
+  };
+  lab.restore = () => {
+    lab.abortController.abort();
+    return never;
+  };
+  const report = await lab.drill();
+  assert.equal(report.status, "fail");
+  assert.deepEqual(listMessages(report, "warning"), [
+    "for lnd-1, --stop did not exit, and was killed",
+    "for lnd-1, --restore did not exit, and was killed",
+  ]);
 });

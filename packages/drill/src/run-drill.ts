@@ -1,6 +1,5 @@
-import { type Inspection, inspect, listNames } from "./inspect.ts";
+import { type Inspection, inspect } from "./inspect.ts";
 import {
-  type Command,
   type Deployment,
   DrillEnd,
   type DrillOptions,
@@ -8,7 +7,7 @@ import {
   type Failover,
   type Finding,
 } from "./model.ts";
-import { isServing, isStandby } from "./monitor.ts";
+import { isServing, isStandby, listNames } from "./monitor.ts";
 import { Observer } from "./observer.ts";
 import { Round } from "./round.ts";
 
@@ -28,33 +27,34 @@ export async function runDrill(
     options.onFinding(finding);
   };
   const observer = new Observer(deployment, { ...options, onFinding });
-  let hasStopped = false;
-  const stop: Command = (node, signal) => {
-    hasStopped = true;
-    return (deployment.stop as Command)(node, signal);
-  };
+  const rounds: Round[] = [];
   let status: DrillReport["status"] = "pass";
   try {
-    await failOverEveryNode(observer, stop, failovers);
+    await failOverEveryNode(observer, rounds, failovers);
   } catch (error) {
-    if (!(error instanceof DrillEnd || options.signal.aborted)) {
+    const finding = toFinding(error, options.signal);
+    status = finding?.status === "fail" ? "fail" : "inconclusive";
+    if (finding !== undefined) onFinding(finding);
+    await Promise.all(rounds.map(({ commands }) => commands.restore()));
+    if (rounds.some(({ commands }) => commands.hasStopped)) await awaitRecovery(observer);
+    if (finding === undefined) {
       observer.stop();
       throw error;
     }
-    const interruption = { check: "drill", message: "the drill was interrupted" };
-    const end = options.signal.aborted
-      ? new DrillEnd("inconclusive", interruption)
-      : (error as DrillEnd);
-    status = end.finding.status === "fail" ? "fail" : "inconclusive";
-    onFinding(end.finding);
-    if (hasStopped) await awaitRecovery(observer);
   }
   const finalState = observer.describe();
   observer.stop();
   return { status, findings, failovers, notTested: listNotTested(observer), finalState };
 }
 
-async function failOverEveryNode(observer: Observer, stop: Command, failovers: Failover[]) {
+/** Returns undefined for an error that is a bug. */
+function toFinding(error: unknown, signal: AbortSignal): Finding | undefined {
+  if (signal.aborted)
+    return { check: "drill", status: "inconclusive", message: "the drill was interrupted" };
+  return error instanceof DrillEnd ? error.finding : undefined;
+}
+
+async function failOverEveryNode(observer: Observer, rounds: Round[], failovers: Failover[]) {
   const { nodes, options } = observer;
   let inspection = await inspect(observer);
   options.onFinding({
@@ -76,8 +76,10 @@ async function failOverEveryNode(observer: Observer, stop: Command, failovers: F
     const leaders = inspections.map((item) => item.leader);
     const waiting = nodes.filter((node) => !leaders.includes(node));
     const round = new Round(observer, leader, waiting.length > 0 ? waiting : leaders.slice(0, 1));
-    const failover = await round.run(stop).finally(() => round.cleanUp());
+    rounds.push(round);
+    const failover = await round.run();
     failovers.push(failover);
+    await round.commands.restore();
     inspection = await inspect(observer, inspection);
     if (inspection.leader.name !== failover.to) {
       const message = `${inspection.leader.name} has replaced ${failover.to}, which was not stopped`;
@@ -144,12 +146,12 @@ function reportSameness(
   options.onFinding({ check: "data", status: "pass", message });
 }
 
-/** Waits a little for the deployment to be whole again, so that the final state is not a passing one. */
+/** Waits a little for the deployment to recover, so that the final state is not a transient one. */
 async function awaitRecovery(observer: Observer): Promise<void> {
   const { nodes, clients, options } = observer;
   options.onProgress("Checking the state that the deployment is left in");
   const startMs = options.clock.now();
-  const isWhole = () => {
+  const hasRecovered = () => {
     const [nodeSamples, clientSamples] = [nodes, clients].map((monitors) =>
       monitors.flatMap((monitor) => monitor.since(startMs).slice(-1)),
     );
@@ -159,12 +161,12 @@ async function awaitRecovery(observer: Observer): Promise<void> {
       clientSamples?.filter(isServing).length === clients.length
     );
   };
-  await observer.waitFor(isWhole, recoveryMs, undefined);
+  await observer.waitFor(hasRecovered, recoveryMs, undefined);
 }
 
 function listNotTested({ clients, notTested }: Observer): string[] {
   const protocols = clients.map(({ endpoint }) => endpoint.protocol);
   const missing = (["REST", "gRPC"] as const).filter((protocol) => !protocols.includes(protocol));
   const always = ["a partitioned leader", "connections to peers"];
-  return [...missing.map((protocol) => `${protocol} clients`), ...notTested, ...always];
+  return [...missing.map((protocol) => `${protocol} clients`), ...always, ...notTested];
 }

@@ -3,7 +3,9 @@ import type { Endpoint } from "./endpoints/endpoint.ts";
 import type { Observer } from "./observer.ts";
 
 /** How many of the latest invoices and payments are compared. */
-const pageSize = 20;
+const latestCount = 20;
+/** How many are read to find them again, because older payments may have succeeded since. */
+const maxPageSize = 200;
 
 /** An invoice or a payment. It never appears in a report. */
 interface Entry {
@@ -12,10 +14,11 @@ interface Entry {
   readonly state: string;
 }
 
-/** Each function returns the latest entries below an index, or of the whole list for 0. */
+/** Each function returns the entries above an index, or else the latest ones. */
 const lists = {
-  async invoices(observer: Observer, endpoint: Endpoint, index_offset: number): Promise<Entry[]> {
-    const request = { reversed: true, index_offset, num_max_invoices: pageSize };
+  async invoice(observer: Observer, endpoint: Endpoint, above?: number): Promise<Entry[]> {
+    const { count, ...page } = toPage(above);
+    const request = { ...page, num_max_invoices: count };
     const { invoices = [] } = await observer.read(endpoint, "ListInvoices", request);
     return invoices.map(({ add_index, r_hash, state }) => ({
       index: Number(add_index),
@@ -23,8 +26,9 @@ const lists = {
       state: String(state),
     }));
   },
-  async payments(observer: Observer, endpoint: Endpoint, index_offset: number): Promise<Entry[]> {
-    const request = { reversed: true, index_offset, max_payments: pageSize };
+  async payment(observer: Observer, endpoint: Endpoint, above?: number): Promise<Entry[]> {
+    const { count, ...page } = toPage(above);
+    const request = { ...page, max_payments: count };
     const { payments = [] } = await observer.read(endpoint, "ListPayments", request);
     return payments.map(({ payment_index, payment_hash = "" }) => ({
       index: Number(payment_index),
@@ -34,36 +38,54 @@ const lists = {
   },
 };
 
+const toPage = (above: number | undefined) =>
+  above === undefined
+    ? { reversed: true, count: latestCount }
+    : { index_offset: above, count: maxPageSize };
+
 /** The latest entries of each list that has any, and that the macaroon may read. */
 export type WalletData = ReadonlyMap<keyof typeof lists, readonly Entry[]>;
 
-export async function readWalletData(observer: Observer, endpoint: Endpoint): Promise<WalletData> {
+export async function readWalletData(
+  observer: Observer,
+  endpoint: Endpoint,
+  config: Readonly<Record<string, string>> = {},
+): Promise<WalletData> {
+  // lnd can be set to delete canceled invoices, and an open one may expire at any moment.
+  const deletesInvoices = ["startup", "the-fly"].some(
+    (when) => config[`gc-canceled-invoices-on-${when}`] === "true",
+  );
   const data = new Map<keyof typeof lists, readonly Entry[]>();
-  for (const name of ["invoices", "payments"] as const) {
-    const entries = await lists[name](observer, endpoint, 0).catch((error: Error) => {
+  for (const name of ["invoice", "payment"] as const) {
+    const entries = await lists[name](observer, endpoint).catch((error: Error) => {
       if (error.message !== "permission denied") throw error;
       return [];
     });
-    // lnd can be set to delete canceled invoices when it starts.
-    const lasting = entries.filter(({ state }) => state !== "CANCELED");
+    const lasting = entries.filter(({ state }) =>
+      deletesInvoices ? state === "SETTLED" : state !== "CANCELED",
+    );
     if (lasting.length > 0) data.set(name, lasting);
   }
   return data;
 }
 
-/** Says what a node lacks of `before`, such as `2 of the latest 20 invoices`, if anything. */
+/** Says what a node lacks of `before`, such as `2 invoices`, if anything. */
 export async function findLostData(
   observer: Observer,
   endpoint: Endpoint,
   before: WalletData,
 ): Promise<string | undefined> {
   for (const [name, expected] of before) {
-    const below = Math.max(...expected.map(({ index }) => index)) + 1;
-    const actual = await lists[name](observer, endpoint, below);
-    const isKept = ({ hash, state }: Entry) =>
-      actual.some((entry) => entry.hash === hash && (state !== "SETTLED" || entry.state === state));
-    const lostCount = expected.filter((entry) => !isKept(entry)).length;
-    if (lostCount > 0) return `${lostCount} of the latest ${expected.length} ${name}`;
+    const above = Math.min(...expected.map(({ index }) => index)) - 1;
+    const entries = await lists[name](observer, endpoint, above);
+    const states = new Map(entries.map(({ hash, state }) => [hash, state]));
+    const count = ({ length }: readonly Entry[]) => `${length} ${name}${length === 1 ? "" : "s"}`;
+    const missing = expected.filter(({ hash }) => !states.has(hash));
+    if (missing.length > 0) return count(missing);
+    const unsettled = expected.filter(
+      ({ hash, state }) => state === "SETTLED" && states.get(hash) !== state,
+    );
+    if (unsettled.length > 0) return `the settlement of ${count(unsettled)}`;
   }
   return undefined;
 }

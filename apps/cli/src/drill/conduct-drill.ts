@@ -15,6 +15,8 @@ import type { DrillCommandOptions } from "./drill-options.ts";
 import { renderFinding, renderReport, renderVerdict } from "./drill-report.ts";
 import { toShellCommand } from "./shell-command.ts";
 
+/** npx can forward a Ctrl-C that the terminal has sent too, so signals this close count as one. */
+const repeatedSignalMs = 1000;
 /** A step that takes this long says that it is still waiting. */
 const heartbeatMs = 20_000;
 
@@ -37,9 +39,12 @@ export async function conductDrill(
   const abortController = new AbortController();
   const { signal } = abortController;
   let receivedSignal: ShutdownSignal | undefined;
+  let signaledMs = Number.POSITIVE_INFINITY;
   terminal.onSignal((name) => {
-    if (receivedSignal !== undefined) terminal.end(exitBySignal(name));
-    receivedSignal = name;
+    if (clock.now() - signaledMs > repeatedSignalMs) terminal.end(exitBySignal(name));
+    if (receivedSignal !== undefined) return;
+    terminal.err("Ending the drill. Press Ctrl-C again to exit without restoring anything.\n");
+    [receivedSignal, signaledMs] = [name, clock.now()];
     abortController.abort();
   });
   const printsText = format === "text" || output !== undefined;

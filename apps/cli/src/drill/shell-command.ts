@@ -21,7 +21,8 @@ export function toShellCommand(command: string, { env }: Terminal): Deployment["
         try {
           process.kill(isWindows() ? Number(child.pid) : -Number(child.pid), "SIGKILL");
         } catch {
-          // It has just exited.
+          // It has just exited, or belongs to another user. Do not wait for it.
+          child.unref();
         }
       };
       const finish = (failure: string | undefined) => {
@@ -32,7 +33,6 @@ export function toShellCommand(command: string, { env }: Terminal): Deployment["
       child.once("error", (error) => finish(`could not be started (${error.message})`));
       child.once("exit", (code, exitSignal) => {
         if (code === 0) finish(undefined);
-        else if (signal.aborted) finish("did not exit in time");
         else finish(code === null ? `was killed by ${exitSignal}` : `exited with code ${code}`);
       });
     });

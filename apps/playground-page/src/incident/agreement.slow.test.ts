@@ -6,7 +6,7 @@ import { toTimingSettings, validateIncident } from "./incident-setup.ts";
 import { runTrial } from "./run-trial.ts";
 
 for (const backend of ["etcd", "postgres"]) {
-  test(`the page finds the split brain that \`timing\` and \`check\` find, on ${backend}`, async () => {
+  test(`the page finds the split brain that \`timing\` finds, on ${backend}`, async () => {
     const form = { conf: `db.backend=${backend}`, nodes: "2", broke: "cut", seconds: "300" };
     const setup = await validateIncident({ ...exampleIncident, ...form });
     const { worst } = await searchTimings(toTimingSettings(setup), { seeds: 1 }, ["overlapCut"]);

@@ -27,7 +27,7 @@ test("the bounds follow the database and the takeover, and name both", () => {
   const postgres = calculateBounds({ ...exampleIncident, conf: "db.backend=postgres" });
   assert.equal(Math.round((postgres?.splitBrainMs ?? 0) / 100), 72);
   assert.match(postgres?.assumptions ?? "", /Postgres.* 3 s, as for a node without channels/);
-  const slow = calculateBounds({ ...exampleIncident, takeover: "600" });
-  assert.equal(slow?.noLeaderMs, 690_500);
-  assert.match(slow?.assumptions ?? "", /in etcd, and a takeover of 600 s\.$/);
+  const slow = calculateBounds({ ...exampleIncident, takeover: "600.2" });
+  assert.equal(slow?.noLeaderMs, 690_700);
+  assert.match(slow?.assumptions ?? "", /in etcd, and a takeover of 600\.2 s\.$/);
 });

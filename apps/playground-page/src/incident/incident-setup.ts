@@ -88,7 +88,7 @@ export function readIncident(formValues: IncidentInput) {
     nodes: count("nodes", 5),
     members: count("members", 5),
     etcdLatencyMs,
-    takeoverSeconds: count("takeover", 3600),
+    takeoverSeconds: readTakeover(formValues.takeover),
     seconds: count("seconds", 900),
     tries: count("tries", 60),
   };
@@ -100,6 +100,12 @@ export function readIncident(formValues: IncidentInput) {
   const broke = formValues.broke as IncidentSetup["broke"];
   const isPostgres = readOptions(formValues.conf).get("db.backend") === "postgres";
   return { settings, ...sizes, database: isPostgres ? "postgres" : "etcd", broke } as const;
+}
+
+function readTakeover(text: string): number {
+  const seconds = Number(text.replace(",", "."));
+  if (seconds >= 1 && seconds <= 3600) return Math.round(seconds * 10) / 10;
+  throw new FieldError("takeover", "Enter a number from 1 to 3600.");
 }
 
 async function evaluateProbe(text: string) {
@@ -187,7 +193,7 @@ export function toTimingSettings(
     ttlSeconds: ttl,
     leaderCheck: { intervalMs, attempts, timeoutMs, backoffMs },
     probe: defaultProbe,
-    takeover: takeoverUpTo(setup.takeoverSeconds * 1000),
+    takeover: takeoverUpTo(Math.round(setup.takeoverSeconds * 1000)),
     etcdLatencyMs: setup.etcdLatencyMs,
     database: setup.database,
   };

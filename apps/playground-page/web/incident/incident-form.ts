@@ -44,7 +44,7 @@ export class IncidentForm {
       field("Incident", "select", { name: "broke" }, ...choices),
       field("Duration (seconds)", "input", { name: "seconds", inputmode: "numeric" }),
       field("Round trip to etcd (ms)", "input", { name: "latency", inputmode: "numeric" }),
-      field("Takeover (seconds)", "input", { name: "takeover", inputmode: "numeric" }),
+      field("Takeover (seconds)", "input", { name: "takeover", inputmode: "decimal" }),
       // The number of trials can only be changed through a link, so hide it while it has its
       // default.
       make(

@@ -1,5 +1,6 @@
+import { lookup } from "node:dns";
 import { once } from "node:events";
-import { isIP } from "node:net";
+import { isIP, type LookupFunction } from "node:net";
 import { checkServerIdentity, connect, createSecureContext, type TLSSocket } from "node:tls";
 import { abortable } from "@leaderlab/clock";
 import { parseBundle, type SocketAddress, verifyServer } from "@leaderlab/leader-proxy";
@@ -71,12 +72,14 @@ export function createEndpoint(options: EndpointOptions): Endpoint {
 function createDialer({ protocol, host, port, ca }: EndpointOptions) {
   const secureContext = createSecureContext(ca === undefined ? {} : { ca });
   const bundle = ca === undefined ? [] : parseBundle(ca);
+  const sharedLookup = shareLookups();
   return async (signal: AbortSignal) => {
     signal.throwIfAborted();
     const socket = connect({
       host,
       port,
       secureContext,
+      lookup: sharedLookup,
       ...(isIP(host) === 0 && { servername: host }),
       ALPNProtocols: [protocol === "gRPC" ? "h2" : "http/1.1"],
       // `Certificate.verify` decides instead, so that a node's state is known even if it is not trusted.
@@ -88,6 +91,20 @@ function createDialer({ protocol, host, port, ca }: EndpointOptions) {
     socket.on("error", () => {}).once("close", () => signal.removeEventListener("abort", close));
     await abortable(once(socket, "secureConnect"), signal);
     return { socket, certificate: readCertificate(socket, bundle) };
+  };
+}
+
+/**
+ * Returns a resolver for one host, with at most one lookup under way. Lookups cannot be canceled and
+ * share a few threads, so a name that is slow to fail would otherwise delay every other probe.
+ */
+function shareLookups(): LookupFunction {
+  const callbacks: Parameters<LookupFunction>[2][] = [];
+  return (host, options, callback) => {
+    if (callbacks.push(callback) > 1) return;
+    lookup(host, options, (...result) => {
+      for (const waiting of callbacks.splice(0)) waiting(...result);
+    });
   };
 }
 

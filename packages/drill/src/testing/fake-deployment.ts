@@ -19,6 +19,8 @@ export class FakeNode {
   network = "regtest";
   config: Record<string, string> | undefined = { "db.backend": "etcd" };
   invoices = [{ add_index: 1, r_hash: Buffer.from("first"), state: "SETTLED" }];
+  /** The indexes of the payments that have succeeded. */
+  payments: number[] = [];
   acceptsMacaroon = true;
   readonly streams: (() => void)[] = [];
   readonly name: string;
@@ -77,9 +79,10 @@ export class FakeDeployment {
   }
 
   elect(node: FakeNode): void {
+    if (node.state !== "WAITING_TO_START") return;
     node.state = "LOCKED";
     this.clock.setTimer(takeoverMs, () => {
-      node.state = node.finalState;
+      if (node.state === "LOCKED") node.state = node.finalState;
     });
   }
 
@@ -113,7 +116,7 @@ export class FakeDeployment {
   #toCommand(name: string, run: (node: FakeNode) => unknown): Command {
     return async (leader) => {
       this.commands.push(`${name} ${leader}`);
-      const failure = run(this.nodes.find((node) => node.name === leader) as FakeNode);
+      const failure = await run(this.nodes.find((node) => node.name === leader) as FakeNode);
       return typeof failure === "string" ? failure : undefined;
     };
   }
@@ -143,14 +146,18 @@ export class FakeDeployment {
         const { streams } = await connect(signal);
         return { ended: new Promise((resolve) => streams.push(resolve)) };
       },
-      async read(method, _request, signal) {
-        const { name, publicKey, network, config, invoices, acceptsMacaroon } =
-          await connect(signal);
-        if (!acceptsMacaroon) throw new CallError("verification failed: signature mismatch");
+      async read(method, request, signal) {
+        const node = await connect(signal);
+        const { name, publicKey, network, config, invoices } = node;
+        if (!node.acceptsMacaroon) throw new CallError("verification failed: signature mismatch");
         if (method === "GetDebugInfo" && config === undefined)
           throw new CallError("unknown method");
+        const { reversed, index_offset = 0, max_payments } = request as Record<string, number>;
+        const above = node.payments.filter((index) => index > index_offset);
+        const page = reversed ? above.slice(-Number(max_payments)) : above.slice(0, max_payments);
+        const payments = page.map((index) => ({ payment_index: index, payment_hash: `${index}` }));
         const info = { identity_pubkey: publicKey, chains: [{ network }] };
-        return { ...info, config: { ...config, "cluster.id": name }, invoices } as never;
+        return { ...info, config: { ...config, "cluster.id": name }, invoices, payments } as never;
       },
     };
   }

@@ -19,7 +19,7 @@ export class SocketsHost extends DiskHost implements Host {
   readonly restAddress: string;
   /** The links to other hosts. */
   readonly machine: LinkedMachine;
-  readonly #options: { readonly clock: Clock; readonly random: Random };
+  readonly #options: LinkedMachineOptions;
   #clock: HostClock;
 
   constructor(options: LinkedMachineOptions, paths: HostPaths) {

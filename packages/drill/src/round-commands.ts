@@ -1,0 +1,70 @@
+import { withTimeout } from "@leaderlab/clock";
+import type { Command } from "./model.ts";
+import type { Observer } from "./observer.ts";
+
+/** How long a stop command may go on after its round has ended. It may be about to undo its fault. */
+const stopGraceMs = 60_000;
+
+/** Runs the operator's commands for one node: the stop, and then the restore, at most once each. */
+export class RoundCommands {
+  /** Undefined until the stop command has exited. */
+  stopResult: { readonly exitedMs: number; readonly failure: string | undefined } | undefined;
+  readonly #observer: Observer;
+  readonly #node: string;
+  readonly #stopController = new AbortController();
+  #stopping: Promise<void> | undefined;
+  #restoring: Promise<void> | undefined;
+
+  constructor(observer: Observer, node: string) {
+    this.#observer = observer;
+    this.#node = node;
+  }
+
+  get hasStopped(): boolean {
+    return this.#stopping !== undefined;
+  }
+
+  stop(): void {
+    const { deployment, options } = this.#observer;
+    options.onProgress(`Stopping ${this.#node}`);
+    const command = deployment.stop as Command;
+    this.#stopping = command(this.#node, this.#stopController.signal).then((failure) => {
+      this.stopResult = { exitedMs: options.clock.now(), failure };
+    });
+  }
+
+  /** Ends the stop command first, because it could undo the restore. Does nothing without a stop. */
+  restore(): Promise<void> {
+    if (this.#stopping === undefined) return Promise.resolve();
+    this.#restoring ??= this.#endStop(this.#stopping).then(() => this.#runRestore());
+    return this.#restoring;
+  }
+
+  async #endStop(stopping: Promise<void>): Promise<void> {
+    if (this.stopResult !== undefined) return;
+    const { clock, onProgress } = this.#observer.options;
+    onProgress("Waiting for --stop to exit");
+    await withTimeout(clock, stopGraceMs, stopping).catch(() => {
+      this.#stopController.abort();
+      this.#warn("--stop did not exit, and was killed");
+    });
+  }
+
+  async #runRestore(): Promise<void> {
+    const { deployment, options } = this.#observer;
+    if (deployment.restore === undefined) return;
+    options.onProgress(`Restoring ${this.#node}`);
+    const controller = new AbortController();
+    const restoring = deployment.restore(this.#node, controller.signal);
+    const failure = await withTimeout(options.clock, options.timeoutMs, restoring).catch(() => {
+      controller.abort();
+      return "did not exit, and was killed";
+    });
+    if (failure !== undefined) this.#warn(`--restore ${failure}`);
+  }
+
+  #warn(text: string): void {
+    const message = `for ${this.#node}, ${text}`;
+    this.#observer.options.onFinding({ check: "restore", status: "warning", message });
+  }
+}
