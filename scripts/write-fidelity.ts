@@ -73,7 +73,7 @@ such a delay is noticed by the next step, an RPC fault can miss the skipped read
 | an error | \`SendPaymentV2\`, \`TrackPaymentV2\`, \`TrackPayments\`, \`SubscribeHtlcEvents\`, \`HtlcModifier\`, and the chain notifier's |
 | the connection closes | the others, and every stream after a kill |
 
-This follows a [recording](../test/data/README.md#lnd-stream-endsjson) of 23 streams over gRPC, REST and WebSocket. Real lnd races its own exit, and lost
+This follows a recording of 23 streams over gRPC, REST and WebSocket. Real lnd races its own exit, and lost
 30 of 205 last frames there. Ours always sends them, so test your app with \`kill\` too.
 
 ### Payments

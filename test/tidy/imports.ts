@@ -109,7 +109,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
     "cluster",
     "secrets",
   ],
-  drill: ["clock", "files", "leader-proxy", "lnd-timing", "proto"],
+  drill: ["clock", "files", "leader-proxy", "lnd-timing", "proto", "secrets"],
   race: ["clock", "cluster", "etcd-core", "files", "options", "secrets"],
   "playground-page": ["clock", "cluster", "check", "lnd-timing"],
   playground: ["clock", "golang", "cluster", "ledger"],

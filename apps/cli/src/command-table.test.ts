@@ -35,6 +35,8 @@ const twoMeanings = new Set([
   // Prepositions take their meaning from the command.
   "from",
   "to",
+  // A fault stops at a time, and a drill stops a node with a command.
+  "stop",
 ]);
 
 /** Placeholders that stand for the same kind of value. */
@@ -179,6 +181,13 @@ const verdictRuns: {
 } = {
   check: () => ["--lint-only", "--no-scenarios", "--command", goodProbe],
   fix: (t) => [writeFile(t, "#!/bin/sh\nlncli state\n")],
+  async drill(t) {
+    const server = new Server((socket) => socket.destroy());
+    await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+    t.after(() => server.close());
+    const { port } = server.address() as { port: number };
+    return [`--grpc=127.0.0.1:${port}`, `--macaroon=${writeFile(t, "0201")}`];
+  },
   scenario: () => ["run", "killed-leader"],
   race: () => ["--", "/no/such/program"],
   upgrade: () => ["--from=0.20", "--to=0.21", "--", "true"],

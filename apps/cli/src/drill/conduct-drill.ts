@@ -13,6 +13,7 @@ import {
 import { verdictCodes } from "../terminal/verdict-text.ts";
 import type { DrillCommandOptions } from "./drill-options.ts";
 import { renderFinding, renderReport, renderVerdict } from "./drill-report.ts";
+import { readCertificates, readMacaroon } from "./read-credentials.ts";
 import { toShellCommand } from "./shell-command.ts";
 
 /** npx can forward a Ctrl-C that the terminal has sent too, so signals this close count as one. */
@@ -27,6 +28,7 @@ export async function conductDrill(
 ): Promise<ExitStatus> {
   const { stop, format, output, timeoutMs } = options;
   const { clock, random } = terminal;
+  const deployment = createDeployment(options, terminal);
   const needsAnswer = stop !== undefined && !options.isConfirmed;
   if (needsAnswer && !terminal.input.isTerminal)
     throw new InputError("--stop needs your confirmation, but there is no terminal; pass --yes");
@@ -50,7 +52,7 @@ export async function conductDrill(
   const printsText = format === "text" || output !== undefined;
   const style = createStyle(printsText && terminal.hasColor);
   const progress = createProgress(terminal);
-  const report = await runDrill(createDeployment(options, terminal), {
+  const report = await runDrill(deployment, {
     clock,
     random,
     timeoutMs,
@@ -71,7 +73,9 @@ export async function conductDrill(
 }
 
 function createDeployment(options: DrillCommandOptions, terminal: Terminal): Deployment {
-  const { rest, grpc, ca, macaroon, stop, restore } = options;
+  const { rest, grpc, certPath, stop, restore } = options;
+  const ca = certPath === undefined ? undefined : readCertificates(certPath);
+  const macaroon = readMacaroon(options.macaroonPath);
   const clients = [
     ...(rest === undefined ? [] : [createEndpoint({ protocol: "REST", ...rest, ca, macaroon })]),
     ...(grpc === undefined ? [] : [createEndpoint({ protocol: "gRPC", ...grpc, ca, macaroon })]),

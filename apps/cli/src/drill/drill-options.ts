@@ -1,9 +1,4 @@
-import {
-  type Backend,
-  parseAddress,
-  parseBundle,
-  type SocketAddress,
-} from "@leaderlab/leader-proxy";
+import { type Backend, parseAddress, type SocketAddress } from "@leaderlab/leader-proxy";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyString,
@@ -17,8 +12,6 @@ import { nodeAddressForm } from "../command-line/node-address.ts";
 import { parseBackends } from "../command-line/parse-backends.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import { checkOutput } from "../files/check-output.ts";
-import { decodeText, readInputFile } from "../files/read-file.ts";
-import { readPem } from "../files/read-pem.ts";
 
 /** The options of `leaderlab drill`. */
 export interface DrillCommandOptions {
@@ -26,9 +19,8 @@ export interface DrillCommandOptions {
   readonly rest: SocketAddress | undefined;
   readonly grpc: SocketAddress | undefined;
   readonly nodes: readonly Backend[];
-  readonly ca: Buffer | undefined;
-  /** In hex. */
-  readonly macaroon: string;
+  readonly certPath: string | undefined;
+  readonly macaroonPath: string;
   readonly stop: string | undefined;
   readonly restore: string | undefined;
   readonly timeoutMs: number;
@@ -38,7 +30,6 @@ export interface DrillCommandOptions {
 }
 
 const maxNodes = 10;
-const maxMacaroonBytes = 1024 * 1024;
 
 const flags = {
   url: flag({
@@ -105,7 +96,8 @@ export const drillCommandLine: CommandLine<typeof flags, DrillCommandOptions> = 
     "Proves that your running lnd cluster fails over. It stops the leader with your command until every node has taken over once, and checks what clients see. It only reads from lnd, and stops nothing on mainnet, on bolt or sqlite, or if something is already wrong.",
   flags,
   examples: [
-    "--url https://lnd:8080 --node lnd-0=lnd-0.lnd-nodes --node lnd-1=lnd-1.lnd-nodes --cert tls.cert --macaroon readonly.macaroon --stop 'kubectl delete pod $LEADER'",
+    "--url https://lnd:8080 --cert tls.cert --macaroon readonly.macaroon",
+    "--grpc lb:10009 --node a=a --node b=b --macaroon ro --stop 'docker kill $LEADER'",
   ],
   notes: "Exit code 0: pass; 1: fail; 2: inconclusive, or bad input.",
   read(values) {
@@ -124,8 +116,8 @@ export const drillCommandLine: CommandLine<typeof flags, DrillCommandOptions> = 
       rest,
       grpc,
       nodes: parseBackends(values.node),
-      ca: cert === undefined ? undefined : readCertificates(cert),
-      macaroon: readMacaroon(macaroon),
+      certPath: cert,
+      macaroonPath: macaroon,
       stop,
       restore,
       timeoutMs: values.timeout * 1000,
@@ -155,21 +147,4 @@ function readAddress(text: string, name: string): SocketAddress {
 function readCommand(text: string, name: string): string {
   if (text.trim() !== "") return text;
   throw new UsageError(`--${name} takes a command, such as 'docker restart $LEADER'`);
-}
-
-function readCertificates(path: string): Buffer {
-  const pem = readPem(path, "cert");
-  if (parseBundle(pem).length > 0) return pem;
-  throw new UsageError(`--cert: ${path} contains no valid certificate; pass lnd's tls.cert`);
-}
-
-/** Accepts lnd's binary file, and its hex or base64 as a Kubernetes secret or a script stores it. */
-function readMacaroon(path: string): string {
-  const bytes = readInputFile(path, maxMacaroonBytes);
-  const text = decodeText(bytes).replace(/\s/g, "");
-  const candidates = [bytes, Buffer.from(text, "hex"), Buffer.from(text, "base64")];
-  // A macaroon starts with its version, 2, and the tag of its location, 1.
-  const macaroon = candidates.find(([version, tag]) => version === 2 && tag === 1);
-  if (macaroon !== undefined) return macaroon.toString("hex");
-  throw new UsageError(`--macaroon: ${path} is not a macaroon; pass lnd's readonly.macaroon`);
 }

@@ -43,7 +43,7 @@ function report(...argv: string[]): string {
 test("the report starts with the worst cases for the file's database", () => {
   assert.match(
     report(writeConf("etcd")),
-    /^Worst case: no leader for 48\.5 s after a crash, and split brain for 77\.2 s in a partition\.\n.*59\.5 s.*108\.2 s/,
+    /^Worst case: no leader for 48\.5 s after a crash, and split brain for 77\.2 s in a partition\.\n.*3 s, as for a node without channels.*\n.*--takeover\.\n.*59\.5 s.*108\.2 s/,
   );
   const postgres = report(writeConf("postgres"));
   assert.match(postgres, /^Worst case: .* 48\.5 s .* split brain for 25\.1 s after a pause/);
@@ -70,7 +70,8 @@ spec:
   const [unset = ""] = report().split("\n\n");
   assert.match(unset, /db\.backend is not set, so these times assume .* etcd/);
   assert.match(report(writeConf("sqlite")), /cannot share db\.backend=sqlite/);
-  assert.doesNotMatch(report(writeConf("etcd")), /assume/);
+  assert.doesNotMatch(report(writeConf("etcd")), /times assume/);
+  assert.match(report("--takeover=10m"), /^This assumes a takeover of up to 600 s\.$/m);
 });
 
 test("the worst run is simulated and saved with the file's database", async () => {

@@ -143,7 +143,10 @@ test("a suggestion names a conflict and each change, and wraps its notes", () =>
     const suggestion = { changes, remarks, isMet, settings: node.settings };
     return `${renderAnswer(node, { suggestion }, createStyle(false)).split("\n\n")[1]}\n`;
   };
-  assert.equal(rendered([], ["--a=1"], []), "Set this instead:\n  --a=1\n");
+  assert.match(
+    rendered([], ["--a=1"], []),
+    /^Set this instead:\n {2}--a=1\n {2}Limit: .* below 34 s,.*\n$/,
+  );
   assert.match(rendered(["--ttl=5"], ["--a=1"], []), /^These settings conflict: .*\nSet this/s);
   const fits = "x".repeat(95);
   assert.equal(

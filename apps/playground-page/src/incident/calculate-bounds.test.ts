@@ -25,7 +25,11 @@ test("an lnd.conf that lnd rejects has no bounds, and neither has a single node"
 
 test("the bounds follow the database and the takeover, and name both", () => {
   const postgres = calculateBounds({ ...exampleIncident, conf: "db.backend=postgres" });
-  assert.equal(Math.round((postgres?.splitBrainMs ?? 0) / 100), 72);
+  assert.equal(
+    Math.round((postgres?.splitBrainMs ?? 0) / 100),
+    601,
+    "a pause is worse than a partition",
+  );
   assert.match(postgres?.assumptions ?? "", /Postgres.* 3 s, as for a node without channels/);
   const slow = calculateBounds({ ...exampleIncident, takeover: "600.2" });
   assert.equal(slow?.noLeaderMs, 690_700);

@@ -5,6 +5,7 @@ import { checkServerIdentity, connect, createSecureContext, type TLSSocket } fro
 import { abortable } from "@leaderlab/clock";
 import { parseBundle, type SocketAddress, verifyServer } from "@leaderlab/leader-proxy";
 import { type LndState, lndStates } from "@leaderlab/lnd-timing";
+import { secretPlaceholder } from "@leaderlab/secrets";
 import { CallError, type Certificate, type Endpoint } from "./endpoint.ts";
 import { type Request, sendGrpc, sendRest } from "./exchange.ts";
 
@@ -61,7 +62,8 @@ export function createEndpoint(options: EndpointOptions): Endpoint {
           return (await (await send(socket, { method, message, macaroon })).read()) as never;
         } catch (error) {
           // A proxy's error message may quote the request.
-          if (error instanceof CallError) error.message = error.message.replaceAll(macaroon, "***");
+          if (error instanceof CallError)
+            error.message = error.message.replaceAll(macaroon, secretPlaceholder);
           throw error;
         }
       }),

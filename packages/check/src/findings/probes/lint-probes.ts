@@ -54,6 +54,7 @@ export async function lintProbes(
   );
   const linted = [...parts].map(([parsed, found]) => lintParts(found, gated.has(parsed)));
   const items = linted.flatMap((probe) => probe.items);
+  const tables = linted.flatMap(({ table }) => table ?? []);
   const select = (predicate: (probe: ProbeResults) => boolean): readonly ProbedContainer[] =>
     containers.flatMap(({ name, image, env, probes: all }) => {
       const selected = all.flatMap((parsed) => {
@@ -72,6 +73,7 @@ export async function lintProbes(
     });
   const lintedProbes = [...parts.values()].filter((found) => found.some((part) => part.isAboutLnd));
   const { etcdLatencyMs } = settings;
+  const postgresNotices = notePostgres(nodes, etcdLatencyMs);
   return {
     containers: select((probe) => probe.isAboutLnd && !isOnlyUsingLnd(probe)),
     unsimulated: select(
@@ -87,16 +89,9 @@ export async function lintProbes(
       ...sameIdFindings(nodes),
     ],
     judged: lintedProbes.length + lintedNodes.length,
-    notices: [
-      ...notices,
-      ...items.flatMap((item) => item.notices),
-      ...notePostgres(nodes, etcdLatencyMs),
-    ],
+    notices: [...notices, ...items.flatMap((item) => item.notices), ...postgresNotices],
     unjudged: [...unjudged, ...items.flatMap((item) => item.unjudged)],
-    tables: applyStartupGate(
-      containers,
-      linted.flatMap(({ table }) => table ?? []),
-    ),
+    tables: applyStartupGate(containers, tables),
   };
 }
 

@@ -1,4 +1,4 @@
-import { type Clock, createHostClock, type HostClock, type Random } from "@leaderlab/clock";
+import { createHostClock, type HostClock } from "@leaderlab/clock";
 import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-sim";
 import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
 import { systemEnvironment } from "@leaderlab/lnd-sim/environment";
