@@ -13,13 +13,18 @@ export const causes = {
     repair:
       "Stop all but one of them now. Restart any standby that was frozen or cut off from etcd.",
   },
+  sameId: {
+    likelyCause:
+      "They share an lnd.conf or a host name. A deposed leader then takes its successor's key for its own, and never exits.",
+    repair: "Give each node its own cluster.id.",
+  },
   noLeader: {
     likelyCause: "The leader is a node that no --node names, or no node reaches etcd.",
     repair: "Name every node, and check etcd.",
   },
   noElection: {
     likelyCause:
-      "No standby is in the election, the old leader's lease outlasts --timeout, or the successor hangs while it opens its database.",
+      "etcd is unavailable, no standby is in the election, the old leader's lease outlasts --timeout, or the successor hangs while it opens its database.",
     repair: "Read each standby's log. Check its route to etcd and to its database, and the TTL.",
   },
   standbyStopped: {
@@ -77,8 +82,8 @@ export const causes = {
   },
   stillLeading: {
     likelyCause:
-      "It has not noticed that it lost the election. lnd before 0.18.3 has no leader check.",
-    repair: "Stop it now, and lower healthcheck.leader.interval.",
+      "Its leader check is rare or off (lnd before 0.18.3 has none), or it has the same cluster.id as its successor.",
+    repair: "Stop it now. Then check healthcheck.leader.interval and cluster.id.",
   },
 } as const;
 

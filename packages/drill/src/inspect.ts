@@ -33,7 +33,7 @@ export async function inspect(observer: Observer, previous?: Inspection): Promis
   const fingerprint = leader.samples.find(({ certificate }) => certificate)?.certificate
     ?.fingerprint;
   const { identity, data } = await readLeader(observer, leader, previous);
-  checkConfig(leader, identity);
+  checkConfig(leader, identity, previous);
   if (observer.nodes.length > 0) await checkClientsReach(observer, leader, identity);
   return { leader, fingerprint, data, ...identity };
 }
@@ -115,7 +115,19 @@ async function readLeader(observer: Observer, { name, endpoint }: Monitor, previ
   }
 }
 
-function checkConfig({ name }: Monitor, { config }: Identity): void {
+function checkConfig({ name }: Monitor, { config }: Identity, previous?: Inspection): void {
+  const other = previous?.leader.name === name ? undefined : previous;
+  const getBoth = (key: string) => [config?.[key], other?.config?.[key]];
+  const [id, otherId] = getBoth("cluster.id");
+  if (id !== undefined && id === otherId)
+    throw fail("nodes", `${name} has the same cluster.id as ${other?.leader.name}`, causes.sameId);
+  const [isOpen, wasOpen] = getBoth("no-macaroons").map((value) => value === "true");
+  if (other !== undefined && isOpen !== wasOpen) {
+    const message = `${isOpen ? name : other.leader.name} does not check macaroons`;
+    throw fail("macaroon", message, {
+      repair: "Stop it now, and remove no-macaroons from its settings.",
+    });
+  }
   const backend = config?.["db.backend"];
   if (backend === "bolt" || backend === "sqlite") {
     const message = `${name} keeps its data in ${backend}`;

@@ -43,6 +43,7 @@ test("every node takes over once, and each phase is measured", async () => {
   assert.deepEqual(report.notTested, [
     "a partitioned leader",
     "connections to peers",
+    "a successor beyond its first seconds",
     "a frozen leader",
   ]);
 });
@@ -156,7 +157,7 @@ const defects: Record<string, readonly [Plant, DrillReport["status"], number, Re
     set(2, { invoices: [{ add_index: 1, r_hash: Buffer.from("first"), state: "OPEN" }] }),
     "fail",
     1,
-    /the settlement of 1 invoice/,
+    /the final state of 1 invoice/,
   ],
   "no restart": [
     (lab) => Object.assign(lab, { restarts: false }),
@@ -228,6 +229,24 @@ const defects: Record<string, readonly [Plant, DrillReport["status"], number, Re
     "fail",
     1,
     /a standby has answered \w+ clients for 10 s/,
+  ],
+  "a lost cancellation": [
+    set(1, { invoices: [{ add_index: 1, r_hash: Buffer.from("first"), state: "CANCELED" }] }),
+    "fail",
+    1,
+    /the final state of 1 invoice/,
+  ],
+  "one cluster.id": [
+    set(2, { config: { "db.backend": "etcd", "cluster.id": "lnd-1" } }),
+    "fail",
+    1,
+    /lnd-2 has the same cluster\.id as lnd-1/,
+  ],
+  "a standby without macaroons": [
+    set(2, { config: { "db.backend": "etcd", "no-macaroons": "true" } }),
+    "fail",
+    1,
+    /lnd-2 does not check macaroons/,
   ],
   "no leader check": [
     (lab) => useFreeze(lab, () => {}),
@@ -346,5 +365,25 @@ test("commands that never exit are given up, and Ctrl-C during the restore keeps
   assert.deepEqual(listMessages(report, "warning"), [
     "for lnd-1, --stop did not exit, and was killed",
     "for lnd-1, --restore did not exit, and was killed",
+  ]);
+});
+
+test("settings that differ between the nodes are named without their values", async () => {
+  const lab = new FakeDeployment();
+  lab.node(2).config = { "db.backend": "etcd", "accept-keysend": "true", lnddir: "/secret" };
+  assert.deepEqual(listMessages(await lab.drill(), "warning"), [
+    "the nodes differ in accept-keysend",
+  ]);
+});
+
+test("a restore that leaves two leaders is reported", async () => {
+  const lab = new FakeDeployment();
+  lab.restarts = false;
+  lab.node(2).reachesEtcd = false;
+  lab.restore = () => {
+    for (const node of lab.nodes) node.state = "UNLOCKED";
+  };
+  assert.deepEqual(listMessages(await lab.drill(), "warning"), [
+    "lnd-1 and lnd-2 are both elected now",
   ]);
 });

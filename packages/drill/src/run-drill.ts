@@ -1,3 +1,4 @@
+import { causes } from "./causes.ts";
 import { type Inspection, inspect } from "./inspect.ts";
 import {
   type Deployment,
@@ -12,6 +13,9 @@ import { Observer } from "./observer.ts";
 import { Round } from "./round.ts";
 
 const testNetworks = new Set(["regtest", "simnet", "signet", "testnet", "testnet3", "testnet4"]);
+/** Paths, addresses and names, which may differ between the nodes of a sound cluster. */
+const perNodeSettings = /dir$|path$|file$|listen$|^external|^tlsextra|host$|^cluster\.id$/;
+const maxSettingsShown = 10;
 /** How long a drill that ends early watches the deployment recover, before it says how it left it. */
 const recoveryMs = 15_000;
 
@@ -136,6 +140,14 @@ function reportSameness(
     const message = "the nodes have different certificates, so every client must trust them all";
     options.onFinding({ check: "certificate", status: "warning", message });
   }
+  const keys = new Set(inspections.flatMap(({ config = {} }) => Object.keys(config)));
+  const differs = (key: string) => new Set(inspections.map(({ config }) => config?.[key])).size > 1;
+  const different = [...keys].filter((key) => differs(key) && !perNodeSettings.test(key));
+  if (different.length > 0) {
+    const more = different.length > maxSettingsShown ? " and more" : "";
+    const message = `the nodes differ in ${different.slice(0, maxSettingsShown).join(", ")}${more}`;
+    options.onFinding({ check: "settings", status: "warning", message });
+  }
   const same = [
     "key",
     ...(hasOneCertificate ? ["certificate"] : []),
@@ -162,11 +174,19 @@ async function awaitRecovery(observer: Observer): Promise<void> {
     );
   };
   await observer.waitFor(hasRecovered, recoveryMs, undefined);
+  const elected = nodes.filter(({ latest }) => latest?.state !== undefined && !isStandby(latest));
+  if (elected.length < 2) return;
+  const message = `${listNames(elected)} are ${elected.length === 2 ? "both" : "all"} elected now`;
+  options.onFinding({ check: "election", status: "warning", message, ...causes.twoElected });
 }
 
 function listNotTested({ clients, notTested }: Observer): string[] {
   const protocols = clients.map(({ endpoint }) => endpoint.protocol);
   const missing = (["REST", "gRPC"] as const).filter((protocol) => !protocols.includes(protocol));
-  const always = ["a partitioned leader", "connections to peers"];
+  const always = [
+    "a partitioned leader",
+    "connections to peers",
+    "a successor beyond its first seconds",
+  ];
   return [...missing.map((protocol) => `${protocol} clients`), ...always, ...notTested];
 }

@@ -61,9 +61,7 @@ export async function readWalletData(
       if (error.message !== "permission denied") throw error;
       return [];
     });
-    const lasting = entries.filter(({ state }) =>
-      deletesInvoices ? state === "SETTLED" : state !== "CANCELED",
-    );
+    const lasting = entries.filter(({ state }) => !deletesInvoices || state === "SETTLED");
     if (lasting.length > 0) data.set(name, lasting);
   }
   return data;
@@ -82,10 +80,10 @@ export async function findLostData(
     const count = ({ length }: readonly Entry[]) => `${length} ${name}${length === 1 ? "" : "s"}`;
     const missing = expected.filter(({ hash }) => !states.has(hash));
     if (missing.length > 0) return count(missing);
-    const unsettled = expected.filter(
-      ({ hash, state }) => state === "SETTLED" && states.get(hash) !== state,
+    const reverted = expected.filter(
+      ({ hash, state }) => /SETTLED|CANCELED/.test(state) && states.get(hash) !== state,
     );
-    if (unsettled.length > 0) return `the settlement of ${count(unsettled)}`;
+    if (reverted.length > 0) return `the final state of ${count(reverted)}`;
   }
   return undefined;
 }

@@ -157,7 +157,7 @@ export class FakeDeployment {
         const page = reversed ? above.slice(-Number(max_payments)) : above.slice(0, max_payments);
         const payments = page.map((index) => ({ payment_index: index, payment_hash: `${index}` }));
         const info = { identity_pubkey: publicKey, chains: [{ network }] };
-        return { ...info, config: { ...config, "cluster.id": name }, invoices, payments } as never;
+        return { ...info, config: { "cluster.id": name, ...config }, invoices, payments } as never;
       },
     };
   }
