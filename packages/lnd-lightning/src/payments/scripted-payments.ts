@@ -46,6 +46,7 @@ export class ScriptedPayments implements LightningNetwork {
     return this.#network.failures;
   }
 
+  /** @internal */
   get deliveries(): LightningNetwork["deliveries"] {
     return this.#network.deliveries;
   }

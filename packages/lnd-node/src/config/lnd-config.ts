@@ -194,7 +194,10 @@ export interface LndConfig {
     readonly leaderSessionTtlSeconds: number;
   };
   readonly leaderCheck: HealthCheckConfig;
-  /** Set if the host gives its nodes one database in place of their own files. */
+  /**
+   * Set if the host gives its nodes one database in place of their own files.
+   * @internal
+   */
   readonly isDatabaseShared?: boolean;
 }
 
