@@ -41,7 +41,7 @@ describeInLooks("Your cluster", (look) => {
     await page.keyboard.press("Enter");
     assert.match(
       (await part("bounds").textContent()) ?? "",
-      /has no leader for up to 18\.5 s\. .* split brain can last for up to \d+\.\d s\.$/,
+      /has no leader for up to 18\.5 s\. .* split brain can last for up to \d+\.\d s\. .*without channels/,
     );
     await part("tradeoff").waitFor({ timeout: 180_000 });
     assert.match(page.url(), /conf=cluster\.leader-session-ttl%3D15.*&seconds=20&tries=3$/);

@@ -65,7 +65,9 @@ for (const id of ruleIds) {
       // The notes about outages describe lnd's default timings. An error hides them.
       const isNew = ({ rule, severity }: Finding) =>
         !others.some((other) => other.rule === rule && other.severity === severity) &&
-        !(id === "TIME001" && (rule === "TIME003" || rule === "TIME004"));
+        !(id === "TIME001" && (rule === "TIME003" || rule === "TIME004")) &&
+        // A partition is simulated only on a database that nodes can share.
+        !(id === "ROUTE004" && rule === "TIME004");
       const describe = ({ rule, message }: Finding) => `${rule}: ${message}`;
       assert.deepEqual(after.findings.filter(isNew).map(describe), []);
       // A finding also disappears when the file can no longer be judged.

@@ -4,7 +4,7 @@ import { CallError, type Endpoint } from "../endpoints/endpoint.ts";
 import type { Command, DrillOptions, DrillReport } from "../model.ts";
 import { runDrill } from "../run-drill.ts";
 
-export const timeoutMs = 60_000;
+const timeoutMs = 60_000;
 const ttlMs = 10_000;
 const takeoverMs = 4000;
 
