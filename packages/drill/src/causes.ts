@@ -28,7 +28,8 @@ export const causes = {
     repair: "Read each standby's log. Check its route to etcd and to its database, and the TTL.",
   },
   standbyStopped: {
-    likelyCause: "It was elected and could not open its database, or --stop acts on it too.",
+    likelyCause:
+      "It was elected and could not open its database, --stop acts on it too, or the link to it failed.",
     repair: "Read its log, and make --stop act on $LEADER alone.",
   },
   locked: {

@@ -41,10 +41,8 @@ export function findSuccessor(election: Election): Monitor | undefined {
   const elected: Monitor[] = [];
   for (const node of nodes) {
     const sample = findElection(node, node === leader);
-    if (sample === undefined) {
-      if (node !== leader && isDown(node)) throw explainStoppedStandby(node, election);
-      continue;
-    }
+    if (node !== leader) checkStandby(node, sample, election);
+    if (sample === undefined) continue;
     elected.push(node);
     const failure = (text: string) => `${node.name} was elected, but ${text}`;
     if (node.latest?.state === "NON_EXISTING")
@@ -72,15 +70,30 @@ export function findSuccessor(election: Election): Monitor | undefined {
   );
 }
 
-/** lnd opens its database before it leaves WAITING_TO_START, so a crash there looks like a stop. */
-function explainStoppedStandby(standby: Monitor, { leader, stopExitedMs }: Election): DrillEnd {
-  const findFailureMs = ({ samples }: Monitor) =>
-    samples.find(({ state }) => state === undefined)?.sentMs ?? Number.POSITIVE_INFINITY;
-  const wasCommand =
-    findFailureMs(standby) < Math.max(findFailureMs(leader), stopExitedMs ?? Infinity);
-  return new DrillEnd(wasCommand ? "inconclusive" : "fail", {
-    check: wasCommand ? "stop" : "takeover",
+/**
+ * Throws a DrillEnd if a standby has stopped answering before it was elected. lnd opens its database
+ * before it leaves WAITING_TO_START, so a crash there looks like a stop, and a brief one like a bad link.
+ */
+function checkStandby(standby: Monitor, elected: Sample | undefined, election: Election): void {
+  const { leader, stopExitedMs = Number.POSITIVE_INFINITY } = election;
+  const silenceMs = findSilenceMs(standby);
+  if (silenceMs >= (elected?.sentMs ?? Number.POSITIVE_INFINITY)) return;
+  const wasCommand = silenceMs < Math.max(findSilenceMs(leader), stopExitedMs);
+  const hasCrashed = !wasCommand && isDown(standby, maxSilenceMs);
+  if (!wasCommand && !hasCrashed && isDown(standby)) return;
+  throw new DrillEnd(hasCrashed ? "fail" : "inconclusive", {
+    check: hasCrashed ? "takeover" : "stop",
     message: `${standby.name}, a standby, stopped answering after the command; ${leader.describe()}`,
     ...causes.standbyStopped,
   });
+}
+
+/** Returns when a node first failed several probes in a row, or infinity. */
+function findSilenceMs({ samples }: Monitor): number {
+  let count = 0;
+  for (const [index, { state }] of samples.entries()) {
+    count = state === undefined ? count + 1 : 0;
+    if (count === failureThreshold) return samples[index + 1 - count]?.sentMs ?? 0;
+  }
+  return Number.POSITIVE_INFINITY;
 }

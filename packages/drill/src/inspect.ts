@@ -23,7 +23,10 @@ export interface Inspection extends Identity {
 }
 
 /** Throws a DrillEnd unless one node serves, the others wait, and clients reach only that one. */
-export async function inspect(observer: Observer, previous?: Inspection): Promise<Inspection> {
+export async function inspect(
+  observer: Observer,
+  earlier: readonly Inspection[] = [],
+): Promise<Inspection> {
   observer.options.onProgress("Checking the nodes and the route to them");
   await watch(observer);
   const leader = findLeader(observer);
@@ -32,8 +35,9 @@ export async function inspect(observer: Observer, previous?: Inspection): Promis
   checkClients(observer, leader);
   const fingerprint = leader.samples.find(({ certificate }) => certificate)?.certificate
     ?.fingerprint;
-  const { identity, data } = await readLeader(observer, leader, previous);
-  checkConfig(leader, identity, previous);
+  const { identity, data } = await readLeader(observer, leader, earlier.at(-1));
+  checkConfig(leader, identity);
+  for (const other of earlier) if (other.leader !== leader) compareConfigs(leader, identity, other);
   if (observer.nodes.length > 0) await checkClientsReach(observer, leader, identity);
   return { leader, fingerprint, data, ...identity };
 }
@@ -115,19 +119,19 @@ async function readLeader(observer: Observer, { name, endpoint }: Monitor, previ
   }
 }
 
-function checkConfig({ name }: Monitor, { config }: Identity, previous?: Inspection): void {
-  const other = previous?.leader.name === name ? undefined : previous;
-  const getBoth = (key: string) => [config?.[key], other?.config?.[key]];
+function compareConfigs({ name }: Monitor, { config }: Identity, other: Inspection): void {
+  const getBoth = (key: string) => [config?.[key], other.config?.[key]];
   const [id, otherId] = getBoth("cluster.id");
   if (id !== undefined && id === otherId)
-    throw fail("nodes", `${name} has the same cluster.id as ${other?.leader.name}`, causes.sameId);
+    throw fail("nodes", `${name} has the same cluster.id as ${other.leader.name}`, causes.sameId);
   const [isOpen, wasOpen] = getBoth("no-macaroons").map((value) => value === "true");
-  if (other !== undefined && isOpen !== wasOpen) {
-    const message = `${isOpen ? name : other.leader.name} does not check macaroons`;
-    throw fail("macaroon", message, {
-      repair: "Stop it now, and remove no-macaroons from its settings.",
-    });
-  }
+  if (isOpen === wasOpen) return;
+  throw fail("macaroon", `${isOpen ? name : other.leader.name} does not check macaroons`, {
+    repair: "Stop it now, and remove no-macaroons from its settings.",
+  });
+}
+
+function checkConfig({ name }: Monitor, { config }: Identity): void {
   const backend = config?.["db.backend"];
   if (backend === "bolt" || backend === "sqlite") {
     const message = `${name} keeps its data in ${backend}`;

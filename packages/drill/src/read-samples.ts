@@ -1,11 +1,11 @@
 /** Derives the facts of one round from its samples, which begin just before the stop. */
 import { formatSeconds } from "@leaderlab/clock";
-import { causes } from "./causes.ts";
-import { findElection } from "./election.ts";
+import { causes, explainRouting } from "./causes.ts";
+import { findElection, isDown } from "./election.ts";
 import { type Failover, type Finding, fail } from "./model.ts";
 import { isServing, isStandby, type Monitor } from "./monitor.ts";
 
-/** How long a proxy may take to notice that the node it routes to has become a standby. */
+/** How long a proxy may take to notice that the node it routes to has stopped or become a standby. */
 const maxMisroutingMs = 10_000;
 
 /** Returns undefined until the successor serves, and every client has been answered since. */
@@ -41,10 +41,15 @@ function listAfterRecovery(client: Monitor, successor: Monitor) {
   return answer === undefined ? [] : client.since(answer.receivedMs);
 }
 
-/** Throws a DrillEnd if a standby goes on answering clients after they have reached the successor. */
+/** Throws a DrillEnd if clients fail or get a standby for long, after they have reached the successor. */
 export function checkMisrouting(successor: Monitor, clients: readonly Monitor[]): void {
   for (const client of clients) {
-    const answers = listAfterRecovery(client, successor).filter(isStandby);
+    const samples = listAfterRecovery(client, successor);
+    if (samples.length > 0 && isDown(client, maxMisroutingMs)) {
+      const message = `${client.describe()} for ${formatSeconds(maxMisroutingMs)}, while ${successor.name} serves`;
+      throw fail("routing", message, explainRouting(client));
+    }
+    const answers = samples.filter(isStandby);
     if ((answers.at(-1)?.sentMs ?? 0) - (answers[0]?.sentMs ?? 0) < maxMisroutingMs) continue;
     const message = `a standby has answered ${client.name} for ${formatSeconds(maxMisroutingMs)}, while ${successor.name} serves`;
     throw fail("routing", message, causes.standbyGetsTraffic);

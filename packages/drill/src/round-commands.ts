@@ -36,7 +36,9 @@ export class RoundCommands {
   /** Ends the stop command first, because it could undo the restore. Does nothing without a stop. */
   restore(): Promise<void> {
     if (this.#stopping === undefined) return Promise.resolve();
-    this.#restoring ??= this.#endStop(this.#stopping).then(() => this.#runRestore());
+    this.#restoring ??= this.#endStop(this.#stopping)
+      .then(() => this.#awaitShutdown())
+      .then(() => this.#runRestore());
     return this.#restoring;
   }
 
@@ -48,6 +50,20 @@ export class RoundCommands {
       this.#stopController.abort();
       this.#warn("--stop did not exit, and was killed");
     });
+  }
+
+  /** A command that only sends a signal returns before lnd exits, and a restore would then do nothing. */
+  async #awaitShutdown(): Promise<void> {
+    const { nodes, options } = this.#observer;
+    const hasEffect = () =>
+      nodes.some((node) => new Set(node.samples.map(({ state }) => state)).size > 1);
+    if (this.stopResult === undefined || this.stopResult.failure !== undefined || hasEffect())
+      return;
+    const remainingMs = this.stopResult.exitedMs + stopGraceMs - options.clock.now();
+    if (remainingMs <= 0) return;
+    options.onProgress(`Waiting for ${this.#node} to exit`);
+    if (!(await this.#observer.waitFor(hasEffect, remainingMs, undefined)))
+      this.#warn("--stop has had no effect yet, so check that it stays up");
   }
 
   async #runRestore(): Promise<void> {

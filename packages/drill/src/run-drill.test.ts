@@ -1,22 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { DrillReport } from "./model.ts";
-import { FakeDeployment, FakeNode } from "./testing/fake-deployment.ts";
-
-const listMessages = ({ findings }: DrillReport, status: string) =>
-  findings.filter((finding) => finding.status === status).map(({ message }) => message);
-
-/** Freezes the leader, behind a proxy that closes its streams. */
-function useFreeze(lab: FakeDeployment, onResume: (node: FakeNode) => void): void {
-  lab.stop = (node) => {
-    lab.freeze(node);
-    lab.clock.setTimer(3000, () => lab.endStreams(node));
-  };
-  lab.restore = (node) => {
-    node.state = "SERVER_ACTIVE";
-    onResume(node);
-  };
-}
+import { FakeDeployment, type FakeNode } from "./testing/fake-deployment.ts";
+import { listMessages, type Plant, set, useFreeze } from "./testing/plant.ts";
 
 test("every node takes over once, and each phase is measured", async () => {
   const lab = new FakeDeployment(3);
@@ -77,196 +62,6 @@ test("a standby's answers during the gap, several certificates and an empty wall
   assert.match(listMessages(report, "pass").join(), /same key and macaroon;/);
   assert.match(report.notTested.join(), /,the data/);
 });
-
-type Plant = (lab: FakeDeployment) => unknown;
-const set =
-  (number: number, fields: Partial<FakeNode>): Plant =>
-  (lab) =>
-    Object.assign(lab.node(number), fields);
-
-/** Each defect, the verdict, how many nodes are stopped before it, and what was observed. */
-const defects: Record<string, readonly [Plant, DrillReport["status"], number, RegExp]> = {
-  mainnet: [set(1, { network: "mainnet" }), "inconclusive", 0, /only on a test network/],
-  "mainnet on the standby": [set(2, { network: "mainnet" }), "inconclusive", 1, /test network/],
-  sqlite: [set(1, { config: { "db.backend": "sqlite" } }), "fail", 0, /keeps its data in sqlite/],
-  "no GetDebugInfo": [set(1, { config: undefined }), "inconclusive", 0, /database is unknown/],
-  "a wrong macaroon": [set(1, { acceptsMacaroon: false }), "inconclusive", 0, /signature mismatch/],
-  "no --stop": [(lab) => Object.assign(lab, { stop: undefined }), "inconclusive", 0, /no failover/],
-  "two leaders": [
-    set(2, { state: "SERVER_ACTIVE" }),
-    "fail",
-    0,
-    /lnd-1 and lnd-2 serve at the same/,
-  ],
-  "a dead standby": [set(2, { state: "down" }), "fail", 0, /lnd-2 does not answer/],
-  "a standby's own certificate": [set(2, { certificate: "own" }), "fail", 0, /would reject lnd-2/],
-  "a wrong --cert": [(lab) => lab.trusted.pop(), "inconclusive", 0, /macaroon was not sent/],
-  "a round robin": [
-    (lab) => {
-      let count = 0;
-      lab.route = () => lab.nodes[count++ % 2];
-    },
-    "fail",
-    0,
-    /REST clients get WAITING_TO_START in \d+ of \d+ requests/,
-  ],
-  "a route to another cluster": [
-    (lab) =>
-      Object.assign(lab, {
-        route: () => Object.assign(new FakeNode("other"), { state: "SERVER_ACTIVE" }),
-      }),
-    "fail",
-    0,
-    /reach a serving node that is not lnd-1/,
-  ],
-  "a command that fails": [
-    (lab) => Object.assign(lab, { stop: () => "exited with code 1" }),
-    "inconclusive",
-    1,
-    /lnd-1 still serves after 10 s, and the command exited with code 1/,
-  ],
-  "a command that stops a standby": [
-    (lab) => Object.assign(lab, { stop: () => lab.kill(lab.node(2)) }),
-    "inconclusive",
-    1,
-    /lnd-2, a standby, stopped answering .* lnd-1 is SERVER_ACTIVE/,
-  ],
-  "a standby without etcd": [
-    set(2, { reachesEtcd: false }),
-    "fail",
-    1,
-    /lnd-1 was elected again, ahead of lnd-2/,
-  ],
-  "no password": [
-    set(2, { finalState: "LOCKED" }),
-    "fail",
-    1,
-    /^lnd-2 is LOCKED 60 s after the stop$/,
-  ],
-  "no wallet": [set(2, { finalState: "NON_EXISTING" }), "fail", 1, /has no wallet/],
-  "a crash at startup": [
-    set(2, { finalState: "down" }),
-    "fail",
-    1,
-    /lnd-2 was elected, but no longer answers/,
-  ],
-  "another key": [set(2, { publicKey: "other" }), "fail", 1, /different public key/],
-  "another root key": [set(2, { acceptsMacaroon: false }), "fail", 1, /rejects the macaroon/],
-  "a lost invoice": [set(2, { invoices: [] }), "fail", 1, /had stored: 1 invoice$/],
-  "a lost settlement": [
-    set(2, { invoices: [{ add_index: 1, r_hash: Buffer.from("first"), state: "OPEN" }] }),
-    "fail",
-    1,
-    /the final state of 1 invoice/,
-  ],
-  "no restart": [
-    (lab) => Object.assign(lab, { restarts: false }),
-    "fail",
-    1,
-    /lnd-1 does not answer/,
-  ],
-  "a gRPC route that never moves": [
-    (lab) => {
-      const { route } = lab;
-      lab.route = (protocol) => (protocol === "gRPC" ? lab.node(1) : route(protocol));
-    },
-    "fail",
-    1,
-    /lnd-2 serves, but gRPC clients get WAITING_TO_START/,
-  ],
-  "a proxy that keeps its streams": [
-    (lab) => Object.assign(lab, { stop: (node: FakeNode) => lab.freeze(node) }),
-    "fail",
-    1,
-    /REST clients and gRPC clients still have a silent stream to lnd-1/,
-  ],
-  "a lost payment": [set(1, { payments: [1, 2] }), "fail", 1, /had stored: 2 payments/],
-  "a standby that dies after the inspection": [
-    (lab) => lab.clock.setTimer(5500, () => set(2, { state: "down" })(lab)),
-    "fail",
-    0,
-    /lnd-2 does not answer/,
-  ],
-  "a backend that swallows a third of the requests": [
-    (lab) => {
-      const frozen = Object.assign(new FakeNode("frozen"), { state: "frozen" as const });
-      let count = 0;
-      lab.route = () => (++count % 3 === 0 ? frozen : lab.node(1));
-    },
-    "fail",
-    0,
-    /clients fail \(timeout\) in \d+ of/,
-  ],
-  "a stream that ends by itself": [
-    (lab) => lab.clock.setTimer(5800, () => lab.endStreams(lab.node(1))),
-    "fail",
-    0,
-    /cannot keep a stream open/,
-  ],
-  "a command that restarts every node": [
-    (lab) => {
-      lab.stop = async () => {
-        for (const node of lab.nodes) lab.kill(node);
-        await lab.clock.sleep(1000);
-      };
-    },
-    "inconclusive",
-    1,
-    /lnd-2, a standby, stopped answering/,
-  ],
-  "a successor that crashes before it leaves WAITING_TO_START": [
-    (lab) => Object.assign(lab, { elect: (node: FakeNode) => lab.kill(node) }),
-    "fail",
-    1,
-    /lnd-2, a standby, stopped answering/,
-  ],
-  "a route that returns to the old leader for a while": [
-    (lab) => {
-      const { route } = lab;
-      lab.clock.setTimer(21_500, () => Object.assign(lab, { route: () => lab.node(1) }));
-      lab.clock.setTimer(60_000, () => Object.assign(lab, { route }));
-    },
-    "fail",
-    1,
-    /a standby has answered \w+ clients for 10 s/,
-  ],
-  "a lost cancellation": [
-    set(1, { invoices: [{ add_index: 1, r_hash: Buffer.from("first"), state: "CANCELED" }] }),
-    "fail",
-    1,
-    /the final state of 1 invoice/,
-  ],
-  "one cluster.id": [
-    set(2, { config: { "db.backend": "etcd", "cluster.id": "lnd-1" } }),
-    "fail",
-    1,
-    /lnd-2 has the same cluster\.id as lnd-1/,
-  ],
-  "a standby without macaroons": [
-    set(2, { config: { "db.backend": "etcd", "no-macaroons": "true" } }),
-    "fail",
-    1,
-    /lnd-2 does not check macaroons/,
-  ],
-  "no leader check": [
-    (lab) => useFreeze(lab, () => {}),
-    "fail",
-    1,
-    /lnd-1 is SERVER_ACTIVE 60 s after/,
-  ],
-};
-
-for (const [name, [plant, status, stopCount, pattern]] of Object.entries(defects)) {
-  test(`${name}: ${status} after ${stopCount} stops`, async () => {
-    const lab = new FakeDeployment();
-    plant(lab);
-    const report = await lab.drill();
-    assert.match(listMessages(report, status).join(), pattern);
-    assert.equal(report.status, status);
-    assert.equal(lab.commands.filter((command) => command.startsWith("stop")).length, stopCount);
-    assert.ok(report.findings.at(-1)?.repair);
-  });
-}
 
 test("a third node that is never elected, or is elected too, fails the drill", async () => {
   const lab = new FakeDeployment(3);
@@ -386,4 +181,34 @@ test("a restore that leaves two leaders is reported", async () => {
   assert.deepEqual(listMessages(await lab.drill(), "warning"), [
     "lnd-1 and lnd-2 are both elected now",
   ]);
+});
+
+test("Ctrl-C during a slow shutdown restores the node after it has exited", async () => {
+  const lab = new FakeDeployment();
+  lab.restarts = false;
+  lab.stop = (node) => lab.clock.setTimer(10_000, () => lab.kill(node));
+  lab.restore = (node) => node.state === "down" && lab.start(node);
+  lab.clock.setTimer(8000, () => lab.abortController.abort());
+  assert.equal((await lab.drill()).finalState[0], "lnd-1 is WAITING_TO_START");
+});
+
+test("nothing is stopped if the leader changes while the operator is asked", async () => {
+  const lab = new FakeDeployment();
+  const confirm = async () => {
+    lab.kill(lab.node(1));
+    await lab.clock.sleep(20_000);
+    return true;
+  };
+  assert.deepEqual([(await lab.drill({ confirm })).status, lab.commands], ["inconclusive", []]);
+});
+
+test("a cluster.id is compared with every other, and a macaroon that no node checks is not claimed", async () => {
+  const lab = new FakeDeployment(4);
+  lab.node(3).config = { "db.backend": "etcd", "cluster.id": "lnd-1" };
+  assert.deepEqual(listMessages(await lab.drill(), "fail"), [
+    "lnd-3 has the same cluster.id as lnd-1",
+  ]);
+  const open = new FakeDeployment();
+  for (const node of open.nodes) node.config = { "db.backend": "etcd", "no-macaroons": "true" };
+  assert.match(listMessages(await open.drill(), "pass").join(), /same key, certificate and data/);
 });

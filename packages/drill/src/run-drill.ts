@@ -71,7 +71,16 @@ async function failOverEveryNode(observer: Observer, rounds: Round[], failovers:
     if (!(await options.confirm(inspection.leader.name)))
       throw new DrillEnd("inconclusive", { check: "stop", message: "nothing was stopped" });
     // The answer may have taken any time.
+    const { leader } = inspection;
     inspection = await inspect(observer);
+    if (inspection.leader !== leader) {
+      const message = `${inspection.leader.name} has replaced ${leader.name} meanwhile, so nothing was stopped`;
+      throw new DrillEnd("inconclusive", {
+        check: "stop",
+        message,
+        repair: `Read the log of ${leader.name}.`,
+      });
+    }
   }
   const inspections = [inspection];
   while (failovers.length < nodes.length) {
@@ -84,7 +93,7 @@ async function failOverEveryNode(observer: Observer, rounds: Round[], failovers:
     const failover = await round.run();
     failovers.push(failover);
     await round.commands.restore();
-    inspection = await inspect(observer, inspection);
+    inspection = await inspect(observer, inspections);
     if (inspection.leader.name !== failover.to) {
       const message = `${inspection.leader.name} has replaced ${failover.to}, which was not stopped`;
       throw new DrillEnd("fail", {
@@ -151,7 +160,7 @@ function reportSameness(
   const same = [
     "key",
     ...(hasOneCertificate ? ["certificate"] : []),
-    "macaroon",
+    ...(inspections[0]?.config?.["no-macaroons"] === "true" ? [] : ["macaroon"]),
     ...(hasData ? ["data"] : []),
   ];
   const message = `same ${new Intl.ListFormat("en-GB").format(same)}; streams ended; every node came back`;

@@ -80,10 +80,12 @@ export async function findLostData(
     const count = ({ length }: readonly Entry[]) => `${length} ${name}${length === 1 ? "" : "s"}`;
     const missing = expected.filter(({ hash }) => !states.has(hash));
     if (missing.length > 0) return count(missing);
-    const reverted = expected.filter(
-      ({ hash, state }) => /SETTLED|CANCELED/.test(state) && states.get(hash) !== state,
+    const reverted = expected.filter(({ hash, state }) =>
+      state === "ACCEPTED"
+        ? states.get(hash) === "OPEN"
+        : state !== "OPEN" && states.get(hash) !== state,
     );
-    if (reverted.length > 0) return `the final state of ${count(reverted)}`;
+    if (reverted.length > 0) return `the state of ${count(reverted)}`;
   }
   return undefined;
 }

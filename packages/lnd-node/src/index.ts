@@ -16,6 +16,7 @@ export {
   type LndConfigOutcome,
   parseLndConfig,
 } from "./config/config.ts";
+export { describeFlags } from "./config/describe-flags.ts";
 export { createFakeEnvironment } from "./config/fake-environment.ts";
 export {
   ampInvoiceFeatures,
@@ -34,7 +35,6 @@ export {
 } from "./config/listen-address.ts";
 export { ConfError } from "./config/lnd-conf.ts";
 export {
-  describeFlags,
   isRemoteBackend,
   type LndConfig,
   type ResolvedLndConfig,

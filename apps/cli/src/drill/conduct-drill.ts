@@ -28,7 +28,9 @@ export async function conductDrill(
 ): Promise<ExitStatus> {
   const { stop, format, output, timeoutMs } = options;
   const { clock, random } = terminal;
-  const deployment = createDeployment(options, terminal);
+  const abortController = new AbortController();
+  const { signal } = abortController;
+  const deployment = createDeployment(options, terminal, signal);
   const needsAnswer = stop !== undefined && !options.isConfirmed;
   if (needsAnswer && !terminal.input.isTerminal)
     throw new InputError("--stop needs your confirmation, but there is no terminal; pass --yes");
@@ -38,8 +40,6 @@ export async function conductDrill(
     });
   // This finds a bad path before anything is stopped, and removes an earlier run's verdict.
   if (output !== undefined) await write(output, "");
-  const abortController = new AbortController();
-  const { signal } = abortController;
   let receivedSignal: ShutdownSignal | undefined;
   let signaledMs = Number.POSITIVE_INFINITY;
   terminal.onSignal((name) => {
@@ -72,7 +72,11 @@ export async function conductDrill(
   return { code: verdictCodes[report.status] };
 }
 
-function createDeployment(options: DrillCommandOptions, terminal: Terminal): Deployment {
+function createDeployment(
+  options: DrillCommandOptions,
+  terminal: Terminal,
+  signal: AbortSignal,
+): Deployment {
   const { rest, grpc, certPath, stop, restore } = options;
   const ca = certPath === undefined ? undefined : readCertificates(certPath);
   const macaroon = readMacaroon(options.macaroonPath);
@@ -96,8 +100,8 @@ function createDeployment(options: DrillCommandOptions, terminal: Terminal): Dep
       grpc: toEndpoint("gRPC", grpcAddress),
       rest: restAddress === undefined ? undefined : toEndpoint("REST", restAddress),
     })),
-    stop: stop === undefined ? undefined : toShellCommand(stop, terminal),
-    restore: restore === undefined ? undefined : toShellCommand(restore, terminal),
+    stop: stop === undefined ? undefined : toShellCommand(stop, terminal, signal),
+    restore: restore === undefined ? undefined : toShellCommand(restore, terminal, signal),
   };
 }
 

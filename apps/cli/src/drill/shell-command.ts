@@ -8,14 +8,20 @@ import type { Terminal } from "../terminal/terminal.ts";
  * error. It has its own process group, so that Ctrl-C does not reach a restore, and a timeout reaches
  * every part of a pipeline.
  */
-export function toShellCommand(command: string, { env }: Terminal): Deployment["stop"] {
+export function toShellCommand(
+  command: string,
+  { env, isStderrTty }: Terminal,
+  interruption: AbortSignal,
+): Deployment["stop"] {
   return (node, signal) =>
     new Promise((resolve) => {
+      // Ctrl-C also ends the reader of a pipe, such as tee, and writing to it would kill the restore.
+      const output = interruption.aborted && !isStderrTty ? "ignore" : 2;
       const child = spawn(command, {
         shell: true,
         detached: !isWindows(),
         env: { ...env, LEADER: node },
-        stdio: ["ignore", 2, 2],
+        stdio: ["ignore", output, output],
       });
       const kill = () => {
         try {

@@ -143,7 +143,11 @@ export class DeliveryLog {
   noteRead(kind: ItemKind, hash: string | undefined): void {
     const item = hash === undefined ? undefined : this.#find(kind, hash);
     if (item !== undefined) item.polls ??= new PollDetector();
-    this.#grace[kind].noteRead(this.#clock.unixNow(), item?.polls);
+    this.#grace[kind].noteRead(
+      this.#clock.unixNow(),
+      hash === undefined ? "list" : "lookup",
+      item?.polls,
+    );
   }
 
   /**

@@ -29,10 +29,9 @@ export class PollDetector {
 
 /** Decides how long an app may take to learn of one kind of change, from how it polls and reconnects. */
 export class GracePeriod {
-  readonly #polls = new PollDetector();
-  /** The latest interval between any reads, and between the reads of one item. */
-  #intervalMs: number | undefined;
-  #itemIntervalMs = 0;
+  readonly #polls = { list: new PollDetector(), lookup: new PollDetector() };
+  /** The latest interval between lists, between any lookups, and between the lookups of one item. */
+  readonly #intervalsMs = new Map<"list" | "lookup" | "item", number>();
   #usesStreams = false;
   #servingCount = 0;
   #stoppedUnixMs: number | undefined;
@@ -60,15 +59,21 @@ export class GracePeriod {
   }
 
   /** `itemPolls` belongs to the item that was looked up, because an app may have one timer per item. */
-  noteRead(nowMs: number, itemPolls: PollDetector | undefined): void {
-    this.#intervalMs = this.#polls.noteRead(nowMs) ?? this.#intervalMs;
-    this.#itemIntervalMs = itemPolls?.noteRead(nowMs) ?? this.#itemIntervalMs;
+  noteRead(nowMs: number, read: "list" | "lookup", itemPolls: PollDetector | undefined): void {
+    for (const [name, polls] of [
+      [read, this.#polls[read]],
+      ["item", itemPolls],
+    ] as const) {
+      const intervalMs = polls?.noteRead(nowMs);
+      if (intervalMs !== undefined) this.#intervalsMs.set(name, intervalMs);
+    }
   }
 
   /** Whether the app should know of a change by now. It never should while no node serves. */
   isOver(changedUnixMs: number, nowMs: number): boolean {
-    const intervalMs = this.#intervalMs ?? (this.#usesStreams ? 0 : assumedIntervalMs);
-    const graceMs = baseGraceMs + Math.max(intervalMs, this.#itemIntervalMs);
+    const isUnknown = this.#intervalsMs.size === 0 && !this.#usesStreams;
+    const graceMs =
+      baseGraceMs + Math.max(isUnknown ? assumedIntervalMs : 0, ...this.#intervalsMs.values());
     const startMs = Math.max(changedUnixMs, this.#reconnectedUnixMs);
     return this.#servingCount > 0 && nowMs >= startMs + graceMs;
   }

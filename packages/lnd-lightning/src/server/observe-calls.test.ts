@@ -231,6 +231,19 @@ test("an app that has yet to poll, or has one timer per invoice, stays quiet", a
   assert.equal((await readMissed(6000)).length, 1);
 });
 
+test("frequent lookups of one invoice do not shorten the time for the next list", async () => {
+  const { node, clock, readMissed, addOrder, payOrder } = await startLab();
+  const [{ r_hash }, order] = [await addOrder(), await addOrder()];
+  for (const delayMs of [30_000, 30_000, 30_000, 2000, 2000, 2000]) {
+    await clock.advance(delayMs);
+    await (delayMs === 2000
+      ? node.call(ln.LookupInvoice, { r_hash })
+      : node.call(ln.ListInvoices, {}));
+  }
+  await payOrder(order);
+  assert.deepEqual(await readMissed(24_000), []);
+});
+
 test("an app that polls with TrackPaymentV2 stays quiet", async () => {
   const { node, peer, clock, readMissed } = await startLab();
   const { payment_request } = await peer.call(invoices.AddHoldInvoice, { hash, value: 5000 });

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertHas } from "../testing/assert-has.ts";
+import { describeFlags } from "./describe-flags.ts";
 import { createFakeEnvironment, type FakeEnvironmentOptions } from "./fake-environment.ts";
 import { describeFeatures } from "./features.ts";
 import { accepted } from "./flag-row.ts";
 import { defaultValue, setFlag } from "./flag-settings.ts";
 import { isLoopback, parseIp, parseIpRange } from "./ip-address.ts";
 import { parseListenAddress } from "./listen-address.ts";
-import { describeFlags } from "./lnd-config.ts";
 import { lndHelp } from "./lnd-help.ts";
 import { loadLndConfig } from "./load-lnd-config.ts";
 import { readLeaderSettings } from "./read-leader-settings.ts";

@@ -1,4 +1,4 @@
-import { formatGoDuration, goDirOfPath, goJoinPath, toMs } from "@leaderlab/golang";
+import { goDirOfPath, goJoinPath, toMs } from "@leaderlab/golang";
 import { sessionTtlSeconds } from "@leaderlab/lnd-timing";
 import { configTexts } from "../errors/config-texts.ts";
 import type { DebugLevels } from "../log/debug-level.ts";
@@ -13,19 +13,18 @@ import {
 } from "./channel-settings.ts";
 import { cleanAndExpandPath } from "./clean-path.ts";
 import { ConfigError } from "./config-error.ts";
+import { rememberFlags } from "./describe-flags.ts";
 import type { FlagValues } from "./flag-values.ts";
 import { maxFolderBytes } from "./folder-limits.ts";
 import { type LagConfig, readLagConfig } from "./lag-config.ts";
 import type { ListenAddress } from "./listen-address.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
-import type { FlagName } from "./lnd-flags.ts";
 import type { LndRelease } from "./lnd-release.ts";
 import { type MiddlewareConfig, readMiddlewareConfig } from "./middleware-config.ts";
 import { getCoinType, type Network } from "./network.ts";
 import type { OverrideSettings } from "./override-settings.ts";
 import { readOverrides } from "./override-settings.ts";
 import { type PaymentConfig, readPaymentConfig } from "./payment-config.ts";
-import { getReleaseFlags } from "./release-flags.ts";
 import type { ValidatedSettings } from "./validate-config.ts";
 
 /** The defaults that grpc-go substitutes for 0. */
@@ -282,32 +281,8 @@ export function buildLndConfig(
       backoffMs: toMs(values.get("healthcheck.leader.backoff")),
     },
   };
-  flagValues.set(config.cluster, values);
+  rememberFlags(config, values);
   return config;
-}
-
-/** The flag values that each configuration was built from, by a section that its copies share. */
-const flagValues = new WeakMap<LndConfig["cluster"], FlagValues>();
-const secretFlagPattern = /pass|dsn|pw$|macaroonrootkey/i;
-
-/** Returns every flag's value as Go prints it, with passwords redacted. Mirrors: lnd configToFlatMap. */
-export function describeFlags({
-  cluster,
-  isDatabaseShared,
-}: LndConfig): Readonly<Record<string, string>> {
-  const values = flagValues.get(cluster);
-  if (values === undefined) return {};
-  const entries = getReleaseFlags(values.release).rows.map(({ name }) => {
-    const value = values.get(name as FlagName);
-    if (typeof value === "bigint") return [name, formatGoDuration(value)];
-    const text = Array.isArray(value) ? `[${value.join(" ")}]` : String(value ?? "");
-    return [name, secretFlagPattern.test(name) && text !== "" ? "[redacted]" : text];
-  });
-  return {
-    ...Object.fromEntries(entries),
-    "cluster.id": cluster.id,
-    ...(isDatabaseShared && { "db.backend": "shared" }),
-  };
 }
 
 function buildDatabase(values: FlagValues): LndConfig["db"] {
