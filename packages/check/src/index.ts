@@ -10,7 +10,7 @@
 
 export * from "./check/index.ts";
 export * from "./contracts/index.ts";
-export * from "./findings/rules/index.ts";
 export * from "./harness/over-time/index.ts";
 export * from "./lint.ts";
 export * from "./report/index.ts";
+export * from "./rules/index.ts";

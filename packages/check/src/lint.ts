@@ -7,6 +7,7 @@
  * @module
  */
 
+export { duplicateIds } from "./check/duplicate-ids.ts";
 export {
   type FixedFile,
   proposeFixes,
@@ -15,7 +16,6 @@ export {
 } from "./check/fix/fix-file.ts";
 export { judgeFile, type LintedFile, type LintFileSettings } from "./check/judge-file.ts";
 export type { Unmended } from "./deprecated.ts";
-export { duplicateIds } from "./findings/settings/duplicate-ids.ts";
 export { readConf } from "./formats/manifests/lnd-conf/read-conf.ts";
 export {
   breaks,

@@ -7,7 +7,7 @@
  * @module
  */
 
-export { durationsOf, timeoutFinding } from "./findings/probes/timeout-finding.ts";
+export { durationsOf, timeoutFinding } from "./check/timeout-finding.ts";
 export { slownessOf } from "./harness/run/machine-speed.ts";
 export {
   type LncliCall,

@@ -12,19 +12,20 @@ import type { SourceText } from "../model/files/source-text.ts";
 import { yamlRoots } from "../model/files/yaml-document.ts";
 import { formatPosition } from "../model/format.ts";
 import { Redactor } from "../model/secrets/redactor.ts";
+import { explainRuns } from "../results/explain-runs.ts";
+import { runRules } from "../rules/run-rules.ts";
 import {
   type CheckSettings,
   checkSettingTable,
   getContract,
   validateSettings,
 } from "./check-settings.ts";
-import { judgeFile, type LintedFile } from "./judge-file.ts";
+import { type AnalyzedFile, analyzeFile } from "./judge-file.ts";
 import { planProbes, type TargetKind } from "./plan-probes.ts";
 import { tracePositions } from "./project/trace-positions.ts";
 import { redactReport } from "./redact-report.ts";
 import { roleNotice } from "./role-notice.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
-import { settleWarnings } from "./settle-warnings.ts";
 import { readIgnoreComments } from "./silence/ignore-comments.ts";
 import { silenceFindings } from "./silence/silence-findings.ts";
 import { withEvidence } from "./with-evidence.ts";
@@ -99,10 +100,10 @@ async function createReport(
     ];
     return { ...emptyReport, problems, isUnjudged: true, isEmpty: true };
   }
-  let linted: LintedFile;
+  let linted: AnalyzedFile;
   try {
     const { together } = settings;
-    linted = await abortable(judgeFile(source, { ...lintSettings, together }), signal);
+    linted = await abortable(analyzeFile(source, { ...lintSettings, together }), signal);
   } catch (error) {
     const problems = [describeSourceError(error)];
     // A folder usually has other files too, in formats that are not supported.
@@ -114,35 +115,31 @@ async function createReport(
   const notices =
     role === undefined || linted.hasRole ? linted.notices : [...linted.notices, roleNotice];
   const { containers, tables = [], scenarios = [], survivals = [], routes = [] } = linted;
+  const probes = containers.flatMap((container) => container.probes);
+  const { timings = [], ...run }: RunResults = settings.isLintOnly
+    ? { ...emptyResult, tables }
+    : await runFile(source, linted, settings, target);
+  const runs = { tables: run.tables, scenarios: [...scenarios, ...run.scenarios] };
+  const explained = explainRuns([...linted.violations, ...runRules(linted.facts, [timings])], runs);
+  const findings = [...explained.findings, ...linted.embedded];
   // Fixes for a cluster that does not exist yet, or for the output of a tool, could not be applied.
-  const findings =
-    settings.hasNoFixes || asCluster !== undefined || source.renderedFrom !== undefined
-      ? linted.findings.map(({ edits: _unverified, ...finding }) => finding)
-      : await abortable(
-          withFixes(source, linted.findings, { ...lintSettings, ignore: settings.ignore }),
-          signal,
-        );
+  const hasNoFixes =
+    settings.hasNoFixes || asCluster !== undefined || source.renderedFrom !== undefined;
+  const fixSettings = { ...lintSettings, ignore: settings.ignore };
   const report: CheckReport = {
     ...emptyReport,
-    probes: containers.flatMap(({ probes }) => probes),
-    findings,
-    notices,
-    tables,
-    scenarios,
+    ...run,
+    probes: probes.length > 0 ? probes : run.probes,
+    findings: hasNoFixes
+      ? findings.map(({ edits: _unverified, ...finding }) => finding)
+      : await abortable(withFixes(source, findings, fixSettings), signal),
+    notices: [...notices, ...run.notices],
+    tables: explained.tables,
+    scenarios: runs.scenarios,
     ...(survivals.length > 0 && { survivals }),
     ...(routes.length > 0 && { routes }),
   };
-  if (settings.isLintOnly) return withEvidence(settleWarnings(report), linted, isAboutLnd);
-  const run = await runFile(source, linted, settings, target);
-  const merged = {
-    ...report,
-    ...run,
-    probes: report.probes.length > 0 ? report.probes : run.probes,
-    findings: [...findings, ...run.findings],
-    scenarios: [...scenarios, ...run.scenarios],
-    notices: [...notices, ...run.notices],
-  };
-  return withEvidence(settleWarnings(merged), linted, isAboutLnd);
+  return withEvidence(report, linted, isAboutLnd);
 }
 
 /** Selects the settings that the rules read. */
@@ -168,7 +165,7 @@ function toLintSettings(settings: CheckSettings) {
 /** Does what `isLintOnly` skips: starts the proxy, or runs the probes in real shells and through the scenarios. */
 async function runFile(
   source: SourceText,
-  linted: LintedFile,
+  linted: AnalyzedFile,
   settings: CheckSettings,
   target: TargetKind,
 ): Promise<RunResults> {

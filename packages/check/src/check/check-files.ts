@@ -1,6 +1,6 @@
 import { abortable } from "@leaderlab/clock";
 import { checkOptions } from "@leaderlab/options";
-import { simulateJointDeployment } from "../findings/lint-deployment.ts";
+import { simulateJointDeployment } from "../facts/establish-facts.ts";
 import { fileKindOf } from "../formats/file-kinds.ts";
 import type { CheckReport } from "../model/check-report.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";

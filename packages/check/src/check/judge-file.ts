@@ -1,11 +1,14 @@
 import { is } from "@leaderlab/options";
-import { lintDeployment } from "../findings/lint-deployment.ts";
 import { fileKindOf, readsYaml } from "../formats/file-kinds.ts";
-import type { FileKind, Linted, LintSettings } from "../model/file-kind.ts";
+import type { Linted, LintSettings } from "../model/file-kind.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import { assertSizeLimit, maxPlainChars } from "../model/files/source-limit.ts";
 import type { SourceText } from "../model/files/source-text.ts";
+import type { Finding } from "../model/finding.ts";
 import type { RuleId } from "../model/rule-id.ts";
+import type { Analysis } from "../results/analyze-deployment.ts";
+import { analyzeDeployment } from "../results/analyze-deployment.ts";
+import { toFinding } from "../rules/to-finding.ts";
 import { sourceRule } from "./check-settings.ts";
 import { embedsScript, lintEmbeddedFiles } from "./lint-embedded.ts";
 
@@ -38,6 +41,24 @@ export async function judgeFile(
 ): Promise<LintedFile> {
   sourceRule(source, "judgeFile: the first argument");
   is.object(settings, "judgeFile: the settings");
+  const { facts: _facts, violations, embedded, ...results } = await analyzeFile(source, settings);
+  return { ...results, findings: [...violations.map(toFinding), ...embedded] };
+}
+
+/** What is known about a file apart from its findings. */
+export type FileResults = Omit<LintedFile, "findings">;
+
+/** A file's results, before its own violations are formatted. */
+export interface AnalyzedFile extends Analysis, FileResults {
+  /** The findings in the files that it embeds. */
+  readonly embedded: readonly Finding[];
+}
+
+/** Reads a file and those embedded in it, establishes the facts and runs the rules. */
+export async function analyzeFile(
+  source: SourceText,
+  settings: LintFileSettings,
+): Promise<AnalyzedFile> {
   const kind = fileKindOf(source, settings.kind);
   if (source.isUtf16 === true && !readsYaml(kind)) {
     throw new SourceError(
@@ -48,24 +69,14 @@ export async function judgeFile(
   const hasRole =
     settings.role !== undefined &&
     (kind.name === "script" || (readsYaml(kind) && embedsScript(source)));
-  const linted = await lintAsKind(kind, source, settings);
-  return { kind: kind.name, ...linted, ...(hasRole && { hasRole }) };
-}
-
-/** Lints a file of a known format, including the files embedded in it. */
-async function lintAsKind(
-  kind: FileKind,
-  source: SourceText,
-  settings: LintSettings,
-): Promise<Linted> {
-  const deployment = kind.read(source, settings);
-  const outer = await lintDeployment(deployment, settings);
-  if (!readsYaml(kind)) return outer;
-  const embedded = await lintEmbeddedFiles(source, settings, deployment, outer);
+  const outer = await analyzeDeployment(kind.read(source, settings), settings);
+  const analyzed = { kind: kind.name, ...outer, ...(hasRole && { hasRole }) };
+  if (!readsYaml(kind)) return { ...analyzed, embedded: [] };
+  const { findings, notices, judged } = await lintEmbeddedFiles(source, outer);
   return {
-    ...outer,
-    findings: [...outer.findings, ...embedded.findings],
-    notices: [...outer.notices, ...embedded.notices],
-    judged: outer.judged + embedded.judged,
+    ...analyzed,
+    embedded: findings,
+    notices: [...outer.notices, ...notices],
+    judged: outer.judged + judged,
   };
 }

@@ -1,5 +1,3 @@
-import { lintDeployment } from "../findings/lint-deployment.ts";
-import { ruleTable } from "../findings/rules/rule-table.ts";
 import { type EmbeddedFile, embeddedFiles, maxEmbeddedFiles } from "../formats/embedded-files.ts";
 import { fileKindOf } from "../formats/file-kinds.ts";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
@@ -12,6 +10,10 @@ import { SourceError } from "../model/files/source-error.ts";
 import { SourcePositions } from "../model/files/source-positions.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Edit, Finding, Notice, Position } from "../model/finding.ts";
+import type { Analysis } from "../results/analyze-deployment.ts";
+import { analyzeDeployment } from "../results/analyze-deployment.ts";
+import { ruleTable } from "../rules/rule-table.ts";
+import { toFinding } from "../rules/to-finding.ts";
 
 /**
  * Lints the files embedded in a YAML file, such as those in a ConfigMap, and reports positions in
@@ -19,10 +21,9 @@ import type { Edit, Finding, Notice, Position } from "../model/finding.ts";
  */
 export async function lintEmbeddedFiles(
   source: SourceText,
-  settings: LintSettings,
-  { nodes = [] }: Deployment,
-  { isSingleNode = false, mounted = [] }: Linted,
+  { facts: { settings, deployment }, isSingleNode = false, mounted = [] }: Analysis,
 ): Promise<EmbeddedResult> {
+  const { nodes = [] } = deployment;
   const findings: Finding[] = [];
   const notices: Notice[] = [];
   const isInLndsFile = mentionsLnd(source.text);
@@ -48,16 +49,14 @@ export async function lintEmbeddedFiles(
       isInLndsFile,
       isInFolder,
     };
-    const linted = await lintEmbedded(inner, embeddedSettings);
+    const linted = await lintEmbedded(inner, embeddedSettings, deployment);
     if (linted === undefined) continue;
     const found = toOuterFile(
       file,
       inner,
       file.isSecret ? hideSecretContent(linted, file.name) : linted,
     );
-    // A node's flags can override the TTL in its lnd.conf, so only the node gets those notes.
-    const isTimingNote = ({ rule }: Finding) => rule === "TIME003" || rule === "TIME004";
-    findings.push(...found.findings.filter((item) => !isTimingNote(item) || nodes.length === 0));
+    findings.push(...found.findings);
     notices.push(...found.notices);
     judged += found.judged;
   }
@@ -92,17 +91,18 @@ type EmbeddedResult = Pick<Linted, "findings" | "notices" | "judged">;
 async function lintEmbedded(
   inner: SourceText,
   settings: LintSettings,
+  outer: Deployment,
 ): Promise<EmbeddedResult | undefined> {
   let kind: FileKind | undefined;
   try {
     kind = fileKindOf(inner);
     if (kind.name === "script" && !isAboutLnd(inner.text)) return undefined;
-    const linted = await lintDeployment(kind.read(inner, settings), settings);
-    const { findings, notices, unjudged = [] } = linted;
+    const linted = await analyzeDeployment(kind.read(inner, settings), settings, outer);
+    const { violations, notices, unjudged = [] } = linted;
     // One directive of a proxy can affect all of its pools.
     const isInDoubt = kind.name in proxyFormats && unjudged.length > 0;
     const judged = isInDoubt ? 0 : Math.max(0, linted.judged - unjudged.length);
-    return { findings, notices: [...notices, ...unjudged], judged };
+    return { findings: violations.map(toFinding), notices: [...notices, ...unjudged], judged };
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
     if (kind === undefined || !mentionsLnd(`${inner.file} ${inner.text}`)) return undefined;
@@ -143,21 +143,17 @@ function toOuterFile({ name, text }: EmbeddedFile, inner: SourceText, linted: Em
     part.position === undefined
       ? part
       : { ...part, position: text.position(toRange(part.position)) };
-  const findings = linted.findings
-    // A missing cluster.id is fine here, because pods get their id from a flag or from their
-    // hostname.
-    .filter(({ rule, severity }) => rule !== "TIME002" || severity === "error")
-    .map((finding): Finding => {
-      const { edits, ...rest } = relocate(finding);
-      const outerEdits = edits?.map((edit) => text.edit(toRange(edit.position), edit.text));
-      const areAllEditsMapped =
-        outerEdits?.every((edit): edit is Edit => edit !== undefined) === true;
-      return {
-        ...rest,
-        subject: qualifySubject(name, rest.subject),
-        ...(areAllEditsMapped && { edits: outerEdits }),
-      };
-    });
+  const findings = linted.findings.map((finding): Finding => {
+    const { edits, ...rest } = relocate(finding);
+    const outerEdits = edits?.map((edit) => text.edit(toRange(edit.position), edit.text));
+    const areAllEditsMapped =
+      outerEdits?.every((edit): edit is Edit => edit !== undefined) === true;
+    return {
+      ...rest,
+      subject: qualifySubject(name, rest.subject),
+      ...(areAllEditsMapped && { edits: outerEdits }),
+    };
+  });
   return { findings, notices: linted.notices.map(relocate), judged: linted.judged };
 }
 

@@ -1,4 +1,4 @@
-import { locateMountedFiles, locatePeerChecks } from "../findings/route/mounted-files.ts";
+import { locateMountedFiles, locatePeerChecks } from "../facts/route/mounted-files.ts";
 import { fileKindOf } from "../formats/file-kinds.ts";
 import { composeKind } from "../formats/manifests/compose/read-compose.ts";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";

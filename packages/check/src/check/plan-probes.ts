@@ -1,7 +1,7 @@
 import type { ProbedContainer } from "../model/deployment/probe.ts";
 import type { Notice } from "../model/finding.ts";
 import type { CheckSettings } from "./check-settings.ts";
-import type { LintedFile } from "./judge-file.ts";
+import type { FileResults } from "./judge-file.ts";
 
 /** Which probes also run in a real shell on this machine. */
 export interface ProbePlan {
@@ -23,7 +23,7 @@ export type TargetKind = "command" | "lnd-file" | "other-file";
  * - A script that never mentions lnd is not run, because a folder may contain unrelated scripts.
  */
 export function planProbes(
-  { kind, containers, unsimulated = [] }: LintedFile,
+  { kind, containers, unsimulated = [] }: FileResults,
   target: TargetKind,
   {
     shells = [],

@@ -1,5 +1,5 @@
-import { ruleTable } from "../findings/rules/rule-table.ts";
 import type { Redactor } from "../model/secrets/redactor.ts";
+import { ruleTable } from "../rules/rule-table.ts";
 
 let vocabulary: ReadonlySet<string> | undefined;
 

@@ -1,14 +1,15 @@
-import { durationsOf, timeoutFinding } from "../findings/probes/timeout-finding.ts";
 import { startHeldLab } from "../harness/lab/held-lab.ts";
 import { slownessOf } from "../harness/run/machine-speed.ts";
 import { ProbeProblem } from "../harness/run/run-settings.ts";
 import { truthTable } from "../harness/run/truth-table.ts";
 import type { TruthTable } from "../model/check-report.ts";
 import type { Probe, ProbedContainer } from "../model/deployment/probe.ts";
-import type { Finding, Notice } from "../model/finding.ts";
+import type { Notice } from "../model/finding.ts";
 import { formatAction } from "../model/format.ts";
+import type { Subject } from "../rules/subjects.ts";
 import { type CheckSettings, getContract } from "./check-settings.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
+import { durationsOf, timeoutFinding } from "./timeout-finding.ts";
 
 /** The maximum number of probes per file that run on this machine. */
 const maxProbes = 50;
@@ -27,7 +28,7 @@ export async function runInRealShells(
     .flatMap((container) => container.probes)
     .filter((probe) => probe.action.kind === "exec" || !wasSimulated(probe));
   const tables: TruthTable[] = [];
-  const findings: Finding[] = [];
+  const timings: Subject[] = [];
   const problems: string[] = [];
   const notices: Notice[] = [];
   settings.onRun?.(
@@ -45,10 +46,12 @@ export async function runInRealShells(
         contract: getContract(settings),
       });
       tables.push(table);
-      const timeout = timeoutFinding(probe, durationsOf(table));
-      const slowness = timeout === undefined ? undefined : await slownessOf(settings);
+      const durationsMs = durationsOf(table);
+      // On an overloaded machine, a slow run says nothing about the probe.
+      const isSlow = timeoutFinding(probe, durationsMs) !== undefined;
+      const slowness = isSlow ? await slownessOf(settings) : undefined;
       if (slowness !== undefined) notices.push({ message: `${probe.name}: ${slowness}` });
-      else if (timeout !== undefined) findings.push(timeout);
+      else timings.push({ kind: "timing", name: probe.name, timed: probe, durationsMs });
     } catch (error) {
       if (!(error instanceof ProbeProblem)) throw error;
       problems.push(`${probe.name}: ${error.message}`);
@@ -59,5 +62,5 @@ export async function runInRealShells(
       `there are ${probes.length} probes; at most ${maxProbes} are run at a time: split the file`,
     );
   }
-  return { ...emptyResult, tables, findings, notices, problems };
+  return { ...emptyResult, tables, timings, notices, problems };
 }

@@ -1,10 +1,14 @@
 import type { CheckReport } from "../model/check-report.ts";
+import type { SubjectGroup } from "../rules/subjects.ts";
 
 /** The fields of a report that running probes or proxies contributes to. */
 export type RunResults = Pick<
   CheckReport,
   "probes" | "findings" | "notices" | "tables" | "scenarios" | "problems" | "isUnjudged"
->;
+> & {
+  /** How long the probes took in real shells, for the rules to judge. */
+  readonly timings?: SubjectGroup;
+};
 
 /** An empty result. */
 export const emptyResult: RunResults = {

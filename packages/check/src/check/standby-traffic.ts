@@ -1,6 +1,7 @@
 import { type CheckReport, failsCheck, type Survival } from "../model/check-report.ts";
-
-const detail = "clients also reach standbys, which cannot serve them";
+import { getOwnerName } from "../model/deployment/declared-node.ts";
+import { standbyTraffic } from "../rules/advice.ts";
+import { rulesById } from "../rules/rule-table.ts";
 
 /**
  * Withdraws the claim that a cluster survives if its standbys get traffic. The scenarios only measure
@@ -9,7 +10,8 @@ const detail = "clients also reach standbys, which cannot serve them";
 export function limitSurvivalsByTraffic(report: CheckReport): CheckReport {
   if (report.survivals === undefined) return report;
   const limit = (survival: Survival): Survival => {
-    if (!reachesStandbys(survival, report)) return survival;
+    const detail = findConsequence(survival, report);
+    if (detail === undefined) return survival;
     const answers = survival.answers.map((answer) =>
       answer.holds ? { ...answer, holds: false, detail } : answer,
     );
@@ -18,10 +20,10 @@ export function limitSurvivalsByTraffic(report: CheckReport): CheckReport {
   return { ...report, survivals: report.survivals.map(limit) };
 }
 
-function reachesStandbys({ subject }: Survival, report: CheckReport): boolean {
+function findConsequence({ subject }: Survival, report: CheckReport): string | undefined {
   const { tables, findings, routes = [], survivals = [] } = report;
   const workloads = subject.split(", ");
-  const isInCluster = (name: string) => workloads.includes(name.split(", ")[0] ?? "");
+  const isInCluster = (name: string) => workloads.includes(getOwnerName(name));
   const entry = routes.find((route) => isInCluster(route.subject))?.links[0]?.text ?? "";
   const isEntry = (service: string) =>
     survivals.length === 1 || `${entry} `.includes(`${service} `);
@@ -29,12 +31,13 @@ function reachesStandbys({ subject }: Survival, report: CheckReport): boolean {
   const onStandby = tables
     .filter(({ probe, role }) => role === "readiness" && isInCluster(probe))
     .flatMap(({ rows }) => rows.filter(({ state }) => state === "WAITING_TO_START"));
-  return (
-    (onStandby.some(failsCheck) && onStandby.every(({ verdict }) => verdict !== "no")) ||
-    findings.some(
-      (finding) =>
-        (finding.rule === "PROBE015" && isInCluster(finding.subject)) ||
-        (finding.rule === "ROLLOUT006" && isEntry(finding.subject)),
+  const areStandbysReady =
+    onStandby.some(failsCheck) && onStandby.every(({ verdict }) => verdict !== "no");
+  if (areStandbysReady) return standbyTraffic;
+  return findings
+    .filter(
+      (item) => item.severity === "error" && (isInCluster(item.subject) || isEntry(item.subject)),
     )
-  );
+    .map(({ rule }) => rulesById[rule].consequence)
+    .find(Boolean);
 }

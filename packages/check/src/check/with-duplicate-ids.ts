@@ -1,10 +1,10 @@
-import { duplicateIds } from "../findings/settings/duplicate-ids.ts";
 import { fileKindOf } from "../formats/file-kinds.ts";
 import { lndConfKind } from "../formats/manifests/lnd-conf/lnd-conf-kind.ts";
 import { readConf } from "../formats/manifests/lnd-conf/read-conf.ts";
 import type { CheckReport } from "../model/check-report.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
+import { duplicateIds } from "./duplicate-ids.ts";
 
 /** Adds a finding to each lnd.conf that has the same `cluster.id` as another checked file. */
 export function withDuplicateIds(

@@ -2,7 +2,7 @@ import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { type CheckReport, collectEvidence, outcomeOf } from "../model/check-report.ts";
 import type { Unjudged } from "../model/file-kind.ts";
 import { formatPosition } from "../model/format.ts";
-import type { LintedFile } from "./judge-file.ts";
+import type { FileResults } from "./judge-file.ts";
 
 /**
  * Records what a check exercised. If nothing was checked, or a part could not be, a passing report
@@ -10,7 +10,7 @@ import type { LintedFile } from "./judge-file.ts";
  */
 export function withEvidence(
   checked: CheckReport,
-  linted: LintedFile,
+  linted: FileResults,
   isAboutLnd: boolean,
 ): CheckReport {
   const { unjudged = [], judged, kind } = linted;
@@ -42,7 +42,7 @@ export function withEvidence(
 }
 
 /** Explains what a file lacks when no rule applies to anything in it. */
-export function explainNothingJudged(file: string, linted: LintedFile): string {
+export function explainNothingJudged(file: string, linted: FileResults): string {
   const { kind } = linted;
   if (kind === "script") return explainScript(file, linted);
   const missing =
@@ -53,7 +53,7 @@ export function explainNothingJudged(file: string, linted: LintedFile): string {
   return `${file} was read as ${kind}: it has ${missing}, so there is nothing to judge; check the folder that has lnd's deployment`;
 }
 
-function explainScript(file: string, { hasRole, unsimulated = [] }: LintedFile): string {
+function explainScript(file: string, { hasRole, unsimulated = [] }: FileResults): string {
   if (hasRole !== true)
     return `${file} has no loop that waits for lnd, and is not known to be a probe, so there is nothing to judge; if it is one, pass its role with --role`;
   const isProbe = unsimulated.some(({ probes }) => probes.some(({ role }) => role !== "waiter"));

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Log } from "sarif";
-import { ruleTable } from "../findings/rules/rule-table.ts";
 import type { CheckReport } from "../model/check-report.ts";
 import { formatDuration } from "../model/format.ts";
+import { ruleTable } from "../rules/rule-table.ts";
 import { brokenReport, goodReport } from "../testing/sample-reports.ts";
 import { conclusionOf } from "./conclusion.ts";
 import { casesOf, formatReports } from "./index.ts";

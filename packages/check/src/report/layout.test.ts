@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ruleTable } from "../findings/rules/index.ts";
 import type { CheckReport, ProbeRun, ScenarioVerdict } from "../model/check-report.ts";
 import { kubernetesTimings } from "../model/deployment/probe.ts";
 import type { Finding } from "../model/finding.ts";
 import { combineRuns, formatAction, formatExitCodes } from "../model/format.ts";
+import { ruleTable } from "../rules/index.ts";
 import { assertRows } from "../testing/assert-rows.ts";
 import { onLine } from "../testing/source-ranges.ts";
 import { conclusionOf, overallOutcome, quoteForShell } from "./conclusion.ts";

@@ -1,4 +1,3 @@
-import { type RuleId, ruleTable } from "../findings/rules/index.ts";
 import {
   breaks,
   type CheckReport,
@@ -15,6 +14,7 @@ import {
   formatVerdict,
   slowestMs,
 } from "../model/format.ts";
+import { type RuleId, ruleTable } from "../rules/index.ts";
 import { formatRoute, listMissingParts } from "./route-text.ts";
 import { describeSilenced } from "./silenced.ts";
 

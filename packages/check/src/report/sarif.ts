@@ -1,7 +1,7 @@
 import type { Fix, Location, Log, Notification, Region, ReportingDescriptor, Result } from "sarif";
-import { type RuleId, ruleTable } from "../findings/rules/index.ts";
 import { type CheckReport, outcomeOf } from "../model/check-report.ts";
 import type { Finding, Position } from "../model/finding.ts";
+import { type RuleId, ruleTable } from "../rules/index.ts";
 import { exitCodes, overallOutcome } from "./conclusion.ts";
 import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";

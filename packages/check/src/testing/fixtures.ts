@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
-import type { RuleId } from "../findings/rules/index.ts";
 import type { HeldState, TrafficContract } from "../model/check-report.ts";
 import type { ProbeRole } from "../model/deployment/probe.ts";
 import type { SourceText } from "../model/files/source-text.ts";
+import type { RuleId } from "../rules/index.ts";
 
 /** A real-world probe, with its expected results. */
 export interface Fixture {

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { evaluatedStates, ProbeResults } from "../../findings/probes/probe-results.ts";
-import { proposeProbeRewrites } from "../../findings/probes/rewrites.ts";
+import { evaluatedStates, ProbeResults } from "../../facts/probes/probe-results.ts";
 import { readManifest } from "../../formats/manifests/kubernetes/read-manifest.ts";
 import { readScriptFile } from "../../formats/scripts/read-script-file.ts";
 import { expectedOf } from "../../model/deployment/expectations.ts";
@@ -10,6 +9,7 @@ import { fixtures } from "../../testing/fixtures.ts";
 import { edited } from "../../testing/source-ranges.ts";
 import { judgeFile } from "../judge-file.ts";
 import { proposeFixes } from "./fix-file.ts";
+import { proposeProbeRewrites } from "./rewrites.ts";
 
 const fixtureOf = (id: string) => {
   const fixture = fixtures.find((one) => one.id === id);

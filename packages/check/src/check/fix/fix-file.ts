@@ -1,6 +1,5 @@
 import { is } from "@leaderlab/options";
 import { diffLines } from "diff";
-import { proposeProbeRewrites } from "../../findings/probes/rewrites.ts";
 import { fileKindOf } from "../../formats/file-kinds.ts";
 import { type CheckEvidence, collectEvidence } from "../../model/check-report.ts";
 import type { Rewrite } from "../../model/file-kind.ts";
@@ -17,6 +16,7 @@ import { explainNothingJudged } from "../with-evidence.ts";
 import { applyEdits } from "./apply-edits.ts";
 import { createLinter, isSame, listFailures } from "./create-linter.ts";
 import { createPatch } from "./create-patch.ts";
+import { proposeProbeRewrites } from "./rewrites.ts";
 
 /** A finding that could not be fixed, and the reason. */
 export interface Unfixed {

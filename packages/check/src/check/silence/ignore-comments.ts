@@ -1,8 +1,8 @@
-import { nearRules, ruleIdOf } from "../../findings/rules/near-rules.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import type { Finding, Notice, Position } from "../../model/finding.ts";
 import type { RuleId } from "../../model/rule-id.ts";
 import { Redactor } from "../../model/secrets/redactor.ts";
+import { nearRules, ruleIdOf } from "../../rules/near-rules.ts";
 
 /** One rule of a `leaderlab-ignore RULE: reason` comment. */
 export interface IgnoreComment {

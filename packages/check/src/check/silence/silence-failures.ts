@@ -1,5 +1,5 @@
-import { ruleTable } from "../../findings/rules/rule-table.ts";
 import { proxyFormats } from "../../formats/proxies/proxy-formats.ts";
+import type { StateVerdict } from "../../model/check-report.ts";
 import {
   breaks,
   type CheckReport,
@@ -7,8 +7,7 @@ import {
   type TruthTable,
 } from "../../model/check-report.ts";
 import type { Finding } from "../../model/finding.ts";
-import type { RuleId } from "../../model/rule-id.ts";
-import { explainsState } from "./explains-state.ts";
+import { rulesById } from "../../rules/rule-table.ts";
 
 type Results = Pick<CheckReport, "findings" | "silenced" | "tables" | "scenarios">;
 
@@ -62,21 +61,16 @@ function weigh(findings: readonly Finding[]): number {
 
 const weights = { error: 2, warning: 1, note: 0 } as const;
 
-function isAbout({ rule, subject }: Finding, { probe }: TruthTable): boolean {
-  return subject === probe || (rule === "ROUTE002" && isPartOf(probe, subject));
+/** Returns whether a finding is about a probe or its container. */
+const isAbout = ({ subject }: Finding, { probe }: TruthTable) => isPartOf(probe, subject);
+
+function explainsState({ rule, severity }: Finding, row: StateVerdict, table: TruthTable): boolean {
+  return rulesById[rule].explainsState?.(row, table, severity) === true;
 }
 
-/** The demands that each rule explains, by name. A proxy rule that is not listed explains all of them. */
-const proxyDemands: { readonly [Rule in RuleId]?: RegExp } = {
-  PROXY002: /new leader|instead of hanging|old leader/,
-  PROXY003: /instead of hanging|old leader/,
-  PROXY004: /idle streams/,
-};
-
 function explainsProxyDemand({ rule }: Finding, demand: string): boolean {
-  return (
-    proxyDemands[rule]?.test(demand) ?? (ruleTable[rule].family === "proxy" || rule === "PROBE011")
-  );
+  const { explainsRequirements, family } = rulesById[rule];
+  return explainsRequirements?.test(demand) ?? family === "proxy";
 }
 
 /** Returns whether a finding is about a probe of the scenario, and can make it fail. */
@@ -91,9 +85,7 @@ function explainsProbeScenario(
   const isInScenario = (name: string) =>
     name === subject || owners.some((owner) => isPartOf(name, owner));
   const isNeverReady = demands.some(({ detail }) => detail.endsWith("became ready"));
-  // These rules are about timing, so they can fail a scenario although the truth table is right.
-  if (["PROBE007", "PROBE009", "PROBE016"].includes(finding.rule))
-    return isInScenario(finding.subject);
+  if (rulesById[finding.rule].explainsTiming === true) return isInScenario(finding.subject);
   return tables.some(
     (table) =>
       isAbout(finding, table) &&

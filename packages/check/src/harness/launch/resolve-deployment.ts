@@ -1,4 +1,5 @@
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import { getOwnerName } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
 import type { ParsedContainer } from "../../model/deployment/read-probe.ts";
@@ -59,10 +60,9 @@ export function findProbedNode<Node extends LndSettings>(
   name: string,
   nodes: readonly Node[],
 ): Node | undefined {
-  const owner = (subject: string) => subject.split(", ")[0];
   return (
     nodes.find(({ subject }) => subject === name) ??
-    nodes.find(({ subject }) => owner(subject) === owner(name)) ??
+    nodes.find(({ subject }) => getOwnerName(subject) === getOwnerName(name)) ??
     (nodes.length === 1 ? nodes[0] : undefined)
   );
 }

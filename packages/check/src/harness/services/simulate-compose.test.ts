@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { evaluateComposeProject } from "../../findings/starts/evaluate-compose.ts";
+import { observeCompose } from "../../facts/starts/compose-facts.ts";
 import { readCompose } from "../../formats/manifests/compose/read-compose.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
+import { judgeFacts } from "../../testing/judge-facts.ts";
 import { type PlannedService, simulateCompose } from "./simulate-compose.ts";
 
 const timings = {
@@ -74,10 +75,10 @@ test("a service that never starts is explained by what it waits for", async () =
     const tables = [...nodes].map(
       (id) => ({ probe: `service n${id}, healthcheck`, role: "readiness", rows }) as const,
     );
-    const { findings, scenarios } = await evaluateComposeProject(
-      readCompose({ file: "f", text }).project ?? assert.fail(),
-      tables,
-    );
+    const project = readCompose({ file: "f", text }).project ?? assert.fail();
+    const { findings, scenarios } = await judgeFacts({
+      compose: await observeCompose(project, tables),
+    });
     const verdicts = scenarios.flatMap(({ holds, demands }) => [holds, demands[0]?.holds]);
     return [
       ...findings.map(({ message }) => message.replace(/, and compose gives up.*/, "")),

@@ -2,8 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import type { ClusterNode } from "@leaderlab/cluster";
-import { evaluateUnit } from "../../findings/starts/evaluate-unit.ts";
+import { observeUnit } from "../../facts/starts/unit-facts.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
+import { judgeFacts } from "../../testing/judge-facts.ts";
 import { onLine } from "../../testing/source-ranges.ts";
 import { simulateSupervisor } from "./simulate-supervisor.ts";
 import { SupervisedNode, type SupervisorPlan } from "./supervised-node.ts";
@@ -117,10 +118,8 @@ test("a unit's finding names the node that systemd stops, and points at the sett
     Partial<SupervisorPlan>,
   ]) => {
     const supervision = { ...plan, restart: "no", ...changes };
-    const { findings, scenarios } = await evaluateUnit(
-      { election, supervision, afterStart: [], positions },
-      [],
-    );
+    const unit = await observeUnit({ election, supervision, afterStart: [], positions }, []);
+    const { findings, scenarios } = await judgeFacts({ unit });
     const lines = findings.map(
       ({ severity, position, message }) => `${severity} ${position?.line} ${message.split(":")[0]}`,
     );

@@ -5,7 +5,7 @@ import type {
   Service,
   Workload,
 } from "../deployment/workload.ts";
-import type { Finding, Position } from "../finding.ts";
+import type { Position } from "../finding.ts";
 import type { ResolvedRoute } from "../route/resolved-route.ts";
 import type { ClusterPlan } from "./cluster-plan.ts";
 import type { ClusterResult } from "./cluster-result.ts";
@@ -24,17 +24,32 @@ export interface PlannedCluster {
   readonly election: ElectionUse;
 }
 
-/** A finding, and the scenarios whose failure it explains. */
-export interface ScenarioFinding {
-  readonly scenarios: readonly ScenarioName[];
-  readonly finding: Finding;
+/** What happened to one workload's pods at the first start and in an update. */
+export interface WorkloadRollout {
+  readonly workload: Workload;
+  readonly createdPods: number;
+  readonly outdatedPods: number;
+  /** How far the update got. `none` is for pods that no controller updates. */
+  readonly update: "none" | "stuck" | "keeps leader" | "finished";
 }
 
-/** A cluster, its simulated run, and the findings that explain that run. */
+/** How a Service treats standbys. */
+export interface ServiceTraffic {
+  readonly service: Service;
+  readonly standbys: number;
+  /** The number of standbys among its endpoints. */
+  readonly reached: number;
+  /** The workloads whose standbys it reaches for lack of a readiness probe. */
+  readonly unprobed: readonly Workload[];
+}
+
+/** A cluster, its simulated run, and what was observed in it. */
 export interface EvaluatedCluster {
   readonly cluster: PlannedCluster;
   readonly run: ClusterResult;
-  readonly faults: readonly ScenarioFinding[];
+  readonly rollouts: readonly WorkloadRollout[];
+  readonly hangingDrains: readonly ("standbyDrain" | "leaderDrain")[];
+  readonly traffic: readonly ServiceTraffic[];
 }
 
 /** The objects of all files that are checked together, and the clusters that they form. */
@@ -47,4 +62,4 @@ export interface EvaluatedObjects {
 }
 
 /** A phase of a simulated run. */
-export type ScenarioName = "start" | "update" | "standbyDrain" | "leaderDrain" | "traffic";
+export type ScenarioName = "start" | "update" | "standbyDrain" | "leaderDrain";

@@ -87,8 +87,13 @@ export interface Workload extends KubernetesObject {
   readonly lnds: readonly DeclaredNode[];
   /** The commands and probes that must pass before the kubelet starts lnd. */
   readonly startGates?: readonly ParsedProbe[];
-  /** lnd's container as findings name it, with an edit that adds a readiness probe. */
-  readonly container: { readonly name: string; readonly position: Position; readonly probe?: Edit };
+  /** lnd's container as findings name it. */
+  readonly container: {
+    readonly name: string;
+    readonly position: Position;
+    /** Returns edits that add a readiness probe with this script. */
+    addProbe(script: string): readonly Edit[];
+  };
   /** Whether the manifest shows how lnd is configured, through flags or a volume for its directory. */
   readonly isConfigured: boolean;
   /** The names of the ConfigMaps and Secrets that are mounted into the pods. */

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { nearRules, ruleIdOf, ruleLines, ruleTable } from "../../findings/rules/index.ts";
 import { embeddedFiles } from "../../formats/embedded-files.ts";
 import { explainUnsupportedFile } from "../../formats/kind-by-name.ts";
+import { nearRules, ruleIdOf, ruleLines, ruleTable } from "../../rules/index.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { edited, errorIn, onLine, textIn } from "../../testing/source-ranges.ts";
 import { scriptFromScalar } from "../scripts/script-text.ts";

@@ -1,6 +1,8 @@
 import type { DeclaredNode } from "../deployment/declared-node.ts";
+import type { ConfEntry, LndSettings } from "../deployment/lnd-settings.ts";
 import type { Service, Workload } from "../deployment/workload.ts";
-import type { Finding } from "../finding.ts";
+import type { Position } from "../finding.ts";
+import type { PoolFacts } from "./pool-facts.ts";
 import type { RouteLink } from "./route.ts";
 
 /** The nodes that are meant to be one cluster, whether or not their wiring makes them one. */
@@ -45,10 +47,32 @@ export interface NodeWiring {
   readonly password?: "none" | "wrong";
 }
 
+/** Something that was found wrong while a route was traced. */
+export interface LinkDefect {
+  /** The Service, pool or node that has to change, such as `Service lnd`. */
+  readonly subject: string;
+  readonly message: string;
+  readonly advice?: string | undefined;
+  readonly position?: Position | undefined;
+  /** Whether the route may work anyway, because the part is spare or something outside the files repairs it. */
+  readonly isUncertain?: boolean | undefined;
+}
+
+/** A `cluster.id` that several nodes of one election have. */
+export interface SharedId {
+  readonly node: LndSettings;
+  readonly id: ConfEntry;
+  /** The earlier node with this id. Undefined if the node's own replicas share it. */
+  readonly other?: LndSettings;
+}
+
 /** A link, with the facts that rules and simulations need but reports leave out. */
 export interface ResolvedLink extends RouteLink {
-  /** Why it is broken. A broken link has at least one finding. */
-  readonly findings?: readonly Finding[];
+  readonly defects?: readonly LinkDefect[];
+  /** The pools of the proxies on an `entry` link. */
+  readonly pools?: readonly PoolFacts[];
+  /** Set on an `election` link that is broken by nothing else. */
+  readonly sharedIds?: readonly SharedId[];
   /** Whether it is unknown because a part of the files is not understood, which makes a pass inconclusive. */
   readonly isUnreadable?: boolean;
   /** The wiring of each member, if the link is broken in a way that the lab can simulate. */

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { CheckContract } from "../../model/check-report.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
-import type { RuleId } from "../../model/rule-id.ts";
 
 /** The edit that a piece of advice describes. */
 interface DescribedEdit {
@@ -19,9 +18,6 @@ export interface AdviceCase extends SourceText {
   readonly contract?: CheckContract;
   readonly follow: "fix" | DescribedEdit;
 }
-
-/** The cases of each rule. */
-export type AdviceCases = { readonly [Id in RuleId]?: readonly AdviceCase[] };
 
 /** Reads a file of test/data as the start of a case. */
 export function sampleFile(file: string): SourceText & { readonly variant: string } {

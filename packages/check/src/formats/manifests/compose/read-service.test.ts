@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findClusterServices, planProject } from "../../../findings/starts/plan-project.ts";
+import { findClusterServices, planProject } from "../../../facts/starts/plan-project.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
 import { assertRows } from "../../../testing/assert-rows.ts";
 import { resolved } from "../../../testing/resolved.ts";

@@ -16,12 +16,12 @@ import { readLaunch } from "./read-launch.ts";
 import type { PodSource } from "./read-pods.ts";
 import { validateWorkload } from "./unmodelled-fields.ts";
 
-/** The readiness probe that `fix` adds to a pod without one. */
-const readinessProbe = {
-  exec: { command: ["sh", "-c", "timeout 4 lncli state | grep -q SERVER_ACTIVE"] },
+/** Returns the readiness probe that `fix` adds to a pod without one. */
+const buildProbe = (script: string) => ({
+  exec: { command: ["sh", "-c", script] },
   periodSeconds: 5,
   timeoutSeconds: 5,
-};
+});
 
 /** Reads a workload. Returns undefined if its pods do not run lnd. */
 export function readWorkload(
@@ -41,7 +41,6 @@ export function readWorkload(
   const serviceName = textAt(spec, "serviceName");
   const formatName = (node: YamlNode) =>
     `${name}, container ${textAt(node, "name") ?? "without a name"}`;
-  const [probe] = writer.fields(container, { readinessProbe });
   return {
     ...writer.describeObject(owner, "template"),
     name,
@@ -61,7 +60,7 @@ export function readWorkload(
     container: {
       name: formatName(container),
       position: container.position,
-      ...(probe !== undefined && { probe }),
+      addProbe: (script) => writer.fields(container, { readinessProbe: buildProbe(script) }),
     },
     isConfigured: ["command", "args", "volumeMounts"].some(
       (field) => itemsAt(container, field).length > 0,

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { duplicateIds } from "../../../check/duplicate-ids.ts";
 import { judgeFile } from "../../../check/judge-file.ts";
-import { duplicateIds } from "../../../findings/settings/duplicate-ids.ts";
-import { lintElectionSettings } from "../../../findings/settings/lint-settings.ts";
+import { readNodeFacts } from "../../../facts/nodes/node-facts.ts";
+import { judgeFacts } from "../../../testing/judge-facts.ts";
 import { rulesFoundIn } from "../../../testing/rules-found.ts";
 import { edited } from "../../../testing/source-ranges.ts";
 import { lndConfKind } from "./lnd-conf-kind.ts";
@@ -75,15 +76,17 @@ test("an unknown option is reported with a suggestion", async () => {
   ]);
 });
 
-test("the edits of TIME001 produce consistent timings, and add lines only to a file", () => {
-  const findingsIn = (text: string, isFile: boolean) =>
-    lintElectionSettings({ subject: "", isFile, entries: readConf({ file: "f", text }) });
+test("the edits of TIME001 produce consistent timings, and add lines only to a file", async () => {
+  const findingsIn = async (text: string, isFile: boolean) => {
+    const node = { subject: "", isFile, entries: readConf({ file: "f", text }) };
+    return (await judgeFacts({ nodes: [readNodeFacts(node)] })).findings;
+  };
   for (const setting of ["cluster.leader-session-ttl=30", "healthcheck.leader.interval=5m"]) {
     const text = `${elected}${setting}\n`;
     for (const isFile of [true, false]) {
-      const [{ edits, position } = assert.fail()] = findingsIn(text, isFile);
+      const [{ edits, position } = assert.fail()] = await findingsIn(text, isFile);
       const fixed = edited(text, edits);
-      assert.deepEqual([position?.line, findingsIn(fixed, isFile)], [4, []], fixed);
+      assert.deepEqual([position?.line, await findingsIn(fixed, isFile)], [4, []], fixed);
       assert.ok(isFile || fixed.split("\n").length === 5, fixed);
     }
   }

@@ -1,0 +1,144 @@
+import { findQueriedNode } from "../../facts/probes/advised-commands.ts";
+import type { CalledCommand } from "../../facts/probes/called-command.ts";
+import { buildCorrectCheck } from "../../facts/probes/correct-check.ts";
+import { findListeningPorts, withListeningPorts } from "../../facts/probes/find-listening-ports.ts";
+import { ProbeResults } from "../../facts/probes/probe-results.ts";
+import { resolveDeployment } from "../../harness/launch/resolve-deployment.ts";
+import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
+import { isLocalHost } from "../../harness/scripts/target-host.ts";
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import type { Deployment } from "../../model/deployment/deployment.ts";
+import type { LintSettings, Rewrite } from "../../model/file-kind.ts";
+import type { Edit } from "../../model/finding.ts";
+import type { Block, Range, ShellCommand } from "../../model/scripts/syntax.ts";
+
+/** Proposes full rewrites of a file's probes, for problems that a small edit cannot fix. */
+export async function proposeProbeRewrites(
+  declared: Deployment,
+  settings: LintSettings,
+): Promise<readonly Rewrite[]> {
+  const deployment = await resolveDeployment(declared, settings);
+  const rewrites: Rewrite[] = [];
+  for (const { name, probes } of deployment.containers) {
+    const node = findQueriedNode(name, deployment);
+    const launched = node?.launch && node;
+    const listening = findListeningPorts(name, launched, deployment);
+    for (const probe of probes) {
+      const parsed = withListeningPorts(probe, listening);
+      const whole = await ProbeResults.collect(parsed, settings, launched);
+      // A script may end before it gets to its wait, as when it needs an argument.
+      const parts = whole.isAboutLnd
+        ? []
+        : await ProbeResults.collectParts(parsed, settings, launched);
+      rewrites.push(proposeRewrite(parts.at(-1) ?? whole, node));
+    }
+  }
+  return rewrites;
+}
+
+function proposeRewrite(probe: ProbeResults, node: DeclaredNode | undefined): Rewrite {
+  const subject = probe.parsed.probe.name;
+  const check = buildCorrectCheck(probe, node);
+  if (check === undefined) {
+    const host = probe.hosts.find((item) => !isLocalHost(item));
+    const obstacle = `it asks ${host}, and a rewrite needs a way to trust that node's certificate`;
+    return { subject, candidates: [], isPreferred: false, ...(host !== undefined && { obstacle }) };
+  }
+  const obstacle = findObstacle(probe);
+  const edits: readonly (Edit | undefined)[] = [
+    ...conditionEdits(probe, check),
+    ...(obstacle === undefined ? [replaceScript(probe, check), replaceHandler(probe, check)] : []),
+  ];
+  const candidates = edits.flatMap((edit) => (edit === undefined ? [] : [[edit]]));
+  return {
+    subject,
+    candidates,
+    ...(obstacle !== undefined && { obstacle }),
+    // Prefer lncli: an lnd container always has it, but may lack curl and jq.
+    isPreferred:
+      probe.parsed.image !== undefined &&
+      probe.commands.some(({ name }) => name === "jq" || lndClients.get(name)?.isHttp),
+  };
+}
+
+/**
+ * A script that calls only these programs and lnd's clients has no side effects that a rewrite
+ * could lose.
+ */
+const harmlessPrograms = new Set(
+  `jq grep egrep fgrep set exit test [ [[ true false : cat tr head tail cut seq
+   sleep break continue echo printf sh bash dash ash return export sed awk`.split(/\s+/),
+);
+
+/** Explains why a script cannot be replaced as a whole, or returns undefined if it can. */
+function findObstacle(probe: ProbeResults): string | undefined {
+  if (probe.syntaxError !== undefined) return "its script is not understood";
+  if (probe.wait !== undefined) return "it does more than wait";
+  if (probe.hosts.length > 1) return "it asks several hosts";
+  for (const command of probe.commands) {
+    const { name, args } = command;
+    if (!harmlessPrograms.has(name) && !lndClients.has(name)) return `it also calls ${name}`;
+    if (
+      name === "lncli" &&
+      /^(unlock|create|init|stop)/.test(String(args.find((arg) => !arg?.startsWith("-"))))
+    ) {
+      return "it also unlocks or creates a wallet, or stops lnd";
+    }
+    if (/^(echo|printf)$/.test(name) && isOutsidePipeline(command))
+      return "it also prints something";
+    if (name === "exit" && !/^[01]$/.test(args[0] ?? "0")) return `it also exits with ${args[0]}`;
+  }
+  return probe.block?.items.some(isBackgroundOrFunction) === true
+    ? "it also does something in the background"
+    : undefined;
+}
+
+function isOutsidePipeline({ pipeline, range }: CalledCommand): boolean {
+  return pipeline[0] === range[0] && pipeline[1] === range[1];
+}
+
+function isBackgroundOrFunction(command: ShellCommand): boolean {
+  return command.kind === "background" || command.kind === "function";
+}
+
+/** Replaces the condition of each loop that waits for lnd's state. */
+function conditionEdits(probe: ProbeResults, check: string): readonly (Edit | undefined)[] {
+  const { script } = probe.parsed;
+  // With several hosts, one check cannot stand in for every loop.
+  if (probe.role !== "waiter" || script === undefined || probe.hosts.length > 1) return [];
+  return (probe.block?.items ?? []).flatMap((item) => {
+    if (item.kind !== "loop" || !queriesLnd(probe, item.condition)) return [];
+    const range = getRange(item.condition);
+    return range === undefined
+      ? []
+      : [script.text.edit(range, item.isUntil ? check : `! ${check}`)];
+  });
+}
+
+function queriesLnd({ commands }: ProbeResults, { range: [start, end] }: Block): boolean {
+  return commands.some(
+    ({ name, range }) => lndClients.has(name) && range[0] >= start && range[1] <= end,
+  );
+}
+
+function replaceScript(probe: ProbeResults, check: string): Edit | undefined {
+  const { script } = probe.parsed;
+  const range = probe.block === undefined ? undefined : getRange(probe.block);
+  if (script === undefined || range === undefined) return undefined;
+  return script.text.edit(range, buildScript(probe, check));
+}
+
+function replaceHandler(probe: ProbeResults, check: string): Edit | undefined {
+  const { handler } = probe.parsed;
+  if (handler === undefined) return undefined;
+  return { position: handler.position, text: handler.write(buildScript(probe, check)) };
+}
+
+function buildScript({ role }: ProbeResults, check: string): string {
+  return role === "waiter" ? `until ${check}; do sleep 1; done` : check;
+}
+
+function getRange({ items }: Block): Range | undefined {
+  const [first, last] = [items[0], items.at(-1)];
+  return first === undefined || last === undefined ? undefined : [first.range[0], last.range[1]];
+}

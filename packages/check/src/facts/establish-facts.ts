@@ -1,0 +1,136 @@
+import { toNodeFlags } from "../harness/lab/node-flags.ts";
+import { resolveDeployment } from "../harness/launch/resolve-deployment.ts";
+import type { EvaluatedCluster, EvaluatedObjects } from "../model/cluster/evaluated-cluster.ts";
+import type { DeclaredNode } from "../model/deployment/declared-node.ts";
+import type { Deployment } from "../model/deployment/deployment.ts";
+import { joinDeployments } from "../model/deployment/join-deployments.ts";
+import { lndPools } from "../model/deployment/lnd-pools.ts";
+import type { KubernetesObjects } from "../model/deployment/workload.ts";
+import type { LintSettings } from "../model/file-kind.ts";
+import type { PoolFacts } from "../model/route/pool-facts.ts";
+import type { ResolvedRoute } from "../model/route/resolved-route.ts";
+import type { NodeFacts, PartitionFacts, SoundTimings } from "./nodes/node-facts.ts";
+import { findPartitionOverlap, listSoundTimings, readNodeFacts } from "./nodes/node-facts.ts";
+import { observePools } from "./pools/pool-facts.ts";
+import { buildTruthTable } from "./probes/build-truth-table.ts";
+import type { ProbeFacts } from "./probes/probe-facts.ts";
+import { placeProbes } from "./probes/probe-facts.ts";
+import type { EvaluatedProbe } from "./probes/run-probes.ts";
+import { runProbes } from "./probes/run-probes.ts";
+import { evaluateClusters } from "./rollouts/evaluate-clusters.ts";
+import { locateMountedFiles } from "./route/mounted-files.ts";
+import { resolveRoutes } from "./route/resolve-routes.ts";
+import type { ComposeFacts } from "./starts/compose-facts.ts";
+import { observeCompose } from "./starts/compose-facts.ts";
+import type { UnitFacts } from "./starts/unit-facts.ts";
+import { observeUnit } from "./starts/unit-facts.ts";
+
+/** Everything that is known about one file's deployment. Rules read it, and run nothing themselves. */
+export interface Facts {
+  /** The deployment, with the effective configuration of its nodes. */
+  readonly deployment: Deployment;
+  readonly settings: LintSettings;
+  /** The deployment of the YAML file that this file is embedded in. */
+  readonly outer: Deployment | undefined;
+  /** The objects, routes and clusters of all files that are checked together with this one. */
+  readonly joint: Required<EvaluatedObjects>;
+  /** The routes whose first node this file defines. Each is reported with one file only. */
+  readonly routes: readonly ResolvedRoute[];
+  /** The Kubernetes clusters whose first workload this file defines. */
+  readonly clusters: readonly EvaluatedCluster[];
+  readonly probes: readonly ProbeFacts[];
+  readonly nodes: readonly NodeFacts[];
+  readonly soundTimings: readonly SoundTimings[];
+  readonly partition: PartitionFacts | undefined;
+  readonly compose: ComposeFacts | undefined;
+  readonly unit: UnitFacts | undefined;
+  /** The file's own pools that point at lnd. Those of mounted proxies are on the routes. */
+  readonly pools: readonly PoolFacts[];
+}
+
+/** Resolves a deployment's nodes and routes, and simulates its probes, starts, rollouts and pools. */
+export async function establishFacts(
+  declared: Deployment,
+  settings: LintSettings,
+  outer?: Deployment,
+): Promise<Facts> {
+  const deployment = await resolveDeployment(declared, settings);
+  const { kubernetes, project, unit, pools = [], nodes: lnds = [] } = deployment;
+  const probes = await runProbes(deployment, settings);
+  const together = kubernetes && settings.together;
+  const joint = {
+    routes: [],
+    mounted: [],
+    ...(together ?? (await evaluateWhole(deployment, probes, settings))),
+  };
+  const nodes = lnds.map((node) => readNodeFacts(node, settings.etcdLatencyMs));
+  // The flags of a node next to an embedded lnd.conf can override its timings.
+  const soundTimings = outer?.nodes?.length ? [] : listSoundTimings(nodes);
+  const listTables = () =>
+    probes
+      .flatMap(({ parts }) => parts.filter(({ isAboutLnd }) => isAboutLnd))
+      .flatMap((part) => buildTruthTable(part) ?? []);
+  const workloadFiles = new Set<string | undefined>(
+    kubernetes?.workloads.map(({ position }) => position.file),
+  );
+  return {
+    deployment,
+    settings,
+    outer,
+    joint,
+    routes: joint.routes.filter(({ group }) => definesNode(deployment, group.nodes[0])),
+    clusters: joint.clusters.filter(({ cluster }) =>
+      workloadFiles.has(cluster.workloads[0]?.position.file),
+    ),
+    probes: placeProbes(probes, joint.routes),
+    nodes,
+    soundTimings,
+    partition: await findPartitionOverlap(soundTimings),
+    compose: project && (await observeCompose(project, listTables())),
+    unit: unit && (await observeUnit(unit, listTables())),
+    pools: await observePools(lndPools(pools), toNodeFlags(lnds[0]?.entries ?? [])),
+  };
+}
+
+/** Returns whether a node of the joint deployment comes from this file's part of it. */
+export function definesNode({ nodes = [] }: Deployment, node: DeclaredNode | undefined): boolean {
+  return nodes.some(({ launch }) => launch?.position.file === node?.launch?.position.file);
+}
+
+/**
+ * Simulates the clusters of several files as one deployment, because a cluster's Service,
+ * disruption budget and configuration are often in separate files. The result is passed to each
+ * file as `settings.together`.
+ */
+export async function simulateJointDeployment(
+  deployments: readonly Deployment[],
+  settings: LintSettings,
+): Promise<EvaluatedObjects | undefined> {
+  const deployment = await resolveDeployment(joinDeployments(deployments), settings);
+  if (deployment.kubernetes === undefined) return undefined;
+  return evaluateWhole(deployment, await runProbes(deployment, settings), settings);
+}
+
+const noObjects: KubernetesObjects = {
+  workloads: [],
+  services: [],
+  budgets: [],
+  settings: new Map(),
+};
+
+/** Establishes the facts that need every file of a deployment. */
+async function evaluateWhole(
+  deployment: Deployment,
+  probes: readonly EvaluatedProbe[],
+  settings: LintSettings,
+): Promise<EvaluatedObjects> {
+  const results = new Map(probes.map(({ declared, last }) => [declared, last]));
+  const routes = await resolveRoutes(deployment, results);
+  const clusters = await evaluateClusters(
+    deployment.kubernetes ?? noObjects,
+    results,
+    settings,
+    routes,
+  );
+  return { ...clusters, routes, mounted: locateMountedFiles(deployment) };
+}

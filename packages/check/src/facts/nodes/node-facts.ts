@@ -1,0 +1,111 @@
+import { hasChange, leaderSettingFlags } from "@leaderlab/lnd-sim";
+import { readLeaderSettings } from "@leaderlab/lnd-sim/leader-settings";
+import {
+  computeTimings,
+  defaultProbe,
+  defaultTakeover,
+  explainBadCheck,
+  noticesInTime,
+  type TimingSettings,
+  timingOf,
+} from "@leaderlab/lnd-timing";
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
+import { enablesElection, findLastEntry } from "../../model/deployment/lnd-settings.ts";
+import { searchPartition } from "../cached-simulations.ts";
+
+/** The settings of a node's election. */
+export interface ElectionFacts {
+  /** The option that turns it on. */
+  readonly enabled: ConfEntry;
+  /** Whether the node's version of lnd checks that it still leads. */
+  readonly hasLeaderCheck: boolean;
+  /** The options that set its timings. */
+  readonly options: readonly ConfEntry[];
+  /** Undefined if lnd cannot parse `invalidOption`. */
+  readonly timings: TimingSettings | undefined;
+  readonly invalidOption: ConfEntry | undefined;
+}
+
+/** A node with its effective configuration. */
+export interface NodeFacts {
+  readonly node: DeclaredNode;
+  /** Undefined for a node without an election. */
+  readonly election: ElectionFacts | undefined;
+}
+
+/** Timings with which a leader notices in time that it has lost etcd. */
+export interface SoundTimings {
+  readonly node: DeclaredNode;
+  readonly timings: TimingSettings;
+  /** The option that a note about them points at. */
+  readonly option: ConfEntry;
+}
+
+/** The longest split brain that the search found for a partitioned leader. */
+export interface PartitionFacts extends SoundTimings {
+  readonly overlapMs: number;
+}
+
+/** Reads the election settings of a node. */
+export function readNodeFacts(node: DeclaredNode, etcdLatencyMs?: number): NodeFacts {
+  const { entries, effective } = node;
+  const enabled = findLastEntry(entries, "cluster.enable-leader-election");
+  if (enabled === undefined || !enablesElection(entries)) return { node, election: undefined };
+  const options = leaderSettingFlags.flatMap((name) => findLastEntry(entries, name) ?? []);
+  const election = {
+    enabled,
+    options,
+    hasLeaderCheck: effective?.release === undefined || hasChange(effective.release, "leaderCheck"),
+    timings: parseElection(options, etcdLatencyMs),
+    invalidOption: options.find((entry) => parseElection([entry]) === undefined),
+  };
+  return { node, election };
+}
+
+/** Parses the election settings. Returns undefined if lnd would reject one of the values. */
+function parseElection(
+  entries: readonly ConfEntry[],
+  etcdLatencyMs = 0,
+): TimingSettings | undefined {
+  try {
+    const configured = Object.fromEntries(entries.map(({ name, value }) => [name, value]));
+    const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(undefined, configured);
+    const rest = { probe: defaultProbe, takeover: defaultTakeover, etcdLatencyMs };
+    return { ttlSeconds: sessionTtlSeconds, leaderCheck, ...rest };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Lists the nodes whose timings are known and consistent. */
+export function listSoundTimings(nodes: readonly NodeFacts[]): readonly SoundTimings[] {
+  return nodes.flatMap(({ node, election }) => {
+    if (election?.timings === undefined || !election.hasLeaderCheck) return [];
+    const { timings, enabled } = election;
+    const ttl = findLastEntry(node.entries, "cluster.leader-session-ttl");
+    // Otherwise the TTL may be set in a part of the configuration that could not be read.
+    const isKnown = ttl !== undefined || node.effective?.gaps.length === 0;
+    const isSound = explainBadCheck(timings) === undefined && noticesInTime(timings);
+    return isKnown && isSound ? [{ node, timings, option: ttl ?? enabled }] : [];
+  });
+}
+
+/** Simulates partitions until one node shows split brain. The search is too slow to repeat for the others. */
+export async function findPartitionOverlap(
+  nodes: readonly SoundTimings[],
+): Promise<PartitionFacts | undefined> {
+  for (const sound of nodes) {
+    const database = findLastEntry(sound.node.entries, "db.backend")?.value ?? "etcd";
+    if (database !== "etcd" && database !== "postgres") continue;
+    const timings: TimingSettings = { ...sound.timings, database };
+    const overlapMs = canOverlap(timings) ? await searchPartition(timings) : 0;
+    if (overlapMs > 0) return { ...sound, timings, overlapMs };
+  }
+  return undefined;
+}
+
+/** Returns whether the bounds allow split brain in a partition. */
+export function canOverlap(settings: TimingSettings): boolean {
+  return timingOf(computeTimings(settings), "overlapCut").maxMs > 0;
+}

@@ -1,0 +1,31 @@
+import type { ConfEntry, LndSettings } from "../../model/deployment/lnd-settings.ts";
+import { enablesElection, findLastEntry } from "../../model/deployment/lnd-settings.ts";
+import type { SharedId } from "../../model/route/resolved-route.ts";
+
+/** Returns the `cluster.id` of a node with an election, unless each replica has its own. */
+function findFixedId({ entries }: LndSettings): ConfEntry | undefined {
+  const id = findLastEntry(entries, "cluster.id");
+  return enablesElection(entries) && id?.isOwn !== true ? id : undefined;
+}
+
+/** Finds an id that all replicas of a node have. */
+export function findReplicatedId(node: LndSettings): SharedId | undefined {
+  const id = findFixedId(node);
+  return id !== undefined && (node.nodes ?? 1) > 1 ? { node, id } : undefined;
+}
+
+/** Finds the nodes that have the id of an earlier node in their election. By default, all are in one. */
+export function findRepeatedIds(
+  nodes: readonly LndSettings[],
+  getElection: (node: LndSettings) => string | undefined = () => "",
+): readonly SharedId[] {
+  const seen = new Map<string, LndSettings>();
+  return nodes.flatMap((node) => {
+    const id = findFixedId(node);
+    if (id === undefined) return [];
+    const key = `${getElection(node)} ${id.value}`;
+    const other = seen.get(key);
+    seen.set(key, other ?? node);
+    return other === undefined ? [] : [{ node, id, other }];
+  });
+}

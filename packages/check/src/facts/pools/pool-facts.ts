@@ -1,0 +1,95 @@
+import { getSharedNodePool } from "../../harness/lab/node-pool.ts";
+import type { NodePool } from "../../harness/lab/simulated-node.ts";
+import { isSuccessReply, sendCheck, summarizeReply } from "../../harness/proxies/health-check.ts";
+import { leadsToLeaderProxy } from "../../model/deployment/lnd-pools.ts";
+import type { HttpCheck, PooledServer, ProxiedPool } from "../../model/deployment/proxied-pool.ts";
+import { isGrpcPort, isRestPort, peerPort } from "../../model/deployment/proxied-pool.ts";
+import type { PoolFacts, TransportFailure } from "../../model/route/pool-facts.ts";
+import { listPassingStates, tryHealthCheck } from "./try-health-check.ts";
+import { findCheckTarget } from "./unknown-checks.ts";
+
+/** Sends the traffic and health checks of pools that point at lnd to simulated nodes with these flags. */
+export async function observePools(
+  pools: readonly ProxiedPool[],
+  flags: readonly string[],
+): Promise<readonly PoolFacts[]> {
+  const facts: PoolFacts[] = [];
+  for (const pool of pools) facts.push(await observePool(pool, getSharedNodePool(flags)));
+  return facts;
+}
+
+async function observePool(pool: ProxiedPool, nodes: NodePool): Promise<PoolFacts> {
+  const { check, servers } = pool;
+  const isLoadBalanced = servers.length > 1 && !leadsToLeaderProxy(pool);
+  const httpCheck = findLndCheck(pool);
+  const tried =
+    httpCheck && (await tryHealthCheck(httpCheck, httpCheck.port ?? servers[0]?.port, nodes));
+  // If neither traffic nor health checks use TLS, that is one mistake.
+  const failures = [(await tryTraffic(pool, nodes)) ?? tried?.transportFailure];
+  // The servers of one template share a name.
+  for (const server of new Map(servers.map((item) => [item.name, item])).values()) {
+    const failure = await tryOwnOptions(server, pool, nodes);
+    if (failure !== undefined) failures.push({ ...failure, server, position: server.position });
+  }
+  const checksPeerPort = check.kind === "tcp" && check.port === peerPort;
+  return {
+    pool,
+    isLoadBalanced,
+    transportFailures: failures.filter((failure) => failure !== undefined),
+    rejections: tried?.rejections ?? [],
+    passingStates:
+      isLoadBalanced && httpCheck && tried
+        ? await listPassingStates(httpCheck, tried.accepted, nodes)
+        : undefined,
+    isRefusedByStandby:
+      checksPeerPort && !(await nodes.node("WAITING_TO_START")).connects(peerPort),
+  };
+}
+
+function findLndCheck(pool: ProxiedPool): HttpCheck | undefined {
+  const { check } = pool;
+  return check.kind === "http" && findCheckTarget(check, pool) === "lnd" ? check : undefined;
+}
+
+async function tryTraffic(
+  { transport, transportPosition, servers: [server] }: ProxiedPool,
+  nodes: NodePool,
+): Promise<TransportFailure | undefined> {
+  if (server === undefined || transport === undefined || transport === "tls") return undefined;
+  const { port } = server;
+  const targetsGrpcPort = isGrpcPort(port);
+  if (!targetsGrpcPort && !isRestPort(port)) return undefined;
+  const request = {
+    transport,
+    targetsGrpcPort,
+    method: "GET",
+    path: "/v1/state",
+    hasMacaroon: false,
+  };
+  const response = await sendCheck(request, await nodes.node("SERVER_ACTIVE"));
+  if (isSuccessReply(response)) return undefined;
+  const position = transportPosition ?? server.position;
+  return { purpose: "traffic", transport, port, reply: summarizeReply(response), position };
+}
+
+/** Tries a server whose TLS options or check port differ from those of its pool. */
+async function tryOwnOptions(
+  server: PooledServer,
+  pool: ProxiedPool,
+  nodes: NodePool,
+): Promise<TransportFailure | undefined> {
+  const { transport, checkTransport, checkPort } = server;
+  const failure = transport && (await tryTraffic({ ...pool, servers: [server], transport }, nodes));
+  const check = findLndCheck(pool);
+  if (failure !== undefined || check === undefined) return failure;
+  const usualPort = check.port ?? pool.servers[0]?.port;
+  const port = isGrpcPort(checkPort) && !isGrpcPort(usualPort) ? checkPort : usualPort;
+  if (checkTransport === undefined && port === usualPort) return undefined;
+  const own = { ...check, ...(checkTransport && { transport: checkTransport }) };
+  return (await tryHealthCheck(own, port ?? server.port, nodes)).transportFailure;
+}
+
+/** Lists the patterns that a pool's health check looks for in the body. */
+export function listPatterns({ check }: ProxiedPool): readonly string[] {
+  return check.kind === "http" ? check.bodies.map(({ pattern }) => pattern) : [];
+}

@@ -1,0 +1,78 @@
+import { lndStates } from "@leaderlab/lnd-timing";
+import type { NodePool } from "../../harness/lab/simulated-node.ts";
+import type { CheckRequest } from "../../harness/proxies/health-check.ts";
+import {
+  isSuccessReply,
+  passesWith,
+  sendCheck,
+  summarizeReply,
+} from "../../harness/proxies/health-check.ts";
+import type { HttpCheck } from "../../model/deployment/proxied-pool.ts";
+import { isGrpcPort } from "../../model/deployment/proxied-pool.ts";
+import type { Rejection, TransportFailure } from "../../model/route/pool-facts.ts";
+
+/** Each possible reason why lnd rejects a health check, with its correction, in the order in which lnd runs into them. */
+const corrections: readonly (readonly [
+  Rejection["cause"] | "transport",
+  (request: CheckRequest) => Partial<CheckRequest>,
+])[] = [
+  ["transport", () => ({ transport: "tls", targetsGrpcPort: false })],
+  // HAProxy's default request is `OPTIONS /`, so the method and the path are corrected together.
+  [
+    "method",
+    ({ method, path }) =>
+      method === "GET" ? {} : { method: "GET", path: path === "/" ? "/v1/state" : path },
+  ],
+  ["macaroon", () => ({ hasMacaroon: true })],
+  ["path", () => ({ path: "/v1/state" })],
+];
+
+/**
+ * Sends a health check to a serving node, and corrects it until the node accepts it. A correction
+ * counts as a cause only if it changes the reply.
+ */
+export async function tryHealthCheck(check: HttpCheck, port: number | undefined, nodes: NodePool) {
+  const node = await nodes.node("SERVER_ACTIVE");
+  const { transport = "tls", path, hasMacaroon, requestPosition: position } = check;
+  const method = check.method.toUpperCase();
+  let request: CheckRequest = {
+    transport,
+    method,
+    path,
+    hasMacaroon,
+    targetsGrpcPort: isGrpcPort(port),
+  };
+  let response = await sendCheck(request, node);
+  let transportFailure: TransportFailure | undefined;
+  const rejections: Rejection[] = [];
+  for (const [cause, correct] of corrections) {
+    if (isSuccessReply(response)) break;
+    const corrected = { ...request, ...correct(request) };
+    const next = await sendCheck(corrected, node);
+    const reply = summarizeReply(response);
+    if (summarizeReply(next) === reply) continue;
+    if (cause === "transport")
+      transportFailure = { purpose: "health checks", transport, port, reply, position };
+    else rejections.push({ cause, method: request.method, path: request.path, reply, position });
+    [request, response] = [corrected, next];
+  }
+  return { transportFailure, rejections, accepted: request };
+}
+
+/** Returns the states in which a check passes, or undefined if its pattern cannot be evaluated. */
+export async function listPassingStates(
+  check: HttpCheck,
+  request: CheckRequest,
+  nodes: NodePool,
+): Promise<readonly string[] | undefined> {
+  const states: string[] = [];
+  try {
+    for (const state of lndStates) {
+      if (passesWith(check, await sendCheck(request, await nodes.node(state)))) states.push(state);
+    }
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+  return states;
+}

@@ -1,0 +1,57 @@
+import { findProbedNode } from "../../harness/launch/resolve-deployment.ts";
+import { isLocalHost } from "../../harness/scripts/target-host.ts";
+import type { CheckContract } from "../../model/check-report.ts";
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import type { Deployment } from "../../model/deployment/deployment.ts";
+import { buildTimeout, capTimeout } from "./command-timeout.ts";
+import { buildQuery, contractFilters } from "./correct-check.ts";
+import type { LncliVerb } from "./lncli-flags.ts";
+import { listLncliFlags } from "./lncli-flags.ts";
+import type { ProbeResults } from "./probe-results.ts";
+
+/** The commands that advice recommends. They reach the node, meet the contract and end within the probe's timeout. */
+export interface AdvisedCommands {
+  readonly state: string;
+  readonly getinfo: string;
+  /** Passes on the nodes that should get traffic. */
+  readonly ready: string;
+  /** Passes whenever lnd responds. */
+  readonly responds: string;
+}
+
+/** Builds the commands for a node, in the style of the probe that they would replace. Without a node, they suit lnd's defaults. */
+export function adviseCommands(
+  contract: CheckContract,
+  node?: DeclaredNode,
+  probe?: ProbeResults,
+): AdvisedCommands {
+  const state = buildAdvisedQuery(probe, node, "state");
+  const getinfo = buildAdvisedQuery(probe, node, "getinfo");
+  const ready = `${contract === "synced" ? getinfo : state}${contractFilters[contract]}`;
+  return { state, getinfo, ready, responds: `${state} >/dev/null` };
+}
+
+/** Returns the node whose options a container's probes have to match. Helm values have only some options. */
+export function findQueriedNode(
+  container: string,
+  { nodes = [] }: Deployment,
+): DeclaredNode | undefined {
+  const launched = nodes.filter(({ launch }) => launch !== undefined);
+  return findProbedNode(container, launched) ?? nodes.find(({ subject }) => subject === container);
+}
+
+function buildAdvisedQuery(
+  probe: ProbeResults | undefined,
+  node: DeclaredNode | undefined,
+  verb: LncliVerb,
+): string {
+  // A client that the image lacks cannot be recommended again.
+  const own = probe?.missingPrograms.length === 0 ? buildQuery(probe, node, verb) : undefined;
+  const isLocal = probe?.hosts.every(isLocalHost) ?? true;
+  const query = own ?? ["lncli", ...(isLocal ? listLncliFlags(node, verb) : []), verb].join(" ");
+  const line = query.replace(/\s*\\\r?\n\s*/g, " ");
+  if (/\btimeout /.test(line)) return capTimeout(line, probe?.limitMs);
+  const timeout = buildTimeout(probe?.limitMs);
+  if (/^(?:curl|wget) /.test(line)) return probe?.parsed.isContainer ? `${timeout} ${line}` : line;
+  return line.replace(/(?<=^|\s)(?=(?:[\w./-]*\/)?lncli\s)/, `${timeout} `);
+}

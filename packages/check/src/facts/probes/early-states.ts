@@ -1,0 +1,18 @@
+import { getsTraffic, statesWithTraffic } from "@leaderlab/lnd-timing";
+import type { HeldState } from "../../model/check-report.ts";
+import type { ProbeResults } from "./probe-results.ts";
+
+/** The states of a leader that does not serve yet. */
+export const startingStates: readonly HeldState[] = statesWithTraffic("leader").filter(
+  (state) => !getsTraffic(state, "serving"),
+);
+
+/** Lists the states before SERVER_ACTIVE that a probe accepts, if it is meant to find a serving leader and otherwise does. */
+export function listEarlyStates(probe: ProbeResults): readonly HeldState[] {
+  const needsServing =
+    probe.gatesOnLeader && probe.settings.contract !== "leader" && !probe.unlocksWallet;
+  const findsLeader =
+    probe.verdict("WAITING_TO_START") !== "yes" && probe.verdict("SERVER_ACTIVE") === "yes";
+  if (!needsServing || !findsLeader || probe.stateCommand() === undefined) return [];
+  return startingStates.filter((state) => probe.verdict(state) === "yes");
+}

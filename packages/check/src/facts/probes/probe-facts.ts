@@ -1,0 +1,62 @@
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import { getOwnerName } from "../../model/deployment/declared-node.ts";
+import type { ProbedContainer } from "../../model/deployment/probe.ts";
+import type { ParsedContainer } from "../../model/deployment/read-probe.ts";
+import type { ResolvedRoute } from "../../model/route/resolved-route.ts";
+import { getOwner } from "../route/members.ts";
+import type { ProbeResults } from "./probe-results.ts";
+import type { EvaluatedProbe } from "./run-probes.ts";
+
+/** A probe, and what its deployment expects of it. */
+export interface ProbeFacts extends EvaluatedProbe {
+  /**
+   * `none`: its node has no election. `ready`: it is a readiness probe, but something else finds the
+   * leader, so it may pass on standbys. `waiting`: it has to treat standbys as its role says.
+   */
+  readonly standbys: "none" | "ready" | "waiting";
+  /** For a liveness probe, the startup probe that has to pass before Kubernetes runs it. */
+  readonly startup: ProbeResults | undefined;
+  /** Whether a new leader of its cluster gets its wallet unlocked without an operator. */
+  readonly unlocksItself: boolean;
+}
+
+/** Works out what depends on each probe. */
+export function placeProbes(
+  probes: readonly EvaluatedProbe[],
+  routes: readonly ResolvedRoute[],
+): readonly ProbeFacts[] {
+  const startups = new Map(
+    probes
+      .filter(({ last }) => last.role === "startup")
+      .map(({ container, last }) => [container, last]),
+  );
+  return probes.map((probe) => {
+    const {
+      container,
+      last: { role },
+    } = probe;
+    const standbys = findStandbys(container, routes) ?? "waiting";
+    const unlock = listLinks(container, routes).find(({ kind }) => kind === "unlock");
+    return {
+      ...probe,
+      standbys: standbys === "ready" && role !== "readiness" ? "waiting" : standbys,
+      startup: role === "liveness" ? startups.get(container) : undefined,
+      unlocksItself: unlock?.status === "sound",
+    };
+  });
+}
+
+/** Returns whether a container's node has no standbys, or standbys that are meant to be ready. */
+export function findStandbys(
+  container: ParsedContainer,
+  routes: readonly ResolvedRoute[],
+): ProbedContainer["standbys"] {
+  const [entry] = listLinks(container, routes);
+  return container.standbys ?? (entry?.findsLeader === true ? "ready" : undefined);
+}
+
+/** Lists the links of the route to the node that a container runs next to. */
+function listLinks({ name }: ParsedContainer, routes: readonly ResolvedRoute[]) {
+  const isNeighbor = (node: DeclaredNode) => getOwner(node) === getOwnerName(name);
+  return routes.find(({ group }) => group.nodes.some(isNeighbor))?.links ?? [];
+}

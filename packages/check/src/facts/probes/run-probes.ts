@@ -1,0 +1,58 @@
+import { findProbedNode } from "../../harness/launch/resolve-deployment.ts";
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import type { Deployment } from "../../model/deployment/deployment.ts";
+import type { ParsedContainer, ParsedProbe } from "../../model/deployment/read-probe.ts";
+import type { LintSettings } from "../../model/file-kind.ts";
+import type { CalledCommand } from "./called-command.ts";
+import { queries } from "./called-command.ts";
+import { findListeningPorts, withListeningPorts } from "./find-listening-ports.ts";
+import { evaluatedStates, ProbeResults } from "./probe-results.ts";
+
+/** A probe with its results in each state. */
+export interface EvaluatedProbe {
+  readonly declared: ParsedProbe;
+  readonly container: ParsedContainer;
+  /** The node that it ran against. Undefined if the files do not start one. */
+  readonly node: DeclaredNode | undefined;
+  /** The results of each of its waits for lnd, or of the whole probe. */
+  readonly parts: readonly ProbeResults[];
+  /** The last part, which decides when a script continues. */
+  readonly last: ProbeResults;
+}
+
+/** Runs a deployment's probes against simulated nodes. It leaves out scripts that turn out to be no probes. */
+export async function runProbes(
+  deployment: Deployment,
+  settings: LintSettings,
+): Promise<readonly EvaluatedProbe[]> {
+  const launched = (deployment.nodes ?? []).filter(({ launch }) => launch !== undefined);
+  const evaluated: EvaluatedProbe[] = [];
+  for (const container of deployment.containers) {
+    const { name, standbys, probes } = container;
+    const node = findProbedNode(name, launched);
+    const listening = findListeningPorts(name, node, deployment);
+    for (const declared of probes) {
+      const located = withListeningPorts(declared, listening);
+      const parts = await ProbeResults.collectParts(located, settings, node, standbys === "none");
+      const last = parts.at(-1);
+      if (last !== undefined && !isOnlyUsingLnd(last))
+        evaluated.push({ declared, container, node, parts, last });
+    }
+  }
+  return evaluated;
+}
+
+/**
+ * Returns whether a script that was only presumed to be a readiness probe has turned out not to be
+ * one: it asks lnd for more than its state or getinfo, starts it, or never fails.
+ */
+function isOnlyUsingLnd(results: ProbeResults): boolean {
+  const { parsed, role, commands } = results;
+  if (parsed.hasNoLimit !== true || role === "waiter" || !results.script?.queriedLnd) return false;
+  const isOtherCall = (call: CalledCommand) =>
+    (call.name === "lncli" || queries(call, "info")) &&
+    !queries(call, "state") &&
+    !call.args.some((arg) => arg?.includes("getinfo"));
+  const neverFails = evaluatedStates.every((state) => results.verdict(state) === "yes");
+  return neverFails || results.startsLnd || commands.some(isOtherCall);
+}

@@ -1,0 +1,159 @@
+import type { HeldState } from "../../model/check-report.ts";
+import type { PlannedProbe } from "../../model/cluster/cluster-plan.ts";
+import type { PlannedCluster } from "../../model/cluster/evaluated-cluster.ts";
+import {
+  defaultKubernetesVersion,
+  kubernetesVersion,
+} from "../../model/cluster/kubernetes-version.ts";
+import {
+  clientServices,
+  detectWorkloadElection,
+  selects,
+} from "../../model/deployment/election.ts";
+import type {
+  DisruptionBudget,
+  KubernetesObject,
+  KubernetesObjects,
+  PodContainer,
+  Service,
+  Workload,
+} from "../../model/deployment/workload.ts";
+import type { LintSettings } from "../../model/file-kind.ts";
+import type { ResultsByProbe } from "../probes/probe-results.ts";
+import { evaluatedStates } from "../probes/probe-results.ts";
+
+/**
+ * Reports whether a Service is the headless Service that gives a StatefulSet's pods their DNS
+ * names.
+ */
+const isGoverningService = ({ name, isHeadless }: Service, { serviceName }: Workload) =>
+  isHeadless && name === `Service ${serviceName}`;
+
+/** Larger clusters are not simulated. */
+export const maxClusterNodes = 12;
+
+/**
+ * Groups workloads into clusters. Workloads belong to one cluster if they use the same etcd and
+ * election prefix.
+ */
+export function planClusters(
+  objects: KubernetesObjects,
+  probeResults: ResultsByProbe,
+  settings: LintSettings,
+): readonly PlannedCluster[] {
+  const groups = new Map<string, Workload[]>();
+  for (const workload of objects.workloads) {
+    const election = detectWorkloadElection(workload);
+    const mayElect = workload.replicas > 1 && clientServices(workload, objects).length > 0;
+    if (election === "no" || (election === "unknown" && !mayElect)) continue;
+    let key = election === "yes" ? (workload.lnds[0]?.effective?.electionKey ?? "") : workload.name;
+    while (groups.get(key)?.some((item) => isSameObject(item, workload))) key += "'";
+    groups.set(key, [...(groups.get(key) ?? []), workload]);
+  }
+  const countNodes = (workloads: readonly Workload[]) =>
+    workloads.reduce((sum, { replicas }) => sum + replicas, 0);
+  // A group this large is probably several clusters with similar settings.
+  const clusters = [...groups.values()].flatMap((workloads) =>
+    countNodes(workloads) > maxClusterNodes ? workloads.map((item) => [item]) : [workloads],
+  );
+  return clusters.flatMap((workloads) => {
+    const nodes = countNodes(workloads);
+    if (nodes === 0 || nodes > maxClusterNodes) return [];
+    return planCluster(workloads, objects, probeResults, settings) ?? [];
+  });
+}
+
+const isSameObject = (a: KubernetesObject, b: KubernetesObject) =>
+  a.name === b.name && a.namespace === b.namespace;
+
+function planCluster(
+  workloads: readonly Workload[],
+  objects: KubernetesObjects,
+  probeResults: ResultsByProbe,
+  { contract, kubernetes = defaultKubernetesVersion }: LintSettings,
+): PlannedCluster | undefined {
+  const version = kubernetesVersion(kubernetes) ?? "one by one";
+  const clientFacing = new Set(workloads.flatMap((item) => clientServices(item, objects)));
+  const services = objects.services.filter(
+    (service) =>
+      clientFacing.has(service) || workloads.some((item) => isGoverningService(service, item)),
+  );
+  const selectedWorkloads = (selectorOwner: Service | DisruptionBudget) =>
+    workloads.flatMap((workload, index) => (selects(selectorOwner, workload) ? [index] : []));
+  // Two files may define the same object for different environments.
+  const budgets = objects.budgets.filter(
+    (budget, index, all) =>
+      selectedWorkloads(budget).length > 0 &&
+      all.findIndex((item) => isSameObject(item, budget)) === index,
+  );
+  const planned = workloads.flatMap(
+    ({ replicas, control, minReadyMs, graceMs, containers, lnds }) => {
+      const probes = containers.map((container) => plannedProbes(container, probeResults));
+      const evaluatedProbes = probes.flatMap((item) => (item === undefined ? [] : [item]));
+      if (evaluatedProbes.length < probes.length) return [];
+      const { flags = [], shutdown } = lnds[0]?.effective ?? {};
+      return [
+        {
+          replicas,
+          control,
+          minReadyMs,
+          graceMs,
+          containers: evaluatedProbes,
+          flags,
+          stopDelayMs: shutdown?.delayMs ?? 0,
+        },
+      ];
+    },
+  );
+  if (planned.length < workloads.length) return undefined;
+  return {
+    workloads,
+    services,
+    budgets,
+    election: workloads.every((item) => detectWorkloadElection(item) === "yes") ? "yes" : "unknown",
+    plan: {
+      version,
+      contract,
+      workloads: planned,
+      budgets: budgets.map((budget) => ({
+        workloads: selectedWorkloads(budget),
+        ...(budget.minAvailable !== undefined && { minAvailable: budget.minAvailable }),
+        ...(budget.maxUnavailable !== undefined && { maxUnavailable: budget.maxUnavailable }),
+        evictsUnready: budget.evictsUnready,
+      })),
+      services: services.map((service) => ({
+        workloads: selectedWorkloads(service),
+        publishesNotReady: service.publishesNotReady,
+      })),
+    },
+  };
+}
+
+/**
+ * Returns a container's probes with the states in which they pass, or undefined if its readiness is
+ * unknown. Other probes that cannot be evaluated are left out.
+ */
+function plannedProbes(
+  { probes, proxied }: PodContainer,
+  probeResults: ResultsByProbe,
+): readonly PlannedProbe[] | undefined {
+  const planned = proxied.map(
+    ({ role, timings, knowsAll }): PlannedProbe => ({
+      role,
+      timings,
+      passes: knowsAll ? "any leader" : ["SERVER_ACTIVE"],
+    }),
+  );
+  for (const parsed of probes) {
+    const { role, timings } = parsed.probe;
+    const getVerdict = (state: HeldState) => probeResults.get(parsed)?.verdict(state) ?? "unknown";
+    const isKnown = [getVerdict("WAITING_TO_START"), getVerdict("SERVER_ACTIVE")].every(
+      (verdict) => verdict !== "unknown",
+    );
+    if (!isKnown && role === "readiness") return undefined;
+    if (!isKnown || role === "waiter") continue;
+    const passes = evaluatedStates.filter((state) => getVerdict(state) === "yes");
+    planned.push({ role, timings, passes });
+  }
+  return planned;
+}

@@ -1,0 +1,25 @@
+import type { EvaluatedCluster, EvaluatedObjects } from "../../model/cluster/evaluated-cluster.ts";
+import type { KubernetesObjects } from "../../model/deployment/workload.ts";
+import type { LintSettings } from "../../model/file-kind.ts";
+import type { ResolvedRoute } from "../../model/route/resolved-route.ts";
+import { simulateCluster } from "../cached-simulations.ts";
+import type { ResultsByProbe } from "../probes/probe-results.ts";
+import { planClusters } from "./cluster-plans.ts";
+import { observeRun } from "./observe-run.ts";
+
+/** Simulates each Kubernetes cluster. */
+export async function evaluateClusters(
+  objects: KubernetesObjects,
+  probeResults: ResultsByProbe,
+  settings: LintSettings,
+  routes: readonly ResolvedRoute[] = [],
+): Promise<EvaluatedObjects> {
+  const internal = routes.flatMap(({ links }) => links[0]?.internalServices ?? []);
+  const services = objects.services.filter((service) => !internal.includes(service));
+  const clusters: EvaluatedCluster[] = [];
+  for (const cluster of planClusters({ ...objects, services }, probeResults, settings)) {
+    const run = await simulateCluster({ ...cluster.plan, etcdLatencyMs: settings.etcdLatencyMs });
+    clusters.push(observeRun(cluster, run, objects));
+  }
+  return { objects, clusters };
+}

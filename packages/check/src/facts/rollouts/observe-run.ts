@@ -1,0 +1,52 @@
+import type { ClusterResult } from "../../model/cluster/cluster-result.ts";
+import type {
+  EvaluatedCluster,
+  PlannedCluster,
+  WorkloadRollout,
+} from "../../model/cluster/evaluated-cluster.ts";
+import { clientServices } from "../../model/deployment/election.ts";
+import type { KubernetesObjects, Workload } from "../../model/deployment/workload.ts";
+
+/** Reduces a cluster's run to what happened to each workload, drain and Service. */
+export function observeRun(
+  cluster: PlannedCluster,
+  run: ClusterResult,
+  objects: KubernetesObjects,
+): EvaluatedCluster {
+  const nothing = { cluster, run, rollouts: [], hangingDrains: [], traffic: [] };
+  // Without a ready pod, the run shows only that a probe is wrong.
+  if (run.start.ready === 0) return nothing;
+  const traffic = cluster.services.map((service, index) => {
+    const { standbys = 0, reached = 0 } = run.start.services[index] ?? {};
+    const hasReadyStandbys = reached > 0 && !service.publishesNotReady;
+    const isUnprobed = (workload: Workload) =>
+      clientServices(workload, objects).includes(service) && !hasReadiness(workload);
+    const unprobed = hasReadyStandbys ? cluster.workloads.filter(isUnprobed) : [];
+    return { service, standbys, reached, unprobed };
+  });
+  // Adding a missing readiness probe changes how pods are replaced, so this rollout would mislead.
+  const lacksProbe = traffic.some(({ unprobed }) => unprobed.length > 0);
+  if (cluster.election !== "yes" || lacksProbe) return { ...nothing, traffic };
+  const drains = ["standbyDrain", "leaderDrain"] as const;
+  return {
+    cluster,
+    run,
+    traffic,
+    rollouts: cluster.workloads.map((workload, index) => observeRollout(workload, index, run)),
+    hangingDrains: drains.filter((name) => run[name]?.outcome === "hangs"),
+  };
+}
+
+function observeRollout(workload: Workload, index: number, run: ClusterResult): WorkloadRollout {
+  const { outdatedPods = 0, outdatedStandbys = 0 } = run.update.workloads[index] ?? {};
+  const pods = { workload, outdatedPods, createdPods: run.start.created[index] ?? 0 };
+  if (workload.control.kind === "plain") return { ...pods, update: "none" };
+  if (outdatedPods === 0) return { ...pods, update: "finished" };
+  const isStuck = outdatedStandbys > 0 || outdatedPods === workload.replicas;
+  return { ...pods, update: isStuck ? "stuck" : "keeps leader" };
+}
+
+const hasReadiness = ({ containers }: Workload) =>
+  containers.some(({ probes, proxied }) =>
+    [...probes.map(({ probe }) => probe), ...proxied].some(({ role }) => role === "readiness"),
+  );

@@ -1,0 +1,59 @@
+import type { Position } from "../../model/finding.ts";
+import type { NodeWiring, ResolvedLink } from "../../model/route/resolved-route.ts";
+import type { LinkKind } from "../../model/route/route.ts";
+import type { Member } from "./members.ts";
+
+/** Why a link is broken. */
+export interface Defect {
+  /** How the route prints the link. */
+  readonly text: string;
+  readonly member: Member;
+  readonly message: string;
+  readonly advice?: string | undefined;
+  readonly position: Position | undefined;
+  /** Whether something outside the checked files could repair it, which makes it a warning. */
+  readonly isRepairable?: boolean | undefined;
+  readonly wiring?: readonly NodeWiring[] | undefined;
+}
+
+/** Creates a broken link with its defect. */
+export function brokenLink(kind: LinkKind, defect: Defect): ResolvedLink {
+  const { text, member, message, advice, position, isRepairable, wiring } = defect;
+  const defects = [
+    { subject: member.node.subject, message, advice, position, isUncertain: isRepairable },
+  ];
+  return { kind, status: "broken", text, defects, wiring, ...(position && { position }) };
+}
+
+/** Creates a sound link. */
+export function soundLink(
+  kind: LinkKind,
+  text: string,
+  position: Position | undefined,
+): ResolvedLink {
+  return { kind, status: "sound", text, ...(position && { position }) };
+}
+
+/** Creates an unknown link. `advice` says what to supply. */
+export function unknownLink(
+  kind: LinkKind,
+  text: string,
+  advice: string,
+  position: Position | undefined,
+): ResolvedLink {
+  return { ...soundLink(kind, text, position), status: "unknown", advice };
+}
+
+/** The advice for an option that may be set in a part of the configuration that was not checked. */
+export const supplyOption = (name: string) =>
+  `Set ${name} here, or check this together with the file that sets it.`;
+
+/** Marks a link as broken by a mistake at `position`. */
+export function breakLink(
+  { kind, text, status: _status, position: _position, advice, ...facts }: ResolvedLink,
+  position: Position | undefined,
+): ResolvedLink {
+  // A warning does not fail the check, so what was not understood must still keep it from passing.
+  const keptAdvice = facts.isUnreadable === true && advice !== undefined && { advice };
+  return { kind, status: "broken", text, ...(position && { position }), ...facts, ...keptAdvice };
+}

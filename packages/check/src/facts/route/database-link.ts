@@ -1,0 +1,237 @@
+import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import type { ResolvedLink } from "../../model/route/resolved-route.ts";
+import type { Program, Surroundings } from "../../model/route/surroundings.ts";
+import { parseDsn } from "./addresses.ts";
+import { brokenLink, type Defect, soundLink, supplyOption, unknownLink } from "./create-link.ts";
+import { type Dialed, dialServer } from "./dial-server.ts";
+import { dialEtcd } from "./election-link.ts";
+import type { Member } from "./members.ts";
+import {
+  explainUndefinedVariable,
+  findInMembers,
+  findOutlier,
+  getEntry,
+  getValue,
+  isEnabled,
+  locateOption,
+  mayBeSetElsewhere,
+  quoteValue,
+} from "./members.ts";
+import { isFullyVisible } from "./servers.ts";
+
+const dsnOption = "db.postgres.dsn";
+const networks = ["mainnet", "testnet", "testnet4", "signet", "regtest", "simnet"].map(
+  (name) => `bitcoin.${name}`,
+);
+
+/** The remote database of a member. */
+interface Database {
+  /** The lnd option that selects this database, where a defect about it points. */
+  readonly option: string;
+  /** The name of the Postgres database, or the etcd namespace. */
+  readonly name: string;
+  /** The name to use in messages. It never contains a password. */
+  readonly label: string;
+  readonly dialed: Dialed | undefined;
+}
+
+function getBackend(member: Member): string | undefined {
+  return (
+    getValue(member, "db.backend") ?? (member.otherOptions === "possible" ? undefined : "bolt")
+  );
+}
+
+/** Returns a member's database, or undefined if it is local or unknown. */
+export function findDatabase(
+  member: Member,
+  surroundings: Surroundings | undefined,
+): Database | undefined {
+  const backend = getBackend(member);
+  if (backend === "etcd") {
+    const option = "db.etcd.namespace";
+    const name = getValue(member, option) ?? "";
+    const label = `the etcd namespace "${quoteValue(getEntry(member, option))}"`;
+    return { option, name, label, dialed: dialEtcd(member, surroundings) };
+  }
+  const entry = getEntry(member, dsnOption);
+  if (backend !== "postgres" || entry === undefined) return undefined;
+  const target = parseDsn(entry.value, member.env);
+  if (target === undefined)
+    return { option: dsnOption, name: entry.value, label: "another DSN", dialed: { key: "" } };
+  const { host, database, schema } = target;
+  const name = schema === "public" ? database : `${database}.${schema}`;
+  const label = `the database ${quoteValue(entry, `${name} at ${host}`)}`;
+  return {
+    option: dsnOption,
+    name,
+    label,
+    dialed: dialServer(member, "Postgres", target, surroundings),
+  };
+}
+
+/** Checks that a new leader finds the wallet and the channels of the old one. */
+export function resolveDatabaseLink(
+  members: readonly [Member, ...Member[]],
+  surroundings: Surroundings | undefined,
+): ResolvedLink {
+  const [first] = members;
+  const databases = new Map(members.map((member) => [member, findDatabase(member, surroundings)]));
+  const defect =
+    findInMembers(members, (member) => checkLocalBackend(member, members)) ??
+    checkAgreement(members) ??
+    pickDefect(
+      findInMembers(members, (member) => checkPostgres(member, databases.get(member))),
+      checkSameDatabase(members, databases),
+    );
+  if (defect !== undefined) return brokenLink("database", defect);
+  const isPostgres = getBackend(first) === "postgres";
+  const position = locateOption(first, "db.backend");
+  if ([...databases.values()].some((item) => item?.dialed === undefined)) {
+    const option = isPostgres
+      ? dsnOption
+      : getBackend(first) === "etcd"
+        ? "db.etcd.host"
+        : "db.backend";
+    return unknownLink("database", "database", supplyOption(option), position);
+  }
+  const name = isPostgres ? "Postgres" : "etcd database";
+  const isAmbiguous =
+    findOutlier(members, (member) => identifyDatabase(databases.get(member))) !== undefined ||
+    [...databases.values()].some((item) => item?.dialed?.isLocal || item?.name.includes("${!"));
+  const advice = `Give every node the same address, or add the files that show that its addresses lead to one ${name}.`;
+  return isAmbiguous
+    ? unknownLink("database", name, advice, position)
+    : soundLink("database", `shared ${name}`, position);
+}
+
+/** Picks the defect to report, preferring an error to one that something outside the files could repair. */
+function pickDefect(first: Defect | undefined, second: Defect | undefined): Defect | undefined {
+  return first === undefined || (first.isRepairable && second && !second.isRepairable)
+    ? second
+    : first;
+}
+
+/** Returns a key that is equal for members with the same remote database. */
+export function identifyDatabase(database: Database | undefined): string | undefined {
+  return database?.dialed && `${database.option} ${database.dialed.key} ${database.name}`;
+}
+
+function checkLocalBackend(member: Member, members: readonly Member[]): Defect | undefined {
+  const isLocal = (item: Member) => /^(?:bolt|sqlite)$/.test(getBackend(item) ?? "");
+  if (!isLocal(member)) return undefined;
+  const backend = getBackend(member);
+  const isSet = getValue(member, "db.backend") !== undefined;
+  const hasDsn = getValue(member, dsnOption) !== undefined;
+  const other = members.find((item) => !isLocal(item));
+  const wanted = (other && getBackend(other)) ?? (hasDsn ? "postgres" : "etcd");
+  return {
+    text:
+      other === undefined ? `a ${backend} database on each node` : `${backend} on ${member.name}`,
+    member,
+    message: `${isSet ? `db.backend is ${backend}` : "db.backend is not set and defaults to bolt"}, a local file, so ${other === undefined ? "a new leader" : member.name} does not have the wallet and channels of the other nodes`,
+    advice: `Set db.backend=${wanted} on every node.`,
+    position: locateOption(member, "db.backend", dsnOption),
+    isRepairable: mayBeSetElsewhere(member, members, "db.backend"),
+    wiring: members.map((item) => ({ hasOwnDatabase: isLocal(item) })),
+  };
+}
+
+/** Checks the options that decide where and how lnd stores its data. */
+function checkAgreement(members: readonly Member[]): Defect | undefined {
+  const getNetwork = (member: Member) => networks.find((name) => isEnabled(member, name));
+  const getSqlMode = (member: Member) =>
+    member.otherOptions === "possible"
+      ? undefined
+      : `${isEnabled(member, "db.use-native-sql") ? "" : "no "}db.use-native-sql`;
+  const getKnownBackend = (member: Member) => {
+    const backend = getBackend(member);
+    return backend === undefined || hasPlaceholder(backend) ? undefined : `db.backend=${backend}`;
+  };
+  const checks = [
+    { describe: getKnownBackend, options: ["db.backend"], noun: "backends" },
+    { describe: getNetwork, options: networks, noun: "networks" },
+    { describe: getSqlMode, options: ["db.use-native-sql", "db.backend"], noun: "schemas" },
+  ];
+  for (const { describe, options, noun } of checks) {
+    const { odd, usual } = findOutlier(members, describe) ?? {};
+    if (odd === undefined || usual === undefined) continue;
+    return {
+      text: `databases with different ${noun}`,
+      member: odd,
+      message: `${odd.name} has ${describe(odd)} and ${usual.name} has ${describe(usual)}, so neither can take over the other's data`,
+      advice: `Use ${describe(usual)} on every node.`,
+      position: locateOption(odd, ...options),
+    };
+  }
+  return undefined;
+}
+
+function checkPostgres(member: Member, database: Database | undefined): Defect | undefined {
+  if (database?.option !== dsnOption) return undefined;
+  const { server, problem = server && checkLogin(member, server) } = database.dialed ?? {};
+  const base = { text: "Postgres", member, position: locateOption(member, dsnOption) };
+  const undefinedVariable = explainUndefinedVariable(member, dsnOption);
+  if (undefinedVariable !== undefined) return { ...base, ...undefinedVariable };
+  if (problem === undefined) return undefined;
+  const message = `${dsnOption} does not lead to a shared database`;
+  return getEntry(member, dsnOption)?.isSecret
+    ? { ...base, message, isRepairable: problem.isRepairable }
+    : { ...base, ...problem, message: `${message}: ${problem.message}` };
+}
+
+/** Postgres's image creates one database and one user, without TLS, unless it is given scripts. lnd creates none. */
+function checkLogin(member: Member, server: Program): Dialed["problem"] {
+  const { owner, env, mountPaths, text } = server;
+  const target = parseDsn(getValue(member, dsnOption) ?? "", member.env);
+  const hasScripts = mountPaths.some((path) => /initdb|\.conf$/.test(path));
+  if (target === undefined || hasScripts || !isFullyVisible(server)) return undefined;
+  const differs = (given: string | undefined, name: string) =>
+    Boolean(given) &&
+    env.has(name) &&
+    given !== env.get(name) &&
+    !hasPlaceholder(`${given} ${env.get(name)}`);
+  const warn = (message: string, advice: string) => ({ message, advice, isRepairable: true });
+  const created = env.get("POSTGRES_DB");
+  if (target.database !== "postgres" && differs(target.database, "POSTGRES_DB"))
+    return warn(
+      `${owner} creates the database ${created}, not ${target.database}`,
+      `Use the database ${created}.`,
+    );
+  if (target.requiresTls && !/ssl/.test(text))
+    return warn(
+      `its sslmode requires TLS, which ${owner} does not offer`,
+      "Use sslmode=disable, or give Postgres a certificate.",
+    );
+  return undefined;
+}
+
+function checkSameDatabase(
+  members: readonly Member[],
+  databases: ReadonlyMap<Member, Database | undefined>,
+): Defect | undefined {
+  const getKey = (member: Member) => identifyDatabase(databases.get(member));
+  const { odd, usual } = findOutlier(members, getKey) ?? {};
+  const [a, b] = [odd && databases.get(odd), usual && databases.get(usual)];
+  if (odd === undefined || usual === undefined || a === undefined || b === undefined)
+    return undefined;
+  const isOneWorkload = odd.node === usual.node;
+  if (
+    !isOneWorkload &&
+    hasPlaceholder(`${getKey(odd)} ${getKey(usual)}`) &&
+    (a.name === b.name || hasPlaceholder(a.name + b.name))
+  )
+    return undefined;
+  // The election link compares the etcd servers.
+  if (a.name === b.name && a.option !== dsnOption) return undefined;
+  const isOtherServer = a.dialed?.server !== undefined && b.dialed?.server !== undefined;
+  return {
+    text: isOneWorkload ? "a database for each node" : "separate databases",
+    member: odd,
+    message: `${odd.name} uses ${a.label} and ${usual.name} uses ${b.label}, so a new leader does not have the old one's wallet and channels`,
+    advice: `Use the same ${a.option} on every node.`,
+    position: locateOption(odd, a.option, "db.backend"),
+    // Two host names may lead to one server.
+    isRepairable: a.name === b.name && !isOtherServer,
+    wiring: members.map((member) => ({ hasOwnDatabase: getKey(member) !== getKey(usual) })),
+  };
+}

@@ -1,0 +1,216 @@
+import type { Deployment } from "../../model/deployment/deployment.ts";
+import { selects } from "../../model/deployment/election.ts";
+import type { Host } from "../../model/deployment/host.ts";
+import { lndPools } from "../../model/deployment/lnd-pools.ts";
+import type { Workload } from "../../model/deployment/workload.ts";
+import { isSamePosition } from "../../model/finding.ts";
+import type { LinkDefect, NodeGroup, ResolvedLink } from "../../model/route/resolved-route.ts";
+import { listUnevaluated, noticeUnknownCheck } from "../pools/unknown-checks.ts";
+import type { ResultsByProbe } from "../probes/probe-results.ts";
+import { breakLink } from "./create-link.ts";
+import type { EntryContext } from "./entry/backends.ts";
+import { describeAccess } from "./entry/client-access.ts";
+import { applyClients } from "./entry/clients.ts";
+import { applyLabelers } from "./entry/labelers.ts";
+import { resolveListenLink } from "./entry/listen-link.ts";
+import { observeRoutedPools } from "./entry/routed-pools.ts";
+import { createTopology, formatList } from "./entry/topology.ts";
+import { type Entry, traceEntry } from "./entry/trace-entry.ts";
+import { applyEntryPolicies } from "./policies/entry-policies.ts";
+
+/** Resolves the `entry` and `listen` links: how a request gets from a client to a node's port. */
+export async function resolveEntryLinks(
+  group: NodeGroup,
+  deployment: Deployment,
+  probeResults: ResultsByProbe,
+): Promise<readonly ResolvedLink[]> {
+  const topology = createTopology(group, deployment);
+  const context: EntryContext = {
+    ...topology,
+    includesStandbys: (service) =>
+      service.publishesNotReady ||
+      group.workloads.some(
+        (workload) => selects(service, workload) && isReadyAsStandby(workload, probeResults),
+      ),
+  };
+  const { surroundings } = deployment;
+  const traced = applyLabelers(traceEntry(context), context, surroundings);
+  const entry = applyEntryPolicies(applyClients(traced, context, surroundings), surroundings);
+  const front = resolveFrontLink(entry, context);
+  const proxy =
+    (await resolveProxyLink(entry, context)) ??
+    (front === undefined || !entry.readinessServices.length
+      ? resolveUnreadProxy(context)
+      : undefined);
+  const resolved = [front, proxy].filter((link) => link !== undefined);
+  const [first = resolveOtherEntry(deployment, entry), ...others] = resolved;
+  const listen = resolveListenLink(entry.receptions, context);
+  const isLabeled =
+    entry.lacksLeaderLabel === true ||
+    entry.fronts.some(({ leaderLabel }) => leaderLabel !== undefined);
+  const keptServices = [
+    ...entry.readinessServices,
+    ...entry.discoveryServices.filter(({ isHeadless }) => isHeadless),
+  ];
+  const facts = {
+    access: describeAccess(entry, context),
+    findsLeader:
+      entry.readinessServices.length === 0 &&
+      (proxy !== undefined || isLabeled || isHealthUnused(group, deployment)) &&
+      ([...entry.pools.values()].some((chooser) => chooser !== "none") || entry.pools.size === 0),
+    internalServices: (deployment.kubernetes?.services ?? []).filter(
+      (service) =>
+        resolved.length > 0 &&
+        group.workloads.some((workload) => selects(service, workload)) &&
+        !keptServices.some(({ name }) => name === service.name),
+    ),
+  };
+  return [{ ...first, ...facts }, ...others, ...(listen ? [listen] : [])];
+}
+
+function isReadyAsStandby({ containers }: Workload, results: ResultsByProbe): boolean {
+  return containers.every(
+    ({ probes, proxied }) =>
+      proxied.every(({ role, knowsAll }) => role !== "readiness" || knowsAll) &&
+      probes.every(
+        (parsed) =>
+          parsed.probe.role !== "readiness" ||
+          results.get(parsed)?.verdict("WAITING_TO_START") === "yes",
+      ),
+  );
+}
+
+/** Returns whether nothing acts on the nodes' Compose healthchecks. Only Traefik and a `depends_on` for one node do. */
+function isHealthUnused({ nodes }: NodeGroup, { project, pools = [] }: Deployment): boolean {
+  if (project === undefined || nodes.length < 2 || lndPools(pools).length > 0) return false;
+  const isNode = (name: string) => nodes.some(({ subject }) => subject === `service ${name}`);
+  return project.services.every(
+    ({ name, dependsOn }) =>
+      isNode(name) ||
+      dependsOn.filter(({ service, until }) => until === "healthy" && isNode(service)).length !== 1,
+  );
+}
+
+/** Creates an entry link, which any defect breaks. */
+function createLink(
+  link: Omit<ResolvedLink, "kind" | "defects">,
+  all: readonly LinkDefect[],
+): ResolvedLink {
+  // The servers of a pool, and the pools of a proxy, often share a mistake.
+  const isSame = (a: LinkDefect, b: LinkDefect) =>
+    a.message === b.message && (a.subject === b.subject || isSamePosition(a.position, b.position));
+  const defects = all.filter((defect) => defect === all.find((other) => isSame(defect, other)));
+  const entry = { ...link, kind: "entry", defects } as const;
+  return defects[0] === undefined ? entry : breakLink(entry, defects[0].position);
+}
+
+function resolveFrontLink(entry: Entry, { nodes }: EntryContext): ResolvedLink | undefined {
+  const { fronts, frontDefects, pools, receptions } = entry;
+  const defects = [...frontDefects, ...(pools.size === 0 ? entry.backendDefects : [])];
+  const [first] = fronts;
+  if (first !== undefined) {
+    const { position } = first.service;
+    const label = fronts.find(
+      ({ leaderLabel }) => leaderLabel?.isSetInFiles === false,
+    )?.leaderLabel;
+    const text = formatList(fronts.map(({ service }) => service.name));
+    const advice = `Add the controller that gives the leader's pod the label ${label?.text}.`;
+    const status = label
+      ? ({ status: "unknown", advice } as const)
+      : ({ status: "sound" } as const);
+    return createLink({ ...status, text, position }, defects);
+  }
+  const [outermost] = pools.keys();
+  if (outermost === undefined) return undefined;
+  const { compose, pod, name, position } = outermost.host;
+  if (compose !== undefined) {
+    const ports = compose.ports.filter((item) =>
+      receptions.some(({ arrival }) => arrival.position === item.position),
+    );
+    const text = `port ${formatList(ports.map(({ published, port }) => published ?? port))}`;
+    return ports[0] && createLink({ status: "sound", text, position: ports[0].position }, defects);
+  }
+  // A proxy on loopback is the sidecar of a client.
+  const isLocal = outermost.proxy.listeners?.every(({ host }) => /^(?:127\.|localhost)/.test(host));
+  if (pod?.isOnHost || (isLocal && !nodes.has(outermost.host))) return undefined;
+  const advice = `Add the Service that selects the pods of ${name}.`;
+  return createLink({ status: "unknown", text: "no Service", advice, position }, defects);
+}
+
+const proxyNames: { readonly [kind: string]: string } = {
+  haproxy: "HAProxy",
+  envoy: "Envoy",
+  caddy: "Caddy",
+  traefik: "Traefik",
+};
+
+async function resolveProxyLink(
+  { pools, backendDefects }: Entry,
+  context: EntryContext,
+): Promise<ResolvedLink | undefined> {
+  const traced = [...pools.keys()];
+  const position = traced[0]?.pool.position;
+  if (position === undefined) return undefined;
+  const hops = traced.flatMap(({ proxy: { kind }, servers }) => [
+    proxyNames[kind] ?? kind,
+    ...(new Set(servers.map(({ service }) => service)).size === 1
+      ? [servers[0]?.service?.name]
+      : []),
+  ]);
+  const text = [...new Set(hops)].filter(Boolean).join(" → ");
+  const link = { text, position, pools: await observeRoutedPools(pools, context) };
+  const [skipped] = listUnevaluated(traced.map(({ pool }) => pool));
+  if (skipped !== undefined) {
+    const unknown = { ...link, position: skipped.position ?? position, isUnreadable: true };
+    return createLink(
+      { ...unknown, status: "unknown", advice: `Its ${skipped.message}.` },
+      backendDefects,
+    );
+  }
+  const [unverified] = link.pools
+    .filter(({ isLoadBalanced }) => isLoadBalanced)
+    .flatMap(noticeUnknownCheck);
+  if (unverified !== undefined) {
+    const advice = `Let it check /v1/state on lnd's REST port: ${unverified.message}.`;
+    return createLink({ ...link, status: "unknown", advice, isUnreadable: true }, backendDefects);
+  }
+  const servers = traced.flatMap((item) => item.servers);
+  const unresolved = servers.filter(({ endpoints, mistake }) => !endpoints.length && !mistake);
+  const missing = unresolved.flatMap(({ missingService }) => missingService ?? []);
+  if (unresolved.length === 0) return createLink({ ...link, status: "sound" }, backendDefects);
+  const advice =
+    missing.length > 0
+      ? `Add Service ${formatList(missing)} to the checked files.`
+      : `The files do not say what ${formatList(unresolved.map(({ server }) => server.host))} stands for: name the nodes as the files do.`;
+  return createLink({ ...link, status: "unknown", advice }, backendDefects);
+}
+
+/** Returns the link for a proxy whose configuration is missing or invalid. */
+function resolveUnreadProxy({ hosts }: EntryContext): ResolvedLink | undefined {
+  const findUnread = ({ proxies }: Host) => proxies.filter(({ unread }) => unread !== undefined);
+  const host = hosts.find((item) => findUnread(item).length > 0);
+  const [{ kind = "", unread = undefined } = {}] = host === undefined ? [] : findUnread(host);
+  if (host === undefined || unread === undefined) return undefined;
+  return {
+    kind: "entry",
+    status: "unknown",
+    text: proxyNames[kind] ?? kind,
+    position: unread.position ?? host.position,
+    advice: unread.isInvalid
+      ? `Correct its configuration: ${unread.message}.`
+      : `Add the configuration that ${host.name} mounts to the checked files.`,
+    isUnreadable: unread.isInvalid,
+  };
+}
+
+/** Returns the link for a deployment without a Service or a mounted proxy. */
+function resolveOtherEntry({ pools = [], kubernetes }: Deployment, entry: Entry): ResolvedLink {
+  const [labeled] = kubernetes === undefined ? lndPools(pools) : [];
+  if (labeled !== undefined)
+    return { kind: "entry", status: "sound", text: "Traefik", position: labeled.position };
+  const [text, advice] =
+    kubernetes === undefined
+      ? ["no proxy", "Add the proxy that sends clients to the leader, with its configuration."]
+      : ["no Service", "Add the Service or proxy that sends clients to the leader."];
+  return createLink({ status: "unknown", text, advice }, entry.backendDefects);
+}

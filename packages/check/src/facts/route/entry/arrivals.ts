@@ -1,0 +1,172 @@
+import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
+import { isLoopback } from "../../../model/deployment/host.ts";
+import { isOfficialImage } from "../../../model/deployment/lnd-image.ts";
+import type { Position } from "../../../model/finding.ts";
+import type { LinkDefect } from "../../../model/route/resolved-route.ts";
+import { type Api, apis, findNoRest, listSockets, type Socket } from "./sockets.ts";
+import { type Endpoint, formatList, type Topology } from "./topology.ts";
+import { findPoolsAt, type TracedPool } from "./trace-pools.ts";
+
+/** Connections that a Service, a published port or a proxy sends to one endpoint. */
+export interface Arrival extends Endpoint {
+  /** What sends them, such as `Service lnd`. */
+  readonly subject: string;
+  readonly position: Position;
+  readonly purpose: "traffic" | "health checks";
+  /** The API that they are meant for. Undefined if neither names nor ports indicate it. */
+  readonly api: Api | undefined;
+}
+
+/** The result of checking whether something listens at an arrival's endpoint. */
+export interface Reception {
+  readonly arrival: Arrival;
+  /** Set if the sender has the wrong port. */
+  readonly defect?: LinkDefect;
+  /** Set if the port is right, and the node does not listen there. */
+  readonly listenDefect?: LinkDefect;
+  /** Whether it ends at a node, rather than at a proxy. */
+  readonly isAtNode?: boolean;
+  /** The option that decides whether the node accepts it, if its value is not in the files. */
+  readonly unknownOption?: string;
+}
+
+/** Determines whether something listens where connections arrive. */
+export function receive(
+  arrival: Arrival,
+  pools: readonly TracedPool[],
+  { nodes }: Topology,
+): Reception {
+  const node = nodes.get(arrival.host);
+  const isForNode =
+    node !== undefined &&
+    (listSockets(node).some(({ port }) => port === arrival.port) ||
+      findPoolsAt(arrival, pools).length === 0);
+  if (isForNode) return { arrival, isAtNode: true, ...receiveAtNode(arrival, node) };
+  const defect = arrival.purpose === "traffic" ? receiveAtProxy(arrival, pools) : undefined;
+  return { arrival, ...(defect && { defect }) };
+}
+
+function describeWrongPort(arrival: Arrival, problem: string, advice: string): LinkDefect {
+  const { subject, purpose, port, portPosition, position } = arrival;
+  const message = `${subject} sends ${purpose} to port ${port}, ${problem}`;
+  return {
+    subject,
+    message,
+    advice,
+    position: portPosition ?? position,
+  };
+}
+
+function receiveAtNode(arrival: Arrival, node: DeclaredNode): Omit<Reception, "arrival"> {
+  const { port, purpose, subject } = arrival;
+  if (port === undefined) return {};
+  const sockets = listSockets(node);
+  const atPort = sockets.filter((socket) => socket.port === port);
+  const open = atPort.find(({ scope }) => scope !== (arrival.isLoopback ? "address" : "loopback"));
+  const api = arrival.api ?? atPort[0]?.api ?? (port === apis.REST.port ? "REST" : "gRPC");
+  const { option } = apis[api];
+  const own = sockets.filter((socket) => socket.api === api);
+  const ports = formatList(own.flatMap((socket) => socket.port ?? []));
+  // The proxy rules report a health check of the gRPC port.
+  if (open !== undefined && (open.api === api || purpose !== "traffic")) return {};
+  const noRest = api === "REST" ? findNoRest(node) : undefined;
+  const [socket] = [...own.filter((item) => item.port === port), ...own];
+  const entry = noRest ?? socket?.entry;
+  const certainty = entry === undefined ? judgeDefault(node, api) : "certain";
+  if (certainty === "unknown" || own.some((item) => item.port === undefined))
+    return { unknownOption: option };
+  // If the container declares lnd's actual port and not the dialed one, the port was changed on purpose and the caller is wrong.
+  const declared = arrival.host.pod?.ports.map((item) => item.port) ?? [];
+  const hasMoved = declared.includes(socket?.port ?? 0) && !declared.includes(port);
+  const isNodeAtFault =
+    socket?.port === port || socket?.entry === undefined || (port === apis[api].port && !hasMoved);
+  if (own.length > 0 && (open !== undefined || !isNodeAtFault)) {
+    const problem =
+      open === undefined
+        ? `but lnd serves ${api} on port ${ports}`
+        : `which is lnd's ${open.api} port, but it is meant for ${api} on port ${ports}`;
+    return { defect: describeWrongPort(arrival, problem, `Use port ${own[0]?.port}.`) };
+  }
+  const address = `${option}=0.0.0.0:${port}`;
+  const caveat = certainty === "certain" ? "" : ", unless an lnd.conf in its volume says otherwise";
+  const listenDefect = {
+    subject: node.subject,
+    message: `${subject} sends ${purpose} to port ${port}, but ${describeListener(api, socket, noRest !== undefined, port)}${caveat}`,
+    advice: noRest ? `Remove norest, and set ${address}.` : `Set ${address}.`,
+    position: (entry ?? findSibling(node) ?? node.launch)?.position,
+    isUncertain: certainty !== "certain",
+  };
+  return { listenDefect };
+}
+
+function describeListener(api: Api, socket: Socket | undefined, isOff: boolean, port: number) {
+  const { option } = apis[api];
+  if (isOff) return "norest turns lnd's REST API off";
+  if (socket === undefined) return `${option} names only a Unix socket`;
+  if (socket.entry === undefined)
+    return `${option} is not set, so lnd serves ${api} on localhost:${socket.port} only`;
+  if (socket.port !== port) return `${option} makes lnd serve ${api} on port ${socket.port}`;
+  return socket.scope === "loopback"
+    ? `${option} makes lnd serve ${api} on localhost only`
+    : `${option} makes lnd serve ${api} on another address than localhost`;
+}
+
+/** Returns an existing listen option, whose line is used to report a missing one. */
+function findSibling({ entries }: DeclaredNode) {
+  return entries.find(({ name }) => /^(?:rpc|rest|)listen$/.test(name));
+}
+
+/**
+ * Rates whether a node without a listen option really uses lnd's default address: `certain`, `likely` or
+ * `unknown`. The option could be set outside the checked files, for example by a custom image.
+ */
+function judgeDefault({ effective, launch }: DeclaredNode, api: Api) {
+  if (effective?.localPorts?.includes(apis[api].port) === true) return "certain";
+  if (effective?.replicas[0]?.otherOptions === "none") return "certain";
+  const isVisible = effective?.gaps.length === 0 && launch?.isPartial === false;
+  return isVisible && isOfficialImage(launch.image) ? "likely" : "unknown";
+}
+
+function receiveAtProxy(arrival: Arrival, all: readonly TracedPool[]): LinkDefect | undefined {
+  const { host, port, api, subject } = arrival;
+  const pools = all.filter((item) => item.host === host);
+  const [first] = pools;
+  if (port === undefined || first === undefined) return undefined;
+  const listenersOf = (items: readonly TracedPool[]) =>
+    items.flatMap(({ proxy, pool }) =>
+      (proxy.listeners ?? []).filter((listener) => listener.pools.includes(pool.subject)),
+    );
+  const reached = findPoolsAt(arrival, pools);
+  const fitting = listenersOf(pools.filter((item) => item.api === (api ?? item.api)));
+  const ports = (fitting.length > 0 ? fitting : listenersOf(pools)).flatMap(
+    (item) => item.port ?? [],
+  );
+  const listeners = (first.proxy.listeners ?? []).filter((item) => item.port === port);
+  if (listeners.some(({ undefinedPool }) => undefinedPool !== undefined)) return undefined;
+  if (reached.length === 0) {
+    const problem = `but ${host.name} forwards to lnd only from port ${formatList(ports)}`;
+    const advice = `Use port ${ports[0]}, or let the proxy listen on ${port}.`;
+    return ports.length === 0 ? undefined : describeWrongPort(arrival, problem, advice);
+  }
+  // A proxy that reads the requests may translate REST to gRPC, but never the other way.
+  const isOtherApi = ({ api: served, pool }: TracedPool) =>
+    api === "gRPC" ? served === "REST" : api === "REST" && served === "gRPC" && !pool.transport;
+  if (reached.every(isOtherApi)) {
+    const problem = `where ${host.name} forwards to ${reached[0]?.pool.subject}, which does not serve ${api}`;
+    return describeWrongPort(arrival, problem, `Lead this port to a backend for ${api}.`);
+  }
+  const atPort = listenersOf(reached).filter((item) => item.port === port);
+  const [listener] = atPort;
+  if (
+    listener === undefined ||
+    arrival.isLoopback ||
+    !atPort.every((item) => isLoopback(item.host))
+  )
+    return undefined;
+  return {
+    subject: host.name,
+    message: `${subject} sends traffic to port ${port}, but the proxy listens there on localhost only`,
+    advice: `Listen on 0.0.0.0:${port}.`,
+    position: listener.position,
+  };
+}

@@ -1,0 +1,202 @@
+import { isIpAddress } from "../../../model/deployment/host.ts";
+import type { Service } from "../../../model/deployment/workload.ts";
+import type { LinkDefect } from "../../../model/route/resolved-route.ts";
+import type { Arrival } from "./arrivals.ts";
+import { explainClosedPeerPort } from "./peer-checks.ts";
+import { selectPods } from "./select-pods.ts";
+import type { Endpoint, Lookup, Mistake, Replica, Topology } from "./topology.ts";
+import { formatList, formatReplica, isSameReplica, listReplicas } from "./topology.ts";
+import { listEndpoints, type TracedPool, type TracedServer } from "./trace-pools.ts";
+
+/** A topology, with what the nodes' readiness probes do. */
+export interface EntryContext extends Topology {
+  /** Returns whether a Service's endpoints include standbys. */
+  includesStandbys(service: Service): boolean;
+}
+
+/**
+ * What decides which node gets a pool's traffic: the pool's own health check, the readiness or
+ * label behind a Service, the next proxy, or nothing, because the pool stands for a single node.
+ */
+export type Chooser = "pool" | "service" | "proxy" | "none";
+
+/** Determines which mechanism picks the node that gets a pool's traffic. */
+export function findChooser(
+  traced: TracedPool,
+  all: readonly TracedPool[],
+  context: EntryContext,
+): Chooser {
+  const { servers, pool, proxy } = traced;
+  const endpoints = listEndpoints(traced);
+  const [first] = endpoints;
+  if (first === undefined) return "pool";
+  if (endpoints.every(({ host }) => !context.nodes.has(host))) return "proxy";
+  if (endpoints.every(({ isLoopback }) => isLoopback)) return "none";
+  const checksState = pool.check.kind === "http" || proxy.kind === "leaderlab proxy";
+  const leavesChoice = ({ service, isBalanced, endpoints: own }: TracedServer) =>
+    service !== undefined &&
+    own.length > 1 &&
+    (selectPods(service, context).leaderLabel !== undefined ||
+      (isBalanced
+        ? !checksState || !context.includesStandbys(service)
+        : !checksState && !context.includesStandbys(service)));
+  if (servers.every(leavesChoice)) return "service";
+  // Ports that each lead to one particular node are for operators, if every node has one.
+  const isOwnPool = (node: Replica) => (item: TracedPool) =>
+    item.servers.length === 1 &&
+    listEndpoints(item).length === 1 &&
+    listEndpoints(item).every((endpoint) => isSameReplica(endpoint, node));
+  const nodes = [...context.nodes.keys()].flatMap(listReplicas);
+  const isOneOfMany = nodes.length > 1 && nodes.every((node) => all.some(isOwnPool(node)));
+  return isOneOfMany && isOwnPool(first)(traced) ? "none" : "pool";
+}
+
+/** Returns the connections that a pool makes. */
+export function listPoolArrivals({ pool, servers, api }: TracedPool): readonly Arrival[] {
+  const { subject } = pool;
+  // A port that another container declares is not meant for lnd.
+  const isForLnd = ({ host, port }: Endpoint) =>
+    !host.pod?.ports.some((item) => item.port === port && !item.isLnd) || host.proxies.length > 0;
+  return servers.flatMap(({ server: { position }, endpoints, check }) => [
+    ...endpoints
+      .filter(isForLnd)
+      .map((item): Arrival => ({ ...item, subject, position, purpose: "traffic", api })),
+    ...(check?.endpoints ?? [])
+      .filter(isForLnd)
+      .map(
+        (item): Arrival => ({ ...item, subject, position, purpose: "health checks", api: "REST" }),
+      ),
+  ]);
+}
+
+/** Finds the backends of a pool that name no node, and the nodes that no backend names. */
+export function findBackendDefects(
+  traced: TracedPool,
+  chooser: Chooser,
+  context: EntryContext,
+): readonly LinkDefect[] {
+  const { pool, proxy, servers } = traced;
+  const reached = listReached(traced);
+  const nodes = [...context.nodes.keys()].flatMap(listReplicas);
+  const missed = nodes.filter((node) => !reached.some((item) => isSameReplica(item, node)));
+  const mistakes = servers.flatMap((item): readonly Mistake[] => {
+    const mistake = findMistake(item, traced, chooser, context);
+    if (mistake === undefined) return [];
+    // A name that never resolves is a server that stays down, unless the proxy needs it to start.
+    const isSpare =
+      missed.length === 0 && item.endpoints.length === 0 && !item.server.isResolvedOnce;
+    const position = mistake.position ?? item.server.position;
+    return [{ ...mistake, position, ...(isSpare && { isUncertain: true }) }];
+  });
+  const isResolved = servers.every(({ endpoints }) => endpoints.length > 0);
+  const isIncomplete = chooser === "pool" && isResolved && missed.length > 0;
+  const dangling = (proxy.listeners ?? []).flatMap(({ undefinedPool, position }) => {
+    const message = `the proxy forwards to ${undefinedPool}, which the configuration does not define`;
+    const advice = "Name one of the backends or clusters that it defines.";
+    return undefinedPool === undefined ? [] : [{ message, advice, position }];
+  });
+  const report = (subject: string) => (mistake: Mistake) => ({ subject, ...mistake });
+  return [
+    ...(mistakes.length === 0 && isIncomplete
+      ? [explainMissed(traced, missed, nodes.length)]
+      : mistakes
+    ).map(report(pool.subject)),
+    ...dangling.map(report(traced.host.name)),
+  ];
+}
+
+/** Returns the distinct replicas that a pool's servers resolve to. */
+export function listReached({ servers }: TracedPool): readonly Endpoint[] {
+  const reached: Endpoint[] = [];
+  for (const { server, endpoints } of servers) {
+    const unused = endpoints.filter((item) => !reached.some((other) => isSameReplica(item, other)));
+    const { takes = "first" } = server;
+    const taken = { all: unused, unused: unused.slice(0, 1), first: endpoints.slice(0, 1) }[takes];
+    reached.push(...taken.filter((item) => unused.includes(item)));
+  }
+  return reached;
+}
+
+function findMistake(
+  traced: TracedServer,
+  { host }: TracedPool,
+  chooser: Chooser,
+  topology: Topology,
+): Mistake | undefined {
+  const { nodes } = topology;
+  const { server, endpoints, service, isBalanced, check, peerCheck } = traced;
+  const mistake = server.refusal ?? traced.mistake;
+  if (mistake !== undefined) return mistake;
+  const stranger = endpoints.find((item) => !nodes.has(item.host));
+  const isOnlyStrangers = endpoints.every((item) => !nodes.has(item.host));
+  const isProxy =
+    stranger !== undefined && stranger.host !== host && stranger.host.proxies.length > 0;
+  if (stranger !== undefined && isOnlyStrangers && (!isProxy || chooser !== "proxy")) {
+    return {
+      message: `${server.host} is ${stranger.host === host ? "the proxy itself" : stranger.host.name}, which is not one of the cluster's nodes`,
+      advice: `Name the nodes: ${formatList([...nodes.keys()].flatMap(listReplicas).map(formatReplica))}.`,
+    };
+  }
+  if (chooser === "pool" && isBalanced && service !== undefined && endpoints.length > 1) {
+    return {
+      message: `${service.name} is not headless, so its name is one virtual IP: health checks and traffic each go to any pod, standbys too`,
+      advice:
+        "Name a Service with clusterIP: None, and let the proxy use every address of that name.",
+    };
+  }
+  if (isStale(traced)) {
+    return {
+      message:
+        "without resolvers, HAProxy resolves the pods' names only when it starts, and a pod gets a new address whenever it is replaced",
+      advice:
+        "Add a resolvers section with `parse-resolv-conf`, and `resolvers NAME init-addr none` to the servers, with fully qualified names.",
+    };
+  }
+  const closed = peerCheck?.endpoints.map((item) => explainClosedPeerPort(item, topology));
+  return closed?.find(Boolean) ?? explainCheckMistake(check);
+}
+
+const isStale = ({ server, service, isBalanced, endpoints }: TracedServer) =>
+  server.isResolvedOnce === true &&
+  service !== undefined &&
+  isBalanced !== true &&
+  endpoints.length > 0 &&
+  !isIpAddress(server.host);
+
+function explainCheckMistake(check: Lookup | undefined): Mistake | undefined {
+  const mistake = check?.mistake;
+  return mistake && { ...mistake, message: `health checks fail: ${mistake.message}` };
+}
+
+function explainMissed(
+  { servers, pool, proxy }: TracedPool,
+  missed: readonly Replica[],
+  total: number,
+): Mistake {
+  const shared = servers.find(({ endpoints }) => endpoints.length === total);
+  const consequence = "clients have no node while one of the others leads";
+  if (shared === undefined) {
+    const names = formatList(missed.map(formatReplica));
+    const [only] = new Set(servers.map(({ server }) => server.host));
+    const isShared = servers.length === 1 && (servers[0]?.endpoints.length ?? 0) > 1;
+    const repeated = servers.find(({ server }, index) =>
+      servers.slice(0, index).some((item) => item.server.host === server.host),
+    );
+    return {
+      message: `no backend names ${names}, so clients have no node while ${missed.length === 1 ? "it" : "one of them"} leads`,
+      advice: isShared ? `Let ${only} resolve to every node.` : `Add a backend for ${names}.`,
+      position: repeated?.server.position ?? pool.position,
+    };
+  }
+  const { host, position, takes } = shared.server;
+  const advice: { readonly [kind: string]: string } = {
+    haproxy: `Use \`server-template lnd ${total} ${host}:PORT\`${takes === "unused" ? "" : " with `resolvers`"}.`,
+    envoy: "Set `type: STRICT_DNS` on the cluster.",
+    caddy: `Use \`dynamic a ${host} PORT\`.`,
+  };
+  return {
+    message: `${host} resolves to ${total} nodes, and the proxy uses only ${total - missed.length} of them: ${consequence}`,
+    advice: advice[proxy.kind] ?? "List each node by its own name.",
+    position,
+  };
+}

@@ -1,0 +1,124 @@
+import type { Host } from "../../../model/deployment/host.ts";
+import type { Position } from "../../../model/finding.ts";
+import type { VerifyingClient } from "../../../model/route/resolved-route.ts";
+import type { Program, Surroundings } from "../../../model/route/surroundings.ts";
+import type { EntryContext } from "./backends.ts";
+import { lookUpInCompose } from "./compose-dns.ts";
+import { lookUpInKubernetes } from "./kubernetes-dns.ts";
+import { selectPods } from "./select-pods.ts";
+import { type Endpoint, type Lookup, withoutKind } from "./topology.ts";
+import type { Entry } from "./trace-entry.ts";
+import { findApi, findPoolsAt } from "./trace-pools.ts";
+
+/** An address in a container's variable or flag. */
+interface Dial {
+  readonly program: Program;
+  /** The variable or flag. */
+  readonly setting: string;
+  readonly host: string;
+  readonly port: number;
+  readonly position: Position;
+}
+
+/** Unlockers, monitors and clients that find the leader themselves mean to reach standbys. */
+const visitsNodes =
+  /unlock|initwallet|\bstate\b|WAITING_TO_START|getent|nslookup|\bdig\b|exporter|monitor|lndmon|prometheus|discover|leaderlab/i;
+const overridesVerification =
+  /insecure|(?:skip|no|disable)\w{0,6}.?(?:verif|tls|ssl)|verify\w*[= ](?:false|0|no)|unauthorized|server.?name|target.?name|override|authority|\bsni\b|_sni\b|\s-[a-z]*k[a-z]*\s/i;
+
+const describe = ({ subject, image, text, env }: Program) =>
+  [subject, image, text, ...[...env].map((pair) => pair.join("="))].join("\n");
+
+/** Follows the addresses that the containers in the files dial, and reports those that lead to standbys. */
+export function applyClients(
+  entry: Entry,
+  context: EntryContext,
+  surroundings: Surroundings | undefined,
+): Entry {
+  const dials = (surroundings?.programs ?? [])
+    .filter((program) => program.runs !== "hook" && !visitsNodes.test(describe(program)))
+    .flatMap(listDials)
+    .map((dial) => ({ ...dial, ...lookUp(dial, context) }))
+    .filter(({ endpoints }) => endpoints.length > 0);
+  const pools = [...entry.pools.keys()];
+  const isNode = (item: Endpoint) =>
+    findApi(item, context) !== undefined && findPoolsAt(item, pools).length === 0;
+  const passesTls = (item: Endpoint) =>
+    findPoolsAt(item, pools).length > 0 &&
+    pools.every(({ pool }) => [pool, ...pool.servers].every(({ transport }) => !transport));
+  const astray = dials.filter(
+    ({ service, endpoints }) =>
+      service !== undefined &&
+      endpoints.length > 1 &&
+      endpoints.every(isNode) &&
+      // Where readiness is meant to find the leader, the probe or the Service has the defect.
+      !entry.readinessServices.includes(service) &&
+      !entry.frontDefects.some(({ subject }) => subject === service.name) &&
+      selectPods(service, context).leaderLabel === undefined &&
+      context.includesStandbys(service),
+  );
+  const defects = astray.map(({ program: { subject }, setting, host, position, service }) => {
+    const front = entry.fronts.find((item) => item.service !== service)?.service;
+    return {
+      subject,
+      isUncertain: true,
+      message: `${subject} dials ${host} (${setting}), and ${service?.name} includes standbys, which serve no requests`,
+      advice: `Dial ${front?.name ?? "a Service or proxy that leads only to the leader"}.`,
+      position,
+    };
+  });
+  const clients = dials
+    .filter(
+      (dial) => !astray.includes(dial) && dial.endpoints.every((e) => isNode(e) || passesTls(e)),
+    )
+    .flatMap((dial) => toVerifyingClient(dial) ?? []);
+  return entry.fronts.length > 0
+    ? { ...entry, clients, frontDefects: [...entry.frontDefects, ...defects] }
+    : { ...entry, clients, backendDefects: [...entry.backendDefects, ...defects] };
+}
+
+/** Lists the variables and flags whose value is a host with a port, which may be in a setting of its own. */
+function listDials(program: Program): readonly Dial[] {
+  const { env, text, envPositions } = program;
+  const flags = [...text.matchAll(/(?:^|\s)(--?\w[\w.-]*)[= ]["']?([^\s"'-][^\s"']*)/g)];
+  const settings = new Map([
+    ...env,
+    ...flags.map(([, name = "", value = ""]) => [name, value] as const),
+  ]);
+  const dials = [...settings].flatMap(([setting, value]): readonly Dial[] => {
+    const [, host, given] =
+      /^(?:(?:https|grpcs?):\/\/)?([a-z][\w.-]*?)\.?(?::(\d+))?(?:\/\S*)?$/i.exec(value) ?? [];
+    const portSetting = setting.replace(/(?:host(?:name)?|addr(?:ess)?|server)$/i, (word) =>
+      word === word.toUpperCase() ? "PORT" : "port",
+    );
+    const port = Number(given ?? settings.get(portSetting));
+    // A name that follows a dot is the domain of the pods' names.
+    if (host === undefined || !port || text.includes(`.${host}`)) return [];
+    const position = envPositions?.get(setting) ?? program.position;
+    return [{ program, setting, host, port, position }];
+  });
+  return dials.filter((dial) => dial === dials.find(({ host }) => host === dial.host));
+}
+
+/** Resolves an address, unless the container belongs to a node or a proxy, or dials one particular pod. */
+function lookUp({ program, host, port }: Dial, context: EntryContext): Lookup {
+  const none = { endpoints: [] };
+  const own = context.hosts.find(({ name }) => name === program.owner);
+  if (own !== undefined && (context.nodes.has(own) || own.proxies.length > 0)) return none;
+  if (own?.compose !== undefined) return lookUpInCompose(host, port, own, context);
+  const [node] = context.nodes.keys();
+  if (node?.pod === undefined) return none;
+  // A job has no host, and only the namespace matters for a Service's name.
+  const from: Host = { ...node, pod: { ...node.pod, namespace: program.namespace } };
+  const found = lookUpInKubernetes(host, port, from, context);
+  return found.service && withoutKind(found.service) === host.split(".")[0] ? found : none;
+}
+
+/** Returns a client that is given a certificate and shows no sign of ignoring the names in it. */
+function toVerifyingClient({ program, setting, host }: Dial): VerifyingClient | undefined {
+  const text = [describe(program), ...program.mountPaths].join("\n");
+  const isProven = setting === "LNCLI_RPCSERVER" && /\blncli\b/.test(program.text);
+  if (overridesVerification.test(text) || !(isProven || /cert|\.crt\b|tls/i.test(text)))
+    return undefined;
+  return { subject: program.subject, host, isProven };
+}

@@ -1,0 +1,40 @@
+import type { ResolvedLink } from "../../../model/route/resolved-route.ts";
+import type { Reception } from "./arrivals.ts";
+import { formatList, type Topology } from "./topology.ts";
+
+/** Resolves the `listen` link. Returns undefined if no connection in the files gets to a node. */
+export function resolveListenLink(
+  receptions: readonly Reception[],
+  { nodes }: Topology,
+): ResolvedLink | undefined {
+  const atNodes = receptions.filter(({ isAtNode }) => isAtNode);
+  const [first] = atNodes;
+  if (first === undefined) return undefined;
+  const count = [...nodes.keys()].reduce((sum, { replicas }) => sum + replicas, 0);
+  const ports = new Set(
+    atNodes.flatMap(({ arrival }) => (arrival.purpose === "traffic" ? (arrival.port ?? []) : [])),
+  );
+  const text = [
+    `${count} ${first.arrival.host.pod ? "pod" : "node"}${count === 1 ? "" : "s"}`,
+    ...(ports.size === 0 ? [] : [`port${ports.size === 1 ? "" : "s"} ${formatList([...ports])}`]),
+  ].join(", ");
+  // Report each option that has to change once, even if several nodes or callers are affected.
+  const defects = atNodes
+    .flatMap(({ listenDefect }) => listenDefect ?? [])
+    .filter(
+      ({ advice, position }, index, all) =>
+        index ===
+        all.findIndex(
+          (other) =>
+            other.advice === advice &&
+            other.position?.file === position?.file &&
+            other.position?.line === position?.line,
+        ),
+    );
+  const position = defects[0]?.position ?? nodes.get(first.arrival.host)?.launch?.position;
+  const link = { kind: "listen", text, ...(position && { position }) } as const;
+  if (defects.length > 0) return { ...link, status: "broken", defects };
+  const unknown = atNodes.flatMap(({ unknownOption }) => unknownOption ?? []);
+  if (unknown.length === 0) return { ...link, status: "sound" };
+  return { ...link, status: "unknown", advice: `Set ${formatList(unknown)} in the checked files.` };
+}

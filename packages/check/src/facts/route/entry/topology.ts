@@ -1,0 +1,139 @@
+import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
+import type { Deployment } from "../../../model/deployment/deployment.ts";
+import type { Host } from "../../../model/deployment/host.ts";
+import type { Service } from "../../../model/deployment/workload.ts";
+import type { Position } from "../../../model/finding.ts";
+import type { NodeGroup } from "../../../model/route/resolved-route.ts";
+
+/** The parts of a deployment through which traffic can get to one group of nodes. */
+export interface Topology {
+  readonly hosts: readonly Host[];
+  readonly services: readonly Service[];
+  /** The group's nodes, keyed by the host that they run on. */
+  readonly nodes: ReadonlyMap<Host, DeclaredNode>;
+  /** Whether another container runs next to a node, and may listen on ports that it does not declare. */
+  readonly hasSidecars: boolean;
+}
+
+/** One replica of a host. */
+export interface Replica {
+  readonly host: Host;
+  readonly ordinal: number;
+}
+
+/** Where a connection ends up. */
+export interface Endpoint extends Replica {
+  /** Undefined if the configuration gives none. */
+  readonly port: number | undefined;
+  /** Where the port is given, if not in the address that was dialed. */
+  readonly portPosition?: Position;
+  readonly isLoopback?: boolean;
+}
+
+/** A mistake in an address, and how to correct it. */
+export interface Mistake {
+  readonly message: string;
+  readonly advice: string;
+  /** Default: where the address is written. */
+  readonly position?: Position | undefined;
+  readonly isUncertain?: boolean;
+}
+
+/** What an address resolves to. Without endpoints, a mistake or a missing Service, it is outside the deployment. */
+export interface Lookup {
+  readonly endpoints: readonly Endpoint[];
+  /** The Service that provides the name. */
+  readonly service?: Service;
+  /** Whether the name is a virtual IP, behind which each connection goes to any of the endpoints. */
+  readonly isBalanced?: boolean;
+  readonly mistake?: Mistake;
+  /** The name of the Service that would provide it, and that is not among the checked files. */
+  readonly missingService?: string;
+}
+
+/** Collects the hosts and Services around a group of nodes. */
+export function createTopology(group: NodeGroup, deployment: Deployment): Topology {
+  const file = group.nodes[0]?.launch?.position.file ?? "";
+  const declared = keepNearest(deployment.hosts ?? [], ({ pod }) => pod?.namespace, file);
+  const findOwner = (host: Host) =>
+    declared.find(
+      ({ compose }) => compose && host.compose?.networkMode === `service:${compose.service}`,
+    ) ?? host;
+  // A compose service that joins another one's network is a sidecar of that service.
+  const merged = new Map(
+    declared
+      .filter((host) => findOwner(host) === host)
+      .map((owner) => {
+        const members = declared.filter((host) => findOwner(host) === owner);
+        return [owner, { ...owner, proxies: members.flatMap(({ proxies }) => proxies) }];
+      }),
+  );
+  const nodes = group.nodes.flatMap((node) => {
+    const workload = group.workloads.find(({ lnds }) => lnds.includes(node));
+    const own = declared.find(
+      ({ name, pod }) =>
+        name === (workload?.name ?? node.subject) && pod?.namespace === workload?.namespace,
+    );
+    const host = own && merged.get(findOwner(own));
+    return host === undefined ? [] : [[host, node] as const];
+  });
+  const services = deployment.kubernetes?.services ?? [];
+  return {
+    hosts: [...merged.values()],
+    services: keepNearest(services, ({ namespace }) => namespace, file),
+    nodes: new Map(nodes),
+    hasSidecars: (deployment.surroundings?.programs ?? []).some(
+      ({ owner, subject, runs }) =>
+        runs === "restarted" &&
+        group.workloads.some(({ name }) => name === owner) &&
+        !group.nodes.some((node) => node.subject === subject),
+    ),
+  };
+}
+
+/** Files for different environments may define the same object. Keeps the definition that is nearest to `file`. */
+function keepNearest<Item extends { readonly name: string; readonly position: Position }>(
+  items: readonly Item[],
+  getNamespace: (item: Item) => string | undefined,
+  file: string,
+): readonly Item[] {
+  const countShared = ({ position }: Item) =>
+    [...`${position.file}\0`].findIndex((char, index) => char !== file[index]);
+  const nearest = new Map<string, Item>();
+  for (const item of items) {
+    const key = `${getNamespace(item)} ${item.name}`;
+    const other = nearest.get(key);
+    if (other === undefined || countShared(item) > countShared(other)) nearest.set(key, item);
+  }
+  return [...nearest.values()];
+}
+
+/** The number of replicas that are examined per host. More would only repeat the defects. */
+const maxReplicas = 100;
+
+/** Returns each replica of a host. */
+export function listReplicas(host: Host): readonly Replica[] {
+  const length = Math.min(host.replicas, maxReplicas);
+  return Array.from({ length }, (_, ordinal) => ({ host, ordinal }));
+}
+
+/** Returns a replica's pod name or service name, such as `lnd-2`. */
+export function formatReplica({ host, ordinal }: Replica): string {
+  const name = withoutKind(host);
+  return (
+    host.pod?.names[ordinal] ?? (host.replicas === 1 ? name : `replica ${ordinal + 1} of ${name}`)
+  );
+}
+
+export const isSameReplica = (a: Replica, b: Replica) =>
+  a.host === b.host && a.ordinal === b.ordinal;
+
+/** Returns `lnd` for `Service lnd`. */
+export const withoutKind = ({ name }: { readonly name: string }) =>
+  name.slice(name.indexOf(" ") + 1);
+
+/** Joins distinct items as in `a, b and c`. */
+export function formatList(items: readonly (string | number)[]): string {
+  const texts = [...new Set(items.map(String))];
+  return [texts.slice(0, -1).join(", "), ...texts.slice(-1)].filter(Boolean).join(" and ");
+}

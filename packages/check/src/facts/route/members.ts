@@ -1,0 +1,148 @@
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import { getOwnerName } from "../../model/deployment/declared-node.ts";
+import { unknownValue } from "../../model/deployment/launch.ts";
+import type { ConfEntry, StartedReplica } from "../../model/deployment/lnd-settings.ts";
+import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
+import type { Position } from "../../model/finding.ts";
+import type { FileMount } from "../../model/route/file-mount.ts";
+import { cleanPath } from "../../model/route/file-mount.ts";
+import type { Program, Surroundings } from "../../model/route/surroundings.ts";
+
+/** One lnd instance of a cluster. Only two replicas of a workload are listed, which is enough to compare them. */
+export interface Member extends StartedReplica {
+  readonly node: DeclaredNode;
+  /** Its container. Undefined for an lnd.conf or a systemd unit. */
+  readonly program: Program | undefined;
+  /** The containers and hooks of its pod, including its own. */
+  readonly pod: readonly Program[];
+}
+
+/** Returns a node's workload or service, such as `StatefulSet lnd`. */
+export const getOwner = ({ subject }: DeclaredNode) => getOwnerName(subject);
+
+/** Returns the host name of a node's replica. Compose counts from 1, and Kubernetes from 0. */
+export function getReplicaName(node: DeclaredNode, ordinal: number): string {
+  const [kind = "", name = kind] = getOwner(node).split(" ");
+  if ((node.nodes ?? 1) === 1 && kind !== "StatefulSet") return name;
+  return `${name}-${kind === "service" ? ordinal + 1 : ordinal}`;
+}
+
+/** Lists the replicas of some nodes. */
+export function listMembers(
+  nodes: readonly DeclaredNode[],
+  surroundings: Surroundings | undefined,
+): readonly Member[] {
+  return nodes.flatMap((node) => {
+    const { file } = node.launch?.position ?? {};
+    const namesakes = (surroundings?.programs ?? []).filter(
+      ({ owner, namespace }) => owner === getOwner(node) && namespace === node.launch?.scope,
+    );
+    // Several files may define the same workload for different environments.
+    const inFile = namesakes.filter(({ position }) => position.file === file);
+    const pod = inFile.length > 0 ? inFile : namesakes;
+    const program = pod.find(({ subject }) => subject === node.subject);
+    return (node.effective?.replicas ?? []).map((replica, ordinal) => {
+      return { ...replica, name: getReplicaName(node, ordinal), node, program, pod };
+    });
+  });
+}
+
+/** Returns the option that takes effect on a member. */
+export const getEntry = ({ entries }: Member, name: string) => findLastEntry(entries, name);
+
+/** Returns an option's value. An empty value counts as not set. */
+export const getValue = (member: Member, name: string) =>
+  getEntry(member, name)?.value || undefined;
+
+/**
+ * Returns whether an option that a member lacks may be in an lnd.conf outside the checked files.
+ * If its peers have the option in the files, it was left out.
+ */
+export function mayBeSetElsewhere(
+  member: Member,
+  members: readonly Member[],
+  name: string,
+): boolean {
+  return (
+    member.otherOptions !== "none" && members.every((item) => getEntry(item, name) === undefined)
+  );
+}
+
+/** Returns whether a boolean option is set. */
+export function isEnabled(member: Member, name: string): boolean {
+  return /^(?:1|t|true|)$/i.test(getEntry(member, name)?.value ?? "false");
+}
+
+/** Returns the position of the first of these options that a member has, or else of its election. */
+export function locateOption(member: Member, ...names: readonly string[]): Position | undefined {
+  const entries = [...names, "cluster.enable-leader-election"].map((name) =>
+    getEntry(member, name),
+  );
+  return entries.find(Boolean)?.position ?? member.node.launch?.position;
+}
+
+/** Formats a value for a report. Placeholders are shown as variables, and values from Secrets are hidden. */
+export function quoteValue(entry: ConfEntry | undefined, text = entry?.value ?? ""): string {
+  return entry?.isSecret === true ? "***" : text.replace(/\$\{[?!]([^}]*)\}/g, "$$$1");
+}
+
+/** Explains why Kubernetes has no value for a variable in an option. Returns undefined if it may have one. */
+export function explainUndefinedVariable(member: Member, option: string) {
+  const value = getValue(member, option) ?? "";
+  const [, reason] =
+    [...(member.program?.missingKeys ?? [])].find(([name]) => value.includes(unknownValue(name))) ??
+    [];
+  if (reason !== undefined)
+    return {
+      message: `the container never starts, because ${option} comes from a key that does not exist: ${reason}`,
+      advice: "Refer to a key that exists.",
+    };
+  const isVisible = member.otherOptions !== "possible" && member.node.launch?.isPartial === false;
+  const variable = isVisible ? /\$\([A-Z_]\w*\)/.exec(value)?.[0] : undefined;
+  const advice = "Define that variable in the container's env, before any variable that uses it.";
+  return variable === undefined
+    ? undefined
+    : { message: `nothing replaces ${variable} in ${option}`, advice };
+}
+
+/** Expands `~` and variables in a path, as lnd does. */
+export function expandPath({ env }: Member, path: string): string {
+  return cleanPath(
+    path
+      .replace(/^~(?=\/|$)/, env.get("HOME") ?? "/root")
+      .replace(
+        /\$\{?(\w+)\}?/g,
+        (whole, name) => env.get(name) ?? (name === "HOME" ? "/root" : whole),
+      ),
+  );
+}
+
+/** Looks up a path in a member's mounts. */
+export function locateFile({ program }: Member, path: string): FileMount | undefined {
+  return program?.locate(path);
+}
+
+/** Finds a member whose key differs from the most common one (`odd`), and a member with the common key (`usual`). */
+export function findOutlier(
+  members: readonly Member[],
+  getKey: (member: Member) => string | undefined,
+): { readonly odd: Member; readonly usual: Member } | undefined {
+  const known = members.filter((member) => getKey(member) !== undefined);
+  const countAlike = (member: Member) =>
+    known.filter((other) => getKey(other) === getKey(member)).length;
+  const [usual] = known.toSorted((a, b) => countAlike(b) - countAlike(a));
+  const odd = usual && known.find((member) => getKey(member) !== getKey(usual));
+  return odd && usual && { odd, usual };
+}
+
+/** Returns the first result that `check` gives for any member. */
+export function findInMembers<Result>(
+  members: readonly Member[],
+  check: (member: Member) => Result | undefined,
+): Result | undefined {
+  for (const member of members) {
+    const result = check(member);
+    if (result !== undefined) return result;
+  }
+  return undefined;
+}

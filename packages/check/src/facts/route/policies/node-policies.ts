@@ -1,0 +1,73 @@
+import { isIpAddress } from "../../../model/deployment/host.ts";
+import { hasPlaceholder } from "../../../model/deployment/launch.ts";
+import type { ResolvedLink } from "../../../model/route/resolved-route.ts";
+import type { Program, Surroundings } from "../../../model/route/surroundings.ts";
+import { type Address, isLocalHost, parseDsn, parseEtcdHost } from "../addresses.ts";
+import { brokenLink } from "../create-link.ts";
+import { dialServer } from "../dial-server.ts";
+import { getValue, type Member } from "../members.ts";
+import { detectServer, identifyServer, listClientPorts, type ServerKind } from "../servers.ts";
+import { type Block, createNetwork, findBlock, findDnsBlock, toPod } from "./find-block.ts";
+
+/** Breaks an election or database link if the NetworkPolicies keep a node from its server. */
+export function applyNodePolicies(
+  link: ResolvedLink,
+  members: readonly Member[],
+  surroundings: Surroundings | undefined,
+): ResolvedLink {
+  const { kind, defects = [] } = link;
+  if (kind !== "election" && kind !== "database") return link;
+  const isAlreadyBroken =
+    link.sharedIds !== undefined || defects.some(({ isUncertain }) => !isUncertain);
+  if (surroundings === undefined || isAlreadyBroken) return link;
+  const server = kind === "election" ? "etcd" : "Postgres";
+  const blocks = members.map((member) => findServerBlock(member, server, surroundings));
+  const index = blocks.findIndex(Boolean);
+  const [member, block] = [members[index], blocks[index]];
+  if (member === undefined || block === undefined) return link;
+  const broken = brokenLink(kind, {
+    ...block,
+    text: `${server} blocked by ${block.policy}`,
+    member,
+    wiring: kind === "election" ? blocks.map((item) => ({ isCutOff: Boolean(item) })) : undefined,
+  });
+  return { ...broken, defects: [...(broken.defects ?? []), ...defects] };
+}
+
+function findAddress(member: Member, kind: ServerKind): Address | undefined {
+  if (kind === "etcd") return parseEtcdHost(getValue(member, "db.etcd.host") ?? "");
+  return getValue(member, "db.backend") === "postgres"
+    ? parseDsn(getValue(member, "db.postgres.dsn") ?? "", member.env)
+    : undefined;
+}
+
+function findServerBlock(
+  member: Member,
+  kind: ServerKind,
+  surroundings: Surroundings,
+): Block | undefined {
+  const { programs } = surroundings;
+  const network = createNetwork(surroundings);
+  const address = findAddress(member, kind);
+  if (!network || !member.program || !address || isLocalHost(address.host)) return undefined;
+  const from = toPod(member.program, programs);
+  const { server, key } = dialServer(member, kind, address, surroundings);
+  // The members of one etcd cluster may be separate workloads, and one of them is enough.
+  const servers = programs.filter(
+    (item) => server !== undefined && detectServer(item) === kind && identifyServer(item) === key,
+  );
+  const blocks = servers.flatMap((item) =>
+    listPorts(item, address).map((port) =>
+      findBlock({ from, to: toPod(item, programs), port, protocol: "TCP" }, network),
+    ),
+  );
+  if (blocks.length > 0 && !blocks.includes(undefined)) return blocks[0];
+  const isName = !isIpAddress(address.host) && !hasPlaceholder(address.host);
+  return isName ? findDnsBlock(from, network) : undefined;
+}
+
+/** Returns the ports of a server's pod at which a connection to `address` may arrive. */
+function listPorts(server: Program, { port }: Address): readonly (number | undefined)[] {
+  const declared = [...(server.namedPorts?.values() ?? [])];
+  return listClientPorts(server) ?? [declared.find((item) => item === port)];
+}

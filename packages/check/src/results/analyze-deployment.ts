@@ -1,0 +1,86 @@
+import type { Facts } from "../facts/establish-facts.ts";
+import { establishFacts } from "../facts/establish-facts.ts";
+import type { DeclaredNode } from "../model/deployment/declared-node.ts";
+import type { Deployment } from "../model/deployment/deployment.ts";
+import type { LndSettings } from "../model/deployment/lnd-settings.ts";
+import { enablesElection, findLastEntry } from "../model/deployment/lnd-settings.ts";
+import type { Linted, LintSettings } from "../model/file-kind.ts";
+import type { Notice } from "../model/finding.ts";
+import type { Violation } from "../rules/rule.ts";
+import { runRules } from "../rules/run-rules.ts";
+import { describeClusters } from "./cluster-results.ts";
+import { describePools } from "./pool-results.ts";
+import { describeProbes } from "./probe-tables.ts";
+import { describeRoutes } from "./route-results.ts";
+import { describeStarts } from "./start-results.ts";
+
+/** The results for one deployment, before its violations are formatted as findings. */
+export interface Analysis extends Omit<Linted, "findings"> {
+  readonly facts: Facts;
+  readonly violations: readonly Violation[];
+}
+
+/**
+ * Establishes the facts about a deployment, runs the rules over them, and collects the evidence.
+ * `outer` is the deployment of the file that embeds this one.
+ */
+export async function analyzeDeployment(
+  declared: Deployment,
+  settings: LintSettings,
+  outer?: Deployment,
+): Promise<Analysis> {
+  const facts = await establishFacts(declared, settings, outer);
+  const violations = runRules(facts);
+  const { notices, unjudged = [], nodes = [] } = facts.deployment;
+  const probes = describeProbes(facts, violations);
+  const starts = describeStarts(facts, violations);
+  const clusters = describeClusters(facts, violations);
+  const pools = describePools(facts);
+  const { routes, survivals, ...routed } = await describeRoutes(facts, clusters);
+  const judged =
+    probes.judged + nodes.filter(isJudgedNode).length + starts.judged + clusters.judged;
+  const elections = nodes.flatMap(({ effective }) => effective?.election ?? []);
+  const isSingleNode = elections.length > 0 && elections.every((election) => election === "no");
+  return {
+    ...probes,
+    facts,
+    violations,
+    // A route is evidence even if none of its nodes has an election.
+    judged: (judged || routes.length) + pools.judged,
+    notices: [
+      ...notices,
+      ...probes.notices,
+      ...notePostgres(nodes, settings.etcdLatencyMs),
+      ...pools.notices,
+    ],
+    unjudged: [...unjudged, ...[probes, clusters, routed, pools].flatMap((part) => part.unjudged)],
+    scenarios: [...starts.scenarios, ...routed.scenarios],
+    survivals,
+    mounted: facts.joint.mounted,
+    nodes: pools.nodes,
+    ...(routes.length > 0 && { routes }),
+    ...(isSingleNode && { isSingleNode }),
+  };
+}
+
+/** Returns whether enough is known about a node's options for the rules to say something. */
+function isJudgedNode({ isFile, entries, effective }: DeclaredNode): boolean {
+  return isFile === true
+    ? entries.length > 0
+    : enablesElection(entries) || effective?.election === "no";
+}
+
+/**
+ * Returns one notice if a node keeps its data in Postgres and etcd is far away. Rollouts are
+ * simulated with the data in etcd, which makes a takeover slower only then.
+ */
+function notePostgres(nodes: readonly LndSettings[], etcdLatencyMs = 0): readonly Notice[] {
+  if (etcdLatencyMs === 0) return [];
+  const entry = nodes
+    .filter(({ entries }) => enablesElection(entries))
+    .map(({ entries }) => findLastEntry(entries, "db.backend"))
+    .find((backend) => backend?.value === "postgres");
+  const message =
+    "rollout times with Postgres and a distant etcd, because check simulates rollouts with lnd's data in etcd: run leaderlab timing for the time of a failover";
+  return entry === undefined ? [] : [{ message, position: entry.position }];
+}

@@ -1,0 +1,182 @@
+import type { Facts } from "../facts/establish-facts.ts";
+import { maxClusterNodes } from "../facts/rollouts/cluster-plans.ts";
+import type { Lane, ScenarioVerdict, Survival, SurvivalAnswer } from "../model/check-report.ts";
+import type { ClusterResult, ScenarioResult } from "../model/cluster/cluster-result.ts";
+import type { EvaluatedObjects, PlannedCluster } from "../model/cluster/evaluated-cluster.ts";
+import type { Deployment } from "../model/deployment/deployment.ts";
+import { detectWorkloadElection } from "../model/deployment/election.ts";
+import type { Workload } from "../model/deployment/workload.ts";
+import type { Notice } from "../model/finding.ts";
+import { formatDuration } from "../model/format.ts";
+import type { Severity } from "../model/rule.ts";
+import type { Violation } from "../rules/rule.ts";
+
+/** The name of the scenario in which the leader is killed. */
+export const failoverScenario = "kill of the leader's pod";
+
+/** Each scenario's display name and requirement. */
+const scenarios = {
+  start: {
+    name: "first start on Kubernetes",
+    requirement: "every pod is created, and one is ready",
+  },
+  update: { name: "new version on Kubernetes", requirement: "every pod gets it" },
+  standbyDrain: { name: "drain of a standby's machine", requirement: "its pod is evicted" },
+  leaderDrain: { name: "drain of the leader's machine", requirement: "its pod is evicted" },
+  failover: { name: failoverScenario, requirement: "another pod serves and is ready" },
+} as const;
+
+/** Returns the scenarios of the file's Kubernetes clusters, and what each would survive on a sound route. */
+export function describeClusters(
+  { deployment, joint, clusters }: Facts,
+  violations: readonly Violation[],
+) {
+  const { workloads = [], services = [], budgets = [] } = deployment.kubernetes ?? {};
+  // A Service or disruption budget in its own file counts as checked along with the pods it selects.
+  const isPartOfDeployment =
+    joint.objects !== deployment.kubernetes && joint.objects.workloads.length > 0;
+  const supportingObjects = isPartOfDeployment ? services.length + budgets.length : 0;
+  const proxiedProbes = workloads.flatMap(({ containers }) =>
+    containers.flatMap(({ proxied }) => proxied),
+  );
+  const elected = clusters.filter(({ cluster }) => cluster.election === "yes");
+  const listViolations = (cluster: PlannedCluster) =>
+    violations.filter(({ subject }) => subject.kind === "cluster" && subject.cluster === cluster);
+  return {
+    judged: clusters.length + supportingObjects + proxiedProbes.length,
+    unjudged: findUnsimulatedClusters(deployment, joint),
+    scenarios: elected.flatMap(({ cluster, run }) =>
+      buildVerdicts(cluster, run, listViolations(cluster)),
+    ),
+    survivals: elected.map(({ cluster, run }) =>
+      summarizeSurvival(cluster, run, listViolations(cluster)),
+    ),
+  };
+}
+
+/** Names this file's workloads that hold an election and could not be simulated. */
+function findUnsimulatedClusters(
+  { kubernetes }: Deployment,
+  { clusters }: EvaluatedObjects,
+): readonly Notice[] {
+  const isSimulated = ({ name }: Workload) =>
+    clusters.some(({ cluster }) => cluster.workloads.some((item) => item.name === name));
+  return (kubernetes?.workloads ?? [])
+    .filter(
+      (workload) =>
+        detectWorkloadElection(workload) === "yes" &&
+        workload.replicas > maxClusterNodes &&
+        !isSimulated(workload),
+    )
+    .map(({ name, position }) => ({
+      message: `${name} has more than ${maxClusterNodes} nodes, so its rollouts are not simulated: check a copy with fewer replicas`,
+      position,
+    }));
+}
+
+/** Builds a verdict for each scenario, with a timeline lane for each pod. */
+export function buildVerdicts(
+  cluster: PlannedCluster,
+  result: ClusterResult,
+  violations: readonly Violation[],
+): readonly ScenarioVerdict[] {
+  const scenarioResults: readonly (readonly [
+    keyof typeof scenarios,
+    ScenarioResult | undefined,
+  ])[] = [
+    ["start", result.start],
+    ["update", result.update],
+    ["standbyDrain", result.standbyDrain],
+    ["leaderDrain", result.leaderDrain],
+    ["failover", result.failover],
+  ];
+  return scenarioResults.flatMap(([key, scenarioResult]) => {
+    if (scenarioResult === undefined || (key === "update" && !hasUpdates(cluster))) return [];
+    const problem = findProblem(key, result, violations);
+    const { name, requirement } = scenarios[key];
+    return [
+      {
+        scenario: name,
+        subject: describeCluster(cluster),
+        holds: problem === undefined,
+        demands: [{ name: requirement, holds: problem === undefined, detail: problem ?? "" }],
+        measures: [
+          { name: "no node for clients", value: scenarioResult.outageMs, unit: "ms" as const },
+        ],
+        lanes: scenarioResult.lanes.map((lane) => withPodName(lane, cluster)),
+      },
+    ];
+  });
+}
+
+/** Summarizes whether a cluster survives a failover, a rollout and a drain. */
+export function summarizeSurvival(
+  cluster: PlannedCluster,
+  result: ClusterResult,
+  violations: readonly Violation[],
+): Survival {
+  const summarize = (
+    question: SurvivalAnswer["question"],
+    scenarioResult: ScenarioResult | undefined,
+    ...keys: readonly (keyof typeof scenarios)[]
+  ): SurvivalAnswer => {
+    const problem = keys.flatMap((key) => findProblem(key, result, violations) ?? [])[0];
+    if (problem !== undefined) return { question, holds: false, detail: problem };
+    if (scenarioResult === undefined)
+      return { question, holds: false, detail: "there is only one node" };
+    const warning = keys.flatMap((key) => findMessage(key, "warning", violations) ?? [])[0];
+    const detail = warning ?? `clients have no node for ${formatDuration(scenarioResult.outageMs)}`;
+    return { question, holds: true, detail };
+  };
+  return {
+    subject: describeCluster(cluster),
+    answers: [
+      summarize("failover", result.failover, "failover"),
+      ...(hasUpdates(cluster) ? [summarize("rollout", result.update, "start", "update")] : []),
+      summarize("drain", result.leaderDrain, "standbyDrain", "leaderDrain"),
+    ],
+  };
+}
+
+/** Pods of a bare ReplicaSet and standalone pods are never updated. */
+const hasUpdates = ({ workloads }: PlannedCluster) =>
+  workloads.some(({ control }) => control.kind !== "plain");
+
+const describeCluster = ({ workloads }: PlannedCluster) =>
+  workloads.map(({ name }) => name).join(", ");
+
+/** Returns why a scenario failed, or undefined if it passed or only had warnings. */
+function findProblem(
+  key: keyof typeof scenarios,
+  { start, failover }: ClusterResult,
+  violations: readonly Violation[],
+): string | undefined {
+  if (start.ready === 0) return "no pod ever became ready";
+  if (key === "failover") {
+    return failover?.hasRecovered === false ? "no other pod became ready" : undefined;
+  }
+  return findMessage(key, "error", violations);
+}
+
+function findMessage(
+  key: keyof typeof scenarios,
+  severity: Severity,
+  violations: readonly Violation[],
+): string | undefined {
+  return violations.find(
+    (violation) =>
+      violation.severity === severity && violation.scenarios?.some((name) => name === key),
+  )?.message;
+}
+
+/**
+ * Replaces the indexes in a lane's name with the pod's name: `0/2 gets traffic` becomes `lnd-2 gets
+ * traffic`.
+ */
+function withPodName(lane: Lane, { workloads }: PlannedCluster): Lane {
+  const name = lane.name.replace(/^(\d+)\/(\d+)/, (_whole, owner, ordinal) => {
+    const workload = workloads[Number(owner)]?.name ?? "";
+    return `${workload.slice(workload.indexOf(" ") + 1)}-${ordinal}`;
+  });
+  return { ...lane, name };
+}

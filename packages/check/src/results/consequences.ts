@@ -1,0 +1,94 @@
+import { playWiring } from "../facts/cached-simulations.ts";
+import { listMembers } from "../facts/route/members.ts";
+import type { ScenarioVerdict, Survival, SurvivalAnswer } from "../model/check-report.ts";
+import type { ResolvedLink, ResolvedRoute } from "../model/route/resolved-route.ts";
+import type { Violation } from "../rules/rule.ts";
+import { isError } from "../rules/rule.ts";
+
+/** A link, with the violations that the rules found in it and in its proxies. */
+export interface JudgedLink extends ResolvedLink {
+  readonly violations: readonly Violation[];
+}
+
+/** A route whose links have been judged by the rules. */
+export interface JudgedRoute extends ResolvedRoute {
+  readonly links: readonly JudgedLink[];
+}
+
+/** What a broken route does to its cluster. */
+export interface Consequence {
+  /** What the lab observed, or else the finding's message. */
+  readonly detail: string;
+  /** The failed scenario. Omitted for a warning, because a failed scenario would fail the whole check. */
+  readonly scenario?: ScenarioVerdict;
+}
+
+/** Simulates a cluster with its most severe broken link. Returns undefined if no link is broken. */
+export async function findConsequence({
+  group,
+  links,
+}: JudgedRoute): Promise<Consequence | undefined> {
+  const broken = links.filter(({ status }) => status === "broken");
+  const link = broken.find(findError) ?? broken[0];
+  if (link === undefined) return undefined;
+  const error = findError(link);
+  const { message = link.text } = error ?? link.violations[0] ?? {};
+  const nodes = listMembers(group.nodes, undefined).map(({ name, node }, index) => {
+    return { name, timings: node.effective?.flags ?? [], ...link.wiring?.[index] };
+  });
+  const isMiswired = (node: (typeof nodes)[number]) =>
+    Boolean(node.isCutOff || node.hasOwnDatabase || node.password) ||
+    `${node.flags}` !== `${nodes[0]?.flags}`;
+  // A healthy node leads first, so that the faulty one has to take over.
+  const [leader, ...others] = nodes.toSorted(
+    (a, b) => Number(isMiswired(a)) - Number(isMiswired(b)),
+  );
+  const standby = others.find(isMiswired);
+  if (leader === undefined || standby === undefined) return { detail: message };
+  const { problem, lanes } = await playWiring([leader, standby]);
+  if (problem === undefined) return { detail: message };
+  if (error === undefined) return { detail: problem };
+  const demand = {
+    name: "one node serves, before and after",
+    holds: false,
+    detail: `${problem}, because ${message}`,
+  };
+  return {
+    detail: problem,
+    scenario: {
+      scenario: "failover with this wiring",
+      subject: group.subject,
+      holds: false,
+      demands: [demand],
+      measures: [],
+      lanes,
+    },
+  };
+}
+
+const findError = ({ violations }: JudgedLink) => violations.find(isError);
+
+/**
+ * Withdraws the claims that a route does not support. The Kubernetes scenarios assume sound wiring, so
+ * that they still find the problems of a rollout or a drain.
+ */
+export function limitSurvival(
+  { subject, answers }: Survival,
+  { links }: ResolvedRoute,
+  consequence: Consequence | undefined,
+): Survival {
+  const isComplete = links.every(({ status }) => status === "sound");
+  const limit = (answer: SurvivalAnswer): SurvivalAnswer => {
+    if (isComplete || !answer.holds) return answer;
+    if (consequence === undefined)
+      return {
+        ...answer,
+        holds: false,
+        isUnknown: true,
+        detail: `if the rest of the route is sound, ${answer.detail}`,
+      };
+    const detail = answer.question === "failover" ? consequence.detail : "it involves a failover";
+    return { ...answer, holds: false, detail };
+  };
+  return { subject, answers: answers.map(limit) };
+}

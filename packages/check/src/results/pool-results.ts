@@ -1,0 +1,37 @@
+import type { Facts } from "../facts/establish-facts.ts";
+import { listUnevaluated, noticeUnknownCheck } from "../facts/pools/unknown-checks.ts";
+import { leadsToLeaderProxy } from "../model/deployment/lnd-pools.ts";
+import type { ProxiedPool } from "../model/deployment/proxied-pool.ts";
+import type { Notice } from "../model/finding.ts";
+
+/** Says which of a file's pools were left out or could not be evaluated, and how many nodes they list. */
+export function describePools({ deployment, pools }: Facts) {
+  const checked = pools.map(({ pool }) => pool);
+  const direct = checked.filter((pool) => !leadsToLeaderProxy(pool));
+  const nodes =
+    direct.length === 0 ? undefined : Math.max(...direct.map(({ servers }) => servers.length));
+  const skipped = (deployment.pools ?? []).filter((pool) => !checked.includes(pool));
+  return {
+    nodes,
+    judged: pools.length,
+    notices: [
+      ...skipped.map(noticeSkipped),
+      ...pools.filter(({ isLoadBalanced }) => !isLoadBalanced).flatMap(noticeUnknownCheck),
+      ...(nodes === 1 ? direct.slice(0, 1).map(noticeSingleNode) : []),
+    ],
+    // An unknown health check prevents a verdict only if the proxy relies on it to find the leader.
+    unjudged: [
+      ...pools.filter(({ isLoadBalanced }) => isLoadBalanced).flatMap(noticeUnknownCheck),
+      ...listUnevaluated(checked),
+    ],
+  };
+}
+
+function noticeSkipped({ subject, position }: ProxiedPool): Notice {
+  const message = `${subject} is not checked: it does not appear to point at lnd's gRPC or REST port`;
+  return { message, position };
+}
+
+function noticeSingleNode({ subject, position }: ProxiedPool): Notice {
+  return { message: `${subject} names one node: there is nothing to fail over to`, position };
+}

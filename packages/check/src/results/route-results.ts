@@ -1,0 +1,89 @@
+import type { Facts } from "../facts/establish-facts.ts";
+import { definesNode } from "../facts/establish-facts.ts";
+import { breakLink } from "../facts/route/create-link.ts";
+import type { Survival } from "../model/check-report.ts";
+import type { Linted } from "../model/file-kind.ts";
+import type { ResolvedLink } from "../model/route/resolved-route.ts";
+import type { RouteLink } from "../model/route/route.ts";
+import { isError } from "../rules/rule.ts";
+import { runRules } from "../rules/run-rules.ts";
+import { listLinkSubjects } from "../rules/subjects.ts";
+import { failoverScenario } from "./cluster-results.ts";
+import type { JudgedLink, JudgedRoute } from "./consequences.ts";
+import { findConsequence, limitSurvival } from "./consequences.ts";
+
+type Claims = Required<Pick<Linted, "scenarios" | "survivals">>;
+
+/**
+ * Describes the file's routes, and limits the claims of its scenarios to what they support. A route
+ * limits the claims of every file that has one of its nodes, although only one file reports it.
+ */
+export async function describeRoutes(facts: Facts, claims: Claims) {
+  const reported: JudgedRoute[] = [];
+  let limited = claims;
+  for (const route of facts.joint.routes) {
+    if (!route.group.nodes.some((node) => definesNode(facts.deployment, node))) continue;
+    const judged = { ...route, links: route.links.map((link) => judgeLink(link, facts)) };
+    const isReportedHere = facts.routes.includes(route);
+    if (isReportedHere) reported.push(judged);
+    limited = await limitClaims(limited, judged, isReportedHere);
+  }
+  const unreadable = reported.flatMap(({ links }) =>
+    links.filter(({ isUnreadable }) => isUnreadable),
+  );
+  return {
+    ...limited,
+    routes: reported.map(({ group, links }) => ({
+      subject: group.subject,
+      links: links.map(toRouteLink),
+    })),
+    unjudged: unreadable.map(({ text, advice, position }) => ({
+      message: advice === undefined ? text : `${text}. ${advice}`,
+      ...(position && { position }),
+    })),
+  };
+}
+
+/** A link that leads to every node is still broken if its proxy has an error. */
+function judgeLink(link: ResolvedLink, facts: Facts): JudgedLink {
+  const violations = runRules(facts, [listLinkSubjects(link)]);
+  const error = link.status === "broken" ? undefined : violations.find(isError);
+  return { ...(error === undefined ? link : breakLink(link, error.position)), violations };
+}
+
+async function limitClaims(
+  { scenarios, survivals }: Claims,
+  route: JudgedRoute,
+  isReportedHere: boolean,
+): Promise<Claims> {
+  const { subject } = route.group;
+  const consequence = await findConsequence(route);
+  const isAboutRoute = (other: { readonly subject: string }) =>
+    other.subject.split(", ").some((name) => subject.split(", ").includes(name));
+
+  const limited = survivals.map((item) =>
+    isAboutRoute(item) ? limitSurvival(item, route, consequence) : item,
+  );
+  if (consequence === undefined) return { scenarios, survivals: limited };
+  // The scenarios cannot show this failure: on Kubernetes they treat each election as its own cluster, and Compose has no scenarios.
+  const [only, ...others] = limited.filter(isAboutRoute);
+  const failover = { question: "failover", holds: false, detail: consequence.detail } as const;
+  const answers = others.length === 0 ? (only?.answers.slice(1) ?? []) : [];
+  const survival: Survival = { subject, answers: [failover, ...answers] };
+  return {
+    survivals: [
+      ...limited.filter((item) => !isAboutRoute(item)),
+      ...(isReportedHere ? [survival] : []),
+    ],
+    scenarios: [
+      ...scenarios.filter(
+        (item) => !(isAboutRoute(item) && item.holds && item.scenario === failoverScenario),
+      ),
+      ...(isReportedHere && consequence.scenario ? [consequence.scenario] : []),
+    ],
+  };
+}
+
+function toRouteLink({ kind, status, text, position, advice }: ResolvedLink): RouteLink {
+  return { kind, status, text, ...(position && { position }), ...(advice && { advice }) };
+}

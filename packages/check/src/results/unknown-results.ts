@@ -1,0 +1,104 @@
+import { lndStates } from "@leaderlab/lnd-timing";
+import type { ProbeResults } from "../facts/probes/probe-results.ts";
+import { internalPrograms } from "../harness/scripts/adapt-script.ts";
+import { goesOn } from "../harness/scripts/waits/evaluate-waits.ts";
+import { maxWaits } from "../harness/scripts/waits/find-waits.ts";
+import { expectationsOf } from "../model/deployment/expectations.ts";
+import type { Unjudged } from "../model/file-kind.ts";
+import type { Notice } from "../model/finding.ts";
+import type { SimpleCommand } from "../model/scripts/syntax.ts";
+import { literalText } from "../model/scripts/syntax.ts";
+import type { Violation } from "../rules/rule.ts";
+import { explainsRun } from "../rules/rule.ts";
+
+/** Explains why a probe, or one of its waits, has no verdict. `violations` are those about this part. */
+export function explainUnjudged(
+  part: ProbeResults,
+  violations: readonly Violation[],
+): Unjudged | undefined {
+  if (!part.isAboutLnd) return undefined;
+  if (part.isUnreachedWait) return explainUnknown(part);
+  // An error decides the verdict. A warning must not hide that the result is unknown.
+  if (violations.some(explainsRun)) return undefined;
+  if (part.syntaxError === undefined) return isUnknown(part) ? explainUnknown(part) : undefined;
+  const { message, position } = part.syntaxError;
+  const subject = part.parsed.probe.name;
+  const reason = `${subject}: the script is not understood (${message}); check the command that queries lnd with --command`;
+  return { subject, message: reason, position };
+}
+
+/** Returns whether a script's result is unknown in a state that matters for the contract. */
+function isUnknown(results: ProbeResults): boolean {
+  const { parsed, role, script, settings } = results;
+  if (script === undefined) return false;
+  if (
+    results.wait !== undefined &&
+    !lndStates.some((state) => goesOn(script, state) || goesOn(script, state, 1))
+  )
+    return true;
+  if (results.startsLnd) return false;
+  // A daemon that keeps unlocking the wallet never exits, so it has no result.
+  if (results.unlocksWallet && script.isDaemon && script.unknown.size === 0) return false;
+  // Neither has a container that only records the state, such as a metrics exporter.
+  const mayDecide = /\b(?:if|case|grep|test|until|kubectl)\b|\[ |&&/.test(script.text);
+  if (role === "waiter" && parsed.env !== undefined && !mayDecide && results.isWatcher)
+    return false;
+  // For a waiter or a hook, only the result on a standby matters.
+  if (role === "waiter" || parsed.isHook === true)
+    return results.verdict("WAITING_TO_START") === "unknown";
+  return expectationsOf(role, settings.contract).some(
+    ({ state, expected }) => expected !== "either" && results.verdict(state) === "unknown",
+  );
+}
+
+/** Explains why a result is unknown, and points to the call of the program that it depends on. */
+function explainUnknown({ parsed, script, wait, callsUnknownProgram }: ProbeResults): Unjudged {
+  const { name, role } = parsed.probe;
+  const unknown = [...(script?.unknown ?? [])];
+  // grep's result is only unknown because its input is.
+  const [program, command] =
+    unknown.find(([item]) => !/^[ef]?grep$/.test(item)) ?? unknown[0] ?? [];
+  let cause = "its result in lnd's states is unknown";
+  if (wait?.isOverLimit)
+    cause = `this wait was not run, because only the last ${maxWaits} loops of a script are`;
+  else if (script?.abortReason !== undefined)
+    cause = `the script was stopped because ${script.abortReason}`;
+  else if (program !== undefined)
+    cause = `its result depends on ${findProgramPath(program, command)}, which is not known here`;
+  else if (wait !== undefined)
+    cause = `run by itself, this wait ${script?.queriedLnd ? "succeeds in none of lnd's states" : "does not reach lnd"}`;
+  // Only a probe is meant to run again and again, so only a probe is safe to run on this machine.
+  let step = "check the command that queries lnd with --command";
+  const isProbe = role !== "waiter" && parsed.hasNoLimit !== true;
+  if (callsUnknownProgram && isProbe && script?.abortReason === undefined)
+    step = "check --run-anything runs it on this machine";
+  const reason = `${cause}; ${step}`;
+  const position =
+    (command && parsed.script?.text.position(command.range)) ?? parsed.probe.position;
+  return { subject: name, message: `${name}: ${reason}`, ...(position && { position }) };
+}
+
+/** Returns a program's path as the script writes it. */
+function findProgramPath(program: string, command: SimpleCommand | undefined): string {
+  if (program === internalPrograms.connect) return "a connection through /dev/tcp";
+  const words = (command?.words ?? []).map((word) => literalText(word) ?? "");
+  return words.find((word) => word.endsWith(`/${program}`)) ?? program;
+}
+
+/** Names the line at which a script that calls lncli ended before it got there. */
+export function explainEarlyEnd({ script, parsed }: ProbeResults): readonly Notice[] {
+  const run = script?.getRun("SERVER_ACTIVE");
+  const last = [...(run?.commands ?? [])].at(-1);
+  if (
+    script === undefined ||
+    script.queriedLnd ||
+    last === undefined ||
+    run?.exitCode === 0 ||
+    !/\blncli\b/.test(script.text)
+  )
+    return [];
+  const position = parsed.script?.text.position(last.range);
+  return position === undefined
+    ? []
+    : [{ message: "the script stops here, before it queries lnd", position }];
+}

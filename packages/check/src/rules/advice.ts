@@ -1,0 +1,32 @@
+import { adviseCommands } from "../facts/probes/advised-commands.ts";
+import type { ProbeSubject } from "./subjects.ts";
+
+/** What advice about a probe depends on. */
+export type AdviceContext = Pick<ProbeSubject, "commands" | "picksLeader">;
+
+/** A readiness probe of a node with lnd's defaults, for which the documentation is written. */
+export const defaultContext: AdviceContext = {
+  commands: adviseCommands("serving"),
+  picksLeader: true,
+};
+
+/** The State URL used in examples. */
+export const stateUrl = "https://localhost:8080/v1/state";
+
+/** Returns the command that a probe should run. */
+export const pickCommand = ({ commands, picksLeader }: AdviceContext) =>
+  picksLeader ? commands.ready : commands.responds;
+
+/** Recommends a command that passes only on the nodes that should get traffic. */
+export const adviseReady = ({ commands }: AdviceContext) => `Check the state: ${commands.ready}.`;
+
+/** Recommends a command that passes on standbys too. */
+export const adviseResponds = ({ commands }: AdviceContext) =>
+  `Check only whether lnd responds: ${commands.responds}.`;
+
+/** Recommends the command that suits a probe's role. */
+export const adviseCheck = (probe: AdviceContext) =>
+  probe.picksLeader ? adviseReady(probe) : adviseResponds(probe);
+
+/** Why a cluster whose standbys get traffic survives nothing. */
+export const standbyTraffic = "clients also reach standbys, which cannot serve them";

@@ -1,0 +1,121 @@
+import { blocksStart } from "./probe/blocks-start.ts";
+import { getinfo } from "./probe/getinfo.ts";
+import { grpcHealth } from "./probe/grpc-health.ts";
+import { keyCase } from "./probe/key-case.ts";
+import { livenessRestartsStandby } from "./probe/liveness-restarts-standby.ts";
+import { missingProgram } from "./probe/missing-program.ts";
+import { missingReadinessProbe } from "./probe/missing-readiness-probe.ts";
+import { missingTimeout } from "./probe/missing-timeout.ts";
+import { neverPasses } from "./probe/never-passes.ts";
+import { oneSpace } from "./probe/one-space.ts";
+import { passesUnsynced } from "./probe/passes-unsynced.ts";
+import { passesWhileLocked } from "./probe/passes-while-locked.ts";
+import { passesWhileWaiting } from "./probe/passes-while-waiting.ts";
+import { passesWithoutLnd } from "./probe/passes-without-lnd.ts";
+import { pipefail } from "./probe/pipefail.ts";
+import { restartsLockedNode } from "./probe/restarts-locked-node.ts";
+import { shortStartup } from "./probe/short-startup.ts";
+import { sleepsTooLong } from "./probe/sleeps-too-long.ts";
+import { statusOnly } from "./probe/status-only.ts";
+import { stopsAtRpcActive } from "./probe/stops-at-rpc-active.ts";
+import { tooEarly } from "./probe/too-early.ts";
+import { unanchoredLocked } from "./probe/unanchored-locked.ts";
+import { unprobedNode } from "./probe/unprobed-node.ts";
+import { unreachableAddress } from "./probe/unreachable-address.ts";
+import { idleTimeout } from "./proxy/idle-timeout.ts";
+import { noLeaderDetection } from "./proxy/no-leader-detection.ts";
+import { openSessions } from "./proxy/open-sessions.ts";
+import { slowDetection } from "./proxy/slow-detection.ts";
+import { unknownPath } from "./proxy/unknown-path.ts";
+import { unsupportedMethod } from "./proxy/unsupported-method.ts";
+import { wrongTransport } from "./proxy/wrong-transport.ts";
+import { blockedDrain } from "./rollout/blocked-drain.ts";
+import { neverAllReady } from "./rollout/never-all-ready.ts";
+import { outdatedLeader } from "./rollout/outdated-leader.ts";
+import { podsNeverCreated } from "./rollout/pods-never-created.ts";
+import { publishedStandbys } from "./rollout/published-standbys.ts";
+import { stuckUpdate } from "./rollout/stuck-update.ts";
+import { unnamedStandbys } from "./rollout/unnamed-standbys.ts";
+import { updateOutage } from "./rollout/update-outage.ts";
+import { changingCertificate } from "./route/changing-certificate.ts";
+import { lockedLeader } from "./route/locked-leader.ts";
+import { notListening } from "./route/not-listening.ts";
+import { separateDatabases } from "./route/separate-databases.ts";
+import { separateElections } from "./route/separate-elections.ts";
+import { unreachedNodes } from "./route/unreached-nodes.ts";
+import type { CheckRule } from "./rule.ts";
+import { killedBySystemd } from "./start/killed-by-systemd.ts";
+import { missingHealthcheck } from "./start/missing-healthcheck.ts";
+import { notRestarted } from "./start/not-restarted.ts";
+import { refusedOption } from "./start/refused-option.ts";
+import { startDeadlock } from "./start/start-deadlock.ts";
+import { swallowedSigterm } from "./start/swallowed-sigterm.ts";
+import { unescapedVariable } from "./start/unescaped-variable.ts";
+import { waitsForStandby } from "./start/waits-for-standby.ts";
+import { lateLeaderCheck } from "./time/late-leader-check.ts";
+import { partitionOverlap } from "./time/partition-overlap.ts";
+import { sharedId } from "./time/shared-id.ts";
+import { shortOutage } from "./time/short-outage.ts";
+
+/** All rules, in the order in which their findings about one subject are reported. */
+export const allRules: readonly CheckRule[] = [
+  // A request has to reach lnd before its response matters.
+  wrongTransport,
+  unsupportedMethod,
+  unknownPath,
+  keyCase,
+  statusOnly,
+  pipefail,
+  missingProgram,
+  unanchoredLocked,
+  livenessRestartsStandby,
+  shortStartup,
+  oneSpace,
+  sleepsTooLong,
+  getinfo,
+  grpcHealth,
+  tooEarly,
+  passesWhileWaiting,
+  stopsAtRpcActive,
+  missingReadinessProbe,
+  blocksStart,
+  missingTimeout,
+  unreachableAddress,
+  passesUnsynced,
+  passesWithoutLnd,
+  passesWhileLocked,
+  restartsLockedNode,
+  noLeaderDetection,
+  slowDetection,
+  openSessions,
+  idleTimeout,
+  lateLeaderCheck,
+  shortOutage,
+  partitionOverlap,
+  sharedId,
+  podsNeverCreated,
+  stuckUpdate,
+  outdatedLeader,
+  updateOutage,
+  neverAllReady,
+  blockedDrain,
+  publishedStandbys,
+  unnamedStandbys,
+  unescapedVariable,
+  missingHealthcheck,
+  waitsForStandby,
+  killedBySystemd,
+  notRestarted,
+  swallowedSigterm,
+  refusedOption,
+  startDeadlock,
+  unprobedNode,
+  unreachedNodes,
+  notListening,
+  separateElections,
+  separateDatabases,
+  lockedLeader,
+  changingCertificate,
+  // This one is last, because it reports only what no other rule explains.
+  neverPasses,
+];

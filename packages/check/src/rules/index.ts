@@ -1,0 +1,5 @@
+export type { Rule, RuleFamily, Severity } from "../model/rule.ts";
+export { type RuleId, ruleIds } from "../model/rule-id.ts";
+export { nearRules, ruleIdOf } from "./near-rules.ts";
+export { ruleLines } from "./rule-lines.ts";
+export { ruleTable } from "./rule-table.ts";

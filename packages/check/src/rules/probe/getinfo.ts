@@ -1,0 +1,84 @@
+import { queries } from "../../facts/probes/called-command.ts";
+import { startingStates } from "../../facts/probes/early-states.ts";
+import type { ProbeResults } from "../../facts/probes/probe-results.ts";
+import { parseLncli } from "../../harness/scripts/programs/lncli.ts";
+import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
+import { adviseCheck } from "../advice.ts";
+import type { CheckRule } from "../rule.ts";
+import { shouldPass } from "./wrong-states.ts";
+
+/** Returns whether a request that needs a macaroon was seen to be sent without one. */
+function lacksMacaroon(probe: ProbeResults): boolean {
+  if (probe.script === undefined) return /\b500\b/.test(probe.getDetail("SERVER_ACTIVE") ?? "");
+  return (probe.script.getRun("SERVER_ACTIVE")?.programs ?? []).some(
+    ({ name, args, exitCode }) =>
+      lndClients.get(name)?.isHttp &&
+      // Any other exit code means that the request never reached lnd.
+      [0, 8, 22].includes(exitCode) &&
+      args.some((arg) => /\/v1\/(?!state)/.test(arg)) &&
+      !args.some((arg) => /macaroon|^@/i.test(arg)),
+  );
+}
+
+/**
+ * PROBE010: getinfo needs a macaroon and an unlocked wallet, and it can succeed before
+ * SERVER_ACTIVE.
+ */
+export const getinfo: CheckRule = {
+  id: "PROBE010",
+  family: "probe",
+  severity: "warning",
+  title: "getinfo needs a macaroon and an open wallet",
+  reason:
+    "GetInfo needs a macaroon. Its file exists only after the wallet has been created, in a folder named after the network. GetInfo may also succeed in RPC_ACTIVE, before SERVER_ACTIVE. The state needs no macaroon and is available in every state.",
+  advice: adviseCheck,
+  example: {
+    wrong: "lncli --network=regtest getinfo >/dev/null",
+    right: "lncli state | grep -q SERVER_ACTIVE",
+  },
+  explainsState(row, _table, severity) {
+    if (severity === "error") return shouldPass(row);
+    return shouldPass(row) ? startingStates.includes(row.state) : row.state === "RPC_ACTIVE";
+  },
+  check: {
+    *probe({ probe, standbys }) {
+      const { action } = probe.parsed.probe;
+      const isHttp = action.kind === "http" && /^\/v1\/(?!state)\w/.test(action.path);
+      const command = probe.commands.find((called) => queries(called, "info"));
+      if (!isHttp && command === undefined) return;
+      const activeVerdicts = ([1, 2] as const).map((spaces) =>
+        probe.verdict("SERVER_ACTIVE", spaces),
+      );
+      if (probe.verdict("RPC_ACTIVE") === "no" && activeVerdicts.includes("yes")) return;
+      // Any other reason for which it fails on a serving node is left to PROBE020.
+      const alwaysFails =
+        activeVerdicts.every((verdict) => verdict === "no") && lacksMacaroon(probe);
+      // Without an election, getinfo is a reasonable probe.
+      if (standbys === "none" && !alwaysFails) return;
+      const request = isHttp
+        ? action.path
+        : command?.name === "lncli"
+          ? `lncli ${parseLncli(command.args).verb}`
+          : "this request";
+      yield {
+        message: alwaysFails
+          ? `${request} is sent without a macaroon, so lnd refuses it in every state`
+          : `${request} needs a macaroon and an open wallet, and may succeed before SERVER_ACTIVE`,
+        ...(alwaysFails && { severity: "error" as const }),
+        position: isHttp
+          ? (probe.parsed.fields.get("httpGet.path") ?? probe.position)
+          : probe.positionOf(command),
+      };
+    },
+    *pool({ rejections }) {
+      for (const { cause, path, position } of rejections) {
+        if (cause !== "macaroon") continue;
+        yield {
+          message: `${path} needs a macaroon, which the check does not send: every server is down`,
+          position,
+          severity: "error",
+        };
+      }
+    },
+  },
+};

@@ -1,0 +1,32 @@
+import { adviseResponds, stateUrl } from "../advice.ts";
+import type { CheckRule } from "../rule.ts";
+
+/** PROBE004: the official lnd image has lncli, bash and jq, but few other tools. */
+export const missingProgram: CheckRule = {
+  id: "PROBE004",
+  family: "probe",
+  severity: "error",
+  title: "a program that the image does not have",
+  reason:
+    "An exec probe runs inside the container. lnd's own image has lnd, lncli, bash, BusyBox and jq. It had curl from 0.12 to 0.20, and has wget instead since 0.21. A missing program makes the script exit with 127 in every state.",
+  advice: (probe) =>
+    probe.picksLeader
+      ? `Use lncli, which the image has: ${probe.commands.ready}.`
+      : adviseResponds(probe),
+  example: {
+    wrong: `curl -s -k ${stateUrl} | grep -q SERVER_ACTIVE`,
+    right: "lncli state | grep -q SERVER_ACTIVE",
+  },
+  // The virtual shell has curl and jq.
+  isUnsimulated: true,
+  check: {
+    *probe({ probe }) {
+      for (const { name, absence, effect } of probe.missingPrograms) {
+        yield {
+          message: `${probe.parsed.image} has ${absence}: the probe ${effect}`,
+          position: probe.positionOf(probe.commands.find((command) => command.name === name)),
+        };
+      }
+    },
+  },
+};

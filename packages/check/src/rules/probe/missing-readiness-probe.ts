@@ -1,0 +1,42 @@
+import type { AdvisedCommands } from "../../facts/probes/advised-commands.ts";
+import { adviseCommands } from "../../facts/probes/advised-commands.ts";
+import { describeFollowUps } from "../../facts/probes/follow-ups.ts";
+import { hasBlank } from "../../facts/probes/lncli-flags.ts";
+import { standbyTraffic } from "../advice.ts";
+import type { CheckRule } from "../rule.ts";
+
+const advise = ({ ready }: AdvisedCommands) =>
+  `Add a readiness probe with timeoutSeconds: 5 that asks for the state: ${ready}.`;
+
+/** PROBE015: a pod without a readiness probe is ready, and gets traffic, as a standby. */
+export const missingReadinessProbe: CheckRule = {
+  id: "PROBE015",
+  family: "probe",
+  severity: "error",
+  title: "a Service in front of nodes without a readiness probe",
+  reason:
+    "A Kubernetes Service sends traffic to every pod that is ready, and a pod without a readiness probe is ready as soon as it runs. Standbys run and answer, but refuse almost every call.",
+  advice: ({ commands }) => advise(commands),
+  example: {
+    wrong: "containers: [{name: lnd, image: lightninglabs/lnd}]",
+    right:
+      'readinessProbe: {exec: {command: [sh, -c, "lncli state | grep -q SERVER_ACTIVE"]}, timeoutSeconds: 5}',
+  },
+  consequence: standbyTraffic,
+  check: {
+    *cluster({ traffic }, { facts: { settings, joint } }) {
+      for (const { service, unprobed } of traffic) {
+        for (const { container, lnds } of unprobed) {
+          const commands = adviseCommands(settings.contract, lnds[0]);
+          yield {
+            about: container,
+            position: container.position,
+            message: `${service.name} sends traffic to every node, standbys too: there is no readiness probe to identify the leader`,
+            advice: advise(commands) + describeFollowUps(container.name, joint.clusters),
+            edits: hasBlank(commands.ready) ? [] : container.addProbe(commands.ready),
+          };
+        }
+      }
+    },
+  },
+};

@@ -1,0 +1,114 @@
+import { queries } from "../../facts/probes/called-command.ts";
+import type { ProbeResults } from "../../facts/probes/probe-results.ts";
+import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
+import { lndStates } from "../../model/check-report.ts";
+import { adviseCheck, adviseReady, pickCommand } from "../advice.ts";
+import type { CheckRule, RuleMatch } from "../rule.ts";
+import { explainsRun } from "../rule.ts";
+import type { ProbeSubject } from "../subjects.ts";
+import { shouldPass } from "./wrong-states.ts";
+
+/** Explains why a script's request fails even though lnd is serving. */
+function explainRequestFailure({ script }: ProbeResults, path = /\/v[12]\//): string | undefined {
+  const runs = script?.getRun("SERVER_ACTIVE")?.programs ?? [];
+  const request = runs.findLast(
+    ({ name, args }) => lndClients.has(name) && args.some((arg) => path.test(arg)),
+  );
+  return request && lndClients.get(request.name)?.failures?.[request.exitCode];
+}
+
+/** Returns the error that a script ran into while lnd was serving: its client's, or else any other. */
+function findError({ script }: ProbeResults): string | undefined {
+  const run = script?.getRun("SERVER_ACTIVE");
+  const client = run?.programs.findLast(({ name }) => lndClients.has(name));
+  return client?.error ?? /\S.{0,999}/.exec(run?.stderr ?? "")?.[0];
+}
+
+/** Recognises a loop that gets lnd's state, and treats every state alike. */
+function explainEndlessWait(probe: ProbeResults): string | undefined {
+  const { script, commands, wait } = probe;
+  if (
+    script === undefined ||
+    (wait === undefined && !/^(?:#.*\n)*\s*(?:until|while) (?!true|:)/.test(script.text))
+  )
+    return undefined;
+  if (script.runs.some((run) => run.unknown.size > 0 || run.usesUnknownOutput)) return undefined;
+  const durations = new Set(lndStates.map((state) => script.getRun(state)?.durationMs));
+  const query = probe.stateCommand();
+  const isAnswered = script
+    .getRun("SERVER_ACTIVE")
+    ?.programs.some(({ name, exitCode }) => name === query?.name && exitCode === 0);
+  return isAnswered && durations.size === 1 && !commands.some((item) => queries(item, "info"))
+    ? "its condition is met in no state"
+    : undefined;
+}
+
+/** PROBE020: a probe that fails on every node takes a healthy cluster out of service. */
+export const neverPasses: CheckRule = {
+  id: "PROBE020",
+  family: "probe",
+  severity: "error",
+  title: "a check that fails even when lnd serves",
+  reason:
+    "A readiness probe that fails in SERVER_ACTIVE gives no node traffic, and a liveness probe puts the leader in a restart loop. Either its request fails, or it looks for text that lnd does not print. lncli does not read lnd.conf: if lnd has its own lnddir, tlscertpath or rpclisten, lncli needs --lnddir, --tlscertpath or --rpcserver. The finding quotes the error, if there was one.",
+  advice: adviseCheck,
+  example: {
+    wrong: "lncli state | grep -q SERVER_READY",
+    right: "lncli state | grep -q SERVER_ACTIVE",
+  },
+  explainsState: shouldPass,
+  check: {
+    *probe(subject, { earlier }) {
+      // This rule only says that a probe never passes, which adds nothing if another says why.
+      if (earlier.some(explainsRun)) return;
+      const { probe } = subject;
+      if (probe.role === "waiter") return yield* checkWaiter(subject);
+      // lncli prints one or two spaces after a colon, depending on its build.
+      const failsWith = (spaces: 1 | 2) =>
+        probe.verdict("SERVER_ACTIVE", spaces) === "no" &&
+        probe.verdict("RPC_ACTIVE", spaces) === "no";
+      if (!failsWith(1) || !failsWith(2)) return;
+      const command = probe.stateCommand();
+      const detail =
+        probe.getDetail("SERVER_ACTIVE") ?? explainRequestFailure(probe) ?? findError(probe);
+      const reason = detail === undefined ? "" : ` (${detail})`;
+      yield {
+        message:
+          probe.role === "liveness"
+            ? `it fails in SERVER_ACTIVE${reason}: the leader is restarted in a loop`
+            : `it fails in SERVER_ACTIVE${reason}: no node ever gets traffic`,
+        position: probe.positionOf(command, command?.pipeline),
+        ...(hasAdvisedCommand(subject) && {
+          advice: "It checks for the right state, so correct what makes its request fail.",
+        }),
+      };
+    },
+  },
+};
+
+function* checkWaiter(subject: ProbeSubject): Iterable<RuleMatch> {
+  const { probe } = subject;
+  const advice = adviseReady(subject);
+  if (probe.isWatcher) {
+    // Its other requests, such as one to unlock the wallet, may fail on a serving node by design.
+    const failure = explainRequestFailure(probe, /\/v1\/state\b/);
+    if (failure === undefined || probe.passingStates().length > 0) return;
+    const message = `its request fails, even when lnd serves: ${failure}`;
+    yield { message, advice, position: probe.positionOf(probe.stateCommand()) };
+    return;
+  }
+  // A script may wait for several states in sequence, so that no single state satisfies it.
+  const problem =
+    probe.passingStates().length === 0 && probe.wait?.hasGuesses !== true
+      ? (explainRequestFailure(probe) ?? explainEndlessWait(probe))
+      : undefined;
+  if (problem === undefined) return;
+  const message = `it ${probe.script?.isDaemon ? "waits forever" : "gives up"}, even when lnd serves: ${problem}`;
+  yield { message, advice, position: probe.positionOf(probe.stateCommand()) };
+}
+
+/** Returns whether a probe already runs the command that the advice would recommend. */
+function hasAdvisedCommand(subject: ProbeSubject): boolean {
+  const normalize = (command = "") => command.replace(/\btimeout \S+|\s/g, "");
+  return normalize(subject.probe.parsed.script?.text.text) === normalize(pickCommand(subject));
+}

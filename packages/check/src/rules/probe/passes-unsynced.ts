@@ -1,0 +1,34 @@
+import type { CheckRule } from "../rule.ts";
+
+/**
+ * PROBE019: under the `synced` contract, a node that is not synced to the chain must get no
+ * traffic.
+ */
+export const passesUnsynced: CheckRule = {
+  id: "PROBE019",
+  family: "probe",
+  severity: "error",
+  title: "a node that is not synced to the chain passes",
+  reason:
+    "lnd is in SERVER_ACTIVE before it has caught up with its chain: it then misses channels that were closed, and payments fail. Only GetInfo says whether it is synced. This rule applies to the contract synced.",
+  advice: ({ commands }) =>
+    `Ask for both: ${commands.getinfo} | grep -q '"synced_to_chain": *true'.`,
+  example: {
+    wrong: "lncli state | grep -q SERVER_ACTIVE",
+    right: `lncli getinfo | grep -q '"synced_to_chain": *true'`,
+  },
+  explainsState: ({ state }) => state === "syncing",
+  check: {
+    *probe({ probe, standbys }) {
+      if (standbys === "ready") return;
+      if (probe.settings.contract !== "synced" || !probe.gatesOnLeader) return;
+      if (probe.verdict("syncing") !== "yes") return;
+      // A probe that passes on a standby is reported by a more important rule.
+      if (probe.verdict("WAITING_TO_START") === "yes") return;
+      yield {
+        message: "it passes in SERVER_ACTIVE although the node is not synced to the chain",
+        position: probe.positionOf(probe.stateCommand(), probe.stateCommand()?.pipeline),
+      };
+    },
+  },
+};

@@ -1,0 +1,59 @@
+import { queries } from "../../facts/probes/called-command.ts";
+import { internalPrograms } from "../../harness/scripts/adapt-script.ts";
+import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
+import { adviseReady } from "../advice.ts";
+import type { CheckRule } from "../rule.ts";
+import { passesOnOpenPort } from "./wrong-states.ts";
+
+/** PROBE022: a single node has no standbys, but it answers long before it can be used. */
+export const passesWhileLocked: CheckRule = {
+  id: "PROBE022",
+  family: "probe",
+  severity: "warning",
+  title: "a single node that counts as ready while its wallet is locked",
+  reason:
+    "lnd opens its ports at once, and answers while it migrates its database or waits for its wallet password. Until it serves, it refuses almost every call. A check of the port, of the process, or of any reply passes during all of that time.",
+  advice: (probe) =>
+    `${adviseReady(probe)} If clients must reach a locked node to unlock it, pass \`--contract leader\`.`,
+  example: {
+    wrong: "curl -sk https://localhost:8080/v1/getinfo",
+    right: "lncli state | grep -q SERVER_ACTIVE",
+  },
+  explainsState: passesOnOpenPort,
+  check: {
+    *probe({ probe }) {
+      if (probe.wait?.isForFiles) {
+        if (probe.verdict("LOCKED") !== "yes") return;
+        const message =
+          "it only waits for lnd's files, which also exist while the wallet is locked";
+        yield { message, position: probe.position };
+        return;
+      }
+      // A script that starts lnd may give up waiting for it, but should not take an open port for a usable node.
+      const waitsForOwnNode =
+        probe.startsLnd && probe.role === "waiter" && !probe.continuesAfterRetries;
+      if (
+        !(waitsForOwnNode || (probe.isSingleNode && probe.gatesOnLeader)) ||
+        probe.settings.contract === "leader"
+      )
+        return;
+      if (probe.unlocksWallet) return;
+      // PROBE012 reports a probe that tells the states apart, and accepts too many.
+      if (probe.verdict("LOCKED") !== "yes" || probe.verdict("WAITING_TO_START") !== "yes") return;
+      const request = probe.commands.find((command) => queries(command, "info"));
+      const command =
+        probe.stateCommand() ??
+        request ??
+        probe.commands.find(
+          ({ name }) => lndClients.has(name) || name === internalPrograms.connect,
+        );
+      const verb = probe.role === "waiter" ? "continues" : "passes";
+      const message = probe.continuesAfterRetries
+        ? "it gives up after a few attempts, and then continues although lnd does not serve"
+        : request !== undefined && command === request
+          ? `it ${verb} on lnd's error reply, as when the wallet is locked`
+          : `it ${verb} while the wallet is locked, before lnd serves`;
+      yield { message, position: probe.positionOf(command) };
+    },
+  },
+};

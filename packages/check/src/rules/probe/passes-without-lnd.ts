@@ -1,0 +1,48 @@
+import { lndStates } from "@leaderlab/lnd-timing";
+import type { HeldState } from "../../model/check-report.ts";
+import { pickCommand } from "../advice.ts";
+import type { CheckRule } from "../rule.ts";
+import { shouldPass } from "./wrong-states.ts";
+
+/** The states in which lnd answers a query for its state. */
+const responsiveStates: readonly HeldState[] = [...lndStates, "migrating", "syncing"];
+
+/**
+ * PROBE021: a script continues although lnd has not answered. Either its test only excludes one
+ * state, or it waits in the background.
+ */
+export const passesWithoutLnd: CheckRule = {
+  id: "PROBE021",
+  family: "probe",
+  severity: "error",
+  title: "a check that passes when lnd does not answer",
+  reason:
+    "A check that only excludes a state also passes when there is no output at all, because lnd has ended or has not started yet. A loop that waits while the state is WAITING_TO_START continues as soon as lnd does not answer.",
+  advice: (probe) =>
+    `Check for the state that you want instead of excluding another one: ${pickCommand(probe)}.`,
+  example: {
+    wrong: "while lncli state | grep -q WAITING_TO_START; do sleep 1; done",
+    right: "until lncli state | grep -q SERVER_ACTIVE; do sleep 1; done",
+  },
+  explainsState: (row) => !shouldPass(row) && !responsiveStates.includes(row.state),
+  check: {
+    *probe({ probe }) {
+      if (probe.wait?.isDetached) {
+        yield {
+          message: "it runs in the background, so the script uses lnd without waiting for it",
+          advice: "Remove the &, or call wait before the first use of lnd.",
+          position: probe.position,
+        };
+        return;
+      }
+      if (!probe.gatesOnLeader || probe.verdict("nothing-listening") !== "yes") return;
+      // A probe that passes on a standby is reported by a more important rule.
+      if (probe.verdict("WAITING_TO_START") === "yes" || probe.stateCommand() === undefined) return;
+      const command = probe.stateCommand();
+      yield {
+        message: `it ${probe.role === "waiter" ? "continues" : "passes"} when lnd does not answer`,
+        position: probe.positionOf(command, command?.pipeline),
+      };
+    },
+  },
+};

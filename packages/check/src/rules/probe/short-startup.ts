@@ -1,0 +1,44 @@
+import type { CheckRule } from "../rule.ts";
+
+/**
+ * A startup budget of at least this many minutes is clearly deliberate, so it only gets a warning.
+ */
+const generousBudgetMinutes = 30;
+
+/** PROBE007: a standby can wait indefinitely, so it outlasts any startup budget. */
+export const shortStartup: CheckRule = {
+  id: "PROBE007",
+  family: "probe",
+  severity: "error",
+  title: "a startup budget that is shorter than a standby's wait",
+  reason:
+    "A startup probe may fail failureThreshold times, periodSeconds apart; then the container is killed. A standby may wait for its election forever, so a startup probe that waits for SERVER_ACTIVE kills it when the budget ends, however long it is.",
+  advice: ({ commands }) =>
+    `Let the startup probe check only whether lnd responds (${commands.responds}), and check the state in the readiness probe.`,
+  example: {
+    wrong:
+      "startupProbe: lncli state | grep -q SERVER_ACTIVE, periodSeconds: 10, failureThreshold: 30",
+    right: "startupProbe: lncli state >/dev/null, periodSeconds: 10, failureThreshold: 30",
+  },
+  explainsTiming: true,
+  check: {
+    *probe({ probe, standbys }) {
+      if (standbys === "none") return;
+      if (probe.role !== "startup" || probe.verdict("WAITING_TO_START") !== "no") return;
+      if (probe.parsed.probe.action.kind !== "exec" && probe.verdict("SERVER_ACTIVE") === "no")
+        return;
+      const { failureThreshold, periodMs, initialDelayMs } = probe.parsed.probe.timings;
+      const minutes = (initialDelayMs + failureThreshold * periodMs) / 60_000;
+      if (minutes > 525_600) return;
+      yield {
+        message: `it fails on a standby, which is therefore killed after ${formatMinutes(minutes)}, although it is healthy`,
+        severity: minutes >= generousBudgetMinutes ? "warning" : "error",
+        position: probe.parsed.fields.get("failureThreshold") ?? probe.position,
+      };
+    },
+  },
+};
+
+function formatMinutes(minutes: number): string {
+  return minutes < 2 ? `${Math.round(minutes * 60)} s` : `${Math.round(minutes)} minutes`;
+}

@@ -1,0 +1,41 @@
+import { listPatterns } from "../../facts/pools/pool-facts.ts";
+import { listEarlyStates, startingStates } from "../../facts/probes/early-states.ts";
+import type { CheckRule } from "../rule.ts";
+import { shouldPass } from "./wrong-states.ts";
+
+/** PROBE012: accepts states in which a leader does not serve yet. */
+export const tooEarly: CheckRule = {
+  id: "PROBE012",
+  family: "probe",
+  severity: "warning",
+  title: "RPC_ACTIVE is treated like SERVER_ACTIVE",
+  reason:
+    "A leader goes from NON_EXISTING or LOCKED through UNLOCKED and RPC_ACTIVE to SERVER_ACTIVE. Only then do calls about channels and payments work; a leader whose wallet is never unlocked stays LOCKED forever. If the probe should pass in any state of a leader, check it with --contract leader.",
+  advice: "Accept only SERVER_ACTIVE.",
+  example: {
+    wrong: "until lncli state | grep -qE 'RPC_ACTIVE|SERVER_ACTIVE'; do sleep 1; done",
+    right: "until lncli state | grep -q SERVER_ACTIVE; do sleep 1; done",
+  },
+  explainsState: (row) => !shouldPass(row) && startingStates.includes(row.state),
+  check: {
+    *probe({ probe, standbys }) {
+      const states = listEarlyStates(probe);
+      if (standbys === "ready" || states.length === 0) return;
+      yield {
+        message: `${probe.role === "waiter" ? "it continues" : "it passes"} in ${states.join(", ")}, before lnd serves`,
+        position: probe.positionOf(probe.stateCommand(), probe.stateCommand()?.pipeline),
+      };
+    },
+    *pool({ pool, passingStates = [] }, { facts }) {
+      if (facts.settings.contract === "leader" || passingStates.includes("WAITING_TO_START"))
+        return;
+      const states = passingStates.filter((state) => state !== "SERVER_ACTIVE");
+      if (states.length === 0) return;
+      const matcher = listPatterns(pool).join(", ") || "the status";
+      yield {
+        message: `${matcher} also matches in ${states.join(", ")}, before lnd serves`,
+        position: pool.check.position,
+      };
+    },
+  },
+};

@@ -1,0 +1,41 @@
+import type { AdvisedCommands } from "../../facts/probes/advised-commands.ts";
+import { adviseCommands } from "../../facts/probes/advised-commands.ts";
+import type { CheckRule } from "../rule.ts";
+
+const advise = ({ ready }: AdvisedCommands) =>
+  `Add a readiness probe or healthcheck that may take 5 s: ${ready}.`;
+
+/** PROBE024: a single node's container counts as ready long before lnd serves. */
+export const unprobedNode: CheckRule = {
+  id: "PROBE024",
+  family: "probe",
+  severity: "note",
+  title: "a node without a probe",
+  reason:
+    "Without a readiness probe or healthcheck, a container counts as ready as soon as it runs. Clients then reach lnd while its wallet is still locked.",
+  advice: ({ commands }) => advise(commands),
+  example: {
+    wrong: "lnd: {image: lightninglabs/lnd}",
+    right:
+      'lnd:\n  image: lightninglabs/lnd\n  healthcheck: {test: ["CMD-SHELL", "lncli state | grep -q SERVER_ACTIVE"]}',
+  },
+  isReportedOnce: true,
+  check: {
+    *deployment({ deployment: { nodes = [], containers }, settings }) {
+      for (const node of nodes) {
+        const isContainer = node.isFile !== true && node.subject !== "ExecStart";
+        const probes = containers.flatMap((item) =>
+          item.name === node.subject ? item.probes : [],
+        );
+        const hasProbe = probes.some(({ probe }) => probe.role !== "waiter");
+        if (!isContainer || hasProbe || node.effective?.election !== "no") continue;
+        yield {
+          about: { name: node.subject },
+          position: node.launch?.position,
+          message: "lnd has no probe, so it counts as ready while its wallet is still locked",
+          advice: advise(adviseCommands(settings.contract, node)),
+        };
+      }
+    },
+  },
+};

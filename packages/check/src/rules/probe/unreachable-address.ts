@@ -1,0 +1,92 @@
+import { lndPorts } from "../../harness/scripts/lnd-addresses.ts";
+import {
+  describeListener,
+  findListener,
+  type ListeningPorts,
+  type MissedPort,
+  missesLnd,
+} from "../../model/deployment/listening-ports.ts";
+import { explainUnreachable } from "../../model/deployment/read-probe.ts";
+import { pickCommand } from "../advice.ts";
+import type { CheckRule } from "../rule.ts";
+import { shouldPass } from "./wrong-states.ts";
+
+/** Names the ports that a probe was probably meant for. */
+function explainMissedPort(
+  { port, listener }: MissedPort,
+  ports: ListeningPorts,
+  lncliCheck: string | undefined,
+) {
+  const meant =
+    listener ?? (port === lndPorts.rest ? "REST" : port === lndPorts.peers ? "peers" : "gRPC");
+  const [right] = ports[meant] ?? [];
+  const remedy =
+    lncliCheck !== undefined && listener === "gRPC"
+      ? `Pass --rpcserver=localhost:${right} to lncli: ${lncliCheck}.`
+      : `Use port ${right}.`;
+  return {
+    message: `it connects to port ${port}, but ${describeListener(meant, ports[meant] ?? [])}: it always fails`,
+    advice: right === undefined ? `Let lnd listen on port ${port}.` : remedy,
+  };
+}
+
+const listenOptions = { gRPC: "rpclisten", REST: "restlisten", peers: "listen" } as const;
+
+/** Explains a connection to the right port on localhost, which lnd has bound to another address. */
+function explainMissedAddress({ port }: MissedPort, ports: ListeningPorts) {
+  const option = listenOptions[findListener(ports, port) ?? "gRPC"];
+  return {
+    message: `it connects to localhost:${port}, but ${option} binds that port to another address only: it always fails`,
+    // Dialling the other address would also need a certificate that is valid for it.
+    advice: `Add ${option}=localhost:${port} next to the existing ${option}.`,
+  };
+}
+
+/** PROBE018: a probe connects to a port or an interface on which lnd does not listen. */
+export const unreachableAddress: CheckRule = {
+  id: "PROBE018",
+  family: "probe",
+  severity: "error",
+  title: "a probe of an address on which lnd does not listen",
+  reason:
+    "httpGet, tcpSocket and grpc probes come from the kubelet, which connects to the pod's IP address. lnd listens on localhost by default, for gRPC and for REST, so such a probe always fails. So does any probe of a port other than those in rpclisten, restlisten and listen, such as lncli without --rpcserver after the gRPC port has moved, and a command that asks localhost while lnd listens only on the pod's address.",
+  advice: (probe) => `Use an exec probe, which runs inside the container: ${pickCommand(probe)}.`,
+  example: {
+    wrong: "args: [--rpclisten=localhost:10009]; readinessProbe: {tcpSocket: {port: 10009}}",
+    right: 'readinessProbe: {exec: {command: [sh, -c, "lncli state | grep -q SERVER_ACTIVE"]}}',
+  },
+  explainsState: shouldPass,
+  check: {
+    *probe(subject) {
+      const { probe } = subject;
+      const { action } = probe.parsed.probe;
+      const cause = explainUnreachable(probe.parsed);
+      if (cause === "machine") {
+        const message =
+          "it connects to 127.0.0.1, which is the host and not the pod: it always fails";
+        yield { message, position: probe.position };
+        return;
+      }
+      const { missedPort, parsed, commands } = probe;
+      if (missedPort && parsed.listening && probe.verdict("SERVER_ACTIVE") === "no") {
+        const usesLncli = commands.some(({ name }) => name === "lncli");
+        yield {
+          ...(missesLnd(parsed.listening, missedPort)
+            ? explainMissedPort(
+                missedPort,
+                parsed.listening,
+                usesLncli ? pickCommand(subject) : undefined,
+              )
+            : explainMissedAddress(missedPort, parsed.listening)),
+          position: probe.position,
+        };
+        return;
+      }
+      if (cause === undefined || action.kind === "exec") return;
+      yield {
+        message: `it connects to port ${action.port} of the pod's address, but lnd listens on localhost there: it always fails`,
+        position: probe.position,
+      };
+    },
+  },
+};

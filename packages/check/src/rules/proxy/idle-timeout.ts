@@ -1,0 +1,33 @@
+import { formatRoundedSeconds } from "@leaderlab/clock";
+import { isTooShort } from "../../model/deployment/proxied-pool.ts";
+import type { CheckRule } from "../rule.ts";
+
+/** PROXY004: lnd's streams can be silent for days. */
+export const idleTimeout: CheckRule = {
+  id: "PROXY004",
+  family: "proxy",
+  severity: "error",
+  title: "an idle timeout cuts SubscribeState",
+  reason:
+    "SubscribeState only sends a message when the state changes, and a leader can keep its state for days; SubscribeInvoices can be just as quiet. A proxy with an idle timeout cuts both. lnd's pings (once a minute) prevent that only if the proxy forwards TCP.",
+  advice: "Allow streams to be idle for at least an hour, or better a day.",
+  example: {
+    wrong: "timeout server 50s",
+    right: "timeout tunnel 24h",
+  },
+  explainsRequirements: /idle streams/,
+  check: {
+    *pool({ pool }) {
+      for (const { name, ms, position, passesPings } of pool.idleLimits.filter(isTooShort)) {
+        if (position === undefined) continue;
+        const reason = passesPings
+          ? ", and lnd pings only once a minute"
+          : ": a leader keeps its state for days";
+        yield {
+          message: `${name} cuts SubscribeState after ${formatRoundedSeconds(ms, 1)} without a message${reason}`,
+          position,
+        };
+      }
+    },
+  },
+};

@@ -1,0 +1,18 @@
+import {
+  envoyWithout,
+  fixed,
+  soundEnvoy,
+  withoutLeaderDetection,
+} from "../../testing/advice/proxy-cases.ts";
+import { testAdvice } from "../../testing/advice/test-advice.ts";
+
+const stateInHex = "227374617465223a225345525645525f41435449564522";
+
+testAdvice("PROXY001", [
+  ...fixed("haproxy-expect-status.cfg", "Caddyfile"),
+  ...withoutLeaderDetection,
+  {
+    ...envoyWithout(/, receive: .*\]/),
+    follow: { says: [stateInHex, "healthy_panic_threshold"], edit: soundEnvoy },
+  },
+]);

@@ -1,0 +1,14 @@
+import {
+  brokenHaproxy,
+  envoyWithout,
+  generated,
+  withoutLeaderDetection,
+} from "../../testing/advice/proxy-cases.ts";
+import { testAdvice } from "../../testing/advice/test-advice.ts";
+
+testAdvice("PROXY003", [
+  brokenHaproxy("fall 2 on-marked-down shutdown-sessions", "fall 2"),
+  { ...envoyWithout(/ +close_connections.*\n/), follow: "fix" },
+  generated("Caddyfile", "caddy"),
+  ...withoutLeaderDetection,
+]);

@@ -1,0 +1,4 @@
+import { leavesLeader, toStatefulSet } from "../../testing/advice/cluster-cases.ts";
+import { testAdvice } from "../../testing/advice/test-advice.ts";
+
+testAdvice("ROLLOUT003", [{ ...leavesLeader, follow: toStatefulSet }]);

@@ -1,0 +1,20 @@
+import type { CheckRule } from "../rule.ts";
+import { checkLink } from "./check-link.ts";
+
+/** ROUTE005: a node needs its password only when it wins the election. */
+export const lockedLeader: CheckRule = {
+  id: "ROUTE005",
+  family: "route",
+  severity: "error",
+  title: "nothing unlocks a new leader",
+  reason:
+    "A node opens its wallet only after it has won the election, which can be days after it started. It then stays LOCKED, and keeps the leadership, until it gets the password. An unlocker must therefore still be running at a later failover. lnd exits at startup if its password file does not exist.",
+  advice: "Set wallet-unlock-password-file on every node, and mount the password at that path.",
+  example: {
+    wrong: "postStart: {exec: {command: [sh, -c, 'lncli unlock --stdin < /wallet/password']}}",
+    right: "--wallet-unlock-password-file=/wallet/password",
+  },
+  check: {
+    link: checkLink("unlock"),
+  },
+};

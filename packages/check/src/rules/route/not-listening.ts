@@ -1,0 +1,20 @@
+import { shouldPass } from "../probe/wrong-states.ts";
+import type { CheckRule } from "../rule.ts";
+import { checkLink } from "./check-link.ts";
+
+/** ROUTE002: lnd listens on localhost by default. */
+export const notListening: CheckRule = {
+  id: "ROUTE002",
+  family: "route",
+  severity: "error",
+  title: "lnd does not listen where traffic arrives",
+  reason:
+    "By default, lnd listens for gRPC and REST on localhost only. Traffic and health checks from another container or machine are refused.",
+  advice: "Set rpclisten and restlisten to the address and port at which traffic arrives.",
+  example: { wrong: "rpclisten=localhost:10009", right: "rpclisten=0.0.0.0:10009" },
+  // A probe from outside the pod misses the node in the same way.
+  explainsState: shouldPass,
+  check: {
+    link: checkLink("listen"),
+  },
+};

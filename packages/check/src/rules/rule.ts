@@ -1,0 +1,88 @@
+import type { Facts } from "../facts/establish-facts.ts";
+import type { StateVerdict, TruthTable } from "../model/check-report.ts";
+import type { ScenarioName } from "../model/cluster/evaluated-cluster.ts";
+import type { ConfEntry } from "../model/deployment/lnd-settings.ts";
+import type { Edit, Position } from "../model/finding.ts";
+import type { Rule, Severity } from "../model/rule.ts";
+import type { RuleId } from "../model/rule-id.ts";
+import type { AdviceContext } from "./advice.ts";
+import { defaultContext } from "./advice.ts";
+import type { Subject, Subjects } from "./subjects.ts";
+
+/** What a rule's check yields. The severity and the advice default to the rule's own. */
+export interface RuleMatch {
+  readonly message: string;
+  readonly position: Position | undefined;
+  /** The part of the subject that has to change, such as one Service of a cluster. Default: the subject. */
+  readonly about?: { readonly name: string };
+  readonly severity?: Severity | undefined;
+  readonly advice?: string | undefined;
+  /** An edit is undefined if it cannot be expressed in the file's syntax. */
+  readonly edits?: readonly (Edit | undefined)[] | undefined;
+  /** Whether its texts may quote a Secret, so that the report has the rule's own instead. */
+  readonly isSecret?: boolean | undefined;
+  /** The Kubernetes scenarios in which it was observed. */
+  readonly scenarios?: readonly ScenarioName[];
+}
+
+/** A match with its rule and its subject. */
+export interface Violation extends RuleMatch {
+  readonly rule: CheckRule;
+  readonly subject: Subject;
+  /** The name of `about`, or else of the subject. */
+  readonly name: string;
+  readonly severity: Severity;
+  readonly advice: string;
+}
+
+/** What a check can read besides its subject. */
+export interface RuleContext {
+  readonly facts: Facts;
+  /** What the rules before this one in `allRules` found in the same subject. */
+  readonly earlier: readonly Violation[];
+}
+
+/** A rule's check for each kind of subject that it applies to. */
+export type Checks = {
+  readonly [Kind in keyof Subjects]?: (
+    subject: Subject<Kind>,
+    context: RuleContext,
+  ) => Iterable<RuleMatch>;
+};
+
+/** A rule with its texts and its check. To add one, create a file and list it in `allRules`. */
+export interface CheckRule extends Omit<Rule, "advice"> {
+  readonly id: RuleId;
+  /** What to write instead. A function gets the commands that suit the probe's node. */
+  readonly advice: string | ((probe: AdviceContext) => string);
+  readonly check: Checks;
+  /** Whether only its first match in a file is reported. */
+  readonly isReportedOnce?: boolean;
+  /** Whether the simulations run as if the mistake were not there, so that it explains none of their results. */
+  readonly isUnsimulated?: boolean;
+  /** Why a cluster with this error survives nothing, if its scenarios do not show that. */
+  readonly consequence?: string;
+  /** Whether it is about a probe's timing, which can fail a scenario although every state is right. */
+  readonly explainsTiming?: boolean;
+  /** The requirements of a proxy's run that it can make fail. Silencing it excuses them. Default: all, for a proxy rule. */
+  readonly explainsRequirements?: RegExp;
+  /** Returns whether it accounts for a probe's wrong result in a state. Silencing it excuses that state. */
+  explainsState?(row: StateVerdict, table: TruthTable, severity: Severity): boolean;
+}
+
+export const isError = ({ severity }: Violation) => severity === "error";
+
+/** Returns whether a violation is an error that shows in the simulated results. */
+export const explainsRun = (violation: Violation) =>
+  isError(violation) && violation.rule.isUnsimulated !== true;
+
+/** Returns a rule's advice for a probe. Without one, it is the advice in the documentation. */
+export function getAdvice({ advice }: CheckRule, probe = defaultContext): string {
+  return typeof advice === "string" ? advice : advice(probe);
+}
+
+/** Points a match at an option of lnd, which may come from a Secret. */
+export const atOption = ({ position, isSecret }: Pick<ConfEntry, "position" | "isSecret">) => ({
+  position,
+  isSecret,
+});

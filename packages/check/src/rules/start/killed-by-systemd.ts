@@ -1,0 +1,66 @@
+import type { ExitReason } from "../../harness/services/supervised-node.ts";
+import type { ServiceUnit } from "../../model/deployment/service-unit.ts";
+import { formatDuration } from "../../model/format.ts";
+import type { CheckRule } from "../rule.ts";
+
+/** START004: a standby can wait for longer than any start timeout. */
+export const killedBySystemd: CheckRule = {
+  id: "START004",
+  family: "start",
+  severity: "error",
+  title: "systemd kills healthy nodes",
+  reason:
+    "With Type=notify a service counts as started once it reports readiness, which lnd does only after winning the election. A standby never reports it, so systemd kills it after TimeoutStartSec. The same happens to an ExecStartPost that waits for a leader. With Type=forking systemd waits for lnd to fork, which it never does; and lnd never sends the pings that WatchdogSec expects.",
+  advice: "Use Type=simple, or TimeoutStartSec=infinity with Type=notify.",
+  example: {
+    wrong: "Type=notify\nTimeoutStartSec=1200",
+    right: "Type=notify\nTimeoutStartSec=infinity",
+  },
+  check: {
+    *unit({ unit, run: { terminations } }) {
+      const [termination] = terminations;
+      const affectsAll = terminations.some(
+        ({ isStandby, reason }) => !isStandby || reason === "watchdog",
+      );
+      if (termination === undefined || (!affectsAll && unit.election === "no")) return;
+      const isCertain = affectsAll || unit.election === "yes";
+      const condition = isCertain ? "" : "if lnd.conf turns on the election, ";
+      const delay = formatDuration(Math.round(termination.afterMs / 1000) * 1000);
+      const setting = findResponsibleSetting(termination.reason, unit);
+      yield {
+        message: `${condition}systemd kills ${affectsAll ? "every node" : "each standby"} ${delay} after its start: ${reasons[termination.reason](unit)}`,
+        severity: isCertain ? "error" : "warning",
+        position: unit.positions.get(setting) ?? unit.positions.get("ExecStart"),
+        advice: adviceBySetting[setting],
+      };
+    },
+  },
+};
+
+/** The advice where the rule's own, which is about Type, would not help. */
+const adviceBySetting: { readonly [setting: string]: string } = {
+  WatchdogSec: "Remove WatchdogSec.",
+  ExecStartPost: "Remove the ExecStartPost that needs a leader, and let clients wait for one.",
+};
+
+/** Returns the name of the setting that makes systemd kill the node. */
+function findResponsibleSetting(
+  reason: ExitReason,
+  { supervision: { startsWhen } }: ServiceUnit,
+): string {
+  if (reason === "watchdog") return "WatchdogSec";
+  return reason === "start timeout" && startsWhen !== "running" ? "Type" : "ExecStartPost";
+}
+
+const reasons: { readonly [Reason in ExitReason]: (unit: ServiceUnit) => string } = {
+  "start timeout": ({ supervision: { startsWhen } }) =>
+    startsWhen === "exited"
+      ? "it waits for lnd to fork, which lnd does not do"
+      : startsWhen === "notified"
+        ? "lnd reports that it is ready only after its election"
+        : "ExecStartPost waits for a leader",
+  "failed command": () => "ExecStartPost fails there",
+  watchdog: () => "lnd does not report to the watchdog",
+  clean: () => "it has ended",
+  "exit code": () => "it has failed",
+};

@@ -1,0 +1,30 @@
+import type { CheckRule } from "../rule.ts";
+
+/** START005: lnd exits with 0 when it loses leadership. */
+export const notRestarted: CheckRule = {
+  id: "START005",
+  family: "start",
+  severity: "warning",
+  title: "a node that loses leadership is not restarted",
+  reason:
+    "A leader that cannot confirm that it still leads stops, with exit code 0. Neither Restart=on-failure nor Docker's on-failure starts it again. An etcd outage can therefore take down every node.",
+  advice: "Use Restart=always for systemd, and restart: unless-stopped for compose.",
+  example: { wrong: "Restart=on-failure", right: "Restart=always" },
+  check: {
+    *compose({ abandoned }) {
+      if (abandoned === undefined) return;
+      yield {
+        about: { name: `service ${abandoned.name}` },
+        position: abandoned.position,
+        message: `Docker does not restart it after it loses leadership (restart: ${abandoned.restart})`,
+      };
+    },
+    *unit({ unit: { election, supervision, positions }, run }) {
+      if (election !== "yes" || run.abandonedNodes === 0) return;
+      yield {
+        message: `systemd does not restart a node that has lost leadership (Restart=${supervision.restart})`,
+        position: positions.get("Restart") ?? positions.get("ExecStart"),
+      };
+    },
+  },
+};

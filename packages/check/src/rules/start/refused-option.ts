@@ -1,0 +1,97 @@
+import {
+  explainMissingFlag,
+  getReleaseFlags,
+  type LndRelease,
+  lndFlagRows,
+  parseLndRelease,
+} from "@leaderlab/lnd-sim";
+import { nearest } from "@leaderlab/options";
+import type { EffectiveConfig, Refusal } from "../../model/deployment/lnd-settings.ts";
+import { isSamePosition } from "../../model/finding.ts";
+import type { CheckRule, RuleMatch } from "../rule.ts";
+import { atOption } from "../rule.ts";
+
+const knownOptions = new Set(
+  lndFlagRows.map(({ name }) => name).filter((name) => !name.startsWith("sim.")),
+);
+
+/** Options that exist only in lnd's development builds. */
+const testOptions = /^(?:dev|hodl)\.|^protocol\.(?:anchors|script-enforced-lease)$/;
+
+/** START006: lnd's own configuration loader has rejected the node's options. */
+export const refusedOption: CheckRule = {
+  id: "START006",
+  family: "start",
+  severity: "error",
+  title: "an option that lnd refuses",
+  reason:
+    "lnd refuses to start when its command line or lnd.conf has an option or a section that its version does not know, an option in the wrong section, or a value that it cannot use.",
+  advice: "Compare the option with `lnd --help` and sample-lnd.conf of your version.",
+  example: { wrong: "db.etcd.certfile=/etcd.pem", right: "db.etcd.cert_file=/etcd.pem" },
+  check: {
+    *node({ node: { entries, effective }, election }) {
+      if (effective === undefined) return;
+      const timings = entries.filter(({ name }) =>
+        /leader-session-ttl|^healthcheck\.leader/.test(name),
+      );
+      for (const refusal of effective.refusals) {
+        const isBadTiming =
+          refusal.unknownOption === undefined &&
+          timings.some(({ position }) => isSamePosition(position, refusal.position));
+        // TIME001 says more about the timings of an election.
+        if (isBadTiming && election !== undefined) continue;
+        yield { ...explainRefusal(refusal, effective), ...atOption(refusal) };
+      }
+    },
+  },
+};
+
+/** An option that resembles no known one is only a warning if the version is unknown, since another version may have it. */
+function explainRefusal(
+  { message, unknownOption, unknownSection, mayBeSetElsewhere }: Refusal,
+  { version, release }: EffectiveConfig,
+): Omit<RuleMatch, "position"> {
+  const lnd =
+    version === undefined
+      ? "lnd"
+      : `lnd 0.${version.minor}${version.patch === undefined ? "" : `.${version.patch}`}`;
+  const isCertain = version !== undefined && version.minor === release?.minor;
+  if (unknownOption === undefined) {
+    const wasRemoved = /^(?:litecoin|ltcd)/i.test(unknownSection ?? "") && !isCertain;
+    return {
+      message: `${lnd} refuses to start: ${message}`,
+      ...((wasRemoved || mayBeSetElsewhere === true) && { severity: "warning" }),
+    };
+  }
+  const { name, namePosition } = unknownOption;
+  if (testOptions.test(name))
+    return { message: `only builds for lnd's own tests have ${name}`, severity: "warning" };
+  const simulated = release ?? (parseLndRelease("master") as LndRelease);
+  if (getReleaseFlags(simulated).rows.some((row) => row.name === name)) {
+    return {
+      message: `${name} is in the wrong section, so lnd refuses to start: move it to [Application Options]`,
+    };
+  }
+  const history = explainMissingFlag(name, simulated);
+  if (history !== undefined && isCertain)
+    return { message: `${lnd} refuses to start: ${name} ${history}` };
+  if (history !== undefined)
+    return { message: `${name} ${history}: check which version reads this`, severity: "warning" };
+  const suggestion =
+    [...knownOptions].find((full) => full.endsWith(`.${name}`)) ?? nearest(name, knownOptions);
+  if (suggestion === undefined) {
+    return {
+      message: `${version === undefined ? "lnd 0.21" : lnd} has no ${name}`,
+      ...(!isCertain && { severity: "warning" }),
+    };
+  }
+  const isWrittenThere = namePosition.endColumn - namePosition.column === name.length;
+  const isFlag =
+    message.startsWith("unknown flag") &&
+    namePosition.endColumn - namePosition.column === name.length + 2;
+  const edits =
+    isWrittenThere || isFlag
+      ? [{ position: namePosition, text: `${isFlag ? "--" : ""}${suggestion}` }]
+      : [];
+  return { message: `lnd has no ${name} (did you mean ${suggestion}?)`, edits };
+}

@@ -1,0 +1,89 @@
+import type { Facts } from "../facts/establish-facts.ts";
+import type { NodeFacts } from "../facts/nodes/node-facts.ts";
+import type { AdvisedCommands } from "../facts/probes/advised-commands.ts";
+import { adviseCommands, findQueriedNode } from "../facts/probes/advised-commands.ts";
+import type { ProbeFacts } from "../facts/probes/probe-facts.ts";
+import type { ProbeResults } from "../facts/probes/probe-results.ts";
+import type { ComposeFacts } from "../facts/starts/compose-facts.ts";
+import type { UnitFacts } from "../facts/starts/unit-facts.ts";
+import type { EvaluatedCluster } from "../model/cluster/evaluated-cluster.ts";
+import type { Probe } from "../model/deployment/probe.ts";
+import type { PoolFacts } from "../model/route/pool-facts.ts";
+import type { ResolvedLink } from "../model/route/resolved-route.ts";
+
+/** A probe, or one of a script's waits. */
+export interface ProbeSubject extends ProbeFacts {
+  readonly probe: ProbeResults;
+  readonly commands: AdvisedCommands;
+  /** Whether it should pass only on the leader, rather than wherever lnd responds. */
+  readonly picksLeader: boolean;
+}
+
+/** The kinds of things that a rule can check, and the facts about each. */
+export interface Subjects {
+  readonly link: { readonly link: ResolvedLink };
+  readonly probe: ProbeSubject;
+  /** A postStart hook. */
+  readonly hook: ProbeSubject;
+  readonly node: NodeFacts;
+  /** The whole file, for a rule that compares its parts or reports only one of them. */
+  readonly deployment: Facts;
+  readonly compose: ComposeFacts;
+  readonly unit: UnitFacts;
+  readonly cluster: EvaluatedCluster;
+  readonly pool: PoolFacts;
+  /** The durations of a probe in a real shell. */
+  readonly timing: { readonly timed: Probe; readonly durationsMs: readonly number[] };
+}
+
+/** One thing to check. `name` is how reports refer to it. */
+export type Subject<Kind extends keyof Subjects = keyof Subjects> = {
+  [K in Kind]: Subjects[K] & { readonly kind: K; readonly name: string };
+}[Kind];
+
+/** Subjects that can share a mistake, which is then reported once: the waits of a script, or the pools on a link. */
+export type SubjectGroup = readonly Subject[];
+
+/** Lists everything to check in a file, in the order of the report. */
+export function listSubjects(facts: Facts): readonly SubjectGroup[] {
+  const { routes, probes, nodes, compose, unit, clusters, pools } = facts;
+  const singles: readonly (Subject | undefined)[] = [
+    ...nodes.map((item): Subject => ({ ...item, kind: "node", name: item.node.subject })),
+    { ...facts, kind: "deployment", name: "the deployment" },
+    compose && { ...compose, kind: "compose", name: "the services of this file" },
+    unit && { ...unit, kind: "unit", name: "ExecStart" },
+    ...clusters.map((item): Subject => ({ ...item, kind: "cluster", name: "the cluster" })),
+    ...pools.map(toPoolSubject),
+  ];
+  return [
+    ...routes.flatMap(({ links }) => links.map(listLinkSubjects)),
+    ...probes.map((probe) => listProbeSubjects(probe, facts)),
+    ...singles.flatMap((subject) => (subject === undefined ? [] : [[subject]])),
+  ];
+}
+
+/** Lists a link of a route, followed by the pools on it. */
+export function listLinkSubjects(link: ResolvedLink): SubjectGroup {
+  return [{ link, kind: "link", name: link.text }, ...(link.pools ?? []).map(toPoolSubject)];
+}
+
+const toPoolSubject = (facts: PoolFacts): Subject => ({
+  ...facts,
+  kind: "pool",
+  name: facts.pool.subject,
+});
+
+function listProbeSubjects(facts: ProbeFacts, { deployment, settings }: Facts): SubjectGroup {
+  const { declared, container, parts, standbys } = facts;
+  const node = findQueriedNode(container.name, deployment);
+  return parts
+    .filter(({ isAboutLnd, isUnreachedWait }) => isAboutLnd && !isUnreachedWait)
+    .map((probe) => ({
+      ...facts,
+      probe,
+      kind: declared.isHook === true ? "hook" : "probe",
+      name: declared.probe.name,
+      commands: adviseCommands(settings.contract, node, probe),
+      picksLeader: probe.gatesOnLeader && standbys !== "ready",
+    }));
+}

@@ -1,0 +1,122 @@
+import {
+  electionOptions,
+  explainBadCheck,
+  explainLateNotice,
+  listCosts,
+  noticesInTime,
+  suggestSettings,
+  type TimingSettings,
+  worstCaseOf,
+} from "@leaderlab/lnd-timing";
+import type { ElectionFacts } from "../../facts/nodes/node-facts.ts";
+import type { ConfEntry, LndSettings } from "../../model/deployment/lnd-settings.ts";
+import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
+import type { CheckRule, RuleMatch } from "../rule.ts";
+import { atOption } from "../rule.ts";
+
+/** TIME001: a leader has to notice that it has lost etcd before its lease expires. */
+export const lateLeaderCheck: CheckRule = {
+  id: "TIME001",
+  family: "time",
+  severity: "error",
+  title: "the session TTL can expire before the leader health check fails",
+  reason:
+    "A leader regularly checks whether it still leads, and stops when all attempts have failed. If its lease expires before that, the next node becomes leader while the old one is still serving (split brain), and has not even begun to shut down. Settings that pass this rule shorten split brain; TIME004 reports what remains.",
+  advice:
+    "Set cluster.leader-session-ttl above healthcheck.leader.interval + timeout × attempts + backoff × (attempts − 1); a longer TTL slows down failover after a crash, and more frequent checks cause needless failovers after short outages. `leaderlab timing` suggests compatible values.",
+  example: {
+    wrong: "cluster.leader-session-ttl=30",
+    right: "cluster.leader-session-ttl=90",
+  },
+  check: {
+    *node({ node, election }) {
+      if (election === undefined) return;
+      const { hasLeaderCheck, enabled, invalidOption, timings } = election;
+      if (!hasLeaderCheck) {
+        yield {
+          message:
+            "lnd before 0.18.3 never checks whether it still leads: a leader that loses etcd keeps running next to its successor",
+          position: enabled.position,
+          advice: "Upgrade the image to lnd 0.18.3 or later.",
+        };
+      } else if (invalidOption !== undefined) {
+        const { name, value } = invalidOption;
+        // A value with a variable is only known when the node starts.
+        if (/\$|\{\{/.test(value)) return;
+        yield {
+          message: `lnd refuses to start: it cannot read ${name}=${value}`,
+          ...atOption(invalidOption),
+        };
+      } else if (timings !== undefined) yield* checkTimings(node, election, timings);
+    },
+  },
+};
+
+function* checkTimings(
+  node: LndSettings,
+  { options, enabled }: ElectionFacts,
+  timings: TimingSettings,
+): Iterable<RuleMatch> {
+  const checks = options.filter(({ name }) => name.startsWith("healthcheck."));
+  const suspect =
+    timings.leaderCheck.attempts <= 0
+      ? "healthcheck.leader.attempts"
+      : "cluster.leader-session-ttl";
+  const anchor = findLastEntry(options, suspect) ?? checks.at(-1) ?? enabled;
+  const badCheck = explainBadCheck(timings);
+  if (badCheck !== undefined) {
+    const culprit = checks.find(({ name }) => badCheck.startsWith(name)) ?? anchor;
+    yield { message: badCheck, ...atOption(culprit) };
+  } else if (!noticesInTime(timings)) {
+    yield {
+      message: explainLateNotice(timings),
+      ...atOption(anchor),
+      ...suggestFix(timings, node, anchor),
+    };
+  }
+}
+
+/**
+ * Returns edits that apply what `leaderlab timing` suggests, and advice that names their costs. If
+ * the TTL cannot be edited, only the health check is changed.
+ */
+function suggestFix(
+  election: TimingSettings,
+  { entries, isFile }: LndSettings,
+  anchor: ConfEntry,
+): Pick<RuleMatch, "edits" | "advice"> {
+  const isPostgres = findLastEntry(entries, "db.backend")?.value === "postgres";
+  const current: TimingSettings = { ...election, database: isPostgres ? "postgres" : "etcd" };
+  const before = Object.values(electionOptions(current));
+  for (const target of [{}, { maxOutageMs: worstCaseOf(current).outageMs }]) {
+    const { settings } = suggestSettings(current, target);
+    const after = Object.entries(electionOptions(settings));
+    const changed = after.filter(([, value], index) => value !== before[index]);
+    const edits = changed.flatMap(([name, text]) => {
+      const entry = findLastEntry(entries, name);
+      if (entry !== undefined) {
+        // A value that comes from a variable is not written at its position.
+        const { column, endColumn } = entry.valuePosition;
+        return endColumn - column - entry.value.length <= 2
+          ? [{ position: entry.valuePosition, text }]
+          : [];
+      }
+      return isFile === true ? [insertLineAfter(anchor, `${name}=${text}`)] : [];
+    });
+    if (edits.length !== changed.length) continue;
+    const costs = listCosts(current, settings);
+    if (costs.length === 0) return { edits };
+    const lines = changed.map(([name, text]) => `${name}=${text}`).join(" and ");
+    return {
+      edits,
+      advice: `Set ${lines}. The cost: ${costs.join("; ")}. \`leaderlab timing\` suggests other values.`,
+    };
+  }
+  return {};
+}
+
+function insertLineAfter({ position }: ConfEntry, line: string) {
+  const { file, endLine, endColumn } = position;
+  const at = { file, line: endLine, column: endColumn, endLine, endColumn };
+  return { position: at, text: `\n${line}` };
+}

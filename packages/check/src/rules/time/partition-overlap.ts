@@ -1,0 +1,45 @@
+import { explainAdviceLimit, listCosts, seconds, type TimingSettings } from "@leaderlab/lnd-timing";
+import { canOverlap } from "../../facts/nodes/node-facts.ts";
+import type { CheckRule } from "../rule.ts";
+import { atOption } from "../rule.ts";
+
+/** The longest TTL to suggest. */
+const maxTtlSeconds = 3600;
+
+/** TIME004: a leader's shutdown can outlast its lease. */
+export const partitionOverlap: CheckRule = {
+  id: "TIME004",
+  family: "time",
+  severity: "note",
+  title: "a partitioned leader keeps serving next to its successor",
+  reason:
+    "A leader that loses etcd notices at its next health check, and its shutdown then waits up to 65 s for etcd. Its lease can expire after two thirds of the TTL. The figure is the worst run of the search that `leaderlab timing` uses, with lnd's data in etcd.",
+  advice:
+    "A longer cluster.leader-session-ttl shortens it, but slows down failover after a crash. A shorter healthcheck.leader.interval also shortens it, but causes more needless failovers after short outages. `leaderlab timing --max-overlap` suggests values.",
+  example: {
+    wrong: "cluster.leader-session-ttl=180",
+    right: "cluster.leader-session-ttl=180\nhealthcheck.leader.interval=45s",
+  },
+  check: {
+    *deployment({ partition }) {
+      if (partition === undefined) return;
+      const { node, timings, option, overlapMs } = partition;
+      yield {
+        about: { name: node.subject },
+        message: `in the worst simulated partition from etcd, the leader keeps serving next to its successor for ${seconds(Math.round(overlapMs / 100) * 100)}`,
+        advice: adviseTtl(timings),
+        ...atOption(option),
+      };
+    },
+  },
+};
+
+/** Names the shortest TTL that rules the split brain out, and its costs. */
+function adviseTtl(current: TimingSettings): string | undefined {
+  for (let ttlSeconds = current.ttlSeconds + 1; ttlSeconds <= maxTtlSeconds; ttlSeconds++) {
+    const changed = { ...current, ttlSeconds };
+    if (canOverlap(changed)) continue;
+    return `To rule it out in a partition, though not after a pause, set cluster.leader-session-ttl=${ttlSeconds}. The cost: ${listCosts(current, changed).join("; ")}. The limit: ${explainAdviceLimit(changed)}.`;
+  }
+  return undefined;
+}

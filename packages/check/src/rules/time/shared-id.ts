@@ -1,0 +1,62 @@
+import type { Facts } from "../../facts/establish-facts.ts";
+import { findRepeatedIds, findReplicatedId } from "../../facts/nodes/shared-ids.ts";
+import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
+import { isSamePosition } from "../../model/finding.ts";
+import type { SharedId } from "../../model/route/resolved-route.ts";
+import type { CheckRule, RuleMatch } from "../rule.ts";
+import { atOption } from "../rule.ts";
+
+/** TIME002: a node recognizes its own leadership by its `cluster.id`. */
+export const sharedId: CheckRule = {
+  id: "TIME002",
+  family: "time",
+  severity: "error",
+  title: "two nodes with one cluster.id",
+  reason:
+    "A node checks whether it leads by comparing the leader key's value with its own cluster.id. Two nodes with the same id both believe that they lead, forever. The default is the hostname, which images and clones share.",
+  advice:
+    "Give each node its own cluster.id. In a StatefulSet or Deployment, leave it out: each pod has its own hostname.",
+  example: {
+    wrong: "cluster.enable-leader-election=true",
+    right: "cluster.enable-leader-election=true\ncluster.id=lnd-1",
+  },
+  check: {
+    *node({ node, election }, { facts }) {
+      const replicated = findReplicatedId(node);
+      if (replicated !== undefined) yield describeSharedId(replicated);
+      if (election === undefined || findLastEntry(node.entries, "cluster.id") !== undefined) return;
+      // An embedded lnd.conf is for pods, which get their id from a flag or from their hostname.
+      if (node.hasOwnHostname === true || facts.outer !== undefined) return;
+      yield {
+        message:
+          "cluster.id is not set: it defaults to the hostname, and two nodes with the same hostname would both lead",
+        severity: "warning",
+        ...atOption(election.enabled),
+      };
+    },
+    deployment: (facts) => findRepeatedInFile(facts).map((shared) => describeSharedId(shared)),
+    // A route also compares nodes that are in different files, or that name one etcd differently.
+    *link({ link: { sharedIds = [] } }, { facts }) {
+      const inFile = [
+        ...facts.nodes.flatMap(({ node }) => findReplicatedId(node) ?? []),
+        ...findRepeatedInFile(facts),
+      ];
+      for (const shared of sharedIds) {
+        const isReported = inFile.some(({ id }) => isSamePosition(id.position, shared.id.position));
+        if (!isReported) yield describeSharedId(shared);
+      }
+    },
+  },
+};
+
+const findRepeatedInFile = ({ deployment: { nodes = [] } }: Facts) =>
+  findRepeatedIds(nodes, ({ effective }) => effective?.electionKey);
+
+/** Describes an id that several nodes have. `name` is how the message refers to the later node. */
+export function describeSharedId({ node, id, other }: SharedId, name = "it"): RuleMatch {
+  const message =
+    other === undefined
+      ? `each of the ${node.nodes} nodes has the cluster.id ${id.value}: all of them would believe that they lead`
+      : `${name} has the cluster.id ${id.value} of ${other.subject}: both would believe that they lead`;
+  return { message, about: { name: node.subject }, ...atOption(id) };
+}

@@ -1,0 +1,35 @@
+import { explainSplitBrainOutage, splitBrainOutageMs } from "@leaderlab/lnd-timing";
+import type { CheckRule } from "../rule.ts";
+import { atOption } from "../rule.ts";
+
+/** A restart or upgrade of etcd can cause an outage of up to this length. */
+const shortOutageMs = 60_000;
+
+/** TIME003: a standby's session can expire unnoticed while etcd is away. */
+export const shortOutage: CheckRule = {
+  id: "TIME003",
+  family: "time",
+  severity: "note",
+  title: "an etcd outage of less than a minute can cause split brain",
+  reason:
+    "After an etcd outage, gRPC's reconnect backoff can outlast a standby's session. lnd doesn't watch its session, so it can become leader although its election key has expired. `leaderlab scenario run three-leaders` shows how. A longer TTL tolerates longer outages, but slows down failover after a crash.",
+  advice:
+    "To tolerate an outage of a minute, set cluster.leader-session-ttl=180; failover after a crash then takes up to about 3 minutes.",
+  example: {
+    wrong: "cluster.leader-session-ttl=90",
+    right: "cluster.leader-session-ttl=180",
+  },
+  isReportedOnce: true,
+  check: {
+    *deployment({ soundTimings }) {
+      for (const { node, timings, option } of soundTimings) {
+        if (splitBrainOutageMs(timings) >= shortOutageMs) continue;
+        yield {
+          about: { name: node.subject },
+          message: explainSplitBrainOutage(timings),
+          ...atOption(option),
+        };
+      }
+    },
+  },
+};

@@ -1,0 +1,48 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { proposeFixes } from "../../check/fix/fix-file.ts";
+import { judgeFile } from "../../check/judge-file.ts";
+import type { Finding } from "../../model/finding.ts";
+import type { RuleId } from "../../model/rule-id.ts";
+import type { AdviceCase } from "./advice-case.ts";
+
+/** Tests that a rule reports each case, and that following its advice removes the finding without causing another. */
+export function testAdvice(id: RuleId, rows: readonly AdviceCase[]): void {
+  for (const row of rows) {
+    test(`following the advice of ${id} removes it and causes no other finding: ${row.variant}`, async () => {
+      const { file, contract = "serving" } = row;
+      const before = await judgeFile({ file, text: row.text }, { contract });
+      const finding = before.findings.find(({ rule }) => rule === id);
+      assert.ok(finding, `the case has only ${before.findings.map(({ rule }) => rule)}`);
+      const text = await followAdvice(row, finding, before.findings);
+      const after = await judgeFile({ file, text }, { contract });
+      const others = before.findings.filter(({ rule }) => rule !== id);
+      // The notes about outages describe lnd's default timings. An error hides them.
+      const isNew = ({ rule, severity }: Finding) =>
+        !others.some((other) => other.rule === rule && other.severity === severity) &&
+        !(id === "TIME001" && (rule === "TIME003" || rule === "TIME004")) &&
+        // A partition is simulated only on a database that nodes can share.
+        !(id === "ROUTE004" && rule === "TIME004");
+      const describe = ({ rule, message }: Finding) => `${rule}: ${message}`;
+      assert.deepEqual(after.findings.filter(isNew).map(describe), []);
+      // A finding also disappears when the file can no longer be judged.
+      assert.ok(after.judged > 0);
+      assert.ok((after.unjudged ?? []).length <= (before.unjudged ?? []).length);
+    });
+  }
+}
+
+async function followAdvice(
+  row: AdviceCase,
+  finding: Finding,
+  all: readonly Finding[],
+): Promise<string> {
+  const { file, text, follow, contract = "serving" } = row;
+  if (follow === "fix") return (await proposeFixes({ file, text }, { contract })).text;
+  for (const [index, words] of follow.says.entries()) {
+    const advice = (index === 0 ? [finding] : all).map((item) => item.advice).join("\n");
+    assert.ok(advice.includes(words), `"${words}" is not in: ${advice}`);
+  }
+  if (typeof follow.edit === "string") return follow.edit;
+  return follow.edit.reduce((edited, [from, to]) => edited.split(from).join(to), text);
+}

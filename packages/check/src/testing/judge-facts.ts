@@ -1,0 +1,13 @@
+import type { Facts } from "../facts/establish-facts.ts";
+import { establishFacts } from "../facts/establish-facts.ts";
+import { describeStarts } from "../results/start-results.ts";
+import { runRules } from "../rules/run-rules.ts";
+import { toFinding } from "../rules/to-finding.ts";
+
+/** Runs the rules over the given facts, as if nothing else were known. */
+export async function judgeFacts(given: Partial<Facts>) {
+  const nothing = await establishFacts({ containers: [], notices: [] }, { contract: "serving" });
+  const facts = { ...nothing, ...given };
+  const violations = runRules(facts);
+  return { violations, findings: violations.map(toFinding), ...describeStarts(facts, violations) };
+}
