@@ -109,9 +109,9 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
     "cluster",
     "secrets",
   ],
-  drill: ["clock", "files", "leader-proxy", "lnd-timing", "proto", "secrets"],
+  drill: ["clock", "files", "leader-proxy", "lnd-timing", "options", "proto", "secrets"],
   race: ["clock", "cluster", "etcd-core", "files", "options", "secrets"],
-  "playground-page": ["clock", "cluster", "check", "lnd-timing"],
+  "playground-page": ["clock", "cluster", "check", "lnd-timing", "options"],
   playground: ["clock", "golang", "cluster", "ledger"],
   cli: [
     "clock",

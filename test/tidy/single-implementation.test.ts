@@ -24,11 +24,30 @@ const helpers = [
     use: "maskSecrets or SecretMasker from @leaderlab/secrets",
     sign: /function (?:mask(?:Secrets|Passwords|Text)|findPasswords)\(|["'$\d]\*{3,4}@?["']\)|= "\*{3}"/,
   },
+  {
+    home: "packages/options/src/quote-for-shell.ts",
+    use: "quoteForShell from @leaderlab/options",
+    sign: /'\\+''|'\\?"'\\?"'|(?:function|const) (?:shellQuote|quoteForShell)\b/,
+    exempt: ["apps/playground-page/"],
+  },
+  {
+    home: "packages/options/src/pluralize.ts",
+    use: "pluralize from @leaderlab/options",
+    sign: /(?:function|const) plural(?:ize)?\b|1 \? (?:"(\w*)" : "\1s"|"s" : "")/,
+    exempt: [
+      "apps/playground-page/",
+      "packages/check/src/findings/route/entry/listen-link.ts",
+      // The ledger imports no other package.
+      "packages/ledger/",
+    ],
+  },
 ];
 
-for (const { home, use, sign } of helpers) {
+for (const { home, use, sign, exempt = [] } of helpers) {
   test(`${home} has no second implementation`, () => {
-    const paths = shippedFiles().flatMap(({ path, text }) => (sign.test(text) ? [path] : []));
+    const paths = shippedFiles()
+      .filter(({ path }) => !exempt.some((prefix) => path.startsWith(prefix)))
+      .flatMap(({ path, text }) => (sign.test(text) ? [path] : []));
     assert.deepEqual(paths, [home], `Use ${use}.`);
   });
 }

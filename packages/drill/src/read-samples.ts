@@ -1,5 +1,7 @@
 /** Derives the facts of one round from its samples, which begin just before the stop. */
+
 import { formatSeconds } from "@leaderlab/clock";
+import { pluralize } from "@leaderlab/options";
 import { causes, explainRouting } from "./causes.ts";
 import { findElection, isDown } from "./election.ts";
 import { type Failover, type Finding, fail } from "./model.ts";
@@ -76,14 +78,16 @@ export function listWarnings(
     );
   }
   for (const client of clients) {
-    const count = ({ length }: readonly unknown[]) =>
-      `${length} ${client.endpoint.protocol} request${length === 1 ? "" : "s"}`;
+    const noun = `${client.endpoint.protocol} request`;
     const answers = client.samples.filter(isStandby);
     if (answers.length > 0)
-      warn("routing", `a standby answered ${count(answers)} during the failover`);
+      warn("routing", `a standby answered ${pluralize(answers.length, noun)} during the failover`);
     const failed = listAfterRecovery(client, successor).filter(({ state }) => state === undefined);
     if (failed.length > 0)
-      warn("routing", `${count(failed)} failed after clients had reached ${successor.name}`);
+      warn(
+        "routing",
+        `${pluralize(failed.length, noun)} failed after clients had reached ${successor.name}`,
+      );
   }
   return warnings;
 }

@@ -1,4 +1,5 @@
 /** Checks that a new leader has what the previous one had stored. Newer data is allowed. */
+import { pluralize } from "@leaderlab/options";
 import type { Endpoint } from "./endpoints/endpoint.ts";
 import type { Observer } from "./observer.ts";
 
@@ -77,15 +78,14 @@ export async function findLostData(
     const above = Math.min(...expected.map(({ index }) => index)) - 1;
     const entries = await lists[name](observer, endpoint, above);
     const states = new Map(entries.map(({ hash, state }) => [hash, state]));
-    const count = ({ length }: readonly Entry[]) => `${length} ${name}${length === 1 ? "" : "s"}`;
     const missing = expected.filter(({ hash }) => !states.has(hash));
-    if (missing.length > 0) return count(missing);
+    if (missing.length > 0) return pluralize(missing.length, name);
     const reverted = expected.filter(({ hash, state }) =>
       state === "ACCEPTED"
         ? states.get(hash) === "OPEN"
         : state !== "OPEN" && states.get(hash) !== state,
     );
-    if (reverted.length > 0) return `the state of ${count(reverted)}`;
+    if (reverted.length > 0) return `the state of ${pluralize(reverted.length, name)}`;
   }
   return undefined;
 }

@@ -1,12 +1,8 @@
 import { formatSeconds } from "@leaderlab/clock";
 import type { InvariantReport, InvariantStatus, WindowSummary } from "@leaderlab/cluster";
+import { pluralize } from "@leaderlab/options";
 import { UsageError } from "../command-line/usage-error.ts";
-import {
-  formatCount,
-  formatMissing,
-  formatSplitBrain,
-  verdictCodes,
-} from "../terminal/verdict-text.ts";
+import { formatMissing, formatSplitBrain, verdictCodes } from "../terminal/verdict-text.ts";
 import { LabError } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";
 
@@ -29,7 +25,7 @@ export const invariantsCommand: LabCommand = {
     const exercisedCount = invariants.filter(({ holds }) => holds !== null).length;
     const conclusion = {
       pass: [
-        `Exercised ${exercisedCount} of ${formatCount(invariants.length, "invariant")}; none was violated.`,
+        `Exercised ${exercisedCount} of ${pluralize(invariants.length, "invariant")}; none was violated.`,
       ],
       fail: ["An invariant was violated."],
       inconclusive: formatMissing(missing),
@@ -65,7 +61,7 @@ function isReport(reply: Partial<InvariantReport> | null): reply is InvariantRep
 function formatInvariant(status: InvariantStatus): readonly string[] {
   const { name, says: description, holds, violations, checks, missing } = status;
   const label = holds === null ? "unknown" : holds ? "holds" : "broken";
-  const count = holds === true && checks !== undefined ? ` (${formatCount(checks, "check")})` : "";
+  const count = holds === true && checks !== undefined ? ` (${pluralize(checks, "check")})` : "";
   const details = [
     ...violations.map(({ seq, message }) => `event ${seq}: ${message}`),
     ...(missing ? [missing] : []),

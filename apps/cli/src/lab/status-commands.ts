@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
+import { pluralize } from "@leaderlab/options";
 import type { LabStatus, NodeDetails } from "@leaderlab/playground";
 import { CommandError, UsageError } from "../command-line/usage-error.ts";
 import { quote } from "../lab-folder/env-file.ts";
@@ -110,7 +111,6 @@ const maxMissesShown = 10;
 /** A lab of an earlier version has neither field. */
 function formatDeliveries({ missedEvents = [], eventCounts }: Partial<LabStatus>): string[] {
   const { sent = 0, pending = 0 } = eventCounts ?? {};
-  const count = (changes: number) => `${changes} ${changes === 1 ? "update" : "updates"}`;
   const lines = missedEvents
     .slice(0, maxMissesShown)
     .flatMap(({ message, cause }) => [`✗ ${message}`, `  ${cause}`]);
@@ -118,11 +118,13 @@ function formatDeliveries({ missedEvents = [], eventCounts }: Partial<LabStatus>
     lines.push(`✗ And ${missedEvents.length - maxMissesShown} more. Add --json to list them all.`);
   if (pending > 0) {
     lines.push(
-      `… Your app has not been sent ${count(pending)} yet, and still has time to catch up. Run status again in a few seconds.`,
+      `… Your app has not been sent ${pluralize(pending, "update")} yet, and still has time to catch up. Run status again in a few seconds.`,
     );
   }
   if (lines.length > 0 || sent === 0) return lines;
-  return [`✓ Your app was sent ${count(sent)} of its invoices and payments, and missed none.`];
+  return [
+    `✓ Your app was sent ${pluralize(sent, "update")} of its invoices and payments, and missed none.`,
+  ];
 }
 
 /** Aligns the columns, and leaves out those that are empty. */

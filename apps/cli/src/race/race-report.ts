@@ -1,4 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
+import { pluralize } from "@leaderlab/options";
 import {
   causeOf,
   describeInjection,
@@ -45,8 +46,6 @@ const busyWarnings = {
   inconclusive:
     "This machine was busy, so short violations were not counted. Run the race again on an idle machine.",
 } as const;
-
-const pluralize = (number: number, noun: string) => `${number} ${noun}${number === 1 ? "" : "s"}`;
 
 const wasMachineBusy = ({ lateMs, ranMs }: RaceResult) => lateMs >= ranMs * busyLagRatio;
 

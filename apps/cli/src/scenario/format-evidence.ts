@@ -1,9 +1,6 @@
 import type { ScenarioEvidence } from "@leaderlab/cluster";
-import {
-  formatCount,
-  formatFaultEvidence,
-  formatInvariantEvidence,
-} from "../terminal/verdict-text.ts";
+import { pluralize } from "@leaderlab/options";
+import { formatFaultEvidence, formatInvariantEvidence } from "../terminal/verdict-text.ts";
 
 /** Summarizes what one or more runs of a scenario exercised, as one line. */
 export function formatEvidence(runs: readonly ScenarioEvidence[]): string {
@@ -11,11 +8,11 @@ export function formatEvidence(runs: readonly ScenarioEvidence[]): string {
     runs.reduce((sum, run) => sum + run[field], 0);
   const checks = Object.assign({}, ...runs.map(({ invariantChecks }) => invariantChecks));
   const parts = [
-    formatCount(total("steps"), "step"),
+    pluralize(total("steps"), "step"),
     formatFaultEvidence(total("faults"), total("effectiveFaults")),
-    formatCount(total("elections"), "election"),
-    formatCount(total("failovers"), "failover"),
-    ...(total("etcdResponses") > 0 ? [formatCount(total("etcdResponses"), "etcd response")] : []),
+    pluralize(total("elections"), "election"),
+    pluralize(total("failovers"), "failover"),
+    ...(total("etcdResponses") > 0 ? [pluralize(total("etcdResponses"), "etcd response")] : []),
     formatInvariantEvidence(checks),
   ];
   return `Exercised: ${parts.join("; ")}.`;

@@ -2,6 +2,7 @@ import { formatSeconds } from "@leaderlab/clock";
 import { ScenarioError } from "@leaderlab/cluster/scenarios";
 import { type Harm, harmKinds, harmWords, worstHarm } from "@leaderlab/cluster/state";
 import { type SearchRun, WorstCaseSearch } from "@leaderlab/cluster/worst-case";
+import { pluralize } from "@leaderlab/options";
 import { InputError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { createStyle } from "../terminal/style.ts";
@@ -76,7 +77,7 @@ export async function runPhases(
     },
     style.bold(formatRow("worst", ...formatCells(worst, scenario))),
     "",
-    `Split brain in ${splitBrainRuns} of ${count} ${count === 1 ? "run" : "runs"}.`,
+    `Split brain in ${splitBrainRuns} of ${pluralize(count, "run")}.`,
     ...(results.every(({ leader }) => leader === "first") ? [firstLeaderNote] : []),
     ...conclusion,
   );

@@ -1,11 +1,11 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { describeScheduledFault, type SimulationResult } from "@leaderlab/cluster";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
+import { pluralize } from "@leaderlab/options";
 import { formatCommand } from "../terminal/format-command.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import {
-  formatCount,
   formatFaultEvidence,
   formatInvariantEvidence,
   formatMissing,
@@ -57,8 +57,8 @@ function formatConclusion(
   const parts = [
     ...(runs > 1 ? [`${evidence.passedSeeds} of ${runs} seeds`] : []),
     formatFaultEvidence(evidence.scheduledFaults, evidence.effectiveFaults),
-    formatCount(evidence.elections, "election"),
-    formatCount(evidence.failovers, "failover"),
+    pluralize(evidence.elections, "election"),
+    pluralize(evidence.failovers, "failover"),
     formatInvariantEvidence(evidence.invariantChecks),
   ];
   return [`Exercised: ${parts.join("; ")}.`, "No invariant was broken."];

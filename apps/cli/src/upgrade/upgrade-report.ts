@@ -1,5 +1,6 @@
 import type { ApiUsage, ApiUse, MethodUsage } from "@leaderlab/lnd-sim";
 import { isSince, parseLndRelease } from "@leaderlab/lnd-sim/versions";
+import { pluralize } from "@leaderlab/options";
 import type { OtherChange } from "./table-changes.ts";
 import { decideVerdict, type RunSummary, type Verdict } from "./upgrade-verdict.ts";
 
@@ -138,7 +139,7 @@ export function renderUpgrade({
 }: UpgradeReport): string {
   const runs = [from, to].map(({ version, failure, calls }) => {
     const outcome = failure === undefined ? "passed" : `failed (${failure})`;
-    return `lnd ${version}: ${outcome}, ${calls} ${calls === 1 ? "call" : "calls"}`;
+    return `lnd ${version}: ${outcome}, ${pluralize(calls, "call")}`;
   });
   const describe = (finding: UpgradeFinding) => [
     `  ${finding.name}  (${finding.counts.from}× on ${from.version}, ${finding.counts.to}× on ${to.version})`,

@@ -1,3 +1,4 @@
+import { pluralize, quoteForShell } from "@leaderlab/options";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import {
   type CheckOutcome,
@@ -8,7 +9,7 @@ import {
 } from "../model/check-report.ts";
 import { noteIncompleteRoutes } from "./route-text.ts";
 import { listSilenced } from "./silenced.ts";
-import { shortText } from "./visible-text.ts";
+import { shortText, visibleText } from "./visible-text.ts";
 
 /** The exit code for each outcome. */
 export const exitCodes: { readonly [Outcome in CheckOutcome]: 0 | 1 | 2 } = {
@@ -34,7 +35,7 @@ export function conclusionOf(report: CheckReport): string {
   if (report.isUnrelated === true) return "Unrelated to lnd.";
   if (isSkipped(report)) return "Nothing to judge.";
   const silenced = listSilenced([report]).length;
-  const silencedNote = silenced === 0 ? "" : ` (${count(silenced, "finding")} silenced)`;
+  const silencedNote = silenced === 0 ? "" : ` (${pluralize(silenced, "finding")} silenced)`;
   if (outcome === "could-not-run") {
     const prefix = report.isUnjudged === true ? "Not judged" : "Could not run";
     return `${prefix}${silencedNote}: ${shortText(problems[0] ?? "nothing was checked", 300)}`;
@@ -45,7 +46,7 @@ export function conclusionOf(report: CheckReport): string {
   const warningNote =
     warnings === 0
       ? ""
-      : ` ${count(warnings, "warning")} above ${warnings === 1 ? "is" : "are"} worth a look.`;
+      : ` ${pluralize(warnings, "warning")} above ${warnings === 1 ? "is" : "are"} worth a look.`;
   return `${describePass([report])}: ${describeEvidence(report)}.${warningNote}${noteIncompleteRoutes([report])}`;
 }
 
@@ -54,7 +55,7 @@ export function describePass(reports: readonly CheckReport[]): string {
   const { length } = listSilenced(reports);
   const { contract = "serving" } = reports[0] ?? {};
   const flag = contract === "serving" ? "" : ` with --contract ${contract}`;
-  return `Pass${flag}${length === 0 ? "" : ` except for ${count(length, "silenced finding")}`}`;
+  return `Pass${flag}${length === 0 ? "" : ` except for ${pluralize(length, "silenced finding")}`}`;
 }
 
 function listFailures({ findings, tables, scenarios, problems }: CheckReport): readonly string[] {
@@ -66,9 +67,9 @@ function listFailures({ findings, tables, scenarios, problems }: CheckReport): r
   const failed = scenarios.filter(failsCheck).length;
   return [
     ...(errors.size > 0 ? [[...errors].join(" and ")] : []),
-    ...(wrongStates > 0 ? [`${wrongStates} of ${count(rows.length, "state")} wrong`] : []),
-    ...(failed > 0 ? [`${failed} of ${count(scenarios.length, "scenario")} broken`] : []),
-    ...(problems.length > 0 ? [`${count(problems.length, "part")} not judged`] : []),
+    ...(wrongStates > 0 ? [`${wrongStates} of ${pluralize(rows.length, "state")} wrong`] : []),
+    ...(failed > 0 ? [`${failed} of ${pluralize(scenarios.length, "scenario")} broken`] : []),
+    ...(problems.length > 0 ? [`${pluralize(problems.length, "part")} not judged`] : []),
   ];
 }
 
@@ -82,7 +83,7 @@ function nextStep({ target, findings, tables, scenarios }: CheckReport): string 
     ({ edits, position }) => edits !== undefined && position?.file === target,
   );
   if (isFixable && target !== "-") {
-    return `Next: leaderlab fix ${quoteForShell(target)}`;
+    return `Next: leaderlab fix ${visibleText(quoteForShell(target))}`;
   }
   const [first] = errors;
   if (first !== undefined) return `Next: leaderlab explain ${first.rule}`;
@@ -100,24 +101,13 @@ function nextStep({ target, findings, tables, scenarios }: CheckReport): string 
 function describeEvidence({ probes, tables, scenarios, evidence, silenced }: CheckReport): string {
   const rows = tables.reduce((sum, table) => sum + table.rows.length, 0);
   const parts = [
-    ...(probes.length > 0 ? [count(probes.length, "probe")] : []),
-    ...(rows > 0 ? [count(rows, "state")] : []),
-    ...(scenarios.length > 0 ? [count(scenarios.length, "scenario")] : []),
+    ...(probes.length > 0 ? [pluralize(probes.length, "probe")] : []),
+    ...(rows > 0 ? [pluralize(rows, "state")] : []),
+    ...(scenarios.length > 0 ? [pluralize(scenarios.length, "scenario")] : []),
   ];
   if (parts.length > 0) return parts.join(", ");
   const claim = silenced === undefined ? "no rule is broken" : "no other rule is broken";
   if (evidence === undefined) return claim;
   const unit = evidence.kind in proxyFormats ? "backend" : "configuration";
-  return `${claim} in ${count(evidence.linted, unit)}`;
-}
-
-/** Formats a number with its noun, such as `1 state` or `13 states`. */
-export function count(number: number, noun: string): string {
-  return `${number} ${noun}${number === 1 ? "" : "s"}`;
-}
-
-/** Quotes a word for a shell if it needs it. */
-export function quoteForShell(text: string): string {
-  if (/^[\w@%+=:,./-]+$/.test(text)) return text;
-  return `'${shortText(text, 200).replaceAll("'", "'\\''")}'`;
+  return `${claim} in ${pluralize(evidence.linted, unit)}`;
 }

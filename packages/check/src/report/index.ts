@@ -1,6 +1,5 @@
-import { is } from "@leaderlab/options";
+import { is, pluralize } from "@leaderlab/options";
 import { type CheckReport, isSkipped } from "../model/check-report.ts";
-import { count } from "./conclusion.ts";
 import { formatGithub } from "./github.ts";
 import { formatHtml } from "./html.ts";
 import { formatJson } from "./json.ts";
@@ -76,7 +75,7 @@ export function formatReports(
 function createNothingCheckedReport(skipped: readonly CheckReport[]): CheckReport {
   const { target = "no files", contract = "serving" } = skipped[0] ?? {};
   return {
-    target: skipped.length > 1 ? count(skipped.length, "file") : target,
+    target: skipped.length > 1 ? pluralize(skipped.length, "file") : target,
     contract,
     probes: [],
     findings: [],

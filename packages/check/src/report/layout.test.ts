@@ -7,7 +7,7 @@ import type { Finding } from "../model/finding.ts";
 import { combineRuns, formatAction, formatExitCodes } from "../model/format.ts";
 import { assertRows } from "../testing/assert-rows.ts";
 import { onLine } from "../testing/source-ranges.ts";
-import { conclusionOf, overallOutcome, quoteForShell } from "./conclusion.ts";
+import { conclusionOf, overallOutcome } from "./conclusion.ts";
 import { casesOf, formatReports, type ReportFormatName } from "./index.ts";
 import { shortText, visibleText } from "./visible-text.ts";
 
@@ -374,10 +374,7 @@ test("texts for people are cut, quoted and escaped where they need to be", async
       ],
     ],
   );
-  assert.deepEqual(
-    [overallOutcome([]), quoteForShell("it's"), shortText("abc", 3)],
-    ["could-not-run", "'it'\\''s'", "abc"],
-  );
+  assert.deepEqual([overallOutcome([]), shortText("abc", 3)], ["could-not-run", "abc"]);
   assert.equal(visibleText("\x01\u061c"), "\\x01\\u061c");
   assert.deepEqual([[passed], [late], [passed, late]].map(combineRuns), ["yes", "no", "mixed"]);
   assert.deepEqual(
@@ -386,4 +383,14 @@ test("texts for people are cut, quoted and escaped where they need to be", async
   );
   const services = ["", "a"].map((service) => formatAction({ kind: "grpc", port: 1, service }));
   assert.deepEqual(services, ["grpc.health.v1 at port 1", "grpc.health.v1 at port 1, service a"]);
+});
+
+test("a suggested command has the whole path, with its control characters escaped", () => {
+  const folder = "my deployments/".repeat(20);
+  const target = `${folder}\x1b[2J.yaml`;
+  const findings = [{ ...finding, edits: [], position: onLine(1, 1, 1, target) }];
+  assert.equal(
+    conclusionOf(reportOf({ target, findings })),
+    `Broken: PROBE001. Next: leaderlab fix '${folder}\\x1b[2J.yaml'`,
+  );
 });

@@ -1,3 +1,4 @@
+import { pluralize, quoteForShell } from "@leaderlab/options";
 import {
   type CheckReport,
   isSkipped,
@@ -8,7 +9,7 @@ import {
 import type { Finding } from "../model/finding.ts";
 import { isSameFinding } from "../model/finding.ts";
 import { formatPosition } from "../model/format.ts";
-import { conclusionOf, count, describePass, overallOutcome, quoteForShell } from "./conclusion.ts";
+import { conclusionOf, describePass, overallOutcome } from "./conclusion.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { noteIncompleteRoutes, routeLines } from "./route-text.ts";
 import { scenarioTables } from "./scenario-tables.ts";
@@ -34,7 +35,7 @@ export const formatTable: ReportFormat = (reports, context) => {
   if (unrelatedCount > 0) {
     parts.push(
       style.dim(
-        `${count(unrelatedCount, "file")} ${unrelatedCount === 1 ? "has" : "have"} nothing to do with lnd`,
+        `${pluralize(unrelatedCount, "file")} ${unrelatedCount === 1 ? "has" : "have"} nothing to do with lnd`,
       ),
     );
   }
@@ -88,9 +89,9 @@ function renderSummary(reports: readonly CheckReport[], style: Style): string {
   const failedCount = reports.filter((report) => outcomeOf(report) !== "holds").length;
   if (overallOutcome(reports) === "holds")
     return style.good(
-      `✓ ${describePass(reports)}: ${count(reports.length, "target")} checked.${noteIncompleteRoutes(reports)}`,
+      `✓ ${describePass(reports)}: ${pluralize(reports.length, "target")} checked.${noteIncompleteRoutes(reports)}`,
     );
-  return style.bad(`✗ ${failedCount} of ${count(reports.length, "target")} failed.`);
+  return style.bad(`✗ ${failedCount} of ${pluralize(reports.length, "target")} failed.`);
 }
 
 /** Renders whether a cluster survives a failover, a rollout and a drain. */
@@ -232,7 +233,7 @@ function findSource(path: string, sourceOf: ReportContext["sourceOf"]): string |
 const suggestDetails = (chart: string | undefined) =>
   chart === undefined
     ? "For a file's states and scenarios, run leaderlab check FILE."
-    : `For its states and scenarios, run leaderlab check ${quoteForShell(chart)}.`;
+    : `For its states and scenarios, run leaderlab check ${visibleText(quoteForShell(chart))}.`;
 
 function summarizeFolder(
   reports: readonly CheckReport[],
@@ -244,7 +245,7 @@ function summarizeFolder(
   const sum = (measure: (report: CheckReport) => number) =>
     checked.reduce((total, report) => total + measure(report), 0);
   const counts = (pairs: readonly (readonly [number, string])[]) =>
-    pairs.flatMap(([number, noun]) => (number > 0 ? [count(number, noun)] : []));
+    pairs.flatMap(([number, noun]) => (number > 0 ? [pluralize(number, noun)] : []));
   const withSeverity = (name: string) =>
     findings.filter(({ severity }) => severity === name).length;
   const undecided = sum((report) => Number(outcomeOf(report) === "could-not-run"));
@@ -275,8 +276,8 @@ function summarizeFolder(
     ...(undecided > 0 && (judged > 0 || checked.some(({ evidence }) => evidence !== undefined))
       ? [`${undecided} not judged`]
       : []),
-    ...(scripts > 0 ? [`${count(scripts, "script")} not judged`] : []),
-    ...(skipped > 0 ? [`${count(skipped, judged > 0 ? "other file" : "file")} skipped`] : []),
+    ...(scripts > 0 ? [`${pluralize(scripts, "script")} not judged`] : []),
+    ...(skipped > 0 ? [`${pluralize(skipped, judged > 0 ? "other file" : "file")} skipped`] : []),
   ].join(", ");
   const verdict = {
     holds: `✓ ${describePass(reports)}`,

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
+import { quoteForShell } from "@leaderlab/options";
 import { type CheckReport, isSkipped } from "../../model/check-report.ts";
-import { quoteForShell } from "../../report/conclusion.ts";
+import { visibleText } from "../../report/visible-text.ts";
 import { basename, dirname, join } from "./host-path.ts";
 
 /** The chart that a path belongs to. */
@@ -14,7 +15,7 @@ export interface ChartPart {
 /** Returns which part of a Helm chart a file or folder is, or undefined if it is none. */
 export function findChartPart(path: string): ChartPart | undefined {
   const isChart = (folder: string) => existsSync(join(folder, "Chart.yaml"));
-  const check = (folder: string) => `leaderlab check ${quoteForShell(folder)}`;
+  const check = (folder: string) => `leaderlab check ${visibleText(quoteForShell(folder))}`;
   if (isChart(path)) return { kind: "chart", command: check(path) };
   for (let inner = path; dirname(inner) !== inner; inner = dirname(inner)) {
     if (basename(inner) === "templates" && isChart(dirname(inner)))
@@ -23,7 +24,7 @@ export function findChartPart(path: string): ChartPart | undefined {
   const [folder, name] = [dirname(path), basename(path)];
   if (!/\.ya?ml$/.test(name) || !isChart(folder)) return undefined;
   if (name === "Chart.yaml") return { kind: "chart", command: check(folder) };
-  const flag = name === "values.yaml" ? "" : ` --values ${quoteForShell(path)}`;
+  const flag = name === "values.yaml" ? "" : ` --values ${visibleText(quoteForShell(path))}`;
   return { kind: "values", command: `${check(folder)}${flag}` };
 }
 

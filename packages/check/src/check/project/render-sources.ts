@@ -1,6 +1,7 @@
+import { quoteForShell } from "@leaderlab/options";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { Redactor } from "../../model/secrets/redactor.ts";
-import { quoteForShell } from "../../report/conclusion.ts";
+import { visibleText } from "../../report/visible-text.ts";
 import type { CheckSettings } from "../check-settings.ts";
 import { resolve } from "./host-path.ts";
 import { planCharts } from "./plan-charts.ts";
@@ -100,7 +101,7 @@ async function render(
 ) {
   if (refusal !== undefined) return { error: refusal, hasRun: true };
   const redactor = new Redactor();
-  const describe = (argv: Argv) => redactor.redact(argv.map(quoteForShell).join(" "));
+  const describe = (argv: Argv) => visibleText(redactor.redact(argv.map(quoteForShell).join(" ")));
   const byHand = `run ${describe(commands[0])} | leaderlab check -`;
   if (obstacle !== undefined) return { error: `${obstacle}: ${byHand}`, hasRun: true };
   const tool = commands[0].slice(0, commands[0][0] === "docker" ? 2 : 1).join(" ");

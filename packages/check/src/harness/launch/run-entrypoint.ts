@@ -1,3 +1,4 @@
+import { quoteForShell } from "@leaderlab/options";
 import type { ProcessSpec } from "../../model/deployment/launch.ts";
 import {
   defaultConfPath,
@@ -59,7 +60,7 @@ export async function runEntrypoint(
   if (script === undefined) return notStarted;
   const text = inlineSourcedFiles(script.text, files);
   try {
-    const prologue = `set -- ${script.args.map(quoteWord).join(" ")}; `;
+    const prologue = `set -- ${script.args.map(quoteForShell).join(" ")}; `;
     const env = completeEnv(process, [text, ...scripts.slice(1)].join("\n"));
     const parsed = await IsolatedScript.parse(prologue + text, { env });
     const run = await parsed.run({ node: noNode, startup: { files } });
@@ -149,6 +150,3 @@ function completeEnv(
     name === "RANDOM" ? unknownOutput(name) : isUnknown ? unknownValue(name) : "";
   return new Map([...unset.map((name) => [name, guess(name)] as const), ...env]);
 }
-
-/** Quotes a word for the shell. */
-export const quoteWord = (word: string) => `'${word.replaceAll("'", "'\\''")}'`;

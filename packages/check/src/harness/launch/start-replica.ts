@@ -1,3 +1,4 @@
+import { singleQuote } from "@leaderlab/options";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { flagEntries } from "../../model/deployment/flag-entries.ts";
 import type { LndLaunch, MountedFile, ProcessSpec, Volume } from "../../model/deployment/launch.ts";
@@ -10,7 +11,7 @@ import type { StartupResult } from "../scripts/startup-run.ts";
 import type { ConfFile, Flag } from "./read-options.ts";
 import { isLndOption, readConfEntries, splitFlags, traceConf } from "./read-options.ts";
 import type { EntrypointResult } from "./run-entrypoint.ts";
-import { quoteWord, runEntrypoint } from "./run-entrypoint.ts";
+import { runEntrypoint } from "./run-entrypoint.ts";
 
 /** The options with which one replica's lnd starts. */
 export interface Replica {
@@ -161,7 +162,7 @@ async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec
     if (!sharesVolume || !mayWriteConf) continue;
     const isCommand =
       shellOf(process.argv) === undefined && process.readFile(process.argv[0] ?? "") === undefined;
-    const argv = isCommand ? ["sh", "-c", process.argv.map(quoteWord).join(" ")] : process.argv;
+    const argv = isCommand ? ["sh", "-c", process.argv.map(singleQuote).join(" ")] : process.argv;
     const result = await runEntrypoint({ ...process, argv }, viewOf(process));
     unknownWriter ??= result.unknownWriter;
     for (const [path, text] of Object.entries(result.files)) {

@@ -1,3 +1,4 @@
+import { singleQuote } from "@leaderlab/options";
 import type { CommandContext } from "./just-bash.ts";
 import type { Machine } from "./machine.ts";
 import { type ProgramCall, programResult } from "./programs/program.ts";
@@ -26,7 +27,7 @@ export function toProgramCall(
       const stdinOptions = { stdin: String(context.stdin), stdinKind: "bytes" as const };
       const options = { cwd, env: exported, args: rest, ...stdinOptions };
       const run = async () =>
-        (await context.exec?.(shellQuote(program), options)) ?? programResult(1);
+        (await context.exec?.(singleQuote(program), options)) ?? programResult(1);
       if (limitMs === undefined) return run();
       const result = await machine.time.within(limitMs, run);
       return result === "timeout" ? programResult(124) : result;
@@ -35,6 +36,3 @@ export function toProgramCall(
   if (origCommand === undefined) return call;
   return { ...call, original: (originalArgs) => origCommand([...originalArgs]) };
 }
-
-const shellQuote = (text: string) =>
-  /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;

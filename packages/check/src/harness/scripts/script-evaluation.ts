@@ -1,3 +1,4 @@
+import { quoteForShell } from "@leaderlab/options";
 import type { HeldState } from "../../model/check-report.ts";
 import type { ListeningPorts } from "../../model/deployment/listening-ports.ts";
 import { shellOf } from "../../model/deployment/read-probe.ts";
@@ -93,7 +94,12 @@ export class ScriptEvaluation {
     command: readonly string[],
     options: ScriptEvaluationOptions,
   ): Promise<ScriptEvaluation> {
-    const { nodes, text = command.map(shellQuote).join(" "), isWaiter, env = new Map() } = options;
+    const {
+      nodes,
+      text = command.map(quoteForShell).join(" "),
+      isWaiter,
+      env = new Map(),
+    } = options;
     const evaluations = cache.get(nodes) ?? new Map<string, Promise<ScriptEvaluation>>();
     const shellOptions = options.text === undefined ? [] : getShellOptions(command);
     const key = JSON.stringify([text, isWaiter, [...env], shellOptions, options.listening]);
@@ -320,9 +326,6 @@ async function parseNested(block: Block, found: Map<string, Block>): Promise<voi
     }
   }
 }
-
-const shellQuote = (word: string) =>
-  /^[\w./:=@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 
 /** Summarizes the files of a node that a script may look at, since they differ between states too. */
 function describeFiles({ files, state }: SimulatedNode, script: string): string {

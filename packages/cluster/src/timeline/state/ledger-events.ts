@@ -1,3 +1,4 @@
+import { pluralize } from "@leaderlab/options";
 /**
  * A channel's state at one moment. `from` and `to` are peer names, or `lnd` for the cluster.
  * Amounts are in satoshis.
@@ -86,10 +87,7 @@ export function describeLedgerEvent(
     case "channelClosed":
       return [`${event.by} closes a channel${event.isForced ? " by force" : ""}`, "bad"];
     case "blocksMined":
-      return [
-        `${event.blocks === 1 ? "1 block" : `${event.blocks} blocks`} mined: height ${event.height}`,
-        "dim",
-      ];
+      return [`${pluralize(event.blocks, "block")} mined: height ${event.height}`, "dim"];
   }
 }
 
