@@ -7,7 +7,7 @@ import { truthTable } from "@leaderlab/check/run";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { awaitEvent, type ClusterNode, startCluster } from "@leaderlab/cluster";
-import { Kubelet } from "../../packages/check/src/harness/kubernetes/kubelet.ts";
+import { Kubelet } from "@leaderlab/cluster/memory";
 import { RunRecord } from "../../packages/check/src/harness/kubernetes/run-record.ts";
 import { runExec } from "../../packages/check/src/harness/scripts/real-shell/exec-probe.ts";
 import { ExecSandbox } from "../../packages/check/src/harness/scripts/real-shell/exec-sandbox.ts";
@@ -70,7 +70,7 @@ async function killOnSockets(probe: Probe) {
     for (const node of cluster.nodes) {
       const kubelet = new Kubelet({
         clock,
-        random,
+        pickOffsetMs: (periodMs) => random.nextFloat() * periodMs,
         probes: [{ ...probe, role: "readiness" }],
         answer: async () => ({ isSuccess: (await ask(probe, node, sandbox)) === "success" }),
         control: {
@@ -79,7 +79,6 @@ async function killOnSockets(probe: Probe) {
           kill: () => {},
         },
         onChange: () => note(node),
-        onRestart: () => {},
       });
       kubelets.set(node.name, kubelet);
     }

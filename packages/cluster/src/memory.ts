@@ -9,6 +9,7 @@
 
 export { readLeaderSettings } from "@leaderlab/lnd-sim";
 export { CrashLoop } from "./clients/crash-loop.ts";
+export { Kubelet } from "./clients/kubelet.ts";
 export { type ProbeAnswer, ProbeWorker } from "./clients/probe-worker.ts";
 export type { Cluster } from "./cluster/cluster-api.ts";
 export type { MemoryClusterOptions } from "./cluster/cluster-options.ts";

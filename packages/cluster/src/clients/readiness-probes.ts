@@ -1,8 +1,8 @@
 import type { Clock } from "@leaderlab/clock";
 import { defaultProbe, type ProbeSettings } from "@leaderlab/lnd-timing";
 import type { ClusterNode } from "../cluster/cluster-node.ts";
+import { Kubelet } from "./kubelet.ts";
 import { probeState, type StatePredicate } from "./probe-state.ts";
-import { ProbeWorker } from "./probe-worker.ts";
 
 /** Options for `startReadinessProbes`. */
 export interface ReadinessProbesParts {
@@ -46,41 +46,37 @@ export function startReadinessProbes(options: ReadinessProbesParts): ReadinessPr
   const timings = { initialDelayMs: 0, ...defaultProbe, ...options.settings };
   const stopping = new AbortController();
   const listeners = new Set<(change: ReadinessChange) => void>();
-  const ready = new Set<string>();
-  const workers = nodes.map((node, index) => {
-    const worker = new ProbeWorker({
-      clock,
-      role: "readiness",
-      timings,
-      answer: async () => ({
-        isSuccess: await probeState(node, { clock, accepts, stopping, ...timings }),
-      }),
-      startedMs: () => Number.NEGATIVE_INFINITY,
-      hasTurn: () => true,
-      turn(isReady) {
-        if (ready.has(node.name) === isReady) return;
-        if (isReady) ready.add(node.name);
-        else ready.delete(node.name);
-        const change = { node: node.name, isReady, atMs: clock.now() };
-        for (const listener of listeners) listener(change);
-      },
-    });
-    worker.start((index * timings.periodMs) / nodes.length);
-    return worker;
-  });
+  const kubelets = new Map(
+    nodes.map((node, index) => {
+      const kubelet: Kubelet = new Kubelet({
+        clock,
+        probes: [{ role: "readiness", timings }],
+        pickOffsetMs: (periodMs) => (index * periodMs) / nodes.length,
+        answer: async () => ({
+          isSuccess: await probeState(node, { clock, accepts, stopping, ...timings }),
+        }),
+        onChange() {
+          const change = { node: node.name, isReady: kubelet.isReady, atMs: clock.now() };
+          for (const listener of listeners) listener(change);
+        },
+      });
+      return [node.name, kubelet] as const;
+    }),
+  );
+  const isReady = (node: string) => kubelets.get(node)?.isReady === true;
   const onChange: ReadinessProbes["onChange"] = (listener) => {
     listeners.add(listener);
     return () => listeners.delete(listener);
   };
   return {
-    isReady: (node) => ready.has(node),
+    isReady,
     get ready() {
-      return nodes.flatMap(({ name }) => (ready.has(name) ? [name] : []));
+      return [...kubelets.keys()].filter(isReady);
     },
     onChange,
     onTurn: onChange,
     stop() {
-      for (const worker of workers) worker.stop();
+      for (const kubelet of kubelets.values()) kubelet.stop();
       stopping.abort();
     },
   };

@@ -1,9 +1,9 @@
 import type { Clock, Random, Timer } from "@leaderlab/clock";
 import type { ClusterNode, ProbeAnswer } from "@leaderlab/cluster";
+import { Kubelet } from "@leaderlab/cluster/memory";
 import type { HeldState } from "../../model/check-report.ts";
 import type { PlannedProbe, PlannedWorkload } from "../../model/cluster/cluster-plan.ts";
 import type { KubernetesVersion } from "../../model/cluster/kubernetes-version.ts";
-import { Kubelet } from "./kubelet.ts";
 import { sampleProbeResult } from "./sample-probe-result.ts";
 
 /** A pod that a controller wants to create. */
@@ -162,7 +162,7 @@ export class Pod {
     const isLnd = index === 0;
     return new Kubelet({
       clock,
-      random,
+      pickOffsetMs: (periodMs) => random.nextFloat() * periodMs,
       probes,
       graceMs: workload.graceMs,
       answer: (probe) => this.#runProbe(probe),

@@ -3,14 +3,10 @@ import type { ProbeRole, ProbeTimings } from "../deployment/probe.ts";
 import type { DisruptionBudget, Service, Workload } from "../deployment/workload.ts";
 import type { KubernetesVersion } from "./kubernetes-version.ts";
 
-/** The parts of a probe that the kubelet needs to schedule it. */
-export interface TimedProbe {
+/** A probe together with its results. */
+export interface PlannedProbe {
   readonly role: Exclude<ProbeRole, "waiter">;
   readonly timings: ProbeTimings;
-}
-
-/** A probe together with its results. */
-export interface PlannedProbe extends TimedProbe {
   /**
    * The lnd states in which it passes, or its truth table. `any leader` means that it queries a
    * proxy in front of all nodes, and passes while any of them serves.

@@ -1,6 +1,9 @@
-import type { Clock, Random, Timer } from "@leaderlab/clock";
-import { CrashLoop, type ProbeAnswer, ProbeWorker } from "@leaderlab/cluster/memory";
-import type { TimedProbe } from "../../model/cluster/cluster-plan.ts";
+import type { Clock, Timer } from "@leaderlab/clock";
+import { CrashLoop } from "./crash-loop.ts";
+import { type ProbeAnswer, ProbeWorker, type ProbeWorkerParts } from "./probe-worker.ts";
+
+/** The parts of a probe that the kubelet needs to schedule it. */
+export type TimedProbe = Pick<ProbeWorkerParts, "role" | "timings">;
 
 /** The operations that the kubelet performs on a container. */
 export interface ContainerControl {
@@ -14,18 +17,19 @@ export interface ContainerControl {
 /** Options for a `Kubelet`. */
 export interface KubeletOptions<TProbe extends TimedProbe> {
   readonly clock: Clock;
-  /** Picks each probe's offset within its period. */
-  readonly random: Random;
+  /** Picks the delay of a probe's first run, within its period. */
+  pickOffsetMs(periodMs: number): number;
   readonly probes: readonly TProbe[];
   /** Runs a probe. A returned promise must not reject. */
   answer(probe: TProbe): ProbeAnswer | Promise<{ readonly isSuccess: boolean }>;
-  readonly control: ContainerControl;
+  /** Default: the container is only probed. */
+  readonly control?: ContainerControl;
   /** `terminationGracePeriodSeconds`, in milliseconds. Default: 30000. */
   readonly graceMs?: number;
   /** Called when the container's readiness changes. */
-  onChange(): void;
+  onChange?(): void;
   /** Called when a probe causes a restart. */
-  onRestart(probe: TProbe): void;
+  onRestart?(probe: TProbe): void;
 }
 
 /** The minimum time from a container's exit until its replacement runs. */
@@ -54,7 +58,7 @@ export class Kubelet<TProbe extends TimedProbe = TimedProbe> {
 
   constructor(options: KubeletOptions<TProbe>) {
     this.#options = options;
-    const { clock, random, probes } = options;
+    const { clock, probes } = options;
     this.#hasReadiness = probes.some(({ role }) => role === "readiness");
     this.#hasStartup = probes.some(({ role }) => role === "startup");
     this.#isStarted = !this.#hasStartup;
@@ -70,7 +74,7 @@ export class Kubelet<TProbe extends TimedProbe = TimedProbe> {
         hasTurn: () => (probe.role === "startup") !== this.#isStarted,
         turn: (isSuccess) => this.#onResult(probe, isSuccess),
       });
-      worker.start(random.nextFloat() * probe.timings.periodMs);
+      worker.start(options.pickOffsetMs(probe.timings.periodMs));
       return worker;
     });
     this.#reportReadiness();
@@ -84,20 +88,19 @@ export class Kubelet<TProbe extends TimedProbe = TimedProbe> {
   /** Handles the exit of the container's process by scheduling a restart. */
   onExit(): void {
     if (this.#startedMs === undefined || this.#isStopped) return;
-    this.#graceTimer?.cancel();
-    this.#startedMs = undefined;
-    this.#isStarted = !this.#hasStartup;
-    this.#passesReadiness = !this.#hasReadiness;
-    // Discard probes in flight, which belong to the old container.
-    for (const worker of this.#workers) worker.renew();
-    this.#reportReadiness();
+    this.#reset(undefined);
     const { clock, control } = this.#options;
     const waitMs = this.#crashLoop.waitAfterEnd(clock.now());
     this.#restartTimer = clock.setTimer(Math.max(minRestartDelayMs, waitMs), () => {
       this.#startedMs = clock.now();
-      control.start();
+      control?.start();
       this.#reportReadiness();
     });
+  }
+
+  /** Handles the start of a new process, so that a pending kill or restart does not hit it. */
+  onStart(): void {
+    this.#reset(this.#options.clock.now());
   }
 
   /** Cancels all timers. The container is left as it is and never restarted. */
@@ -106,6 +109,17 @@ export class Kubelet<TProbe extends TimedProbe = TimedProbe> {
     for (const worker of this.#workers) worker.stop();
     this.#graceTimer?.cancel();
     this.#restartTimer?.cancel();
+  }
+
+  #reset(startedMs: number | undefined): void {
+    this.#graceTimer?.cancel();
+    this.#restartTimer?.cancel();
+    this.#startedMs = startedMs;
+    this.#isStarted = !this.#hasStartup;
+    this.#passesReadiness = !this.#hasReadiness;
+    // Discard probes in flight, which belong to the old container.
+    for (const worker of this.#workers) worker.renew();
+    this.#reportReadiness();
   }
 
   #onResult(probe: TProbe, isSuccess: boolean): void {
@@ -117,15 +131,15 @@ export class Kubelet<TProbe extends TimedProbe = TimedProbe> {
 
   #terminate(probe: TProbe): void {
     const { clock, control, graceMs = defaultGraceMs } = this.#options;
-    this.#options.onRestart(probe);
+    this.#options.onRestart?.(probe);
     this.#graceTimer?.cancel();
-    this.#graceTimer = clock.setTimer(graceMs, () => control.kill());
-    control.stop();
+    this.#graceTimer = clock.setTimer(graceMs, () => control?.kill());
+    control?.stop();
   }
 
   #reportReadiness(): void {
     if (this.isReady === this.#wasReady) return;
     this.#wasReady = this.isReady;
-    this.#options.onChange();
+    this.#options.onChange?.();
   }
 }

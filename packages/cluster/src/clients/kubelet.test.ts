@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
-import { CrashLoop, type ProbeAnswer } from "@leaderlab/cluster";
-import type { TimedProbe } from "../../model/cluster/cluster-plan.ts";
-import { kubernetesTimings } from "../../model/deployment/probe.ts";
-import { Kubelet } from "./kubelet.ts";
+import { createVirtualClock } from "@leaderlab/clock";
+import { defaultProbe } from "@leaderlab/lnd-timing";
+import { Kubelet, type TimedProbe } from "./kubelet.ts";
+import type { ProbeAnswer } from "./probe-worker.ts";
 
+const kubernetesTimings = { initialDelayMs: 0, ...defaultProbe };
 const well: ProbeAnswer = { isSuccess: true, durationMs: 5 };
 const ill: ProbeAnswer = { isSuccess: false, durationMs: 5 };
 
@@ -29,7 +29,7 @@ function contained(...probed: readonly Probed[]) {
   }));
   const kubelet: Kubelet = new Kubelet({
     clock,
-    random: { ...createSeededRandom(1), nextFloat: () => 0 },
+    pickOffsetMs: () => 0,
     probes,
     answer: ({ role }) => {
       asked.push(clock.now() - startMs);
@@ -44,7 +44,6 @@ function contained(...probed: readonly Probed[]) {
       kill: () => say("kill"),
     },
     onChange: () => queueMicrotask(() => say(kubelet.isReady ? "ready" : "not ready")),
-    onRestart: () => {},
   });
   return { clock, kubelet, log, asked };
 }
@@ -157,22 +156,13 @@ test("a container that outlives its grace period is killed", async () => {
   const log: string[] = [];
   new Kubelet({
     clock,
-    random: createSeededRandom(1),
+    pickOffsetMs: () => 0,
     probes: [{ role: "liveness", timings: kubernetesTimings }],
     answer: () => ill,
     control: { start: () => {}, stop: () => log.push("stop"), kill: () => log.push("kill") },
-    onChange: () => {},
-    onRestart: () => {},
   });
   await clock.advance(70_000);
   assert.deepEqual(log, ["stop", "kill"]);
-});
-
-test("a crash loop waits 10 s, doubled up to 5 min, and is reset after 10 min", () => {
-  const loop = new CrashLoop();
-  const waits = Array.from({ length: 8 }, (_value, index) => loop.waitAfterEnd(index * 1000));
-  assert.deepEqual(waits, [0, 10_000, 20_000, 40_000, 80_000, 160_000, 300_000, 300_000]);
-  assert.equal(loop.waitAfterEnd(7000 + 600_001), 0);
 });
 
 test("a container that ends in its grace period is not killed, and one that is stopped stays down", async () => {
