@@ -84,8 +84,7 @@ test("the tests that go through every fault, override, rule and scenario still p
     "packages/cluster/src/scenarios/scenario-schema.test.ts",
     "packages/lnd-node/src/config",
     "packages/lnd-node/src/overrides",
-    "packages/check/src/findings/rules",
-    "packages/check/src/findings/probes",
+    "packages/check/src/rules",
     "packages/check/src/check/fixtures.test.ts",
     "test/rules.test.ts",
   );

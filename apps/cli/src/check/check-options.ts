@@ -56,6 +56,7 @@ export interface CheckOptions {
   readonly ports: { readonly rest: number; readonly rpc: number };
   readonly seed: number | undefined;
   readonly runningProxy: RunningProxySettings;
+  readonly isStrict: boolean;
   readonly isLintOnly: boolean;
   readonly runsAnything: boolean;
   readonly hasNoScenarios: boolean;
@@ -106,6 +107,9 @@ const flags = {
     help: "A value for Helm charts. May be given more than once.",
     read: anyString,
   }),
+  strict: toggle(
+    "Fails on warnings, and is inconclusive if a link of a route is unknown. Use it in CI.",
+  ),
   ignore: ignoreFlag,
   kind: kindFlag(fileKinds),
   role: choice({
@@ -180,13 +184,13 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
   about: `Checks that a probe or a proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, a compose file, a proxy's configuration, a script or another --kind; - is standard input. For a FOLDER, the report has each cluster's route, what it survives, the findings and a summary; name a file to see the runs behind them. Charts, kustomizations and compose projects are loaded by helm, kustomize or docker compose, offline. Commands and scripts run in a virtual shell with no access to this machine; --shell and --run-anything also run them in a real one.`,
   flags,
   examples: [
-    "deploy/lnd.yaml",
+    "--strict deploy",
     "--as-cluster 3 --values prod.yaml charts/lnd",
     "--lint-only docker-compose.yml haproxy.cfg",
     "--command 'lncli state | grep -q SERVER_ACTIVE'",
   ],
   notes:
-    "Exit code 0: the contract holds; 1: it is broken; 2: inconclusive, because the check could not run or found nothing to judge.",
+    "Exit code 0: no known mistake found; 1: broken; 2: inconclusive, because the check could not run or found nothing to judge.",
   allowPositionals: true,
   read(values, files) {
     const { command: commands, url: urls, shell, node, grpc } = values;
@@ -218,6 +222,7 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
       ports: { rest: values["rest-port"], rpc: values["rpc-port"] },
       seed: values.seed,
       runningProxy: { ...(node.length > 0 && { nodes: node }), ...(grpc && { grpc }) },
+      isStrict: values.strict,
       isLintOnly: values["lint-only"],
       runsAnything: values["run-anything"],
       hasNoScenarios: values["no-scenarios"],

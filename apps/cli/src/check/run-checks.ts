@@ -144,6 +144,7 @@ function createSettings(
     runningProxy: options.runningProxy,
     ports: options.ports,
     ignore: options.ignore,
+    isStrict: options.isStrict,
     ...(options.asCluster !== undefined && { asCluster: options.asCluster }),
     ...(options.etcdLatencyMs !== undefined && { etcdLatencyMs: options.etcdLatencyMs }),
     ...(role !== undefined && { role }),

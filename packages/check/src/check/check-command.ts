@@ -27,7 +27,7 @@ export async function checkCommand(
   const source = { file: commandFile, text: command };
   const report = await checkSource(source, scriptSettings, "command");
   return {
-    ...new Silencer([source], settings.ignore).applyToOne(report),
+    ...new Silencer([source], settings).applyToOne(report),
     target: redactText(command),
   };
 }

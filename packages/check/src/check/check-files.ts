@@ -11,6 +11,8 @@ import type { Finding } from "../model/finding.ts";
 import { isSameFinding } from "../model/finding.ts";
 import { checkText } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable, getContract } from "./check-settings.ts";
+import { readHostFile } from "./hosts/host-files.ts";
+import { joinHosts } from "./hosts/join-hosts.ts";
 import { findMountedSources, noticeObstacles, runMountedSource } from "./mounted-sources.ts";
 import { Silencer } from "./silence/silencer.ts";
 
@@ -30,7 +32,7 @@ export async function checkFiles(
   foldersBeside?: (file: string) => CheckSettings["listFiles"],
 ): Promise<readonly CheckReport[]> {
   checkOptions("checkFiles", settings, checkSettingTable);
-  const silencer = new Silencer(sources, settings.ignore);
+  const silencer = new Silencer(sources, settings);
   const track = (file: string) => silencer.track(file, filesBeside?.(file) ?? settings.readFile);
   return silencer.apply(await checkTogether(sources, settings, track, foldersBeside));
 }
@@ -63,6 +65,11 @@ export async function checkTogether(
     };
   };
   const mounted = await findMountedSources(sources, getSettings);
+  const hosts = await joinHosts(
+    sources
+      .filter((source) => !mounted.has(source))
+      .flatMap((source) => readHostFile(source, getSettings(source)) ?? []),
+  );
   const checked: SourceText[] = [];
   const reports: CheckReport[] = [];
   const findings: Finding[] = [];
@@ -72,7 +79,12 @@ export async function checkTogether(
     if (mounted.get(source)?.obstacle !== undefined) continue;
     const hasNoFixes = filesWithFixes >= maxFilesWithFixes || settings.hasNoFixes === true;
     const check = mounted.has(source) ? runMountedSource : checkText;
-    const report = await check(source, { ...getSettings(source), hasNoFixes });
+    const together = hosts.get(source);
+    const report = await check(source, {
+      ...getSettings(source),
+      ...(together && { together }),
+      hasNoFixes,
+    });
     if (report === undefined) continue;
     checked.push(source);
     if (hasFixes(report)) filesWithFixes++;

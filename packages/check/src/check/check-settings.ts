@@ -73,6 +73,8 @@ export interface CheckSettings extends RunSettings {
    * scripts in `shells`, and proxy configurations that run programs. Default: false.
    */
   readonly runsAnything?: boolean;
+  /** Makes a warning fail the check, and an unknown link of a route make it inconclusive. Default: false. */
+  readonly isStrict?: boolean;
   /** Skips the scenarios. Default: false. */
   readonly hasNoScenarios?: boolean;
   /** Omits the edits that fix findings, which saves time. Default: false. */
@@ -152,6 +154,7 @@ export const checkSettingTable: OptionTable<CheckSettings> = {
   together: true,
   isOnMachine: is.boolean,
   isLintOnly: is.boolean,
+  isStrict: is.boolean,
   runsAnything: is.boolean,
   hasNoScenarios: is.boolean,
   hasNoFixes: is.boolean,

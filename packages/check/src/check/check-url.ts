@@ -62,7 +62,7 @@ export async function checkUrl(text: string, options: CheckOptions = {}): Promis
   const report = withoutManifest(await checkSource(source, podSettings, "lnd-file"));
   const message = "--role waiter: a URL has no loop, so it was checked as a readiness probe";
   const notices = role === "waiter" ? [...report.notices, { message }] : report.notices;
-  return new Silencer([], settings.ignore).applyToOne({ ...report, target, notices });
+  return new Silencer([], settings).applyToOne({ ...report, target, notices });
 }
 
 /** Removes the names and positions that refer to the generated manifest. */

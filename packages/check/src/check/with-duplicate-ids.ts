@@ -4,9 +4,10 @@ import { readConf } from "../formats/manifests/lnd-conf/read-conf.ts";
 import type { CheckReport } from "../model/check-report.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
+import { isSameFinding } from "../model/finding.ts";
 import { duplicateIds } from "./duplicate-ids.ts";
 
-/** Adds a finding to each lnd.conf that has the same `cluster.id` as another checked file. */
+/** Adds a finding to each lnd.conf that has the same `cluster.id` as another. Only programs written for earlier releases call it. */
 export function withDuplicateIds(
   reports: readonly CheckReport[],
   sources: readonly SourceText[],
@@ -17,7 +18,10 @@ export function withDuplicateIds(
       reports.some(({ target, problems }) => target === source.file && problems.length === 0) &&
       isLndConf(source),
   );
-  const duplicates = duplicateIds(confs);
+  const known = reports.flatMap(({ findings }) => findings);
+  const duplicates = duplicateIds(confs).filter(
+    (finding) => !known.some((other) => isSameFinding(finding, other)),
+  );
   if (duplicates.length === 0) return reports;
   return reports.map((report) => ({
     ...report,

@@ -1,7 +1,7 @@
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { type CheckReport, collectEvidence, outcomeOf } from "../model/check-report.ts";
 import type { Unjudged } from "../model/file-kind.ts";
-import { formatPosition } from "../model/format.ts";
+import { formatNotice } from "../model/format.ts";
 import type { FileResults } from "./judge-file.ts";
 
 /**
@@ -35,9 +35,7 @@ export function withEvidence(
     const notices = undecided.map((part) => ({ ...part, isUnjudged: true }));
     return { ...report, notices: [...report.notices, ...notices] };
   }
-  const problems = undecided.map(({ message, position }) =>
-    position === undefined ? message : `${formatPosition(position)}: ${message}`,
-  );
+  const problems = undecided.map(formatNotice);
   return { ...report, problems, isUnjudged: true };
 }
 

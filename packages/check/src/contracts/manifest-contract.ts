@@ -17,7 +17,7 @@ export interface ManifestSubject {
 export interface ManifestContractOptions
   extends Pick<
     CheckPathsOptions,
-    "contract" | "kubernetes" | "asCluster" | "helm" | "ignore" | "signal"
+    "contract" | "kubernetes" | "asCluster" | "helm" | "ignore" | "isStrict" | "signal"
   > {
   /** What the cluster must survive. Pass an empty list for a single node. Default: a failover, a rollout and a drain. */
   readonly survives?: readonly SurvivalAnswer["question"][];
@@ -101,6 +101,7 @@ const manifestContractTable: OptionTable<ManifestContractOptions> = {
   asCluster: true,
   helm: helmTable,
   ignore: checkSettingTable.ignore,
+  isStrict: is.boolean,
   signal: is.signal,
   survives: is.list(is.oneOf(questions)),
 };

@@ -5,8 +5,9 @@ import type { DeclaredNode } from "../model/deployment/declared-node.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import { joinDeployments } from "../model/deployment/join-deployments.ts";
 import { lndPools } from "../model/deployment/lnd-pools.ts";
-import type { KubernetesObjects } from "../model/deployment/workload.ts";
+import { noObjects } from "../model/deployment/workload.ts";
 import type { LintSettings } from "../model/file-kind.ts";
+import type { Notice } from "../model/finding.ts";
 import type { PoolFacts } from "../model/route/pool-facts.ts";
 import type { ResolvedRoute } from "../model/route/resolved-route.ts";
 import type { NodeFacts, PartitionFacts, SoundTimings } from "./nodes/node-facts.ts";
@@ -34,6 +35,8 @@ export interface Facts {
   readonly outer: Deployment | undefined;
   /** The objects, routes and clusters of all files that are checked together with this one. */
   readonly joint: Required<EvaluatedObjects>;
+  /** The routes to any of this file's nodes. */
+  readonly nodeRoutes: readonly ResolvedRoute[];
   /** The routes whose first node this file defines. Each is reported with one file only. */
   readonly routes: readonly ResolvedRoute[];
   /** The Kubernetes clusters whose first workload this file defines. */
@@ -54,13 +57,15 @@ export async function establishFacts(
   settings: LintSettings,
   outer?: Deployment,
 ): Promise<Facts> {
-  const deployment = await resolveDeployment(declared, settings);
+  const { hostNode } = settings.together ?? {};
+  const deployment = withHostNode(await resolveDeployment(declared, settings), hostNode);
   const { kubernetes, project, unit, pools = [], nodes: lnds = [] } = deployment;
   const probes = await runProbes(deployment, settings);
-  const together = kubernetes && settings.together;
+  const together = (kubernetes ?? hostNode) && settings.together;
   const joint = {
     routes: [],
     mounted: [],
+    hostNode,
     ...(together ?? (await evaluateWhole(deployment, probes, settings))),
   };
   const nodes = lnds.map((node) => readNodeFacts(node, settings.etcdLatencyMs));
@@ -70,6 +75,10 @@ export async function establishFacts(
     probes
       .flatMap(({ parts }) => parts.filter(({ isAboutLnd }) => isAboutLnd))
       .flatMap((part) => buildTruthTable(part) ?? []);
+  const nodeFiles = new Set(lnds.map(({ launch }) => launch?.position.file));
+  // The file of a host is only given the route that it reports.
+  const isOwnNode = ({ launch }: DeclaredNode) =>
+    hostNode !== undefined || nodeFiles.has(launch?.position.file);
   const workloadFiles = new Set<string | undefined>(
     kubernetes?.workloads.map(({ position }) => position.file),
   );
@@ -78,7 +87,8 @@ export async function establishFacts(
     settings,
     outer,
     joint,
-    routes: joint.routes.filter(({ group }) => definesNode(deployment, group.nodes[0])),
+    nodeRoutes: joint.routes.filter(({ group }) => group.nodes.some(isOwnNode)),
+    routes: joint.routes.filter(({ group }) => group.nodes.slice(0, 1).some(isOwnNode)),
     clusters: joint.clusters.filter(({ cluster }) =>
       workloadFiles.has(cluster.workloads[0]?.position.file),
     ),
@@ -92,9 +102,21 @@ export async function establishFacts(
   };
 }
 
-/** Returns whether a node of the joint deployment comes from this file's part of it. */
-export function definesNode({ nodes = [] }: Deployment, node: DeclaredNode | undefined): boolean {
-  return nodes.some(({ launch }) => launch?.position.file === node?.launch?.position.file);
+/** Completes a systemd unit with an lnd.conf from elsewhere in the checked folder. */
+function withHostNode(deployment: Deployment, node: DeclaredNode | undefined): Deployment {
+  const { unit, nodes = [], notices, unjudged = [] } = deployment;
+  if (unit === undefined || node?.effective === undefined) return deployment;
+  const { election, flags, gaps } = node.effective;
+  const closedGaps = (nodes[0]?.effective?.gaps ?? []).filter(
+    (gap) => !gaps.some(({ message }) => message === gap.message),
+  );
+  const isOpen = (notice: Notice) => !closedGaps.includes(notice);
+  return {
+    ...deployment,
+    unit: { ...unit, election, lndFlags: flags },
+    notices: notices.filter(isOpen),
+    unjudged: unjudged.filter(isOpen),
+  };
 }
 
 /**
@@ -110,13 +132,6 @@ export async function simulateJointDeployment(
   if (deployment.kubernetes === undefined) return undefined;
   return evaluateWhole(deployment, await runProbes(deployment, settings), settings);
 }
-
-const noObjects: KubernetesObjects = {
-  workloads: [],
-  services: [],
-  budgets: [],
-  settings: new Map(),
-};
 
 /** Establishes the facts that need every file of a deployment. */
 async function evaluateWhole(

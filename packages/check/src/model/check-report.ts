@@ -176,6 +176,8 @@ export interface CheckReport {
   readonly isUnjudged?: boolean;
   /** Whether the file is blank, or mentions lnd but has no probe, proxy or election to check. */
   readonly isEmpty?: boolean;
+  /** Whether warnings fail the check, as with `--strict`. */
+  readonly isStrict?: boolean;
   /** Whether the file has nothing to do with lnd. Such a file is only counted. */
   readonly isUnrelated?: boolean;
 }
@@ -189,7 +191,7 @@ export type CheckOutcome = "holds" | "broken" | "could-not-run";
  */
 export function outcomeOf(report: CheckReport): CheckOutcome {
   const isBroken =
-    report.findings.some(({ severity }) => severity === "error") ||
+    report.findings.some((finding) => isFailure(finding, report)) ||
     report.tables.some(({ rows }) => rows.some(failsCheck)) ||
     report.scenarios.some(failsCheck);
   if (isBroken) return "broken";
@@ -211,4 +213,9 @@ export function breaks({ verdict, expected }: StateVerdict): boolean {
 /** Returns whether a state or scenario breaks the contract, and no silenced finding accounts for it. */
 export function failsCheck(result: StateVerdict | ScenarioVerdict): boolean {
   return result.isSilenced !== true && ("holds" in result ? !result.holds : breaks(result));
+}
+
+/** Returns whether a finding fails its report. */
+export function isFailure({ severity }: Finding, { isStrict }: CheckReport): boolean {
+  return severity === "error" || (severity === "warning" && isStrict === true);
 }

@@ -1,7 +1,7 @@
 import { formatRoundedSeconds } from "@leaderlab/clock";
 import type { ProbeRun, StateVerdict } from "./check-report.ts";
 import type { ProbeAction, ProbeRole } from "./deployment/probe.ts";
-import type { Position } from "./finding.ts";
+import type { Notice, Position } from "./finding.ts";
 
 /** The column heading and the cell texts for each role of a probe. */
 const roleLabels: {
@@ -83,4 +83,15 @@ export function formatAction(action: ProbeAction): string {
     case "grpc":
       return `grpc.health.v1 at port ${action.port}${action.service === "" ? "" : `, service ${action.service}`}`;
   }
+}
+
+/** Formats a message, after its position if it has one. */
+export function formatNotice({ message, position }: Notice): string {
+  return position === undefined ? message : `${formatPosition(position)}: ${message}`;
+}
+
+/** Joins distinct items as in `a, b and c`. */
+export function formatList(items: readonly (string | number)[]): string {
+  const texts = [...new Set(items.map(String))];
+  return [texts.slice(0, -1).join(", "), ...texts.slice(-1)].filter(Boolean).join(" and ");
 }

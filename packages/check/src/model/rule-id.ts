@@ -50,6 +50,7 @@ const ids = [
   "START006",
   "START007",
   "START008",
+  "START009",
   "ROUTE001",
   "ROUTE002",
   "ROUTE003",

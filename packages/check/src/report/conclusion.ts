@@ -4,10 +4,12 @@ import {
   type CheckOutcome,
   type CheckReport,
   failsCheck,
+  isFailure,
   isSkipped,
   outcomeOf,
 } from "../model/check-report.ts";
-import { noteIncompleteRoutes } from "./route-text.ts";
+import { formatList } from "../model/format.ts";
+import type { LinkStatus } from "../model/route/route.ts";
 import { listSilenced } from "./silenced.ts";
 import { shortText, visibleText } from "./visible-text.ts";
 
@@ -47,7 +49,7 @@ export function conclusionOf(report: CheckReport): string {
     warnings === 0
       ? ""
       : ` ${pluralize(warnings, "warning")} above ${warnings === 1 ? "is" : "are"} worth a look.`;
-  return `${describePass([report])}: ${describeEvidence(report)}.${warningNote}${noteIncompleteRoutes([report])}`;
+  return `${describePass([report])}: ${describeEvidence(report)}.${warningNote}${describeUnverified([report])}`;
 }
 
 /** Words a pass. It names a contract other than the default, and claims nothing about silenced findings. */
@@ -55,12 +57,35 @@ export function describePass(reports: readonly CheckReport[]): string {
   const { length } = listSilenced(reports);
   const { contract = "serving" } = reports[0] ?? {};
   const flag = contract === "serving" ? "" : ` with --contract ${contract}`;
-  return `Pass${flag}${length === 0 ? "" : ` except for ${pluralize(length, "silenced finding")}`}`;
+  return `No known mistake found${flag}${length === 0 ? "" : ` except for ${pluralize(length, "silenced finding")}`}`;
 }
 
-function listFailures({ findings, tables, scenarios, problems }: CheckReport): readonly string[] {
+/** Returns the sentences that follow every pass, with a leading space: what it leaves open, and how to find out. */
+export function describeUnverified(reports: readonly CheckReport[]): string {
+  const checked = reports.filter((report) => !isSkipped(report));
+  const links = checked.flatMap(({ routes = [] }) => routes).flatMap((route) => route.links);
+  const nameLinks = (status: LinkStatus) => {
+    const kinds = [
+      ...new Set(links.filter((link) => link.status === status).map(({ kind }) => kind)),
+    ];
+    return kinds.length === 0
+      ? []
+      : [`the ${formatList(kinds)} ${kinds.length === 1 ? "link" : "links"}`];
+  };
+  const skipped = checked.flatMap(({ notices }) => notices).length;
+  const parts = [
+    ...nameLinks("broken").map((names) => `that something else repairs ${names}`),
+    ...nameLinks("unknown"),
+    ...(skipped > 0 ? [`${pluralize(skipped, "part")} not checked`] : []),
+    "the real images, secrets, servers and network",
+  ];
+  return ` Not verified: ${parts.join("; ")}. To test a running cluster, use leaderlab drill.`;
+}
+
+function listFailures(report: CheckReport): readonly string[] {
+  const { findings, tables, scenarios, problems } = report;
   const errors = new Set(
-    findings.filter(({ severity }) => severity === "error").map(({ rule }) => rule),
+    findings.filter((finding) => isFailure(finding, report)).map(({ rule }) => rule),
   );
   const rows = tables.flatMap((table) => table.rows);
   const wrongStates = rows.filter(failsCheck).length;
@@ -77,8 +102,9 @@ function listFailures({ findings, tables, scenarios, problems }: CheckReport): r
  * Suggests the fix if there is one, or else the rule's explanation, or else where to look in the
  * report.
  */
-function nextStep({ target, findings, tables, scenarios }: CheckReport): string {
-  const errors = findings.filter(({ severity }) => severity === "error");
+function nextStep(report: CheckReport): string {
+  const { target, findings, tables, scenarios } = report;
+  const errors = findings.filter((finding) => isFailure(finding, report));
   const isFixable = errors.some(
     ({ edits, position }) => edits !== undefined && position?.file === target,
   );

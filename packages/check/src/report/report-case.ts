@@ -1,6 +1,7 @@
 import {
   breaks,
   type CheckReport,
+  isFailure,
   type Measure,
   type ScenarioVerdict,
   type StateVerdict,
@@ -83,7 +84,9 @@ function ruleCases(report: CheckReport): readonly ReportCase[] {
   const cleanSubjects = subjects.filter((subject) => !subjectsWithFindings.has(subject));
   const isLinted = findings.length > 0 || probes.length > 0 || tables.length > 0;
   return [
-    ...findings.map(findingCase),
+    ...findings.map((finding) =>
+      findingCase(finding, isFailure(finding, report) ? "failed" : "passed"),
+    ),
     ...(isLinted && (probes.length > 0 || all.length === 0) ? cleanSubjects : []).map(
       (subject) => ({
         id: `rules/${subject}`,
@@ -111,13 +114,15 @@ function routeCases({ routes = [] }: CheckReport): readonly ReportCase[] {
     }));
 }
 
-/** Only an error fails the contract; a warning or a note passes with a message. */
-function findingCase({ rule, severity, message, subject, advice, position }: Finding): ReportCase {
+function findingCase(
+  { rule, severity, message, subject, advice, position }: Finding,
+  outcome: ReportCase["outcome"],
+): ReportCase {
   return {
     id: `rules/${subject}/${rule}`,
     group: "rules",
     name: `${subject}: ${rule}, ${ruleTable[rule].title}`,
-    outcome: severity === "error" ? "failed" : "passed",
+    outcome,
     message: `${severity}: ${message}`,
     detail: [advice],
     rule,
@@ -129,8 +134,7 @@ function findingCase({ rule, severity, message, subject, advice, position }: Fin
 function silencingCases({ silenced = [], unusedIgnores = [] }: CheckReport): readonly ReportCase[] {
   return [
     ...silenced.map((finding) => ({
-      ...findingCase(finding),
-      outcome: "skipped" as const,
+      ...findingCase(finding, "skipped"),
       message: describeSilenced(finding),
       isSilenced: true,
     })),

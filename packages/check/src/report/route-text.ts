@@ -1,4 +1,3 @@
-import type { CheckReport } from "../model/check-report.ts";
 import type { Route, RouteLink } from "../model/route/route.ts";
 import type { Style } from "./style.ts";
 import { shortText, visibleText } from "./visible-text.ts";
@@ -10,7 +9,10 @@ const maxWidth = 90;
 const formatLink = ({ status, text }: RouteLink) => marks[status] + shortText(text, 120);
 
 /** Formats a route as one line, such as `clients → Service lnd → ✗ nothing unlocks the wallet`. */
-export function formatRoute({ links }: Route): string {
+export function formatRoute({ subject, links, isPartial }: Route): string {
+  const resolved = links.filter(({ status }) => status !== "unknown").map(formatLink);
+  if (isPartial === true)
+    return `The nodes of ${shortText(subject, 120)}: ${resolved.join(", ") || "nothing verified"}`;
   return [start, ...links.map(formatLink)].join(" → ");
 }
 
@@ -25,6 +27,8 @@ export function listMissingParts({ links }: Route): readonly string[] {
 
 /** Renders a route for a terminal, wrapped between its links. */
 export function routeLines(route: Route, style: Style): readonly string[] {
+  const missing = listMissingParts(route).map((line) => `  ${visibleText(line)}`);
+  if (route.isPartial === true) return [formatRoute(route), ...missing];
   const indent = " ".repeat(start.length);
   const tones = { sound: (text: string) => text, broken: style.bad, unknown: style.warn };
   const lines = [start];
@@ -38,21 +42,5 @@ export function routeLines(route: Route, style: Style): readonly string[] {
     lines.push(`${lines.pop()} → ${tones[link.status](text)}`);
     width += text.length + 3;
   }
-  return [...lines, ...listMissingParts(route).map((line) => `  ${visibleText(line)}`)];
-}
-
-const caveats = {
-  broken: "The route works only if something outside these files repairs it",
-  unknown: "The route is incomplete",
-} as const;
-
-/** Returns the sentences that a passing verdict gets for broken and unknown links, each with a leading space. */
-export function noteIncompleteRoutes(reports: readonly CheckReport[]): string {
-  const links = reports.flatMap(({ routes = [] }) => routes).flatMap((route) => route.links);
-  return Object.entries(caveats)
-    .map(([status, caveat]) => {
-      const kinds = new Set(links.filter((link) => link.status === status).map(({ kind }) => kind));
-      return kinds.size === 0 ? "" : ` ${caveat} (${status}: ${[...kinds].join(", ")}).`;
-    })
-    .join("");
+  return [...lines, ...missing];
 }

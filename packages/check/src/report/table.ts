@@ -1,6 +1,7 @@
-import { pluralize, quoteForShell } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/options";
 import {
   type CheckReport,
+  isFailure,
   isSkipped,
   outcomeOf,
   type Survival,
@@ -9,11 +10,13 @@ import {
 import type { Finding } from "../model/finding.ts";
 import { isSameFinding } from "../model/finding.ts";
 import { formatPosition } from "../model/format.ts";
-import { conclusionOf, describePass, overallOutcome } from "./conclusion.ts";
+import { rulesById } from "../rules/rule-table.ts";
+import { conclusionOf, describePass, describeUnverified, overallOutcome } from "./conclusion.ts";
+import { summarizeFolder } from "./folder-summary.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
-import { noteIncompleteRoutes, routeLines } from "./route-text.ts";
+import { routeLines } from "./route-text.ts";
 import { scenarioTables } from "./scenario-tables.ts";
-import { describeSilencing, listSilenced } from "./silenced.ts";
+import { describeSilencing } from "./silenced.ts";
 import { getExcerpt } from "./source-excerpt.ts";
 import { stateTable } from "./state-table.ts";
 import { columns, createStyle, type Style } from "./style.ts";
@@ -33,7 +36,7 @@ export const formatTable: ReportFormat = (reports, context) => {
     parts.push(renderSummary(checkedReports, style));
   const unrelatedCount = reports.length - related.length;
   if (unrelatedCount > 0) {
-    parts.push(
+    parts.unshift(
       style.dim(
         `${pluralize(unrelatedCount, "file")} ${unrelatedCount === 1 ? "has" : "have"} nothing to do with lnd`,
       ),
@@ -48,7 +51,9 @@ function renderReport(report: CheckReport, context: ReportContext, style: Style)
     style.bold(shortText(report.target, 200)),
     ...(report.routes ?? []).map((route) => routeLines(route, style).join("\n")),
     ...survivals.map((survival) => survivalLines(survival, style).join("\n")),
-    ...findings.map((finding) => findingLines(finding, context, style).join("\n")),
+    ...findings
+      .filter((finding) => !isSummarized(finding))
+      .map((finding) => findingLines(finding, context, style).join("\n")),
     ...silencingLines([report], style),
     ...tables.map((table) => tableLines(table, report, style).join("\n")),
     ...scenarioTables(scenarios, style),
@@ -57,9 +62,20 @@ function renderReport(report: CheckReport, context: ReportContext, style: Style)
     ...problems
       .slice(outcomeOf(report) === "broken" ? 0 : 1)
       .map((problem) => style.bad(`${problemLabel(report)}: ${visibleText(problem)}`)),
-    conclusionLine(report, style),
+    [...summaryLines([report], style), conclusionLine(report, style)].join("\n"),
   ];
   return sections.join("\n\n");
+}
+
+const isSummarized = ({ rule }: Finding) => rulesById[rule].isSummarized === true;
+
+/** Renders one line for each rule that describes lnd's own behaviour rather than a mistake in the files. */
+function summaryLines(reports: readonly CheckReport[], style: Style): readonly string[] {
+  const notes = reports.flatMap(({ findings }) => findings.filter(isSummarized));
+  const rules = [...new Set(notes.map(({ rule }) => rule))];
+  return rules.map((rule) =>
+    style.dim(`Note: ${rulesById[rule].title} (leaderlab explain ${rule}).`),
+  );
 }
 
 function conclusionLine(report: CheckReport, style: Style): string {
@@ -89,19 +105,26 @@ function renderSummary(reports: readonly CheckReport[], style: Style): string {
   const failedCount = reports.filter((report) => outcomeOf(report) !== "holds").length;
   if (overallOutcome(reports) === "holds")
     return style.good(
-      `✓ ${describePass(reports)}: ${pluralize(reports.length, "target")} checked.${noteIncompleteRoutes(reports)}`,
+      `✓ ${describePass(reports)}: ${pluralize(reports.length, "target")} checked.${describeUnverified(reports)}`,
     );
   return style.bad(`✗ ${failedCount} of ${pluralize(reports.length, "target")} failed.`);
 }
 
 /** Renders whether a cluster survives a failover, a rollout and a drain. */
-function survivalLines({ subject, answers }: Survival, style: Style): readonly string[] {
+function survivalLines(
+  { subject, answers }: Survival,
+  style: Style,
+  where = "",
+): readonly string[] {
   const rows = answers.map(({ question, holds, isUnknown, detail }) => [
     holds ? style.good("✓") : isUnknown ? style.warn("?") : style.bad("✗"),
     `a ${question}`,
     visibleText(detail),
   ]);
-  return [`Does ${visibleText(subject)} survive …`, ...columns(rows).map((row) => `  ${row}`)];
+  return [
+    `Does ${visibleText(subject)}${where} survive …`,
+    ...columns(rows).map((row) => `  ${row}`),
+  ];
 }
 
 function problemLabel({ isUnjudged }: CheckReport): string {
@@ -171,8 +194,11 @@ function renderBrief(
 ): string {
   const checked = reports.filter((report) => !isSkipped(report));
   const findings: Finding[] = [];
+  // Overlays and environments give their workloads the same names.
+  const hasSeveralClusters = checked.filter(hasCluster).length > 1;
   const parts = checked.flatMap((report) => {
     const lines = report.findings.flatMap((finding) => {
+      if (isSummarized(finding)) return [];
       const isFirst = !findings.some(
         ({ rule, advice }) => rule === finding.rule && advice === finding.advice,
       );
@@ -187,108 +213,40 @@ function renderBrief(
       return [(isFirst ? all : all.slice(0, 1)).join("\n")];
     });
     const target = shortText(report.target, 200);
+    const isNamed = hasSeveralClusters && hasCluster(report);
     const isUnexplained =
       outcomeOf(report) === "broken" &&
-      report.findings.every(({ severity }) => severity !== "error");
+      !report.findings.some((finding) => isFailure(finding, report));
     const problems = report.problems
       .slice(0, maxBriefProblems)
       .map((problem) =>
         style.bad(
-          `${problemLabel(report)}: ${problem.startsWith(report.target) ? "" : `${target}: `}${visibleText(problem)}`,
+          `${problemLabel(report)}: ${namesFile(problem, report) ? "" : `${target}: `}${visibleText(problem)}`,
         ),
       );
     return [
+      ...(isNamed ? [style.bold(target)] : []),
       ...(report.routes ?? []).map((route) => routeLines(route, style).join("\n")),
-      ...(report.survivals ?? []).map((survival) => survivalLines(survival, style).join("\n")),
+      ...(report.survivals ?? []).map((survival) =>
+        survivalLines(survival, style, isNamed ? ` in ${target}` : "").join("\n"),
+      ),
       ...lines,
       ...(isUnexplained ? [`${target}: ${conclusionLine(report, style)}`] : []),
       ...(problems.length > 0 ? [problems.join("\n")] : []),
     ];
   });
-  return `${[...parts, ...silencingLines(reports, style), summarizeFolder(reports, findings, context, style)].join("\n\n")}\n`;
+  const summary = [
+    ...summaryLines(checked, style),
+    summarizeFolder(reports, findings, context, style),
+  ];
+  return `${[...parts, ...silencingLines(reports, style), summary.join("\n")].join("\n\n")}\n`;
 }
 
-const maxBriefProblems = 3;
+/** There is room for one problem for each link of a route. */
+const maxBriefProblems = 6;
 
-/** Returns the Chart.yaml of each Helm chart that was judged. */
-function listCharts(reports: readonly CheckReport[], { sourceOf }: ReportContext): string[] {
-  return reports
-    .filter((report) => report.evidence?.kind === "kubernetes")
-    .filter((report) => outcomeOf(report) !== "could-not-run")
-    .flatMap(({ target }) => {
-      const paths = [`${target}/Chart.yaml`, ...(target === "." ? ["Chart.yaml"] : [])];
-      return paths.find((path) => findSource(path, sourceOf)) ?? [];
-    });
-}
+const hasCluster = ({ routes, survivals }: CheckReport) =>
+  routes !== undefined || survivals !== undefined;
 
-/** A caller's `sourceOf` may throw for a path that no finding names. */
-function findSource(path: string, sourceOf: ReportContext["sourceOf"]): string | undefined {
-  try {
-    return sourceOf(path);
-  } catch {
-    return undefined;
-  }
-}
-
-const suggestDetails = (chart: string | undefined) =>
-  chart === undefined
-    ? "For a file's states and scenarios, run leaderlab check FILE."
-    : `For its states and scenarios, run leaderlab check ${visibleText(quoteForShell(chart))}.`;
-
-function summarizeFolder(
-  reports: readonly CheckReport[],
-  findings: readonly Finding[],
-  context: ReportContext,
-  style: Style,
-): string {
-  const checked = reports.filter((report) => !isSkipped(report));
-  const sum = (measure: (report: CheckReport) => number) =>
-    checked.reduce((total, report) => total + measure(report), 0);
-  const counts = (pairs: readonly (readonly [number, string])[]) =>
-    pairs.flatMap(([number, noun]) => (number > 0 ? [pluralize(number, noun)] : []));
-  const withSeverity = (name: string) =>
-    findings.filter(({ severity }) => severity === name).length;
-  const undecided = sum((report) => Number(outcomeOf(report) === "could-not-run"));
-  const judged = checked.length - undecided;
-  const scripts = reports.filter(
-    (report) => isSkipped(report) && report.isEmpty && report.evidence?.kind === "script",
-  ).length;
-  const skipped = reports.length - checked.length - scripts;
-  const evidence = counts([
-    [sum(({ probes }) => probes.length), "probe"],
-    [sum(({ scenarios }) => scenarios.length), "scenario"],
-  ]);
-  const charts = listCharts(checked, context);
-  const targets = counts([
-    [charts.length, "chart"],
-    [judged - charts.length, "file"],
-  ]).join(" and ");
-  const outcome = overallOutcome(reports);
-  const details = [
-    ...counts([
-      [withSeverity("error"), "error"],
-      [withSeverity("warning"), "warning"],
-      [outcome === "holds" ? 0 : listSilenced(reports).length, "silenced finding"],
-    ]),
-    ...(judged > 0
-      ? [`${targets} checked${evidence.length > 0 ? ` (${evidence.join(", ")})` : ""}`]
-      : []),
-    ...(undecided > 0 && (judged > 0 || checked.some(({ evidence }) => evidence !== undefined))
-      ? [`${undecided} not judged`]
-      : []),
-    ...(scripts > 0 ? [`${pluralize(scripts, "script")} not judged`] : []),
-    ...(skipped > 0 ? [`${pluralize(skipped, judged > 0 ? "other file" : "file")} skipped`] : []),
-  ].join(", ");
-  const verdict = {
-    holds: `✓ ${describePass(reports)}`,
-    broken: "✗ Broken",
-    "could-not-run": "✗ Inconclusive",
-  }[outcome];
-  const hint =
-    judged > 0 ? `\n${style.dim(suggestDetails(judged === 1 ? charts[0] : undefined))}` : "";
-  return (
-    (outcome === "holds" ? style.good : style.bad)(
-      `${verdict}${details === "" ? "" : `: ${details}`}.${outcome === "holds" ? noteIncompleteRoutes(reports) : ""}`,
-    ) + hint
-  );
-}
+const namesFile = (problem: string, { target }: CheckReport) =>
+  problem.startsWith(target) || /^\S+:\d+:\d+: /.test(problem);

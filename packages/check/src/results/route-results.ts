@@ -1,5 +1,4 @@
 import type { Facts } from "../facts/establish-facts.ts";
-import { definesNode } from "../facts/establish-facts.ts";
 import { breakLink } from "../facts/route/create-link.ts";
 import type { Survival } from "../model/check-report.ts";
 import type { Linted } from "../model/file-kind.ts";
@@ -21,8 +20,7 @@ type Claims = Required<Pick<Linted, "scenarios" | "survivals">>;
 export async function describeRoutes(facts: Facts, claims: Claims) {
   const reported: JudgedRoute[] = [];
   let limited = claims;
-  for (const route of facts.joint.routes) {
-    if (!route.group.nodes.some((node) => definesNode(facts.deployment, node))) continue;
+  for (const route of facts.nodeRoutes) {
     const judged = { ...route, links: route.links.map((link) => judgeLink(link, facts)) };
     const isReportedHere = facts.routes.includes(route);
     if (isReportedHere) reported.push(judged);
@@ -33,9 +31,10 @@ export async function describeRoutes(facts: Facts, claims: Claims) {
   );
   return {
     ...limited,
-    routes: reported.map(({ group, links }) => ({
+    routes: reported.map(({ group, links, isPartial }) => ({
       subject: group.subject,
       links: links.map(toRouteLink),
+      ...(isPartial && { isPartial }),
     })),
     unjudged: unreadable.map(({ text, advice, position }) => ({
       message: advice === undefined ? text : `${text}. ${advice}`,
@@ -44,11 +43,16 @@ export async function describeRoutes(facts: Facts, claims: Claims) {
   };
 }
 
-/** A link that leads to every node is still broken if its proxy has an error. */
+/** Settles a link's status. It is sound only if its proxy has no error, and it rests on no assumption. */
 function judgeLink(link: ResolvedLink, facts: Facts): JudgedLink {
+  const { status, assumption } = link;
   const violations = runRules(facts, [listLinkSubjects(link)]);
-  const error = link.status === "broken" ? undefined : violations.find(isError);
-  return { ...(error === undefined ? link : breakLink(link, error.position)), violations };
+  const error = violations.find(isError);
+  if (status !== "broken" && error !== undefined)
+    return { ...breakLink(link, error.position), violations };
+  if (status === "sound" && assumption !== undefined)
+    return { ...link, status: "unknown", advice: assumption, violations };
+  return { ...link, violations };
 }
 
 async function limitClaims(

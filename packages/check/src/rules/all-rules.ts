@@ -46,6 +46,7 @@ import { unreachedNodes } from "./route/unreached-nodes.ts";
 import type { CheckRule } from "./rule.ts";
 import { killedBySystemd } from "./start/killed-by-systemd.ts";
 import { missingHealthcheck } from "./start/missing-healthcheck.ts";
+import { notExecutable } from "./start/not-executable.ts";
 import { notRestarted } from "./start/not-restarted.ts";
 import { refusedOption } from "./start/refused-option.ts";
 import { startDeadlock } from "./start/start-deadlock.ts";
@@ -109,6 +110,7 @@ export const allRules: readonly CheckRule[] = [
   swallowedSigterm,
   refusedOption,
   startDeadlock,
+  notExecutable,
   unprobedNode,
   unreachedNodes,
   notListening,

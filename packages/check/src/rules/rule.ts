@@ -58,6 +58,8 @@ export interface CheckRule extends Omit<Rule, "advice"> {
   readonly check: Checks;
   /** Whether only its first match in a file is reported. */
   readonly isReportedOnce?: boolean;
+  /** Whether the terminal shows only its title, in the summary, because nearly every cluster has it. */
+  readonly isSummarized?: boolean;
   /** Whether the simulations run as if the mistake were not there, so that it explains none of their results. */
   readonly isUnsimulated?: boolean;
   /** Why a cluster with this error survives nothing, if its scenarios do not show that. */

@@ -14,7 +14,7 @@ type LintedVersion = LintedFile & Pick<CheckReport, "silenced">;
 /** Lints versions of one file, each only once, and sets their silenced findings aside. */
 export function createLinter(source: SourceText, settings: LintFileSettings) {
   const kind = fileKindOf(source, settings.kind).name;
-  const silencer = new Silencer([source], settings.ignore);
+  const silencer = new Silencer([source], settings);
   const readFile = silencer.track(source.file, settings.readFile);
   const judge = async (version: SourceText): Promise<LintedVersion> => {
     const linted = await judgeFile(version, { ...settings, kind, readFile });

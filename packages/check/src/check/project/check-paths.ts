@@ -8,7 +8,6 @@ import type { CheckSettings } from "../check-settings.ts";
 import { getContract, readSettings, sourceRule } from "../check-settings.ts";
 import { emptyResult } from "../run-results.ts";
 import { Silencer } from "../silence/silencer.ts";
-import { withDuplicateIds } from "../with-duplicate-ids.ts";
 import { referToCharts } from "./chart-files.ts";
 import { loadPaths } from "./load-paths.ts";
 import type { HelmOptions } from "./render-job.ts";
@@ -53,7 +52,7 @@ export async function checkLoaded(
   settings: CheckSettings,
 ): Promise<readonly CheckReport[]> {
   const empty = { contract: getContract(settings), ...emptyResult };
-  const silencer = new Silencer(sources, settings.ignore);
+  const silencer = new Silencer(sources, settings);
   const refusals = new Map<string, string>();
   const getPolicy = (file: string) => ({
     folders,
@@ -67,7 +66,7 @@ export async function checkLoaded(
   );
   for (const { message } of failures) refusals.delete(message);
   const refused = [...refusals].map(([message, target]) => ({ target, message }));
-  const judged = silencer.apply(withDuplicateIds(reports, sources)).map((report) => {
+  const judged = silencer.apply(reports).map((report) => {
     const inputs = sources.find(({ file }) => file === report.target)?.renderedFrom;
     return inputs === undefined ? report : traceValues(report, inputs, helm);
   });
@@ -104,7 +103,7 @@ export function checkFile(
   if (typeof source !== "string") {
     sourceRule(source, "checkFile: a first argument that is not a path");
     const given = readSettings("checkFile", settings);
-    const silencer = new Silencer([source], given.ignore);
+    const silencer = new Silencer([source], given);
     const readFile = silencer.track(source.file, given.readFile);
     return checkText(source, { ...given, readFile }).then((report) => silencer.applyToOne(report));
   }

@@ -174,9 +174,12 @@ const failing: CheckReport = {
 test("silencing a finding excuses no failure that it does not account for", () => {
   const scenario = { scenario: "s", subject: "a", holds: false, demands: [], measures: [] };
   const report = { ...failing, scenarios: [{ ...scenario, lanes: [] }] };
-  assert.equal(outcomeOf(new Silencer([], ["START006"]).applyToOne(report)), "broken");
+  assert.equal(outcomeOf(new Silencer([], { ignore: ["START006"] }).applyToOne(report)), "broken");
   const findings = [{ ...finding, rule: "ROUTE005", severity: "warning" }] as const;
-  const withWarning = new Silencer([], ["ROUTE005"]).applyToOne({ ...report, findings });
+  const withWarning = new Silencer([], { ignore: ["ROUTE005"] }).applyToOne({
+    ...report,
+    findings,
+  });
   assert.equal(outcomeOf(withWarning), "broken");
 });
 
@@ -189,7 +192,11 @@ test("a silenced error excuses the scenario that quotes it, and no other", () =>
       },
     );
     const findings = [{ ...finding, rule, message: "it is miswired" }];
-    const report = new Silencer([], [rule]).applyToOne({ ...failing, findings, scenarios });
+    const report = new Silencer([], { ignore: [rule] }).applyToOne({
+      ...failing,
+      findings,
+      scenarios,
+    });
     const marks = report.scenarios.map(({ isSilenced }) => isSilenced);
     assert.deepEqual(marks, [true, undefined], rule);
   }
@@ -197,7 +204,9 @@ test("a silenced error excuses the scenario that quotes it, and no other", () =>
 
 test("a part that could not be evaluated makes a silenced failure inconclusive", () => {
   const report = { ...failing, notices: [{ message: "unknown", isUnjudged: true }] };
-  assert.deepEqual(new Silencer([], ["START006"]).applyToOne(report).problems, ["unknown"]);
+  assert.deepEqual(new Silencer([], { ignore: ["START006"] }).applyToOne(report).problems, [
+    "unknown",
+  ]);
 });
 
 test("fix leaves a silenced finding alone, and changes nothing next to a malformed comment", async () => {

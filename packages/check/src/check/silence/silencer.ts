@@ -1,9 +1,8 @@
 import { type CheckReport, outcomeOf } from "../../model/check-report.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
-import type { Notice } from "../../model/finding.ts";
-import { formatPosition } from "../../model/format.ts";
+import { formatNotice, formatPosition } from "../../model/format.ts";
 import type { RuleId } from "../../model/rule-id.ts";
-import { limitSurvivalsByTraffic } from "../standby-traffic.ts";
+import { limitSurvivals } from "../limit-survivals.ts";
 import {
   type CommentNotice,
   covers,
@@ -13,18 +12,26 @@ import {
 } from "./ignore-comments.ts";
 import { silenceFailures } from "./silence-failures.ts";
 import { silenceFindings } from "./silence-findings.ts";
+import { listUnknownLinks, toStrictReport } from "./unknown-links.ts";
 
 type ReadFile = (path: string) => string | undefined;
+
+interface SilencerOptions {
+  readonly ignore?: readonly RuleId[] | undefined;
+  readonly isStrict?: boolean | undefined;
+}
 
 /** Collects the files that a check reads, and applies their `leaderlab-ignore` comments to its reports. */
 export class Silencer {
   readonly #ignore: readonly RuleId[] | undefined;
+  readonly #isStrict: boolean;
   /** Each file, with the target whose report lists its malformed and unused comments. */
   readonly #files = new Map<string, SourceText & { readonly target: string }>();
   readonly #renderedTargets = new Set<string>();
 
-  constructor(sources: readonly SourceText[], ignore: readonly RuleId[] | undefined) {
+  constructor(sources: readonly SourceText[], { ignore, isStrict = false }: SilencerOptions) {
     this.#ignore = ignore;
+    this.#isStrict = isStrict;
     for (const source of sources) {
       for (const input of source.renderedFrom ?? [source]) this.#add(input, source.file);
       if (source.renderedFrom !== undefined) this.#renderedTargets.add(source.file);
@@ -51,9 +58,18 @@ export class Silencer {
   /** Silences findings and the failures that they account for, and reports the comments that do not work. */
   apply(reports: readonly CheckReport[]): readonly CheckReport[] {
     const { comments, errors } = this.readComments();
-    const results = reports.map((report) =>
-      limitSurvivalsByTraffic(settleOutcome(silenceFindings(report, comments, this.#ignore))),
-    );
+    const results = reports.map((report) => {
+      const settled = limitSurvivals(
+        settleOutcome(silenceFindings(report, comments, this.#ignore)),
+      );
+      const { findings: unvouched, silenced } = silenceFindings(
+        { ...settled, findings: listUnknownLinks(settled) },
+        comments,
+        this.#ignore,
+      );
+      const result = { ...settled, ...(silenced && { silenced }) };
+      return this.#isStrict ? toStrictReport(result, unvouched) : result;
+    });
     const unused = comments
       .filter((comment) => !results.some((report) => this.#isUsed(comment, report)))
       .map((comment) => describeUnused(comment, results));
@@ -110,13 +126,9 @@ function settleOutcome(report: CheckReport): CheckReport {
   return { ...settled, notices, problems: unjudged.map(formatNotice), isUnjudged: true };
 }
 
-function formatNotice({ message, position }: Notice): string {
-  return position === undefined ? message : `${formatPosition(position)}: ${message}`;
-}
-
 function describeUnused({ rule, position }: IgnoreComment, reports: readonly CheckReport[]) {
   const elsewhere = reports
-    .flatMap(({ findings }) => findings)
+    .flatMap((report) => [...report.findings, ...listUnknownLinks(report)])
     .find((finding) => finding.rule === rule)?.position;
   const advice =
     elsewhere === undefined

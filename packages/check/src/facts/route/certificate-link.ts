@@ -4,7 +4,7 @@ import type { ClientAccess, ResolvedLink } from "../../model/route/resolved-rout
 import type { Surroundings } from "../../model/route/surroundings.ts";
 import { coversHost, isInOtherNamespace, matchesHost, readDnsNames } from "./certificate-names.ts";
 import { brokenLink, type Defect, soundLink, unknownLink } from "./create-link.ts";
-import { type FileOrigin, findFileOrigin } from "./file-origin.ts";
+import { describeAssumedWrite, type FileOrigin, findFileOrigin } from "./file-origin.ts";
 import type { Member } from "./members.ts";
 import { expandPath, findOutlier, getEntry, getValue, isEnabled, locateOption } from "./members.ts";
 
@@ -85,19 +85,31 @@ export function resolveCertificateLink(
     (visible.includes(pair) || pair.cert.kind === "provided");
   const isAlone = members.length === 1 && pairs[0]?.cert.kind !== "provided";
   if (isAlone || !pairs.every(isKnown)) {
-    const advice = "Mount one tls.cert and tls.key on every node, and check the files that do so.";
+    const advice =
+      first.program === undefined
+        ? "The files do not show that every host has the same tls.cert and tls.key."
+        : "Mount one tls.cert and tls.key on every node, and check the files that do so.";
     return unknownLink("certificate", "certificate", advice, position);
   }
   const { odd, usual } = findOutlier(members, (member) => identities.get(member)) ?? {};
   const [oddPair, usualPair] = [odd, usual].map((item) =>
     pairs.find(({ member }) => member === item),
   );
+  const assumption = pairs
+    .flatMap(({ cert, key }) => [cert, key])
+    .map(describeAssumedWrite)
+    .find(Boolean);
   if (oddPair && usualPair && [oddPair, usualPair].every(isSignedByCa))
-    return soundLink("certificate", "certificates from a CA", position);
+    return { ...soundLink("certificate", "certificates from a CA", position), assumption };
   const isAllDifferent = new Set(identities.values()).size === members.length;
   // Certificates that were issued for each node are normally covered by the proxy's CA file.
   if (oddPair && isAllDifferent && access?.terminatesTls && pairs.every(mayBeIssued))
-    return soundLink("certificate", "the proxy's certificate", position);
+    return unknownLink(
+      "certificate",
+      "the proxy's certificate",
+      "The files do not show that the proxy trusts the certificate of every node.",
+      position,
+    );
   const defect =
     oddPair && usualPair
       ? explainSeparate(oddPair, usualPair, isAllDifferent, access)
@@ -105,7 +117,7 @@ export function resolveCertificateLink(
           .map((pair) => checkClients(pair, access, surroundings) ?? checkNames(pair, access))
           .find(Boolean);
   return defect === undefined
-    ? soundLink("certificate", "one certificate", position)
+    ? { ...soundLink("certificate", "one certificate", position), assumption }
     : brokenLink("certificate", defect);
 }
 

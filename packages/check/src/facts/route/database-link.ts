@@ -20,7 +20,8 @@ import {
 import { isFullyVisible } from "./servers.ts";
 
 const dsnOption = "db.postgres.dsn";
-const networks = ["mainnet", "testnet", "testnet4", "signet", "regtest", "simnet"].map(
+/** The options that choose a Bitcoin network. */
+export const networks = ["mainnet", "testnet", "testnet4", "signet", "regtest", "simnet"].map(
   (name) => `bitcoin.${name}`,
 );
 
@@ -98,7 +99,7 @@ export function resolveDatabaseLink(
   const isAmbiguous =
     findOutlier(members, (member) => identifyDatabase(databases.get(member))) !== undefined ||
     [...databases.values()].some((item) => item?.dialed?.isLocal || item?.name.includes("${!"));
-  const advice = `Give every node the same address, or add the files that show that its addresses lead to one ${name}.`;
+  const advice = `The files do not show that the nodes' addresses lead to one ${name}.`;
   return isAmbiguous
     ? unknownLink("database", name, advice, position)
     : soundLink("database", `shared ${name}`, position);

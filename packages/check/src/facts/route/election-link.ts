@@ -103,7 +103,7 @@ function explainUnknown(
   if (findOutlier(members, getElectionPrefix) !== undefined)
     return `Supply the values of ${prefixOption} and ${namespaceOption} for every node.`;
   return hasSeveralHosts || dialed.some((item) => item?.isLocal)
-    ? "Give every node the same etcd address, or add the files that make these addresses one etcd cluster."
+    ? "The files do not show that the nodes' etcd addresses lead to one etcd cluster."
     : undefined;
 }
 

@@ -4,6 +4,7 @@ import type { Host } from "../../model/deployment/host.ts";
 import { lndPools } from "../../model/deployment/lnd-pools.ts";
 import type { Workload } from "../../model/deployment/workload.ts";
 import { isSamePosition } from "../../model/finding.ts";
+import { formatList } from "../../model/format.ts";
 import type { LinkDefect, NodeGroup, ResolvedLink } from "../../model/route/resolved-route.ts";
 import { listUnevaluated, noticeUnknownCheck } from "../pools/unknown-checks.ts";
 import type { ResultsByProbe } from "../probes/probe-results.ts";
@@ -11,10 +12,10 @@ import { breakLink } from "./create-link.ts";
 import type { EntryContext } from "./entry/backends.ts";
 import { describeAccess } from "./entry/client-access.ts";
 import { applyClients } from "./entry/clients.ts";
-import { applyLabelers } from "./entry/labelers.ts";
+import { applyLabelers, describeLabelAssumption } from "./entry/labelers.ts";
 import { resolveListenLink } from "./entry/listen-link.ts";
 import { observeRoutedPools } from "./entry/routed-pools.ts";
-import { createTopology, formatList } from "./entry/topology.ts";
+import { createTopology } from "./entry/topology.ts";
 import { type Entry, traceEntry } from "./entry/trace-entry.ts";
 import { applyEntryPolicies } from "./policies/entry-policies.ts";
 
@@ -53,6 +54,7 @@ export async function resolveEntryLinks(
     ...entry.discoveryServices.filter(({ isHeadless }) => isHeadless),
   ];
   const facts = {
+    assumption: first.assumption ?? describeLabelAssumption(entry, context),
     access: describeAccess(entry, context),
     findsLeader:
       entry.readinessServices.length === 0 &&
@@ -158,7 +160,11 @@ async function resolveProxyLink(
       : []),
   ]);
   const text = [...new Set(hops)].filter(Boolean).join(" → ");
-  const link = { text, position, pools: await observeRoutedPools(pools, context) };
+  const hasUnknownPorts = traced.some(({ proxy }) => proxy.listeners === undefined);
+  const assumption = hasUnknownPorts
+    ? "The ports on which it listens were not compared with those that clients dial."
+    : undefined;
+  const link = { text, position, assumption, pools: await observeRoutedPools(pools, context) };
   const [skipped] = listUnevaluated(traced.map(({ pool }) => pool));
   if (skipped !== undefined) {
     const unknown = { ...link, position: skipped.position ?? position, isUnreadable: true };
@@ -207,7 +213,14 @@ function resolveUnreadProxy({ hosts }: EntryContext): ResolvedLink | undefined {
 function resolveOtherEntry({ pools = [], kubernetes }: Deployment, entry: Entry): ResolvedLink {
   const [labeled] = kubernetes === undefined ? lndPools(pools) : [];
   if (labeled !== undefined)
-    return { kind: "entry", status: "sound", text: "Traefik", position: labeled.position };
+    return {
+      kind: "entry",
+      status: "sound",
+      text: "Traefik",
+      position: labeled.position,
+      assumption:
+        "Its labels were checked, but its ports and networks were not followed to the nodes.",
+    };
   const [text, advice] =
     kubernetes === undefined
       ? ["no proxy", "Add the proxy that sends clients to the leader, with its configuration."]

@@ -13,7 +13,13 @@ export type FileOrigin =
       readonly mount: ProvidedFile;
       readonly dnsNames?: readonly string[] | undefined;
     }
-  | { readonly kind: "written"; readonly mount: FileMount | undefined; readonly writer: Program }
+  | {
+      readonly kind: "written";
+      readonly mount: FileMount | undefined;
+      readonly writer: Program;
+      /** Whether the file existed after a run of the scripts, rather than only being named in them. */
+      readonly isObserved: boolean;
+    }
   | { readonly kind: "unknown"; readonly mount: FileMount | undefined }
   | MissingFile;
 
@@ -39,7 +45,8 @@ export function findFileOrigin(
   if (mount?.kind === "absent")
     return { kind: "missing", mount, reason: mount.reason, isRepairable: !mount.isCertain };
   const writer = findWriter(member, path, mount, surroundings);
-  if (writer !== undefined) return { kind: "written", mount, writer };
+  if (writer !== undefined)
+    return { kind: "written", mount, writer, isObserved: member.files[path] !== undefined };
   if (mount?.lifetime === "host" || listNeighbours(member, mount, surroundings).some(isOpaque))
     return { kind: "unknown", mount };
   return {
@@ -205,4 +212,10 @@ function listFilledFolders(program: Program, name: string): readonly string[] {
   return splitCommands(program)
     .filter(mayBeIt)
     .flatMap((command) => command.match(pathPattern) ?? []);
+}
+
+/** Says that a file is only assumed to be written. Returns undefined for any other origin. */
+export function describeAssumedWrite(origin: FileOrigin): string | undefined {
+  if (origin.kind !== "written" || origin.isObserved) return undefined;
+  return `A command in ${origin.writer.subject} seems to write the file, but no run has shown that.`;
 }

@@ -22,7 +22,7 @@ export const getOwner = ({ subject }: DeclaredNode) => getOwnerName(subject);
 
 /** Returns the host name of a node's replica. Compose counts from 1, and Kubernetes from 0. */
 export function getReplicaName(node: DeclaredNode, ordinal: number): string {
-  const [kind = "", name = kind] = getOwner(node).split(" ");
+  const [kind = "", name = kind] = getOwner(node).split(/ (.*)/s);
   if ((node.nodes ?? 1) === 1 && kind !== "StatefulSet") return name;
   return `${name}-${kind === "service" ? ordinal + 1 : ordinal}`;
 }

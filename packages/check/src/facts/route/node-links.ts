@@ -3,7 +3,7 @@ import type { NodeGroup, ResolvedLink } from "../../model/route/resolved-route.t
 import { resolveCertificateLink } from "./certificate-link.ts";
 import { resolveDatabaseLink } from "./database-link.ts";
 import { resolveElectionLink } from "./election-link.ts";
-import { listMembers } from "./members.ts";
+import { listMembers, locateOption } from "./members.ts";
 import { applyNodePolicies } from "./policies/node-policies.ts";
 import { resolveUnlockLink } from "./unlock-link.ts";
 
@@ -11,14 +11,16 @@ import { resolveUnlockLink } from "./unlock-link.ts";
 export function addNodeLinks(
   entryLinks: readonly ResolvedLink[],
   { nodes }: NodeGroup,
-  { surroundings }: Deployment,
+  { surroundings }: Pick<Deployment, "surroundings">,
 ): readonly ResolvedLink[] {
   const [first, ...rest] = listMembers(nodes, surroundings);
   if (first === undefined) return entryLinks;
   const members = [first, ...rest] as const;
   const access = entryLinks.find((link) => link.access)?.access;
+  // Every link needs a line, so that a comment can vouch for it.
+  const position = locateOption(first);
   return [
-    ...entryLinks,
+    ...entryLinks.map((link) => (link.position || !position ? link : { ...link, position })),
     applyNodePolicies(resolveElectionLink(members, surroundings), members, surroundings),
     applyNodePolicies(resolveDatabaseLink(members, surroundings), members, surroundings),
     resolveUnlockLink(members, surroundings),

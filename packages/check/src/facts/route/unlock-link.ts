@@ -1,7 +1,7 @@
 import type { ResolvedLink } from "../../model/route/resolved-route.ts";
 import type { Program, Surroundings } from "../../model/route/surroundings.ts";
 import { brokenLink, type Defect, soundLink, supplyOption, unknownLink } from "./create-link.ts";
-import { explainMissingFile, findFileOrigin } from "./file-origin.ts";
+import { describeAssumedWrite, explainMissingFile, findFileOrigin } from "./file-origin.ts";
 import type { Member } from "./members.ts";
 import {
   expandPath,
@@ -35,9 +35,10 @@ export function resolveUnlockLink(
     return { ...broken, wiring: broken.wiring && links.map(({ wiring }) => wiring?.[0] ?? {}) };
   const mismatch = checkSamePassword(members);
   if (mismatch !== undefined) return brokenLink("unlock", mismatch);
-  return links.reduce((link, other) =>
-    link.status === "sound" && other.status === "unknown" ? other : link,
-  );
+  const weakest =
+    links.find(({ status }) => status === "unknown") ??
+    links.find(({ assumption }) => assumption !== undefined);
+  return weakest ?? resolveMember(members[0], members, surroundings);
 }
 
 function resolveMember(
@@ -69,11 +70,14 @@ function resolveMember(
     const advice = `Add the script that ${hidden.subject} runs, or set ${fileOption}.`;
     return unknownLink("unlock", "an unlocker", advice, hidden.position);
   }
-  if (member.otherOptions === "possible")
-    return unknownLink("unlock", "unlocking", supplyOption(fileOption), position);
+
   const isEverywhere = members.every(
     (item) => getValue(item, fileOption) === undefined && !isEnabled(item, "noseedbackup"),
   );
+  // On a plain host, any other service may unlock the wallet.
+  const mayHaveUnlocker = member.program === undefined && isEverywhere;
+  if (member.otherOptions === "possible" || mayHaveUnlocker)
+    return unknownLink("unlock", "unlocking", supplyOption(fileOption), position);
   return brokenLink("unlock", {
     text: isEverywhere ? "nothing unlocks the wallet" : `nothing unlocks ${member.name}`,
     member,
@@ -114,7 +118,10 @@ function resolvePasswordFile(
         `Add the script or variable that supplies ${quoteValue(entry)}.`,
         position,
       )
-    : soundLink("unlock", "unlocked by a password file", position);
+    : {
+        ...soundLink("unlock", "unlocked by a password file", position),
+        assumption: describeAssumedWrite(origin),
+      };
 }
 
 function resolveUnlocker(
@@ -153,7 +160,11 @@ function resolveUnlocker(
     const advice = `Name each node in ${subject}, or set ${fileOption}.`;
     return unknownLink("unlock", `unlocked by ${name}`, advice, position);
   }
-  if (problem === undefined) return soundLink("unlock", `unlocked by ${name}`, position);
+  if (problem === undefined)
+    return {
+      ...soundLink("unlock", `unlocked by ${name}`, position),
+      assumption: `The unlocker in ${subject} was read, but not run.`,
+    };
   return brokenLink("unlock", {
     text: `unlocked by ${name}`,
     member,

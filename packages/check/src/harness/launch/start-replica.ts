@@ -99,7 +99,7 @@ export async function startReplica(
   const entries = listEntries(conf, flags);
   const mayHaveHiddenConf =
     conf === undefined &&
-    (!isOfficialImage(launch.image) || (volume !== undefined && init.length > 0));
+    (!isOfficialImage(launch.image) || init.some((process) => mountsVolume(process, volume)));
   const { env } = main;
   return { flags, conf, entries, isComplete, mayHaveHiddenConf, gaps, env, entrypoint, origins };
 }
@@ -149,13 +149,8 @@ async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec
         ),
       ),
     );
-  const rootOf = ({ id }: Volume) => id?.split("/")[0];
   for (const process of init) {
-    const sharesVolume = process.volumes.some(
-      (volume) =>
-        rootOf(volume) !== undefined &&
-        main.volumes.some((other) => rootOf(other) === rootOf(volume)),
-    );
+    const sharesVolume = main.volumes.some((volume) => mountsVolume(process, volume));
     const mayWriteConf = [...process.argv, ...process.paths].some((word) =>
       /conf|\.sh\b/.test(word),
     );
@@ -171,4 +166,10 @@ async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec
     }
   }
   return { files: viewOf(main) as StartupResult["files"], unknownWriter };
+}
+
+/** Returns whether a container mounts any part of another container's volume. */
+function mountsVolume({ volumes }: ProcessSpec, volume: Volume | undefined): boolean {
+  const name = volume?.id?.split("/")[0];
+  return name !== undefined && volumes.some(({ id }) => id?.split("/")[0] === name);
 }

@@ -1,3 +1,4 @@
+import type { DeclaredNode } from "../deployment/declared-node.ts";
 import type { ElectionUse } from "../deployment/lnd-settings.ts";
 import type {
   DisruptionBudget,
@@ -59,6 +60,8 @@ export interface EvaluatedObjects {
   readonly routes?: readonly ResolvedRoute[];
   /** Positions inside the files that the pods mount, and that are judged as part of them. */
   readonly mounted?: readonly Position[];
+  /** For an lnd.conf or a systemd unit: its node, with the options of both. */
+  readonly hostNode?: DeclaredNode | undefined;
 }
 
 /** A phase of a simulated run. */

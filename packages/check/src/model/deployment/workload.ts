@@ -159,3 +159,11 @@ export function resolvePodCount(count: PodCount, total: number, round: "up" | "d
   const share = (Number.parseFloat(count) * total) / 100;
   return round === "up" ? Math.ceil(share) : Math.floor(share);
 }
+
+/** The objects of a deployment that is not on Kubernetes. */
+export const noObjects: KubernetesObjects = {
+  workloads: [],
+  services: [],
+  budgets: [],
+  settings: new Map(),
+};

@@ -10,6 +10,8 @@ export interface ProvidedFile {
   readonly text?: string | undefined;
   /** Its key, if the source is a Secret or ConfigMap that is not among the checked files. */
   readonly key?: string | undefined;
+  /** Its permission bits, if the files decide them. */
+  readonly mode?: number | undefined;
 }
 
 /** A path inside a mount whose source does not contain that file. */

@@ -3,7 +3,7 @@ import type { ConfEntry, LndSettings } from "../deployment/lnd-settings.ts";
 import type { Service, Workload } from "../deployment/workload.ts";
 import type { Position } from "../finding.ts";
 import type { PoolFacts } from "./pool-facts.ts";
-import type { RouteLink } from "./route.ts";
+import type { Route, RouteLink } from "./route.ts";
 
 /** The nodes that are meant to be one cluster, whether or not their wiring makes them one. */
 export interface NodeGroup {
@@ -69,6 +69,8 @@ export interface SharedId {
 /** A link, with the facts that rules and simulations need but reports leave out. */
 export interface ResolvedLink extends RouteLink {
   readonly defects?: readonly LinkDefect[];
+  /** What a sound link rests on that was only recognized by its looks, as a sentence. Reports show such a link as unknown. */
+  readonly assumption?: string | undefined;
   /** The pools of the proxies on an `entry` link. */
   readonly pools?: readonly PoolFacts[];
   /** Set on an `election` link that is broken by nothing else. */
@@ -86,7 +88,7 @@ export interface ResolvedLink extends RouteLink {
 }
 
 /** The route of one group of nodes. */
-export interface ResolvedRoute {
+export interface ResolvedRoute extends Pick<Route, "isPartial"> {
   readonly group: NodeGroup;
   readonly links: readonly ResolvedLink[];
 }

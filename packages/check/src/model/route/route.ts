@@ -13,7 +13,7 @@ export interface RouteLink {
   /** How a report prints it, such as `Service lnd` or `shared Postgres`. */
   readonly text: string;
   readonly position?: Position;
-  /** What to supply so that an unknown link can be checked, as one sentence. */
+  /** Why a link is unknown, or what to supply so that it can be checked. */
   readonly advice?: string;
 }
 
@@ -23,4 +23,6 @@ export interface Route {
   readonly subject: string;
   /** In the order in which a request depends on them. */
   readonly links: readonly RouteLink[];
+  /** Whether the way from clients to the nodes was not traced, as on plain hosts. Its `entry` link is then unknown. */
+  readonly isPartial?: boolean;
 }

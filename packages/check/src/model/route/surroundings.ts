@@ -4,6 +4,14 @@ import type { LocateFile } from "./file-mount.ts";
 import { joinNetworkRules, type NetworkRules } from "./network-policy.ts";
 import type { RbacBinding, RbacRole } from "./rbac.ts";
 
+/** A command that the kubelet runs in a container. */
+export interface KubeletCommand {
+  /** `command`, or the name of a probe or hook, such as `readinessProbe`. */
+  readonly field: string;
+  readonly argv: readonly string[];
+  readonly position: Position;
+}
+
 /** A container or hook of a deployment: lnd itself, or something that it may depend on. */
 export interface Program {
   /** For example `StatefulSet lnd, container unlocker` or `service etcd`. */
@@ -22,6 +30,8 @@ export interface Program {
   readonly env: ReadonlyMap<string, string>;
   /** Where the variables of a Kubernetes container's `env` are set. */
   readonly envPositions?: ReadonlyMap<string, Position>;
+  /** The commands of a Kubernetes container, its probes and its hooks. */
+  readonly commands?: readonly KubeletCommand[];
   readonly serviceAccount?: string;
   /** Whether it has variables or scripts that are not in the checked files. */
   readonly isPartial: boolean;

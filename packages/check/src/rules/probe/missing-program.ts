@@ -19,6 +19,7 @@ export const missingProgram: CheckRule = {
   },
   // The virtual shell has curl and jq.
   isUnsimulated: true,
+  consequence: "a script of its pods calls a program that the image lacks",
   check: {
     *probe({ probe }) {
       for (const { name, absence, effect } of probe.missingPrograms) {

@@ -20,6 +20,7 @@ export const pipefail: CheckRule = {
   },
   // The virtual shell has pipefail.
   isUnsimulated: true,
+  consequence: "a script of its pods can end before it asks lnd",
   check: {
     *probe({ probe }) {
       const { script } = probe.parsed;

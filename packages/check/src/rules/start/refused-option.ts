@@ -28,6 +28,7 @@ export const refusedOption: CheckRule = {
     "lnd refuses to start when its command line or lnd.conf has an option or a section that its version does not know, an option in the wrong section, or a value that it cannot use.",
   advice: "Compare the option with `lnd --help` and sample-lnd.conf of your version.",
   example: { wrong: "db.etcd.certfile=/etcd.pem", right: "db.etcd.cert_file=/etcd.pem" },
+  consequence: "lnd does not start",
   check: {
     *node({ node: { entries, effective }, election }) {
       if (effective === undefined) return;

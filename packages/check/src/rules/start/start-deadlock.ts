@@ -19,6 +19,7 @@ export const startDeadlock: CheckRule = {
     right:
       "containers: [{name: lnd}, {command: [sh, -c, 'until lncli state; do sleep 1; done; …']}]",
   },
+  consequence: "lnd does not start",
   check: {
     *deployment({ deployment, joint, probes }) {
       for (const workload of deployment.kubernetes?.workloads ?? []) {

@@ -24,7 +24,8 @@ export const sharedId: CheckRule = {
     *node({ node, election }, { facts }) {
       const replicated = findReplicatedId(node);
       if (replicated !== undefined) yield describeSharedId(replicated);
-      if (election === undefined || findLastEntry(node.entries, "cluster.id") !== undefined) return;
+      const { entries } = facts.joint.hostNode ?? node;
+      if (election === undefined || findLastEntry(entries, "cluster.id") !== undefined) return;
       // An embedded lnd.conf is for pods, which get their id from a flag or from their hostname.
       if (node.hasOwnHostname === true || facts.outer !== undefined) return;
       yield {

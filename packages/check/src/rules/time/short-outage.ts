@@ -20,6 +20,7 @@ export const shortOutage: CheckRule = {
     right: "cluster.leader-session-ttl=180",
   },
   isReportedOnce: true,
+  isSummarized: true,
   check: {
     *deployment({ soundTimings }) {
       for (const { node, timings, option } of soundTimings) {

@@ -2,9 +2,10 @@ import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
 import { isLoopback } from "../../../model/deployment/host.ts";
 import { isOfficialImage } from "../../../model/deployment/lnd-image.ts";
 import type { Position } from "../../../model/finding.ts";
+import { formatList } from "../../../model/format.ts";
 import type { LinkDefect } from "../../../model/route/resolved-route.ts";
 import { type Api, apis, findNoRest, listSockets, type Socket } from "./sockets.ts";
-import { type Endpoint, formatList, type Topology } from "./topology.ts";
+import type { Endpoint, Topology } from "./topology.ts";
 import { findPoolsAt, type TracedPool } from "./trace-pools.ts";
 
 /** Connections that a Service, a published port or a proxy sends to one endpoint. */

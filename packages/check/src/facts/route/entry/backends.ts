@@ -1,11 +1,12 @@
 import { isIpAddress } from "../../../model/deployment/host.ts";
 import type { Service } from "../../../model/deployment/workload.ts";
+import { formatList } from "../../../model/format.ts";
 import type { LinkDefect } from "../../../model/route/resolved-route.ts";
 import type { Arrival } from "./arrivals.ts";
 import { explainClosedPeerPort } from "./peer-checks.ts";
 import { selectPods } from "./select-pods.ts";
 import type { Endpoint, Lookup, Mistake, Replica, Topology } from "./topology.ts";
-import { formatList, formatReplica, isSameReplica, listReplicas } from "./topology.ts";
+import { formatReplica, isSameReplica, listReplicas } from "./topology.ts";
 import { listEndpoints, type TracedPool, type TracedServer } from "./trace-pools.ts";
 
 /** A topology, with what the nodes' readiness probes do. */

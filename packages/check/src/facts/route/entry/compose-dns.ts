@@ -1,7 +1,8 @@
 import { type Host, isIpAddress, isLoopback } from "../../../model/deployment/host.ts";
+import { formatList } from "../../../model/format.ts";
 import { listSockets } from "./sockets.ts";
 import type { Endpoint, Lookup, Topology } from "./topology.ts";
-import { formatList, listReplicas, withoutKind } from "./topology.ts";
+import { listReplicas, withoutKind } from "./topology.ts";
 
 /** Resolves an address as Docker's DNS and published ports do for a container of `from`. */
 export function lookUpInCompose(

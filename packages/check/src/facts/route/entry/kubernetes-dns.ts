@@ -1,8 +1,9 @@
 import { type Host, isIpAddress, isLoopback } from "../../../model/deployment/host.ts";
 import type { Service } from "../../../model/deployment/workload.ts";
+import { formatList } from "../../../model/format.ts";
 import { mapServicePort, mayShareNamespace, selectPods } from "./select-pods.ts";
 import type { Lookup, Mistake, Topology } from "./topology.ts";
-import { formatList, withoutKind } from "./topology.ts";
+import { withoutKind } from "./topology.ts";
 
 /** One interpretation of a DNS name of the form `[POD.]SERVICE[.NAMESPACE[.svc[.DOMAIN]]]`. */
 interface ServiceName {

@@ -1,4 +1,5 @@
 import type { Service } from "../../../model/deployment/workload.ts";
+import { formatList } from "../../../model/format.ts";
 import type { LinkDefect } from "../../../model/route/resolved-route.ts";
 import type { Program, Surroundings } from "../../../model/route/surroundings.ts";
 import type { EntryContext } from "./backends.ts";
@@ -10,6 +11,8 @@ import type { Entry } from "./trace-entry.ts";
 interface Labeling {
   readonly program: Program;
   readonly key: string;
+  /** The values that it can have. One that is computed at run time is undefined. */
+  readonly values: readonly (string | undefined)[];
   /** The value that marks the leader, if its wording says so. */
   readonly leaderValue: string | undefined;
 }
@@ -22,17 +25,13 @@ export function applyLabelers(
 ): Entry {
   const labelings = (surroundings?.programs ?? []).flatMap(listLabelings);
   if (surroundings === undefined || labelings.length === 0) return entry;
-  const used = new Set([
-    ...entry.fronts.map(({ service }) => service),
-    ...[...entry.pools.keys()].flatMap(({ servers }) => servers.flatMap((s) => s.service ?? [])),
-  ]);
   const defects = new Map<Service, LinkDefect>();
   const readinessServices = new Set(entry.readinessServices);
-  for (const service of used) {
+  for (const service of listUsedServices(entry)) {
     const unselected =
       readinessServices.has(service) && findUnselectedLabel(service, labelings, context);
     if (unselected) readinessServices.delete(service);
-    const defect = unselected || findDeniedLabeler(service, labelings, context, surroundings);
+    const defect = unselected || findUnsetLabel(service, labelings, context, surroundings);
     if (defect) defects.set(service, defect);
   }
   const listDefects = (isFront: boolean) =>
@@ -63,14 +62,11 @@ function listLabelings(program: Program): readonly Labeling[] {
       : []),
   ];
   return pairs.map(([, key = "", value = ""]) => {
-    const variable = /^\$\{?(\w+)/.exec(value)?.[1];
-    const values = variable
-      ? [...text.matchAll(new RegExp(`\\b${variable}=([\\w-]+)`, "g"))].map(([, item]) => item)
-      : [value];
+    const values = listValues(value, text);
     const isFlag = /leader|active|primary|master/i.test(key);
     const marksLeader = (item = "") =>
       /^(?:leader|active|primary|master)$/i.test(item) || (isFlag && /^(?:true|yes)$/.test(item));
-    return { program, key, leaderValue: values.find(marksLeader) };
+    return { program, key, values, leaderValue: values.find(marksLeader) };
   });
 }
 
@@ -101,26 +97,73 @@ function findUnselectedLabel(
   };
 }
 
-/** Finds a Service whose label no pod gets, because RBAC denies every container that would set it. */
-function findDeniedLabeler(
+/** Finds a Service whose label no pod gets, because its labelers set other values or RBAC denies them. */
+function findUnsetLabel(
   service: Service,
   labelings: readonly Labeling[],
   context: EntryContext,
   surroundings: Surroundings,
 ): LinkDefect | undefined {
-  const [key] = selectPods(service, context).leaderLabel?.text.split(": ") ?? [];
+  const [key, value] = selectPods(service, context).leaderLabel?.text.split(": ") ?? [];
   if (key === undefined) return undefined;
-  const programs = labelings.filter((item) => item.key === key).map(({ program }) => program);
+  const own = labelings.filter((item) => item.key === key);
+  const programs = own.map(({ program }) => program);
   const mayBeSetByOthers = context.hosts.some(
     ({ name, pod }) =>
       hasWord(pod?.labelingText ?? "", key) && !programs.some(({ owner }) => owner === name),
   );
+  if (programs.length === 0 || mayBeSetByOthers) return undefined;
+  const values = own.flatMap((item) => item.values);
+  // A command that was not understood may set the value, if any script mentions it.
+  const isMentioned = selectPods(service, context).leaderLabel?.isSetInFiles === true;
+  if (!isMentioned && values.every((item) => item !== undefined) && !values.includes(`${value}`)) {
+    return {
+      subject: service.name,
+      message: `${service.name} selects no pod: it asks for ${key}: ${value}, but ${programs[0]?.subject} only sets that label to ${formatList(values)}`,
+      advice: "Select the value that the leader's pod gets.",
+      position: service.selectorPosition,
+    };
+  }
   const denials = programs.map((program) => findMissingPermission(program, surroundings));
   const [denial] = denials;
-  if (denial === undefined || denials.includes(undefined) || mayBeSetByOthers) return undefined;
+  if (denial === undefined || denials.includes(undefined)) return undefined;
   return {
     ...denial,
     subject: service.name,
     message: `${denial.message}, so no pod gets the label ${key} that ${service.name} selects`,
   };
+}
+
+/** Lists the Services through which clients or proxies reach the nodes. */
+function listUsedServices({ fronts, pools }: Entry): readonly Service[] {
+  const servers = [...pools.keys()].flatMap((pool) => pool.servers);
+  return [...new Set([...fronts, ...servers].flatMap(({ service }) => service ?? []))];
+}
+
+/** Says that the route relies on a label, since whatever moves it is never run. */
+export function describeLabelAssumption(entry: Entry, context: EntryContext): string | undefined {
+  const [label] = listUsedServices(entry).flatMap(
+    (service) => selectPods(service, context).leaderLabel ?? [],
+  );
+  return (
+    label && `It finds the leader by the label ${label.text}, and what sets that label was not run.`
+  );
+}
+
+/** Lists the values of a word in a script without quotes: a literal, a variable, or a function's first argument. */
+function listValues(word: string, script: string): readonly (string | undefined)[] {
+  const toLiteral = (text = "") => (/^[\w.-]+$/.test(text) ? text : undefined);
+  const variable = /^\$\{?(\w+)\}?$/.exec(word)?.[1];
+  if (variable === undefined) return [toLiteral(word)];
+  const functions = script.match(/\b\w+(?= *\(\))/g) ?? [];
+  const prefixes =
+    variable === "1" ? functions.map((name) => `${name} +(?!\\()`) : [`${variable}=`];
+  const values = prefixes
+    .flatMap((prefix) => [
+      ...script.matchAll(new RegExp(`(?<![\\w./-])${prefix}([^\\s;&|]+)`, "g")),
+    ])
+    .map(([, value]) => value)
+    // In `kubectl label pod role=$role`, the label looks like an assignment.
+    .filter((value) => value !== word);
+  return values.length === 0 ? [undefined] : values.map(toLiteral);
 }

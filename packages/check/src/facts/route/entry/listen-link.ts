@@ -1,6 +1,7 @@
+import { formatList } from "../../../model/format.ts";
 import type { ResolvedLink } from "../../../model/route/resolved-route.ts";
 import type { Reception } from "./arrivals.ts";
-import { formatList, type Topology } from "./topology.ts";
+import type { Topology } from "./topology.ts";
 
 /** Resolves the `listen` link. Returns undefined if no connection in the files gets to a node. */
 export function resolveListenLink(

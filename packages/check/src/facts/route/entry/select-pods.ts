@@ -1,7 +1,8 @@
 import type { Host } from "../../../model/deployment/host.ts";
 import type { Service, ServicePort } from "../../../model/deployment/workload.ts";
+import { formatList } from "../../../model/format.ts";
 import type { Endpoint, Mistake, Replica, Topology } from "./topology.ts";
-import { formatList, listReplicas } from "./topology.ts";
+import { listReplicas } from "./topology.ts";
 
 /** The pods that a Service selects. */
 export interface Selection {

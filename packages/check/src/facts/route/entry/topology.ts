@@ -131,9 +131,3 @@ export const isSameReplica = (a: Replica, b: Replica) =>
 /** Returns `lnd` for `Service lnd`. */
 export const withoutKind = ({ name }: { readonly name: string }) =>
   name.slice(name.indexOf(" ") + 1);
-
-/** Joins distinct items as in `a, b and c`. */
-export function formatList(items: readonly (string | number)[]): string {
-  const texts = [...new Set(items.map(String))];
-  return [texts.slice(0, -1).join(", "), ...texts.slice(-1)].filter(Boolean).join(" and ");
-}

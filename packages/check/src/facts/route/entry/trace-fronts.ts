@@ -2,6 +2,7 @@ import type { Host } from "../../../model/deployment/host.ts";
 import { isOfficialImage } from "../../../model/deployment/lnd-image.ts";
 import type { Service, ServicePort } from "../../../model/deployment/workload.ts";
 import { mentionsLnd } from "../../../model/files/mentions-lnd.ts";
+import { formatList } from "../../../model/format.ts";
 import type { LinkDefect } from "../../../model/route/resolved-route.ts";
 import type { Arrival } from "./arrivals.ts";
 import {
@@ -12,7 +13,7 @@ import {
 } from "./select-pods.ts";
 import { apis, guessApi } from "./sockets.ts";
 import type { Endpoint, Mistake, Topology } from "./topology.ts";
-import { formatList, formatReplica, isSameReplica, listReplicas, withoutKind } from "./topology.ts";
+import { formatReplica, isSameReplica, listReplicas, withoutKind } from "./topology.ts";
 import { findApi, findPoolsAt, type TracedPool } from "./trace-pools.ts";
 
 /** A Service that carries gRPC or REST traffic to the nodes or to their proxy, or that is meant to. */

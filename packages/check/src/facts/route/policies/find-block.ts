@@ -62,6 +62,29 @@ export function findBlock(connection: Connection, network: Network): Block | und
   return undefined;
 }
 
+/** Explains why the policies let a pod reach none of these ports, whatever the destination. */
+export function findPortBlock(
+  from: Pod,
+  server: string,
+  ports: readonly (number | undefined)[],
+  network: Network,
+): Block | undefined {
+  if (from.isOnHostNetwork) return undefined;
+  const to = { name: server, namespace: undefined, isAnywhere: true };
+  const denials = ports.map((port) =>
+    findDenial({ from, to, port, protocol: "TCP" }, "egress", network),
+  );
+  const [denial] = denials;
+  if (denial === undefined || denials.includes(undefined) || ports.includes(undefined))
+    return undefined;
+  // Any of the rules may be the one that was meant for this server.
+  return explain(
+    { ...denial, position: denial.policy.position },
+    `egress from ${from.name} to port ${ports[0]} of ${server}`,
+    `egress rule {ports: [{port: ${ports[0]}}]}`,
+  );
+}
+
 /** Where cluster DNS runs on Kubernetes and on OpenShift. */
 const dnsServers = [
   { namespace: "kube-system", port: 53 },

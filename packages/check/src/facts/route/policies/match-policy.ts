@@ -17,6 +17,8 @@ export interface Pod {
   readonly namedPorts?: ReadonlyMap<string, number>;
   /** Whether they use their node's network, for which the effect of a policy is undefined. */
   readonly isOnHostNetwork?: boolean;
+  /** Whether it stands for a server outside the files, which any peer of a policy may match. */
+  readonly isAnywhere?: boolean;
 }
 
 /** A connection between pods. */
@@ -80,8 +82,9 @@ export function mayMatchPeer(
   namespace: string | undefined,
   rules: NetworkRules,
 ): boolean {
+  if (pod === undefined || pod.isAnywhere === true) return true;
   // The addresses of pods are not in the files, so an ipBlock may cover any of them.
-  if (pod === undefined || (peer.pods === undefined && peer.namespaces === undefined)) return true;
+  if (peer.pods === undefined && peer.namespaces === undefined) return true;
   if (matchPod(peer.pods ?? [], pod) === false) return false;
   if (peer.namespaces === undefined)
     return pod.labels === undefined

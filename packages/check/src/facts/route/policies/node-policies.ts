@@ -7,7 +7,14 @@ import { brokenLink } from "../create-link.ts";
 import { dialServer } from "../dial-server.ts";
 import { getValue, type Member } from "../members.ts";
 import { detectServer, identifyServer, listClientPorts, type ServerKind } from "../servers.ts";
-import { type Block, createNetwork, findBlock, findDnsBlock, toPod } from "./find-block.ts";
+import {
+  type Block,
+  createNetwork,
+  findBlock,
+  findDnsBlock,
+  findPortBlock,
+  toPod,
+} from "./find-block.ts";
 
 /** Breaks an election or database link if the NetworkPolicies keep a node from its server. */
 export function applyNodePolicies(
@@ -56,11 +63,14 @@ function findServerBlock(
   const servers = programs.filter(
     (item) => server !== undefined && detectServer(item) === kind && identifyServer(item) === key,
   );
-  const blocks = servers.flatMap((item) =>
-    listPorts(item, address).map((port) =>
-      findBlock({ from, to: toPod(item, programs), port, protocol: "TCP" }, network),
-    ),
-  );
+  const blocks =
+    server === undefined
+      ? [findPortBlock(from, kind, listOutsidePorts(kind, address, surroundings), network)]
+      : servers.flatMap((item) =>
+          listPorts(item, address).map((port) =>
+            findBlock({ from, to: toPod(item, programs), port, protocol: "TCP" }, network),
+          ),
+        );
   if (blocks.length > 0 && !blocks.includes(undefined)) return blocks[0];
   const isName = !isIpAddress(address.host) && !hasPlaceholder(address.host);
   return isName ? findDnsBlock(from, network) : undefined;
@@ -70,4 +80,20 @@ function findServerBlock(
 function listPorts(server: Program, { port }: Address): readonly (number | undefined)[] {
   const declared = [...(server.namedPorts?.values() ?? [])];
   return listClientPorts(server) ?? [declared.find((item) => item === port)];
+}
+
+/** The ports of each server, and of what usually runs in front of it: PgBouncer, Pgpool, Patroni's HAProxy and etcd's proxy. */
+const usualPorts = { etcd: [2379, 23790], Postgres: [5432, 6432, 9999, 5000] };
+
+/**
+ * Returns the ports at which a connection to a server outside the files may arrive, the dialed one
+ * first. A policy applies after a Service has mapped the port. An unknown port is undefined.
+ */
+function listOutsidePorts(
+  kind: ServerKind,
+  { host, port }: Address,
+  { services }: Surroundings,
+): readonly (number | undefined)[] {
+  const target = services.find(({ name }) => name === host.split(".")[0])?.ports.get(port ?? 0);
+  return target === undefined ? [port, ...usualPorts[kind]] : [Number(target) || undefined];
 }

@@ -64,7 +64,7 @@ function locateInVolume(
   if (!/^(?:secret|configMap|projected)$/.test(type))
     return { kind: "provided", id: `${type} ${name}/${file}`, source, isReadOnly: false };
   const found = [volume, ...itemsAt(volume, "projected", "sources")].flatMap(
-    (item) => locateInObject(item, file, findConfig) ?? [],
+    (item) => locateInObject(item, file, findConfig, textAt(volume, type, "defaultMode")) ?? [],
   );
   const provided = found.filter((item) => item.kind === "provided");
   return (
@@ -80,6 +80,7 @@ function locateInObject(
   volume: YamlNode,
   file: string,
   findConfig: FindConfig,
+  defaultMode = "0644",
 ): FileMount | undefined {
   const secret = nodeAt(volume, "secret");
   const node = secret ?? nodeAt(volume, "configMap");
@@ -92,7 +93,14 @@ function locateInObject(
   if (key === undefined) return undefined;
   const source = `${kind} ${name}`;
   const data = findConfig(kind, name);
-  const provided = { kind: "provided", id: `${source}/${key}`, source, isReadOnly: true } as const;
+  const mode = parseMode(textAt(item, "mode") ?? defaultMode);
+  const provided = {
+    kind: "provided",
+    id: `${source}/${key}`,
+    source,
+    mode,
+    isReadOnly: true,
+  } as const;
   if (key === "") return absent(`${source} is mounted there as a folder`);
   if (key.includes("/")) return absent(`${source} has no folders`);
   // A Secret without data is filled in by something else.
@@ -101,4 +109,10 @@ function locateInObject(
   return text === undefined
     ? absent(`${source} has no key ${key}, only ${[...data.keys()].slice(0, 5).join(", ")}`)
     : { ...provided, text };
+}
+
+/** Kubernetes reads YAML 1.1, in which a leading zero means octal. */
+function parseMode(text: string): number | undefined {
+  const mode = Number(text.replace(/^0(?=\d)/, "0o"));
+  return Number.isNaN(mode) ? undefined : mode;
 }

@@ -2,6 +2,7 @@ import type { YamlNode } from "../../../model/files/yaml-node.ts";
 import { booleanAt, itemsAt, nodeAt, textAt } from "../../../model/files/yaml-node.ts";
 import type {
   DeclaredSecret,
+  KubeletCommand,
   NamedService,
   Program,
   Surroundings,
@@ -57,6 +58,7 @@ function readPrograms(pod: PodSource, findConfig: FindConfig): readonly Program[
           (nodeAt(item, "value") ?? item).position,
         ]),
       ),
+      commands: listCommands(node, argv),
       serviceAccount:
         textAt(podSpec, "serviceAccountName") || textAt(podSpec, "serviceAccount") || "default",
       isPartial: isPartial || hasUnknownEnv === true,
@@ -74,7 +76,10 @@ function readPrograms(pod: PodSource, findConfig: FindConfig): readonly Program[
     const words = itemsAt(hook, "command").map((word) => textAt(word) ?? "");
     const subject = `${program.subject}, postStart`;
     const hookText = readProgramText({ argv: words, env, readFile });
-    return [program, { ...program, ...hookText, subject, runs: "hook", position: hook.position }];
+    return [
+      program,
+      { ...program, ...hookText, subject, commands: [], runs: "hook", position: hook.position },
+    ];
   };
   return [
     ...itemsAt(podSpec, "initContainers").flatMap((node) =>
@@ -86,6 +91,28 @@ function readPrograms(pod: PodSource, findConfig: FindConfig): readonly Program[
       read(node, "container", runsOnce ? "once" : "restarted"),
     ),
   ];
+}
+
+const handlerPaths = [
+  ["readinessProbe"],
+  ["livenessProbe"],
+  ["startupProbe"],
+  ["lifecycle", "postStart"],
+  ["lifecycle", "preStop"],
+];
+
+function listCommands(container: YamlNode, argv: readonly string[]): readonly KubeletCommand[] {
+  // Without `command`, the arguments go to an entrypoint that is not in the files.
+  const main = nodeAt(container, "command");
+  const handlers = handlerPaths.flatMap((path) => {
+    const command = nodeAt(container, ...path, "exec", "command");
+    if (command === undefined) return [];
+    const words = itemsAt(command).map((word) => textAt(word) ?? "");
+    return { field: `${path.at(-1)}`, argv: words, position: command.position };
+  });
+  return main === undefined
+    ? handlers
+    : [{ field: "command", argv, position: main.position }, ...handlers];
 }
 
 function findMissingKeys(container: YamlNode, findConfig: FindConfig): ReadonlyMap<string, string> {

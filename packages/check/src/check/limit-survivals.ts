@@ -4,16 +4,18 @@ import { standbyTraffic } from "../rules/advice.ts";
 import { rulesById } from "../rules/rule-table.ts";
 
 /**
- * Withdraws the claim that a cluster survives if its standbys get traffic. The scenarios only measure
- * how long the leader gets none. Call it after silencing, because a user may accept that traffic.
+ * Withdraws the claim that a cluster survives if it has an error that the scenarios do not show. They
+ * only measure how long the leader gets no traffic. Call it after silencing, because a user may accept the error.
  */
-export function limitSurvivalsByTraffic(report: CheckReport): CheckReport {
+export function limitSurvivals(report: CheckReport): CheckReport {
   if (report.survivals === undefined) return report;
   const limit = (survival: Survival): Survival => {
     const detail = findConsequence(survival, report);
     if (detail === undefined) return survival;
     const answers = survival.answers.map((answer) =>
-      answer.holds ? { ...answer, holds: false, detail } : answer,
+      answer.holds || answer.isUnknown
+        ? { question: answer.question, holds: false, detail }
+        : answer,
     );
     return { ...survival, answers };
   };
@@ -26,7 +28,8 @@ function findConsequence({ subject }: Survival, report: CheckReport): string | u
   const isInCluster = (name: string) => workloads.includes(getOwnerName(name));
   const entry = routes.find((route) => isInCluster(route.subject))?.links[0]?.text ?? "";
   const isEntry = (service: string) =>
-    survivals.length === 1 || `${entry} `.includes(`${service} `);
+    service.startsWith("Service ") &&
+    (survivals.length === 1 || `${entry} `.includes(`${service} `));
   // A pod is ready only if all of its containers are.
   const onStandby = tables
     .filter(({ probe, role }) => role === "readiness" && isInCluster(probe))

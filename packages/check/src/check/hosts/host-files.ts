@@ -1,0 +1,74 @@
+import { fileKindOf } from "../../formats/file-kinds.ts";
+import { lndConfKind } from "../../formats/manifests/lnd-conf/lnd-conf-kind.ts";
+import { systemdKind } from "../../formats/manifests/systemd/read-unit.ts";
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import { toMountedFile } from "../../model/deployment/launch.ts";
+import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
+import { SourceError } from "../../model/files/source-error.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import { baseName } from "../../model/route/file-mount.ts";
+import type { CheckSettings } from "../check-settings.ts";
+
+/** An lnd.conf, or a systemd unit that runs lnd. */
+export interface HostFile {
+  readonly source: SourceText;
+  readonly node: DeclaredNode;
+}
+
+/** Reads a host's file. Returns undefined for other files, and for errors, which the file's own report shows. */
+export function readHostFile(source: SourceText, settings: CheckSettings): HostFile | undefined {
+  const mayBeOne = lndConfKind.recognises(source) || systemdKind.recognises(source);
+  if (!mayBeOne || source.renderedFrom !== undefined) return undefined;
+  try {
+    const kind = fileKindOf(source, settings.kind);
+    const [node] =
+      kind === lndConfKind || kind === systemdKind ? (kind.read(source, settings).nodes ?? []) : [];
+    return node?.launch && { source, node };
+  } catch (error) {
+    if (error instanceof SourceError) return undefined;
+    throw error;
+  }
+}
+
+/** Returns the innermost folder that has both files, with its trailing slash. */
+export function findCommonFolder({ source: a }: HostFile, { source: b }: HostFile): string {
+  let length = 0;
+  while (length < a.file.length && a.file[length] === b.file[length]) length++;
+  return a.file.slice(0, length).replace(/[^/]*$/, "");
+}
+
+/** Returns those of `others` that are closest to a file in the folder tree. */
+export function listNearest(file: HostFile, others: readonly HostFile[]): readonly HostFile[] {
+  const depths = others.map((other) =>
+    other === file ? -1 : findCommonFolder(file, other).length,
+  );
+  const deepest = Math.max(0, ...depths);
+  return others.filter((_, index) => depths[index] === deepest);
+}
+
+/** Returns the unit that starts lnd with a configuration, and its drop-ins. It is empty unless one unit fits best. */
+export function findUnit(
+  conf: HostFile,
+  units: readonly HostFile[],
+  confs: readonly HostFile[],
+): readonly HostFile[] {
+  const mayRead = (unit: HostFile) => {
+    const name = baseName(findLastEntry(unit.node.entries, "configfile")?.value ?? "lnd.conf");
+    const namesakes = confs.filter(({ source }) => baseName(source.file) === name);
+    // Files such as ln1.conf are renamed when they are installed.
+    return listNearest(unit, namesakes.length > 0 ? namesakes : confs).includes(conf);
+  };
+  const nearest = listNearest(conf, units).filter(mayRead);
+  const commands = new Set(nearest.map(({ node }) => node.launch?.position.file));
+  return commands.size === 1 ? nearest : [];
+}
+
+/** Returns a unit's node as it starts with this configuration. */
+export function withConf({ node }: HostFile, conf: HostFile): DeclaredNode {
+  const { launch } = node;
+  if (launch === undefined) return node;
+  const { main } = launch.processes(0);
+  const readFile = (path: string) =>
+    path.endsWith(".conf") ? toMountedFile(conf.source) : main.readFile(path);
+  return { ...node, launch: { ...launch, processes: () => ({ main: { ...main, readFile } }) } };
+}

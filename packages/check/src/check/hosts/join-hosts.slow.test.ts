@@ -1,0 +1,94 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { assertRows } from "../../testing/assert-rows.ts";
+import { checkFolder } from "../../testing/check-folder.ts";
+import type { Slip } from "../../testing/wired-clusters.ts";
+import { withSlips } from "../../testing/wired-clusters.ts";
+
+const conf = (id: string, ...slips: readonly Slip[]) =>
+  withSlips(
+    `bitcoin.mainnet=true
+bitcoin.node=neutrino
+wallet-unlock-password-file=/etc/lnd/password
+db.backend=postgres
+db.postgres.dsn=postgres://lnd@pg.internal/lnd
+db.etcd.host=etcd.internal:2379
+cluster.enable-leader-election=true
+cluster.etcd-election-prefix=/lnd/
+cluster.id=${id}
+`,
+    slips,
+  );
+const unit = "[Service]\nExecStart=/usr/bin/lnd --configfile=/etc/lnd/lnd.conf\nRestart=always\n";
+const hosts = (...slips: readonly Slip[]) => ({
+  "a/lnd.conf": conf("a"),
+  "b/lnd.conf": conf("b"),
+  "c/lnd.conf": conf("c", ...slips),
+});
+const listMistakes = async (files: Record<string, string>) =>
+  (await checkFolder(files)).mistakes.join();
+
+test("a host that differs from the others is reported, with or without its unit", async () => {
+  for (const units of [{}, { "common/lnd.service": unit }]) {
+    await assertRows(
+      (slip: Slip) => listMistakes({ ...hosts(slip), ...units }),
+      [
+        [["etcd.internal", "10.0.0.3"], ""],
+        [["=/lnd/", "=/lmd/"], "error ROUTE003 c/lnd.conf"],
+        [["cluster.etcd-election-prefix=/lnd/", ""], "error ROUTE003 c/lnd.conf"],
+        [["cluster.enable-leader-election=true", ""], "error ROUTE003 c/lnd.conf"],
+        [["db.backend=postgres", ""], "error ROUTE004 c/lnd.conf"],
+        [["internal/lnd", "internal/lnd3"], "error ROUTE004 c/lnd.conf"],
+        [["mainnet", "signet"], "error ROUTE004 c/lnd.conf"],
+        [["wallet-unlock", "; "], "warning ROUTE005 c/lnd.conf"],
+        [["id=c", "id=a"], "error TIME002 c/lnd.conf"],
+      ],
+    );
+  }
+});
+
+test("other environments and a signer are not compared with a cluster", async () => {
+  const staging = conf("a", ["pg.", "pg.staging."], ["etcd.internal", "etcd.staging"]);
+  const otherPrefix: Slip = ["=/lnd/", "=/test/"];
+  await assertRows(listMistakes, [
+    [{ ...hosts(), "staging/lnd.conf": staging }, ""],
+    [
+      { ...hosts(), "test/a.conf": conf("a", otherPrefix), "test/b.conf": conf("b", otherPrefix) },
+      "",
+    ],
+    [
+      {
+        ...hosts(otherPrefix),
+        "c/signer.conf": "bitcoin.mainnet=true\nbitcoin.node=nochainbackend\n",
+      },
+      "error ROUTE003 c/lnd.conf",
+    ],
+  ]);
+});
+
+test("a unit and an lnd.conf in different folders complete each other", async () => {
+  await assertRows(listMistakes, [
+    [
+      { ...hosts(), "u/lnd.service": unit.replace("always", "on-failure") },
+      "warning START005 u/lnd.service",
+    ],
+    [
+      {
+        ...hosts(["cluster.id=c", ""]),
+        "u/lnd.service": unit.replace(" --", " --cluster.id=%H --"),
+      },
+      "",
+    ],
+    [
+      { "a/lnd.conf": conf("a", ["db.backend=postgres", ""]), "u/lnd.service": unit },
+      "error ROUTE004 a/lnd.conf",
+    ],
+  ]);
+});
+
+test("no route from clients is printed for plain hosts, and a strict check is inconclusive", async () => {
+  const { text, outcome, reports } = await checkFolder(hosts(), { isStrict: true });
+  assert.doesNotMatch(text, /clients →|no proxy/);
+  assert.equal(reports.flatMap(({ routes = [] }) => routes).length, 1);
+  assert.equal(outcome, "could-not-run");
+});

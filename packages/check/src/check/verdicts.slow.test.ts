@@ -1,0 +1,111 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { casesOf } from "../report/report-case.ts";
+import { assertRows } from "../testing/assert-rows.ts";
+import { checkFolder } from "../testing/check-folder.ts";
+import type { Slip } from "../testing/wired-clusters.ts";
+import { wiredManifest, withSlips } from "../testing/wired-clusters.ts";
+
+const strict = { isStrict: true };
+const noPassword: Slip = ["wallet-unlock-password-file=/wallet/password", "alias=a"];
+const edit = (...slips: readonly Slip[]) => ({ "lnd.yaml": withSlips(wiredManifest, slips) });
+const sidecar = (script: string): Slip => [
+  "      volumes:",
+  `        - {name: side, image: tools, args: [${JSON.stringify(script)}]}\n      volumes:`,
+];
+const relabel =
+  'while sleep 2; do r=standby; leads && r=leader; kubectl label pod "$P" role=$r --overwrite; done';
+const labeled = (value: string, script = relabel): readonly Slip[] => [
+  ["readinessProbe", "livenessProbe"],
+  ["selector: {app: lnd}", `selector: {app: lnd, role: ${value}}`],
+  sidecar(script),
+];
+
+test("the last line claims no more than that no known mistake was found", async () => {
+  const { text, outcome } = await checkFolder(edit(), strict);
+  assert.equal(outcome, "holds");
+  assert.match(text, /\n✓ No known mistake found: .* Not verified: .* leaderlab drill\.\n$/);
+  assert.deepEqual(text.match(/.*TIME003.*/g), [
+    "Note: an etcd outage of less than a minute can cause split brain (leaderlab explain TIME003).",
+  ]);
+});
+
+test("a warning fails only a strict check, and is then a failed case", async () => {
+  assert.equal((await checkFolder(edit(noPassword))).outcome, "holds");
+  const { outcome, reports } = await checkFolder(edit(noPassword), strict);
+  const failed = reports.flatMap(casesOf).filter((item) => item.outcome === "failed");
+  assert.deepEqual([outcome, failed.map(({ rule }) => rule)], ["broken", ["ROUTE005"]]);
+});
+
+for (const [link, slips] of [
+  ["entry", labeled("leader")],
+  ["unlock", [noPassword, sidecar("while true; do echo $PW | lncli unlock --stdin; done")]],
+] as const) {
+  test(`an ${link} link through a sidecar that was not run gets no tick, and a comment vouches for it`, async () => {
+    const files = edit(...slips);
+    assert.equal((await checkFolder(files)).outcome, "holds");
+    const { outcome, text } = await checkFolder(files, strict);
+    assert.equal(outcome, "could-not-run");
+    const [, line, comment = ""] = /lnd\.yaml:(\d+):.* write "(.*)" above/.exec(text) ?? [];
+    const lines = files["lnd.yaml"].split("\n").toSpliced(Number(line) - 1, 0, comment);
+    const vouched = await checkFolder({ "lnd.yaml": lines.join("\n") }, strict);
+    assert.deepEqual([vouched.outcome, vouched.reports[0]?.unusedIgnores], ["holds", undefined]);
+    assert.match(vouched.text, new RegExp(`\\? +a failover[^]*Not verified: the ${link} link`));
+  });
+}
+
+test("a Service that selects a value which its labeler never sets is an error", async () => {
+  const byFunction =
+    "mark() { kubectl label pod $P role=$1 --overwrite; }; while sleep 2; do leads && mark leader || mark standby; done";
+  await assertRows(
+    async (script: string) => (await checkFolder(edit(...labeled("active", script)))).outcome,
+    [
+      [relabel, "broken"],
+      [byFunction, "broken"],
+      [relabel.replace("r=leader", "r=$(cat /role)"), "holds"],
+    ],
+  );
+});
+
+test("a NetworkPolicy that allows an outside server's port to no destination is an error", async () => {
+  const [lnd, ...objects] = wiredManifest.split("---\n");
+  const allow = async (ports: readonly number[]) => {
+    const rule = `{to: [{podSelector: {}}], ports: [${ports.map((port) => `{port: ${port}}`)}]}`;
+    const policy = `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: lnd, namespace: pay}, spec: {podSelector: {}, policyTypes: [Egress], egress: [{ports: [{port: 53, protocol: UDP}]}, ${rule}]}}\n`;
+    return (
+      await checkFolder({ "f.yaml": [lnd, objects[0], policy].join("---\n") })
+    ).mistakes.join();
+  };
+  await assertRows(allow, [
+    [[2379, 5432], ""],
+    [[2379, 6432], ""],
+    [[2380, 5432], "error ROUTE003 f.yaml"],
+    [[2379], "error ROUTE004 f.yaml"],
+  ]);
+});
+
+test("an init container that cannot write lnd.conf does not excuse a local database", async () => {
+  const { mistakes } = await checkFolder(
+    edit(
+      ["db.backend=postgres", "alias=a"],
+      [
+        "      containers:",
+        "      initContainers: [{name: wait, image: busybox, command: [sleep, '1']}]\n      containers:",
+      ],
+      ["volumeMounts:", "volumeMounts:\n            - {name: data, mountPath: /root/.lnd}"],
+      ["volumes:", "volumes:\n        - {name: data, emptyDir: {}}"],
+    ),
+  );
+  assert.deepEqual(mistakes, ["error ROUTE004 lnd.yaml"]);
+});
+
+test("clusters with the same name get different headings", async () => {
+  const { text } = await checkFolder({
+    "prod/lnd.yaml": wiredManifest,
+    "test/lnd.yaml": wiredManifest.replaceAll("pay", "test"),
+  });
+  assert.deepEqual(text.match(/^Does .*/gm), [
+    "Does StatefulSet lnd in prod/lnd.yaml survive …",
+    "Does StatefulSet lnd in test/lnd.yaml survive …",
+  ]);
+});

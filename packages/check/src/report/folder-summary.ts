@@ -1,0 +1,91 @@
+import { pluralize, quoteForShell } from "@leaderlab/options";
+import type { CheckReport } from "../model/check-report.ts";
+import { isSkipped, outcomeOf } from "../model/check-report.ts";
+import type { Finding } from "../model/finding.ts";
+import { describePass, describeUnverified, overallOutcome } from "./conclusion.ts";
+import type { ReportContext } from "./report-format.ts";
+import { listSilenced } from "./silenced.ts";
+import type { Style } from "./style.ts";
+import { visibleText } from "./visible-text.ts";
+
+/** Summarizes a folder. The last line is the verdict. */
+export function summarizeFolder(
+  reports: readonly CheckReport[],
+  findings: readonly Finding[],
+  context: ReportContext,
+  style: Style,
+): string {
+  const checked = reports.filter((report) => !isSkipped(report));
+  const sum = (measure: (report: CheckReport) => number) =>
+    checked.reduce((total, report) => total + measure(report), 0);
+  const counts = (pairs: readonly (readonly [number, string])[]) =>
+    pairs.flatMap(([number, noun]) => (number > 0 ? [pluralize(number, noun)] : []));
+  const withSeverity = (name: string) =>
+    findings.filter(({ severity }) => severity === name).length;
+  const undecided = sum((report) => Number(outcomeOf(report) === "could-not-run"));
+  const judged = checked.length - undecided;
+  const scripts = reports.filter(
+    (report) => isSkipped(report) && report.isEmpty && report.evidence?.kind === "script",
+  ).length;
+  const skipped = reports.length - checked.length - scripts;
+  const evidence = counts([
+    [sum(({ probes }) => probes.length), "probe"],
+    [sum(({ scenarios }) => scenarios.length), "scenario"],
+  ]);
+  const charts = listCharts(checked, context);
+  const targets = counts([
+    [charts.length, "chart"],
+    [judged - charts.length, "file"],
+  ]).join(" and ");
+  const outcome = overallOutcome(reports);
+  const details = [
+    ...counts([
+      [withSeverity("error"), "error"],
+      [withSeverity("warning"), "warning"],
+      [outcome === "holds" ? 0 : listSilenced(reports).length, "silenced finding"],
+    ]),
+    ...(judged > 0
+      ? [`${targets} checked${evidence.length > 0 ? ` (${evidence.join(", ")})` : ""}`]
+      : []),
+    ...(undecided > 0 && (judged > 0 || checked.some(({ evidence }) => evidence !== undefined))
+      ? [`${undecided} not judged`]
+      : []),
+    ...(scripts > 0 ? [`${pluralize(scripts, "script")} not judged`] : []),
+    ...(skipped > 0 ? [`${pluralize(skipped, judged > 0 ? "other file" : "file")} skipped`] : []),
+  ].join(", ");
+  const verdict = {
+    holds: `✓ ${describePass(reports)}`,
+    broken: reports.some(({ isStrict }) => isStrict) ? "✗ Broken with --strict" : "✗ Broken",
+    "could-not-run": "✗ Inconclusive",
+  }[outcome];
+  const line = `${verdict}${details === "" ? "" : `: ${details}`}.`;
+  return [
+    ...(judged > 0 ? [style.dim(suggestDetails(judged === 1 ? charts[0] : undefined))] : []),
+    outcome === "holds" ? style.good(line) + describeUnverified(reports) : style.bad(line),
+  ].join("\n");
+}
+
+/** Returns the Chart.yaml of each Helm chart that was judged. */
+function listCharts(reports: readonly CheckReport[], { sourceOf }: ReportContext): string[] {
+  return reports
+    .filter((report) => report.evidence?.kind === "kubernetes")
+    .filter((report) => outcomeOf(report) !== "could-not-run")
+    .flatMap(({ target }) => {
+      const paths = [`${target}/Chart.yaml`, ...(target === "." ? ["Chart.yaml"] : [])];
+      return paths.find((path) => findSource(path, sourceOf)) ?? [];
+    });
+}
+
+/** A caller's `sourceOf` may throw for a path that no finding names. */
+function findSource(path: string, sourceOf: ReportContext["sourceOf"]): string | undefined {
+  try {
+    return sourceOf(path);
+  } catch {
+    return undefined;
+  }
+}
+
+const suggestDetails = (chart: string | undefined) =>
+  chart === undefined
+    ? "For a file's states and scenarios, run leaderlab check FILE."
+    : `For its states and scenarios, run leaderlab check ${visibleText(quoteForShell(chart))}.`;

@@ -1,0 +1,55 @@
+import { test } from "node:test";
+import { testAdvice } from "../../testing/advice/test-advice.ts";
+import { assertRows } from "../../testing/assert-rows.ts";
+import { checkFolder } from "../../testing/check-folder.ts";
+import { wiredManifest, withSlips } from "../../testing/wired-clusters.ts";
+
+const script =
+  "#!/bin/sh\ntimeout 4 lncli --tlscertpath=/tls/tls.crt state | grep -q SERVER_ACTIVE";
+const volume = "configMap: {name: bin}";
+
+function buildManifest(command: string, source = volume): string {
+  const mounted = withSlips(wiredManifest.replace(/exec: .*/, `exec: {command: ${command}}`), [
+    ["volumeMounts:", "volumeMounts:\n            - {name: bin, mountPath: /s}"],
+    ["volumes:", `volumes:\n        - {name: bin, ${source}}`],
+  ]);
+  return `${mounted}---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: bin}, data: {ready.sh: ${JSON.stringify(script)}}}\n`;
+}
+
+testAdvice("START009", [
+  {
+    variant: "a probe",
+    file: "lnd.yaml",
+    text: buildManifest("[/s/ready.sh]"),
+    follow: {
+      says: ["defaultMode: 0755"],
+      edit: [[volume, "configMap: {name: bin, defaultMode: 0755}"]],
+    },
+  },
+]);
+
+test("a script needs an execute bit, unless a shell gets it as an argument", async () => {
+  const isDenied = async ([command, source]: readonly [string, string?]) => {
+    const { mistakes, text } = await checkFolder({ "lnd.yaml": buildManifest(command, source) });
+    return mistakes.includes("error START009 lnd.yaml") && !text.includes("✓");
+  };
+  await assertRows(isDenied, [
+    [["[sh, -c, /s/ready.sh]"], true],
+    [["[timeout, '4', /s/ready.sh]"], true],
+    [["[sh, -c, 'exec /s/ready.sh']"], true],
+    [["[sh, /s/ready.sh]"], false],
+    [["[sh, -c, '. /s/ready.sh']"], false],
+    [["[/s/ready.sh]", "configMap: {name: bin, defaultMode: 420}"], true],
+    [["[/s/ready.sh]", "configMap: {name: bin, defaultMode: 0444}"], true],
+    [["[/s/ready.sh]", "configMap: {name: bin, defaultMode: 493}"], false],
+    [
+      [
+        "[/s/ready.sh]",
+        "configMap: {name: bin, items: [{key: ready.sh, path: ready.sh, mode: 0500}]}",
+      ],
+      false,
+    ],
+    [["[/s/ready.sh]", `projected: {sources: [{${volume}}]}`], true],
+    [["[/s/ready.sh]", `projected: {defaultMode: 0555, sources: [{${volume}}]}`], false],
+  ]);
+});

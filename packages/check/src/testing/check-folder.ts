@@ -1,0 +1,28 @@
+import { posix } from "node:path";
+import { checkFiles } from "../check/check-files.ts";
+import type { CheckOptions } from "../check/check-settings.ts";
+import { readSettings } from "../check/check-settings.ts";
+import { overallOutcome } from "../report/conclusion.ts";
+import { formatReports } from "../report/index.ts";
+/** Checks files, by path, as a folder, without running anything on this machine. */
+export async function checkFolder(files: Record<string, string>, options: CheckOptions = {}) {
+  const sources = Object.entries(files).map(([file, text]) => ({ file, text, isInFolder: true }));
+  const settings = readSettings("checkFolder", { isLintOnly: true, hasNoFixes: true, ...options });
+  const reports = await checkFiles(
+    sources,
+    settings,
+    (file) => (path) => files[posix.join(file, "..", path)],
+  );
+  const mistakes = reports
+    .flatMap(({ findings }) => findings)
+    .filter(({ severity }) => severity !== "note");
+  return {
+    reports,
+    outcome: overallOutcome(reports),
+    text: formatReports(reports, "table", { isBrief: true }),
+    /** The errors and warnings, such as `error ROUTE003 lnd.conf`. */
+    mistakes: mistakes.map(
+      ({ severity, rule, position }) => `${severity} ${rule} ${position?.file}`,
+    ),
+  };
+}
