@@ -171,5 +171,5 @@ function formatFinding(file: string, finding: Finding): string {
 }
 
 function formatLocation(file: string, { position }: Notice): string {
-  return position === undefined ? file : `${file}:${position.line}:${position.column}`;
+  return position === undefined ? file : `${position.file}:${position.line}:${position.column}`;
 }

@@ -179,3 +179,13 @@ test("fix exits with 2 unless it could judge something, and everything that is a
     assert.equal(await codeFor(path, unrelated), 0);
   });
 });
+
+test("fix names the included file that a finding is in", async () => {
+  await inFolder(async (_, folder) => {
+    writeFileSync(join(folder, "Caddyfile"), ":80 {\nimport nodes\n}\n");
+    writeFileSync(join(folder, "nodes"), "reverse_proxy lnd-1:8080 lnd-2:8080\n");
+    const { out, err } = await run("fix", join(folder, "Caddyfile"));
+    assert.equal(out, "");
+    assert.match(err, /left .*nodes:1:1 /);
+  });
+});

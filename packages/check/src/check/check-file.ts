@@ -18,6 +18,7 @@ import {
   getContract,
   validateSettings,
 } from "./check-settings.ts";
+import { withIncludedText } from "./included-sources.ts";
 import { judgeFile, type LintedFile } from "./judge-file.ts";
 import { planProbes, type TargetKind } from "./plan-probes.ts";
 import { tracePositions } from "./project/trace-positions.ts";
@@ -33,7 +34,8 @@ import { withFixes } from "./with-fixes.ts";
 /** Checks the text of a file. This is `checkFile` without the file system. */
 export function checkText(source: SourceText, settings: CheckSettings): Promise<CheckReport> {
   checkOptions("checkFile", settings, checkSettingTable);
-  if (source.isInFolder === true && settings.kind === undefined && !mayConcernLnd(source)) {
+  const whole = withIncludedText(source, settings);
+  if (source.isInFolder === true && settings.kind === undefined && !mayConcernLnd(whole)) {
     return Promise.resolve({
       target: source.file,
       contract: getContract(settings),
@@ -42,7 +44,7 @@ export function checkText(source: SourceText, settings: CheckSettings): Promise<
     });
   }
   const isExplicitProbe = settings.role !== undefined && source.isInFolder !== true;
-  const target = isExplicitProbe || mentionsLnd(source.text) ? "lnd-file" : "other-file";
+  const target = isExplicitProbe || mentionsLnd(whole.text) ? "lnd-file" : "other-file";
   return checkSource(source, settings, target);
 }
 
@@ -54,6 +56,8 @@ export async function checkSource(
 ): Promise<CheckReport> {
   validateSettings(settings);
   const redactor = new Redactor();
+  const whole = withIncludedText(source, settings);
+  if (whole !== source) redactor.learn(whole);
   const { readFile, onRun } = settings;
   const readAndCollectSecrets = (path: string) => {
     const text = readFile?.(path);
@@ -106,7 +110,7 @@ async function createReport(
   } catch (error) {
     const problems = [describeSourceError(error)];
     // A folder usually has other files too, in formats that are not supported.
-    const isRelevant = source.isInFolder === true ? mayDeployLnd(source) : isAboutLnd;
+    const isRelevant = source.isInFolder === true ? mayDeployLnd(source, settings) : isAboutLnd;
     return kind === undefined && !isRelevant
       ? { ...emptyReport, isUnrelated: true }
       : { ...emptyReport, problems };
@@ -201,11 +205,14 @@ function describeSourceError(error: unknown): string {
 }
 
 /** Returns whether a file in a folder that cannot be parsed is one that the user would want to hear about. */
-function mayDeployLnd(source: SourceText): boolean {
+function mayDeployLnd(source: SourceText, settings: CheckSettings): boolean {
   try {
     const { name } = fileKindOf(source);
     if (name in proxyFormats || name === "lnd.conf")
-      return mentionsLnd(`${source.file} ${source.text}`) && !source.text.includes("{{");
+      return (
+        mentionsLnd(`${source.file} ${withIncludedText(source, settings).text}`) &&
+        !source.text.includes("{{")
+      );
     return deploysLnd(source.text);
   } catch (error) {
     if (error instanceof SourceError)

@@ -11,6 +11,7 @@ import type { Finding } from "../model/finding.ts";
 import { isSameFinding } from "../model/finding.ts";
 import { checkText } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable, getContract } from "./check-settings.ts";
+import { findIncludedSources } from "./included-sources.ts";
 import { findMountedSources, noticeObstacles, runMountedSource } from "./mounted-sources.ts";
 import { Silencer } from "./silence/silencer.ts";
 
@@ -63,16 +64,22 @@ export async function checkTogether(
     };
   };
   const mounted = await findMountedSources(sources, getSettings);
+  const unmounted = sources.filter((source) => !mounted.has(source));
+  const included = findIncludedSources(unmounted, getSettings);
   const checked: SourceText[] = [];
   const reports: CheckReport[] = [];
   const findings: Finding[] = [];
   let filesWithFixes = 0;
   for (const source of sources) {
     settings.signal?.throwIfAborted();
-    if (mounted.get(source)?.obstacle !== undefined) continue;
+    const { obstacle, expanded, isIncluded = included.has(source) } = mounted.get(source) ?? {};
+    if (obstacle !== undefined || isIncluded) continue;
     const hasNoFixes = filesWithFixes >= maxFilesWithFixes || settings.hasNoFixes === true;
     const check = mounted.has(source) ? runMountedSource : checkText;
-    const report = await check(source, { ...getSettings(source), hasNoFixes });
+    const report = await check(
+      { ...source, ...(expanded && { expanded }) },
+      { ...getSettings(source), hasNoFixes },
+    );
     if (report === undefined) continue;
     checked.push(source);
     if (hasFixes(report)) filesWithFixes++;

@@ -5,10 +5,12 @@ import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { resolveDeployment } from "../harness/launch/resolve-deployment.ts";
 import { singleLeaderRequirement } from "../harness/proxies/proxy-limits.ts";
 import type { CheckReport, ScenarioVerdict } from "../model/check-report.ts";
+import { type ExpandedConfig, locateWhole } from "../model/files/expanded-config.ts";
 import { mayConcernLnd } from "../model/files/relevance.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Notice } from "../model/finding.ts";
+import { cleanPath } from "../model/route/file-mount.ts";
 import { checkText } from "./check-file.ts";
 import type { CheckSettings } from "./check-settings.ts";
 
@@ -18,6 +20,10 @@ interface Mount {
   readonly project: SourceText;
   /** Why the proxy that it configures cannot be started in front of the lab's nodes. */
   readonly obstacle?: Notice | undefined;
+  /** What it includes in the container, if it is a proxy's main file. */
+  readonly expanded?: ExpandedConfig | undefined;
+  /** Whether a proxy reads it only as part of another file. */
+  readonly isIncluded?: boolean;
 }
 
 /** Returns the files that a compose project among `sources` mounts, and that are judged as part of it. */
@@ -39,13 +45,20 @@ export async function findMountedSources(
     if (settings.kind !== undefined || settings.role !== undefined) break;
     try {
       const deployment = await resolveDeployment(composeKind.read(project, settings), settings);
+      const configs = (deployment.hosts ?? [])
+        .flatMap(({ proxies }) => proxies)
+        .flatMap(({ expanded = [] }) => expanded);
       for (const { file } of locateMountedFiles(deployment)) {
-        const path = normalizePath(file);
-        if (!files.has(path)) files.set(path, { project });
+        const path = cleanPath(file);
+        const expanded = configs.find(({ main }) => locateWhole(main).file === file);
+        const isIncluded =
+          expanded === undefined &&
+          configs.some(({ included }) => included.some((part) => locateWhole(part).file === file));
+        if (!files.has(path)) files.set(path, { project, expanded, isIncluded });
       }
       for (const position of locatePeerChecks(deployment)) {
         const message = `the proxy of ${position.file} is not started: it checks lnd's peer port, which the lab's nodes do not open, so only its rules are checked`;
-        files.set(normalizePath(position.file), { project, obstacle: { message, position } });
+        files.set(cleanPath(position.file), { project, obstacle: { message, position } });
       }
     } catch (error) {
       // The project's own report shows the error.
@@ -54,7 +67,7 @@ export async function findMountedSources(
   }
   return new Map(
     sources.flatMap((source) => {
-      const mount = files.get(normalizePath(source.file));
+      const mount = files.get(cleanPath(source.file));
       return mount === undefined || projects.includes(source) ? [] : [[source, mount] as const];
     }),
   );
@@ -108,14 +121,4 @@ function detectKind(source: SourceText): string | undefined {
     if (error instanceof SourceError) return undefined;
     throw error;
   }
-}
-
-/** Resolves `.` and `..` without the file system. */
-function normalizePath(path: string): string {
-  const parts: string[] = [];
-  for (const part of path.split("/")) {
-    if (part === ".." && parts.length > 0 && parts.at(-1) !== "..") parts.pop();
-    else if (part !== "." && (part !== "" || parts.length === 0)) parts.push(part);
-  }
-  return parts.join("/");
 }

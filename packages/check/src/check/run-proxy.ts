@@ -11,6 +11,7 @@ import type { Notice } from "../model/finding.ts";
 import { redactText } from "../model/secrets/redactor.ts";
 import { checkProxy, type ProxyUnderTest } from "./check-proxy.ts";
 import type { CheckSettings } from "./check-settings.ts";
+import { toRunnableSource } from "./included-sources.ts";
 import type { LintedFile } from "./judge-file.ts";
 import { discountStalls, measureStalls } from "./machine-stalls.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
@@ -20,12 +21,13 @@ import { emptyResult, type RunResults } from "./run-results.ts";
  * started here, returns a notice instead.
  */
 export async function runProxyFile(
-  source: SourceText,
+  main: SourceText,
   { kind, nodes }: Pick<LintedFile, "kind" | "nodes">,
   settings: CheckSettings,
 ): Promise<RunResults> {
   if (settings.hasNoScenarios) return emptyResult;
-  if (nodes === 0) return emptyResult;
+  const source = toRunnableSource(main, settings);
+  if (source === undefined || nodes === 0) return emptyResult;
   if (nodes === 1) {
     const problem = `${source.file} names one node, so there is nothing to fail over to. List every node of the cluster, or point it at \`leaderlab proxy\`.`;
     return { ...emptyResult, problems: [problem], isUnjudged: true };

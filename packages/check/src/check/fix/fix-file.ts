@@ -11,6 +11,7 @@ import type { SourceText } from "../../model/files/source-text.ts";
 import type { Edit, Finding, Notice, SilencedFinding } from "../../model/finding.ts";
 import { Redactor } from "../../model/secrets/redactor.ts";
 import { sourceRule } from "../check-settings.ts";
+import { withIncludedText } from "../included-sources.ts";
 import type { LintFileSettings } from "../judge-file.ts";
 import { redactMessage } from "../redact-message.ts";
 import { explainNothingJudged } from "../with-evidence.ts";
@@ -100,7 +101,7 @@ export async function proposeFixes(
   const rewrites = problems.length === 0 ? [] : await findRewrites(text);
   const { diff, isRedacted } = createPatch(source, text, { before, after: problems });
   const redactor = new Redactor();
-  redactor.learn(source);
+  redactor.learn(withIncludedText(source, settings));
   const redact = <T extends Notice>(item: T): T => ({
     ...item,
     message: redactMessage(item.message, redactor),
@@ -120,7 +121,7 @@ export async function proposeFixes(
       ),
     unmended: problems.map((finding) => ({
       finding: redact(finding),
-      reason: explainUnfixed(finding, rewrites),
+      reason: explainUnfixed(finding, rewrites, source.file),
     })),
     ...(silenced && { silenced: silenced.map(redact) }),
     unexplained: problems.length + commentErrors.length > 0 ? [] : listFailures(linted),
@@ -291,7 +292,13 @@ class FixSelection {
   }
 }
 
-function explainUnfixed({ subject, edits }: Finding, rewrites: readonly Rewrite[]): string {
+function explainUnfixed(
+  { subject, edits }: Finding,
+  rewrites: readonly Rewrite[],
+  file: string,
+): string {
+  const other = edits?.find(({ position }) => position.file !== file)?.position.file;
+  if (other !== undefined) return `the fix belongs in ${other}; change it there`;
   const rewrite = rewrites.find((item) => item.subject === subject);
   if (rewrite?.obstacle !== undefined) {
     return `${rewrite.obstacle}, so it is not rewritten; change it yourself`;

@@ -1,6 +1,7 @@
 import { readFile, stat } from "node:fs/promises";
 import { toPortablePath } from "@leaderlab/files/system";
 import { goReadError } from "@leaderlab/golang";
+import type { ProjectSource } from "../../model/files/expanded-config.ts";
 import { isBlank } from "../../model/files/is-blank.ts";
 import { SourceError } from "../../model/files/source-error.ts";
 import { maxSourceBytes, tooLarge } from "../../model/files/source-limit.ts";
@@ -27,7 +28,7 @@ export async function loadPaths(
   options: LoadOptions = {},
 ): Promise<LoadedSources> {
   const { readSource = readRegularFile, signal } = options;
-  const sources = new Map<string, SourceText>();
+  const sources = new Map<string, ProjectSource>();
   const blank: string[] = [];
   const failures: LoadFailure[] = [];
   const fail = (target: string, error: unknown) => {
@@ -53,10 +54,11 @@ export async function loadPaths(
             fail(file, error);
         });
         if (source === undefined) continue;
+        const depth = relative(path, file).split("/").length - 1;
         if (!isBlank(source.text))
           sources.set(
             file,
-            isFolder ? (sources.get(file) ?? { ...source, isInFolder: true }) : source,
+            isFolder ? (sources.get(file) ?? { ...source, isInFolder: true, depth }) : source,
           );
         else if (isFolder) blank.push(file);
         // An empty file that was named is usually the output of a failed command.

@@ -19,8 +19,8 @@ type ReadFile = (path: string) => string | undefined;
 /** Collects the files that a check reads, and applies their `leaderlab-ignore` comments to its reports. */
 export class Silencer {
   readonly #ignore: readonly RuleId[] | undefined;
-  /** Each file, with the target whose report lists its malformed and unused comments. */
-  readonly #files = new Map<string, SourceText & { readonly target: string }>();
+  /** Each file, with the targets that read it. The first that has a report lists its malformed and unused comments. */
+  readonly #files = new Map<string, SourceText & { readonly targets: Set<string> }>();
   readonly #renderedTargets = new Set<string>();
 
   constructor(sources: readonly SourceText[], ignore: readonly RuleId[] | undefined) {
@@ -57,9 +57,13 @@ export class Silencer {
     const unused = comments
       .filter((comment) => !results.some((report) => this.#isUsed(comment, report)))
       .map((comment) => describeUnused(comment, results));
+    const reported = new Set(results.map(({ target }) => target));
+    const findOwner = (file: string) =>
+      [...(this.#files.get(normalizePath(file))?.targets ?? [])].find((target) =>
+        reported.has(target),
+      );
     return results.map((report) => {
-      const isOwn = ({ position }: CommentNotice) =>
-        this.#files.get(normalizePath(position.file))?.target === report.target;
+      const isOwn = ({ position }: CommentNotice) => findOwner(position.file) === report.target;
       const problems = errors.filter(isOwn).map(formatNotice);
       // Nothing is known about the findings of a file that could not be read.
       const isUnread = report.evidence === undefined && report.problems.length > 0;
@@ -82,7 +86,8 @@ export class Silencer {
 
   #add({ file, text }: SourceText, target: string): void {
     const key = normalizePath(file);
-    if (!this.#files.has(key)) this.#files.set(key, { file: key, text, target });
+    if (!this.#files.has(key)) this.#files.set(key, { file: key, text, targets: new Set() });
+    this.#files.get(key)?.targets.add(target);
   }
 
   #isUsed(comment: IgnoreComment, { target, silenced = [] }: CheckReport): boolean {

@@ -1,12 +1,16 @@
 import type { DeployedProxy } from "../../model/deployment/host.ts";
 import type { MountedFile, ProcessSpec } from "../../model/deployment/launch.ts";
+import { type ExpandedConfig, locateWhole } from "../../model/files/expanded-config.ts";
 import { SourceError } from "../../model/files/source-error.ts";
-import { SourcePositions } from "../../model/files/source-positions.ts";
 import type { Position } from "../../model/finding.ts";
+import { formatPosition } from "../../model/format.ts";
+import { baseName } from "../../model/route/file-mount.ts";
+import { expandIncludes } from "./includes/expand-includes.ts";
+import type { IncludableFiles } from "./includes/find-files.ts";
 import { type CommandWord, readLeaderProxy } from "./leader-proxy-flags.ts";
-import { describeIncludes, type ProxyConfig, type ProxyFormat } from "./proxy-format.ts";
+import type { ProxyConfig, ProxyFormat } from "./proxy-format.ts";
 import { allProxyFormats } from "./proxy-formats.ts";
-import { relocateConfig } from "./relocate-config.ts";
+import { readExpanded } from "./read-expanded.ts";
 
 /** What a container runs and mounts. */
 export interface ContainerSpec extends Pick<ProcessSpec, "volumes" | "paths" | "readFile"> {
@@ -15,6 +19,8 @@ export interface ContainerSpec extends Pick<ProcessSpec, "volumes" | "paths" | "
   readonly image: string;
   readonly words: readonly CommandWord[];
   readonly position: Position;
+  /** Whether the files are those of a build context, whose paths in the image are unknown. Default: false. */
+  readonly isBuildContext?: boolean;
   /** Lists the names in a mounted folder whose files are not in `paths`. */
   listFolder?(path: string): readonly string[];
 }
@@ -35,15 +41,17 @@ export function readDeployedProxy(container: ContainerSpec): DeployedProxy | und
   const mayBeProxy = /proxy|\blb\b|balancer|gateway|openresty/.test(hints);
   const formats = named.length > 0 ? named : mayBeProxy ? allProxyFormats : [];
   if (formats.length === 0) return undefined;
-  const files = listFiles(container);
-  for (const format of formats) {
-    const own = files.filter(
-      ({ name: file, text }) =>
-        !text.text.startsWith("#!") &&
-        (format.recognises({ file, text: text.text }) || format.fileNames?.test(file) === true),
-    );
-    if (own.length > 0) return readFiles(format, own);
-  }
+  const files = toIncludable(container);
+  const read = (candidates: readonly NamedFile[]) => readProxy(formats, candidates, files);
+  const configs = readCandidates(listConfigArguments(words), files);
+  const configured = read(configs);
+  // The named file may only include others, which the entrypoint writes from mounted templates.
+  const isOnlyIncluding = configured?.pools.length === 0 && configured.notices.length > 0;
+  const proxy =
+    configs.length === 0 || isOnlyIncluding
+      ? (read(readCandidates(listMountedPaths(container), files)) ?? configured)
+      : configured;
+  if (proxy !== undefined) return proxy;
   // nginx, Caddy and Traefik also serve sites, and work without a file.
   const kind = /(?:^|\/)(haproxy|envoy)[\w-]*$/.exec(program)?.[1];
   if (kind === undefined) return undefined;
@@ -57,45 +65,88 @@ export function readDeployedProxy(container: ContainerSpec): DeployedProxy | und
   };
 }
 
-type NamedFile = MountedFile & { readonly name: string };
+type NamedFile = MountedFile & { readonly path: string };
 
-/** Returns the files that the command names, or else all that are mounted. A report may not quote those of a Secret. */
-function listFiles(container: ContainerSpec): readonly NamedFile[] {
-  const { words, volumes, paths, readFile, listFolder } = container;
-  const read = (candidates: readonly string[]) =>
-    [...new Set(candidates)].slice(0, maxFiles).flatMap((path) => {
+/** Returns a container's files, except for those of Secrets, which a report may not quote. */
+function toIncludable(container: ContainerSpec): IncludableFiles {
+  const { volumes, paths, readFile, listFolder, isBuildContext = false } = container;
+  const known = [...paths, ...volumes.map(({ path }) => path)];
+  return {
+    isUnmounted: isBuildContext,
+    read(path) {
       const file = readFile(path);
-      const name = path.slice(path.lastIndexOf("/") + 1);
-      return file === undefined || file.isSecret === true ? [] : [{ ...file, name }];
-    });
-  const named = read(
-    words.flatMap(({ text }, index) =>
-      /^(?:-f|-c|--config|--config-path)$/.test(words[index - 1]?.text ?? "") ? [text] : [],
-    ),
-  ).filter(({ text }) => !text.text.startsWith("#!") && !/^\s*include\s/m.test(text.text));
-  if (named.length > 0) return named;
-  const inVolumes = volumes.flatMap(({ path }) => [
-    path,
-    ...[...defaultFileNames, ...(listFolder?.(path) ?? [])].map((name) => `${path}/${name}`),
-  ]);
-  return read([...paths, ...inVolumes]);
+      return file?.isSecret === true ? undefined : file?.text;
+    },
+    list(folder) {
+      const below = known.filter((path) => path.startsWith(`${folder}/`));
+      const names = below.flatMap((path) => path.slice(folder.length + 1).split("/", 1));
+      return [...names, ...(listFolder?.(folder) ?? [])];
+    },
+  };
 }
 
-function readFiles(format: ProxyFormat, files: readonly NamedFile[]): DeployedProxy {
+function listConfigArguments(words: readonly CommandWord[]): readonly string[] {
+  return words.flatMap(({ text }, index) =>
+    /^(?:-f|-c|--config|--config-path)$/.test(words[index - 1]?.text ?? "") ? [text] : [],
+  );
+}
+
+function listMountedPaths({ volumes, paths, listFolder, isBuildContext }: ContainerSpec) {
+  const inVolumes = volumes.flatMap(({ path }) => {
+    const names = isBuildContext === true ? [] : (listFolder?.(path) ?? []);
+    return [path, ...[...defaultFileNames, ...names].map((name) => `${path}/${name}`)];
+  });
+  return [...paths, ...inVolumes];
+}
+
+function readCandidates(paths: readonly string[], files: IncludableFiles): readonly NamedFile[] {
+  return [...new Set(paths)].slice(0, maxFiles).flatMap((path) => {
+    const text = files.read(path);
+    return text === undefined || text.text.startsWith("#!") ? [] : [{ path, text }];
+  });
+}
+
+/** Reads the candidates in the first format that any of them has. One that another includes is only read as part of it. */
+function readProxy(
+  formats: readonly ProxyFormat[],
+  candidates: readonly NamedFile[],
+  files: IncludableFiles,
+): DeployedProxy | undefined {
+  const identify = (text: MountedFile["text"]) => formatPosition(locateWhole(text));
+  for (const format of formats) {
+    const mains = new Map<string, NamedConfig>();
+    const seen = new Set<string>();
+    for (const { path, text } of candidates) {
+      const name = baseName(path);
+      const hasFormat =
+        format.recognises({ file: name, text: text.text }) || format.fileNames?.test(name) === true;
+      if (!hasFormat || seen.has(identify(text))) continue;
+      const config = expandIncludes(format.includes, { path, text }, files);
+      for (const id of [text, ...config.included].map(identify)) {
+        seen.add(id);
+        mains.delete(id);
+      }
+      mains.set(identify(text), { name, ...config });
+    }
+    if (mains.size > 0) return readConfigs(format, [...mains.values()]);
+  }
+  return undefined;
+}
+
+type NamedConfig = ExpandedConfig & { readonly name: string };
+
+function readConfigs(format: ProxyFormat, expanded: readonly NamedConfig[]): DeployedProxy {
   const kind = format.name;
-  const wholeFiles = files.map(({ text }) => text.position([0, text.text.length]));
+  const files = expanded.flatMap(({ main, included }) => [main, ...included].map(locateWhole));
   const configs: ProxyConfig[] = [];
-  for (const { name, text } of files) {
-    const inner = { file: name, text: text.text };
+  for (const { name, ...config } of expanded) {
     try {
-      const config = relocateConfig(format.read(inner), inner, text);
-      configs.push(config);
+      configs.push(readExpanded(format, name, config));
     } catch (error) {
       if (!(error instanceof SourceError)) throw error;
-      const range = error.position && new SourcePositions(inner).offsetsOf(error.position);
-      const position = text.position(range ?? [0, 0]);
+      const position = error.position ?? config.main.position([0, 0]);
       const unread = { message: `${name}: ${error.message}`, position, isInvalid: true };
-      return { kind, pools: [], files: wholeFiles, notices: [], unread };
+      return { kind, pools: [], files, expanded, notices: [], unread };
     }
   }
   const listeners = configs.flatMap((config) => config.listeners ?? []);
@@ -103,10 +154,8 @@ function readFiles(format: ProxyFormat, files: readonly NamedFile[]): DeployedPr
     kind,
     pools: configs.flatMap(({ pools }) => pools),
     listeners: listeners.length === 0 ? undefined : listeners,
-    files: wholeFiles,
-    notices: configs.flatMap(({ included, notices = [] }) => [
-      ...(files.length === 1 ? describeIncludes(included) : []),
-      ...notices,
-    ]),
+    files,
+    expanded,
+    notices: configs.flatMap(({ notices = [] }) => notices),
   };
 }

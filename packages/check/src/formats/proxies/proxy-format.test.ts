@@ -10,7 +10,8 @@ import { caddy } from "./caddy/caddy.ts";
 import { envoy } from "./envoy/envoy.ts";
 import { virtualServers } from "./keepalived/virtual-servers.ts";
 import { ingressPools } from "./nginx/ingress-pools.ts";
-import { type ProxyFormat, proxyKind } from "./proxy-format.ts";
+import type { ProxyFormat } from "./proxy-format.ts";
+import { proxyKind } from "./proxy-formats.ts";
 import { ingressRoutePools } from "./traefik/ingress-routes.ts";
 import { traefik } from "./traefik/traefik.ts";
 import { readLabelPools } from "./traefik/traefik-labels.ts";
@@ -68,7 +69,7 @@ test("Caddy's reverse_proxy has its upstreams, its checks and Caddy's defaults",
   );
   assert.equal(site("a b {; to c; }").checkedAt, "reverse_proxy a b");
   const endless = caddy.read({ file: "f", text: "(a) {\nimport a\n}\nlnd {\nimport a\n}" });
-  assert.equal(endless.included.length, 1);
+  assert.equal(endless.notices.length, 1);
 });
 
 test("Caddy's JSON has times in nanoseconds, and gets advice instead of edits", () => {

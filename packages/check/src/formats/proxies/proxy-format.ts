@@ -2,16 +2,15 @@ import type { ProxyEngine } from "../../harness/proxies/proxy-engine.ts";
 import type { ProxiedPool, ProxyListener } from "../../model/deployment/proxied-pool.ts";
 import type { FileKind } from "../../model/file-kind.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
-import type { Notice, Position } from "../../model/finding.ts";
+import type { Notice } from "../../model/finding.ts";
 import type { GenerateOptions } from "../generate/generate-options.ts";
+import type { IncludeSyntax } from "./includes/expand-includes.ts";
 
 /** A parsed proxy configuration. */
 export interface ProxyConfig {
   readonly pools: readonly ProxiedPool[];
   /** Undefined if the format's listeners are not read. */
   readonly listeners?: readonly ProxyListener[] | undefined;
-  /** The positions of include directives. Included files are not read. */
-  readonly included?: readonly Position[];
   readonly notices?: readonly Notice[];
 }
 
@@ -26,26 +25,10 @@ export interface ProxyFormat extends Omit<FileKind, "read"> {
   readonly extensions?: readonly ("yaml" | "json" | "toml")[];
   /** Reads a configuration. Throws a SourceError. */
   read(source: SourceText): ProxyConfig;
+  /** How it includes files, which are inserted before `read` sees the text. Default: none are read. */
+  readonly includes?: IncludeSyntax;
   /** Writes a reference configuration. */
   generate(options: GenerateOptions): string;
   /** How to run the proxy. Without an engine, its configurations are only linted. */
   readonly engine?: ProxyEngine;
-}
-
-/** Adapts a proxy format to a FileKind. */
-export function proxyKind({ name, recognises, read }: ProxyFormat): FileKind {
-  return {
-    name,
-    recognises,
-    read(source) {
-      const { pools, included, notices = [] } = read(source);
-      return { containers: [], pools, notices: [...describeIncludes(included), ...notices] };
-    },
-  };
-}
-
-/** Returns a notice for each include directive. */
-export function describeIncludes(included: readonly Position[] = []): readonly Notice[] {
-  const message = "included files are not read: check them too";
-  return included.map((position) => ({ message, position }));
 }

@@ -1,9 +1,12 @@
 import type { ProxyEngine } from "../../harness/proxies/proxy-engine.ts";
+import type { FileKind } from "../../model/file-kind.ts";
 import { caddy } from "./caddy/caddy.ts";
 import { envoy } from "./envoy/envoy.ts";
 import { haproxy } from "./haproxy/haproxy.ts";
+import { expandSource } from "./includes/expand-source.ts";
 import { nginx } from "./nginx/nginx.ts";
-import { type ProxyFormat, proxyKind } from "./proxy-format.ts";
+import type { ProxyFormat } from "./proxy-format.ts";
+import { readExpanded } from "./read-expanded.ts";
 import { traefik } from "./traefik/traefik.ts";
 
 /** Every proxy whose configurations are checked and generated. */
@@ -36,4 +39,20 @@ export const proxyKinds = allProxyFormats
 
 function hasCustomSyntax({ extensions = [] }: ProxyFormat): boolean {
   return !extensions.includes("yaml");
+}
+
+/** Adapts a proxy format to a FileKind. */
+export function proxyKind(format: ProxyFormat): FileKind {
+  const { name, recognises, includes } = format;
+  return {
+    name,
+    recognises,
+    read(source, settings = {}) {
+      const hasIncludes = includes !== undefined && source.text.includes(includes.directive);
+      const { pools, notices = [] } = hasIncludes
+        ? readExpanded(format, source.file, expandSource(includes, source, settings))
+        : format.read(source);
+      return { containers: [], pools, notices };
+    },
+  };
 }

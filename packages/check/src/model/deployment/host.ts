@@ -1,3 +1,4 @@
+import type { ExpandedConfig } from "../files/expanded-config.ts";
 import type { Notice, Position } from "../finding.ts";
 import type { ProxiedPool, ProxyListener } from "./proxied-pool.ts";
 
@@ -10,6 +11,8 @@ export interface DeployedProxy {
   readonly listeners?: readonly ProxyListener[] | undefined;
   /** The mounted files that configure it. */
   readonly files: readonly Position[];
+  /** Its main files, each with what it includes. Default: none. */
+  readonly expanded?: readonly ExpandedConfig[];
   readonly notices: readonly Notice[];
   /** Why its configuration is unknown: it is not among the checked files, or cannot be parsed. */
   readonly unread?: Notice & { readonly isInvalid: boolean };

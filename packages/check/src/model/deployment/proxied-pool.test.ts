@@ -200,7 +200,7 @@ test("an nginx pass has the servers, transport and timeout of the blocks around 
   assert.deepEqual(passes.map(buffered), [1, 0, 0]);
   const text = "include a.conf; user b;";
   assert.deepEqual(
-    read(text).included.map((one) => textIn(text, one)),
+    read(text).notices.map(({ position }) => textIn(text, position)),
     ["include a.conf;"],
   );
 });

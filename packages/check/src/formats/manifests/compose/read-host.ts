@@ -1,5 +1,6 @@
 import { readSiblingScript } from "../../../harness/scripts/script-file.ts";
 import type { ComposeAddresses, DeployedProxy, Host } from "../../../model/deployment/host.ts";
+import { findVolume } from "../../../model/deployment/launch.ts";
 import type { YamlNode } from "../../../model/files/yaml-node.ts";
 import { itemsAt, nodeAt } from "../../../model/files/yaml-node.ts";
 import { readDeployedProxy } from "../../proxies/deployed-proxies.ts";
@@ -48,15 +49,18 @@ function readProxy(name: string, node: YamlNode, context: HostContext): Deployed
     });
   const build = interpolator.at(node, "build", "context") ?? interpolator.at(node, "build");
   const mounts = readServiceMounts(node, context);
-  const listFolder = (path: string) =>
-    itemsAt(node, "volumes").flatMap((item) => {
-      const [source = "", target] = interpolator.at(item)?.split(":") ?? [
-        interpolator.at(item, "source"),
-        interpolator.at(item, "target"),
-      ];
-      const isMounted = source.startsWith(".") && target?.replace(/\/+$/, "") === path;
-      return isMounted ? (listFiles?.(source) ?? []) : [];
-    });
+  const binds = itemsAt(node, "volumes").map((item) => {
+    const [source = "", target = source] = interpolator.at(item)?.split(":") ?? [
+      interpolator.at(item, "source"),
+      interpolator.at(item, "target"),
+    ];
+    return { source, path: target.replace(/\/+$/, "") };
+  });
+  const listFolder = (path: string) => {
+    const bind = findVolume(binds.toReversed(), path);
+    if (bind?.source.startsWith(".") !== true) return [];
+    return listFiles?.(bind.source + path.slice(bind.path.length)) ?? [];
+  };
   const container = {
     name,
     image: interpolator.at(node, "image") ?? build ?? "",
@@ -65,11 +69,16 @@ function readProxy(name: string, node: YamlNode, context: HostContext): Deployed
   };
   const mounted = readDeployedProxy({ ...container, ...mounts, listFolder });
   if (build === undefined || (mounted?.files.length ?? 0) > 0) return mounted;
+  const isBuilt = (path: string) => `${path}/`.startsWith(`${buildFolder}/`);
   return readDeployedProxy({
     ...container,
     volumes: [{ path: buildFolder }],
     paths: [],
+    isBuildContext: true,
+    listFolder: (path) =>
+      isBuilt(path) ? (listFiles?.(path.replace(buildFolder, build)) ?? []) : [],
     readFile: (path) => {
+      if (!isBuilt(path)) return undefined;
       const text = readSiblingScript(node.position, path.replace(buildFolder, build), readFile);
       return text && { text };
     },

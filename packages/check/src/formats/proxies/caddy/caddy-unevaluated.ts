@@ -1,4 +1,5 @@
 import type { UnevaluatedDirective } from "../../../model/deployment/proxied-pool.ts";
+import { toUnevaluated } from "../includes/unread-includes.ts";
 import type { CaddySegment, CaddySite } from "./caddy-site.ts";
 import type { Caddyfile } from "./read-caddyfile.ts";
 
@@ -17,9 +18,8 @@ export function findUnevaluated(
   const isSkipped = ({ name, args }: CaddySegment) =>
     /^(?:health_upstream|dynamic_upstreams)$/.test(name.text) ||
     (name.text === "dynamic" && args.length < 2);
-  const remedy = "check a copy with the imported text in its place";
   return [
     ...block.filter(isSkipped).map(locate),
-    ...(site.foreignImports ?? []).map((item) => ({ ...locate(item), remedy })),
+    ...(site.foreignImports ?? []).map((item) => toUnevaluated(item, file)),
   ];
 }

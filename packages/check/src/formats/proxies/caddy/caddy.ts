@@ -1,10 +1,11 @@
 import type { ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
 import { hasLine } from "../../../model/files/has-line.ts";
+import { noticeUnread } from "../includes/unread-includes.ts";
 import type { ProxyFormat } from "../proxy-format.ts";
 import { caddyPools } from "./caddy-pools.ts";
 import { generateCaddy } from "./generate-caddy.ts";
 import { isCaddyJson } from "./read-caddy-json.ts";
-import { readCaddyfile } from "./read-caddyfile.ts";
+import { caddyImports, readCaddyfile } from "./read-caddyfile.ts";
 import { caddyEngine } from "./run-caddy.ts";
 
 /** Caddy support, for Caddyfiles and JSON. JSON configurations get no automatic fixes. */
@@ -20,9 +21,10 @@ export const caddy = {
     const pools = caddyPools(file);
     return {
       pools: isCaddyJson(source.text) ? pools.map(withoutEdits) : pools,
-      included: file.foreignImports.map(({ from, to }) => file.at(from, to)),
+      notices: file.foreignImports.map((item) => noticeUnread(item, file)),
     };
   },
+  includes: caddyImports,
   generate: generateCaddy,
   engine: caddyEngine,
 } as const satisfies ProxyFormat;

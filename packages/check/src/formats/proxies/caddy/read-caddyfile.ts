@@ -1,4 +1,5 @@
 import type { SourceText } from "../../../model/files/source-text.ts";
+import type { IncludeSyntax } from "../includes/expand-includes.ts";
 import { type ConfigText, configText, type Word } from "../text/config-text.ts";
 import { findDirective, readBlocks } from "../text/read-blocks.ts";
 import type { CaddySegment, CaddySite } from "./caddy-site.ts";
@@ -8,9 +9,15 @@ import { isCaddyJson, readJsonSites } from "./read-caddy-json.ts";
 export interface Caddyfile extends ConfigText {
   readonly options: CaddySegment | undefined;
   readonly sites: readonly CaddySite[];
-  /** Imports of other files, which are not read. */
+  /** Imports of other files, which this parser does not read. */
   readonly foreignImports: readonly CaddySegment[];
 }
+
+/** Caddy resolves a relative import against the folder of the file that has it. */
+export const caddyImports: IncludeSyntax = {
+  directive: "import",
+  parse: (file) => (isCaddyJson(file.text) ? [] : readBlocks(file, { end: "\n", quotes: '"`' })),
+};
 
 /** The maximum nesting depth of snippet imports. */
 const maxDepth = 30;
@@ -21,7 +28,7 @@ export function readCaddyfile(source: SourceText): Caddyfile {
   if (isCaddyJson(file.text)) {
     return { ...file, options: undefined, sites: readJsonSites(source), foreignImports: [] };
   }
-  const segments = readBlocks(file, { end: "\n", quotes: '"`' });
+  const segments = caddyImports.parse(file);
   const [first] = segments;
   const hasOptions = first?.words.length === 0;
   const rest = hasOptions ? segments.slice(1) : segments;

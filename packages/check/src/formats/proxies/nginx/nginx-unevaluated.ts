@@ -1,4 +1,5 @@
 import type { UnevaluatedDirective } from "../../../model/deployment/proxied-pool.ts";
+import { toUnevaluated } from "../includes/unread-includes.ts";
 import { findDirective } from "../text/read-blocks.ts";
 import type { NginxPass } from "./nginx-pass.ts";
 import type { NginxDirective, NginxFile } from "./read-nginx.ts";
@@ -27,7 +28,7 @@ export function findUnevaluated(
     name: name.text,
     position: file.at(name.from, name.to),
   });
-  // An include outside of a server or an upstream usually adds other sites.
+  // Only includes whose files were not read are left. One outside of a server or an upstream usually adds other sites.
   const isIncluded = ({ name, args, parent }: NginxDirective) =>
     name.text === "include" &&
     !/^(?:http|stream)$/.test(parent?.name.text ?? "http") &&
@@ -45,11 +46,7 @@ export function findUnevaluated(
     ...inScope
       .filter(({ name }) => scripts.test(name.text))
       .map((item) => ({ ...locate(item), remedy: "check a copy without scripts" })),
-    ...inScope.filter(isIncluded).map((item) => ({
-      ...locate(item),
-      remedy: "check a copy with the included text in its place",
-      isExternal: true,
-    })),
+    ...inScope.filter(isIncluded).map((item) => toUnevaluated(item, file)),
     ...conditions.map(locate),
   ];
 }

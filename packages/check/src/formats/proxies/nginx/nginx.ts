@@ -1,11 +1,12 @@
 import { hasLine } from "../../../model/files/has-line.ts";
 import type { Notice } from "../../../model/finding.ts";
+import { noticeUnread } from "../includes/unread-includes.ts";
 import type { ProxyFormat } from "../proxy-format.ts";
 import { allDirectives } from "../text/read-blocks.ts";
 import { generateNginx } from "./generate-nginx.ts";
 import { nginxListeners } from "./nginx-listeners.ts";
 import { nginxPools } from "./nginx-pools.ts";
-import { readNginx } from "./read-nginx.ts";
+import { nginxIncludes, readNginx } from "./read-nginx.ts";
 import { nginxEngine } from "./run-nginx.ts";
 
 /** nginx support, for complete configurations and for site files. */
@@ -22,11 +23,12 @@ export const nginx = {
     const file = readNginx(source);
     const notices: Notice[] = [];
     const pools = nginxPools(file, notices);
-    const included = allDirectives(file.directives)
+    const unread = allDirectives(file.directives)
       .filter(({ name }) => name.text === "include")
-      .map(({ from, to }) => file.at(from, to));
-    return { pools, listeners: nginxListeners(file, pools), included, notices };
+      .map((item) => noticeUnread(item, file));
+    return { pools, listeners: nginxListeners(file, pools), notices: [...unread, ...notices] };
   },
+  includes: nginxIncludes,
   generate: generateNginx,
   engine: nginxEngine,
 } as const satisfies ProxyFormat;

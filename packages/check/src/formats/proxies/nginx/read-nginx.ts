@@ -1,4 +1,6 @@
 import type { SourceText } from "../../../model/files/source-text.ts";
+import type { IncludeSyntax } from "../includes/expand-includes.ts";
+import { parentFolder } from "../includes/find-files.ts";
 import { type ConfigText, configText } from "../text/config-text.ts";
 import { type Directive, findDirective, readBlocks } from "../text/read-blocks.ts";
 
@@ -15,9 +17,21 @@ export interface NginxFile extends ConfigText {
  */
 export function readNginx(source: SourceText): NginxFile {
   const file = configText(source);
-  const syntax = { end: ";", quotes: "\"'", foreignBlocks: /_by_lua_block$/ } as const;
-  return { ...file, directives: readBlocks(file, syntax) };
+  return { ...file, directives: nginxIncludes.parse(file) };
 }
+
+/** nginx resolves every relative include against the folder of its main file. */
+export const nginxIncludes: IncludeSyntax = {
+  directive: "include",
+  parse: (file) => readBlocks(file, { end: ";", quotes: "\"'", foreignBlocks: /_by_lua_block$/ }),
+  findPrefix(folder, directives) {
+    const isSite = findDirective(directives, "events") === undefined;
+    const isInSitesFolder = /(?:^|\/)(?:[\w-]+\.d|sites-\w+|templates)$/.test(folder);
+    return isSite && isInSitesFolder ? parentFolder(folder) : folder;
+  },
+  // Debian and Fedora load the stream module this way.
+  installedModules: /^\/(?:etc\/nginx\/modules-enabled|usr\/share\/nginx\/modules)\/[\w*-]+\.conf$/,
+};
 
 /**
  * Returns the effective directive with this name, from the innermost enclosing block that has one.

@@ -1,17 +1,36 @@
 import type { Fix, ProxiedPool } from "../../model/deployment/proxied-pool.ts";
+import type { ExpandedConfig } from "../../model/files/expanded-config.ts";
+import { SourceError } from "../../model/files/source-error.ts";
 import { SourcePositions } from "../../model/files/source-positions.ts";
-import type { SourceText } from "../../model/files/source-text.ts";
 import type { Position } from "../../model/finding.ts";
-import type { ScriptText } from "../../model/scripts/script-text.ts";
-import type { ProxyConfig } from "./proxy-format.ts";
+import type { ProxyConfig, ProxyFormat } from "./proxy-format.ts";
 
-/** Translates the positions and edits of a parsed configuration to the file that holds its text, such as a ConfigMap. */
-export function relocateConfig(
-  { pools, listeners, included = [], notices = [] }: ProxyConfig,
-  inner: SourceText,
-  text: ScriptText,
+/**
+ * Parses a configuration, and translates its positions and edits to the files that hold its text,
+ * such as an included file or a ConfigMap. Throws a SourceError.
+ */
+export function readExpanded(
+  format: ProxyFormat,
+  file: string,
+  config: ExpandedConfig,
 ): ProxyConfig {
+  if (config.error !== undefined) throw config.error;
+  const { joined } = config;
+  const inner = { file, text: joined.text };
   const positions = new SourcePositions(inner);
+  try {
+    return relocateConfig(format.read(inner), positions, joined);
+  } catch (error) {
+    if (!(error instanceof SourceError) || error.position === undefined) throw error;
+    throw new SourceError(error.message, joined.position(positions.offsetsOf(error.position)));
+  }
+}
+
+function relocateConfig(
+  { pools, listeners, notices = [] }: ProxyConfig,
+  positions: SourcePositions,
+  text: ExpandedConfig["joined"],
+): ProxyConfig {
   const locate = (position: Position) => text.position(positions.offsetsOf(position));
   const relocate = <Part extends { readonly position?: Position }>(part: Part): Part =>
     part.position === undefined ? part : { ...part, position: locate(part.position) };
@@ -44,7 +63,6 @@ export function relocateConfig(
   return {
     pools: pools.map(relocatePool),
     listeners: listeners?.map(relocate),
-    included: included.map(locate),
     notices: notices.map(relocate),
   };
 }

@@ -1,0 +1,44 @@
+import type { LintSettings } from "../../../model/file-kind.ts";
+import type { ExpandedConfig, ProjectSource } from "../../../model/files/expanded-config.ts";
+import { SourcePositions } from "../../../model/files/source-positions.ts";
+import type { SourceText } from "../../../model/files/source-text.ts";
+import { cleanPath } from "../../../model/route/file-mount.ts";
+import { scriptFromFile } from "../../../model/scripts/script-text.ts";
+import { expandIncludes, type IncludeSyntax } from "./expand-includes.ts";
+import { parentFolder } from "./find-files.ts";
+
+/** Expands the includes of a checked file. It reads nothing outside the checked folder. */
+export function expandSource(
+  syntax: IncludeSyntax,
+  source: ProjectSource,
+  { readFile, listFiles }: Pick<LintSettings, "readFile" | "listFiles">,
+): ExpandedConfig {
+  if (source.expanded !== undefined) return source.expanded;
+  const main = { path: cleanPath(source.file), text: toText(source) };
+  return expandIncludes(syntax, main, {
+    isUnmounted: true,
+    read(file) {
+      const path = toSiblingPath(source, file);
+      const text = path === undefined ? undefined : readFile?.(path);
+      return text === undefined ? undefined : toText({ file, text });
+    },
+    list(folder) {
+      const path = toSiblingPath(source, folder);
+      return path === undefined ? [] : (listFiles?.(path) ?? []);
+    },
+  });
+}
+
+const toText = (source: SourceText) => scriptFromFile(source, new SourcePositions(source));
+
+/** Makes a path relative to a file's folder. Returns undefined if it is outside the checked folder. */
+function toSiblingPath({ file, depth = 0, isEmbedded }: ProjectSource, path: string) {
+  // The files next to a manifest are not the ones that its ConfigMaps are mounted with.
+  if (isEmbedded === true || file.startsWith("/") !== path.startsWith("/")) return undefined;
+  const split = (text: string) => text.split("/").filter((part) => part !== "" && part !== ".");
+  const [from, to] = [split(parentFolder(file)), split(path)];
+  let shared = 0;
+  while (shared < from.length && from[shared] === to[shared]) shared++;
+  const parts = [...from.slice(shared).fill(".."), ...to.slice(shared)];
+  return parts[depth] === ".." ? undefined : parts.join("/") || ".";
+}

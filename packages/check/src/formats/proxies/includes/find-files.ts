@@ -1,0 +1,63 @@
+import { cleanPath } from "../../../model/route/file-mount.ts";
+import type { ScriptText } from "../../../model/scripts/script-text.ts";
+
+/** The files that a configuration can include. */
+export interface IncludableFiles {
+  /** Whether the paths are the project's, so that the configuration's folder stands for /etc/nginx or /etc/caddy. */
+  readonly isUnmounted: boolean;
+  read(path: string): ScriptText | undefined;
+  list(folder: string): readonly string[];
+}
+
+/** Matches the folders in which the proxies are usually configured. */
+const installedFolder = /^\/(?:etc|usr\/local|opt)\/(?:[\w-]+\/)*?(?:nginx|caddy)\/(?:conf\/)?/;
+/** Each further wildcard multiplies the time that a pattern can take. */
+const maxWildcards = 4;
+
+/** Returns the folder that contains a path. */
+export const parentFolder = (path: string) => cleanPath(`${path}/..`) || ".";
+
+/**
+ * Returns the paths that an include names, in the order in which the proxies read them. A relative
+ * pattern starts at `folder`, and `home` is the folder of the whole configuration.
+ */
+export function findFiles(
+  pattern: string,
+  { folder, home }: { readonly folder: string; readonly home: string },
+  files: IncludableFiles,
+): readonly string[] {
+  const wildcards = pattern.match(/\*|\?+|(?:\[[^\]/]{1,64}\])+/g) ?? [];
+  // On Windows, a backslash would separate folders.
+  if (wildcards.length > maxWildcards || pattern.includes("\\")) return [];
+  const homePrefix = pattern.startsWith(`${home}/`)
+    ? `${home}/`
+    : installedFolder.exec(pattern)?.[0];
+  const isAbsolute = pattern.startsWith("/");
+  const isInHome = isAbsolute && files.isUnmounted && homePrefix !== undefined;
+  let paths = [isInHome ? home : isAbsolute ? "/" : folder];
+  let isGlob = false;
+  for (const part of cleanPath(pattern.slice(isInHome ? homePrefix.length : 0)).split("/")) {
+    isGlob ||= /[*?[]/.test(part);
+    paths = paths.flatMap((path) => {
+      const names = isGlob ? matchNames(part, files.list(path)) : [part];
+      return names.map((name) => cleanPath(`${path}/${name}`) || ".");
+    });
+  }
+  return [...new Set(paths)].sort();
+}
+
+/** Filters names as glob(3) does, where a wildcard does not match a leading dot. */
+function matchNames(glob: string, names: readonly string[]): readonly string[] {
+  const source = glob
+    .replace(/[.+$(){}|]/g, "\\$&")
+    .replaceAll("[!", "[^")
+    .replaceAll("?", ".")
+    .replaceAll("*", ".*");
+  try {
+    const pattern = new RegExp(`^${glob.startsWith(".") ? "" : "(?!\\.)"}${source}$`);
+    return names.filter((name) => pattern.test(name));
+  } catch {
+    // A malformed character class matches nothing.
+    return [];
+  }
+}

@@ -1,0 +1,33 @@
+import type { UnevaluatedDirective } from "../../../model/deployment/proxied-pool.ts";
+import { replaceRanges } from "../../../model/files/replace-ranges.ts";
+import type { SourceText } from "../../../model/files/source-text.ts";
+import type { Notice } from "../../../model/finding.ts";
+import { type ConfigText, configText } from "../text/config-text.ts";
+import { allDirectives, type Directive } from "../text/read-blocks.ts";
+import type { IncludeSyntax } from "./expand-includes.ts";
+
+/** Describes an include whose file was not read. */
+export function noticeUnread({ args, from, to }: Directive, file: ConfigText): Notice {
+  const message = `${args[0]?.text ?? "an included file"} was not read: add it to the checked folder if it affects lnd`;
+  return { message, position: file.at(from, to) };
+}
+
+/** Describes an include whose file was not read, and can change one of the pools. */
+export function toUnevaluated(
+  { name, args, from, to }: Directive,
+  file: ConfigText,
+): UnevaluatedDirective {
+  const remedy = `check a copy with the included text in its place, or add ${args[0]?.text ?? "the file"} to the checked folder`;
+  return { name: name.text, position: file.at(from, to), remedy, isExternal: true };
+}
+
+/** Removes the includes that are left in an expanded text, which a real proxy would look up on this machine. */
+export function removeUnread(syntax: IncludeSyntax, source: SourceText): string {
+  const unread = allDirectives(syntax.parse(configText(source)))
+    .filter(({ name }) => name.text === syntax.directive)
+    .filter(({ args }) => syntax.installedModules?.test(args[0]?.text ?? "") !== true);
+  return replaceRanges(
+    source.text,
+    unread.map(({ from, to }) => ({ from, to, text: "" })),
+  );
+}
