@@ -13,6 +13,7 @@ import { checkText } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable, getContract } from "./check-settings.ts";
 import { readHostFile } from "./hosts/host-files.ts";
 import { joinHosts } from "./hosts/join-hosts.ts";
+import { findIncludedSources } from "./included-sources.ts";
 import { findMountedSources, noticeObstacles, runMountedSource } from "./mounted-sources.ts";
 import { Silencer } from "./silence/silencer.ts";
 
@@ -65,10 +66,10 @@ export async function checkTogether(
     };
   };
   const mounted = await findMountedSources(sources, getSettings);
+  const unmounted = sources.filter((source) => !mounted.has(source));
+  const included = findIncludedSources(unmounted, getSettings);
   const hosts = await joinHosts(
-    sources
-      .filter((source) => !mounted.has(source))
-      .flatMap((source) => readHostFile(source, getSettings(source)) ?? []),
+    unmounted.flatMap((source) => readHostFile(source, getSettings(source)) ?? []),
   );
   const checked: SourceText[] = [];
   const reports: CheckReport[] = [];
@@ -76,15 +77,19 @@ export async function checkTogether(
   let filesWithFixes = 0;
   for (const source of sources) {
     settings.signal?.throwIfAborted();
-    if (mounted.get(source)?.obstacle !== undefined) continue;
+    const { obstacle, expanded, isIncluded = included.has(source) } = mounted.get(source) ?? {};
+    if (obstacle !== undefined || isIncluded) continue;
     const hasNoFixes = filesWithFixes >= maxFilesWithFixes || settings.hasNoFixes === true;
     const check = mounted.has(source) ? runMountedSource : checkText;
     const together = hosts.get(source);
-    const report = await check(source, {
-      ...getSettings(source),
-      ...(together && { together }),
-      hasNoFixes,
-    });
+    const report = await check(
+      { ...source, ...(expanded && { expanded }) },
+      {
+        ...getSettings(source),
+        ...(together && { together }),
+        hasNoFixes,
+      },
+    );
     if (report === undefined) continue;
     checked.push(source);
     if (hasFixes(report)) filesWithFixes++;

@@ -65,7 +65,7 @@ test("an unknown link says what to supply, and no survival is claimed", async ()
     [outcomeOf(report), failover?.holds, failover?.isUnknown],
     ["holds", false, true],
   );
-  assert.match(conclusionOf(report), /The route is incomplete \(unknown: unlock\)/);
+  assert.match(conclusionOf(report), /Not verified: the unlock link;/);
 });
 
 test("a pass with a broken link says that it depends on a repair outside the files", async () => {
@@ -74,10 +74,7 @@ test("a pass with a broken link says that it depends on a repair outside the fil
     "- --alias=a",
   ]);
   assert.equal(outcomeOf(report), "holds");
-  assert.match(
-    conclusionOf(report),
-    /The route works only if something outside these files repairs it \(broken: unlock\)\.$/,
-  );
+  assert.match(conclusionOf(report), /Not verified: that something else repairs the unlock link;/);
 });
 
 test("a readiness probe that picks the leader a little early is a warning if lnd unlocks itself", async () => {

@@ -16,7 +16,7 @@ const sidecar = (script: string): Slip => [
 const relabel =
   'while sleep 2; do r=standby; leads && r=leader; kubectl label pod "$P" role=$r --overwrite; done';
 const labeled = (value: string, script = relabel): readonly Slip[] => [
-  ["readinessProbe", "livenessProbe"],
+  ["grep -q SERVER_ACTIVE", "grep -q state"],
   ["selector: {app: lnd}", `selector: {app: lnd, role: ${value}}`],
   sidecar(script),
 ];

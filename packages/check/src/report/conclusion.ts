@@ -30,6 +30,9 @@ export function overallOutcome(reports: readonly CheckReport[]): CheckOutcome {
   return outcomes.length === 0 || outcomes.includes("could-not-run") ? "could-not-run" : "holds";
 }
 
+/** A problem may end in a command that users copy, so there is room for the longest path. */
+const maxProblemLength = 10_000;
+
 /** Returns one line with a report's verdict, and either its evidence or the next step. */
 export function conclusionOf(report: CheckReport): string {
   const outcome = outcomeOf(report);
@@ -40,7 +43,7 @@ export function conclusionOf(report: CheckReport): string {
   const silencedNote = silenced === 0 ? "" : ` (${pluralize(silenced, "finding")} silenced)`;
   if (outcome === "could-not-run") {
     const prefix = report.isUnjudged === true ? "Not judged" : "Could not run";
-    return `${prefix}${silencedNote}: ${shortText(problems[0] ?? "nothing was checked", 300)}`;
+    return `${prefix}${silencedNote}: ${shortText(problems[0] ?? "nothing was checked", maxProblemLength)}`;
   }
   if (outcome === "broken")
     return `Broken: ${listFailures(report).join(", ")}${silencedNote}. ${nextStep(report)}`;

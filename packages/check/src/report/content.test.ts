@@ -23,8 +23,11 @@ const reportWith = (parts: Partial<CheckReport>): CheckReport => ({
 
 test("the conclusion sums up a report, and names the most useful next step", () => {
   const conclusions: readonly (readonly [Partial<CheckReport>, RegExp])[] = [
-    [{}, /Pass with --contract leader: no rule is broken\.$/],
-    [{ probes, findings: warning }, /Pass with --contract leader: 1 probe\. 1 warning above is /],
+    [{}, /No known mistake found with --contract leader: no rule is broken\. Not verified/],
+    [
+      { probes, findings: warning },
+      /No known mistake found with --contract leader: 1 probe\. 1 warning above is /,
+    ],
     [{ findings: fixable }, /^Broken: PROBE001\. Next: leaderlab fix deploy\/lnd\.yaml$/],
     [{ findings: fixable, target: "a command" }, /Next: leaderlab explain PROBE001$/],
     [
@@ -65,7 +68,7 @@ test("the table's last line counts several targets, and files unrelated to lnd",
   assert.equal(lastLine(goodReport), `✓ ${conclusionOf(goodReport)}`);
   assert.equal(
     lastLine(goodReport, goodReport),
-    "✓ Pass with --contract leader: 2 targets checked.",
+    "✓ No known mistake found with --contract leader: 2 targets checked. Not verified: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill.",
   );
   assert.equal(lastLine(goodReport, goodReport, brokenReport), "✗ 1 of 3 targets failed.");
   assert.equal(

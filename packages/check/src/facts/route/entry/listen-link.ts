@@ -1,3 +1,4 @@
+import { pluralize } from "@leaderlab/options";
 import { formatList } from "../../../model/format.ts";
 import type { ResolvedLink } from "../../../model/route/resolved-route.ts";
 import type { Reception } from "./arrivals.ts";
@@ -16,8 +17,10 @@ export function resolveListenLink(
     atNodes.flatMap(({ arrival }) => (arrival.purpose === "traffic" ? (arrival.port ?? []) : [])),
   );
   const text = [
-    `${count} ${first.arrival.host.pod ? "pod" : "node"}${count === 1 ? "" : "s"}`,
-    ...(ports.size === 0 ? [] : [`port${ports.size === 1 ? "" : "s"} ${formatList([...ports])}`]),
+    pluralize(count, first.arrival.host.pod ? "pod" : "node"),
+    ...(ports.size === 0
+      ? []
+      : [`${ports.size === 1 ? "port" : "ports"} ${formatList([...ports])}`]),
   ].join(", ");
   // Report each option that has to change once, even if several nodes or callers are affected.
   const defects = atNodes
