@@ -155,8 +155,12 @@ test("in a folder, unrelated files are only counted, start nothing and do not af
   };
   const { status, stdout, stderr } = run(files, "check .");
   assert.deepEqual(
-    [status, stderr, stdout.split("\n")[0]],
-    [0, "", "✓ No known mistake found: 1 file checked (1 probe), 1 script not judged, 3 other files skipped. Not verified: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill."],
+    [status, stderr, stdout.split("\n")[1]],
+    [
+      0,
+      "",
+      "✓ No known mistake found: 1 file checked (1 probe), 1 script not judged, 3 other files skipped. Not verified: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill.",
+    ],
   );
 });
 

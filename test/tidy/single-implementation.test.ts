@@ -36,7 +36,6 @@ const helpers = [
     sign: /(?:function|const) plural(?:ize)?\b|1 \? (?:"(\w*)" : "\1s"|"s" : "")/,
     exempt: [
       "apps/playground-page/",
-      "packages/check/src/findings/route/entry/listen-link.ts",
       // The ledger imports no other package.
       "packages/ledger/",
     ],

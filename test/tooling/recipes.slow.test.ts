@@ -28,13 +28,13 @@ function run(...args: string[]): string {
 
 const read = (path: string) => readFileSync(join(copy, path), "utf8");
 
-test("no recipe changes more than three files", () => {
+test("no recipe changes more than three files and a test", () => {
   const counts: Record<string, number> = {};
   for (const { recipe } of changes) counts[recipe] = (counts[recipe] ?? 0) + 1;
   assert.deepEqual(counts, {
     "a fault": 2,
     "an override of a node": 1,
-    "a rule about probes": 3,
+    "a rule": 4,
     "a scenario": 1,
   });
 });
@@ -89,6 +89,11 @@ test("the tests that go through every fault, override, rule and scenario still p
     "test/rules.test.ts",
   );
   assert.match(output, /PROBE025 is found in its wrong example/);
+  const advice = run(
+    "scripts/run-tests.mjs",
+    "packages/check/src/rules/probe/restarts-new-node.slow.test.ts",
+  );
+  assert.match(advice, /^1 passed, 0 failed/m);
 });
 
 test("the new scenario passes", () => {

@@ -8,7 +8,7 @@
 export { checkOptions, conflictingNames, type OptionTable } from "./check-options.ts";
 export { convertDurations, type WithDurations } from "./durations.ts";
 export { nearest } from "./near-names.ts";
-export { pluralize } from "./pluralize.ts";
+export { inflect, pluralize } from "./pluralize.ts";
 export { quoteForShell, singleQuote } from "./quote-for-shell.ts";
 export { outOfRange, type Rule, wrongType } from "./rule.ts";
 export * as is from "./rules.ts";

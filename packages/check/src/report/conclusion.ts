@@ -1,4 +1,4 @@
-import { pluralize, quoteForShell } from "@leaderlab/options";
+import { inflect, pluralize, quoteForShell } from "@leaderlab/options";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import {
   type CheckOutcome,
@@ -71,9 +71,7 @@ export function describeUnverified(reports: readonly CheckReport[]): string {
     const kinds = [
       ...new Set(links.filter((link) => link.status === status).map(({ kind }) => kind)),
     ];
-    return kinds.length === 0
-      ? []
-      : [`the ${formatList(kinds)} ${kinds.length === 1 ? "link" : "links"}`];
+    return kinds.length === 0 ? [] : [`the ${formatList(kinds)} ${inflect(kinds.length, "link")}`];
   };
   const skipped = checked.flatMap(({ notices }) => notices).length;
   const parts = [

@@ -62,7 +62,7 @@ test("the formats for people show each part of a report, and no heading without 
   }
 });
 
-test("the table's last line counts several targets, and files unrelated to lnd", () => {
+test("the table's last line counts several targets, and is always a verdict", () => {
   const lastLine = (...reports: readonly CheckReport[]) =>
     formatReports(reports, "table").trimEnd().split("\n").at(-1);
   assert.equal(lastLine(goodReport), `✓ ${conclusionOf(goodReport)}`);
@@ -71,10 +71,7 @@ test("the table's last line counts several targets, and files unrelated to lnd",
     "✓ No known mistake found with --contract leader: 2 targets checked. Not verified: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill.",
   );
   assert.equal(lastLine(goodReport, goodReport, brokenReport), "✗ 1 of 3 targets failed.");
-  assert.equal(
-    lastLine(goodReport, reportWith({ isUnrelated: true })),
-    "1 file has nothing to do with lnd",
-  );
+  assert.equal(lastLine(goodReport, reportWith({ isUnrelated: true })), lastLine(goodReport));
 });
 
 test("a case has its position, and only a subject without findings passes as a whole", () => {

@@ -113,15 +113,12 @@ test("the table aligns states and scenarios in columns, and lists what went wron
   ]);
   const unrelated = { isUnrelated: true, notices: [{ message: "N" }] };
   assert.deepEqual(linesOf("table", unrelated), [
+    "1 file has nothing to do with lnd",
     "a.yaml",
     "not checked: N",
     "✗ Not judged: found no lnd probe, proxy or configuration; pass the files that deploy lnd, or name their format with --kind",
-    "1 file has nothing to do with lnd",
   ]);
-  assert.equal(
-    linesOf("table", unrelated, unrelated).at(-1),
-    "2 files have nothing to do with lnd",
-  );
+  assert.equal(linesOf("table", unrelated, unrelated)[0], "2 files have nothing to do with lnd");
 });
 
 test("scenarios that need more than 130 columns are listed, and a failure in all is named once", () => {
@@ -359,7 +356,7 @@ test("texts for people are cut, quoted and escaped where they need to be", async
     (parts: Partial<CheckReport>) => conclusionOf(reportOf(parts)),
     [
       [{ isEmpty: true }, "Nothing to judge."],
-      [{ isEmpty: true, problems: ["x".repeat(301)] }, `Could not run: ${"x".repeat(299)}…`],
+      [{ isEmpty: true, problems: ["x".repeat(10_001)] }, `Could not run: ${"x".repeat(9999)}…`],
       [
         { findings: [warning, warning] },
         "No known mistake found: no rule is broken. 2 warnings above are worth a look. Not verified: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill.",

@@ -1,4 +1,4 @@
-import { pluralize } from "@leaderlab/options";
+import { inflect, pluralize } from "@leaderlab/options";
 import { formatList } from "../../../model/format.ts";
 import type { ResolvedLink } from "../../../model/route/resolved-route.ts";
 import type { Reception } from "./arrivals.ts";
@@ -18,9 +18,7 @@ export function resolveListenLink(
   );
   const text = [
     pluralize(count, first.arrival.host.pod ? "pod" : "node"),
-    ...(ports.size === 0
-      ? []
-      : [`${ports.size === 1 ? "port" : "ports"} ${formatList([...ports])}`]),
+    ...(ports.size === 0 ? [] : [`${inflect(ports.size, "port")} ${formatList([...ports])}`]),
   ].join(", ");
   // Report each option that has to change once, even if several nodes or callers are affected.
   const defects = atNodes
