@@ -45,7 +45,14 @@ export async function runProxyFile(
   settings.onRun?.([`${kind}, with a copy of ${source.file} that uses the lab's nodes`]);
   settings.onProgress?.(`${kind} in front of a cluster that fails over`);
   const proxy = { kind: "config", engine: kind, source } as const;
-  return runScenarios(proxy, source.file, settings, nodes);
+  const run = await runScenarios(proxy, source.file, settings, nodes);
+  // A main file that only includes lnd's site may use modules that this machine's nginx lacks.
+  const unknown = /unknown directive "(\w+)"/.exec(run.problems.join())?.[1];
+  const isOutsideSite =
+    unknown !== undefined && main.text.includes(unknown) && !/_pass\s/.test(main.text);
+  if (!isOutsideSite || settings.isStrict === true) return run;
+  const message = `${kind} in front of a cluster: the installed ${kind} has no directive ${unknown}; check the file with lnd's site by itself`;
+  return { ...emptyResult, notices: [{ message }] };
 }
 
 const isEngine = (kind: string): kind is ProxyEngineName => kind in proxyEngines;

@@ -62,6 +62,7 @@ test("a Service that selects a value which its labeler never sets is an error", 
     [
       [relabel, "broken"],
       [byFunction, "broken"],
+      [`echo active; ${relabel}`, "broken"],
       [relabel.replace("r=leader", "r=$(cat /role)"), "holds"],
     ],
   );
@@ -108,4 +109,11 @@ test("clusters with the same name get different headings", async () => {
     "Does StatefulSet lnd in prod/lnd.yaml survive …",
     "Does StatefulSet lnd in test/lnd.yaml survive …",
   ]);
+});
+
+test("a strict check of a cluster with one pod is inconclusive", async () => {
+  assert.equal(
+    (await checkFolder(edit(["replicas: 3", "replicas: 1"]), strict)).outcome,
+    "could-not-run",
+  );
 });

@@ -65,6 +65,7 @@ export async function establishFacts(
   const joint = {
     routes: [],
     mounted: [],
+    repeatedIds: [],
     hostNode,
     ...(together ?? (await evaluateWhole(deployment, probes, settings))),
   };

@@ -73,11 +73,15 @@ export function describeUnverified(reports: readonly CheckReport[]): string {
     ];
     return kinds.length === 0 ? [] : [`the ${formatList(kinds)} ${inflect(kinds.length, "link")}`];
   };
-  const skipped = checked.flatMap(({ notices }) => notices).length;
+  const partlyChecked = checked
+    .filter(({ notices }) => notices.length > 0)
+    .map(({ target }) => shortText(target, 200));
+  const files =
+    partlyChecked.length > 3 ? pluralize(partlyChecked.length, "file") : formatList(partlyChecked);
   const parts = [
     ...nameLinks("broken").map((names) => `that something else repairs ${names}`),
     ...nameLinks("unknown"),
-    ...(skipped > 0 ? [`${pluralize(skipped, "part")} not checked`] : []),
+    ...(files === "" ? [] : [`parts of ${files}`]),
     "the real images, secrets, servers and network",
   ];
   return ` Not verified: ${parts.join("; ")}. To test a running cluster, use leaderlab drill.`;

@@ -18,7 +18,8 @@ export interface HostFile {
 /** Reads a host's file. Returns undefined for other files, and for errors, which the file's own report shows. */
 export function readHostFile(source: SourceText, settings: CheckSettings): HostFile | undefined {
   const mayBeOne = lndConfKind.recognises(source) || systemdKind.recognises(source);
-  if (!mayBeOne || source.renderedFrom !== undefined) return undefined;
+  const isExample = /example|sample/i.test(baseName(source.file));
+  if (!mayBeOne || isExample || source.renderedFrom !== undefined) return undefined;
   try {
     const kind = fileKindOf(source, settings.kind);
     const [node] =
@@ -30,11 +31,12 @@ export function readHostFile(source: SourceText, settings: CheckSettings): HostF
   }
 }
 
-/** Returns the innermost folder that has both files, with its trailing slash. */
-export function findCommonFolder({ source: a }: HostFile, { source: b }: HostFile): string {
+/** Returns the innermost folder that has all of the files, with its trailing slash. */
+export function findCommonFolder(...files: readonly HostFile[]): string {
+  const [first = "", ...others] = files.map(({ source }) => source.file);
   let length = 0;
-  while (length < a.file.length && a.file[length] === b.file[length]) length++;
-  return a.file.slice(0, length).replace(/[^/]*$/, "");
+  while (length < first.length && others.every((path) => path[length] === first[length])) length++;
+  return first.slice(0, length).replace(/[^/]*$/, "");
 }
 
 /** Returns those of `others` that are closest to a file in the folder tree. */
@@ -55,7 +57,9 @@ export function findUnit(
   const mayRead = (unit: HostFile) => {
     const name = baseName(findLastEntry(unit.node.entries, "configfile")?.value ?? "lnd.conf");
     const namesakes = confs.filter(({ source }) => baseName(source.file) === name);
-    // Files such as ln1.conf are renamed when they are installed.
+    // Only lnd's usual unit is trusted to read a file that is elsewhere, or is renamed when it is installed.
+    if (!/(?:^|\/)lnd(?:@|-?\d+)?\.service/.test(unit.source.file))
+      return namesakes.includes(conf) && findCommonFolder(unit) === findCommonFolder(conf);
     return listNearest(unit, namesakes.length > 0 ? namesakes : confs).includes(conf);
   };
   const nearest = listNearest(conf, units).filter(mayRead);

@@ -48,9 +48,10 @@ test("a host that differs from the others is reported, with or without its unit"
 });
 
 test("other environments and a signer are not compared with a cluster", async () => {
-  const staging = conf("a", ["pg.", "pg.staging."], ["etcd.internal", "etcd.staging"]);
+  const staging = conf("s", ["pg.", "pg.staging."], ["etcd.internal", "etcd.staging"]);
   const otherPrefix: Slip = ["=/lnd/", "=/test/"];
   await assertRows(listMistakes, [
+    [{ ...hosts(), "lnd.example.conf": conf("a", otherPrefix) }, ""],
     [{ ...hosts(), "staging/lnd.conf": staging }, ""],
     [
       { ...hosts(), "test/a.conf": conf("a", otherPrefix), "test/b.conf": conf("b", otherPrefix) },
@@ -91,4 +92,34 @@ test("no route from clients is printed for plain hosts, and a strict check is in
   assert.doesNotMatch(text, /clients →|no proxy/);
   assert.equal(reports.flatMap(({ routes = [] }) => routes).length, 1);
   assert.equal(outcome, "could-not-run");
+});
+
+test("hosts in different folders are compared if they share a server", async () => {
+  const site = { "east/a.conf": conf("a"), "east/b.conf": conf("b") };
+  await assertRows(listMistakes, [
+    [{ ...site, "west/c.conf": conf("c", ["=/lnd/", "=/lmd/"]) }, "error ROUTE003 west/c.conf"],
+    [{ ...site, "west/c.conf": conf("a"), "west/d.conf": conf("d") }, "error TIME002 west/c.conf"],
+  ]);
+});
+
+test("a node that may be another environment's gets only warnings", async () => {
+  const inEtcd: readonly Slip[] = [
+    ["=postgres", "=etcd"],
+    ["db.postgres.dsn", ";"],
+  ];
+  const staging = conf("s", ...inEtcd, ["cluster.id", "db.etcd.namespace=s\ncluster.id"]);
+  const files = {
+    "a.conf": conf("a", ...inEtcd),
+    "b.conf": conf("b", ...inEtcd),
+    "s.conf": staging,
+  };
+  assert.equal(await listMistakes(files), "warning ROUTE003 s.conf,warning ROUTE004 s.conf");
+});
+
+test("vouching for an election does not hide a later typo in its prefix", async () => {
+  const check = (a: string) =>
+    checkFolder({ "a.conf": a, "b.conf": conf("b"), "c.conf": conf("c") }, { isStrict: true });
+  const vouched = `# leaderlab-ignore ROUTE001, ROUTE003, ROUTE006: drilled\n${conf("a", ["etcd.internal", "10.0.0.1"])}`;
+  assert.equal((await check(vouched)).outcome, "holds");
+  assert.equal((await check(vouched.replace("=/lnd/", "=/lmd/"))).outcome, "broken");
 });

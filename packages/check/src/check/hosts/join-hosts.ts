@@ -1,20 +1,24 @@
-import { groupHosts } from "../../facts/route/host-groups.ts";
+import { findRepeatedHostIds, groupHosts } from "../../facts/route/host-groups.ts";
 import { resolveHostRoute } from "../../facts/route/resolve-routes.ts";
 import { resolveNode } from "../../harness/launch/resolve-node.ts";
 import type { EvaluatedObjects } from "../../model/cluster/evaluated-cluster.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { StartedReplica } from "../../model/deployment/lnd-settings.ts";
+import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import { noObjects } from "../../model/deployment/workload.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
+import type { ResolvedRoute } from "../../model/route/resolved-route.ts";
 import type { HostFile } from "./host-files.ts";
 import { findCommonFolder, findUnit, listNearest, withConf } from "./host-files.ts";
 
-/** Comparing files takes cubic time, so a larger folder has each of them checked by itself. */
-const maxHostFiles = 200;
+/** Every file is compared with every other, so a larger folder has each of them checked by itself. */
+const maxHostFiles = 500;
 
 /** A node on a plain host, and the files that configure it. */
 interface HostNode {
   readonly node: DeclaredNode;
+  /** The innermost folder that also has another node. It keeps environments apart. */
+  readonly folder: string;
   readonly conf: HostFile;
   readonly unit: readonly HostFile[];
 }
@@ -28,31 +32,45 @@ export async function joinHosts(
 ): Promise<ReadonlyMap<SourceText, EvaluatedObjects>> {
   const joined = new Map<SourceText, EvaluatedObjects>();
   if (files.length < 2 || files.length > maxHostFiles) return joined;
-  for (const [folder, hosts] of await resolveHosts(files)) {
-    for (const group of groupHosts(hosts.map(({ node }) => node))) {
-      const members = hosts.filter(({ node }) => group.includes(node));
-      const route = resolveHostRoute({
-        subject:
-          members.length > 1
-            ? `the cluster in ${folder || "./"}`
-            : `${members[0]?.conf.source.file}`,
-        nodes: members.map((member) => withVisibility(member, members)),
-        workloads: [],
+  const hosts = await resolveHosts(files);
+  const repeatedIds = findRepeatedHostIds(hosts.map(({ node }) => node));
+  for (const group of groupHosts(new Map(hosts.map(({ node, folder }) => [node, folder])))) {
+    const members = hosts.filter(({ node }) => group.members.some((item) => item.node === node));
+    const route = resolveRoute(members, group.isGuessed);
+    const mistake = route.links.find(({ status }) => status === "broken")?.position;
+    const reporter = members.find(({ conf }) => conf.source.file === mistake?.file) ?? members[0];
+    for (const { node, conf, unit } of members) {
+      const common = { objects: noObjects, clusters: [], hostNode: node };
+      for (const { source } of unit) joined.set(source, common);
+      joined.set(conf.source, {
+        ...common,
+        repeatedIds,
+        routes: conf === reporter?.conf ? [route] : [],
       });
-      const mistake = route.links.find(({ status }) => status === "broken")?.position;
-      const reporter = members.find(({ conf }) => conf.source.file === mistake?.file) ?? members[0];
-      for (const { node, conf, unit } of members) {
-        for (const file of [conf, ...unit]) {
-          const routes = file === reporter?.conf ? [route] : [];
-          joined.set(file.source, { objects: noObjects, clusters: [], routes, hostNode: node });
-        }
-      }
     }
   }
   return joined;
 }
 
-/** Resolves each node, and files it under the innermost folder that also has another node. That keeps environments apart. */
+function resolveRoute(members: readonly HostNode[], isGuessed: boolean): ResolvedRoute {
+  const confs = members.map(({ conf }) => conf);
+  const subject =
+    confs.length > 1
+      ? `the cluster in ${findCommonFolder(...confs) || "./"}`
+      : `${confs[0]?.source.file}`;
+  const nodes = members.map((member) => withVisibility(member, members));
+  const route = resolveHostRoute(
+    { subject, nodes, workloads: [] },
+    confs[0]?.node.launch?.position,
+  );
+  if (!isGuessed) return route;
+  const links = route.links.map(({ defects = [], ...link }) => ({
+    ...link,
+    defects: defects.map((defect) => ({ ...defect, isUncertain: true })),
+  }));
+  return { ...route, links };
+}
+
 async function resolveHosts(files: readonly HostFile[]) {
   const confs = files.filter(({ node }) => node.isFile === true);
   const units = files.filter(({ node }) => node.isFile !== true);
@@ -60,24 +78,25 @@ async function resolveHosts(files: readonly HostFile[]) {
   const clustered = confs.filter(({ node }) =>
     node.entries.some(({ name }) => /^(?:cluster|db\.etcd)\./.test(name)),
   );
-  const byFolder = new Map<string, HostNode[]>();
+  const root = findCommonFolder(...confs);
+  const hosts: HostNode[] = [];
   for (const conf of confs) {
     const unit = findUnit(conf, units, confs);
     const [neighbor = conf] = listNearest(conf, clustered);
     const folder = findCommonFolder(conf, neighbor);
     const declared = unit[0] === undefined ? conf.node : withConf(unit[0], conf);
-    const subject = `file ${conf.source.file.slice(folder.length)}`;
+    const subject = `file ${conf.source.file.slice(root.length)}`;
     const resolved = await resolveNode({ ...declared, subject }, {});
-    // A specifier or a variable in a shared unit can differ from host to host.
-    const entries = resolved.entries.map((entry) =>
-      entry.isFlag && /[%$]/.test(entry.value) ? { ...entry, isOwn: true } : entry,
+    // Unless a unit spells its id out, a specifier, a variable or a template can give each host its own.
+    const isLiteral = /^[a-z\d][\w.-]*$/i.test(
+      findLastEntry(declared.entries, "cluster.id")?.value ?? "",
     );
-    byFolder.set(folder, [
-      ...(byFolder.get(folder) ?? []),
-      { node: { ...resolved, entries }, conf, unit },
-    ]);
+    const entries = resolved.entries.map((entry) =>
+      entry.isFlag && entry.name === "cluster.id" ? { ...entry, isOwn: !isLiteral } : entry,
+    );
+    hosts.push({ node: { ...resolved, entries }, folder, conf, unit });
   }
-  return byFolder;
+  return hosts;
 }
 
 /** Records whether the files show all of a node's options, so that a missing one counts as a mistake. */
@@ -86,8 +105,10 @@ function withVisibility({ node, unit }: HostNode, members: readonly HostNode[]):
   const isCluster = members.some((member) => member.node.effective?.election === "yes");
   const hasEvidence = unit.length > 0 || members.length > 1;
   if (effective?.gaps.length !== 0 || !isCluster || !hasEvidence) return node;
-  // An image's entrypoint, or a unit that is not in the files, may add flags.
-  const otherOptions = unit.length > 0 && launch?.image === undefined ? "none" : "unlikely";
+  // An image's entrypoint, a command that prepares lnd.conf, or a unit outside the files may add options.
+  const isPrepared = unit.some(({ source }) => /^\s*ExecStartPre\s*=.*conf/m.test(source.text));
+  const isComplete = unit.length > 0 && launch?.image === undefined && !isPrepared;
+  const otherOptions = isComplete ? "none" : "unlikely";
   const replicas = effective.replicas.map(
     (replica): StartedReplica => ({ ...replica, otherOptions }),
   );

@@ -74,8 +74,11 @@ export function resolveElectionLink(
       sharedIds,
     };
   const advice = explainUnknown(members, [...dialed.values()], split !== undefined);
+  // One lnd.conf may be for any number of hosts, but containers are counted.
+  const isAlone = members.length === 1 && first.program !== undefined;
+  const assumption = isAlone ? "The files define no second node that could take over." : undefined;
   return advice === undefined
-    ? soundLink("election", text, position)
+    ? { ...soundLink("election", text, position), assumption }
     : unknownLink("election", text, advice, position);
 }
 

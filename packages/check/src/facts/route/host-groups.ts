@@ -1,68 +1,128 @@
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
 import { enablesElection } from "../../model/deployment/lnd-settings.ts";
+import type { SharedId } from "../../model/route/resolved-route.ts";
+import { findRepeatedIds } from "../nodes/shared-ids.ts";
 import { parseDsn } from "./addresses.ts";
 import { findDatabase, networks } from "./database-link.ts";
-import { dialEtcd } from "./election-link.ts";
+import { dialServer } from "./dial-server.ts";
+import { dialEtcd, getElectionPrefix } from "./election-link.ts";
 import type { Member } from "./members.ts";
-import { getValue, isEnabled, listMembers } from "./members.ts";
+import { getEntry, getValue, isEnabled, listMembers } from "./members.ts";
+
+/** Nodes on plain hosts that are taken to be one cluster. */
+export interface HostGroup {
+  readonly members: Member[];
+  /** Whether a node only resembles the others, and may belong to another environment. */
+  isGuessed: boolean;
+}
 
 /** The options in which the nodes of one cluster have to agree. */
 function describeWiring(member: Member) {
   const dsn = getValue(member, "db.postgres.dsn");
-  const { host, database } = parseDsn(dsn ?? "", member.env) ?? {};
+  const { database } = parseDsn(dsn ?? "", member.env) ?? {};
   return {
     election: enablesElection(member.entries),
     prefix: getValue(member, "cluster.etcd-election-prefix") ?? "/leader/",
     namespace: getValue(member, "db.etcd.namespace"),
     backend: getValue(member, "db.backend"),
-    postgres: `${host}/${database}`,
+    database,
     network: networks.find((name) => isEnabled(member, name)),
   };
 }
 
 /**
- * Groups the nodes of one folder into the clusters that they are meant to form. Nodes with the same
- * wiring belong together. One that would be alone joins those from which it differs in a single option.
+ * Groups nodes into the clusters that they are meant to form. Those of one folder with the same
+ * wiring belong together. A node that would be alone joins those from which it differs in one option.
  */
-export function groupHosts(nodes: readonly DeclaredNode[]): readonly (readonly DeclaredNode[])[] {
+export function groupHosts(folders: ReadonlyMap<DeclaredNode, string>): readonly HostGroup[] {
   const alike = new Map<string, Member[]>();
-  for (const member of listMembers(nodes, undefined)) {
-    const key = JSON.stringify(describeWiring(member));
+  for (const member of listMembers([...folders.keys()], undefined)) {
+    const key = JSON.stringify([
+      folders.get(member.node),
+      describeWiring(member),
+      getPostgres(member)?.key,
+    ]);
     alike.set(key, [...(alike.get(key) ?? []), member]);
   }
-  const groups: Member[][] = [];
-  for (const group of [...alike.values()].toSorted((a, b) => b.length - a.length)) {
-    const loner = group.length === 1 ? group[0] : undefined;
-    const target = loner && groups.find((other) => isStray(loner, other));
-    if (target === undefined) groups.push(group);
-    else target.push(...group);
+  const groups: HostGroup[] = [];
+  for (const members of [...alike.values()].toSorted((a, b) => b.length - a.length)) {
+    const loner = members.length === 1 ? members[0] : undefined;
+    const findGroup = (kinship: Kinship) =>
+      loner && groups.find((group) => compare(loner, group.members, folders) === kinship);
+    const proven = findGroup("proven");
+    const target = proven ?? findGroup("guessed");
+    if (target === undefined)
+      groups.push({ members, isGuessed: describeEtcdUse(members) === "mixed" });
+    else {
+      target.members.push(...members);
+      target.isGuessed ||= proven === undefined;
+    }
   }
-  const hasClusterOption = ({ entries }: Member) =>
-    entries.some(({ name }) => name.startsWith("cluster."));
-  return groups
-    .filter((group) => group.some(hasClusterOption))
-    .map((group) => group.map(({ node }) => node));
+  return groups.filter(({ members }) => isCluster(members));
 }
 
-/** Returns whether a node looks like one of a group with a mistake, rather than like another environment. */
-function isStray(member: Member, group: readonly Member[]): boolean {
+type Kinship = "proven" | "guessed" | "none";
+
+/** Decides whether a node is one of a group with a mistake, or belongs to another environment. */
+function compare(
+  member: Member,
+  group: readonly Member[],
+  folders: ReadonlyMap<DeclaredNode, string>,
+): Kinship {
   const [usual = member] = group;
   const [own, wanted] = [describeWiring(member), describeWiring(usual)];
   const options = Object.keys(own) as (keyof typeof own)[];
   const [difference, ...more] = options.filter((name) => own[name] !== wanted[name]);
-  if (more.length > 0) return false;
+  if (more.length > 0) return "none";
   const etcd = dialEtcd(member, undefined);
-  const addresses = new Set(group.map((item) => dialEtcd(item, undefined)?.key));
-  const sharesEtcd = addresses.has(etcd?.key) && etcd?.isLocal === false;
-  // Each host may dial its own member of one etcd cluster.
-  const mayShareEtcd = addresses.has(etcd?.key) || addresses.size > 1;
-  // A file without an id may be for all hosts of another cluster.
-  const isOneHost = group.length > 1 || getValue(member, "cluster.id") !== undefined;
-  if (difference === "network") return sharesEtcd;
-  if (difference === "namespace") return mayShareEtcd && isOneHost;
+  const postgres = getPostgres(member);
+  const hasSameEtcd = group.some((other) => dialEtcd(other, undefined)?.key === etcd?.key);
+  const hasSamePostgres = postgres?.key === getPostgres(usual)?.key;
+  const sharesEtcd = hasSameEtcd && etcd?.isLocal === false;
   const sharesPostgres =
-    own.backend === "postgres" &&
-    difference !== "postgres" &&
-    findDatabase(member, undefined)?.dialed?.isLocal === false;
-  return sharesEtcd || sharesPostgres || (mayShareEtcd && isOneHost);
+    hasSamePostgres && postgres?.isLocal === false && difference !== "database";
+  // A namespace separates both the election and the data in etcd, which may be intended.
+  if (sharesPostgres || (sharesEtcd && difference !== "namespace")) return "proven";
+  const isNeighbor = folders.get(member.node) === folders.get(usual.node);
+  // A file without an id of its own may be for all hosts of another cluster.
+  const id = getEntry(member, "cluster.id");
+  const hasOwnId = id !== undefined && id.isFlag !== true;
+  const isOneHost = group.length > 1 || hasOwnId;
+  if (!isNeighbor || !isOneHost || !hasSamePostgres || difference === "network") return "none";
+  // Hosts that each dial their own member of etcd have only their likeness to show that they are one cluster.
+  const dialsAlike =
+    hasSameEtcd || (hasOwnId && etcd?.isLocal === false && describeEtcdUse(group) === "one each");
+  const isOutvoted = group.length > 1 && dialsAlike && difference !== "namespace";
+  return isOutvoted ? "proven" : "guessed";
+}
+
+/** Nodes that share some etcd addresses but not others may be several environments. */
+function describeEtcdUse(members: readonly Member[]): "shared" | "one each" | "mixed" {
+  const { size } = new Set(members.flatMap((member) => dialEtcd(member, undefined)?.key ?? []));
+  if (size <= 1) return "shared";
+  return size === members.length ? "one each" : "mixed";
+}
+
+const getPostgres = (member: Member) => {
+  const target = parseDsn(getValue(member, "db.postgres.dsn") ?? "", member.env);
+  return target && dialServer(member, "Postgres", target, undefined);
+};
+
+function isCluster(members: readonly Member[]): boolean {
+  const hasClusterOption = ({ entries }: Member) =>
+    entries.some(({ name }) => name.startsWith("cluster."));
+  const hasRemoteDatabase = (member: Member) => findDatabase(member, undefined) !== undefined;
+  return members.some(hasClusterOption) || (members.length > 1 && members.every(hasRemoteDatabase));
+}
+
+/** Finds the ids that repeat in what may be one election. The addresses of hosts do not show whether it is. */
+export function findRepeatedHostIds(nodes: readonly DeclaredNode[]): readonly SharedId[] {
+  const elections = new Map<LndSettings, string>(
+    listMembers(nodes, undefined).map((member) => [
+      member.node,
+      `${getElectionPrefix(member)} ${describeWiring(member).network}`,
+    ]),
+  );
+  return findRepeatedIds(nodes, (node) => elections.get(node));
 }

@@ -3,7 +3,7 @@ import type { NodeGroup, ResolvedLink } from "../../model/route/resolved-route.t
 import { resolveCertificateLink } from "./certificate-link.ts";
 import { resolveDatabaseLink } from "./database-link.ts";
 import { resolveElectionLink } from "./election-link.ts";
-import { listMembers, locateOption } from "./members.ts";
+import { listMembers } from "./members.ts";
 import { applyNodePolicies } from "./policies/node-policies.ts";
 import { resolveUnlockLink } from "./unlock-link.ts";
 
@@ -17,10 +17,8 @@ export function addNodeLinks(
   if (first === undefined) return entryLinks;
   const members = [first, ...rest] as const;
   const access = entryLinks.find((link) => link.access)?.access;
-  // Every link needs a line, so that a comment can vouch for it.
-  const position = locateOption(first);
   return [
-    ...entryLinks.map((link) => (link.position || !position ? link : { ...link, position })),
+    ...entryLinks,
     applyNodePolicies(resolveElectionLink(members, surroundings), members, surroundings),
     applyNodePolicies(resolveDatabaseLink(members, surroundings), members, surroundings),
     resolveUnlockLink(members, surroundings),

@@ -1,7 +1,9 @@
 import type { Deployment } from "../../model/deployment/deployment.ts";
-import type { NodeGroup, ResolvedRoute } from "../../model/route/resolved-route.ts";
+import type { Position } from "../../model/finding.ts";
+import type { NodeGroup, ResolvedLink, ResolvedRoute } from "../../model/route/resolved-route.ts";
 import type { ResultsByProbe } from "../probes/probe-results.ts";
 import { unknownLink } from "./create-link.ts";
+import { createTopology } from "./entry/topology.ts";
 import { resolveEntryLinks } from "./entry-links.ts";
 import { groupNodes } from "./node-groups.ts";
 import { addNodeLinks } from "./node-links.ts";
@@ -12,19 +14,43 @@ export async function resolveRoutes(
   probeResults: ResultsByProbe,
 ): Promise<readonly ResolvedRoute[]> {
   const groups = groupNodes(deployment);
-  if (deployment.surroundings === undefined) return groups.map(resolveHostRoute);
+  if (deployment.surroundings === undefined) return groups.map((group) => resolveHostRoute(group));
   const routes: ResolvedRoute[] = [];
   for (const group of groups) {
     const entryLinks = await resolveEntryLinks(group, deployment, probeResults);
-    routes.push({ group, links: addNodeLinks(entryLinks, group, deployment) });
+    const [host] = createTopology(group, deployment).nodes.keys();
+    routes.push({
+      group,
+      links: anchorLinks(addNodeLinks(entryLinks, group, deployment), host?.position),
+    });
   }
   return routes;
 }
 
 /** Resolves the links between nodes on plain hosts. Their files do not say which address is which host. */
-export function resolveHostRoute(group: NodeGroup): ResolvedRoute {
+export function resolveHostRoute(
+  group: NodeGroup,
+  anchor = group.nodes[0]?.launch?.position,
+): ResolvedRoute {
   const advice =
     "On plain hosts, a proxy's addresses and ports are not compared with those of the nodes.";
   const entry = unknownLink("entry", "how clients reach them", advice, undefined);
-  return { group, links: addNodeLinks([entry], group, {}), isPartial: true };
+  return { group, links: anchorLinks(addNodeLinks([entry], group, {}), anchor), isPartial: true };
+}
+
+/**
+ * Points the unverified links of the nodes at the head of their workload, service or lnd.conf, where
+ * a comment can vouch for them. On an option's own line it would also silence a later mistake
+ * there, and that line may be inside a string.
+ */
+function anchorLinks(
+  links: readonly ResolvedLink[],
+  anchor: Position | undefined,
+): readonly ResolvedLink[] {
+  return links.map((link) => {
+    const isUnverified =
+      link.status === "unknown" || (link.status === "sound" && link.assumption !== undefined);
+    const hasOwnLine = link.kind === "entry" && link.position !== undefined;
+    return anchor && isUnverified && !hasOwnLine ? { ...link, position: anchor } : link;
+  });
 }

@@ -7,7 +7,7 @@ import type {
   Workload,
 } from "../deployment/workload.ts";
 import type { Position } from "../finding.ts";
-import type { ResolvedRoute } from "../route/resolved-route.ts";
+import type { ResolvedRoute, SharedId } from "../route/resolved-route.ts";
 import type { ClusterPlan } from "./cluster-plan.ts";
 import type { ClusterResult } from "./cluster-result.ts";
 
@@ -62,6 +62,8 @@ export interface EvaluatedObjects {
   readonly mounted?: readonly Position[];
   /** For an lnd.conf or a systemd unit: its node, with the options of both. */
   readonly hostNode?: DeclaredNode | undefined;
+  /** For an lnd.conf: the ids that repeat among all hosts. */
+  readonly repeatedIds?: readonly SharedId[];
 }
 
 /** A phase of a simulated run. */

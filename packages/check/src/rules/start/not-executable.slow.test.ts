@@ -37,6 +37,8 @@ test("a script needs an execute bit, unless a shell gets it as an argument", asy
     [["[sh, -c, /s/ready.sh]"], true],
     [["[timeout, '4', /s/ready.sh]"], true],
     [["[sh, -c, 'exec /s/ready.sh']"], true],
+    [["[sh, -c, 'set -e; A=1 /s/ready.sh>/dev/null']"], true],
+    [["[/s/ready.sh]", "configMap: {name: bin, defaultMode: 755}"], true],
     [["[sh, /s/ready.sh]"], false],
     [["[sh, -c, '. /s/ready.sh']"], false],
     [["[/s/ready.sh]", "configMap: {name: bin, defaultMode: 420}"], true],

@@ -1,5 +1,6 @@
 import { innerCommand } from "../../harness/scripts/programs/wrappers.ts";
 import { shellOf } from "../../model/deployment/read-probe.ts";
+import type { ProvidedFile } from "../../model/route/file-mount.ts";
 import { baseName } from "../../model/route/file-mount.ts";
 import type { CheckRule } from "../rule.ts";
 
@@ -11,7 +12,8 @@ export const notExecutable: CheckRule = {
   title: "a mounted script that is not executable",
   reason:
     'Kubernetes mounts the files of a ConfigMap or Secret with mode 0644, unless the volume sets defaultMode. Running such a file fails with "permission denied", even as root: a probe never passes, and a container never starts.',
-  advice: "Set defaultMode: 0755 on the volume, or pass the script to its shell as an argument.",
+  advice:
+    "Set defaultMode: 0755 on the volume and start the script with a #! line, or pass it to its shell as an argument.",
   example: {
     wrong: "volumes: [{name: probes, configMap: {name: probes}}]",
     right: "volumes: [{name: probes, configMap: {name: probes, defaultMode: 0755}}]",
@@ -25,14 +27,16 @@ export const notExecutable: CheckRule = {
         for (const { field, argv, position } of commands) {
           const path = findProgram(argv);
           const file = locate(path);
-          if (file?.kind !== "provided" || file.mode === undefined || file.mode & executeBits)
-            continue;
+          const problem =
+            file?.kind === "provided" ? explainFailure(file, path === argv[0]) : undefined;
+          if (problem === undefined) continue;
+          // The kubelet ignores a failed preStop hook, and a command may have a fallback.
+          const mayBeHarmless = field === "preStop" || argv.some((word) => word.includes("||"));
           yield {
             about: { name: `${subject}, ${field}` },
             position,
-            message: `it runs ${path}, which ${file.source} supplies with mode 0${file.mode.toString(8)}: permission denied`,
-            // The kubelet stops a container even if this hook fails.
-            severity: field === "preStop" ? "warning" : "error",
+            message: `it runs ${path}, which ${problem}`,
+            severity: mayBeHarmless ? "warning" : "error",
           };
         }
       }
@@ -40,12 +44,36 @@ export const notExecutable: CheckRule = {
   },
 };
 
-const executeBits = 0o111;
+/** `isDirect` means that no shell is involved, which would run a file without a `#!` line itself. */
+function explainFailure(
+  { source, mode, text }: ProvidedFile,
+  isDirect: boolean,
+): string | undefined {
+  if (mode === undefined) return undefined;
+  if (mode > 0o777)
+    return `has the mode ${mode}: without a leading zero that is decimal, and Kubernetes refuses it`;
+  if ((mode & 0o111) === 0)
+    return `${source} supplies with mode 0${mode.toString(8)}: permission denied`;
+  // Binary data is a placeholder here.
+  const lacksInterpreter = text !== undefined && !text.startsWith("#!") && !text.startsWith("${?");
+  return isDirect && lacksInterpreter
+    ? "does not start with a #! line: exec format error"
+    : undefined;
+}
+
+/** Matches the `set` commands and the assignments at the start of a script. */
+const preamble = /^(?:\s|set [^;&\n]*[;&\n]+|\w+=[\w./:-]*[\s;])*/;
 
 /** Returns the first program that a command runs, looking through `sh -c` and wrappers such as `timeout`. */
 function findProgram(argv: readonly string[]): string {
   const shell = shellOf(argv);
-  const words = shell === undefined ? argv : `${argv[shell.index]}`.trim().split(/[\s;&|]+/);
+  const words =
+    shell === undefined
+      ? argv
+      : `${argv[shell.index]}`
+          .replace(preamble, "")
+          .replace(/["']/g, "")
+          .split(/[\s;&|<>]+/);
   const [program = "", ...args] = words;
   const inner = program === "exec" ? args : innerCommand(baseName(program), args);
   return inner === undefined ? program : findProgram(inner.map(String));

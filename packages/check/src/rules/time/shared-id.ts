@@ -35,15 +35,21 @@ export const sharedId: CheckRule = {
         ...atOption(election.enabled),
       };
     },
-    deployment: (facts) => findRepeatedInFile(facts).map((shared) => describeSharedId(shared)),
+    *deployment(facts) {
+      const { repeatedIds, hostNode } = facts.joint;
+      const onThisHost = repeatedIds.filter(({ node }) => node === hostNode);
+      for (const shared of [...findRepeatedInFile(facts), ...onThisHost])
+        yield describeSharedId(shared);
+    },
     // A route also compares nodes that are in different files, or that name one etcd differently.
     *link({ link: { sharedIds = [] } }, { facts }) {
-      const inFile = [
+      const known = [
         ...facts.nodes.flatMap(({ node }) => findReplicatedId(node) ?? []),
         ...findRepeatedInFile(facts),
+        ...facts.joint.repeatedIds,
       ];
       for (const shared of sharedIds) {
-        const isReported = inFile.some(({ id }) => isSamePosition(id.position, shared.id.position));
+        const isReported = known.some(({ id }) => isSamePosition(id.position, shared.id.position));
         if (!isReported) yield describeSharedId(shared);
       }
     },

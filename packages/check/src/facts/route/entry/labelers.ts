@@ -114,8 +114,12 @@ function findUnsetLabel(
   );
   if (programs.length === 0 || mayBeSetByOthers) return undefined;
   const values = own.flatMap((item) => item.values);
-  // A command that was not understood may set the value, if any script mentions it.
-  const isMentioned = selectPods(service, context).leaderLabel?.isSetInFiles === true;
+  // A command that was not understood may still set the value.
+  const isMentioned = programs.some(({ text }) =>
+    text
+      .split(/[\n;]/)
+      .some((line) => /\b(?:labels?|patch)\b/i.test(line) && hasWord(line, `${value}`)),
+  );
   if (!isMentioned && values.every((item) => item !== undefined) && !values.includes(`${value}`)) {
     return {
       subject: service.name,

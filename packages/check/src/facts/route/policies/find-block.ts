@@ -70,7 +70,7 @@ export function findPortBlock(
   network: Network,
 ): Block | undefined {
   if (from.isOnHostNetwork) return undefined;
-  const to = { name: server, namespace: undefined, isAnywhere: true };
+  const to = { name: server, namespace: undefined, matchesPeers: true };
   const denials = ports.map((port) =>
     findDenial({ from, to, port, protocol: "TCP" }, "egress", network),
   );
@@ -78,11 +78,21 @@ export function findPortBlock(
   if (denial === undefined || denials.includes(undefined) || ports.includes(undefined))
     return undefined;
   // Any of the rules may be the one that was meant for this server.
-  return explain(
+  const block = explain(
     { ...denial, position: denial.policy.position },
     `egress from ${from.name} to port ${ports[0]} of ${server}`,
     `egress rule {ports: [{port: ${ports[0]}}]}`,
   );
+  return {
+    ...block,
+    advice: `${block.advice} If a Service maps that port to another, add it to the checked files.`,
+  };
+}
+
+/** Returns whether the policies let a pod reach a port of every destination. */
+export function allowsAnywhere(from: Pod, port: number | undefined, network: Network): boolean {
+  const to = { name: "any server", namespace: undefined, matchesPeers: false };
+  return findDenial({ from, to, port, protocol: "TCP" }, "egress", network) === undefined;
 }
 
 /** Where cluster DNS runs on Kubernetes and on OpenShift. */

@@ -17,8 +17,8 @@ export interface Pod {
   readonly namedPorts?: ReadonlyMap<string, number>;
   /** Whether they use their node's network, for which the effect of a policy is undefined. */
   readonly isOnHostNetwork?: boolean;
-  /** Whether it stands for a server outside the files, which any peer of a policy may match. */
-  readonly isAnywhere?: boolean;
+  /** For a server outside the files: whether to assume that a rule's peers include it. */
+  readonly matchesPeers?: boolean;
 }
 
 /** A connection between pods. */
@@ -82,7 +82,8 @@ export function mayMatchPeer(
   namespace: string | undefined,
   rules: NetworkRules,
 ): boolean {
-  if (pod === undefined || pod.isAnywhere === true) return true;
+  if (pod === undefined) return true;
+  if (pod.matchesPeers !== undefined) return pod.matchesPeers;
   // The addresses of pods are not in the files, so an ipBlock may cover any of them.
   if (peer.pods === undefined && peer.namespaces === undefined) return true;
   if (matchPod(peer.pods ?? [], pod) === false) return false;

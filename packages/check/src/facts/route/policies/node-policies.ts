@@ -8,6 +8,7 @@ import { dialServer } from "../dial-server.ts";
 import { getValue, type Member } from "../members.ts";
 import { detectServer, identifyServer, listClientPorts, type ServerKind } from "../servers.ts";
 import {
+  allowsAnywhere,
   type Block,
   createNetwork,
   findBlock,
@@ -31,7 +32,12 @@ export function applyNodePolicies(
   const blocks = members.map((member) => findServerBlock(member, server, surroundings));
   const index = blocks.findIndex(Boolean);
   const [member, block] = [members[index], blocks[index]];
-  if (member === undefined || block === undefined) return link;
+  if (member === undefined || block === undefined) {
+    const assumption = `A NetworkPolicy limits the nodes' egress, and ${server} is not in the files, so they do not show that it is allowed.`;
+    return members.some((item) => mayBeBlocked(item, server, surroundings))
+      ? { ...link, assumption }
+      : link;
+  }
   const broken = brokenLink(kind, {
     ...block,
     text: `${server} blocked by ${block.policy}`,
@@ -39,6 +45,25 @@ export function applyNodePolicies(
     wiring: kind === "election" ? blocks.map((item) => ({ isCutOff: Boolean(item) })) : undefined,
   });
   return { ...broken, defects: [...(broken.defects ?? []), ...defects] };
+}
+
+/** Returns whether a server outside the files is reachable only if it has the labels or address that a policy names. */
+function mayBeBlocked(member: Member, kind: ServerKind, surroundings: Surroundings): boolean {
+  const egress = findEgress(member, kind, surroundings);
+  return (
+    egress !== undefined &&
+    egress.server === undefined &&
+    !allowsAnywhere(egress.from, egress.address.port, egress.network)
+  );
+}
+
+/** Describes a member's connection to a server. Returns undefined if no policy can apply to it. */
+function findEgress(member: Member, kind: ServerKind, surroundings: Surroundings) {
+  const network = createNetwork(surroundings);
+  const address = findAddress(member, kind);
+  if (!network || !member.program || !address || isLocalHost(address.host)) return undefined;
+  const from = toPod(member.program, surroundings.programs);
+  return { network, address, from, ...dialServer(member, kind, address, surroundings) };
 }
 
 function findAddress(member: Member, kind: ServerKind): Address | undefined {
@@ -54,11 +79,9 @@ function findServerBlock(
   surroundings: Surroundings,
 ): Block | undefined {
   const { programs } = surroundings;
-  const network = createNetwork(surroundings);
-  const address = findAddress(member, kind);
-  if (!network || !member.program || !address || isLocalHost(address.host)) return undefined;
-  const from = toPod(member.program, programs);
-  const { server, key } = dialServer(member, kind, address, surroundings);
+  const egress = findEgress(member, kind, surroundings);
+  if (egress === undefined) return undefined;
+  const { network, address, from, server, key } = egress;
   // The members of one etcd cluster may be separate workloads, and one of them is enough.
   const servers = programs.filter(
     (item) => server !== undefined && detectServer(item) === kind && identifyServer(item) === key,
@@ -82,8 +105,8 @@ function listPorts(server: Program, { port }: Address): readonly (number | undef
   return listClientPorts(server) ?? [declared.find((item) => item === port)];
 }
 
-/** The ports of each server, and of what usually runs in front of it: PgBouncer, Pgpool, Patroni's HAProxy and etcd's proxy. */
-const usualPorts = { etcd: [2379, 23790], Postgres: [5432, 6432, 9999, 5000] };
+/** The ports of each server, and of what usually runs in front of it: PgBouncer, StackGres's Envoy, Pgpool, Patroni's HAProxy and etcd's proxy. */
+const usualPorts = { etcd: [2379, 23790], Postgres: [5432, 6432, 7432, 9999, 5000] };
 
 /**
  * Returns the ports at which a connection to a server outside the files may arrive, the dialed one
@@ -94,6 +117,8 @@ function listOutsidePorts(
   { host, port }: Address,
   { services }: Surroundings,
 ): readonly (number | undefined)[] {
+  const mayBeService = /\.svc\b/.test(host) || host.split(".").length <= 2;
+  if (!mayBeService) return [port];
   const target = services.find(({ name }) => name === host.split(".")[0])?.ports.get(port ?? 0);
   return target === undefined ? [port, ...usualPorts[kind]] : [Number(target) || undefined];
 }

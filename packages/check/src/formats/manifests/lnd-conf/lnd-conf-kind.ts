@@ -18,9 +18,10 @@ export const lndConfKind: FileKind = {
     const file = toMountedFile(source);
     const env = new Map<string, string>();
     const main = { argv: ["lnd"], env, volumes: [], paths: [], readFile: () => file };
+    const firstLine = Math.max(0, file.text.text.search(/^[ \t]*[^\s;#]/m));
     // Flags may add to the file, so it need not be valid by itself.
     const launch = {
-      position: file.text.position([0, 0]),
+      position: file.text.position([firstLine, firstLine]),
       isPartial: true,
       processes: () => ({ main }),
     };
