@@ -14,7 +14,12 @@ import { type CheckSettings, checkSettingTable, getContract } from "./check-sett
 import { readHostFile } from "./hosts/host-files.ts";
 import { joinHosts } from "./hosts/join-hosts.ts";
 import { findIncludedSources } from "./included-sources.ts";
-import { findMountedSources, noticeObstacles, runMountedSource } from "./mounted-sources.ts";
+import {
+  acceptSplitTraffic,
+  findMountedSources,
+  noticeObstacles,
+  runMountedSource,
+} from "./mounted-sources.ts";
 import { Silencer } from "./silence/silencer.ts";
 
 /** Computing fixes is much slower than linting, so only this many files get fixes. */
@@ -93,7 +98,9 @@ export async function checkTogether(
     if (report === undefined) continue;
     checked.push(source);
     if (hasFixes(report)) filesWithFixes++;
-    reports.push(noticeObstacles(withoutRepeatedFindings(report, findings), source, mounted));
+    // Next to the files of a cluster's hosts, a proxy is part of a deployment, as a mounted one is.
+    const judged = hosts.size > 0 ? acceptSplitTraffic(report) : report;
+    reports.push(noticeObstacles(withoutRepeatedFindings(judged, findings), source, mounted));
     findings.push(...report.findings);
   }
   return skipEmptyFiles(reports, checked, settings.role !== undefined);
