@@ -11,7 +11,7 @@ import { replaceFiles } from "./replace-files.mjs";
 /** @import { Lesson, readLesson as ReadLesson } from "../apps/playground-page/src/lessons/lesson.ts" */
 
 const page = join(root, "apps", "playground-page");
-/** A temporary bundle that parses the lessons during the build. */
+/** A temporary bundle that parses the lessons and renders the first question during the build. */
 const lessonReader = join(root, ".cache", "lesson-reader.mjs");
 
 /**
@@ -25,7 +25,14 @@ export async function buildSite({
 } = {}) {
   const { build, stop } = await import("esbuild");
   /** @type {BuildOptions} */
-  const shared = { absWorkingDir: page, bundle: true, format: "esm", conditions: ["source"] };
+  const shared = {
+    absWorkingDir: page,
+    bundle: true,
+    format: "esm",
+    conditions: ["source"],
+    jsx: "automatic",
+    jsxImportSource: "preact",
+  };
   /** @type {BuildOptions} */
   const browserOptions = {
     ...shared,
@@ -43,11 +50,9 @@ export async function buildSite({
   const buildingPage = build({
     ...browserOptions,
     entryPoints: [
-      { in: "web/page.ts", out: "page" },
+      { in: "web/page.tsx", out: "page" },
       { in: "web/style.css", out: "style" },
-      { in: "src/develop/graph/graph-layout.ts", out: "graph-layout" },
     ],
-    plugins: [stubNodeModules, loadLayoutOnDemand],
   });
   const buildingBoot = build({ ...browserOptions, entryPoints: ["web/boot.ts"], format: "iife" });
   // The shell that runs probes and the ledger are separate chunks, which the simulation loads on
@@ -61,8 +66,10 @@ export async function buildSite({
   const buildingReader = build({
     ...shared,
     stdin: {
-      contents: 'export * from "./lessons/lesson.ts"; export * from "./course/share-pages.ts";',
-      resolveDir: join(page, "src"),
+      contents: ["src/lessons/lesson.ts", "src/course/share-pages.ts", "web/prerender.tsx"]
+        .map((file) => `export * from "./${file}";`)
+        .join(""),
+      resolveDir: page,
     },
     outfile: lessonReader,
     platform: "node",
@@ -96,7 +103,7 @@ export async function buildSite({
 
 /**
  * Returns index.html with its preview tags, and a page for each link that has its own preview.
- * @param {typeof import("../apps/playground-page/src/course/share-pages.ts")} reader
+ * @param {typeof import("../apps/playground-page/src/course/share-pages.ts") & { prerenderLanding(hasManual: boolean): string }} reader
  * @param {Lesson[]} lessons
  * @param {string} siteUrl
  * @param {boolean} hasManual
@@ -106,10 +113,8 @@ function renderPages(reader, lessons, siteUrl, hasManual) {
     reader;
   const index = readFileSync(join(page, "web", "index.html"), "utf8")
     .replace("<title>leaderlab</title>", () => renderPreviewTags(sitePreview, siteUrl))
-    .replace(
-      "</header>",
-      hasManual ? '<a class="manual" href="manual/">Manual</a></header>' : "$&",
-    );
+    .replace('<div id="app">', (tag) => tag + reader.prerenderLanding(hasManual))
+    .replace("<html ", hasManual ? "<html data-manual " : "$&");
   return [
     { name: "index.html", contents: index },
     ...[...listPreviews(lessons)].map(([hash, preview]) => {
@@ -151,19 +156,6 @@ const stubNodeModules = {
       /^node:(buffer|zlib)$/.test(path)
         ? { path: join(page, "web", `${path.replace(":", "-")}.ts`) }
         : { path, external: true, sideEffects: false },
-    );
-  },
-};
-
-/**
- * Keeps the graph layout and its library out of page.js. Only the Develop view loads them.
- * @type {Plugin}
- */
-const loadLayoutOnDemand = {
-  name: "load-layout-on-demand",
-  setup({ onResolve }) {
-    onResolve({ filter: /\/graph-layout\.ts$/ }, ({ kind }) =>
-      kind === "dynamic-import" ? { path: "./graph-layout.js", external: true } : undefined,
     );
   },
 };

@@ -44,7 +44,7 @@ function renderCourseCard(): string {
     <rect class="box" x="466" y="113" width="164" height="80" rx="12" style="stroke-width: 3"/>
     <text class="strong" x="548" y="160" text-anchor="middle">one wallet</text>`;
   return renderCard(
-    "How clusters fail, <span>in ten minutes.</span>",
+    "How clusters fail, <span>in 15 minutes.</span>",
     drawing,
     "<b>Guess what happens, then watch it play out in your browser.</b>Seven short lessons on leases, split brain, quorum and a real lnd incident.",
   );

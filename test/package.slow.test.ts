@@ -101,7 +101,7 @@ test("the package has every module that the docs import, the page, and no more t
   assert.match(siteLicenses, /^@dagrejs\/dagre .*\n\nCopyright[\s\S]*^uqr .*\n\nMIT/m);
   assert.deepEqual(
     packedFiles.filter((path) =>
-      /\.(cache|map|pyc)$|^(?!examples\/).*\.test\.\w+$|(?<!\.d)\.ts$/.test(path),
+      /\.(cache|map|pyc)$|^(?!examples\/).*\.test\.\w+$|(?<!\.d)\.tsx?$/.test(path),
     ),
     [],
   );

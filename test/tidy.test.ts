@@ -75,7 +75,9 @@ test("every file is named in kebab-case", () => {
       .map(({ path }) => path)
       .filter(
         (path) =>
-          !/^[a-z0-9-]+(\.d|(\.property)?(\.slow)?\.test)?\.ts$/.test(path.split("/").at(-1) ?? ""),
+          !/^[a-z0-9-]+(\.d|(\.property)?(\.slow)?\.test)?\.tsx?$/.test(
+            path.split("/").at(-1) ?? "",
+          ),
       ),
   );
 });

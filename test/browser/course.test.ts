@@ -81,7 +81,7 @@ describe("the course", { ...needs(parts.chromium), timeout: 1_200_000 }, () => {
     await page.setViewportSize(shortLaptop.viewport);
     await button(page, "Stop etcd").waitFor();
     await drawn(page);
-    assert.ok(await isOnScreen(button(page, "Take the ten-minute course")));
+    assert.ok(await isOnScreen(button(page, "Take the 15-minute course")));
   });
 });
 

@@ -35,7 +35,7 @@ describe("the drawing of a lesson's lnd nodes", needs(parts.chromium), () => {
     const page = await site.visit(hash);
     // Going to the current URL does not open the lesson again.
     if (isOpen) await page.keyboard.press("r");
-    await page.locator("body:not([data-loading]) .step[data-key=guess]").waitFor();
+    await page.locator("body:not([data-loading]) .step[data-phase=guess]").waitFor();
     await button(page, "Skip the guess").click();
     await atMoment(page, 1);
     for (let next = 2; next <= number; next++) {

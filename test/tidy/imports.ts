@@ -171,8 +171,10 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
   "@noble/ciphers":
     /^packages\/(lnd-lightning\/src\/backup\/channel-backup|lnd-node\/src\/crypto\/portable-crypto)\.ts$/,
   zod: /^packages\/(cluster|check)\/|^apps\/playground-page\/|\/describe-api\.test\.ts$/,
-  uqr: /^apps\/playground-page\/web\/develop\/qr-code\.ts$/,
-  "@dagrejs/dagre": /^apps\/playground-page\/src\/develop\/graph\/place-nodes\.ts$/,
+  uqr: /^apps\/playground-page\/web\/develop\/qr-code\.tsx$/,
+  preact: /^apps\/playground-page\/web\//,
+  "preact-render-to-string": /^apps\/playground-page\/web\/prerender\.tsx$/,
+  "d3-force": /^apps\/playground-page\/src\/develop\/graph\/place-nodes\.ts$/,
   express: /^apps\/playground\//,
 };
 

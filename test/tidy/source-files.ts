@@ -36,7 +36,7 @@ export function projectFiles(): readonly SourceFile[] {
 
 /** Lists the TypeScript files that are not generated. */
 export function typeScriptFiles(): readonly SourceFile[] {
-  return projectFiles().filter(({ path }) => /\.ts$/.test(path) && !/\/gen\//.test(path));
+  return projectFiles().filter(({ path }) => /\.tsx?$/.test(path) && !/\/gen\//.test(path));
 }
 
 /** Like `typeScriptFiles`, but excludes tests and test helpers. */

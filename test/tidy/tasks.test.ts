@@ -26,7 +26,7 @@ test("every workspace is linted and typechecked, and runs the tests that it has"
 test("every test file is where a task discovers it", () => {
   const folders = ["test", ...workspaces.map(({ folder }) => folder)];
   const isFound = (path: string) =>
-    path.endsWith(".ts") && folders.some((folder) => path.startsWith(`${folder}/`));
+    /\.tsx?$/.test(path) && folders.some((folder) => path.startsWith(`${folder}/`));
   // test/embedding and test/race run the examples.
   const isSample = (path: string) => /^test\/(data|parts)\/|^examples\/.*\.test\.js$/.test(path);
   assert.deepEqual(
@@ -38,7 +38,7 @@ test("every test file is where a task discovers it", () => {
 test("no workspace imports another by a relative path, which turbo's cache would not notice", () => {
   const escaping = workspaces.flatMap(({ folder }) =>
     files
-      .filter(({ path }) => path.startsWith(`${folder}/`) && path.endsWith(".ts"))
+      .filter(({ path }) => path.startsWith(`${folder}/`) && /\.tsx?$/.test(path))
       .flatMap(importsOf)
       .filter((found) => found.specifier.startsWith("."))
       .filter((found) => !targetOf(found).startsWith(`${folder}/`))

@@ -3,7 +3,13 @@ import { getFaultId } from "./faults.ts";
 import type { Action } from "./run-link.ts";
 import { findPartition } from "./view/find-partition.ts";
 import { type MemberView, viewMembers } from "./view/member-view.ts";
-import { type DisplayedState, isPartitioned, type NodeView, viewNodes } from "./view/node-view.ts";
+import {
+  actsAsLeader,
+  type DisplayedState,
+  isPartitioned,
+  type NodeView,
+  viewNodes,
+} from "./view/node-view.ts";
 
 /** An action that can currently be taken on a node or an etcd member. */
 export interface AvailableAction {
@@ -55,6 +61,38 @@ export function listStartActions(state: DisplayedState): readonly AvailableActio
     ...start(viewNodes(state), state.isStandalone ? "" : "joins the queue"),
     ...start(viewMembers(state), "catches up"),
   ];
+}
+
+/** Returns the action that stops or starts etcd as a whole, if the lab has one. */
+export function listEtcdActions(state: DisplayedState): readonly AvailableAction[] {
+  if (state.isStandalone) return [];
+  const [verb, caption, effect] = state.isEtcdRunning
+    ? (["cut", "Stop etcd", "leases can't be renewed"] as const)
+    : (["heal", "Start etcd", ""] as const);
+  return [{ action: { verb, on: "etcd" }, caption, effect, key: "E" }];
+}
+
+/** Returns the one action to offer a newcomer: undo whatever is broken, or else kill the leader. */
+export function suggestAction(state: DisplayedState): FaultButton | undefined {
+  if (!state.isEtcdRunning) return listEtcdActions(state)[0];
+  const nodes = viewNodes(state);
+  const [fault] = state.faults.filter(({ spec }) => ["blackhole", "reset"].includes(spec.kind));
+  if (fault !== undefined) {
+    const on = getFaultId(fault.spec) ?? fault.id;
+    return { action: { verb: "heal", on }, caption: "Heal the partition", effect: "", key: "C" };
+  }
+  const repair = [...nodes, ...state.members]
+    .flatMap(({ name }) => listAvailableActions(state, name))
+    .find(({ action }) => action.verb === "resume" || action.verb === "start");
+  if (repair !== undefined) {
+    // While a dead leader's lease runs out, the second half of a double click must not start it.
+    const isFailingOver =
+      repair.action.verb === "start" && state.queue[0]?.node === repair.action.on;
+    return { ...repair, isDisabled: isFailingOver };
+  }
+  const leader = nodes.find(actsAsLeader);
+  const [kill] = listFaultButtons(state, (leader ?? nodes[0])?.name ?? "");
+  return kill && { ...kill, isDisabled: leader === undefined };
 }
 
 function nodeActions(

@@ -1,3 +1,4 @@
+import { isFirstVisit } from "./lessons/is-first-visit.ts";
 import { LessonProgress } from "./lessons/lesson-progress.ts";
 
 /**
@@ -5,17 +6,13 @@ import { LessonProgress } from "./lessons/lesson-progress.ts";
  * introductory question from returning or deep-linked visitors, and buffers key presses while the
  * page loads.
  */
-const { body, documentElement } = document;
+const { body } = document;
 const maxBufferedKeys = 16;
 const bufferedKeys: KeyboardEventInit[] = [];
 const press = (key: KeyboardEventInit) =>
   body.dispatchEvent(new KeyboardEvent("keydown", { ...key, bubbles: true }));
 
-const isFirstVisit =
-  location.hash === "" &&
-  documentElement.dataset["opens"] !== "live" &&
-  new LessonProgress().isNewReader;
-if (!isFirstVisit) body.dataset["screen"] = "loading";
+if (!isFirstVisit(location.hash, new LessonProgress())) body.dataset["screen"] = "loading";
 body.toggleAttribute("data-loading", true);
 
 addEventListener("keydown", (event) => {
@@ -40,6 +37,10 @@ addEventListener("click", ({ target }) => {
 // Discard keys that were meant for the previous screen.
 addEventListener("hashchange", () => bufferedKeys.splice(0));
 
-addEventListener("screenloaded", () => {
-  for (const key of bufferedKeys.splice(0)) press(key);
+addEventListener("screenloaded", async () => {
+  for (const key of bufferedKeys.splice(0)) {
+    // Each key acts on what the previous one has rendered.
+    await new Promise(requestAnimationFrame);
+    press(key);
+  }
 });

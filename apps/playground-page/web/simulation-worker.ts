@@ -1,4 +1,5 @@
 import "./node-globals.ts";
+import "./zod-config.ts";
 import type { FromWorker, ToWorker } from "../src/worker/worker-messages.ts";
 import { createSimulationClient } from "./create-simulation-client.ts";
 

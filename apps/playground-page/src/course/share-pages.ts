@@ -18,11 +18,11 @@ export interface Preview {
 
 /** The preview of the site itself. */
 export const sitePreview: Preview = {
-  title: "How clusters fail, in ten minutes",
+  title: "How clusters fail, in 15 minutes",
   description:
     "Seven short lessons on leases, split brain, quorum and a real lnd incident. Guess what happens, then watch a simulated cluster play it out in your browser.",
   image: "course.png",
-  imageAlt: "How clusters fail, in ten minutes. Two servers both act as the leader of one wallet.",
+  imageAlt: "How clusters fail, in 15 minutes. Two servers both act as the leader of one wallet.",
 };
 
 /** The preview of a link to the result of this lesson. Its question's link must not give it away. */

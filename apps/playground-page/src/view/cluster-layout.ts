@@ -60,8 +60,8 @@ const clientColumns = { appsWidth: 110, proxyX: 200, proxyWidth: 126 };
 const wideColumns = {
   ...clientColumns,
   width: 1060,
-  nodeX: 406,
-  nodeWidth: 290,
+  nodeX: 390,
+  nodeWidth: 280,
   keyX: 838,
   keyWidth: 210,
 };

@@ -19,6 +19,11 @@ export class Selection {
     this.#chosenWhile = isDead ? "dead" : "running";
   }
 
+  /** Forgets the user's choice, and follows the leader again. */
+  release(): void {
+    this.#chosenWhile = undefined;
+  }
+
   /** Moves on to the leader if it is due. `names` is everything that can be selected. */
   update(names: readonly string[], nodes: readonly NodeView[]): void {
     if (!names.includes(this.#name)) this.#follow(names[0] ?? this.#name);

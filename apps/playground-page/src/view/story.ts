@@ -185,31 +185,8 @@ function describeCause(node: NodeView | undefined, state: ClusterState): string 
 
 /** Describes the invoice that ends an outage. */
 export function recoveryLine(event: TimelineEvent, { fromMs }: Outage): StoryLine {
-  const caption = `Recovered after ${formatDuration(event.atMs - fromMs)} of downtime`;
+  const caption = `Recovered after ${formatDuration(event.atMs - fromMs)} of downtime, counted from the last success`;
   return { event, caption, isAction: false, isProblem: false };
-}
-
-/**
- * Returns the story from `anchorMs` on. Downtime is counted from the last successful invoice, so each
- * outage gets a line at that time, which may be before the anchor.
- */
-export function storySince(
-  story: readonly StoryLine[],
-  outages: readonly Outage[],
-  anchorMs: number,
-): readonly StoryLine[] {
-  const round = (ms: number) => Math.round(ms / 100) * 100;
-  const starts = outages
-    .filter(({ toMs = anchorMs }) => toMs >= anchorMs)
-    .map(({ first, fromMs, failedMs, toMs }): StoryLine => {
-      // The times and the duration are shown in tenths of a second, and must add up after rounding.
-      const atMs =
-        toMs === undefined ? fromMs : anchorMs + round(toMs - anchorMs) - round(toMs - fromMs);
-      const caption = fromMs < failedMs ? "Downtime began (last success)" : "Downtime began";
-      return { event: { ...first, atMs }, caption, isAction: false, isProblem: true };
-    });
-  const lines = story.filter(({ event }) => event.atMs >= anchorMs);
-  return [...starts, ...lines].sort((a, b) => a.event.atMs - b.event.atMs);
 }
 
 /** Describes a fault for display. */

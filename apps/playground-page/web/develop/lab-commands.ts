@@ -1,8 +1,9 @@
 /** The requests that change the lab's network. Each resolves with a confirmation. */
+
 import { formatSatoshis } from "@leaderlab/cluster/state";
 import type { ChannelView, NodeView } from "../../src/develop/network-view.ts";
 import { parseSatoshis } from "../../src/develop/parse-satoshis.ts";
-import { request } from "./lab-model.ts";
+import { request } from "./lab-api.ts";
 
 /** A new channel, with the amounts as they were typed. */
 export interface ChannelDraft {

@@ -39,10 +39,10 @@ export class Course {
   }
 
   /** Loads the lessons if necessary. Rejects with a message for the reader. */
-  async load(abortSignal: AbortSignal): Promise<void> {
+  async load(): Promise<void> {
     if (this.lessons.length > 0) return;
     try {
-      const signal = AbortSignal.any([abortSignal, AbortSignal.timeout(loadTimeoutMs)]);
+      const signal = AbortSignal.timeout(loadTimeoutMs);
       const file = (await (await fetch("lessons.json", { signal })).json()) as LessonsFile;
       this.lessons = file.lessons;
       const opening = this.lessonNamed(openingLesson);

@@ -1,7 +1,7 @@
+import type { CustomSettings } from "../../src/lessons/custom-settings.ts";
 import type { Lesson } from "../../src/lessons/lesson.ts";
 import { currentChoice } from "../../src/lessons/lesson-choices.ts";
 import { getPrompt } from "../../src/lessons/prompt.ts";
-import type { Player } from "../player/player.ts";
 import type { Course, LessonRun } from "./course.ts";
 import { QuestionSession } from "./question-session.ts";
 
@@ -26,8 +26,8 @@ export class LessonSession extends QuestionSession {
   /** Whether the guess and the fix are recorded in the reader's progress. */
   isScored = true;
 
-  constructor(lesson: Lesson, player: Player, course: Course, prompt = getPrompt(lesson)) {
-    super(prompt, player);
+  constructor(lesson: Lesson, course: Course, prompt = getPrompt(lesson)) {
+    super(prompt, lesson.text);
     this.lesson = lesson;
     this.course = course;
     for (const path of Object.keys(lesson.task.change)) {
@@ -43,7 +43,13 @@ export class LessonSession extends QuestionSession {
   /** Updates choices in the task, keyed by path. */
   choose(settings: Readonly<Record<string, string | number>>): void {
     Object.assign(this.chosen, settings);
-    this.player.invalidate();
+    this.notify();
+  }
+
+  /** Updates the settings that the reader has pasted from their own cluster. */
+  customize(settings: Partial<CustomSettings>): void {
+    Object.assign(this.custom, settings);
+    this.notify();
   }
 
   /** Returns to the verdict, and to the first run that it describes. */

@@ -1,3 +1,4 @@
+import { type LessonText, readText } from "../../src/lessons/lesson-text.ts";
 import type { Moment } from "../../src/lessons/moments.ts";
 import {
   type GuessValue,
@@ -8,9 +9,11 @@ import {
 import type { ShownParts } from "../../src/lessons/shown-parts.ts";
 import { ClientCast } from "../../src/scene/client-cast.ts";
 import { MomentPlayback } from "../player/moment-playback.ts";
-import type { Player } from "../player/player.ts";
-import type { Marker } from "../timeline/markers.ts";
+import { Player } from "../player/player.ts";
+import type { Marker } from "../timeline/markers.tsx";
 import type { VisibleTime } from "../timeline/timeline-scale.ts";
+import { prefersReducedMotion } from "../ui/frames.ts";
+import { Store } from "../ui/store.ts";
 
 /**
  * The phases of a question (`guess`, `watch`, `reveal`), followed by the phases that only lessons
@@ -23,15 +26,11 @@ const watchMs = 6000;
 /** The longest time that can be guessed. */
 export const maxGuessMs = 3_600_000;
 
-/** Whether the user has asked for reduced motion. */
-export function prefersReducedMotion(): boolean {
-  return matchMedia("(prefers-reduced-motion: reduce)").matches;
-}
-
 /** A question in progress: the guess, the run that answers it, and the verdict. */
-export class QuestionSession {
+export class QuestionSession extends Store {
   readonly prompt: QuestionPrompt;
-  readonly player: Player;
+  readonly text: LessonText;
+  readonly player = new Player();
   phase: LessonPhase = "guess";
   guess: GuessValue | undefined;
   /** The run that answers the question. Undefined while it is being computed. */
@@ -41,9 +40,10 @@ export class QuestionSession {
   /** Undefined during the guess, and if the displayed run has no moments. */
   playback: MomentPlayback | undefined;
 
-  constructor(prompt: QuestionPrompt, player: Player) {
+  constructor(prompt: QuestionPrompt, text: string) {
+    super();
     this.prompt = prompt;
-    this.player = player;
+    this.text = readText(text);
   }
 
   get stopMs(): number {
@@ -144,7 +144,7 @@ export class QuestionSession {
 
   setGuess(guess: GuessValue | undefined): void {
     this.guess = typeof guess === "number" ? Math.min(maxGuessMs, Math.max(0, guess)) : guess;
-    this.player.invalidate();
+    this.notify();
   }
 
   /** Sets the guess from a time on the timeline, rounded to whole seconds. */
@@ -211,7 +211,7 @@ export class QuestionSession {
 
   goTo(phase: LessonPhase): void {
     this.phase = phase;
-    this.player.invalidate();
+    this.notify();
   }
 
   /** Called while the cursor is at the end of the run. */

@@ -33,7 +33,7 @@ export class MomentPlayback {
 
   /** The index of the moment that playback is travelling to, if any. */
   get destination(): number | undefined {
-    return this.#destination;
+    return this.#player.isPlaying ? this.#destination : undefined;
   }
 
   /** The index of the moment at which playback is waiting, if any. */
@@ -52,12 +52,20 @@ export class MomentPlayback {
 
   /** The index of the moment that comes next. It is past the end after the last one. */
   get next(): number {
-    return this.#destination ?? this.latest + 1;
+    return this.destination ?? this.latest + 1;
   }
 
   /** The index of the moment before the cursor, or 0 if there is none. */
   get previous(): number {
     return Math.max(0, this.current === undefined ? this.latest : this.current - 1);
+  }
+
+  /** Describes where playback is, such as `Paused` and `at moment 3 of 5`. */
+  describePosition(): readonly [string, string] {
+    const { moments, current, destination, next } = this;
+    const name = (index: number) => `moment ${index + 1} of ${moments.length}`;
+    if (destination !== undefined) return ["Playing", `to ${name(destination)}`];
+    return ["Paused", current === undefined ? `before ${name(next)}` : `at ${name(current)}`];
   }
 
   /** Plays up to a moment. Longer distances take longer, so that the reader can compare them. */

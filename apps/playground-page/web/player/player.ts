@@ -15,6 +15,7 @@ import { Lanes, type TimelineLane } from "../../src/view/lanes.ts";
 import { listFailingNodes } from "../../src/view/last-request.ts";
 import type { DisplayedState } from "../../src/view/node-view.ts";
 import { outageLine, recoveryLine, type StoryLine, storyLine } from "../../src/view/story.ts";
+import { Store } from "../ui/store.ts";
 import { type PendingCluster, placeholderState } from "./placeholder-state.ts";
 
 /**
@@ -24,7 +25,7 @@ import { type PendingCluster, placeholderState } from "./placeholder-state.ts";
  * - `cursorMs` is the time that the page shows. The user can move it back from the present.
  * - `knownMs` is how far events are available, which may be beyond the present.
  */
-export class Player {
+export class Player extends Store {
   #events: TimelineEvent[] = [];
   #history = new StateHistory();
   #lanes = new Lanes();
@@ -46,7 +47,6 @@ export class Player {
   #pauseMs = Number.POSITIVE_INFINITY;
   #origin: StoryLine | undefined;
   #isPlaceholder = false;
-  #selectedChannel: string | undefined;
   #cast: Cast | undefined;
   #mechanism: Mechanism | undefined;
   /** The user's programs that have their own link to a live lab's etcd. */
@@ -58,12 +58,6 @@ export class Player {
   isOffline = false;
   /** The playback speed, as a multiple of real time. */
   speed = 10;
-  readonly #listeners = new Set<() => void>();
-
-  /** Subscribes to changes for the lifetime of the page. */
-  onChange(listener: () => void): void {
-    this.#listeners.add(listener);
-  }
 
   get presentMs(): number {
     return this.#presentMs;
@@ -94,6 +88,7 @@ export class Player {
   setCast(cast: Cast | undefined): void {
     this.#cast = cast;
     this.#version += 1;
+    this.notify();
   }
 
   /** The mechanism of a traced run, up to the present. Loading another run resets it. */
@@ -219,7 +214,7 @@ export class Player {
     this.#presentMs = 0;
     this.#cursorMs = presentMs;
     this.#advancePresent(presentMs);
-    this.#notifyListeners();
+    this.notify();
   }
 
   /**
@@ -257,7 +252,7 @@ export class Player {
     const isFollowing = !this.isPast && this.isPlaying;
     this.#advancePresent(Math.max(atMs, this.#presentMs));
     if (isFollowing) this.#cursorMs = this.#presentMs;
-    this.#notifyListeners();
+    this.notify();
   }
 
   /** Records when leases will expire unless renewed, as a live cluster reports it. */
@@ -268,7 +263,7 @@ export class Player {
   /** Moves the cursor, no further than the present. */
   seek(atMs: number): void {
     this.#cursorMs = Math.min(Math.max(0, atMs), this.#presentMs);
-    this.#notifyListeners();
+    this.notify();
   }
 
   /** Advances playback by some real time, moving the present along as far as events are known. */
@@ -278,30 +273,31 @@ export class Player {
     if (atMs === this.#pauseMs) this.setPlaying(false);
     if (atMs > this.#presentMs) this.#advancePresent(atMs);
     this.#cursorMs = atMs;
-    this.#notifyListeners();
+    this.notify();
   }
 
   /** Moves the present and the cursor to the end of the known events. */
   reveal(): void {
     this.#advancePresent(this.#knownMs);
     this.#cursorMs = this.#presentMs;
-    this.#notifyListeners();
+    this.notify();
   }
 
-  /** The channel point of the selected channel. */
-  get selectedChannel(): string | undefined {
-    return this.#selectedChannel;
-  }
+  /** Pauses and seeks to a time. */
+  readonly jump = (atMs: number): void => {
+    this.setPlaying(false);
+    this.seek(atMs);
+  };
 
-  selectChannel(channelPoint: string): void {
-    this.#selectedChannel = channelPoint;
-    this.#notifyListeners();
+  setSpeed(speed: number): void {
+    this.speed = speed;
+    this.notify();
   }
 
   setPlaying(isPlaying: boolean): void {
     this.isPlaying = isPlaying;
     this.#pauseMs = Number.POSITIVE_INFINITY;
-    this.#notifyListeners();
+    this.notify();
   }
 
   /** Plays up to a time, and pauses exactly there. */
@@ -365,14 +361,5 @@ export class Player {
       this.#story.splice(index, 0, outageLine(outage, this.#history.at(failedMs)));
       this.#reportedOutageCount += 1;
     }
-  }
-
-  /** Triggers a redraw after a change outside the player. */
-  invalidate(): void {
-    this.#notifyListeners();
-  }
-
-  #notifyListeners(): void {
-    for (const listener of this.#listeners) listener();
   }
 }

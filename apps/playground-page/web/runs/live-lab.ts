@@ -1,5 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
 import type { FaultSpec } from "@leaderlab/cluster/state";
+import { apiAddress } from "../screens/host.ts";
 
 /** The parts of a running cluster's snapshot that the page uses. */
 export interface LiveSnapshot {
@@ -33,16 +34,6 @@ export interface LiveNode {
 
 /** The request timeout. A graceful stop can be slow, because lnd waits for its database. */
 const timeoutMs = 60_000;
-
-/** The URL of the lab's API. Undefined unless a running lab serves this page. */
-export const apiAddress = document.documentElement.dataset["api"];
-
-/** Whether the page opens on the running lab instead of a simulation. */
-export const opensLive = document.documentElement.dataset["opens"] === "live";
-
-/** The running lab's default view: Develop if the lab has a folder, and otherwise Break things. */
-export const liveHash =
-  document.documentElement.dataset["view"] === "develop" ? "#develop" : "#live";
 
 /**
  * Sends a request to the lab's API. Resolves to an error message, or an empty string on success.

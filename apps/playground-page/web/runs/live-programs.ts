@@ -1,9 +1,8 @@
 import { findQueue, type LiveKey, type LiveLease } from "../../src/scene/contenders.ts";
 import { ProgramCast } from "../../src/scene/program-cast.ts";
-import { copyButton } from "../dom/copy-link.ts";
-import { make, type PageChild } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
-import { apiAddress, type LiveSnapshot } from "./live-lab.ts";
+import { apiAddress } from "../screens/host.ts";
+import type { LiveSnapshot } from "./live-lab.ts";
 
 const timeoutMs = 10_000;
 /** The number of programs whose connections are counted, which costs one request each. */
@@ -70,7 +69,6 @@ export class LivePrograms {
     this.#isPolling = false;
     // Setting the cast again redraws its lanes, which would be stale while the lab's clock is paused.
     if (this.#player.cast === cast) this.#player.setCast(cast);
-    this.#player.invalidate();
   }
 }
 
@@ -93,30 +91,6 @@ async function getQueuedKeys(
       }),
   );
   return lists.includes(undefined) ? undefined : lists.flatMap((keys) => keys ?? []);
-}
-
-/** Explains how to connect a program to a lab that has no lnd nodes. */
-export function drawProgramHelp({ etcdEndpoints }: LiveSnapshot): readonly PageChild[] {
-  const url = new URL(`${apiAddress}programs`, location.href).href;
-  const register = `curl -H 'Content-Type: application/json' -d '{"name":"worker-1"}' ${url}`;
-  return [
-    make("h3", {}, "Connect a program"),
-    make(
-      "p",
-      { class: "quiet" },
-      "Take the lock in two terminals, then end its holder. Register a program to give it its own link, which you can then break.",
-    ),
-    make(
-      "dl",
-      { class: "facts" },
-      make("dt", {}, "etcd"),
-      make("dd", {}, copyButton(etcdEndpoints.join(","))),
-      make("dt", {}, "lock"),
-      make("dd", {}, copyButton(`etcdctl --endpoints=${etcdEndpoints.join(",")} lock jobs`)),
-      make("dt", {}, "register"),
-      make("dd", {}, copyButton(register)),
-    ),
-  ];
 }
 
 /** Resolves to undefined on any failure, because the next snapshot triggers another attempt. */

@@ -4,23 +4,23 @@ import { buildFault, getFaultId, isFaultType } from "../../src/faults.ts";
 import type { Action } from "../../src/run-link.ts";
 import { findShortfall } from "../../src/top-up.ts";
 import { clusterName } from "../../src/view/money-view.ts";
-import type { PageChild } from "../dom/elements.ts";
-import type { Player } from "../player/player.ts";
-import { drawLabControls } from "./lab-controls.ts";
-import { apiAddress, callApi, type LiveSnapshot, liveHash, shellCommands } from "./live-lab.ts";
-import { drawProgramHelp, LivePrograms } from "./live-programs.ts";
-import type { RunSource } from "./simulated-run.ts";
+import { Player } from "../player/player.ts";
+import { apiAddress, liveHash } from "../screens/host.ts";
+import { Store } from "../ui/store.ts";
+import { callApi, type LiveSnapshot, shellCommands } from "./live-lab.ts";
+import { LivePrograms } from "./live-programs.ts";
+import type { RunSource } from "./run-source.ts";
 
 const offlineMessage = `Can't reach the lab. If it has stopped, start it as before, for example with ${
   liveHash === "#develop" ? "`leaderlab up --dir FOLDER`" : "`npm start` or `leaderlab up`"
 }, and this page will reconnect.`;
 
 /** Follows a running cluster. `leaderlab up` serves this page alongside its API. */
-export class LiveRun implements RunSource {
+export class LiveRun extends Store implements RunSource {
   readonly name = "Live";
-  readonly earlier = [];
-  readonly #player: Player;
-  readonly #programs: LivePrograms;
+  readonly isLive = true;
+  readonly player = new Player();
+  readonly #programs = new LivePrograms(this.player);
   #snapshot: LiveSnapshot | undefined;
   /** The browser's time when the snapshot arrived. */
   #receivedMs = 0;
@@ -29,9 +29,9 @@ export class LiveRun implements RunSource {
   #lastSeq = 0;
   problem = "";
 
-  constructor(player: Player) {
-    this.#player = player;
-    this.#programs = new LivePrograms(player);
+  /** Undefined until the lab has sent its first. */
+  get snapshot(): LiveSnapshot | undefined {
+    return this.#snapshot;
   }
 
   get ttlMs(): number {
@@ -43,7 +43,7 @@ export class LiveRun implements RunSource {
   }
 
   get canAct(): boolean {
-    return !this.#player.isPast && this.problem !== offlineMessage;
+    return !this.player.isPast && this.problem !== offlineMessage;
   }
 
   /** Loads the timeline so far, and follows new events until the signal aborts. */
@@ -55,8 +55,8 @@ export class LiveRun implements RunSource {
         apiAddress === undefined
           ? "This page isn't served by a running lab. Start one with `leaderlab up`."
           : offlineMessage;
-      this.#player.isOffline = true;
-      return this.#player.invalidate();
+      this.player.isOffline = true;
+      return this.notify();
     }
     const eventSource = new EventSource(`${apiAddress}events?measure=service`);
     signal.addEventListener("abort", () => eventSource.close());
@@ -67,11 +67,11 @@ export class LiveRun implements RunSource {
       this.#snapshot = JSON.parse(data) as LiveSnapshot;
       this.#receivedMs = performance.now();
       if (this.problem === offlineMessage) this.problem = "";
-      this.#player.isOffline = false;
+      this.player.isOffline = false;
       const { unixMs, queue } = this.#snapshot;
       const atMs = unixMs - this.#startUnixMs;
       this.#programs.update(this.#snapshot, atMs);
-      this.#player.recordLeaseExpiries(
+      this.player.recordLeaseExpiries(
         queue.map(
           ({ lease, leaseRemainingMs }) => [lease, atMs + (leaseRemainingMs ?? 0)] as const,
         ),
@@ -79,8 +79,8 @@ export class LiveRun implements RunSource {
     });
     eventSource.addEventListener("error", () => {
       this.problem = offlineMessage;
-      this.#player.isOffline = true;
-      this.#player.invalidate();
+      this.player.isOffline = true;
+      this.notify();
     });
   }
 
@@ -88,8 +88,8 @@ export class LiveRun implements RunSource {
     if (this.#snapshot === undefined || this.problem === offlineMessage) return;
     const { unixMs, time } = this.#snapshot;
     const atMs = unixMs - this.#startUnixMs + (performance.now() - this.#receivedMs) * time.speed;
-    this.#player.extend([], atMs);
-    this.#player.movePresent(atMs);
+    this.player.extend([], atMs);
+    this.player.movePresent(atMs);
   }
 
   commandsFor(node: string): readonly (readonly [name: string, command: string])[] {
@@ -103,44 +103,34 @@ export class LiveRun implements RunSource {
       : shellCommands(liveNode, this.#snapshot?.etcdEndpoints ?? []);
   }
 
-  drawControls(selected: string): readonly PageChild[] {
-    if (this.#snapshot === undefined || !this.canAct) return [];
-    const controls = drawLabControls(this.#snapshot, selected, (method, path, body) => {
-      void this.#callApi(method, path, body);
-    });
-    return [
-      ...(this.#snapshot.nodes.length === 0 ? drawProgramHelp(this.#snapshot) : []),
-      ...controls,
-    ];
-  }
-
   async act({ verb, on }: Action): Promise<void> {
     if (on === "etcd" && (verb === "cut" || verb === "heal")) {
-      return this.#callApi("POST", `etcd/${verb === "cut" ? "stop" : "start"}`);
+      return this.send("POST", `etcd/${verb === "cut" ? "stop" : "start"}`);
     }
     if (verb === "heal") {
       const fault = this.#snapshot?.faults.find(
         ({ id, spec }) => id === on || getFaultId(spec) === on,
       );
-      return this.#callApi("DELETE", `faults/${encodeURIComponent(fault?.id ?? on)}`);
+      return this.send("DELETE", `faults/${encodeURIComponent(fault?.id ?? on)}`);
     }
     if (verb === "pay") return this.#pay(on);
-    if (isFaultType(verb)) return this.#callApi("POST", "faults", buildFault(verb, on));
-    return this.#callApi("POST", `nodes/${encodeURIComponent(on)}/${verb}`);
+    if (isFaultType(verb)) return this.send("POST", "faults", buildFault(verb, on));
+    return this.send("POST", `nodes/${encodeURIComponent(on)}/${verb}`);
   }
 
   /** Makes a payment. A peer that has too little in its channel first gets the difference. */
   async #pay(on: string): Promise<void> {
     const [from = "", to = "", amount] = on.split(":");
     const order = { from, to, satoshis: Number(amount) };
-    const satoshis = from === clusterName ? 0 : findShortfall(this.#player.state.channels, order);
-    if (satoshis > 0) await this.#callApi("POST", "payments", { from: to, to: from, satoshis });
-    await this.#callApi("POST", "payments", order);
+    const satoshis = from === clusterName ? 0 : findShortfall(this.player.state.channels, order);
+    if (satoshis > 0) await this.send("POST", "payments", { from: to, to: from, satoshis });
+    await this.send("POST", "payments", order);
   }
 
-  async #callApi(method: string, path: string, body?: object): Promise<void> {
+  /** Sends a request to the lab's API. A refusal becomes the run's `problem`. */
+  async send(method: string, path: string, body?: object): Promise<void> {
     this.problem = await callApi(method, path, body);
-    this.#player.invalidate();
+    this.notify();
   }
 
   /** Loads the timeline, with the state before the oldest event that the lab retains. */
@@ -159,25 +149,25 @@ export class LiveRun implements RunSource {
     this.#lastSeq = events.at(-1)?.seq ?? 0;
     const lastMs = events.at(-1)?.atMs ?? 0;
     this.#programs.reset();
-    this.#player.load(events, lastMs, lastMs, before);
+    this.player.load(events, lastMs, lastMs, before);
     // The first snapshot says whether the lab has an etcd. Until then, go by the timeline.
-    this.#player.isStandalone =
+    this.player.isStandalone =
       events.length > 0 &&
       !before?.isEtcdRunning &&
       !events.some(({ kind }) => kind === "etcdStarted");
-    this.#player.speed = 1;
-    this.#player.setPlaying(true);
+    this.player.speed = 1;
+    this.player.setPlaying(true);
   }
 
   #onEvent(event: TimelineEvent): void {
     if (event.seq <= this.#lastSeq) {
       // The lab replays its events to each new connection. If they differ, the lab has restarted.
-      const knownEvent = this.#player.eventBySeq(event.seq);
+      const knownEvent = this.player.eventBySeq(event.seq);
       if (knownEvent === undefined || knownEvent.unixMs === event.unixMs) return;
       this.#begin([event]);
       return;
     }
     this.#lastSeq = event.seq;
-    this.#player.extend([event], event.atMs);
+    this.player.extend([event], event.atMs);
   }
 }

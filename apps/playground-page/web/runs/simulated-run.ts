@@ -1,35 +1,14 @@
 import { parseDuration } from "@leaderlab/clock";
 import type { TimedStep } from "@leaderlab/cluster/memory";
-import { type Action, maxRunMs, toStep } from "../../src/run-link.ts";
+import { type Action, maxRunMs, readLink, toStep, writeLink } from "../../src/run-link.ts";
 import type { RunSpec } from "../../src/simulation/start-run.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
-import type { PageChild } from "../dom/elements.ts";
-import type { Player } from "../player/player.ts";
-import { drawClusterForm } from "./cluster-form.ts";
+import { Player } from "../player/player.ts";
+import { Store } from "../ui/store.ts";
+import type { RunSource } from "./run-source.ts";
 
 /** The time at which a new cluster is first shown. Its first leader is serving by then. */
 const initialMs = 10_000;
-
-/** A source of events for the player: a simulation, a live lab or a file. */
-export interface RunSource {
-  /** `Simulation`, `Live`, or a file's name. */
-  readonly name: string;
-  readonly ttlMs: number;
-  /** The last error, or an empty string. */
-  readonly problem: string;
-  /** Whether actions can be taken at the cursor. */
-  readonly canAct: boolean;
-  readonly earlier: readonly EarlierRun[];
-  /** What happened apart from the timeline's events, oldest first. */
-  readonly story?: readonly { readonly atMs: number; readonly caption: string }[];
-  act(action: Action): Promise<void>;
-  /** Returns labelled shell commands that query a node or an etcd member. */
-  commandsFor(name: string): readonly (readonly [name: string, command: string])[];
-  /** Draws controls that are specific to this source. */
-  drawControls(selected: string): readonly PageChild[];
-  /** Called on every frame to fetch more of the run if needed. */
-  prefetch(): void | Promise<void>;
-}
 
 /** A run that the user branched away from. */
 export interface EarlierRun {
@@ -41,21 +20,24 @@ export interface EarlierRun {
  * A simulated cluster that the user can break and repair. Every action replays the run from its
  * seed, so acting in the past works the same way as acting in the present.
  */
-export class SimulatedRun implements RunSource {
+export class SimulatedRun extends Store implements RunSource {
   readonly name = "Simulation";
-  readonly #player: Player;
+  readonly player = new Player();
   readonly #simulation: SimulationClient;
-  #spec: RunSpec;
+  #spec = readLink("").spec;
   readonly earlier: EarlierRun[] = [];
   /** The pending request to the worker, if any. */
   #pendingRequest: Promise<void> | undefined;
   /** The last error, or an empty string. */
   problem = "";
 
-  constructor(player: Player, simulation: SimulationClient, spec: RunSpec) {
-    this.#player = player;
+  constructor(simulation: SimulationClient) {
+    super();
     this.#simulation = simulation;
-    this.#spec = spec;
+  }
+
+  get link(): string {
+    return writeLink(this.#spec, Math.round(this.player.cursorMs));
   }
 
   get spec(): RunSpec {
@@ -63,7 +45,7 @@ export class SimulatedRun implements RunSource {
   }
 
   get canAct(): boolean {
-    return !this.#player.isPlaceholder;
+    return !this.player.isPlaceholder;
   }
 
   get ttlMs(): number {
@@ -75,48 +57,50 @@ export class SimulatedRun implements RunSource {
     return 2 * this.ttlMs + 30_000;
   }
 
+  /** Replaces the run with the one that a URL fragment describes. */
+  async open(hash: string): Promise<void> {
+    const { spec, atMs, problems } = readLink(hash);
+    this.player.load([], 0, 0);
+    this.player.setPlaying(false);
+    await this.show(spec, atMs);
+    if (problems.length > 0) this.problem = `This link is invalid: ${problems.join("; ")}.`;
+    this.player.setPlaying(atMs === undefined);
+  }
+
   /** Simulates a run and shows it from `atMs`. */
   async show(spec: RunSpec, atMs = Math.max(initialMs, ...spec.steps.map((step) => step.atMs))) {
-    this.#player.showPlaceholder(spec.scenario);
+    this.player.showPlaceholder(spec.scenario);
     await this.#compute(async () => {
       const untilMs = atMs + this.#lookaheadMs;
       const { events, nowMs, problems } = await this.#simulation.request("run", { spec, untilMs });
       this.#spec = spec;
       this.problem = problems[0] ?? "";
-      this.#player.load(events, nowMs, atMs);
+      this.player.load(events, nowMs, atMs);
     });
   }
 
   /** Takes an action at the cursor and resumes playback. */
   async act(action: Action): Promise<void> {
     while (this.#pendingRequest !== undefined) await this.#pendingRequest;
-    const { cursorMs, presentMs, isPast } = this.#player;
+    const { cursorMs, presentMs, isPast } = this.player;
     if (isPast) this.earlier.push({ spec: this.#spec, presentMs });
     const atMs = Math.round(cursorMs);
     const earlierSteps = this.#spec.steps.filter((step) => step.atMs <= atMs);
     const step: TimedStep = { atMs, step: toStep(action) };
     await this.show({ ...this.#spec, steps: [...earlierSteps, step] }, atMs);
-    this.#player.setPlaying(true);
-  }
-
-  /** Returns nothing, because simulated nodes have no network address. */
-  commandsFor(): readonly [] {
-    return [];
-  }
-
-  drawControls(): readonly PageChild[] {
-    return [drawClusterForm(this.#spec)];
+    this.player.setPlaying(true);
+    history.replaceState(null, "", `#${writeLink(this.#spec)}`);
   }
 
   /** Extends the simulation before playback reaches its end. */
   async prefetch(): Promise<void> {
-    const { knownMs, presentMs } = this.#player;
+    const { knownMs, presentMs } = this.player;
     if (this.#pendingRequest || knownMs - presentMs > this.#lookaheadMs / 2 || knownMs >= maxRunMs)
       return;
     await this.#compute(async () => {
       const untilMs = Math.min(maxRunMs, presentMs + this.#lookaheadMs);
       const update = await this.#simulation.request("extend", { untilMs });
-      this.#player.extend(update.events, update.nowMs);
+      this.player.extend(update.events, update.nowMs);
     });
   }
 
@@ -124,6 +108,7 @@ export class SimulatedRun implements RunSource {
     const pendingRequest = task()
       .catch((error: Error) => {
         this.problem = error.message;
+        this.notify();
       })
       .finally(() => {
         if (this.#pendingRequest === pendingRequest) this.#pendingRequest = undefined;

@@ -6,10 +6,9 @@ import {
 } from "@leaderlab/cluster/state";
 import type { QuestionWithRun } from "../../src/lessons/prompt.ts";
 import type { RaceReport } from "../../src/scene/race-report.ts";
-import { part } from "../dom/elements.ts";
 
 /** The data needed to save a run. */
-interface SavedRun {
+export interface SavedRun {
   readonly events: readonly TimelineEvent[];
   readonly ttlMs: number;
   readonly race?: RaceReport | undefined;
@@ -27,7 +26,7 @@ export function download(name: string, type: string, text: string): void {
 }
 
 /** Saves the events as a timeline file, which this page and `leaderlab replay --page` can open. */
-function saveEvents(run: SavedRun): void {
+export function saveEvents(run: SavedRun): void {
   if (run.comparison === undefined) download("run.jsonl", "application/jsonl", timelineText(run));
   else download("run.report.json", "application/json", timelineText(run));
 }
@@ -42,14 +41,14 @@ function timelineText({ events, ttlMs, race, comparison }: SavedRun): string {
 }
 
 /** Saves the lanes as a self-contained SVG. */
-async function savePicture(svg: SVGSVGElement): Promise<void> {
+export async function savePicture(): Promise<void> {
+  const svg = document.querySelector("[data-part=timeline]") as SVGSVGElement;
   const style = await (await fetch("style.css")).text();
   const picture = svg.cloneNode(true) as SVGSVGElement;
   const { width, height } = svg.getBoundingClientRect();
   picture.setAttribute("xmlns", "http://www.w3.org/2000/svg");
   picture.setAttribute("width", String(Math.round(width)));
   picture.setAttribute("height", String(Math.round(height)));
-  picture.removeAttribute("style");
   const sheet = document.createElementNS("http://www.w3.org/2000/svg", "style");
   sheet.textContent = `${style}\nsvg { background: var(--surface); }`;
   const hatch = document.querySelector("#hatch")?.parentElement?.cloneNode(true);
@@ -82,30 +81,15 @@ export async function savePage(content: SavedRun | QuestionWithRun): Promise<voi
   download(isQuestion ? "question.html" : "run.html", "text/html", page);
 }
 
-/** Returns the timeline embedded in a saved page, if any. */
-export function savedTimeline(): string | undefined {
-  const text = document.querySelector("#recording")?.textContent;
-  return text === undefined || text === null ? undefined : (JSON.parse(text) as string);
-}
+const readEmbedded = (id: string) => JSON.parse(document.getElementById(id)?.textContent ?? "null");
+const embeddedTimeline: string | null = readEmbedded("recording");
 
-/** Returns the question embedded in a saved page, if any. */
-export function savedQuestion(): QuestionWithRun | undefined {
-  const text = document.querySelector("#question")?.textContent;
-  return text ? (JSON.parse(text) as QuestionWithRun) : undefined;
-}
+/** The timeline embedded in a saved page, if any. */
+export const savedTimeline =
+  embeddedTimeline === null ? undefined : new File([embeddedTimeline], "Recording");
+
+/** The question embedded in a saved page, if any. */
+export const savedQuestion: QuestionWithRun | undefined = readEmbedded("question") ?? undefined;
 
 /** Whether this is a saved single-file page, which has neither lessons nor a simulator. */
-export const isSavedPage = document.querySelector("#recording, #question") !== null;
-
-/** Binds the dialog that saves the run as a page, a picture or a timeline. */
-export function bindSaveDialog(run: () => SavedRun): void {
-  const dialog = part<HTMLDialogElement>("saving");
-  part("save").addEventListener("click", () => dialog.showModal());
-  dialog.addEventListener("close", () => {
-    const format = dialog.returnValue;
-    dialog.returnValue = "";
-    if (format === "page") void savePage(run());
-    if (format === "picture") void savePicture(part<SVGSVGElement>("timeline"));
-    if (format === "events") saveEvents(run());
-  });
-}
+export const isSavedPage = (savedTimeline ?? savedQuestion) !== undefined;

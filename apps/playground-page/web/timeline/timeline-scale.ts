@@ -30,6 +30,15 @@ export interface TimelineScale extends VisibleTime {
   readonly bottom: number;
 }
 
+/** Where a lane is drawn. `y` is its top. */
+export interface LanePosition {
+  readonly y: number;
+  readonly scale: TimelineScale;
+}
+
+/** Pauses playback and moves the cursor. */
+export type Jump = (atMs: number) => void;
+
 /** Returns the width of the lane names, which is smaller on phones. */
 const labelWidth = (width: number) => (width < 500 ? 72 : 96);
 
@@ -37,7 +46,7 @@ const labelWidth = (width: number) => (width < 500 ? 72 : 96);
 const lanesWidth = (width: number) => width - labelWidth(width) - 12;
 
 /** Returns the x position of a time on a timeline `width` pixels wide, clamped to its edges. */
-export function timeToPixel(width: number, { fromMs, toMs }: VisibleTime, ms: number): number {
+function timeToPixel(width: number, { fromMs, toMs }: VisibleTime, ms: number): number {
   const fraction = (Math.min(toMs, Math.max(fromMs, ms)) - fromMs) / (toMs - fromMs);
   return labelWidth(width) + fraction * lanesWidth(width);
 }

@@ -13,3 +13,28 @@ export function defaultVisibleTime({ presentMs, anchor }: Player, ttlMs: number)
   const toMs = Math.max(fromMs + lengthMs, presentMs + 0.05 * (presentMs - fromMs));
   return { fromMs, toMs };
 }
+
+/** The shortest visible range. */
+const minRangeMs = 100;
+
+/** Multiplies the length of a range by a factor, keeping `aroundMs` in place. */
+export function zoomTime(
+  { fromMs, toMs }: VisibleTime,
+  factor: number,
+  aroundMs: number,
+): VisibleTime {
+  const lengthMs = Math.max(minRangeMs, (toMs - fromMs) * factor);
+  const fraction = Math.min(1, Math.max(0, (aroundMs - fromMs) / (toMs - fromMs)));
+  const startMs = Math.max(0, aroundMs - fraction * lengthMs);
+  return { fromMs: startMs, toMs: startMs + lengthMs };
+}
+
+export function panTime({ fromMs, toMs }: VisibleTime, byMs: number): VisibleTime {
+  const startMs = Math.max(0, fromMs + byMs);
+  return { fromMs: startMs, toMs: startMs + toMs - fromMs };
+}
+
+/** Returns the range of the whole run so far. */
+export function wholeTime({ presentMs }: Player): VisibleTime {
+  return { fromMs: 0, toMs: Math.max(10_000, presentMs * 1.03) };
+}

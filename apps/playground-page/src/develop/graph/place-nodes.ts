@@ -1,117 +1,166 @@
-import { Graph, layout } from "@dagrejs/dagre";
-import { distance, type Point } from "./geometry.ts";
+import { createSeededRandom } from "@leaderlab/clock";
+import { forceCollide, forceLink, forceManyBody, forceSimulation } from "d3-force";
+import { crosses, overlaps, type Point, passesThrough, type Segment } from "./geometry.ts";
+import type { GraphFrame, NodeShape } from "./graph-frame.ts";
 
-/** What the layout depends on. Balances and states are not part of it. */
+/** The nodes, with the app's first and the others oldest first, and the pairs that have a channel. */
 export interface Topology {
-  /** The names of the nodes. The app is attached to the first. */
-  readonly nodes: readonly string[];
-  /** Oldest first. */
-  readonly channels: readonly { readonly id: string; readonly from: string; readonly to: string }[];
+  readonly nodes: readonly NodeShape[];
+  readonly pairs: readonly (readonly [string, string])[];
 }
 
-/** Each node's column (`x`) and row (`y`). */
-export type Cells = ReadonlyMap<string, Point>;
+/** The centres of nodes, by name. */
+export type Positions = ReadonlyMap<string, Point>;
 
-const swapRounds = 4;
-
-/** Arranges the nodes in a grid, as near as its size allows to where dagre puts them. */
-export function arrangeNodes(topology: Topology, columns: number): Cells {
-  const rows = Math.max(2, Math.ceil(topology.nodes.length / columns));
-  const free = listCells(columns, rows);
-  const cells = new Map<string, Point>();
-  const layered = layOutInLayers(topology);
-  for (const [name, wanted] of layered) {
-    // A single column lists the layers one after another.
-    const cost = (cell: Point) => (columns === 1 ? 0 : distance(cell, wanted));
-    const nearest = free.reduce((best, cell) => (cost(cell) < cost(best) ? cell : best));
-    cells.set(name, nearest);
-    free.splice(free.indexOf(nearest), 1);
-  }
-  const hasFit = layered.every(
-    ([name, wanted]) => distance(cells.get(name) as Point, wanted) === 0,
-  );
-  if (!hasFit) shortenChannels(cells, topology);
-  return extendCells(cells, topology.nodes, columns);
+/** A node as d3-force moves it. `fx` and `fy` pin it. */
+interface Body extends NodeShape {
+  x: number;
+  y: number;
+  vx: number;
+  vy: number;
+  fx?: number;
+  fy?: number;
 }
 
-/**
- * Swaps nodes while that shortens the channels, because folding the layers into the grid separates
- * neighbors. The first node stays next to the app.
- */
-function shortenChannels(cells: Map<string, Point>, { channels }: Topology): void {
-  const names = [...cells.keys()].slice(1);
-  const locate = (name: string) => cells.get(name) ?? { x: 0, y: 0 };
-  const measure = (links: Topology["channels"]) =>
-    links.reduce((total, { from, to }) => total + distance(locate(from), locate(to)), 0);
-  const swap = (a: string, b: string) => {
-    const cell = locate(a);
-    cells.set(a, locate(b)).set(b, cell);
-  };
-  for (let round = 0; round < swapRounds; round++) {
-    for (const [index, a] of names.entries()) {
-      for (const b of names.slice(index + 1)) {
-        const links = channels.filter(
-          ({ from, to }) => from === a || from === b || to === a || to === b,
-        );
-        const before = measure(links);
-        swap(a, b);
-        if (measure(links) >= before) swap(a, b);
-      }
-    }
-  }
+interface Link {
+  readonly source: Body;
+  readonly target: Body;
 }
 
-/** Keeps the cells that nodes already have, and gives the first free ones to the others. */
-export function extendCells(cells: Cells, nodes: readonly string[], columns: number): Cells {
-  const kept = new Map([...cells].filter(([name, { x }]) => nodes.includes(name) && x < columns));
-  const taken = [...kept.values()];
-  const free = listCells(columns, nodes.length).filter((cell) =>
-    taken.every((other) => distance(cell, other) > 0),
-  );
-  return new Map(nodes.map((name) => [name, kept.get(name) ?? (free.shift() as Point)]));
-}
+/** A force layout ends in a local minimum, so the best of several starts is taken. */
+const starts = 12;
+const ticks = 150;
+/** How far a node's centre should be from other nodes' channels, in pixels. */
+const clearance = 60;
 
-function listCells(columns: number, rows: number): Point[] {
-  return Array.from({ length: columns * rows }, (_, index) => ({
-    x: index % columns,
-    y: Math.floor(index / columns),
-  }));
-}
-
-/**
- * Returns a cell in an unbounded grid for each node that the first node can reach, layer by layer.
- * The column is the number of hops, and dagre orders each column so that few channels cross.
- */
-function layOutInLayers(topology: Topology): readonly (readonly [string, Point])[] {
-  const hops = countHops(topology);
-  const graph = new Graph().setGraph({ rankdir: "LR" });
-  // dagre keeps nodes in plain objects, where a name such as `constructor` would not be safe.
-  const toId = (name: string) => `node ${name}`;
-  for (const name of hops.keys()) graph.setNode(toId(name), { width: 1, height: 1 });
-  for (const { from, to } of topology.channels) {
-    const step = (hops.get(to) ?? 0) - (hops.get(from) ?? 0);
-    if (step > 0) graph.setEdge(toId(from), toId(to), {});
-    if (step < 0) graph.setEdge(toId(to), toId(from), {});
-  }
-  layout(graph);
-  // dagre stacks a layer from the bottom up, and older nodes should come first.
-  const placed = [...hops]
-    .map(([name, x]) => ({ name, x, y: -Number(graph.node(toId(name)).y) }))
-    .sort((a, b) => a.x - b.x || a.y - b.y);
-  return placed.map(({ name, x }, index) => {
-    const y = index - placed.findIndex((other) => other.x === x);
-    return [name, { x, y }];
+/** Places the nodes, the same way each time. Those in `kept` do not move. */
+export function placeNodes(topology: Topology, frame: GraphFrame, kept: Positions): Positions {
+  const attempts = Array.from({ length: starts }, (_, seed) => {
+    const positions = settle(topology, frame, kept, seed);
+    return { positions, clutter: measureClutter(topology, positions) };
   });
+  return attempts.reduce((best, next) => (next.clutter < best.clutter ? next : best)).positions;
 }
 
-/** Returns the number of hops from the first node to each node that it can reach. */
-function countHops({ nodes, channels }: Topology): ReadonlyMap<string, number> {
-  const hops = new Map(nodes.slice(0, 1).map((name) => [name, 0]));
-  for (const [name, count] of hops) {
-    for (const { from, to } of channels) {
-      const neighbor = from === name ? to : to === name ? from : undefined;
-      if (neighbor !== undefined && !hops.has(neighbor)) hops.set(neighbor, count + 1);
+/** Counts nodes that overlap, channels that pass behind a node, and channels that cross. */
+export function countFlaws({ nodes, pairs }: Topology, positions: Positions) {
+  const locate = (name: string) => positions.get(name) as Point;
+  const boxes = nodes.map((node) => ({ ...node, ...locate(node.name) }));
+  const toSegment = ([from, to]: readonly [string, string]): Segment => [locate(from), locate(to)];
+  const countPairs = <Item>(items: readonly Item[], test: (a: Item, b: Item) => boolean) =>
+    items.flatMap((a, index) => items.slice(0, index).filter((b) => test(a, b))).length;
+  const hidden = pairs.filter((pair) =>
+    boxes.some((box) => !pair.includes(box.name) && passesThrough(toSegment(pair), box)),
+  );
+  return {
+    overlapping: countPairs(boxes, overlaps),
+    hidden: hidden.length,
+    crossing: countPairs(pairs.map(toSegment), crosses),
+  };
+}
+
+/** Weighs a layout's flaws by how much each misleads. Lower is better. */
+export function measureClutter(topology: Topology, positions: Positions): number {
+  const { overlapping, hidden, crossing } = countFlaws(topology, positions);
+  return 1000 * overlapping + 10 * hidden + crossing;
+}
+
+function settle(
+  { nodes, pairs }: Topology,
+  frame: GraphFrame,
+  kept: Positions,
+  seed: number,
+): Positions {
+  const { area, anchor } = frame;
+  const random = createSeededRandom(seed);
+  const scatter = (size: number) => (random.nextFloat() - 0.5) * size;
+  const bodies: Body[] = nodes.map((node) => ({
+    ...node,
+    x: area.x + scatter(area.width),
+    y: area.y + scatter(area.height),
+    vx: 0,
+    vy: 0,
+  }));
+  const find = (name: string) => bodies.find((body) => body.name === name) as Body;
+  const links = pairs.map(([from, to]) => ({ source: find(from), target: find(to) }));
+  if (kept.size === 0) findShape(bodies, links, frame);
+  for (const [index, body] of bodies.entries()) {
+    const pin = index === 0 ? anchor : kept.get(body.name);
+    if (pin !== undefined) Object.assign(body, { fx: pin.x, fy: pin.y });
+  }
+  const spacing = Math.min(90, 0.42 * Math.sqrt((area.width * area.height) / bodies.length));
+  const simulation = forceSimulation(bodies)
+    .force("link", forceLink(links).distance(230).strength(0.02))
+    .force("clear", (alpha) => clearChannels(bodies, links, alpha))
+    .force(
+      "collide",
+      forceCollide<Body>(({ width }) => Math.max(spacing, width / 2 + 8)),
+    )
+    .stop();
+  const free = bodies.filter(({ fx }) => fx === undefined);
+  for (let tick = 0; tick < ticks; tick++) {
+    simulation.tick();
+    for (const body of free) {
+      body.x = confine(body.x, area.x, area.width - body.width);
+      body.y = confine(body.y, area.y, area.height - body.height);
     }
   }
-  return hops;
+  return new Map(bodies.map(({ name, x, y }) => [name, { x: Math.round(x), y: Math.round(y) }]));
+}
+
+function confine(value: number, middle: number, range: number): number {
+  return Math.max(middle - range / 2, Math.min(middle + range / 2, value));
+}
+
+/** Untangles the network without bounds, then turns it away from the app and fits it to the area. */
+function findShape(bodies: Body[], links: Link[], { area, isUpright }: GraphFrame): void {
+  const [first, ...others] = bodies;
+  if (first === undefined) return;
+  forceSimulation(bodies)
+    .force("link", forceLink(links).distance(150))
+    // Without a limit, nodes that have no channel would drift off and squeeze the others.
+    .force("charge", forceManyBody().strength(-1500).distanceMax(600))
+    .stop()
+    .tick(ticks);
+  const dx = others.reduce((sum, { x }) => sum + x - first.x, 0);
+  const dy = others.reduce((sum, { y }) => sum + y - first.y, 0);
+  for (const body of bodies) {
+    const [along, across] = [body.x * dx + body.y * dy, body.y * dx - body.x * dy];
+    Object.assign(body, isUpright ? { x: across, y: along } : { x: along, y: across });
+    Object.assign(body, { vx: 0, vy: 0 });
+  }
+  for (const [axis, size] of [
+    ["x", area.width],
+    ["y", Math.min(area.height, 60 * others.length)],
+  ] as const) {
+    const values = others.map((body) => body[axis]);
+    const [low, high] = [Math.min(...values), Math.max(...values)];
+    for (const body of others)
+      body[axis] = area[axis] + (high > low ? (body[axis] - low) / (high - low) - 0.5 : 0) * size;
+  }
+}
+
+/** Pushes nodes off the channels of other nodes. d3-force has no such force. */
+function clearChannels(bodies: readonly Body[], links: readonly Link[], alpha: number): void {
+  const push = (body: Body, x: number, y: number, strength: number) => {
+    body.vx += x * strength;
+    body.vy += y * strength;
+  };
+  for (const { source, target } of links) {
+    const dx = target.x - source.x;
+    const dy = target.y - source.y;
+    for (const body of bodies) {
+      const along = ((body.x - source.x) * dx + (body.y - source.y) * dy) / (dx * dx + dy * dy);
+      const isBeside = along > 0 && along < 1;
+      if (!isBeside) continue;
+      const x = body.x - source.x - along * dx;
+      const y = body.y - source.y - along * dy;
+      const distance = Math.sqrt(x * x + y * y) || 1;
+      if (distance >= clearance) continue;
+      const strength = (clearance / distance - 1) * Math.sqrt(alpha) * 0.3;
+      push(body, x, y, strength);
+      push(source, x, y, (along - 1) * strength);
+      push(target, x, y, -along * strength);
+    }
+  }
 }

@@ -1,0 +1,43 @@
+import { useState } from "preact/hooks";
+import type { SimulationClient } from "../src/worker/simulation-client.ts";
+import type { Course } from "./lessons/course.ts";
+import { Route, type Visit } from "./route.tsx";
+import { type Page, PageContext } from "./screens/page-context.ts";
+import { useWindowEvent } from "./ui/use-window-event.ts";
+
+/** The application root. It follows the URL and dropped files, and holds what outlasts a screen. */
+export function App({ simulation, course }: { simulation: SimulationClient; course: Course }) {
+  const [visit, setVisit] = useState<Visit>({ number: 0, hash: location.hash });
+  const [isPresenting, setPresenting] = useState(false);
+  const [hasLetterKeys, setLetterKeys] = useState(true);
+  const open = (target: Partial<Visit> = {}) => {
+    simulation.dropResponses();
+    scrollTo(0, 0);
+    setVisit(({ number }) => ({ hash: location.hash, ...target, number: number + 1 }));
+  };
+  useWindowEvent("hashchange", () => open());
+  useWindowEvent("dragover", (event) => event.preventDefault());
+  useWindowEvent("drop", (event) => {
+    event.preventDefault();
+    const file = event.dataTransfer?.files[0];
+    if (file !== undefined) open({ file });
+  });
+  // The lessons are prefetched so that the page works offline. A screen that needs them reports errors.
+  useWindowEvent("screenloaded", () => {
+    if (simulation.status === "ready") course.load().catch(() => {});
+  });
+  const page: Page = {
+    simulation,
+    isPresenting,
+    hasLetterKeys,
+    setLetterKeys,
+    togglePresenting: () => setPresenting(document.body.classList.toggle("presenting")),
+    restart: (hash = location.hash) => open({ hash }),
+    fail: ({ message }) => open({ error: message }),
+  };
+  return (
+    <PageContext value={page}>
+      <Route visit={visit} course={course} onOpen={open} />
+    </PageContext>
+  );
+}

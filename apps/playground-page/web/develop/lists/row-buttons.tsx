@@ -1,0 +1,73 @@
+import type { RefObject } from "preact";
+import type { ActivityRow, RowAction } from "../../../src/develop/activity-rows.ts";
+import { Button } from "../../ui/button.tsx";
+import { classes } from "../../ui/classes.ts";
+import type { LabAction } from "../lab-action.tsx";
+import { type ApiError, request } from "../lab-api.ts";
+import { useLab } from "../use-lab.ts";
+import type { PayRequest } from "./pay-dialog.tsx";
+
+/** What a row asks of the rest of the view. */
+export interface RowHandlers {
+  /** Called with the key of the row that the user acts on. */
+  onAct(key: string): void;
+  onShow(row: ActivityRow): void;
+  /** Called if an invoice needs an amount, or paying it has failed. */
+  onUnpaid(request: PayRequest): void;
+  onOpenChannel(to: string): void;
+}
+
+interface RowButtonsProps {
+  readonly row: ActivityRow;
+  readonly handlers: RowHandlers;
+  readonly progress: LabAction;
+  /** Gets the focus, because an action removes its own button. */
+  readonly focusTarget: RefObject<HTMLElement | null>;
+}
+
+const captions = { pay: "Pay", expire: "Expire", settle: "Settle", cancel: "Cancel", show: "Show" };
+
+/** The actions of an invoice or a payment. */
+export function RowButtons({ row, handlers, progress, focusTarget }: RowButtonsProps) {
+  const { isOffline } = useLab();
+  const run = (action: RowAction) => {
+    focusTarget.current?.focus();
+    handlers.onAct(row.key);
+    void progress.run(() => perform(action, row, handlers).then(() => ""));
+  };
+  return row.actions?.map((action) => (
+    <Button
+      key={action.kind}
+      class={classes(["pay", "settle"].includes(action.kind) && "main")}
+      aria-disabled={progress.isBusy}
+      disabled={isOffline}
+      onClick={() => run(action)}
+    >
+      {getCaption(action)}
+    </Button>
+  ));
+}
+
+async function perform(action: RowAction, row: ActivityRow, handlers: RowHandlers) {
+  const { invoice } = row;
+  switch (action.kind) {
+    case "pay":
+      if (row.satoshis === null) return handlers.onUnpaid({ invoice });
+      return request("invoices/pay", { invoice }).catch((error: ApiError) =>
+        handlers.onUnpaid({ invoice, error }),
+      );
+    case "show":
+      return handlers.onShow(row);
+    case "openChannel":
+      return handlers.onOpenChannel(action.node);
+    case "start":
+      return request(`peers/${action.node}/start`, {});
+    default:
+      return request(`invoices/${action.kind}`, { invoice: action.invoice });
+  }
+}
+
+function getCaption(action: RowAction): string {
+  if (!("node" in action)) return captions[action.kind];
+  return action.kind === "start" ? `Start ${action.node}` : `Open a channel to ${action.node}`;
+}

@@ -1,0 +1,68 @@
+import type { ProcessView } from "../../src/scene/scene.ts";
+import type { Box } from "../../src/view/cluster-layout.ts";
+import { asButton } from "../ui/button.tsx";
+import { Label } from "../ui/label.tsx";
+import type { DiagramOptions } from "./diagram-frame.tsx";
+import { fitText } from "./fit-text.ts";
+import { Dots, keyShape } from "./icons.tsx";
+
+interface ProcessBoxProps {
+  readonly process: ProcessView;
+  readonly box: Box;
+  /** Makes the box a button. */
+  readonly selection?: Pick<DiagramOptions, "selected" | "onSelect">;
+}
+
+/** A process as a box with its name and state. Spaces separate its texts for screen readers. */
+export function ProcessBox({ process, box, selection }: ProcessBoxProps) {
+  const { name, appearance, caption, note } = process;
+  const isSelected = name === selection?.selected;
+  const hasNote = note !== undefined && box.height >= 76;
+  const padding = box.width < 245 ? 14 : 20;
+  const [x, room] = [box.x + padding, box.width - padding];
+  const y = box.y + box.height / 2 - (hasNote ? 10 : 0);
+  return (
+    <g
+      {...(selection && asButton(() => selection.onSelect(name)))}
+      class={`node ${appearance}`}
+      aria-pressed={selection && isSelected}
+      data-node={name}
+      data-look={appearance}
+    >
+      {isSelected && <SelectionRing {...box} />}
+      <rect {...box} rx={10} class="body" />
+      <Label x={x} y={y - 5} class="name" text={fitText(name, (room - 48) / 10.9)} />{" "}
+      <Label x={x} y={y + 17} class="words" text={fitText(caption, room / 7.2)} />{" "}
+      {hasNote && (
+        <Label x={x} y={y + 37} class="note" text={fitText(note, (room - padding) / 7.6)} />
+      )}
+      <g transform={`translate(${box.x + box.width - 48} ${y - 10})`}>
+        <StateIcon appearance={appearance} />
+      </g>
+    </g>
+  );
+}
+
+export function SelectionRing({ x, y, width, height }: Box) {
+  return (
+    <rect x={x - 6} y={y - 6} width={width + 12} height={height + 12} rx={14} class="chosen" />
+  );
+}
+
+const keyIcon = keyShape({ x: 0, y: 0 });
+const icons: Partial<Record<ProcessView["appearance"], string>> = {
+  leads: keyIcon,
+  failing: keyIcon,
+  keyless: `${keyIcon}M4 13L32-13`,
+  starting: "M6-9l12 9l-12 9M20-9l12 9l-12 9",
+  frozen: "M16-9v18M28-9v18",
+  dead: "M14-9l18 18M32-9l-18 18",
+  stranded: "M26-10v12m0 4v4",
+};
+
+/** An icon next to the name, so that no state is conveyed by colour alone. */
+function StateIcon({ appearance }: Pick<ProcessView, "appearance">) {
+  const d = icons[appearance];
+  if (d === undefined) return appearance !== "idle" && <Dots x={20} y={0} r={3.2} />;
+  return <path d={d} class={appearance === "frozen" ? "sign heavy" : "sign"} />;
+}

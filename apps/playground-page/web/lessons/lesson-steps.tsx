@@ -1,0 +1,146 @@
+import { type ComponentChildren, Fragment } from "preact";
+import { corePath, lessonHash, nextOnPath } from "../../src/course/curriculum.ts";
+import { Button } from "../ui/button.tsx";
+import { ProbeTable, Takeaway, Why } from "./explanation.tsx";
+import type { LessonSession } from "./lesson-session.ts";
+import { Prose, Unbroken } from "./prose.tsx";
+import { QuestionStep } from "./question-steps.tsx";
+import { SmallLanes } from "./small-lanes.tsx";
+import { Step, type StepButton } from "./step.tsx";
+import { useStepLayout } from "./step-context.ts";
+import { Goals, OwnSettings, TaskSettings } from "./task-form.tsx";
+
+interface LessonStepProps {
+  readonly session: LessonSession;
+  /** The compact timeline for phones. */
+  readonly lanes: ComponentChildren;
+}
+
+/** The current step of a lesson. */
+export function LessonStep({ session }: { session: LessonSession }) {
+  const { lesson, phase } = session;
+  const lanes = <SmallLanes session={session} names={lesson.lanes} />;
+  if (phase === "repair") return <RepairStep session={session} lanes={lanes} />;
+  if (phase === "rerun") return <RerunStep session={session} lanes={lanes} />;
+  if (phase === "solved") return <SolvedStep session={session} lanes={lanes} />;
+  const fix = { caption: "Now fix it", onClick: () => session.goTo("repair") };
+  // On the core path the fix is optional, which keeps the path short.
+  const leadsOn = phase === "reveal" && corePath.includes(lesson.lesson);
+  return (
+    <QuestionStep
+      session={session}
+      lanes={lanes}
+      takeaway={<Takeaway session={session} />}
+      why={<Why session={session} />}
+      onward={leadsOn ? [nextLessonButton(session), fix] : [fix]}
+    />
+  );
+}
+
+/** Leads along the core path and then to the recap, or else through the lesson's topic. */
+function nextLessonButton({ lesson, course }: LessonSession): StepButton {
+  const isOnPath = corePath.includes(lesson.lesson);
+  const siblings = course.lessonsOn(lesson.topic);
+  const next = isOnPath
+    ? nextOnPath(course.progress.finished, lesson.lesson)
+    : siblings[siblings.indexOf(lesson) + 1]?.lesson;
+  if (next === undefined) {
+    return {
+      caption: isOnPath && course.progress.score ? "See the recap" : "All lessons",
+      onClick: () => location.assign("#lessons"),
+    };
+  }
+  return {
+    caption: "Next lesson:",
+    detail: course.titleOf(next),
+    onClick: () => location.assign(`#${lessonHash(next)}`),
+  };
+}
+
+function RepairStep({ session, lanes }: LessonStepProps) {
+  const { lesson, displayedRun, problem } = session;
+  const hasRoom = useStepLayout() !== "strip";
+  const hasTried = displayedRun !== session.run;
+  const heading = (
+    <>
+      {hasTried && !session.isSolved && <strong class="wrong">Not yet. </strong>}
+      <Unbroken text={lesson.task.ask} />
+    </>
+  );
+  return (
+    <Step
+      heading={heading}
+      next={{ caption: "Run again", onClick: () => session.rerun() }}
+      others={[{ caption: "Show a solution", onClick: () => session.choose(lesson.task.solution) }]}
+    >
+      {problem !== "" && (
+        <p class="problem" role="alert">
+          {problem}
+        </p>
+      )}
+      <Goals results={displayedRun?.pass ?? []} />
+      <TaskSettings session={session} />
+      {hasRoom && (
+        <>
+          {hasTried && lanes}
+          <ProbeTable session={session} />
+          <OwnSettings session={session} />
+          <Button class="plain back" onClick={() => session.explain()}>
+            ← Back to the explanation
+          </Button>
+        </>
+      )}
+    </Step>
+  );
+}
+
+function RerunStep({ session, lanes }: LessonStepProps) {
+  const { isComputing, player } = session;
+  const onClick = isComputing ? undefined : () => player.reveal();
+  const progress = isComputing ? 0 : session.playbackProgress;
+  return (
+    <Step
+      heading="Running it again with your settings."
+      next={{ caption: "Running …", onClick, progress }}
+      others={[{ caption: "Skip to the result", onClick }]}
+    >
+      {!isComputing && lanes}
+    </Step>
+  );
+}
+
+/** The final step. Advice and commands appear only here, because they give away the fix. */
+function SolvedStep({ session, lanes }: LessonStepProps) {
+  const { lesson, displayedRun, text } = session;
+  const layout = useStepLayout();
+  const advice = layout === "strip" ? [] : text.sections.filter(({ title }) => title !== "Why");
+  const Heading = layout === "phone" ? "h2" : "h3";
+  const { cost } = lesson.task;
+  return (
+    <Step
+      heading={<strong class="right">Solved.</strong>}
+      next={nextLessonButton(session)}
+      others={[{ caption: "Try other settings", onClick: () => session.goTo("repair") }]}
+    >
+      {lanes}
+      <Goals results={displayedRun?.pass ?? []} />
+      {cost && (
+        <p class="problem cost">
+          <strong>Trade-off: </strong>
+          <Unbroken text={cost} />
+        </p>
+      )}
+      <div class="takeaway">
+        <p class="idea">
+          <Unbroken text={lesson.idea} />
+        </p>
+      </div>
+      {advice.map(({ title, blocks }) => (
+        <Fragment key={title}>
+          <Heading class="section">{title}</Heading>
+          <Prose blocks={blocks} />
+        </Fragment>
+      ))}
+    </Step>
+  );
+}

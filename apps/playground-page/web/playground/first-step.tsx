@@ -1,0 +1,28 @@
+import { suggestAction } from "../../src/available-actions.ts";
+import { FaultButtons } from "../runs/fault-buttons.tsx";
+import type { RunView } from "../runs/use-run.ts";
+import { Button } from "../ui/button.tsx";
+import { Menu } from "../ui/menu.tsx";
+
+/** The one filled button, which kills the leader or repairs the cluster, and the other faults. */
+export function FirstStep({ view }: { view: RunView }) {
+  const { state, shortcuts, onAction } = view;
+  const suggestion = suggestAction(state);
+  if (onAction === undefined || suggestion === undefined) return null;
+  const { action, caption, isDisabled } = suggestion;
+  const key = shortcuts.find(
+    (each) => each.action.verb === action.verb && each.action.on === action.on,
+  )?.key;
+  return (
+    <div class="steps">
+      <Menu caption="Other faults">{(close) => <FaultButtons view={view} onDone={close} />}</Menu>
+      <Button
+        class="main first-step"
+        aria-disabled={isDisabled}
+        onClick={() => isDisabled || onAction(action)}
+      >
+        {caption} {key && !isDisabled && <kbd>{key}</kbd>}
+      </Button>
+    </div>
+  );
+}

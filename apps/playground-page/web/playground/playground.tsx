@@ -1,0 +1,135 @@
+import { useState } from "preact/hooks";
+import { findFailover } from "../../src/playground/failover-story.ts";
+import { type Clause, tellPlayground } from "../../src/playground/tell-playground.ts";
+import { Diagram } from "../drawing/diagram.tsx";
+import type { LiveRun } from "../runs/live-run.ts";
+import { RunPanel, RunProblem } from "../runs/run-panel.tsx";
+import { PastNotice } from "../runs/run-screen.tsx";
+import type { RunView } from "../runs/use-run.ts";
+import { RunTools } from "../screens/run-tools.tsx";
+import { Screen } from "../screens/screen.tsx";
+import { Stage } from "../screens/stage.tsx";
+import { Timeline } from "../timeline/timeline.tsx";
+import { Transport } from "../timeline/transport.tsx";
+import { Button } from "../ui/button.tsx";
+import { classes } from "../ui/classes.ts";
+import { useStoredFlag } from "../ui/use-stored-flag.ts";
+import { FailoverStrip } from "./failover-strip.tsx";
+import { FirstStep } from "./first-step.tsx";
+import { LabClock, LabControls } from "./lab-controls.tsx";
+
+/** Explains why the full timeline's figure is larger than the headline's. */
+const downtimeNote = "after the fault. Here, downtime counts from the last success.";
+
+/** A live cluster with one step to take. Its panel and its full timeline are one click away. */
+export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
+  const { player, playback, state, selected } = view;
+  const { ttlMs } = run;
+  // Payments are made in the panel, and shown on the full timeline.
+  const hasChannels = player.presentState.channels.length > 0;
+  const [isPanelWanted, setPanelWanted] = useState(hasChannels);
+  const [isFull, setFull] = useStoredFlag("leaderlab-full-timeline", hasChannels);
+  const hasPanel = isPanelWanted || view.choice !== undefined;
+  const story = findFailover(player, player.cursorMs);
+  const headline = tellPlayground({
+    status: view.headline,
+    state,
+    story,
+    ttlMs,
+    isUntouched: player.actions.length === 0,
+    isOffline: view.isOffline,
+    lastAction: view.lastAction,
+  });
+  const closePanel = () => {
+    document.querySelector<SVGElement>('.cluster [aria-pressed="true"]')?.focus();
+    setPanelWanted(false);
+    view.release();
+  };
+  const tools = <Tools run={run} onDetails={() => setPanelWanted(true)} />;
+  const aside = player.isPast ? <PastNotice view={view} /> : <FirstStep view={view} />;
+  return (
+    <Screen name="Live" layout="run" title={headline.title} tools={tools}>
+      <div class={classes("playground", hasPanel && "has-panel", isFull && "is-full")}>
+        <Stage
+          headline={headline}
+          heading={headline.clauses && <Clauses clauses={headline.clauses} />}
+          spoken={view.spoken}
+          isOffline={view.isOffline}
+          aside={aside}
+        >
+          {!hasPanel && <RunProblem message={run.problem} />}
+          <Diagram
+            player={player}
+            ttlMs={ttlMs}
+            guide={{ story }}
+            selected={hasPanel ? selected : undefined}
+            onSelect={view.select}
+            channel={view.channel}
+            onAction={hasPanel ? view.onAction : undefined}
+          />
+          <div class="history">
+            {isFull ? (
+              <Timeline playback={playback} title={headline.title} selected={selected}>
+                <Transport playback={playback} since={story?.failure && downtimeNote} />
+              </Timeline>
+            ) : (
+              <FailoverStrip player={player} story={story} ttlMs={ttlMs} />
+            )}
+            <p class="further">
+              {!isFull && player.actions.length > 0 && (
+                <a href="#lessons">Take the 15-minute course</a>
+              )}
+              <Button onClick={() => setFull(!isFull)}>{isFull ? "Short" : "Full"} timeline</Button>
+            </p>
+          </div>
+        </Stage>
+        {hasPanel && (
+          <RunPanel
+            view={view}
+            opening={
+              <Button ref={reveal} onClick={closePanel}>
+                Close details
+              </Button>
+            }
+          >
+            <LabControls run={run} selected={selected} />
+          </RunPanel>
+        )}
+      </div>
+    </Screen>
+  );
+}
+
+/** In a narrow window the panel opens below the stage, where it could go unnoticed. */
+const reveal = (element: Element | null) => void element?.scrollIntoView({ block: "nearest" });
+
+/** The headline's clauses, each with the number that its step has in the diagram and the timeline. */
+function Clauses({ clauses }: { clauses: readonly Clause[] }) {
+  return clauses.map(({ text, step }) => (
+    <span key={text} data-step={step}>
+      {text}
+    </span>
+  ));
+}
+
+function Tools({ run, onDetails }: { run: LiveRun; onDetails: () => void }) {
+  const more = (close: () => void) => (
+    <>
+      <Button
+        onClick={() => {
+          close();
+          onDetails();
+        }}
+      >
+        Details and events
+      </Button>
+      <LabClock run={run} />
+    </>
+  );
+  return (
+    <>
+      <a href="#develop">Develop</a>
+      <RunTools player={run.player} ttlMs={run.ttlMs} hasQuiz more={more} />
+    </>
+  );
+}

@@ -1,0 +1,100 @@
+import { useRef } from "preact/hooks";
+import {
+  type FaultButton,
+  listEtcdActions,
+  listFaultButtons,
+  listStartActions,
+} from "../../src/available-actions.ts";
+import { getFaultId } from "../../src/faults.ts";
+import type { Action } from "../../src/run-link.ts";
+import { describeFault } from "../../src/view/story.ts";
+import { Button } from "../ui/button.tsx";
+import { FaultForm } from "./fault-form.tsx";
+import { Offer } from "./offer.tsx";
+import type { RunSource } from "./run-source.ts";
+import type { RunView } from "./use-run.ts";
+
+/** The maximum number of Start buttons. Selecting a node that is down always shows its own. */
+const maxStartButtons = 3;
+
+/** The actions that are available at the cursor. `onDone` is called when one has been chosen. */
+export function FaultButtons({ view, onDone }: { view: RunView; onDone?: () => void }) {
+  const { player, run, state, selected, onAction } = view;
+  const heading = useRef<HTMLHeadingElement>(null);
+  if (player.isPlaceholder) return null;
+  const act = (action: Action) => {
+    onDone?.();
+    void onAction?.(action);
+  };
+  // Starting a node and undoing a fault remove their own button, so the focus moves to the heading.
+  const repair = (action: Action) => {
+    heading.current?.focus({ preventScroll: true });
+    act(action);
+  };
+  const starts = listStartActions(state)
+    .map((start) => (start.action.on === selected ? start : { ...start, key: "" }))
+    .sort((a, b) => b.key.length - a.key.length)
+    .slice(0, maxStartButtons);
+  return (
+    <div class="offers">
+      <h2 ref={heading} tabIndex={-1}>
+        {describeActions(run)}
+      </h2>
+      {onAction && (
+        <>
+          {[...listFaultButtons(state, selected), ...listEtcdActions(state)].map((button) => (
+            <ActionButton key={button.key} button={button} onAction={act} />
+          ))}
+          <details>
+            <summary>More faults</summary>
+            <FaultForm state={state} selected={selected} onAction={act} />
+          </details>
+          {starts.map((start) => (
+            <ActionButton key={start.action.on} button={start} onAction={repair} />
+          ))}
+        </>
+      )}
+      {state.faults.length > 0 && (
+        <>
+          <h3>Active faults</h3>
+          <ul class="faults" data-part="faults">
+            {state.faults.map(({ id, spec }) => (
+              <li key={id} data-kind={spec.kind}>
+                <span>{describeFault(spec)}</span>
+                {onAction && (
+                  <Button onClick={() => repair({ verb: "heal", on: getFaultId(spec) ?? id })}>
+                    Undo
+                  </Button>
+                )}
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      {onAction && player.isPast && (
+        <p class="quiet">A change in the past starts a new run. This one is kept.</p>
+      )}
+    </div>
+  );
+}
+
+function ActionButton(props: { button: FaultButton; onAction: (action: Action) => void }) {
+  const { action, caption, effect, key, isDisabled } = props.button;
+  // Unlike `disabled`, `aria-disabled` keeps the focus on the button that was just pressed.
+  return (
+    <Offer
+      caption={caption}
+      effect={effect}
+      shortcut={key}
+      data-deed={`${action.verb} ${action.on}`}
+      aria-disabled={isDisabled}
+      onClick={() => isDisabled || props.onAction(action)}
+    />
+  );
+}
+
+function describeActions({ player, canAct, isLive }: RunSource): string {
+  if (player.isOffline) return "Controls are disabled until the lab is back";
+  if (canAct) return player.isPast ? "Branch from here" : "Break something";
+  return isLive ? "Go live to break things" : "Recording (read-only)";
+}

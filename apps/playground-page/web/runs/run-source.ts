@@ -1,0 +1,24 @@
+import type { Action } from "../../src/run-link.ts";
+import type { Player } from "../player/player.ts";
+
+/** A source of events for a player: a simulation, a live lab or a file. */
+export interface RunSource {
+  /** `Simulation`, `Live`, or a file's name. */
+  readonly name: string;
+  readonly player: Player;
+  readonly ttlMs: number;
+  /** The last error, or an empty string. */
+  readonly problem: string;
+  readonly isLive?: boolean;
+  /** Whether actions can be taken at the cursor. */
+  readonly canAct?: boolean;
+  /** The URL fragment that opens the run at the cursor. */
+  readonly link?: string;
+  /** What happened apart from the timeline's events, oldest first. */
+  readonly story?: readonly { readonly atMs: number; readonly caption: string }[];
+  act?(action: Action): Promise<void>;
+  /** Returns labelled shell commands that query a node or an etcd member. */
+  commandsFor?(name: string): readonly (readonly [name: string, command: string])[];
+  /** Called on every frame to fetch more of the run if needed. */
+  prefetch?(): void | Promise<void>;
+}

@@ -1,0 +1,35 @@
+import { useState } from "preact/hooks";
+import { usePage } from "../screens/page-context.ts";
+import { useLoading } from "../screens/use-loading.ts";
+import { useStore } from "../ui/store.ts";
+import { ClusterForm } from "./cluster-form.tsx";
+import { Offer } from "./offer.tsx";
+import { RunScreen } from "./run-screen.tsx";
+import { SimulatedRun } from "./simulated-run.ts";
+import { useRun } from "./use-run.ts";
+
+/** The simulated run that a link describes. Each new `visit` replaces the run. */
+export function SimulationScreen({ visit }: { visit: { readonly hash: string } }) {
+  const { simulation } = usePage();
+  const [run] = useState(() => new SimulatedRun(simulation));
+  useStore(run);
+  const view = useRun(run);
+  const { isLoading } = useLoading(() => {
+    view.playback.setUserTime(undefined);
+    return run.open(visit.hash);
+  }, visit);
+  return (
+    <RunScreen view={view} isLoading={isLoading}>
+      <ClusterForm spec={run.spec} />
+      {run.earlier.length > 0 && <h3>Earlier runs</h3>}
+      {run.earlier.map(({ spec, presentMs }, index) => (
+        <Offer
+          key={index}
+          caption={`Run ${index + 1}`}
+          effect={`${spec.steps.length} ${spec.steps.length === 1 ? "action" : "actions"}`}
+          onClick={() => run.show(spec, presentMs)}
+        />
+      ))}
+    </RunScreen>
+  );
+}

@@ -1,0 +1,46 @@
+import { useState } from "preact/hooks";
+import { listAvailableActions, listEtcdActions } from "../../src/available-actions.ts";
+import type { Action } from "../../src/run-link.ts";
+import { headlineAtCursor } from "../player/headline-at-cursor.ts";
+import { useSelection } from "../screens/use-selection.ts";
+import { useShortcuts } from "../screens/use-shortcuts.ts";
+import type { VisibleTime } from "../timeline/timeline-scale.ts";
+import { usePlayback } from "../timeline/use-playback.ts";
+import type { RunSource } from "./run-source.ts";
+
+export type RunView = ReturnType<typeof useRun>;
+
+/** The state that the parts of a run's screen share: playback, the selection, and how to act. */
+export function useRun(run: RunSource, time?: VisibleTime) {
+  const { player, ttlMs, isLive = false } = run;
+  const playback = usePlayback(player, { ttlMs, isLive, time, onFrame: () => run.prefetch?.() });
+  const selection = useSelection(player);
+  const [channelPoint, selectChannel] = useState<string>();
+  const [lastAction, setLastAction] = useState<Action>();
+  const act = async (action: Action) => {
+    setLastAction(action);
+    await run.act?.(action);
+    playback.setUserTime(undefined);
+  };
+  const { state } = player;
+  const shortcuts = run.canAct
+    ? [...listAvailableActions(state, selection.selected), ...listEtcdActions(state)]
+    : [];
+  useShortcuts(Object.fromEntries(shortcuts.map(({ key, action }) => [key, () => act(action)])));
+  const latestLine = player.story.findLast(({ event }) => event.atMs <= player.cursorMs);
+  return {
+    ...selection,
+    run,
+    player,
+    state,
+    playback,
+    shortcuts,
+    lastAction,
+    /** Undefined while the run cannot be changed. */
+    onAction: run.canAct ? act : undefined,
+    channel: { selected: channelPoint, select: selectChannel },
+    headline: headlineAtCursor(player),
+    spoken: latestLine?.event.kind === "paymentEnded" ? latestLine.caption : undefined,
+    isOffline: player.isOffline && !player.isPast,
+  };
+}

@@ -1,0 +1,71 @@
+import { useLayoutEffect, useMemo, useState } from "preact/hooks";
+import {
+  buildQuestion,
+  maxSentenceLength,
+  questionTopics,
+  writeQuestionLink,
+} from "../../src/lessons/custom-question.ts";
+import type { Player } from "../player/player.ts";
+import { SelectField, TextField } from "../ui/fields.tsx";
+import { useFields } from "../ui/use-fields.ts";
+import { ShareDialog } from "./share-dialog.tsx";
+
+const title = "Turn this into a quiz";
+
+interface QuizDialogProps {
+  readonly player: Player;
+  readonly ttlMs: number;
+  readonly link: string | undefined;
+  readonly onClose: () => void;
+}
+
+/** Makes a question of the moment at the cursor. It offers only those that the run goes on to answer. */
+export function QuizDialog({ player, ttlMs, link, onClose }: QuizDialogProps) {
+  useLayoutEffect(() => player.setPlaying(false), [player]);
+  const [run] = useState(() => ({
+    events: [...player.knownEvents],
+    nowMs: player.knownMs,
+    stopMs: Math.round(player.cursorMs),
+    ttlMs,
+  }));
+  const topics = useMemo(
+    () => [...questionTopics].filter(([topic]) => buildQuestion({ topic, sentence: "" }, run)),
+    [run],
+  );
+  const lastAction = player.actions.findLast(({ event }) => event.atMs <= run.stopMs);
+  const [draft, bind] = useFields({
+    topic: topics[0]?.[0] ?? "",
+    sentence: lastAction ? `${lastAction.caption}.` : "",
+  });
+  if (topics.length === 0) {
+    return (
+      <ShareDialog title={title} onClose={onClose}>
+        <p>
+          Nothing happens after this moment. Break something, or go back on the timeline to before
+          the cluster recovers.
+        </p>
+      </ShareDialog>
+    );
+  }
+  const question = { ...draft, sentence: draft.sentence.trim() };
+  return (
+    <ShareDialog
+      title={title}
+      link={link && writeQuestionLink(link, question)}
+      getContent={() => buildQuestion(question, run) ?? run}
+      onClose={onClose}
+    >
+      <p class="quiet">The quiz opens paused at this moment and asks for a guess.</p>
+      <TextField
+        label="What has happened, in one sentence"
+        maxlength={maxSentenceLength}
+        {...bind("sentence")}
+      />
+      <SelectField
+        label="Your question"
+        choices={topics.map(([topic, { ask }]) => [topic, ask])}
+        {...bind("topic")}
+      />
+    </ShareDialog>
+  );
+}

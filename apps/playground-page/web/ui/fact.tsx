@@ -1,0 +1,11 @@
+import type { ComponentChildren } from "preact";
+
+/** An entry of a description list. */
+export function Fact({ name, children }: { name: string; children: ComponentChildren }) {
+  return (
+    <>
+      <dt>{name}</dt>
+      <dd>{children}</dd>
+    </>
+  );
+}
