@@ -48,6 +48,11 @@ export const glossary: readonly Term[] = [
     "A number that increases with each new lock holder, so that storage can reject writes from an earlier one.",
   ),
   term(
+    "follower",
+    "followers?",
+    "A member of etcd that copies the writes of etcd's leader, and can be elected in its place.",
+  ),
+  term(
     "invoice",
     "invoices?",
     "A Lightning payment request; a node that can't create one can't get paid.",
@@ -104,6 +109,11 @@ export const glossary: readonly Term[] = [
     "A network failure in which machines keep running but can't reach each other.",
   ),
   term(
+    "proxy",
+    "prox(?:y|ies)",
+    "A server that gives clients one address, and forwards each request to a node behind it.",
+  ),
+  term(
     "quorum",
     "quorum",
     "More than half of etcd's members, which must all store a write before it counts.",
@@ -113,6 +123,7 @@ export const glossary: readonly Term[] = [
     "readiness probe",
     "A periodic check that decides whether a node receives traffic.",
   ),
+  term("sat", "sats?|satoshis?", "Short for satoshi, a hundred-millionth of a bitcoin."),
   term(
     "serializable",
     "serializable",

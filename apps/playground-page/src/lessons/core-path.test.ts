@@ -14,12 +14,12 @@ const questions = coreQuestions.map((question) => {
 });
 
 /** A slow pace for prose, because the subject is new to the reader. */
-const wordsPerMinute = 200;
-const secondsPerGuess = 15;
+const wordsPerMinute = 150;
+const secondsPerGuess = 20;
 /** The time for playback to travel to a moment, and for a look at the diagram. */
-const secondsPerMoment = 4;
+const secondsPerMoment = 7;
 
-test("reading, guessing and watching the core path takes at most ten minutes", (t) => {
+test("reading, guessing and watching the core path takes at most 15 minutes", (t) => {
   const texts = [
     ...basicsSteps.flatMap(({ title, text }) => [title, text]),
     ...questions.flatMap((lesson) => {
@@ -37,7 +37,7 @@ test("reading, guessing and watching the core path takes at most ten minutes", (
   const seconds = questions.length * secondsPerGuess + steps * secondsPerMoment;
   const minutes = words / wordsPerMinute + seconds / 60;
   t.diagnostic(`${words} words, ${minutes.toFixed(1)} minutes`);
-  assert.ok(minutes <= 10, `${words} words and ${steps} steps take ${minutes} minutes`);
+  assert.ok(minutes <= 15, `${words} words and ${steps} steps take ${minutes} minutes`);
 });
 
 test("every question is about the same three lnd nodes, and opens with its day", () => {

@@ -178,7 +178,7 @@ const lessonSchema = z.strictObject({
   labels: labelsSchema.exactOptional(),
   scenario: lessonScenarioSchema,
   question: questionSchema,
-  moments: z.array(momentSchema).max(6).default([]),
+  moments: z.array(momentSchema).max(8).default([]),
   evidence: z
     .strictObject({ title: z.string().min(1), text: z.string().min(1) })
     .exactOptional()

@@ -80,6 +80,7 @@ const laneCaptions: { readonly [L in NodeAppearance]: string } = {
 export const shortCaptions: Readonly<Record<string, readonly string[]>> = {
   "leader, invoices failing": ["failing"],
   "leader, no etcd": ["no etcd"],
+  "leader, can't write": ["can't write"],
   "leader, no key": ["no key"],
   "no key, shutting down": ["shutting down", "no key"],
   "shutting down": ["exiting"],

@@ -35,6 +35,11 @@ export class LessonSession extends QuestionSession {
     }
   }
 
+  /** They are known before the run is, so the diagram keeps its columns once that has loaded. */
+  override get parts(): readonly string[] {
+    return this.lesson.moments.flatMap(({ shows = {} }) => Object.keys(shows));
+  }
+
   /** Whether the displayed run meets every goal. */
   get isSolved(): boolean {
     return this.displayedRun?.pass.every(({ problem }) => problem === undefined) ?? false;

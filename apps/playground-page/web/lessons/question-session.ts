@@ -73,8 +73,7 @@ export class QuestionSession extends Store {
 
   /** The parts that any moment names. Undefined for a question that is not from a lesson. */
   get parts(): readonly string[] | undefined {
-    if (this.run === undefined) return [];
-    return this.run.explanation?.moments.flatMap(({ shows = {} }) => Object.keys(shows));
+    return this.run?.explanation?.moments.flatMap(({ shows = {} }) => Object.keys(shows));
   }
 
   /**

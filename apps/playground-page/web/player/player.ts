@@ -11,6 +11,7 @@ import {
 import { createMechanism } from "../../src/mechanism/create-mechanism.ts";
 import type { Mechanism } from "../../src/mechanism/mechanism-view.ts";
 import type { Cast } from "../../src/scene/scene.ts";
+import { joinOutages } from "../../src/view/join-outages.ts";
 import { Lanes, type TimelineLane } from "../../src/view/lanes.ts";
 import { listFailingNodes } from "../../src/view/last-request.ts";
 import type { DisplayedState } from "../../src/view/node-view.ts";
@@ -137,9 +138,10 @@ export class Player extends Store {
     };
   }
 
-  /** The outages up to the present. */
+  /** The outages up to the present. A lesson, whose run is traced, tells an incident as one. */
   get outages(): readonly Outage[] {
-    return this.#serviceMeter.until(this.#presentMs);
+    const outages = this.#serviceMeter.until(this.#presentMs);
+    return this.#mechanism === undefined ? outages : joinOutages(outages);
   }
 
   /** The events up to the present. */

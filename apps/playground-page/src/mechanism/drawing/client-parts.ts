@@ -1,14 +1,15 @@
-import { formatSatoshis } from "@leaderlab/cluster/state";
 import { findLastRequest } from "../../view/last-request.ts";
-import { applyPaymentEvent, type PaymentView } from "../../view/money-view.ts";
-import { type DrawingInput, namesAny, type Part } from "./drawing-input.ts";
+import {
+  type DrawingInput,
+  isNodeDown,
+  namesAny,
+  type Part,
+  type ServiceBox,
+} from "./drawing-input.ts";
+import { viewApp, viewPayment } from "./payment-parts.ts";
+import { viewClaim, viewSharedWallet } from "./wallet-parts.ts";
 
-/** A box beside the rows: the clients, a peer or the database. */
-export interface ServiceBox extends Part {
-  readonly title: string;
-}
-
-/** The way from the clients to one node, or from the node to the peer that it pays. */
+/** The way from the clients to one node, or from the node to the wallet. */
 export interface RouteView {
   /** Undefined if the node gets no traffic. */
   readonly request: Part | undefined;
@@ -19,6 +20,13 @@ function showsProbes(input: DrawingInput): boolean {
   return input.labels?.showsProbe === true || namesAny(input, "probe");
 }
 
+function showsClients(input: DrawingInput): boolean {
+  const { parts, state } = input;
+  const isNamed = parts.length === 0 || parts.includes("proxy") || namesAny(input, "request");
+  const exist = state.proxyTarget !== undefined || state.ready !== undefined;
+  return showsProbes(input) || (isNamed && exist);
+}
+
 /** Returns the nodes that get the clients' requests. */
 function listTargets(input: DrawingInput): readonly string[] {
   const { proxyTarget, ready = [] } = input.state;
@@ -27,25 +35,28 @@ function listTargets(input: DrawingInput): readonly string[] {
   return proxyTarget === null ? [] : [proxyTarget];
 }
 
-function listPayments({ events }: DrawingInput): readonly PaymentView[] {
-  const payments: PaymentView[] = [];
-  for (const event of events) applyPaymentEvent(payments, event);
-  return payments;
-}
-
 /** Describes the traffic to a node and the result of its readiness probe. */
 export function viewRoute(name: string, input: DrawingInput): RouteView {
   const isReady = input.state.ready?.includes(name) ?? false;
   const verdict = isReady ? "passes" : "fails";
   const probe = { shows: `${name}.probe`, states: [verdict], text: `probe ${verdict}` };
   return {
-    request: viewPayment(name, input) ?? viewRequest(name, input),
+    request: viewRequest(name, input),
     probe: showsProbes(input) && !input.isGuessing ? probe : undefined,
   };
 }
 
 function viewRequest(name: string, input: DrawingInput): Part | undefined {
-  if (!listTargets(input).includes(name)) return undefined;
+  if (input.parts.includes("wallet")) return viewClaim(name, input);
+  if (input.parts.includes("app")) return viewPayment(name, input);
+  if (!showsClients(input) || !listTargets(input).includes(name)) return undefined;
+  if (isNodeDown(name, input))
+    return {
+      shows: `${name}.request`,
+      states: ["failed", "broken"],
+      text: "failing",
+      isProblem: true,
+    };
   const result = (input.isGuessing ? undefined : findLastRequest(name, input)) ?? "routed";
   return {
     shows: `${name}.request`,
@@ -55,24 +66,13 @@ function viewRequest(name: string, input: DrawingInput): Part | undefined {
   };
 }
 
-function viewPayment(name: string, input: DrawingInput): Part | undefined {
-  const payment = listPayments(input).findLast(({ from }) => from === name);
-  if (payment === undefined) return undefined;
-  const isOpen = payment.toMs === undefined || input.isGuessing;
-  const result = isOpen ? "sent" : payment.isSettled ? "succeeded" : "failed";
-  return {
-    shows: `${name}.request`,
-    states: [result, "payment"],
-    text: result === "failed" ? "refused" : `${formatSatoshis(payment.satoshis)} sat`,
-    isProblem: result === "failed",
-  };
-}
-
-/** Describes whoever calls the nodes, or the peer that they pay. Undefined if there is neither. */
+/** Describes what the lesson names in front of the nodes: the wallet, an app or the clients. */
 export function viewClients(input: DrawingInput): ServiceBox | undefined {
   const { state, labels, isGuessing } = input;
   const hasProxy = state.proxyTarget !== undefined;
-  if (!hasProxy && state.ready === undefined && !showsProbes(input)) return viewPayee(input);
+  if (input.parts.includes("wallet")) return viewSharedWallet(input);
+  if (input.parts.includes("app")) return viewApp(input);
+  if (!showsClients(input)) return undefined;
   const box = { shows: "proxy", title: labels?.clients ?? (hasProxy ? "Proxy" : "Clients") };
   const targets = listTargets(input);
   if (isGuessing) return { ...box, states: [], text: showsProbes(input) ? "?" : "" };
@@ -86,22 +86,6 @@ export function viewClients(input: DrawingInput): ServiceBox | undefined {
   if (failed.length > 0) return { ...box, states: ["failing"], text: "errors", isProblem: true };
   const names = targets.length > 2 ? `${targets.length} nodes` : targets.toSorted().join(", ");
   return { ...box, states: ["serving"], text: `to ${names}` };
-}
-
-function viewPayee(input: DrawingInput): ServiceBox | undefined {
-  const payments = listPayments(input);
-  const title = payments[0]?.to;
-  if (title === undefined) return undefined;
-  if (input.isGuessing) return { shows: title, title, states: [], text: "got ? sat" };
-  const settled = payments.filter(({ to, isSettled }) => to === title && isSettled);
-  const satoshis = settled.reduce((sum, payment) => sum + payment.satoshis, 0);
-  return {
-    shows: title,
-    title,
-    states: [["unpaid", "paid"][settled.length] ?? "paidAgain"],
-    text: `got ${formatSatoshis(satoshis)} sat`,
-    isProblem: settled.length > 1,
-  };
 }
 
 /** Describes the Postgres database. Undefined if the nodes keep their data in etcd. */

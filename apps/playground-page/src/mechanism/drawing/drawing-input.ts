@@ -1,7 +1,7 @@
 import type { TimelineEvent } from "@leaderlab/cluster/state";
 import { formatTick } from "../../view/format-time.ts";
 import { viewMembers } from "../../view/member-view.ts";
-import { type DisplayedState, isPartitioned } from "../../view/node-view.ts";
+import { type DisplayedState, isPartitioned, viewNodes } from "../../view/node-view.ts";
 import type { Countdown, MechanismView } from "../mechanism-view.ts";
 
 /** Everything that the drawing of a lesson with lnd nodes is made from. */
@@ -40,6 +40,13 @@ export interface Part {
   readonly fraction?: number | undefined;
 }
 
+/** A box beside the rows, such as the clients, the wallet or the database. */
+export interface ServiceBox extends Part {
+  readonly title: string;
+  /** What it holds, one line each. */
+  readonly entries?: readonly string[];
+}
+
 /** Whether the lesson names one of these kinds of part, for any owner. */
 export function namesAny({ parts }: Pick<DrawingInput, "parts">, ...kinds: string[]): boolean {
   return parts.some((part) => kinds.includes(part.split(".")[1] ?? ""));
@@ -63,6 +70,19 @@ export function formatOffset(atMs: number, { zeroMs }: DrawingInput): string {
 /** Returns the share of a countdown that is left. */
 export function fractionLeft({ leftMs, totalMs }: Countdown): number {
   return totalMs > 0 ? Math.min(1, leftMs / totalMs) : 0;
+}
+
+export function isNodeDown(name: string, { state }: DrawingInput): boolean {
+  return viewNodes(state).some((node) => node.name === name && node.appearance === "dead");
+}
+
+/** Whether a node still reaches its member, but that member has no quorum behind it. */
+export function lacksQuorum(state: DisplayedState, name: string): boolean {
+  const { member } = state.nodes.find((node) => node.name === name) ?? {};
+  const isMemberUp = state.members.some(
+    (each) => each.name === member && each.isRunning && !each.isPaused,
+  );
+  return isMemberUp && !isPartitioned(state, name) && !reachesEtcd(state, name);
 }
 
 /** Whether etcd can answer a node: it runs, the link is whole, and the node's member has a quorum. */

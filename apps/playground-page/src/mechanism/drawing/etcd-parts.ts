@@ -25,18 +25,23 @@ export function viewKeys(facts: NodeFacts, input: DrawingInput): readonly KeyPar
   const own = keys.find((key) => key.lease === lease);
   return [
     own === undefined
-      ? viewMissingKey(facts)
+      ? viewMissingKey(facts, input)
       : viewKey(own, facts.view.appearance === "dead", input),
     ...keys.filter((key) => key !== own).map((key) => viewKey(key, true, input)),
   ];
 }
 
-function viewMissingKey({ node, view }: NodeFacts): KeyPart {
+/** Beside etcd's members, a key or a lease would read as theirs unless it names its owner. */
+function withOwner(text: string, owner: string, { state }: DrawingInput): string {
+  return state.members.length > 0 ? `${owner}'s ${text.toLowerCase()}` : text;
+}
+
+function viewMissingKey({ node, view }: NodeFacts, input: DrawingInput): KeyPart {
   const { hasLostKey } = view;
   return {
     shows: `${node.name}.key`,
     states: [hasLostKey ? "deleted" : "none"],
-    text: hasLostKey ? "Key deleted" : "No key",
+    text: hasLostKey ? withOwner("Key deleted", node.name, input) : "No key",
     isProblem: hasLostKey,
     place: undefined,
     lease: {
@@ -53,7 +58,7 @@ function viewKey(key: KeyState, isStale: boolean, input: DrawingInput): KeyPart 
   return {
     shows: `${key.node}.key`,
     states: listStates({ first: place === 1, queued: place > 1, stale: isStale }),
-    text: isStale ? "Stale key" : "Lease",
+    text: withOwner(isStale ? "Stale key" : "Lease", key.node, input),
     place,
     lease: { shows: `${key.node}.lease`, ...viewLease(lease, input.isGuessing) },
   };

@@ -6,7 +6,7 @@ import {
 } from "@leaderlab/cluster/state";
 import { type LaneSpan, splitSpans, type TimelineLane } from "../../view/lanes.ts";
 import type { Mechanism, ParticipantSeries, Period, Ramp } from "../mechanism-view.ts";
-import { namesAny, reachesEtcd } from "./drawing-input.ts";
+import { lacksQuorum, namesAny, reachesEtcd } from "./drawing-input.ts";
 
 /** A lane of a lesson's timeline. */
 export interface LessonLane extends TimelineLane {
@@ -52,9 +52,12 @@ export function listLessonLanes(input: LanesInput): readonly LessonLane[] {
     lanes.filter((lane) => isNamed && lane.kind === kind);
   const namesEtcd = owners.some((owner) => /^etcd(-|$)/.test(owner));
   const requests = new Set(parts.filter((part) => part.endsWith(".request")));
+  // In a lesson about the wallet, a node's request is its write, and not a customer's invoice.
+  const showsInvoices =
+    owners.includes("proxy") || (requests.size > 0 && !owners.includes("wallet"));
   const [members] = ofKind("members");
   return [
-    ...ofKind("invoices", owners.includes("proxy") || requests.size > 0).map((lane) =>
+    ...ofKind("invoices", showsInvoices).map((lane) =>
       requests.size > 1 ? buildRequestLane(events) : lane,
     ),
     ...ofKind("payments", !input.isGuessing),
@@ -110,7 +113,11 @@ function listNodeLanes(
     const backoff = series?.backoffs.find((wait) => wait.startMs <= endMs && wait.endMs > endMs);
     return { startMs, endMs: backoff?.endMs ?? endMs };
   });
-  const withoutEtcd = splitSpans(captionSpans(lane, input), untilReconnected, ({ appearance }) =>
+  const inMinority = findPeriods(input.events, (state) => lacksQuorum(state, name));
+  const withoutQuorum = splitSpans(captionSpans(lane, input), inMinority, ({ appearance }) =>
+    appearance === "leads" ? { appearance: "failing", caption: "leader, can't write" } : {},
+  );
+  const withoutEtcd = splitSpans(withoutQuorum, untilReconnected, ({ appearance }) =>
     appearance === "leads" ? { appearance: "failing", caption: "leader, no etcd" } : {},
   );
   const spans = splitSpans(withoutEtcd, series?.shutdowns ?? [], ({ appearance }) => {

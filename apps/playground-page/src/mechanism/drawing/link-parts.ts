@@ -48,9 +48,9 @@ function getLinkState({ view, participant }: NodeFacts, { state }: DrawingInput)
   return isListening && isConnected ? "connected" : "disconnected";
 }
 
-/** Whether the lesson is about keep-alives, or about what they renew. */
+/** Whether the lesson is about keep-alives. */
 export function showsKeepAlives(input: DrawingInput): boolean {
-  return namesAny(input, "keepAlive", "session", "lease");
+  return namesAny(input, "keepAlive");
 }
 
 function viewKeepAlives({ node, participant }: NodeFacts, input: DrawingInput) {

@@ -8,6 +8,7 @@ import {
   formatLeft,
   formatOffset,
   fractionLeft,
+  lacksQuorum,
   listStates,
   namesAny,
   type Part,
@@ -86,6 +87,7 @@ function lacksEtcd({ node, participant }: NodeFacts, { state }: DrawingInput): b
 function describeRole(facts: NodeFacts, look: NodeAppearance, input: DrawingInput): string {
   const { node, view } = facts;
   if (look === "leads") return node.isElected ? "Leader" : "Serving";
+  if (look === "failing" && lacksQuorum(input.state, node.name)) return "Leader, can't write";
   if (look === "failing")
     return lacksEtcd(facts, input) ? "Leader, no etcd" : "Leader, invoices failing";
   if (look === "keyless") return "Acts as leader, no key";

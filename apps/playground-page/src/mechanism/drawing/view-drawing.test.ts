@@ -113,7 +113,6 @@ test("a leader without etcd does not look healthy, even if nobody sends it reque
   for (const script of [
     [leads("lnd-1"), etcdStops],
     [leads("lnd-1"), cut("lnd-1:etcd")],
-    [members(3), leads("lnd-1", "etcd-2"), cut("*:etcd-2")],
   ])
     assert.deepEqual(listRoles(script), ["Leader, no etcd"]);
 });
@@ -208,4 +207,67 @@ test("time in which nobody sent invoice requests is marked as not measured", () 
     lanes[0]?.spans.map(({ fromMs, toMs = "", caption }) => `${fromMs}–${toMs} ${caption}`),
     ["0–10 not measured", "20–30 not measured", "40– not measured"],
   );
+});
+
+test("a leader that still reaches its member is not said to have no etcd", () => {
+  const script = [members(3), leads("lnd-1", "etcd-2"), 10, cut("*:etcd-2")];
+  assert.deepEqual(listRoles(script), ["Leader, can't write"]);
+  const input = { ...buildLanes(script), mechanism: undefined, untilMs: 30, maxCountdowns: 0 };
+  assert.deepEqual(listLessonLanes({ ...input, parts: ["lnd-1"] }).map(describeLane), [
+    "lnd-1: 0 leader; 10 leader, can't write",
+  ]);
+});
+
+test("beside etcd's members, a lease says whose it is, and is drawn only if it is named", () => {
+  const listKeys = (part: string) =>
+    draw([members(3), leads("lnd-1", "etcd-2")], { parts: [part] }).rows[0]?.keys.map(
+      ({ text }) => text,
+    );
+  assert.deepEqual([listKeys("lnd-1.lease"), listKeys("etcd-2")], [["lnd-1's lease"], []]);
+});
+
+test("requests to a killed node do not arrive, even while the reader is guessing", () => {
+  const script: Script = [leads("lnd-1"), turned("lnd-1"), { kind: "killed", node: "lnd-1" }];
+  assert.deepEqual(draw(script, { isGuessing: true }).rows[0]?.request?.states, [
+    "failed",
+    "broken",
+  ]);
+});
+
+test("a split brain is drawn as two versions of one wallet, and not as a proxy that serves", () => {
+  const { clients, rows } = draw([...failover, 5000, added("proxy")], { parts: ["wallet"] });
+  assert.deepEqual(
+    [clients?.states, clients?.entries],
+    [["contested"], ["lnd-1's version", "lnd-2's version"]],
+  );
+  assert.deepEqual(
+    rows.map(({ request }) => request?.isProblem),
+    [true, false],
+  );
+  assert.equal(draw(failover, { parts: ["lnd-1"] }).clients, undefined);
+});
+
+test("a retry shows the app's invoices and the record of payments, without leases", () => {
+  const pay = (from: string, payment: string, isSettled: boolean): EventInput[] => [
+    { kind: "paymentSent", payment, from, to: "bob", satoshis: 5 },
+    { kind: "paymentEnded", payment, isSettled },
+  ];
+  const retry = (hash: string, isGuessing = false) => {
+    const script: Script = [
+      leads("lnd-1"),
+      pay("lnd-1", "a", true),
+      { kind: "killed", node: "lnd-1" },
+      expires("lnd-1"),
+      leads("lnd-2"),
+      pay("lnd-2", hash, hash !== "a"),
+    ];
+    return describeDrawing(draw(script, { parts: ["app", "record"], isGuessing })).join(" ");
+  };
+  assert.match(
+    retry("b"),
+    /invoice A: no answer.*invoice B: paid.*invoice A: 5 sat.*invoice B: 5 sat.*got 10 sat/,
+  );
+  assert.match(retry("a"), /invoice A: no answer.*invoice A: refused.*got 5 sat/);
+  assert.doesNotMatch(retry("b"), /lease|key/i);
+  assert.doesNotMatch(retry("b", true), /\d sat/);
 });

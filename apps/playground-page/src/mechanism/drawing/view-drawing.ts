@@ -5,17 +5,18 @@ import {
   servesWithoutElection,
   viewNodes,
 } from "../../view/node-view.ts";
+import { type RouteView, viewClients, viewDatabase, viewRoute } from "./client-parts.ts";
 import {
-  type RouteView,
+  type DrawingInput,
+  formatLeft,
+  namesAny,
+  type Part,
   type ServiceBox,
-  viewClients,
-  viewDatabase,
-  viewRoute,
-} from "./client-parts.ts";
-import { type DrawingInput, formatLeft, type Part } from "./drawing-input.ts";
+} from "./drawing-input.ts";
 import { type KeyPart, viewEtcd, viewKeys, viewMemberParts } from "./etcd-parts.ts";
 import { type LinkView, showsKeepAlives, viewLink } from "./link-parts.ts";
 import { type NodeBox, viewBox, viewLeaderCheck, viewSession, viewWallet } from "./node-parts.ts";
+import { viewRecordAndPayee } from "./payment-parts.ts";
 
 /** One node with its link and its keys. */
 export interface NodeRow extends RouteView {
@@ -26,7 +27,7 @@ export interface NodeRow extends RouteView {
   readonly link: LinkView;
   /** The member at the end of the link. Undefined for a single-member etcd. */
   readonly member: Part | undefined;
-  /** Empty without an election. */
+  /** Empty without an election, and if the lesson names no key or lease. */
   readonly keys: readonly KeyPart[];
 }
 
@@ -38,11 +39,12 @@ export interface LndDrawing {
   readonly rows: readonly NodeRow[];
   /** Summarizes the nodes without a row. */
   readonly others: string | undefined;
-  /** Undefined without an election. */
+  /** Undefined if neither keys nor members are drawn. */
   readonly etcd: Part | undefined;
   /** The members that no row links to. */
   readonly otherMembers: readonly Part[];
-  readonly database: ServiceBox | undefined;
+  /** What is behind the nodes: their database, or their payment record and the payee. */
+  readonly stores: readonly ServiceBox[];
 }
 
 const minRows = 3;
@@ -54,6 +56,9 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
   const shown = chooseRows(views, input.parts);
   const members = viewMemberParts(input);
   const hasElection = !state.nodes.some(servesWithoutElection);
+  const hasKeys =
+    hasElection && (input.parts.length === 0 || namesAny(input, "key", "lease", "watch"));
+  const database = viewDatabase(input);
   const rows = state.nodes.flatMap((node, index) => {
     const view = views[index];
     if (view === undefined || !shown.has(view)) return [];
@@ -67,7 +72,7 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
       leaderCheck: viewLeaderCheck(facts, input),
       link: viewLink(facts, input),
       member: members.find(({ shows }) => shows === node.member),
-      keys: hasElection ? viewKeys(facts, input) : [],
+      keys: hasKeys ? viewKeys(facts, input) : [],
     };
   });
   const others = views.filter((view) => !shown.has(view));
@@ -78,9 +83,12 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
     clients: viewClients(input),
     rows,
     others: others.length === 0 ? undefined : describeOthers(others),
-    etcd: hasElection ? viewEtcd(input) : undefined,
+    etcd: hasKeys || members.length > 0 ? viewEtcd(input) : undefined,
     otherMembers: members.filter((member) => !rows.some((row) => row.member === member)),
-    database: viewDatabase(input),
+    stores: [
+      ...(database ? [database] : []),
+      ...(input.parts.includes("record") ? viewRecordAndPayee(input) : []),
+    ],
   };
 }
 
@@ -93,20 +101,21 @@ function chooseRows(views: readonly NodeView[], parts: readonly string[]): Reado
 
 /** Describes the drawing in sentences, for screen readers. */
 export function describeDrawing(drawing: LndDrawing): readonly string[] {
-  const { clients, rows, others, etcd, otherMembers, database } = drawing;
+  const { clients, rows, others, etcd, otherMembers, stores } = drawing;
   const label = (name: string, part?: Part) => part?.text && `${name}: ${part.text}`;
+  const describeBox = (box: ServiceBox) => [label(box.title, box), ...(box.entries ?? [])];
   const describeKey = ({ place, states, text, lease }: KeyPart) => {
     if (place === undefined) return [text, lease.text].filter(Boolean).join(", ");
     return `${states.includes("stale") ? "Stale key" : "Key"}: number ${place} in line, lease: ${lease.text}`;
   };
   return [
-    [clients && label(clients.title, clients)],
+    clients ? describeBox(clients) : [],
     ...rows.map(({ box, wallet, session, leaderCheck, link, member, keys, probe, request }) => [
       label(box.shows, box),
       box.note,
       wallet?.text,
       probe?.text,
-      label(request?.states.includes("payment") ? "Payment" : "Requests", request),
+      label(request?.states.includes("claim") ? "Wallet" : "Requests", request),
       label("Session", session),
       leaderCheck?.text,
       label("Link to etcd", link),
@@ -118,7 +127,7 @@ export function describeDrawing(drawing: LndDrawing): readonly string[] {
     ]),
     [others],
     [etcd?.text, ...otherMembers.map((member) => label(member.shows, member))],
-    [database && label(database.title, database)],
+    ...stores.map(describeBox),
   ]
     .map((phrases) => phrases.filter(Boolean).join(". "))
     .filter((sentence) => sentence !== "")

@@ -1,5 +1,5 @@
 import { useContext } from "preact/hooks";
-import type { Part } from "../../../src/mechanism/drawing/drawing-input.ts";
+import type { Part, ServiceBox } from "../../../src/mechanism/drawing/drawing-input.ts";
 import type { LinkView } from "../../../src/mechanism/drawing/link-parts.ts";
 import type { LndDrawing, NodeRow } from "../../../src/mechanism/drawing/view-drawing.ts";
 import { classes } from "../../ui/classes.ts";
@@ -15,8 +15,10 @@ interface NodeRowsProps {
 
 /** lnd's nodes, one row each, between their clients and their database. */
 export function NodeRows(props: NodeRowsProps) {
-  const { clients, rows, etcd, database, others, otherMembers, nodesTitle, linksTitle } =
+  const { clients, rows, etcd, stores, others, otherMembers, nodesTitle, linksTitle } =
     props.drawing;
+  const named = Object.keys(useContext(MomentContext).shows);
+  const hidesKeepAlives = named.length > 0 && !named.some((part) => part.endsWith(".keepAlive"));
   const hasMembers = rows.some(({ member }) => member !== undefined);
   return (
     <div
@@ -25,13 +27,14 @@ export function NodeRows(props: NodeRowsProps) {
         clients && "has-clients",
         hasMembers && "has-members",
         etcd && "has-election",
+        named.length > 0 && "is-narrated",
       )}
       aria-hidden="true"
     >
       {clients && <TitledBox part={clients} class="service-box clients" />}
       <div class="mechanism-row headings">
         <span class="nodes-title">{nodesTitle}</span>
-        <span class="links-title">{linksTitle}</span>
+        <span class="links-title">{!hidesKeepAlives && linksTitle}</span>
         <ShownPart as="span" part={etcd} class="etcd-title" />
       </div>
       <div class="mechanism-rows">
@@ -49,16 +52,27 @@ export function NodeRows(props: NodeRowsProps) {
           </div>
         )}
       </div>
-      {database && <TitledBox part={database} class="service-box database" />}
+      {stores.length > 0 && (
+        <div class="stores">
+          {stores.map((store) => (
+            <TitledBox key={store.shows} part={store} class="service-box" />
+          ))}
+        </div>
+      )}
     </div>
   );
 }
 
-function TitledBox(props: { part: Part & { title?: string }; class: string }) {
-  const { shows, title = shows, text } = props.part;
+function TitledBox(props: { part: Part & Partial<ServiceBox>; class: string }) {
+  const { shows, title = shows, text, entries } = props.part;
   return (
     <ShownPart {...props}>
       <strong>{title}</strong>
+      {entries?.map((entry) => (
+        <b key={entry} class="entry">
+          {entry}
+        </b>
+      ))}
       <span>{text}</span>
     </ShownPart>
   );
@@ -130,7 +144,7 @@ function LinkToEtcd({ link, isPlaying }: { link: LinkView; isPlaying: boolean })
           />
         )}
       </div>
-      <ShownPart part={keepAlives} class="keep-alives">
+      <ShownPart part={keepAlives} class="keep-alives" isOptional>
         {keepAlives?.marks.map(({ sentMs, time, state }) => (
           <div key={sentMs} data-result={state}>
             <span>{time}</span>
@@ -144,7 +158,11 @@ function LinkToEtcd({ link, isPlaying }: { link: LinkView; isPlaying: boolean })
         ))}
       </ShownPart>
       <div class="link-status">
-        {backoff ? <TimerRing part={backoff} /> : caption !== "" && <span>{caption}</span>}
+        {backoff ? (
+          <TimerRing part={backoff} isOptional />
+        ) : (
+          caption !== "" && <span>{caption}</span>
+        )}
         <ShownPart as="span" part={watch} class="watch" />
       </div>
     </ShownPart>

@@ -17,7 +17,7 @@ interface ShownPartProps {
   readonly as?: "div" | "span" | "code";
   /** The parts inside it. It stays in the foreground while one of them is named. */
   readonly inner?: readonly (Part | undefined)[];
-  /** Lets a narrow drawing leave it out unless the moment names it. */
+  /** Marks a detail, which the style sheets leave out unless the moment names it. */
   readonly isOptional?: boolean | undefined;
   /** Default: the part's text. */
   readonly children?: ComponentChildren;
