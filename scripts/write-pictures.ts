@@ -6,6 +6,7 @@ import { mkdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { openPage } from "../test/harness/browser.ts";
 import { serveFolder } from "../test/harness/static-server.ts";
+import { photographDevelop, photographPlayground } from "./pictures/live-labs.ts";
 
 const folder = fileURLToPath(new URL("../docs/pictures/", import.meta.url));
 const site = fileURLToPath(new URL("../dist/site", import.meta.url));
@@ -24,3 +25,5 @@ await page.screenshot({ path: `${folder}money.png` });
 await page.goto(`${server.url}#cluster&broke=etcd`);
 await page.locator("[data-part=tradeoff]").waitFor({ timeout: 300_000 });
 await page.screenshot({ path: `${folder}your-cluster.png` });
+await photographPlayground(`${folder}playground.png`);
+await photographDevelop(`${folder}develop.png`);

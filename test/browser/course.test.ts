@@ -91,7 +91,7 @@ function testVerdicts(site: Site): void {
     await announced(page, "The answer: Three.");
     const keyless = page.locator("[data-look=keyless]").filter({ visible: true });
     const current = page.locator(".moments [aria-current]");
-    assert.match((await current.textContent()) ?? "", /^5\+139\.\d s/);
+    assert.match((await current.textContent()) ?? "", /^7\+139\.\d s/);
     await page.getByText("in 7 of 10 runs").waitFor();
     await button(page, "Share this result").waitFor();
     assert.equal(await page.evaluate("localStorage.length"), 0, "the question is still open");
@@ -99,7 +99,7 @@ function testVerdicts(site: Site): void {
       assert.equal(await keyless.count(), 2, name);
       assert.ok(await isOnScreen(page.getByText("Confirmed on real lnd").first()), name);
     });
-    await page.locator('.markers [data-marker="6"]').click();
+    await page.locator('.markers [data-marker="8"]').click();
     await current.filter({ hasText: "one leader is left" }).waitFor();
     await drawn(page);
     assert.equal(await keyless.count(), 0);

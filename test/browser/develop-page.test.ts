@@ -8,6 +8,7 @@ import { type BrowserPage, openPage } from "../harness/browser.ts";
 import { runToEnd } from "../harness/child-process.ts";
 import { assertAccessible, inEveryLook } from "../harness/every-look.ts";
 import { leaderlab, leaderlabBin } from "../harness/leaderlab.ts";
+import { withFrozenClock } from "../harness/lesson-page.ts";
 import { rest } from "../harness/lnd-peer.ts";
 import { laptop, looks } from "../harness/looks.ts";
 import { needs, parts } from "../harness/required-part.ts";
@@ -75,11 +76,12 @@ describe("the Develop view", options, () => {
     await page.getByRole("heading", { name: "Connect your app" }).waitFor();
   };
   const copy = async (name: string) => {
-    await page.evaluate('document.querySelector("[data-part=copy-status]").textContent = ""');
-    await button(name).click();
-    await page
-      .locator("[data-part=copy-status]", { hasText: name.replace("Copy", "Copied") })
-      .waitFor();
+    await withFrozenClock(page, async () => {
+      await button(name)
+        .or(button(`Copied: ${name}`))
+        .click();
+      await button(`Copied: ${name}`).waitFor();
+    });
     return page.evaluate<string>("navigator.clipboard.readText()");
   };
 
@@ -168,6 +170,20 @@ describe("the Develop view", options, () => {
     assert.equal(await readFocus(), names[2]);
   });
 
+  test("a form focuses its first field, and Escape returns to the button that opened it", async () => {
+    await button(/^Node lnd/).click();
+    for (const [opener, field] of [
+      ["Add a node", "Name"],
+      ["Fund", "Amount, sat"],
+    ] as const) {
+      await button(opener).press("Enter");
+      await button("Cancel").waitFor();
+      assert.deepEqual(await page.locator("label:has(:focus)").allTextContents(), [field]);
+      await page.keyboard.press("Escape");
+      assert.deepEqual(await page.locator(":focus").allTextContents(), [opener]);
+    }
+  });
+
   test("a channel that the app opens is drawn as opening until it is mined", async () => {
     await button(/^Node carol/).click();
     await page.getByRole("heading", { name: "carol" }).waitFor();
@@ -177,10 +193,8 @@ describe("the Develop view", options, () => {
     const channel = { node_pubkey, local_funding_amount: 777_000, private: true };
     assert.equal((await app("/v1/channels", channel)).message, undefined);
     await see(/^Opening, needs \d blocks?$/);
-    await page
-      .getByRole("group", { name: "With lnd" })
-      .getByRole("button", { name: /^Mine/ })
-      .click();
+    await button(/^With lnd/).click();
+    await page.locator(".inspector").getByRole("button", { name: /^Mine/ }).click();
     await button(/carol has 0 sat\. Active, private\.$/).waitFor();
   });
 
@@ -205,11 +219,10 @@ describe("the Develop view", options, () => {
     await button("Stop").click();
     await button(/^Node lnd: stopped/).waitFor();
     await button(/carol has 0 sat\. Inactive/).waitFor();
-    await page
-      .getByRole("group", { name: "With carol" })
-      .getByText("Close", { exact: true })
-      .click();
+    await button(/^With carol/).click();
+    await button("Close").click();
     await see("cannot close while lnd is offline. Start lnd, or force close it.");
+    await button("lnd").click();
     await button("Start").click();
     await button(/carol has 0 sat\. Active/).click();
     await page.getByRole("heading", { name: "lnd – carol" }).waitFor();
@@ -273,7 +286,9 @@ for (const { isStored, ...viewport } of screens) {
   test(title, options, async () => {
     using folder = temporaryFolder();
     // Without a folder, the app's node is a cluster of three.
-    const kind = isStored ? ["--dir", folder.path, "--no-bitcoind"] : cluster;
+    const kind = isStored
+      ? ["--dir", folder.path, "--no-bitcoind"]
+      : [...cluster, "--proxy-ports=0,0,0"];
     await using up = leaderlab(["up", "--json", ...freePorts, ...kind, "--peers", "alice"]);
     const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/)) as Ready;
     await using browser = await openPage(`${webUrl}#develop`, { ...laptop, viewport });
@@ -281,13 +296,16 @@ for (const { isStored, ...viewport } of screens) {
     const button = (name: string | RegExp) => page.getByRole("button", { name, exact: true });
     const readPositions = () =>
       page.evaluate<string>(
-        "[...document.querySelectorAll('.vertex-box')].map((box) => box.outerHTML).join()",
+        "[...document.querySelectorAll('.vertex .picture > g')].map((box) => box.getAttribute('transform')).join()",
       );
     await button("Add a node").click();
     await button("Add").click();
     await page.getByText("Added bob.").waitFor();
     await button(/^Node bob/).waitFor();
     const positions = await readPositions();
+    assert.equal(positions.match(/translate/g)?.length, 3);
+    if (!isStored)
+      await page.locator(".graph", { hasText: /proxy.*standby.*standby.*leads/ }).waitFor();
     for (const [from, to] of [
       ["lnd", "alice"],
       ["alice", "bob"],

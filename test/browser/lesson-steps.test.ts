@@ -283,7 +283,7 @@ describeInLooks("learning on the page", (look) => {
       await page.keyboard.press("1");
       await atMoment(page, 1);
       const top = await drawingTop();
-      await page.keyboard.type("nnn");
+      await page.keyboard.type("nnnn");
       await button(page, "They carry on ✕ wrong").waitFor();
       await button(page, "every node ✓ right").waitFor();
       assert.equal(await drawingTop(), top);

@@ -5,7 +5,7 @@ import { describe, test } from "node:test";
 import type { Page } from "playwright-core";
 import { openPage } from "../harness/browser.ts";
 import { Etcdctl } from "../harness/etcdctl.ts";
-import { inEveryLook } from "../harness/every-look.ts";
+import { assertAccessible, inEveryLook } from "../harness/every-look.ts";
 import { freePorts } from "../harness/lab-command.ts";
 import { awaitLeaseExpiry, longTtl } from "../harness/lab-leases.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
@@ -70,32 +70,56 @@ async function holdPayment(ready: Ready): Promise<void> {
 
 const deed = (page: Page, name: string) => page.locator(`[data-deed="${name}"]`);
 
+/** Selects the leader, which opens the panel and makes the links buttons. */
+const openPanel = (page: Page) => page.locator('[data-node="lnd-1"]').click();
+
 describeInLooks("service in a running cluster", (look) => {
   test("after the leader is killed and restarted, the page shows the length of the outage", async () => {
     await using lab = await openLab(look);
     const { page, errors } = lab;
     const title = page.locator("[data-part=title]");
-    await title.filter({ hasText: /^lnd-1 is the leader\.$/ }).waitFor();
+    await title.getByText("Three lnd nodes share one wallet.").waitFor();
+    const controls = page.locator(":is(a, button, select, summary, [tabindex='0']):visible");
+    assert.equal(await controls.count(), look.isPhone ? 10 : 13);
+    await page.getByRole("button", { name: "More", exact: true }).click();
     await page.locator("[data-part=save]").click();
     await page.keyboard.press("e");
     await page.keyboard.press("Escape");
+
     const offset = (name: string) =>
       deed(page, name).evaluate((button) => button.offsetTop - button.closest(".panel").offsetTop);
+    await openPanel(page);
     const before = [await offset("kill lnd-1"), await offset("cut etcd")];
-    await deed(page, "kill lnd-1").click();
+    await lab.up.line(/"kind":"invoiceAdded"/);
+    await page.locator(".first-step", { hasText: "Kill lnd-1" }).click();
     await looks(page, "lnd-1", "dead");
     assert.equal(await offset("cut etcd"), before[1]);
     assert.doesNotMatch(lab.up.output, /etcdStopped/, "a key in a dialog must not reach the lab");
     await awaitLeaseExpiry(lab.up, lab.ready.webUrl);
     await looks(page, "lnd-2", "leads");
     await page.getByText(/Recovered after \d+\.\d s/).waitFor();
-    await title.filter({ hasText: /^lnd-2 is the leader\.$/ }).waitFor();
+    assert.equal(
+      await title.textContent(),
+      "You killed lnd-1, so its lease expired and lnd-2 took over.",
+    );
+    const [, duration = "?"] =
+      /failed for (.+? s)\./.exec(await page.locator(".headline").innerText()) ?? [];
+    for (const place of [".headline", ".cluster", ".strip svg"]) {
+      assert.equal(await page.locator(`${place} [data-step]`).count(), 3, place);
+      // A phone's diagram has no room for the apps.
+      if (!look.isPhone)
+        assert.ok((await page.locator(place).textContent())?.includes(duration), place);
+    }
+    assert.equal(await page.locator(".story li").first().textContent(), "+0.0 slnd-1 was killed");
+    await assertAccessible(page, "the playground");
     assert.deepEqual([await offset("kill lnd-2"), await offset("cut etcd")], before);
     await page.getByText("All events").click();
     const failover = page.locator('[data-part=events] [data-kind="failover"]');
     assert.match((await failover.textContent()) ?? "", /lnd-1 → lnd-2: downtime: \d+\.\d+ s/);
     await deed(page, "start lnd-1").click();
     await looks(page, "lnd-1", "waits");
+    assert.equal(await title.textContent(), "lnd-2 is the leader.");
+    assert.deepEqual(await page.locator(":focus").allTextContents(), ["Break something"]);
     assert.deepEqual(errors, []);
   });
 
@@ -183,6 +207,7 @@ describe("the page of a running cluster in Chromium", options, () => {
   test("a link is cut and healed in the drawing; another fault is chosen, and undone from the list", async () => {
     await using lab = await openLab(laptop, "--ttl", "60", "--nodes", "2");
     const { page, errors } = lab;
+    await openPanel(page);
     await page.locator('[data-link="lnd-2:etcd"]').click();
     const faults = page.locator("[data-part=faults] li");
     assert.match((await faults.textContent()) ?? "", /lnd-2 partitioned from etcd/);
@@ -212,6 +237,8 @@ describe("the page of a running cluster in Chromium", options, () => {
   test("members of etcd are drawn: one is selected and killed, and a link between two is cut and healed", async () => {
     await using lab = await openLab(laptop, "--ttl", "60", "--etcd-members", "3");
     const { page, errors } = lab;
+    await openPanel(page);
+    await page.getByRole("button", { name: "Full timeline" }).click();
     const member = (name: string) => page.locator(`[data-member="${name}"]`);
     await page.getByText("3 of 3 members are up: etcd has quorum.").waitFor();
     const leader = await page.locator("[data-member][data-look=leads]").getAttribute("data-member");
@@ -245,7 +272,9 @@ describe("the page of a running cluster in Chromium", options, () => {
   test("time is paused and advanced; a node is frozen, and another is held in a state", async () => {
     await using lab = await openLab(laptop, "--nodes", "2");
     const { page, errors } = lab;
+    await page.getByRole("button", { name: "More", exact: true }).click();
     await page.getByRole("button", { name: "Pause the clock" }).click();
+    await page.getByRole("button", { name: "Details and events" }).click();
     await page.getByRole("button", { name: "+ 60 s" }).click();
     await page.getByText("All events").click();
     await page.locator('[data-part=events] [data-kind="timeAdvanced"]').waitFor();
@@ -266,7 +295,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     await up.kill("SIGINT");
     const alert = page.locator(".problem");
     assert.match((await alert.textContent()) ?? "", /npm start/);
-    assert.equal(await page.locator("[data-deed]").count(), 0);
+    assert.equal(await page.locator("[data-deed], .steps").count(), 0);
     await inEveryLook(page, async () => {
       assert.equal(await page.locator("[data-part=title]").textContent(), "Can't reach the lab.");
     });
@@ -281,8 +310,8 @@ describe("the page of a running cluster in Chromium", options, () => {
     await using lab = await openLab(laptop);
     const { page } = lab;
     await page.setViewportSize({ width: 390, height: 844 });
-    await page.getByRole("button", { name: "Break …" }).click();
-    const sheet = page.locator("[data-part=sheet]");
+    await page.getByRole("button", { name: "Other faults" }).click();
+    const sheet = page.locator(".menu-items");
     await sheet.locator('[data-deed="stop lnd-1"]').click();
     await sheet.waitFor({ state: "hidden" });
     await looks(page, "lnd-2", "leads");

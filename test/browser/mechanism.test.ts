@@ -59,7 +59,7 @@ describe("the drawing of a lesson's lnd nodes", needs(parts.chromium), () => {
   });
 
   test("a screen reader learns that a session is dead while etcd holds its lease", async () => {
-    const page = await openMoment("three-leaders", 3);
+    const page = await openMoment("three-leaders", 5);
     const row = page.getByRole("listitem").filter({ hasText: /^lnd-2: / });
     assert.match(
       (await row.textContent()) ?? "",
@@ -91,7 +91,8 @@ describe("the drawing of a lesson's lnd nodes", needs(parts.chromium), () => {
   });
 
   for (const [lesson, moment] of [
-    ["three-leaders", 2],
+    ["three-leaders", 4],
+    ["pay-again", 3],
     ["its-etcd-answers", 3],
     ["proxy-lies", 3],
   ] as const) {

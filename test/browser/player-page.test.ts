@@ -219,13 +219,25 @@ describe("the player beside a running cluster, and with a recording", options, (
     await using opened = await openPage(`${webUrl}learn/#live`);
     const { page, errors } = opened;
     await page.locator('[data-node="lnd-1"][data-look="leads"]').waitFor();
+    await page.getByRole("button", { name: "Full timeline" }).click();
+    // Chromium does not log a blocked `eval` that a script catches, but Firefox does.
+    await page.addInitScript(
+      'addEventListener("securitypolicyviolation", (event) => console.error(event.blockedURI))',
+    );
+    await page.reload();
+    await page.getByRole("slider", { name: "Moment" }).waitFor();
+    await page.locator('[data-node="lnd-1"]').click();
     await page.locator('[data-deed="kill lnd-1"]').click();
     await page.locator('[data-node="lnd-1"][data-look="dead"]').waitFor();
     await awaitLeaseExpiry(up, webUrl);
     await page.locator('[data-node="lnd-2"][data-look="leads"]').waitFor();
     await page.getByRole("button", { name: /lnd-1 was killed/ }).click();
     await page.locator("[data-part=past]").waitFor();
-    assert.equal(await page.locator("[data-deed]").count(), 0, "the past cannot be changed");
+    assert.equal(
+      await page.locator("[data-deed], .steps").count(),
+      0,
+      "the past cannot be changed",
+    );
     await page.getByRole("button", { name: "Go live" }).click();
     await page.locator('[data-node="lnd-2"][data-look="leads"]').waitFor();
     // Only a page that follows the lab again shows an event that happens after the click.

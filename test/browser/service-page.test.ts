@@ -1,7 +1,15 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before, test } from "node:test";
+import { writeTimeline } from "@leaderlab/cluster";
 import type { Page } from "playwright-core";
+import {
+  buildTimeline,
+  etcdStarts,
+  invoiceAdded,
+  invoiceFails,
+  leads,
+} from "../../apps/playground-page/src/testing/timelines.ts";
 import { type BrowserPage, openPage } from "../harness/browser.ts";
 import { drawn, inEveryLook } from "../harness/every-look.ts";
 import { describeInLooks } from "../harness/looks.ts";
@@ -29,6 +37,14 @@ async function press(...keys: readonly string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
   await drawn(page);
 }
+
+/** Drops a file on the page, and returns whether it was left to the browser. */
+const drop = (text: string) =>
+  page.evaluate(`{
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([${JSON.stringify(text)}], "dropped.jsonl"));
+    dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
+  }`);
 
 /** Returns the timeline labels that overlap another label. */
 const overlappingLabels = () =>
@@ -68,7 +84,7 @@ describeInLooks("customer impact on the page", (look) => {
         "lnd-1 is the leader, but invoices are failing.",
       );
       assert.match(await textOf(".story [aria-current]"), /^\+0\.1 sFirst failure/);
-      assert.equal(await page.locator(".story button:not(.later)").count(), 3);
+      assert.equal(await page.locator(".story button:not(.later)").count(), 2);
       assert.deepEqual(await overlappingLabels(), []);
     });
     await press("End");
@@ -160,15 +176,18 @@ describeInLooks("customer impact on the page", (look) => {
       `${root}/apps/playground-page/lessons/postgres-election.jsonl`,
       "utf8",
     );
-    const isLeftToBrowser = await page.evaluate(`{
-      const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([${JSON.stringify(text)}], "old.jsonl"));
-      dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
-    }`);
-    assert.equal(isLeftToBrowser, false);
+    assert.equal(await drop(text), false);
     await page.locator("[data-lane=invoices]").waitFor({ state: "detached" });
     await page.locator("[data-look=leads]").waitFor();
     assert.equal(await page.locator(".outage").count(), 0);
+  });
+
+  test("the label of a short outage does not cover the time that was not measured", async () => {
+    const outage = [9000, invoiceAdded, 10_000, invoiceFails, 11_000, invoiceAdded];
+    const gap = [12_000, { kind: "invoicesPaused" } as const, 100_000, invoiceAdded];
+    await drop(writeTimeline(buildTimeline(etcdStarts, leads("lnd-1"), ...outage, ...gap)));
+    await page.getByText("not measured").waitFor();
+    assert.deepEqual(await overlappingLabels(), []);
   });
 
   test("a payment travels through channels, moves their balances, and leaves a mark", async () => {

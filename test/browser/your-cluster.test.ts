@@ -47,7 +47,8 @@ describeInLooks("Your cluster", (look) => {
     assert.match(page.url(), /conf=cluster\.leader-session-ttl%3D15.*&seconds=20&tries=3$/);
     const line = "cluster.leader-session-ttl=60";
     assert.equal(await textOf("ins"), `+ ${line}`);
-    assert.match(await textOf("[data-part=tradeoff]"), /^Trade-off: If .* downtime grows from/);
+    assert.match(await textOf("[data-part=tradeoff] th"), /^Worst downtime if\|Before\|After\|\w/);
+    assert.match(await textOf("[data-part=tradeoff] td"), /^\d+\.\d s\|\d+\.\d s/);
     assert.match(await textOf("[data-harm=twoLeadersMs]"), /none after in 3 of 3 runs; .* in 0$/);
     const [worst = "?"] = await page.locator("[data-harm=noInvoiceMs] strong").allTextContents();
     assert.equal(

@@ -1,10 +1,11 @@
+// This import must come first, because other modules build their schemas as they load.
+import "./zod-config.ts";
+import { hydrate, render } from "preact";
 import { App } from "./app.tsx";
 import { createSimulationClient } from "./create-simulation-client.ts";
 import { Course } from "./lessons/course.ts";
 import { isFirstVisit } from "./lessons/is-first-visit.ts";
 import { isSavedPage } from "./screens/save.ts";
-import "./zod-config.ts";
-import { hydrate, render } from "preact";
 
 const root = document.getElementById("app") as HTMLElement;
 const simulation = createSimulationClient(document.baseURI);

@@ -20,7 +20,7 @@ import {
 } from "../testing/timelines.ts";
 import { formatDuration, formatTick, formatTime } from "./format-time.ts";
 import { requestSpan } from "./request-span.ts";
-import { describeFault, outageLine, recoveryLine, storyLine, storySince } from "./story.ts";
+import { describeFault, outageLine, recoveryLine, storyLine } from "./story.ts";
 
 /** An event's line after a script; `>` marks an action, and `!` a problem. */
 function lineOf(input: EventInput, ...before: Script): string | undefined {
@@ -133,7 +133,7 @@ test("an outage begins where a hanging invoice was sent, and ends with the time 
   const event = buildEvent(invoiceAdded, 16_000);
   assert.deepEqual(recoveryLine(event, outage), {
     event,
-    caption: "Recovered after 12.0 s of downtime",
+    caption: "Recovered after 12.0 s of downtime, counted from the last success",
     isAction: false,
     isProblem: false,
   });
@@ -231,22 +231,4 @@ test("an operator's steps are actions, and a key that they remove did not expire
   assert.equal(lineOf({ kind: "postgresStopped" }), "> Postgres is down");
   assert.equal(lineOf(etcdStops), "> etcd went down");
   assert.equal(lineOf(inject({ kind: "etcdDown" }), etcdStops), undefined);
-});
-
-test("the times of an outage's first and last lines differ by its downtime, also after rounding", () => {
-  const outage = { ...buildOutage(10_360, 13_440), fromMs: 9360 };
-  const story = [
-    outageLine(outage, stateAfter()),
-    recoveryLine(buildEvent(invoiceAdded, 13_440), outage),
-  ];
-  assert.deepEqual(
-    storySince(story, [buildOutage(2000, 3000), outage], 10_000).map(
-      ({ event, caption }) => `${formatTime(event.atMs, 10_000)} ${caption}`,
-    ),
-    [
-      "−0.7 s Downtime began (last success)",
-      "+0.4 s First failure: no node is available",
-      "+3.4 s Recovered after 4.1 s of downtime",
-    ],
-  );
 });

@@ -46,19 +46,21 @@ export function EtcdLink({ node, state, layout, y, options, showsRenewals }: Etc
   const hasIcon = isBroken || canCut;
   const wire = isBroken ? "wire cut" : classes("wire", (isIdle || hasStoppedRenewing) && "dead");
   return (
-    <g {...asLinkButton(node, canCut ? onLink : undefined, node.member)}>
-      <rect
-        x={start.x}
-        y={start.y - 22}
-        width={isStraight ? length : 48}
-        height={44}
-        class="target"
-      />
-      <path d={linkPath(start, end, icon, isBroken)} class={wire} />
-      {isBroken ? <Cross {...icon} /> : canCut && <Scissors {...icon} />}
-      {isRenewing && !hasIcon && (
-        <path d={`M${icon.x - 5} ${icon.y - 5}l10 5l-10 5z`} class="dots" />
-      )}
+    <>
+      <g {...asLinkButton(node, canCut ? onLink : undefined, node.member)}>
+        <rect
+          x={start.x}
+          y={start.y - 22}
+          width={isStraight ? length : 48}
+          height={44}
+          class="target"
+        />
+        <path d={linkPath(start, end, icon, isBroken)} class={wire} />
+        {isBroken ? <Cross {...icon} /> : canCut && <Scissors {...icon} />}
+        {isRenewing && !hasIcon && (
+          <path d={`M${icon.x - 5} ${icon.y - 5}l10 5l-10 5z`} class="dots" />
+        )}
+      </g>
       {caption && (
         <Label
           x={icon.x - (showsRenewals ? 4 : 0)}
@@ -68,7 +70,7 @@ export function EtcdLink({ node, state, layout, y, options, showsRenewals }: Etc
           text={caption}
         />
       )}
-    </g>
+    </>
   );
 }
 

@@ -155,19 +155,7 @@ function SmallLane({ lane, player, scale }: SmallLaneProps) {
       />
     );
   if (lane.kind === "invoices") return <Invoices lane={lane} player={player} scale={scale} />;
-  if (lane.kind === "payments") {
-    return player.events
-      .filter((event) => event.kind === "paymentEnded")
-      .map(({ seq, atMs, isSettled }) => (
-        <Label
-          key={seq}
-          x={scale.x(atMs) - 4}
-          y={17}
-          class={isSettled ? "strong" : "strong bad"}
-          text={isSettled ? "● paid" : "✕ refused"}
-        />
-      ));
-  }
+  if (lane.kind === "payments") return <Payments lane={lane} player={player} scale={scale} />;
   if (lane.spans.length === 0) return <LaneMarks lane={lane} y={3} scale={scale} />;
   const spans = visibleSpans(withOutages(lane.spans, listOwnOutages(lane, player.outages)), scale);
   return (
@@ -178,6 +166,21 @@ function SmallLane({ lane, player, scale }: SmallLaneProps) {
       <LeaderChecks lane={lane} y={0} scale={scale} />
     </>
   );
+}
+
+/** A mark for each payment. Its word goes before it near the right edge. */
+function Payments({ player, scale: { x, toMs } }: SmallLaneProps) {
+  const payments = player.events.filter((event) => event.kind === "paymentEnded");
+  return payments.map(({ seq, atMs, isSettled }) => {
+    const [mark, word, style] = isSettled
+      ? ["●", "paid", "strong"]
+      : ["✕", "refused", "strong bad"];
+    return x(toMs) - x(atMs) < 60 ? (
+      <Label key={seq} x={x(atMs) + 4} y={17} at="end" class={style} text={`${word} ${mark}`} />
+    ) : (
+      <Label key={seq} x={x(atMs) - 4} y={17} class={style} text={`${mark} ${word}`} />
+    );
+  });
 }
 
 function Invoices({ lane, player: { outages }, scale }: SmallLaneProps) {

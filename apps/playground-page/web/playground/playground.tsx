@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { findFailover } from "../../src/playground/failover-story.ts";
+import { type FailoverStory, findFailover } from "../../src/playground/failover-story.ts";
 import { type Clause, tellPlayground } from "../../src/playground/tell-playground.ts";
 import { Diagram } from "../drawing/diagram.tsx";
 import type { LiveRun } from "../runs/live-run.ts";
@@ -23,7 +23,7 @@ const downtimeNote = "after the fault. Here, downtime counts from the last succe
 
 /** A live cluster with one step to take. Its panel and its full timeline are one click away. */
 export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
-  const { player, playback, state, selected } = view;
+  const { player, state, selected } = view;
   const { ttlMs } = run;
   // Payments are made in the panel, and shown on the full timeline.
   const hasChannels = player.presentState.channels.length > 0;
@@ -67,21 +67,7 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
             channel={view.channel}
             onAction={hasPanel ? view.onAction : undefined}
           />
-          <div class="history">
-            {isFull ? (
-              <Timeline playback={playback} title={headline.title} selected={selected}>
-                <Transport playback={playback} since={story?.failure && downtimeNote} />
-              </Timeline>
-            ) : (
-              <FailoverStrip player={player} story={story} ttlMs={ttlMs} />
-            )}
-            <p class="further">
-              {!isFull && player.actions.length > 0 && (
-                <a href="#lessons">Take the 15-minute course</a>
-              )}
-              <Button onClick={() => setFull(!isFull)}>{isFull ? "Short" : "Full"} timeline</Button>
-            </p>
-          </div>
+          <History view={view} story={story} isFull={isFull} onToggle={() => setFull(!isFull)} />
         </Stage>
         {hasPanel && (
           <RunPanel
@@ -97,6 +83,33 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
         )}
       </div>
     </Screen>
+  );
+}
+
+interface HistoryProps {
+  readonly view: RunView;
+  readonly story: FailoverStory | undefined;
+  readonly isFull: boolean;
+  readonly onToggle: () => void;
+}
+
+/** The short or the full timeline, and the ways on from it. */
+function History({ view, story, isFull, onToggle }: HistoryProps) {
+  const { player, playback, headline, selected, run } = view;
+  return (
+    <div class="history">
+      {isFull ? (
+        <Timeline playback={playback} title={headline.title} selected={selected}>
+          <Transport playback={playback} since={story?.failure && downtimeNote} />
+        </Timeline>
+      ) : (
+        <FailoverStrip player={player} story={story} ttlMs={run.ttlMs} />
+      )}
+      <p class="further">
+        {!isFull && player.actions.length > 0 && <a href="#lessons">Take the 15-minute course</a>}
+        <Button onClick={onToggle}>{isFull ? "Short" : "Full"} timeline</Button>
+      </p>
+    </div>
   );
 }
 

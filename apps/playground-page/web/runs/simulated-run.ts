@@ -83,11 +83,12 @@ export class SimulatedRun extends Store implements RunSource {
   async act(action: Action): Promise<void> {
     while (this.#pendingRequest !== undefined) await this.#pendingRequest;
     const { cursorMs, presentMs, isPast } = this.player;
-    if (isPast) this.earlier.push({ spec: this.#spec, presentMs });
+    const previous = { spec: this.#spec, presentMs };
     const atMs = Math.round(cursorMs);
     const earlierSteps = this.#spec.steps.filter((step) => step.atMs <= atMs);
     const step: TimedStep = { atMs, step: toStep(action) };
     await this.show({ ...this.#spec, steps: [...earlierSteps, step] }, atMs);
+    if (isPast) this.earlier.push(previous);
     this.player.setPlaying(true);
     history.replaceState(null, "", `#${writeLink(this.#spec)}`);
   }

@@ -4,6 +4,7 @@ import { useMemo } from "preact/hooks";
 import type { ComparedRun } from "../../src/view/compared-lanes.ts";
 import { formatDuration, formatTime } from "../../src/view/format-time.ts";
 import type { TimelineLane } from "../../src/view/lanes.ts";
+import type { Player } from "../player/player.ts";
 import { classes } from "../ui/classes.ts";
 import { Label } from "../ui/label.tsx";
 import { useElementSize } from "../ui/use-size.ts";
@@ -104,16 +105,19 @@ export function Timeline(props: TimelineProps) {
           {showsCauses && <Causes causes={player.causes} lanes={lanes} scale={scale} />}
           {guessMs !== undefined && <GuessMarker atMs={guessMs} scale={scale} />}
         </svg>
-        <div
-          class={classes("cursor", isAtEnd && "at-end")}
-          hidden={!hasCursor}
-          style={{ transform: `translateX(${cursorX}px)` }}
-        >
-          <span>{player.isPast || anchor ? formatTime(cursorMs, anchor?.event.atMs) : "now"}</span>
-        </div>
+        {hasCursor && <Cursor player={player} x={cursorX} isAtEnd={isAtEnd} />}
       </div>
       <OutageButtons outages={player.outages} onJump={jump} />
     </section>
+  );
+}
+
+function Cursor({ player, x, isAtEnd }: { player: Player; x: number; isAtEnd: boolean }) {
+  const { isPast, anchor, cursorMs } = player;
+  return (
+    <div class={classes("cursor", isAtEnd && "at-end")} style={{ transform: `translateX(${x}px)` }}>
+      <span>{isPast || anchor ? formatTime(cursorMs, anchor?.event.atMs) : "now"}</span>
+    </div>
   );
 }
 

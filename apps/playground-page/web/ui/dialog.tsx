@@ -23,7 +23,8 @@ export function Dialog({ label, onClose, ...props }: DialogProps) {
       ref={ref}
       aria-label={label}
       onCancel={onClose}
-      onClose={onClose}
+      // Unmounting closes it too, by when its owner may have opened the next dialog.
+      onClose={({ currentTarget }) => currentTarget.isConnected && onClose()}
       onKeyDown={(event) => event.stopPropagation()}
     />
   );

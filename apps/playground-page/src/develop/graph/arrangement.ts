@@ -14,7 +14,8 @@ export interface Arrangement {
   /** The app's node and the room that it was made for. */
   readonly own: string;
   readonly area: Rect;
-  readonly peers: readonly (Point & { readonly name: string; readonly hasChannel: boolean })[];
+  /** `degree` is the number of a peer's neighbours. */
+  readonly peers: readonly (Point & { readonly name: string; readonly degree: number })[];
 }
 
 /** Returns what the layout depends on. Parallel channels count once. */
@@ -31,8 +32,9 @@ export function toPositions({ own, peers }: Arrangement, { anchor }: GraphFrame)
 }
 
 /**
- * Arranges a network, leaving the nodes of `previous` where they are. A node moves only when it gets
- * its first channel and another spot is clearer, or when there is no other way to avoid an overlap.
+ * Arranges a network, leaving the nodes of `previous` where they are. A node may move to a clearer spot
+ * when it gets its first channel, or a further one while a channel passes behind a node. All nodes move
+ * only if there is no other way to avoid an overlap.
  */
 export function arrange(
   topology: Topology,
@@ -40,7 +42,7 @@ export function arrange(
   previous?: Arrangement,
 ): Arrangement {
   const [own = "", ...names] = topology.nodes.map(({ name }) => name);
-  const linked = new Set(topology.pairs.flat());
+  const getDegree = (name: string) => topology.pairs.filter((pair) => pair.includes(name)).length;
   const known =
     previous?.own === own
       ? rescale(previous, frame.area).filter(({ name }) => names.includes(name))
@@ -55,14 +57,17 @@ export function arrange(
   const consider = (other: Positions) => {
     if (measureClutter(topology, other) < measureClutter(topology, positions)) positions = other;
   };
-  const settled = known.filter(({ name, hasChannel }) => hasChannel || !linked.has(name));
-  if (settled.length < known.length) consider(placeAround(settled));
+  const grown = known.filter(({ name, degree }) => getDegree(name) > degree);
+  const newlyLinked = grown.filter(({ degree }) => degree === 0);
+  const hidesChannel = countFlaws(topology, positions).hidden > 0;
+  const movable = newlyLinked.length === 0 && hidesChannel ? grown.slice(-1) : newlyLinked;
+  if (movable.length > 0) consider(placeAround(known.filter((peer) => !movable.includes(peer))));
   const isJammed = known.length > 0 && countFlaws(topology, positions).overlapping > 0;
   if (isJammed) consider(placeAround([]));
   const peers = names.map((name) => ({
     name,
     ...(positions.get(name) as Point),
-    hasChannel: linked.has(name),
+    degree: getDegree(name),
   }));
   return { own, area: frame.area, peers };
 }

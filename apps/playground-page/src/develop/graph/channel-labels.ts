@@ -1,7 +1,7 @@
 import { formatSatoshis } from "@leaderlab/cluster/state";
 import { orderSides } from "../network-selection.ts";
 import type { ChannelLine } from "./channel-lines.ts";
-import { move, overlaps, type Point, passesThrough, type Rect } from "./geometry.ts";
+import { inflate, move, overlaps, type Point, passesThrough, type Rect } from "./geometry.ts";
 
 /** A figure or a note beside a channel, by its centre. */
 export interface ChannelLabel extends Point {
@@ -36,19 +36,27 @@ export function labelChannels(
   const taken = [...obstacles];
   const labels: ChannelLabel[] = [];
   const highlighted = lines.filter(({ isHighlighted }) => isHighlighted);
-  const countCovered = ({ cells }: Spot, among: readonly ChannelLine[]) =>
+  const countCovered = ({ cells }: Spot, among: readonly ChannelLine[], margin = 0) =>
     among.filter(({ start, direction, length }) =>
-      cells.some((cell) => passesThrough([start, move(start, direction, length)], cell)),
+      cells.some((cell) =>
+        passesThrough([start, move(start, direction, length)], inflate(cell, margin)),
+      ),
     ).length;
-  const isFree = (spot: Spot) =>
-    countCovered(spot, highlighted) === 0 &&
-    !spot.cells.some((cell) => taken.some((rect) => overlaps(cell, rect)));
+  // A figure must be clearly closer to its own line than to the next.
+  const isFree = (spot: Spot, own: ChannelLine) =>
+    countCovered(
+      spot,
+      highlighted.filter((line) => line !== own),
+      9,
+    ) === 0 && !spot.cells.some((cell) => taken.some((rect) => overlaps(cell, rect)));
+  // Long level figures between several steep lines could belong to either.
+  const mayBeLevel = !isExact || highlighted.length === 1;
   for (const kind of ["near", "note", "far"] as const) {
     for (const line of highlighted) {
       const text = getText(line, kind, isExact);
       if (text === "") continue;
-      const [spot] = listSpots(line, text, stations[isExact ? kind : "note"])
-        .filter(isFree)
+      const [spot] = listSpots(line, text, stations[isExact ? kind : "note"], mayBeLevel)
+        .filter((each) => isFree(each, line))
         .sort((a, b) => countCovered(a, lines) - countCovered(b, lines));
       if (spot === undefined) continue;
       const { cells, ...position } = spot;
@@ -66,14 +74,15 @@ function getText({ channel, near }: ChannelLine, kind: ChannelLabel["kind"], isE
   return kind === "near" ? compact.format(balance).replace("K", "k") : "";
 }
 
-/** Text runs along its line, except beside a steep one, where it stays level. */
+/** Text runs along its line, except beside a steep one, where it may stay level. */
 function listSpots(
   { start, direction, length }: ChannelLine,
   text: string,
   fractions: readonly number[],
+  mayBeLevel: boolean,
 ): Spot[] {
   const width = text.length * characterWidth;
-  const isSteep = Math.abs(direction.y) > 0.8;
+  const isSteep = mayBeLevel && Math.abs(direction.y) > 0.8;
   const baseline = isSteep ? { x: 1, y: 0 } : direction;
   const degrees = (Math.atan(baseline.y / baseline.x) * 180) / Math.PI;
   const inset = 8 + (isSteep ? textHeight : width) / 2;
@@ -84,7 +93,7 @@ function listSpots(
     sides.map((side) => {
       const onLine = move(start, direction, inset + fraction * (length - 2 * inset));
       const centre = isSteep
-        ? move(onLine, baseline, side * (width / 2 + 12))
+        ? move(onLine, baseline, side * (width / 2 + 15))
         : move(onLine, direction, 0, side * 15);
       const cells = Array.from({ length: count }, (_, index) => ({
         ...move(centre, baseline, (index / (count - 1) - 0.5) * (width - 6)),

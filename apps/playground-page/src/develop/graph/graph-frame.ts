@@ -1,4 +1,5 @@
 import type { NodeView } from "../network-view.ts";
+import { abbreviate } from "../network-view.ts";
 import type { Point, Rect } from "./geometry.ts";
 
 /** The fixed parts of the graph. They depend on the window, and never on the peers or channels. */
@@ -36,10 +37,10 @@ export function frameGraph(width: number, windowHeight: number, hasProxy: boolea
   const height = isUpright
     ? 440
     : Math.round(Math.min(430, Math.max(280, 0.6 * windowHeight - 110)));
-  const anchor = isUpright ? { x: width / 2, y: 104 } : { x: hasProxy ? 294 : 196, y: height / 2 };
-  const front = isUpright ? { x: anchor.x, y: 28 } : { x: anchor.x - 112, y: anchor.y };
+  const anchor = isUpright ? { x: width / 2, y: 114 } : { x: hasProxy ? 294 : 196, y: height / 2 };
+  const front = isUpright ? { x: anchor.x, y: 38 } : { x: anchor.x - 112, y: anchor.y };
   const appX = isUpright ? anchor.x - (hasProxy ? 128 : 0) : 58;
-  const standby = isUpright ? { x: anchor.x + 116, y: 28 } : { x: anchor.x - 32, y: anchor.y + 50 };
+  const standby = isUpright ? { x: anchor.x + 116, y: 38 } : { x: anchor.x - 32, y: anchor.y + 50 };
   // The gap after the app's node has room for the figures of its channels.
   const [left, top] = isUpright ? [margin, anchor.y + 96] : [anchor.x + 0.2 * width, margin];
   const size = { width: width - margin - left, height: height - margin - top };
@@ -57,7 +58,9 @@ export function frameGraph(width: number, windowHeight: number, hasProxy: boolea
 
 /** Returns the size of a node's box. A caption adds a second line. */
 export function measureNode({ name, caption, isOwn }: NodeView): NodeShape {
-  const width = Math.max(isOwn ? 84 : 72, 14 + 8 * Math.min(maxNameLength, name.length));
+  const text = abbreviate(name, maxNameLength);
+  const wideLetters = text.match(/[mw…A-Z]/g)?.length ?? 0;
+  const width = Math.max(isOwn ? 84 : 72, 14 + 8 * text.length + 4 * wideLetters);
   return { name, width, height: caption === "" ? 32 : 44 };
 }
 

@@ -35,11 +35,14 @@ const clearance = 60;
 
 /** Places the nodes, the same way each time. Those in `kept` do not move. */
 export function placeNodes(topology: Topology, frame: GraphFrame, kept: Positions): Positions {
-  const attempts = Array.from({ length: starts }, (_, seed) => {
+  const attempts = kept.size > 0 ? 2 * starts : starts;
+  let best = { positions: kept, clutter: Number.POSITIVE_INFINITY };
+  for (let seed = 0; seed < attempts && best.clutter > 0; seed++) {
     const positions = settle(topology, frame, kept, seed);
-    return { positions, clutter: measureClutter(topology, positions) };
-  });
-  return attempts.reduce((best, next) => (next.clutter < best.clutter ? next : best)).positions;
+    const clutter = measureClutter(topology, positions);
+    if (clutter < best.clutter) best = { positions, clutter };
+  }
+  return best.positions;
 }
 
 /** Counts nodes that overlap, channels that pass behind a node, and channels that cross. */
@@ -88,7 +91,11 @@ function settle(
     const pin = index === 0 ? anchor : kept.get(body.name);
     if (pin !== undefined) Object.assign(body, { fx: pin.x, fy: pin.y });
   }
-  const spacing = Math.min(90, 0.42 * Math.sqrt((area.width * area.height) / bodies.length));
+  // Among nodes that cannot make room, the later starts also try the narrow gaps.
+  const spacing = Math.min(
+    seed < starts ? 90 : 0,
+    0.42 * Math.sqrt((area.width * area.height) / bodies.length),
+  );
   const simulation = forceSimulation(bodies)
     .force("link", forceLink(links).distance(230).strength(0.02))
     .force("clear", (alpha) => clearChannels(bodies, links, alpha))

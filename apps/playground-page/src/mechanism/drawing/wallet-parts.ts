@@ -2,13 +2,15 @@ import { actsAsLeader, viewNodes } from "../../view/node-view.ts";
 import { type DrawingInput, type Part, reachesEtcd, type ServiceBox } from "./drawing-input.ts";
 
 /** Describes the shared wallet. Each leader works from its own memory of it, so two can disagree. */
-export function viewSharedWallet({ state }: DrawingInput): ServiceBox {
+export function viewSharedWallet({ state, isGuessing }: DrawingInput): ServiceBox {
   const owners = viewNodes(state)
     .filter(actsAsLeader)
     .map(({ name }) => name);
   const box = { shows: "wallet", title: "One wallet" };
   if (owners.length === 0) return { ...box, states: ["unused"], text: "not in use" };
   if (owners.length === 1) return { ...box, states: ["owned"], text: `used by ${owners[0]}` };
+  if (isGuessing)
+    return { ...box, states: ["contested"], text: `${owners.length} leaders`, isProblem: true };
   const entries = owners.map((name) => `${name}'s version`);
   return {
     ...box,
@@ -20,15 +22,16 @@ export function viewSharedWallet({ state }: DrawingInput): ServiceBox {
 }
 
 /** Describes a node's claim on the wallet. Undefined unless it acts as the leader. */
-export function viewClaim(name: string, { state }: DrawingInput): Part | undefined {
+export function viewClaim(name: string, { state, isGuessing }: DrawingInput): Part | undefined {
   const node = viewNodes(state).find((view) => view.name === name);
   if (node === undefined || !actsAsLeader(node)) return undefined;
   // The wallet is stored in etcd.
   const canWrite = reachesEtcd(state, name);
+  const caption = canWrite ? "can write" : "blocked";
   return {
     shows: `${name}.request`,
     states: [canWrite ? "writing" : "blocked", "claim"],
-    text: canWrite ? "can write" : "blocked",
+    text: isGuessing ? "" : caption,
     isProblem: !canWrite || node.appearance === "keyless",
   };
 }
