@@ -89,11 +89,15 @@ export function ClientPath(props: ClientPathProps) {
   );
 }
 
-function describeService({ state, nodes, failure }: ClientPathProps, hasTarget: boolean): string {
+function describeService(
+  { state, nodes, layout, failure }: ClientPathProps,
+  hasTarget: boolean,
+): string {
   if (state.outage) return "errors";
   if (!hasTarget) return "no backend";
   if (nodes.filter(actsAsLeader).length > 1) return "at risk";
-  return failure?.isOver ? "served again" : "served";
+  const hasRoom = layout.appsWidth >= 96;
+  return failure?.isOver && hasRoom ? "served again" : "served";
 }
 
 function Arrow({ d, x, y }: Point & { d: string }) {

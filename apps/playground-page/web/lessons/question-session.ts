@@ -68,6 +68,7 @@ export class QuestionSession extends Store {
       atMs,
       title,
       isCurrent: index === playback.latest,
+      onSelect: () => playback.jumpTo(index),
     }));
   }
 

@@ -10,6 +10,8 @@ export interface Marker {
   readonly title: string;
   readonly isCurrent: boolean;
   readonly isProblem?: boolean;
+  /** Replaces the jump to its time, which another marker may share. */
+  readonly onSelect?: () => void;
 }
 
 /** The height of the row of markers. */
@@ -26,11 +28,11 @@ export function Markers(props: {
   const { x, fromMs, toMs } = props.scale;
   const visible = markers.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
   let lastX = Number.NEGATIVE_INFINITY;
-  return visible.map(({ number, atMs, title, isCurrent, isProblem }, index) => {
+  return visible.map(({ number, atMs, title, isCurrent, isProblem, onSelect }, index) => {
     const maxX = x(toMs) - (visible.length - 1 - index) * pitch;
     lastX = Math.max(Math.min(x(atMs), maxX), lastX + pitch);
     const button = onJump && {
-      ...asButton(() => onJump(atMs)),
+      ...asButton(onSelect ?? (() => onJump(atMs))),
       "aria-label": `${number}: ${title}`,
     };
     return (

@@ -21,7 +21,11 @@ interface Spot extends Point {
 const characterWidth = 7;
 const textHeight = 13;
 /** Where on its line each kind of label may be, from 0 to 1, in order of preference. */
-const stations = { near: [0, 0.15, 0.3, 0.45, 0.6], far: [1, 0.85, 0.7], note: [0.5, 0.7, 0.3, 1] };
+const stations = {
+  near: [0, 0.15, 0.3, 0.45, 0.6, 0.8, 1],
+  far: [1, 0.85, 0.7],
+  note: [0.5, 0.7, 0.3, 1],
+};
 const compact = new Intl.NumberFormat("en-US", { notation: "compact" });
 
 /**
