@@ -35,7 +35,7 @@ describe("the drawing of a lesson's lnd nodes", needs(parts.chromium), () => {
     const page = await site.visit(hash);
     // Going to the current URL does not open the lesson again.
     if (isOpen) await page.keyboard.press("r");
-    await page.locator("body:not([data-loading]) .step[data-key=guess]").waitFor();
+    await page.locator("body:not([data-loading]) .step[data-phase=guess]").waitFor();
     await button(page, "Skip the guess").click();
     await atMoment(page, 1);
     for (let next = 2; next <= number; next++) {
@@ -59,7 +59,7 @@ describe("the drawing of a lesson's lnd nodes", needs(parts.chromium), () => {
   });
 
   test("a screen reader learns that a session is dead while etcd holds its lease", async () => {
-    const page = await openMoment("three-leaders", 3);
+    const page = await openMoment("three-leaders", 5);
     const row = page.getByRole("listitem").filter({ hasText: /^lnd-2: / });
     assert.match(
       (await row.textContent()) ?? "",
@@ -91,7 +91,8 @@ describe("the drawing of a lesson's lnd nodes", needs(parts.chromium), () => {
   });
 
   for (const [lesson, moment] of [
-    ["three-leaders", 2],
+    ["three-leaders", 4],
+    ["pay-again", 3],
     ["its-etcd-answers", 3],
     ["proxy-lies", 3],
   ] as const) {
