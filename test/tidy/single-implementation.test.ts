@@ -28,17 +28,13 @@ const helpers = [
     home: "packages/options/src/quote-for-shell.ts",
     use: "quoteForShell from @leaderlab/options",
     sign: /'\\+''|'\\?"'\\?"'|(?:function|const) (?:shellQuote|quoteForShell)\b/,
-    exempt: ["apps/playground-page/"],
   },
   {
     home: "packages/options/src/pluralize.ts",
     use: "pluralize from @leaderlab/options",
     sign: /(?:function|const) plural(?:ize)?\b|1 \? (?:"(\w*)" : "\1s"|"s" : "")/,
-    exempt: [
-      "apps/playground-page/",
-      // The ledger imports no other package.
-      "packages/ledger/",
-    ],
+    // The ledger imports no other package.
+    exempt: ["packages/ledger/"],
   },
 ];
 

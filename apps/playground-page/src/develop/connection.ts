@@ -1,3 +1,5 @@
+import { quoteForShell } from "@leaderlab/options";
+
 /** Turns a lab's connection details into what an app needs: variables, hosts and lndconnect URIs. */
 
 /** The response of `GET /api/connections`. */
@@ -53,7 +55,7 @@ export function chooseHost({ dir, listen, hosts }: Connections, location: AppLoc
   const isLoopback = listen.startsWith("127.") || listen === "::1";
   if (!isLoopback && !wildcards.includes(listen)) return { host: listen, listenCommand: undefined };
   const lanAddress = hosts.find((host) => /^[\d.]+$/.test(host) && host !== emulatorHost);
-  const command = `leaderlab up${dir === null ? "" : ` --dir ${shellQuote(dir)}`} --listen 0.0.0.0`;
+  const command = `leaderlab up${dir === null ? "" : ` --dir ${quoteForShell(dir)}`} --listen 0.0.0.0`;
   return {
     host: location === "docker" ? "host.docker.internal" : lanAddress,
     listenCommand: isLoopback ? command : undefined,
@@ -90,7 +92,7 @@ export function describeRestart(dir: string | null | undefined): {
   readonly advice: string;
   readonly command: string;
 } {
-  const command = `leaderlab up --dir ${shellQuote(dir ?? ".lab")}`;
+  const command = `leaderlab up --dir ${quoteForShell(dir ?? ".lab")}`;
   if (dir !== null) return { advice: "Start it again with", command };
   return {
     advice: "It ran without --dir, so nothing was saved. To keep the next lab, start it with",
@@ -104,10 +106,9 @@ export function withHost(address: string, host: string | undefined): string {
   return `${host.includes(":") ? `[${host}]` : host}:${address.split(":").at(-1)}`;
 }
 
-/** Quotes a word for a POSIX shell, in a way that dotenv libraries read too. */
-export function shellQuote(word: string): string {
-  if (/^[\w@%+=:,./-]+$/.test(word)) return word;
-  return word.includes("'") ? `"${word.replaceAll(/["$`\\]/g, "\\$&")}"` : `'${word}'`;
+/** Dotenv libraries can't read a shell's escaped apostrophe, so such a value gets double quotes. */
+function formatEnvValue(value: string): string {
+  return value.includes("'") ? `"${value.replaceAll(/["$`\\]/g, "\\$&")}"` : quoteForShell(value);
 }
 
 /** Returns the lines of a `.env` file, with the names that `leaderlab up --dir` writes. */
@@ -120,7 +121,7 @@ export function formatEnv(node: NodeConnection, scope: MacaroonScope, host?: str
     LND_NETWORK: node.network,
   };
   return Object.entries(variables)
-    .map(([name, value]) => `${name}=${shellQuote(value)}\n`)
+    .map(([name, value]) => `${name}=${formatEnvValue(value)}\n`)
     .join("");
 }
 

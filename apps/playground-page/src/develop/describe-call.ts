@@ -1,5 +1,6 @@
 import type { LabCall } from "@leaderlab/cluster";
 import { formatSatoshis } from "@leaderlab/cluster/state";
+import { pluralize } from "@leaderlab/options";
 import { describeFailure, quoteMemo } from "./format.ts";
 
 type Fields = { readonly [name: string]: unknown };
@@ -28,7 +29,7 @@ export function summarizeCall(call: LabCall): string {
   }
   const name = call.method.replace(/^.*\./, "");
   if (/^(Subscribe|TrackPayments)/.test(name)) {
-    const count = `${call.responses} update${call.responses === 1 ? "" : "s"}`;
+    const count = pluralize(call.responses, "update");
     return call.status === "OPEN" ? `${count} so far` : count;
   }
   if (/^Add(Hold)?Invoice$/.test(name)) return describeInvoice(request);

@@ -117,8 +117,8 @@ test("each state of a channel has a note and a summary", () => {
       ["closing", "Closing, needs 1 block", "Closing: needs 1 block."],
       [
         "forceClosing",
-        "Force-closing, 2,016 blocks",
-        "Force-closing: needs 2,016 blocks for its next step.",
+        "Force-closing, 2016 blocks",
+        "Force-closing: needs 2016 blocks for its next step.",
       ],
     ],
   );

@@ -1,6 +1,7 @@
 /** Turns the lab's network into what the graph and the side panel show. */
 import type { NetworkChannel, NetworkNode, NetworkStatus } from "@leaderlab/cluster";
 import { formatSatoshis } from "@leaderlab/cluster/state";
+import { pluralize } from "@leaderlab/options";
 import type { NodeConnection } from "./connection.ts";
 
 /** A node is `unknown` while the lab is offline, and `removed` while its last channel closes. */
@@ -99,7 +100,8 @@ function getNodeStatus(
 function viewChannel(channel: NetworkChannel, isOffline: boolean): ChannelView {
   const state = isOffline ? "unknown" : getChannelState(channel);
   const payments = channel.htlcs.reduce((total, { count }) => total + count, 0);
-  const inFlight = payments > 0 && !isOffline ? ` ${plural(payments, "payment")} in flight.` : "";
+  const inFlight =
+    payments > 0 && !isOffline ? ` ${pluralize(payments, "payment")} in flight.` : "";
   const summary = `${describeState(channel, state)}${inFlight}`;
   return { ...channel, state, note: getNote(channel, state), summary };
 }
@@ -113,8 +115,8 @@ function getChannelState({ status, isActive, isForceClosed }: NetworkChannel): C
 function describeState(channel: NetworkChannel, state: ChannelState): string {
   const { confirmations, blocksLeft, isPrivate } = channel;
   const visibility = isPrivate ? "private" : "public";
-  const wait = blocksLeft > 0 ? `: needs ${plural(blocksLeft, "block")}` : "";
-  const required = plural(confirmations + blocksLeft, "confirmation");
+  const wait = blocksLeft > 0 ? `: needs ${pluralize(blocksLeft, "block")}` : "";
+  const required = pluralize(confirmations + blocksLeft, "confirmation");
   return {
     opening: `Opening, ${visibility}: ${confirmations} of ${required}.`,
     active: `Active, ${visibility}.`,
@@ -127,7 +129,7 @@ function describeState(channel: NetworkChannel, state: ChannelState): string {
 
 function getNote(channel: NetworkChannel, state: ChannelState): ChannelView["note"] {
   const { blocksLeft, inFlight, isPrivate } = channel;
-  const blocks = plural(blocksLeft, "block");
+  const blocks = pluralize(blocksLeft, "block");
   const waiting = (title: string, detail: string) => ({ title, ...(blocksLeft > 0 && { detail }) });
   const held = `${formatSatoshis(inFlight)} held`;
   if (state === "opening") return waiting("Opening", `needs ${blocks}`);
@@ -142,11 +144,6 @@ function getNote(channel: NetworkChannel, state: ChannelState): ChannelView["not
 export function describeChannel(channel: ChannelView): string {
   const { from, to, fromBalance, toBalance, summary } = channel;
   return `Channel: ${from} has ${formatSatoshis(fromBalance)} sat, ${to} has ${formatSatoshis(toBalance)} sat. ${summary}`;
-}
-
-/** Returns a count with its noun, such as `1 block` or `2,016 blocks`. */
-export function plural(count: number, noun: string): string {
-  return `${count.toLocaleString("en-US")} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /** Shortens text in the middle, because names such as `merchant-12` often differ at the end. */

@@ -1,4 +1,5 @@
 import type { ProbeSettings } from "@leaderlab/lnd-timing";
+import { quoteForShell } from "@leaderlab/options";
 import { parse } from "yaml";
 import * as z from "zod";
 
@@ -59,7 +60,7 @@ export function readProbe(text: string): Probe {
   if (commands.length !== 1)
     throw new Error("A probe needs exactly one of exec, httpGet and tcpSocket.");
   return {
-    command: commands.flat().map(quote).join(" "),
+    command: commands.flat().map(quoteForShell).join(" "),
     timing: {
       ...(periodSeconds && { periodMs: periodSeconds * 1000 }),
       ...(timeoutSeconds && { timeoutMs: timeoutSeconds * 1000 }),
@@ -100,8 +101,4 @@ function resolvePort(given: number | string): number {
   throw new Error(
     `This page doesn't know port ${given}. Use lnd's default: 8080 for REST, 10009 for gRPC or 9735 for peers.`,
   );
-}
-
-function quote(word: string): string {
-  return /^[\w./:=-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }

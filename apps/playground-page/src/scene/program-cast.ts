@@ -1,4 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
+import { pluralize } from "@leaderlab/options";
 import { etcdStatus } from "../view/etcd-status.ts";
 import { formatDuration } from "../view/format-time.ts";
 import type { Headline } from "../view/headline.ts";
@@ -79,8 +80,7 @@ export class ProgramCast implements Cast {
       return { name, appearance: "stranded", caption: "Partitioned", isPartitioned: true };
     }
     const count = this.connections.get(name) ?? 0;
-    const caption =
-      count === 0 ? "Not connected" : `${count} ${count === 1 ? "connection" : "connections"}`;
+    const caption = count === 0 ? "Not connected" : pluralize(count, "connection");
     return { name, appearance: "idle", caption, isPartitioned: false };
   }
 }

@@ -1,4 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
+import { pluralize } from "@leaderlab/options";
 import { formatDuration } from "../view/format-time.ts";
 import type { Headline } from "../view/headline.ts";
 import type { Incident, LaneSpan, TimelineLane } from "../view/lanes.ts";
@@ -67,7 +68,7 @@ export class RaceCast implements Cast {
     const count = working.length;
     return {
       headline: describeRace(working, finding),
-      processesTitle: `${copies.length} ${copies.length === 1 ? "copy" : "copies"} of your program`,
+      processesTitle: `${pluralize(copies.length, "copy", "copies")} of your program`,
       processes,
       work: {
         caption:

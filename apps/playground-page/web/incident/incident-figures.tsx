@@ -1,4 +1,5 @@
 import { type HarmKind, harmKinds, harmWords } from "@leaderlab/cluster/state";
+import { pluralize } from "@leaderlab/options";
 import {
   type HarmSummary,
   summarizeHarm,
@@ -23,7 +24,7 @@ export function formatHarm(ms: number): string {
 
 /** Formats how often something happened, as in `in 4 of 60 runs`. */
 export function formatFrequency({ affectedRuns, runs }: HarmSummary): string {
-  return `in ${affectedRuns} of ${runs} ${runs === 1 ? "run" : "runs"}`;
+  return `in ${affectedRuns} of ${pluralize(runs, "run")}`;
 }
 
 /** The worst value of each kind of harm, and the number of runs in which it occurred. */

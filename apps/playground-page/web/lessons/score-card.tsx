@@ -1,3 +1,4 @@
+import { inflect } from "@leaderlab/options";
 import {
   coreQuestions,
   describeScore,
@@ -22,7 +23,7 @@ export function ScoreCard({ score }: { score: Score }) {
       </h2>
       {missed[0] && (
         <a href={`#${lessonHash(missed[0].lesson)}`}>
-          Retry the {missed.length === 1 ? "one" : "ones"} you missed
+          Retry the {inflect(missed.length, "one")} you missed
         </a>
       )}
       <p class="invitation">

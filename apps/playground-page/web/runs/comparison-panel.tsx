@@ -7,8 +7,8 @@ import {
   isDifferent,
   toleranceNote,
 } from "@leaderlab/cluster/comparison";
+import { pluralize, quoteForShell } from "@leaderlab/options";
 import { useMemo, useState } from "preact/hooks";
-import { shellQuote } from "../../src/develop/connection.ts";
 import { formatTime } from "../../src/view/format-time.ts";
 import { Button } from "../ui/button.tsx";
 import { classes } from "../ui/classes.ts";
@@ -65,7 +65,7 @@ export function ComparisonPanel(props: ComparisonPanelProps) {
       <dl class="facts">
         <Fact name="Scenario">{source}</Fact>
         <Fact name="Cluster">
-          {nodes} {nodes === 1 ? "node" : "nodes"}, {formatSeconds(ttlMs)} lease
+          {pluralize(nodes, "node")}, {formatSeconds(ttlMs)} lease
         </Fact>
         <Fact name="Predicted">{`${report.runs} runs, seeds 1 to ${report.runs}`}</Fact>
         <Fact name="Real">{report.programs}</Fact>
@@ -74,7 +74,9 @@ export function ComparisonPanel(props: ComparisonPanelProps) {
         {toleranceNote} One real run can contradict a prediction, but it can't prove one.
       </p>
       <p class="break">
-        <CopyButton text={`npx --no leaderlab scenario run ${shellQuote(source)} --real --compare`}>
+        <CopyButton
+          text={`npx --no leaderlab scenario run ${quoteForShell(source)} --real --compare`}
+        >
           Copy the command
         </CopyButton>
         <CopyButton text={text}>Copy as text</CopyButton>

@@ -1,5 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
 import type { FaultSpec } from "@leaderlab/cluster/state";
+import { quoteForShell } from "@leaderlab/options";
 import { apiAddress } from "../screens/host.ts";
 
 /** The parts of a running cluster's snapshot that the page uses. */
@@ -71,7 +72,7 @@ export function shellCommands(
   etcdEndpoints: readonly string[],
 ): readonly (readonly [name: string, command: string])[] {
   const folder = tlsCertPath.replace(/[/\\][^/\\]*$/, "");
-  const lndDir = shellQuote(`--lnddir=${folder}`);
+  const lndDir = quoteForShell(`--lnddir=${folder}`);
   const etcdctl = `etcdctl --endpoints=${etcdEndpoints.join(",")} get --prefix ""`;
   return [
     ["REST", `curl -sk ${restUrl}/v1/state`],
@@ -81,9 +82,4 @@ export function shellCommands(
     ],
     ...(etcdEndpoints.length > 0 ? [["etcd", etcdctl] as const] : []),
   ];
-}
-
-/** Quotes a word for a POSIX shell. */
-function shellQuote(word: string): string {
-  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -1,4 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
+import { pluralize } from "@leaderlab/options";
 import type { RaceFinding, RaceReport } from "../../src/scene/race-report.ts";
 import { formatDuration } from "../../src/view/format-time.ts";
 import { Button } from "../ui/button.tsx";
@@ -23,7 +24,7 @@ const statusIcons = {
 export function RaceSummary(props: { report: RaceReport; onShow: (finding: RaceFinding) => void }) {
   const { command, verdict, findings, ttlMs, copies, missing, fromMs, toMs } = props.report;
   const facts = [
-    `${copies.length} copies`,
+    pluralize(copies.length, "copy", "copies"),
     ttlMs === null ? [] : `${formatSeconds(ttlMs)} TTL`,
     formatSeconds(toMs - fromMs, 0),
   ];
@@ -35,7 +36,7 @@ export function RaceSummary(props: { report: RaceReport; onShow: (finding: RaceF
       <p class="quiet">{facts.flat().join(", ")}</p>
       <h2 ref={focusOnMount} tabIndex={-1}>
         {label && <span class={label.tone}>{label.title}: </span>}
-        {count} {count === 1 ? "finding" : "findings"}
+        {pluralize(count, "finding")}
       </h2>
       {count === 0 && <p>No split brain in this run. That is not proof: try more seeds.</p>}
       {missing.map((text) => (

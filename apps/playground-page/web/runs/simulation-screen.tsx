@@ -1,3 +1,4 @@
+import { pluralize } from "@leaderlab/options";
 import { useState } from "preact/hooks";
 import { usePage } from "../screens/page-context.ts";
 import { useLoading } from "../screens/use-loading.ts";
@@ -26,7 +27,7 @@ export function SimulationScreen({ visit }: { visit: { readonly hash: string } }
         <Offer
           key={index}
           caption={`Run ${index + 1}`}
-          effect={`${spec.steps.length} ${spec.steps.length === 1 ? "action" : "actions"}`}
+          effect={pluralize(spec.steps.length, "action")}
           onClick={() => run.show(spec, presentMs)}
         />
       ))}

@@ -1,3 +1,4 @@
+import { pluralize } from "@leaderlab/options";
 import {
   countRoom,
   frameGraph,
@@ -5,7 +6,7 @@ import {
   measureNode,
 } from "../../../src/develop/graph/graph-frame.ts";
 import { listNeighbours, viewNeighbourhood } from "../../../src/develop/network-selection.ts";
-import { abbreviate, type NetworkView, plural } from "../../../src/develop/network-view.ts";
+import { abbreviate, type NetworkView } from "../../../src/develop/network-view.ts";
 import { Button } from "../../ui/button.tsx";
 import { SelectField } from "../../ui/fields.tsx";
 import { useElementSize, useWindowSize } from "../../ui/use-size.ts";
@@ -51,7 +52,7 @@ export function NetworkCard({ panel }: { panel: Panel }) {
             [1, 6].map((blocks) => (
               <Button
                 key={blocks}
-                aria-label={`Mine ${plural(blocks, "block")}`}
+                aria-label={`Mine ${pluralize(blocks, "block")}`}
                 onClick={() => mining.run(() => mine(blocks))}
               >
                 Mine {blocks}
@@ -102,10 +103,10 @@ function describeGraph({ view, isOffline, hasChain }: Lab, shown: NetworkView, s
     return "This lab has no chain, so it has no channels or funds. Start it with --dir or --peer.";
   if (view.nodes.length <= 2) return "Balances in sat, each at its owner’s end.";
   const name = abbreviate(selected, maxNameLength);
-  const size = `${plural(view.nodes.length, "node")}, ${plural(view.channels.length, "channel")}.`;
+  const size = `${pluralize(view.nodes.length, "node")}, ${pluralize(view.channels.length, "channel")}.`;
   if (shown === view) return `${size} Figures are for ${name}’s channels, in sat.`;
   const all = listNeighbours(view, selected);
   const drawn = shown.nodes.filter((node) => all.includes(node.name));
   const share = drawn.length < all.length ? `${drawn.length} of ` : "";
-  return `${size} Showing ${name} and ${share}its ${plural(all.length, "neighbour")}.`;
+  return `${size} Showing ${name} and ${share}its ${pluralize(all.length, "neighbour")}.`;
 }

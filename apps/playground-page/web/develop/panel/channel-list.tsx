@@ -1,6 +1,7 @@
 import { formatSatoshis } from "@leaderlab/cluster/state";
+import { pluralize } from "@leaderlab/options";
 import { type NetworkSelection, orderSides } from "../../../src/develop/network-selection.ts";
-import { type NodeView, plural } from "../../../src/develop/network-view.ts";
+import type { NodeView } from "../../../src/develop/network-view.ts";
 import { Button } from "../../ui/button.tsx";
 import { classes } from "../../ui/classes.ts";
 
@@ -16,7 +17,7 @@ export function ChannelList({ node, onSelect }: ChannelListProps) {
   return (
     <div class={classes("channel-list", isOwn && "own")}>
       <div class="heading">
-        <h3>{plural(channels.length, "channel")}</h3>
+        <h3>{pluralize(channels.length, "channel")}</h3>
         <span class="quiet">Select {channels.length === 1 ? "it" : "one"} to close it</span>
       </div>
       {channels.map((channel) => {

@@ -1,13 +1,9 @@
 import { formatSatoshis } from "@leaderlab/cluster/state";
+import { pluralize } from "@leaderlab/options";
 import { useRef } from "preact/hooks";
 import { describeInstance, describeVersion } from "../../../src/develop/connection.ts";
 import { findSelection } from "../../../src/develop/network-selection.ts";
-import {
-  abbreviate,
-  type ChannelView,
-  type NodeView,
-  plural,
-} from "../../../src/develop/network-view.ts";
+import { abbreviate, type ChannelView, type NodeView } from "../../../src/develop/network-view.ts";
 import { toSentence } from "../../runs/live-lab.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyButton } from "../../ui/copy-button.tsx";
@@ -130,7 +126,7 @@ function ChannelDetails({ channel, panel, run }: ChannelDetailsProps) {
       <div class="row actions">
         {blocksLeft > 0 && (
           <Button onClick={() => run(() => mine(blocksLeft))}>
-            Mine {plural(blocksLeft, "block")}
+            Mine {pluralize(blocksLeft, "block")}
           </Button>
         )}
         {status === "open" && <Button onClick={() => close(false)}>Close</Button>}
