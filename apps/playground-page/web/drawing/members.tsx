@@ -74,9 +74,8 @@ export function MemberBox(props: { member: MemberView; box: Box; options: Diagra
   const [x, y] = [box.x + (isNarrow ? 10 : 16), box.y + box.height / 2];
   return (
     <g
-      {...asButton(() => onSelect(name))}
+      {...asButton(() => onSelect(name), name === selected)}
       class={`member ${appearance}`}
-      aria-pressed={name === selected}
       aria-label={describeMember(member, caption)}
       data-member={name}
       data-look={appearance}

@@ -23,9 +23,8 @@ export function ProcessBox({ process, box, selection }: ProcessBoxProps) {
   const y = box.y + box.height / 2 - (hasNote ? 10 : 0);
   return (
     <g
-      {...(selection && asButton(() => selection.onSelect(name)))}
+      {...(selection && asButton(() => selection.onSelect(name), isSelected))}
       class={`node ${appearance}`}
-      aria-pressed={selection && isSelected}
       data-node={name}
       data-look={appearance}
     >

@@ -32,6 +32,7 @@ export function TrialBars(props: TrialBarsProps) {
         median: {formatHarm(sortedMs[sortedMs.length >> 1] ?? 0)}
         <strong class="bad">worst: {formatHarm(sortedMs.at(-1) ?? 0)}</strong>
       </div>
+      {/* biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset. */}
       <svg viewBox={`0 0 ${width} ${height}`} role="group" aria-label="Runs">
         <Bars {...props} />
       </svg>
@@ -63,9 +64,8 @@ function Bars({ before, after, trialCount, selected, onChoose }: TrialBarsProps)
       return (
         <g
           key={phase}
-          {...asButton(() => onChoose(trial))}
+          {...asButton(() => onChoose(trial), trial === selected)}
           class="incident-trial"
-          aria-pressed={trial === selected}
         >
           <title>{title.filter(Boolean).join("")}</title>
           <rect x={x} width={pitch} height={height} class="target" />

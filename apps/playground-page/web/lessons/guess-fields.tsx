@@ -20,6 +20,7 @@ export function Choices({ session }: { session: QuestionSession }) {
     isPhone ? session.setGuess(choice) : session.watch(choice);
   useDigits(phase === "guess" ? prompt.choices : [], choose);
   return (
+    // biome-ignore lint/a11y/useSemanticElements: These are buttons, and not form fields.
     <div class="choices answers" role="group" aria-label="Your guess">
       {prompt.choices.map((choice, index) => {
         const isCorrect = phase === "reveal" && isCorrectGuess(prompt, choice, run?.answer);

@@ -34,6 +34,7 @@ export function OutageBars({ outages, gaps, y, scale, onJump }: OutageBarsProps)
     const freeUntilMs = Math.min(nextGapMs, outages[index + 1]?.fromMs ?? edgeMs);
     const outer = !inner && isStandalone && fitBetween(toMs, freeUntilMs);
     return (
+      // biome-ignore lint/a11y/noStaticElementInteractions: The arrow keys reach the same time.
       <g key={failedMs} class="outage" onClick={() => onJump?.(failedMs)}>
         <title>{labels[0]}</title>
         <rect x={x(fromMs)} y={y} width={Math.max(3, x(toMs) - x(fromMs))} height={30} rx={4} />

@@ -26,6 +26,7 @@ export function PaymentMarks(
     const captionX = end - start > width ? start : end;
     const hasRoom = captionX + width < x(visible[index + 1]?.fromMs ?? scale.toMs);
     return (
+      // biome-ignore lint/a11y/noStaticElementInteractions: The arrow keys reach the same time.
       <g key={fromMs} class="payment-mark" onClick={() => onJump(toMs)}>
         <title>{caption}</title>
         <rect x={start} y={y} width={end - start < 2 ? 0 : end - start} height={20} rx={3} />

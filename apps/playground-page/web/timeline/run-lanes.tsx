@@ -144,6 +144,7 @@ export function ActionMarks(props: {
     if (centreX - lastMarkX < markWidth) return null;
     lastMarkX = centreX;
     return (
+      // biome-ignore lint/a11y/noStaticElementInteractions: The arrow keys reach the same time.
       <g key={event.seq} class="deed-mark" onClick={() => onJump(event.atMs)}>
         <title>{caption}</title>
         <path d={`M${centreX - markWidth / 2} 28h${markWidth}l-5 7z`} />

@@ -72,6 +72,7 @@ export function Timeline(props: TimelineProps) {
     <section class="timeline" aria-label="Timeline">
       {props.children}
       {markers && (
+        // biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset.
         <svg
           class="markers"
           role="group"

@@ -8,12 +8,18 @@ export function Button(props: ButtonProps) {
 }
 
 /** Returns the props that make a shape or a span act as a button for clicks, Enter and Space. */
-export function asButton(onActivate: (event: Event) => void) {
+export function asButton(onActivate: (event: Event) => void, isPressed?: boolean) {
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== "Enter" && event.key !== " ") return;
     event.preventDefault();
     event.stopPropagation();
     onActivate(event);
   };
-  return { role: "button", tabindex: 0, onClick: onActivate, onKeyDown } as const;
+  return {
+    role: "button",
+    tabindex: 0,
+    "aria-pressed": isPressed,
+    onClick: onActivate,
+    onKeyDown,
+  } as const;
 }

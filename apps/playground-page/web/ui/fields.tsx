@@ -41,6 +41,7 @@ export function SelectField<Value extends string>(props: ChoiceProps<Value>) {
 export function Segmented<Value extends string>(props: ChoiceProps<Value>) {
   const { label, choices, value, onChange } = props;
   return (
+    // biome-ignore lint/a11y/useSemanticElements: These are buttons, and not form fields.
     <div class="segmented" role="group" aria-label={label}>
       {choices.map(toPair).map(([choice, caption]) => (
         <Button key={choice} aria-pressed={choice === value} onClick={() => onChange(choice)}>

@@ -21,14 +21,13 @@ export function GraphChannel({ line, isPressed, onSelect }: GraphChannelProps) {
       transform={`translate(${start.x} ${start.y}) rotate(${degrees})`}
     >
       <rect
-        {...asButton(onSelect)}
+        {...asButton(onSelect, isPressed)}
         class="halo"
         y={-room / 2}
         width={length}
         height={room}
         rx={5}
         aria-label={describeChannel(channel)}
-        aria-pressed={isPressed}
       >
         <title>{describeChannel(channel)}</title>
       </rect>

@@ -21,14 +21,14 @@ export function GraphNode({ node, leader, box, isPressed, onSelect }: GraphNodeP
     <g class={classes("vertex", isOwn && "own")} data-state={status}>
       <rect
         {...fromCorner(inflate(box, 4))}
-        {...asButton(onSelect)}
+        {...asButton(onSelect, isPressed)}
         class="halo"
         rx={11}
         aria-label={`Node ${name}: ${status}${isOwn ? ", used by your app" : ""}`}
-        aria-pressed={isPressed}
       >
         <title>{name}</title>
       </rect>
+      {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: An SVG group can't be focused. */}
       <g class="picture" aria-hidden="true">
         <NamedBox box={box} name={abbreviate(name, maxNameLength)} caption={caption} />
       </g>

@@ -40,6 +40,7 @@ export function NetworkGraph({ view, frame, positions, panel, isCropped }: Netwo
   const { x, y, height } = isCropped ? crop(frame, drawn, boxes.size) : { ...frame, x: 0, y: 0 };
   const holes = [...boxes.values()].map((box) => toPath(inflate(box, 2))).join("");
   return (
+    // biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset.
     <svg
       class={classes("graph", isOwn && "own")}
       height={height}
@@ -72,6 +73,7 @@ export function NetworkGraph({ view, frame, positions, panel, isCropped }: Netwo
           />
         ))}
       </g>
+      {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: An SVG group can't be focused. */}
       <g class="picture figures" aria-hidden="true">
         {labels.map(({ channelPoint, kind, text, x, y, degrees }) => (
           <text
