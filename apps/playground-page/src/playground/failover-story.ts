@@ -40,6 +40,9 @@ export interface RunHistory {
   readonly outages: readonly Outage[];
 }
 
+/** A request that was sent this shortly before a fault may still have failed because of it. */
+const maxInFlightMs = 500;
+
 const faultCaptions = {
   kill: { title: "Killed", detail: "without time to resign" },
   stop: { title: "Stopped", detail: "gracefully" },
@@ -123,7 +126,8 @@ function findFailure(
   const missedEnd = later.some(
     (event) => event.kind === "invoicesPaused" && event.atMs === outage.toMs,
   );
-  if (missedStart || missedEnd) return undefined;
+  const hasEarlierCause = outage.failedMs < causeMs - maxInFlightMs;
+  if (missedStart || missedEnd || hasEarlierCause) return undefined;
   const [fromMs, toMs] = [Math.max(causeMs, outage.fromMs), Math.min(atMs, outage.toMs ?? atMs)];
   const isOver = toMs === outage.toMs;
   const duration = formatDuration(toMs - fromMs);

@@ -6,10 +6,12 @@ import {
   cut,
   elected,
   etcdStarts,
+  etcdStops,
   expires,
   invoiceAdded,
   invoiceFails,
   leads,
+  members,
   type Script,
   waits,
 } from "../testing/timelines.ts";
@@ -110,6 +112,28 @@ test("a leader that is stopped resigns, and one that is partitioned causes a spl
 test("there is no story for a standby, or once the node is back", () => {
   assert.equal(tell([{ kind: "killed", node: "lnd-2" }]).title, "lnd-1 is the leader.");
   assert.equal(tell([...failover, waits(node)]).title, "lnd-2 is the leader.");
+});
+
+test("the headline promises no takeover that can't happen", () => {
+  const standbyDies = { kind: "killed", node: "lnd-2" } as const;
+  const quorumLost: Script = [
+    members(2),
+    { kind: "memberStopped", member: "etcd-2", endpoint: "" },
+  ];
+  assert.match(tell(crash).detail, /wait until lnd-1's lease expires\.$/);
+  assert.match(tell([standbyDies, ...crash]).detail, /No standby is available\.$/);
+  assert.match(
+    tell([waits("lnd-3"), standbyDies, ...crash, expires(node)]).detail,
+    /wait until lnd-2's lease expires\.$/,
+  );
+  assert.match(tell([etcdStops]).detail, /impossible while etcd is down\.$/);
+  assert.match(tell([etcdStops, ...crash]).detail, /impossible while etcd is down\.$/);
+  assert.match(tell([...quorumLost, ...crash]).detail, /impossible while etcd has no leader\.$/);
+});
+
+test("an outage that began earlier is not counted from the fault", () => {
+  const { story } = tell([etcdStops, invoiceFails, 15_000, { kind: "killed", node }]);
+  assert.deepEqual([story?.fault, story?.failure], ["kill", undefined]);
 });
 
 test("the short timeline says who led, and keeps a finished failover in view", () => {

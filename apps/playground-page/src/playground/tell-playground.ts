@@ -1,6 +1,6 @@
 import { leaderDefaults } from "@leaderlab/lnd-timing";
 import type { Action } from "../run-link.ts";
-import type { Headline } from "../view/headline.ts";
+import { describeSuccessor, type Headline } from "../view/headline.ts";
 import { actsAsLeader, type DisplayedState, viewNodes } from "../view/node-view.ts";
 import type { FailoverStory } from "./failover-story.ts";
 
@@ -76,14 +76,9 @@ function describeCost(
 ): string {
   const [{ node }, release, takeover] = steps;
   const cost = failure ? `Invoices ${failure.isOver ? "" : "have been "}${failure.text}. ` : "";
-  if (!release)
-    return fault === "stop"
-      ? `${cost}${node} is shutting down.`
-      : `${cost}The standbys must wait until ${node}’s lease expires.`;
-  if (!takeover) {
-    const next = state.queue[0]?.node;
-    return next ? `${cost}${next} has the oldest key now.` : `${cost}No standby is available.`;
-  }
+  const isShuttingDown = fault === "stop" && !release;
+  if (isShuttingDown) return `${cost}${node} is shutting down.`;
+  if (!takeover) return `${cost}${describeSuccessor(viewNodes(state), state)}`;
   if (hasResigned)
     return `${cost}${node} deleted its own key, so nobody had to wait for its lease.`;
   // A lease is renewed after each third of its TTL, so at least 60 s of the default are left.

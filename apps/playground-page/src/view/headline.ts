@@ -72,7 +72,8 @@ export function buildHeadline(
     const detail = "It is partitioned from etcd, but clients can still reach it.";
     return { title: `${leader.name} is the leader.`, detail, isProblem: false };
   }
-  const note = describeMembers(leader, nodes, state) ?? describePayments(state);
+  const note =
+    describeEtcdOutage(state) ?? describeMembers(leader, nodes, state) ?? describePayments(state);
   if (note !== undefined)
     return { title: `${leader.name} is the leader.`, detail: note, isProblem: false };
   const [next] = nodes
@@ -122,7 +123,6 @@ function describeMembers(
   state: ClusterState,
 ): string | undefined {
   if (state.members.length === 0) return undefined;
-  if (etcdStatus(state).isProblem) return "Failover is impossible while etcd has no leader.";
   const problem = describeMemberProblem(leader, state);
   if (problem !== undefined) return `But ${problem}: its lease will expire.`;
   const strandedNode = nodes.find(({ appearance }) => appearance === "stranded");
@@ -185,14 +185,28 @@ function describeNoLeader(
   };
 }
 
-function describeSuccessor(nodes: readonly NodeView[], { queue: [first] }: ClusterState): string {
+/** Says that etcd can't elect anyone, if that is so. */
+function describeEtcdOutage(state: ClusterState): string | undefined {
+  if (state.members.length === 0)
+    return state.isEtcdRunning ? undefined : "Failover is impossible while etcd is down.";
+  return etcdStatus(state).isProblem
+    ? "Failover is impossible while etcd has no leader."
+    : undefined;
+}
+
+/** Says which node leads next, or what a failover is waiting for. */
+export function describeSuccessor(nodes: readonly NodeView[], state: ClusterState): string {
+  const [first] = state.queue;
+  const etcdOutage = first && describeEtcdOutage(state);
+  if (etcdOutage !== undefined) return etcdOutage;
   const startingNode = nodes.find(({ appearance }) => appearance === "starting");
   if (startingNode !== undefined) return `${startingNode.name} is taking over.`;
-  if (first === undefined) return "No standby is available.";
+  const hasCandidate = nodes.some((node) => node.appearance !== "dead" && !actsAsLeader(node));
+  if (first === undefined || !hasCandidate) return "No standby is available.";
   const holder = nodes.find(({ name }) => name === first.node);
-  const isHolderDown =
-    holder === undefined || holder.appearance === "dead" || holder.appearance === "frozen";
-  return isHolderDown
+  const isHolderSilent =
+    holder === undefined || holder.isPartitioned || ["dead", "frozen"].includes(holder.appearance);
+  return isHolderSilent
     ? `Failover has to wait until ${first.node}'s lease expires.`
     : `${first.node} is first in line.`;
 }
