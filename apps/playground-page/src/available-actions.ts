@@ -81,7 +81,8 @@ export function suggestAction(state: DisplayedState): FaultButton | undefined {
     const on = getFaultId(fault.spec) ?? fault.id;
     return { action: { verb: "heal", on }, caption: "Heal the partition", effect: "", key: "C" };
   }
-  const repair = [...nodes, ...state.members]
+  // Members come first, because a dead leader's lease never runs out without a quorum.
+  const repair = [...state.members, ...nodes]
     .flatMap(({ name }) => listAvailableActions(state, name))
     .find(({ action }) => action.verb === "resume" || action.verb === "start");
   if (repair !== undefined) {
