@@ -35,3 +35,8 @@ test("the bounds follow the database and the takeover, and name both", () => {
   assert.equal(slow?.noLeaderMs, 690_700);
   assert.match(slow?.assumptions ?? "", /in etcd, and a takeover of 600\.2 s\.$/);
 });
+
+test("the shortest takeover that a drill prints is accepted", () => {
+  assert.equal(calculateBounds({ ...exampleIncident, takeover: "0.1" })?.noLeaderMs, 90_600);
+  assert.equal(calculateBounds({ ...exampleIncident, takeover: "" }), undefined);
+});

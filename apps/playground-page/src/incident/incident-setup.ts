@@ -104,8 +104,8 @@ export function readIncident(formValues: IncidentInput) {
 
 function readTakeover(text: string): number {
   const seconds = Number(text.replace(",", "."));
-  if (seconds >= 1 && seconds <= 3600) return Math.round(seconds * 10) / 10;
-  throw new FieldError("takeover", "Enter a number from 1 to 3600.");
+  if (seconds >= 0.1 && seconds <= 3600) return Math.round(seconds * 10) / 10;
+  throw new FieldError("takeover", "Enter a number from 0.1 to 3600.");
 }
 
 async function evaluateProbe(text: string) {
