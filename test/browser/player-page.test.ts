@@ -10,7 +10,7 @@ import { startRun } from "../../apps/playground-page/src/simulation/start-run.ts
 import { raceRecording, raceScript } from "../../apps/playground-page/src/testing/race.ts";
 import { buildTimeline } from "../../apps/playground-page/src/testing/timelines.ts";
 import { openPage } from "../harness/browser.ts";
-import { inEveryLook } from "../harness/every-look.ts";
+import { drawn, inEveryLook } from "../harness/every-look.ts";
 import { freePorts } from "../harness/lab-command.ts";
 import { awaitLeaseExpiry, longTtl } from "../harness/lab-leases.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
@@ -209,6 +209,22 @@ describe("the player, from a plain web server in a subfolder", options, () => {
       /colour is not a known parameter; do=5s\.explode\.lnd-1 is not a valid action/,
     );
     assert.deepEqual(opened.errors, []);
+  });
+
+  test("playback does not reset a choice that is still being made", async () => {
+    await using opened = await openPage(`${site.url}#seed=1`);
+    const { page } = opened;
+    await page.getByRole("button", { name: "Pause" }).waitFor();
+    const speed = page.getByLabel("Speed");
+    await speed.focus();
+    // Firefox selects an option of an open list first, and reports the change once the list closes.
+    await speed.evaluate((select) => {
+      select.value = "60";
+    });
+    await drawn(page);
+    assert.equal(await speed.inputValue(), "60");
+    await speed.blur();
+    assert.equal(await speed.inputValue(), "10");
   });
 });
 

@@ -17,6 +17,10 @@ interface ChoiceProps<Value extends string> extends FieldProps<Value> {
 const toPair = <Value extends string>(choice: Choice<Value>) =>
   typeof choice === "string" ? ([choice, choice] as const) : choice;
 
+/**
+ * A drop-down list. Preact would restore a `value` on every frame of a run, and so undo a choice that
+ * Firefox has yet to report. A choice that was refused is restored on blur instead.
+ */
 export function SelectField<Value extends string>(props: ChoiceProps<Value>) {
   const { label, choices, value, onChange } = props;
   return (
@@ -24,11 +28,13 @@ export function SelectField<Value extends string>(props: ChoiceProps<Value>) {
       <span>{label}</span>
       <select
         aria-label={label}
-        value={value}
+        onBlur={({ currentTarget }) => {
+          currentTarget.value = value;
+        }}
         onChange={({ currentTarget }) => onChange(currentTarget.value as Value)}
       >
         {choices.map(toPair).map(([choice, caption]) => (
-          <option key={choice} value={choice}>
+          <option key={choice} value={choice} selected={choice === value}>
             {caption}
           </option>
         ))}
