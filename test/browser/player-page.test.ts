@@ -226,6 +226,14 @@ describe("the player, from a plain web server in a subfolder", options, () => {
     await speed.blur();
     assert.equal(await speed.inputValue(), "10");
   });
+
+  test("the list of shortcuts opens on a screen without a run", async () => {
+    await using opened = await openPage(`${site.url}#lesson=basics`);
+    const { page } = opened;
+    await page.getByText("Lesson 0.").waitFor();
+    await page.keyboard.press("?");
+    assert.ok(await page.getByRole("dialog", { name: "Shortcuts" }).isVisible());
+  });
 });
 
 describe("the player beside a running cluster, and with a recording", options, () => {

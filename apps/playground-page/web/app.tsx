@@ -3,6 +3,7 @@ import type { SimulationClient } from "../src/worker/simulation-client.ts";
 import type { Course } from "./lessons/course.ts";
 import { Route, type Visit } from "./route.tsx";
 import { type Page, PageContext } from "./screens/page-context.ts";
+import { ShortcutsDialog } from "./screens/shortcuts-dialog.tsx";
 import { useWindowEvent } from "./ui/use-window-event.ts";
 
 /** The application root. It follows the URL and dropped files, and holds what outlasts a screen. */
@@ -10,6 +11,7 @@ export function App({ simulation, course }: { simulation: SimulationClient; cour
   const [visit, setVisit] = useState<Visit>({ number: 0, hash: location.hash });
   const [isPresenting, setPresenting] = useState(false);
   const [hasLetterKeys, setLetterKeys] = useState(true);
+  const [showsShortcuts, setShowsShortcuts] = useState(false);
   const open = (target: Partial<Visit> = {}) => {
     simulation.dropResponses();
     scrollTo(0, 0);
@@ -32,12 +34,14 @@ export function App({ simulation, course }: { simulation: SimulationClient; cour
     hasLetterKeys,
     setLetterKeys,
     togglePresenting: () => setPresenting(document.body.classList.toggle("presenting")),
+    showShortcuts: () => setShowsShortcuts(true),
     restart: (hash = location.hash) => open({ hash }),
     fail: ({ message }) => open({ error: message }),
   };
   return (
     <PageContext value={page}>
       <Route visit={visit} course={course} onOpen={open} />
+      {showsShortcuts && <ShortcutsDialog onClose={() => setShowsShortcuts(false)} />}
     </PageContext>
   );
 }

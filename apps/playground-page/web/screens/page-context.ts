@@ -9,6 +9,7 @@ export interface Page {
   readonly isPresenting: boolean;
   readonly hasLetterKeys: boolean;
   togglePresenting(): void;
+  showShortcuts(): void;
   setLetterKeys(isOn: boolean): void;
   /** Opens a URL fragment afresh, by default the current one. */
   restart(hash?: string): void;

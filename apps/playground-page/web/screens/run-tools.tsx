@@ -11,8 +11,6 @@ import { isSavedPage, type SavedRun } from "./save.ts";
 import { SaveDialog } from "./save-dialog.tsx";
 import { ShareDialog } from "./share-dialog.tsx";
 import { copyLink, isLoopback } from "./share-link.ts";
-import { ShortcutsDialog } from "./shortcuts-dialog.tsx";
-import { useShortcuts } from "./use-shortcuts.ts";
 
 /** A run, with whatever else is saved or shared along with its events. */
 export interface SharedRun extends Omit<SavedRun, "events"> {
@@ -28,15 +26,14 @@ interface RunToolsProps extends SharedRun {
   readonly more?: (close: () => void) => ComponentChildren;
 }
 
-type DialogName = "quiz" | "share" | "save" | "shortcuts";
+type DialogName = "quiz" | "share" | "save";
 
 /** The top bar's buttons for a run, and their dialogs. */
 export function RunTools({ hasQuiz = false, more, ...run }: RunToolsProps) {
   const { player, link, ttlMs } = run;
-  const { togglePresenting } = usePage();
+  const { togglePresenting, showShortcuts } = usePage();
   const [dialog, setDialog] = useState<DialogName>();
   const onClose = () => setDialog(undefined);
-  useShortcuts({ "?": () => setDialog("shortcuts") });
   const saved = { events: player.events, ttlMs, race: run.race, comparison: run.comparison };
   // Others cannot open a loopback address, so a file is offered instead.
   const prefersFile = isLoopback && player.events.length > 0;
@@ -64,7 +61,13 @@ export function RunTools({ hasQuiz = false, more, ...run }: RunToolsProps) {
         <Button data-part="present" onClick={togglePresenting}>
           Present
         </Button>
-        <Button data-part="keys" onClick={open("shortcuts")}>
+        <Button
+          data-part="keys"
+          onClick={() => {
+            closeMenu?.();
+            showShortcuts();
+          }}
+        >
           Shortcuts <kbd>?</kbd>
         </Button>
         {closeMenu && more?.(closeMenu)}
@@ -87,7 +90,6 @@ export function RunTools({ hasQuiz = false, more, ...run }: RunToolsProps) {
       save: (
         <SaveDialog run={saved} onQuiz={hasQuiz && (() => setDialog("quiz"))} onClose={onClose} />
       ),
-      shortcuts: <ShortcutsDialog onClose={onClose} />,
     }[dialog];
   return (
     <>

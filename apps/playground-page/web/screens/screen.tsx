@@ -38,11 +38,12 @@ const tabs = new Map([
 
 /** A top-level view, such as a run or a lesson, below the top bar. The page shows one at a time. */
 export function Screen({ name, tools, children, ...state }: ScreenProps) {
-  const { restart, isPresenting, togglePresenting } = usePage();
+  const { restart, isPresenting, togglePresenting, showShortcuts } = usePage();
   const startOver = () => restart(name === "Simulation" ? tabs.get(name) : undefined);
   const shortcuts = {
     R: startOver,
     P: togglePresenting,
+    "?": showShortcuts,
     Escape: isPresenting ? togglePresenting : undefined,
   };
   // The Develop view is made of forms, so keys keep their usual meaning there.
