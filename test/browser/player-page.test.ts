@@ -234,6 +234,20 @@ describe("the player, from a plain web server in a subfolder", options, () => {
     await page.keyboard.press("?");
     assert.ok(await page.getByRole("dialog", { name: "Shortcuts" }).isVisible());
   });
+
+  test("an earlier run outlasts a visit to the lessons", async () => {
+    await using opened = await openPage(`${site.url}#seed=1&at=20s`);
+    const { page } = opened;
+    await page.locator("[data-look=leads]").waitFor();
+    await page.keyboard.press("Shift+ArrowLeft");
+    await page.keyboard.press("k");
+    await page.getByText("Earlier runs").waitFor();
+    await page.getByRole("link", { name: "Lessons" }).click();
+    await page.getByRole("list", { name: "Core path" }).waitFor();
+    await page.goBack();
+    await page.locator("[data-look=dead]").waitFor();
+    assert.ok(await page.getByText("Earlier runs").isVisible());
+  });
 });
 
 describe("the player beside a running cluster, and with a recording", options, () => {

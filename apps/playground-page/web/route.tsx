@@ -1,3 +1,4 @@
+import { useState } from "preact/hooks";
 import { basicsLesson, parseScore } from "../src/course/curriculum.ts";
 import { openingLesson } from "../src/course/opening-lesson.ts";
 import { readTrialLink } from "../src/incident/incident-input.ts";
@@ -15,9 +16,11 @@ import { LinkedQuestionScreen, QuestionScreen } from "./lessons/question-screen.
 import type { Teaser } from "./lessons/teaser.tsx";
 import { LiveScreen } from "./playground/live-screen.tsx";
 import { FileScreen } from "./runs/file-screen.tsx";
+import { SimulatedRun } from "./runs/simulated-run.ts";
 import { SimulationScreen } from "./runs/simulation-screen.tsx";
 import { ErrorScreen } from "./screens/error-screen.tsx";
 import { apiAddress, liveHash, opensLive } from "./screens/host.ts";
+import { usePage } from "./screens/page-context.ts";
 import { savedQuestion, savedTimeline } from "./screens/save.ts";
 
 /** What the page was asked to open: a URL fragment, unless one of the other fields is set. */
@@ -38,6 +41,9 @@ interface RouteProps {
 
 /** Chooses the screen for a visit. */
 export function Route({ visit, course, onOpen }: RouteProps) {
+  const { simulation } = usePage();
+  // The simulation keeps its speed and its earlier runs while another screen is open.
+  const [simulatedRun] = useState(() => new SimulatedRun(simulation));
   const { number: key, file, teaser, error } = visit;
   const hash = visit.hash === "" && opensLive ? liveHash : visit.hash;
   const [, kind, name = ""] = /^#(\w+)=(.{0,100})/.exec(hash) ?? [];
@@ -86,6 +92,6 @@ export function Route({ visit, course, onOpen }: RouteProps) {
   if (hash === "#live") return <LiveScreen key={key} />;
   const question = readQuestionLink(hash);
   if (question !== undefined) return <LinkedQuestionScreen key={key} question={question} />;
-  // It has no key, so that its speed, its earlier runs and its open forms outlast a new cluster.
-  return <SimulationScreen visit={visit} />;
+  // It has no key, so that its open forms outlast a new cluster.
+  return <SimulationScreen run={simulatedRun} visit={visit} />;
 }

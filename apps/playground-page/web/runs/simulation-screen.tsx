@@ -1,18 +1,20 @@
 import { pluralize } from "@leaderlab/options";
-import { useState } from "preact/hooks";
-import { usePage } from "../screens/page-context.ts";
 import { useLoading } from "../screens/use-loading.ts";
 import { useStore } from "../ui/store.ts";
 import { ClusterForm } from "./cluster-form.tsx";
 import { Offer } from "./offer.tsx";
 import { RunScreen } from "./run-screen.tsx";
-import { SimulatedRun } from "./simulated-run.ts";
+import type { SimulatedRun } from "./simulated-run.ts";
 import { useRun } from "./use-run.ts";
 
 /** The simulated run that a link describes. Each new `visit` replaces the run. */
-export function SimulationScreen({ visit }: { visit: { readonly hash: string } }) {
-  const { simulation } = usePage();
-  const [run] = useState(() => new SimulatedRun(simulation));
+export function SimulationScreen({
+  run,
+  visit,
+}: {
+  run: SimulatedRun;
+  visit: { readonly hash: string };
+}) {
   useStore(run);
   const view = useRun(run);
   const { isLoading } = useLoading(() => {
