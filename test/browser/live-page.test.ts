@@ -306,6 +306,14 @@ describe("the page of a running cluster in Chromium", options, () => {
     await looks(page, "lnd-1", "leads");
   });
 
+  test("Space pauses a presentation, and does not kill the leader", async () => {
+    await using lab = await openLab(laptop);
+    const { page } = lab;
+    await page.keyboard.type("p ");
+    await page.locator("[data-part=past], [data-look=dead]").waitFor();
+    assert.equal(await page.locator("[data-look=dead]").count(), 0);
+  });
+
   test("the fault controls are reachable on a phone", async () => {
     await using lab = await openLab(laptop);
     const { page } = lab;

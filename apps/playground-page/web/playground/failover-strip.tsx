@@ -47,7 +47,11 @@ export function FailoverStrip({ player, story, ttlMs }: FailoverStripProps) {
   const isUnderNote = isWide && nowX < noteWidth;
   const nowLabel = !story && !isUnderNote && (player.isPast ? "then" : "now");
   return (
-    <section class={classes("timeline strip", isWide && "is-wide")} aria-label="Timeline">
+    <section
+      class={classes("timeline strip", isWide && "is-wide")}
+      aria-label="Timeline"
+      tabIndex={-1}
+    >
       <svg
         ref={svg}
         data-part="timeline"
