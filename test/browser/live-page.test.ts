@@ -314,6 +314,14 @@ describe("the page of a running cluster in Chromium", options, () => {
     assert.equal(await page.locator("[data-look=dead]").count(), 0);
   });
 
+  test("a large cluster draws the node that the headline is about", async () => {
+    await using lab = await openLab(laptop, "--nodes", "9");
+    const { page } = lab;
+    await page.keyboard.press("s");
+    await page.getByRole("heading", { name: /You stopped lnd-1.*took over/ }).waitFor();
+    assert.equal(await page.locator(".cluster [data-step]").count(), 3);
+  });
+
   test("the fault controls are reachable on a phone", async () => {
     await using lab = await openLab(laptop);
     const { page } = lab;

@@ -144,12 +144,12 @@ const maxRows = 5;
  */
 export function selectVisibleNodes(
   nodes: readonly NodeView[],
-  selected: string | undefined,
+  ...wanted: readonly (string | undefined)[]
 ): readonly NodeView[] {
   if (nodes.length <= maxRows) return nodes;
   const rank = ({ name, appearance, queuePosition, isPartitioned, hasLostKey }: NodeView) => {
     if (appearance !== "waits" && appearance !== "dead") return 0;
-    if (name === selected || isPartitioned) return 1;
+    if (wanted.includes(name) || isPartitioned) return 1;
     if (appearance !== "dead" || queuePosition > 0) return 1 + queuePosition;
     // A node whose lease expired explains a failover, so it ranks just below the first standbys.
     return hasLostKey ? 4.5 : 100;

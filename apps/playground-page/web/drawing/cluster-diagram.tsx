@@ -41,7 +41,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
   const { state, options, isCompact, money, guide, onResize } = props;
   const { isNarrow } = options;
   const allNodes = viewNodes(state);
-  const nodes = selectVisibleNodes(allNodes, options.selected);
+  const nodes = selectVisibleNodes(allNodes, options.selected, guide?.story?.steps[0].node);
   const others = allNodes.filter((node) => !nodes.includes(node));
   const hasChannels = state.channels.length > 0;
   const memberNames = state.members.map(({ name }) => name);

@@ -95,7 +95,7 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
 /** Chooses the nodes that the lesson names, and then the most important of the others. */
 function chooseRows(views: readonly NodeView[], parts: readonly string[]): ReadonlySet<NodeView> {
   const named = views.filter(({ name }) => parts.some((part) => part.split(".")[0] === name));
-  const candidates = new Set([...named, ...selectVisibleNodes(views, undefined)]);
+  const candidates = new Set([...named, ...selectVisibleNodes(views)]);
   return new Set([...candidates].slice(0, Math.max(minRows, named.length)));
 }
 
