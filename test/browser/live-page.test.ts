@@ -322,6 +322,16 @@ describe("the page of a running cluster in Chromium", options, () => {
     assert.equal(await page.locator(".cluster [data-step]").count(), 3);
   });
 
+  test("a screen that opens while the lab can't be reached connects later", async () => {
+    await using lab = await openLab(laptop);
+    const { page } = lab;
+    await page.route("**/timeline?*", (route) => route.abort());
+    await page.reload();
+    await looks(page, "lnd-1", "leads");
+    await page.getByRole("button", { name: "Full timeline" }).click();
+    assert.match(await page.locator("[data-part=moment]").innerText(), /^\d:\d\d/);
+  });
+
   test("the fault controls are reachable on a phone", async () => {
     await using lab = await openLab(laptop);
     const { page } = lab;

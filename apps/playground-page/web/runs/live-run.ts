@@ -56,8 +56,9 @@ export class LiveRun extends Store implements RunSource {
           ? "This page isn't served by a running lab. Start one with `leaderlab up`."
           : offlineMessage;
       this.player.isOffline = true;
-      return this.notify();
+      this.notify();
     }
+    if (apiAddress === undefined || signal.aborted) return;
     const eventSource = new EventSource(`${apiAddress}events?measure=service`);
     signal.addEventListener("abort", () => eventSource.close());
     eventSource.addEventListener("timeline", ({ data }) =>
@@ -160,14 +161,14 @@ export class LiveRun extends Store implements RunSource {
   }
 
   #onEvent(event: TimelineEvent): void {
-    if (event.seq <= this.#lastSeq) {
-      // The lab replays its events to each new connection. If they differ, the lab has restarted.
-      const knownEvent = this.player.eventBySeq(event.seq);
-      if (knownEvent === undefined || knownEvent.unixMs === event.unixMs) return;
-      this.#begin([event]);
-      return;
+    // The lab replays its events to each new connection. If they differ, the lab has restarted.
+    const knownEvent = this.player.eventBySeq(event.seq);
+    const hasRestarted = knownEvent !== undefined && knownEvent.unixMs !== event.unixMs;
+    const isFirst = this.#lastSeq === 0;
+    if (isFirst || hasRestarted) this.#begin([event]);
+    else if (event.seq > this.#lastSeq) {
+      this.#lastSeq = event.seq;
+      this.player.extend([event], event.atMs);
     }
-    this.#lastSeq = event.seq;
-    this.player.extend([event], event.atMs);
   }
 }
