@@ -179,6 +179,8 @@ describe("the Develop view", options, () => {
       await button(opener).press("Enter");
       await button("Cancel").waitFor();
       assert.deepEqual(await page.locator("label:has(:focus)").allTextContents(), [field]);
+      await page.keyboard.type("5");
+      assert.equal(await page.locator(":focus").inputValue(), "5", "typing replaces the default");
       await page.keyboard.press("Escape");
       assert.deepEqual(await page.locator(":focus").allTextContents(), [opener]);
     }

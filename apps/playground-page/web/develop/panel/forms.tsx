@@ -110,7 +110,9 @@ interface PanelFormProps {
 
 /** A form without fields asks for a confirmation, so its focus starts on Cancel. */
 function focusFirstField(form: HTMLFormElement | null): void {
-  form?.querySelector<HTMLElement>("input, select, [type=button]")?.focus();
+  const field = form?.querySelector<HTMLElement>("input, select, [type=button]");
+  field?.focus();
+  if (field instanceof HTMLInputElement) field.select();
 }
 
 function PanelForm({ title, hint, verb, onSubmit, onCancel, children }: PanelFormProps) {
