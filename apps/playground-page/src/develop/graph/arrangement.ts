@@ -77,7 +77,7 @@ function rescale({ area: before, peers }: Arrangement, area: Rect): Arrangement[
   // The centres keep half a node's distance from the edges.
   const scaleX = (area.width - 80) / (before.width - 80);
   const scaleY = (area.height - 32) / (before.height - 32);
-  const isSimilar = [scaleX, scaleY].every((scale) => scale > 0.7 && scale < 1.4);
+  const isSimilar = [scaleX, scaleY].every((scale) => scale > 0.55 && scale < 1.8);
   if (!isSimilar) return [];
   return peers.map((peer) => ({
     ...peer,

@@ -99,6 +99,14 @@ test("a new node, its first channel and its removal move no other node", () => {
   assert.equal(countFlaws(topology, toPositions(linked, laptop)).hidden, 0);
 });
 
+test("nodes return to their places after the window was short for a while", () => {
+  const topology = toTopology(buildTree(7));
+  const before = arrange(topology, laptop, arrange(toTopology(buildTree(5)), laptop));
+  const short = arrange(topology, frameGraph(1066, 600, false), before);
+  const list = ({ peers }: Arrangement) => peers.map(({ x, y }) => [x, y].map(Math.round));
+  assert.deepEqual(list(arrange(topology, laptop, short)), list(before));
+});
+
 test("a node steps out of a row if its new channel would pass behind another node", () => {
   const peers = [500, 800].map((x, index) => ({
     name: `n${index + 1}`,
