@@ -43,8 +43,10 @@ export interface RunHistory {
 /** A request that was sent this shortly before a fault may still have failed because of it. */
 const maxInFlightMs = 500;
 
+const faultNouns = { kill: "kill", stop: "stop", pause: "freeze", cut: "partition" };
+
 const faultCaptions = {
-  kill: { title: "Killed", detail: "without time to resign" },
+  kill: { title: "Killed", detail: "partway through its lease" },
   stop: { title: "Stopped", detail: "gracefully" },
   pause: { title: "Frozen", detail: "so it can't renew" },
   cut: { title: "Partitioned", detail: "so it can't renew" },
@@ -74,7 +76,7 @@ export function findFailover(run: RunHistory, atMs: number): FailoverStory | und
   if (find(node, "nodeStarted") || find(takeover?.node, "leaseExpired", "exited")) return undefined;
   const timed = (event: TimelineEvent) => ({
     atMs: event.atMs,
-    detail: `after ${formatDuration(event.atMs - cause.atMs)}`,
+    detail: `${formatDuration(event.atMs - cause.atMs)} after the ${faultNouns[fault]}`,
   });
   const hasResigned = release?.kind === "resigned";
   const effects: FailoverStep[] = [];
@@ -103,6 +105,19 @@ export function findFailover(run: RunHistory, atMs: number): FailoverStory | und
     ],
     failure: findFailure(run.outages, later, cause.atMs, atMs),
   };
+}
+
+/** Returns the captions for the bar of failed invoices, longest first. */
+export function listFailureCaptions({
+  failure,
+  steps: [, , takeover],
+}: FailoverStory): readonly string[] {
+  if (failure === undefined) return [];
+  const { text, duration, isOver, toMs } = failure;
+  const outlastedTakeover = isOver && takeover !== undefined && toMs >= takeover.atMs;
+  return outlastedTakeover
+    ? [`${text}, until the apps’ next try reached ${takeover.node}`, text, duration]
+    : [text, duration];
 }
 
 function readFault(event: TimelineEvent): readonly [FailoverStory["fault"], string] | undefined {

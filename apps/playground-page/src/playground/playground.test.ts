@@ -18,7 +18,7 @@ import {
 import { buildHeadline } from "../view/headline.ts";
 import { Lanes } from "../view/lanes.ts";
 import { storyLine } from "../view/story.ts";
-import { findFailover } from "./failover-story.ts";
+import { findFailover, listFailureCaptions } from "./failover-story.ts";
 import { chooseStripTime, placeBadges, viewLeaderSpans } from "./strip-layout.ts";
 import { type PlaygroundFacts, tellPlayground } from "./tell-playground.ts";
 
@@ -79,7 +79,11 @@ test("every duration counts from the fault, and not from the last success", () =
   const { story, detail } = tell(failover);
   assert.deepEqual(
     story?.steps.slice(1).map((step) => step.detail),
-    ["after 2.8 s", "after 3.6 s"],
+    ["2.8 s after the kill", "3.6 s after the kill"],
+  );
+  assert.equal(
+    story && listFailureCaptions(story)[0],
+    "failed for 4.2 s, until the apps’ next try reached lnd-2",
   );
   assert.match(detail, /^Invoices failed for 4\.2 s\. With lnd’s default lease of 90\ss/);
   assert.match(tell(failover, 11_500).detail, /^Invoices have been failing for 1\.5 s/);

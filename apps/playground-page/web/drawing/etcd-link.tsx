@@ -58,7 +58,7 @@ export function EtcdLink({ node, state, layout, y, options, showsRenewals }: Etc
         <path d={linkPath(start, end, icon, isBroken)} class={wire} />
         {isBroken ? <Cross {...icon} /> : canCut && <Scissors {...icon} />}
         {isRenewing && !hasIcon && (
-          <path d={`M${icon.x - 5} ${icon.y - 5}l10 5l-10 5z`} class="dots" />
+          <path d={`M${icon.x - 5} ${icon.y - 5}l10 5l-10 5z`} class="renewal" />
         )}
       </g>
       {caption && (

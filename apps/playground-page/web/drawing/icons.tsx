@@ -29,15 +29,9 @@ export function Cross({ x, y, size = 9 }: Point & { size?: number }) {
   );
 }
 
-/** Marks something that waits. `x` is the middle of three dots. */
-export function Dots({ x, y, r }: Point & { r: number }) {
-  return (
-    <g class="dots">
-      {[-3.2, 0, 3.2].map((step) => (
-        <circle key={step} cx={x + step * r} cy={y} r={r} />
-      ))}
-    </g>
-  );
+/** Marks something that waits. */
+export function Hourglass({ x, y }: Point) {
+  return <path d={`M${x - 6} ${y - 8}h12v3l-12 10v3h12v-3l-12 -10z`} class="hourglass" />;
 }
 
 /** The number of a failover's step. */

@@ -10,7 +10,7 @@ import { classes } from "../ui/classes.ts";
 import { Label } from "../ui/label.tsx";
 import type { DiagramOptions } from "./diagram-frame.tsx";
 import { fitText } from "./fit-text.ts";
-import { Cross, Dots, type Point, Scissors } from "./icons.tsx";
+import { Cross, Hourglass, type Point, Scissors } from "./icons.tsx";
 import { SelectionRing } from "./process-box.tsx";
 
 /** The etcd members, the links between them, and etcd's overall status. */
@@ -86,7 +86,7 @@ export function MemberBox(props: { member: MemberView; box: Box; options: Diagra
       <Label x={x} y={y + 16} class="words" text={caption} />
       <g transform={`translate(${box.x + box.width - (isNarrow ? 28 : 38)} ${y - 10})`}>
         {appearance === "leads" && <Crown x={0} y={-8} />}
-        {appearance === "votes" && <Dots x={10} y={0} r={2.4} />}
+        {appearance === "votes" && <Hourglass x={10} y={0} />}
         {appearance === "frozen" && <path d="M6-7v14M14-7v14" class="sign" />}
         {appearance === "dead" && <path d="M4-6l12 12M16-6l-12 12" class="sign" />}
       </g>

@@ -4,7 +4,7 @@ import { asButton } from "../ui/button.tsx";
 import { Label } from "../ui/label.tsx";
 import type { DiagramOptions } from "./diagram-frame.tsx";
 import { fitText } from "./fit-text.ts";
-import { Dots, keyShape } from "./icons.tsx";
+import { Hourglass, keyShape } from "./icons.tsx";
 
 interface ProcessBoxProps {
   readonly process: ProcessView;
@@ -62,6 +62,6 @@ const icons: Partial<Record<ProcessView["appearance"], string>> = {
 /** An icon next to the name, so that no state is conveyed by colour alone. */
 function StateIcon({ appearance }: Pick<ProcessView, "appearance">) {
   const d = icons[appearance];
-  if (d === undefined) return appearance !== "idle" && <Dots x={20} y={0} r={3.2} />;
+  if (d === undefined) return appearance !== "idle" && <Hourglass x={20} y={0} />;
   return <path d={d} class={appearance === "frozen" ? "sign heavy" : "sign"} />;
 }

@@ -1,5 +1,5 @@
 import type { Outage } from "@leaderlab/cluster/state";
-import type { FailoverStory } from "../../src/playground/failover-story.ts";
+import { type FailoverStory, listFailureCaptions } from "../../src/playground/failover-story.ts";
 import {
   chooseStripTime,
   placeBadges,
@@ -110,10 +110,10 @@ function Failures({
 }: LanePosition & { outages: readonly Outage[]; story: FailoverStory | undefined }) {
   const { x, presentMs } = scale;
   return visiblePeriods(outages, scale).map(({ failedMs, toMs = presentMs }) => {
-    const told = story?.failure?.failedMs === failedMs ? story.failure : undefined;
-    const startX = x(told?.fromMs ?? failedMs);
+    const told = story?.failure?.failedMs === failedMs ? story : undefined;
+    const startX = x(told?.failure?.fromMs ?? failedMs);
     const width = x(Math.min(toMs, presentMs)) - startX - 3;
-    const text = findFitting(told ? [told.text, told.duration] : ["failing"], (width - 12) / 6.8);
+    const text = findFitting(told ? listFailureCaptions(told) : ["failing"], (width - 12) / 6.8);
     return (
       width > 0 && (
         <g key={failedMs} class="failure">
@@ -134,7 +134,7 @@ function Steps({
   const times = story.steps.map(({ atMs }) => scale.x(atMs));
   const badges = placeBadges(
     times,
-    isWide ? 160 : 0,
+    isWide ? 180 : 0,
     scale.x(scale.toMs) - (isWide ? linksWidth : 0),
   );
   return story.steps.map(({ number, atMs, title, detail }, index) => {
