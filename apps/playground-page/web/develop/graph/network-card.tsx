@@ -77,7 +77,7 @@ export function NetworkCard({ panel }: { panel: Panel }) {
       </div>
       {hasPeers && (
         <footer>
-          <span class="legend balance">The longer end holds more</span>
+          <span class="legend">Channel, split by each side’s balance</span>
           <span class="legend held">Payment held</span>
           <span class="legend inactive">Inactive</span>
           {!isWhole && <NodePicker panel={panel} />}
