@@ -81,6 +81,6 @@ test("the suggested action repairs what is broken, and otherwise kills the leade
   assert.equal(suggest({ kind: "paused", node: "lnd-2" }), "resume lnd-2");
   assert.equal(suggest(cut("lnd-1:etcd")), "heal lnd-1:etcd");
   assert.equal(suggest(killed, etcdStops), "heal etcd");
-  const memberStops = { kind: "memberStopped", member: "etcd-2", endpoint: "" } as const;
+  const memberStops = { kind: "memberStopped", member: "etcd-2" } as const;
   assert.equal(suggest(members(2), memberStops, killed), "start etcd-2");
 });

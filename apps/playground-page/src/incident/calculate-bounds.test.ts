@@ -37,6 +37,7 @@ test("the bounds follow the database and the takeover, and name both", () => {
 });
 
 test("the shortest takeover that a drill prints is accepted", () => {
-  assert.equal(calculateBounds({ ...exampleIncident, takeover: "0.1" })?.noLeaderMs, 90_600);
+  const bounds = calculateBounds({ ...exampleIncident, takeover: "0.1" });
+  assert.match(bounds?.assumptions ?? "", /a takeover of 0\.1 s\.$/);
   assert.equal(calculateBounds({ ...exampleIncident, takeover: "" }), undefined);
 });

@@ -120,10 +120,7 @@ test("there is no story for a standby, or once the node is back", () => {
 
 test("the headline promises no takeover that can't happen", () => {
   const standbyDies = { kind: "killed", node: "lnd-2" } as const;
-  const quorumLost: Script = [
-    members(2),
-    { kind: "memberStopped", member: "etcd-2", endpoint: "" },
-  ];
+  const quorumLost: Script = [members(2), { kind: "memberStopped", member: "etcd-2" }];
   assert.match(tell(crash).detail, /wait until lnd-1's lease expires\.$/);
   assert.match(tell([standbyDies, ...crash]).detail, /No standby is available\.$/);
   assert.match(
