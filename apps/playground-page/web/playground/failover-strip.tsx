@@ -16,7 +16,7 @@ import { Label } from "../ui/label.tsx";
 import { useElementSize } from "../ui/use-size.ts";
 
 /** Below this width the steps' captions are listed under the lanes. */
-const minWideWidth = 860;
+const minWideWidth = 950;
 /** The room of the note in the top left corner, and of the links in the top right one. */
 const noteWidth = 370;
 const linksWidth = 200;
@@ -134,7 +134,7 @@ function Steps({
   const times = story.steps.map(({ atMs }) => scale.x(atMs));
   const badges = placeBadges(
     times,
-    isWide ? 180 : 0,
+    isWide ? 166 : 0,
     scale.x(scale.toMs) - (isWide ? linksWidth : 0),
   );
   return story.steps.map(({ number, atMs, title, detail }, index) => {
