@@ -14,7 +14,8 @@ export {
   proposeRewrites,
   type Unfixed,
 } from "./check/fix/fix-file.ts";
-export { judgeFile, type LintedFile, type LintFileSettings } from "./check/judge-file.ts";
+export { judgeFile } from "./check/judge-file.ts";
+export type { LintedFile, LintFileSettings } from "./check/linted-file.ts";
 export type { Unmended } from "./deprecated.ts";
 export { readConf } from "./formats/manifests/lnd-conf/read-conf.ts";
 export {

@@ -14,6 +14,8 @@ import { formatPosition } from "../model/format.ts";
 import { Redactor } from "../model/secrets/redactor.ts";
 import { explainRuns } from "../results/explain-runs.ts";
 import { runRules } from "../rules/run-rules.ts";
+import type { AnalyzedFile } from "./analyze-file.ts";
+import { analyzeFile } from "./analyze-file.ts";
 import {
   type CheckSettings,
   checkSettingTable,
@@ -21,7 +23,6 @@ import {
   validateSettings,
 } from "./check-settings.ts";
 import { withIncludedText } from "./included-sources.ts";
-import { type AnalyzedFile, analyzeFile } from "./judge-file.ts";
 import { planProbes, type TargetKind } from "./plan-probes.ts";
 import { tracePositions } from "./project/trace-positions.ts";
 import { redactReport } from "./redact-report.ts";

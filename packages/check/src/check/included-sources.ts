@@ -7,7 +7,7 @@ import { locateWhole } from "../model/files/expanded-config.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import { cleanPath } from "../model/route/file-mount.ts";
-import type { LintFileSettings } from "./judge-file.ts";
+import type { LintFileSettings } from "./linted-file.ts";
 
 type IncludeSettings = Pick<LintFileSettings, "kind" | "readFile" | "listFiles">;
 

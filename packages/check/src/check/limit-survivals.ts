@@ -1,7 +1,7 @@
 import { type CheckReport, failsCheck, type Survival } from "../model/check-report.ts";
 import { getOwnerName } from "../model/deployment/declared-node.ts";
 import { standbyTraffic } from "../rules/advice.ts";
-import { rulesById } from "../rules/rule-table.ts";
+import { rulesById } from "../rules/rules-by-id.ts";
 
 /**
  * Withdraws the claim that a cluster survives if it has an error that the scenarios do not show. They

@@ -1,7 +1,7 @@
 import type { ProbedContainer } from "../model/deployment/probe.ts";
 import type { Notice } from "../model/finding.ts";
 import type { CheckSettings } from "./check-settings.ts";
-import type { FileResults } from "./judge-file.ts";
+import type { FileResults } from "./linted-file.ts";
 
 /** Which probes also run in a real shell on this machine. */
 export interface ProbePlan {

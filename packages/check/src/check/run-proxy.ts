@@ -12,7 +12,7 @@ import { redactText } from "../model/secrets/redactor.ts";
 import { checkProxy, type ProxyUnderTest } from "./check-proxy.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import { toRunnableSource } from "./included-sources.ts";
-import type { LintedFile } from "./judge-file.ts";
+import type { LintedFile } from "./linted-file.ts";
 import { discountStalls, measureStalls } from "./machine-stalls.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
 

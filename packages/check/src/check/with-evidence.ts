@@ -2,7 +2,7 @@ import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { type CheckReport, collectEvidence, outcomeOf } from "../model/check-report.ts";
 import type { Unjudged } from "../model/file-kind.ts";
 import { formatNotice } from "../model/format.ts";
-import type { FileResults } from "./judge-file.ts";
+import type { FileResults } from "./linted-file.ts";
 
 /**
  * Records what a check exercised. If nothing was checked, or a part could not be, a passing report

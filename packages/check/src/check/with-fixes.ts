@@ -1,7 +1,7 @@
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Finding } from "../model/finding.ts";
 import { proposeFixes } from "./fix/fix-file.ts";
-import type { LintFileSettings } from "./judge-file.ts";
+import type { LintFileSettings } from "./linted-file.ts";
 
 /** Replaces each finding's edits with those that `leaderlab fix` has verified. */
 export async function withFixes(

@@ -10,7 +10,7 @@ import {
 import type { Finding } from "../model/finding.ts";
 import { isSameFinding } from "../model/finding.ts";
 import { formatPosition } from "../model/format.ts";
-import { rulesById } from "../rules/rule-table.ts";
+import { rulesById } from "../rules/rules-by-id.ts";
 import { conclusionOf, describePass, describeUnverified, overallOutcome } from "./conclusion.ts";
 import { summarizeFolder } from "./folder-summary.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";

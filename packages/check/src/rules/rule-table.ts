@@ -1,13 +1,6 @@
 import type { Rule } from "../model/rule.ts";
 import type { RuleId } from "../model/rule-id.ts";
-import { allRules } from "./all-rules.ts";
-import type { CheckRule } from "./rule.ts";
-import { getAdvice } from "./rule.ts";
+import { rulesById } from "./rules-by-id.ts";
 
-/** All rules by id, with the advice that the documentation gives. */
-export const rulesById = Object.fromEntries(
-  allRules.map((rule) => [rule.id, { ...rule, advice: getAdvice(rule) }]),
-) as Record<RuleId, CheckRule & Rule>;
-
-/** All rules, by id. */
+/** All rules, by id. Its public type leaves out their checks. */
 export const ruleTable: { readonly [Id in RuleId]: Rule } = rulesById;

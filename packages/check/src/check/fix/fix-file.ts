@@ -11,7 +11,7 @@ import type { Edit, Finding, Notice, SilencedFinding } from "../../model/finding
 import { Redactor } from "../../model/secrets/redactor.ts";
 import { sourceRule } from "../check-settings.ts";
 import { withIncludedText } from "../included-sources.ts";
-import type { LintFileSettings } from "../judge-file.ts";
+import type { LintFileSettings } from "../linted-file.ts";
 import { redactMessage } from "../redact-message.ts";
 import { explainNothingJudged } from "../with-evidence.ts";
 import { applyEdits } from "./apply-edits.ts";

@@ -7,7 +7,7 @@ import {
   type TruthTable,
 } from "../../model/check-report.ts";
 import type { Finding } from "../../model/finding.ts";
-import { rulesById } from "../../rules/rule-table.ts";
+import { rulesById } from "../../rules/rules-by-id.ts";
 
 type Results = Pick<CheckReport, "findings" | "silenced" | "tables" | "scenarios">;
 

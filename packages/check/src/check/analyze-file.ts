@@ -1,0 +1,42 @@
+import { fileKindOf, readsYaml } from "../formats/file-kinds.ts";
+import { SourceError } from "../model/files/source-error.ts";
+import { assertSizeLimit, maxPlainChars } from "../model/files/source-limit.ts";
+import type { SourceText } from "../model/files/source-text.ts";
+import type { Finding } from "../model/finding.ts";
+import type { Analysis } from "../results/analyze-deployment.ts";
+import { analyzeDeployment } from "../results/analyze-deployment.ts";
+import { embedsScript, lintEmbeddedFiles } from "./lint-embedded.ts";
+import type { FileResults, LintFileSettings } from "./linted-file.ts";
+
+/** A file's results, before its own violations are formatted. */
+export interface AnalyzedFile extends Analysis, FileResults {
+  /** The findings in the files that it embeds. */
+  readonly embedded: readonly Finding[];
+}
+
+/** Reads a file and those embedded in it, establishes the facts and runs the rules. */
+export async function analyzeFile(
+  source: SourceText,
+  settings: LintFileSettings,
+): Promise<AnalyzedFile> {
+  const kind = fileKindOf(source, settings.kind);
+  if (source.isUtf16 === true && !readsYaml(kind)) {
+    throw new SourceError(
+      `${source.file} is UTF-16, which no program reads as a ${kind.name} file: save it as UTF-8`,
+    );
+  }
+  if (!readsYaml(kind)) assertSizeLimit(source, maxPlainChars);
+  const hasRole =
+    settings.role !== undefined &&
+    (kind.name === "script" || (readsYaml(kind) && embedsScript(source)));
+  const outer = await analyzeDeployment(kind.read(source, settings), settings);
+  const analyzed = { kind: kind.name, ...outer, ...(hasRole && { hasRole }) };
+  if (!readsYaml(kind)) return { ...analyzed, embedded: [] };
+  const { findings, notices, judged } = await lintEmbeddedFiles(source, outer);
+  return {
+    ...analyzed,
+    embedded: findings,
+    notices: [...outer.notices, ...notices],
+    judged: outer.judged + judged,
+  };
+}

@@ -1,0 +1,20 @@
+import type { Linted, LintSettings } from "../model/file-kind.ts";
+import type { RuleId } from "../model/rule-id.ts";
+
+/** Options for `judgeFile` and `proposeFixes`. */
+export interface LintFileSettings extends LintSettings {
+  /** The file's format, such as `kubernetes`. Default: detected from its name and content. */
+  readonly kind?: string | undefined;
+  /** The rules whose findings `proposeFixes` leaves alone. Default: none. */
+  readonly ignore?: readonly RuleId[] | undefined;
+}
+
+/** The lint results for a file, and the format that it was read as. */
+export interface LintedFile extends Linted {
+  readonly kind: string;
+  /** Whether `settings.role` was given, and applied to the file or to a script embedded in it. */
+  readonly hasRole?: boolean;
+}
+
+/** What is known about a file apart from its findings. */
+export type FileResults = Omit<LintedFile, "findings">;

@@ -1,0 +1,10 @@
+import type { Rule } from "../model/rule.ts";
+import type { RuleId } from "../model/rule-id.ts";
+import { allRules } from "./all-rules.ts";
+import type { CheckRule } from "./rule.ts";
+import { getAdvice } from "./rule.ts";
+
+/** All rules by id, with the advice that the documentation gives. */
+export const rulesById = Object.fromEntries(
+  allRules.map((rule) => [rule.id, { ...rule, advice: getAdvice(rule) }]),
+) as Record<RuleId, CheckRule & Rule>;
