@@ -22,8 +22,10 @@ test("the probes of the examples keep the contract, in every state", async () =>
   await using check = leaderlab(["check", "--no-scenarios", ...files]);
   assert.equal((await check.ended).code, 0, check.output);
   assert.match(check.output, /3 probes, 39 states/);
-  assert.equal(check.output.match(/→ one certificate/g)?.length, 2, check.output);
-  assert.doesNotMatch(check.output, /ROUTE|incomplete/);
+  // compose.yaml generates its certificate in a service of its own, which check does not run.
+  assert.deepEqual(check.output.match(/→ [?✗] .*/g), ["→ ? one certificate"], check.output);
+  assert.match(check.output, /→ one certificate/);
+  assert.doesNotMatch(check.output, /ROUTE/);
   await using image = leaderlab(["check", "--lint-only", join(root, "Dockerfile")]);
   assert.equal((await image.ended).code, 0, image.output);
   assert.match(image.output, /1 probe/);
