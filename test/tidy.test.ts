@@ -16,6 +16,7 @@ import {
   type SourceFile,
   shippedFiles,
   typeScriptFiles,
+  workspaceSources,
 } from "./tidy/source-files.ts";
 
 const maxFileLines = 400;
@@ -155,9 +156,9 @@ test("each restricted npm package is imported only where allowed", () => {
   );
 });
 
-test("there are no import cycles, including type imports", () => {
+test("there are no import cycles, including type imports and test helpers", () => {
   // A package's deprecated.ts only re-exports symbols from its folders under their former names.
-  const files = shippedFiles().filter(({ path }) => !path.endsWith("/deprecated.ts"));
+  const files = workspaceSources().filter(({ path }) => !path.endsWith("/deprecated.ts"));
   none(importCycles(files).map((cycle) => cycle.join(" -> ")));
 });
 

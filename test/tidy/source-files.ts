@@ -39,12 +39,16 @@ export function typeScriptFiles(): readonly SourceFile[] {
   return projectFiles().filter(({ path }) => /\.tsx?$/.test(path) && !/\/gen\//.test(path));
 }
 
-/** Like `typeScriptFiles`, but excludes tests and test helpers. */
-export function shippedFiles(): readonly SourceFile[] {
+/** Lists the sources of packages and apps, with the helpers in `testing/` but without tests. */
+export function workspaceSources(): readonly SourceFile[] {
   return typeScriptFiles().filter(
-    ({ path }) =>
-      /^(packages|apps)\/[^/]+\/(src|web)\//.test(path) && !/\.test\.ts$|\/testing\//.test(path),
+    ({ path }) => /^(packages|apps)\/[^/]+\/(src|web)\//.test(path) && !path.endsWith(".test.ts"),
   );
+}
+
+/** Like `workspaceSources`, but excludes test helpers. */
+export function shippedFiles(): readonly SourceFile[] {
+  return workspaceSources().filter(({ path }) => !path.includes("/testing/"));
 }
 
 /** Returns the package that contains a path, such as `etcd-core` for `packages/etcd-core/src/…`. */

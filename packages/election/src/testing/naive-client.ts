@@ -11,7 +11,7 @@ import type {
   WatchEvent,
   WatchResult,
 } from "../etcd-client.ts";
-import { contains, type NaiveEtcd, type ReceivedRequest } from "./naive-etcd.ts";
+import { contains, type NaiveServer, type ReceivedRequest } from "./naive-server.ts";
 
 /**
  * The state of a client's connection to etcd. With "refused", every call and stream fails
@@ -25,13 +25,13 @@ export type Link = "up" | "refused" | "silent";
  */
 export class NaiveClient implements EtcdClient {
   readonly name: string;
-  readonly #etcd: NaiveEtcd;
+  readonly #etcd: NaiveServer;
   readonly #streams = new Set<AsyncQueue<never>>();
   #link: Link = "up";
   #waiting: (() => void)[] = [];
   #dropNext = false;
 
-  constructor(etcd: NaiveEtcd, name: string) {
+  constructor(etcd: NaiveServer, name: string) {
     this.#etcd = etcd;
     this.name = name;
   }

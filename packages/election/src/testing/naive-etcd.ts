@@ -14,27 +14,15 @@ import type {
   WatchEvent,
 } from "../etcd-client.ts";
 import { NaiveClient } from "./naive-client.ts";
-
-interface Change {
-  readonly revision: number;
-  readonly events: readonly WatchEvent[];
-}
+import { type Change, contains, type NaiveServer, type ReceivedRequest } from "./naive-server.ts";
 
 interface NaiveLease {
   readonly ttlSeconds: number;
   timer: Timer;
 }
 
-/** A request as etcd received it. */
-export interface ReceivedRequest {
-  readonly atMs: number;
-  readonly client: string;
-  readonly method: "get" | "txn" | "deleteRange" | "watch" | "grant" | "keepAlive" | "revoke";
-  readonly request: unknown;
-}
-
 /** An etcd that is simple enough to be obviously right: a map, a list of changes, and a timer for each lease. */
-export class NaiveEtcd {
+export class NaiveEtcd implements NaiveServer {
   readonly clock: Clock;
   readonly seen: ReceivedRequest[] = [];
   readonly clients: NaiveClient[] = [];
@@ -221,12 +209,6 @@ export class NaiveEtcd {
   #sorted(): KeyValue[] {
     return [...this.#keys.values()].sort((a, b) => Buffer.compare(a.key, b.key));
   }
-}
-
-/** Whether a key is in a range. */
-export function contains({ key: start, rangeEnd }: KeyRange, key: Uint8Array): boolean {
-  if (rangeEnd === undefined) return Buffer.compare(start, key) === 0;
-  return Buffer.compare(start, key) <= 0 && Buffer.compare(key, rangeEnd) < 0;
 }
 
 /** Bytes as text: the keys and values of the tests are UTF-8. */

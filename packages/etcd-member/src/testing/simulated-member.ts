@@ -1,4 +1,10 @@
-import { createHostClock, createSeededRandom, type HostClock, type Random } from "@leaderlab/clock";
+import {
+  createHostClock,
+  createSeededRandom,
+  type HostClock,
+  type Random,
+  type VirtualClock,
+} from "@leaderlab/clock";
 import {
   createEtcd,
   EtcdError,
@@ -6,17 +12,27 @@ import {
   type ReplicatedEtcd,
 } from "@leaderlab/etcd-core";
 import type { Member } from "../member/member.ts";
-import { MemberLifecycle } from "../member/member-lifecycle.ts";
+import { MemberLifecycle, type MemberLifecycleOptions } from "../member/member-lifecycle.ts";
+import type { PeerNetwork } from "../network/peer-network.ts";
 import type { MemberDisk } from "../protocol/operation.ts";
-import { alterMessages } from "./planted-bug.ts";
-import type { SimulatedCluster } from "./simulated-cluster.ts";
+import { alterMessages, type PlantedBug } from "./planted-bug.ts";
+
+/** What the members of a `SimulatedCluster` share. */
+interface ClusterContext {
+  readonly clock: VirtualClock;
+  readonly network: PeerNetwork;
+  readonly seed: number;
+  readonly initialMembers: readonly MemberInfo[];
+  readonly bug: PlantedBug | undefined;
+  readonly memberOptions: Partial<MemberLifecycleOptions>;
+}
 
 /** A member of a `SimulatedCluster`. Its disk outlives its processes. */
 export class SimulatedMember {
   readonly info: MemberInfo;
   readonly lifecycle: MemberLifecycle;
   disk: MemberDisk;
-  readonly #cluster: SimulatedCluster;
+  readonly #cluster: ClusterContext;
   /** Rejects the client requests in progress when the process exits. */
   readonly #requests = new Set<(reason: unknown) => void>();
   #clock: HostClock | undefined;
@@ -24,7 +40,7 @@ export class SimulatedMember {
   #random: Random;
   #starts = 0;
 
-  constructor(cluster: SimulatedCluster, info: MemberInfo, disk: MemberDisk) {
+  constructor(cluster: ClusterContext, info: MemberInfo, disk: MemberDisk) {
     const { clock, network, bug, memberOptions } = cluster;
     this.#cluster = cluster;
     this.info = info;
