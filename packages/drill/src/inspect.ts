@@ -47,9 +47,7 @@ async function checkRestPorts({ deployment, options }: Observer): Promise<void> 
     const { error } =
       (await (rest && new Monitor(rest, options.clock, name).probe(options.signal))) ?? {};
     if (error === undefined) continue;
-    throw new DrillEnd("fail", {
-      check: "nodes",
-      message: `${name} answers gRPC, but not REST at ${rest?.address} (${error})`,
+    throw fail("nodes", `${name} answers gRPC, but not REST at ${rest?.address} (${error})`, {
       likelyCause: "Its restlisten is another address. By default, lnd listens on localhost only.",
       repair: "Correct restlisten. If the node has no REST over TLS, write --node NAME=HOST:GRPC.",
     });
@@ -71,7 +69,7 @@ function checkCertificates({ nodes, clients }: Observer, leader: Monitor): void 
     const rejecting = node === leader ? undefined : passedThrough.find(verify);
     if (rejecting !== undefined) {
       const message = `${rejecting.name} would reject ${node.name}: ${verify(rejecting)}`;
-      throw new DrillEnd("fail", { check: "certificate", message, ...causes.certificate });
+      throw fail("certificate", message, causes.certificate);
     }
     if (isTrusted(node)) continue;
     throw new DrillEnd("inconclusive", {
@@ -135,15 +133,11 @@ function checkConfig({ name }: Monitor, { config }: Identity): void {
   const backend = config?.["db.backend"];
   if (backend === "bolt" || backend === "sqlite") {
     const message = `${name} keeps its data in ${backend}`;
-    throw new DrillEnd("fail", { check: "data", message, ...causes.localDatabase });
+    throw fail("data", message, causes.localDatabase);
   }
   if (config?.["cluster.enable-leader-election"] === "false") {
     const repair = "Set cluster.enable-leader-election on every node.";
-    throw new DrillEnd("fail", {
-      check: "nodes",
-      message: `${name} has leader election off`,
-      repair,
-    });
+    throw fail("nodes", `${name} has leader election off`, { repair });
   }
 }
 
@@ -152,18 +146,20 @@ async function checkClientsReach(observer: Observer, leader: Monitor, expected: 
   const getId = ({ config }: Identity) => config?.["cluster.id"];
   for (const { name, endpoint } of observer.clients) {
     const actual = await identify(observer, endpoint).catch((error) => {
-      throw new DrillEnd("fail", {
-        check: "routing",
-        message: `GetInfo works on ${leader.name}, but fails for ${name}: ${describeError(error)}`,
-        likelyCause: "The proxy does not pass the macaroon on, or leads to another cluster.",
-        repair: "Check the proxy's headers and its addresses.",
-      });
+      throw fail(
+        "routing",
+        `GetInfo works on ${leader.name}, but fails for ${name}: ${describeError(error)}`,
+        {
+          likelyCause: "The proxy does not pass the macaroon on, or leads to another cluster.",
+          repair: "Check the proxy's headers and its addresses.",
+        },
+      );
     });
     const hasIds = getId(actual) !== undefined && getId(expected) !== undefined;
     if (!hasIds) observer.notTested.add(`which serving node ${name} reach`);
     const isOtherNode = hasIds && getId(actual) !== getId(expected);
     if (actual.publicKey === expected.publicKey && !isOtherNode) continue;
     const message = `${name} reach a serving node that is not ${leader.name}`;
-    throw new DrillEnd("fail", { check: "routing", message, ...causes.otherLeader });
+    throw fail("routing", message, causes.otherLeader);
   }
 }

@@ -7,6 +7,7 @@ import {
   type DrillReport,
   type Failover,
   type Finding,
+  fail,
 } from "./model.ts";
 import { isServing, isStandby, listNames } from "./monitor.ts";
 import { Observer } from "./observer.ts";
@@ -96,11 +97,7 @@ async function failOverEveryNode(observer: Observer, rounds: Round[], failovers:
     inspection = await inspect(observer, inspections);
     if (inspection.leader.name !== failover.to) {
       const message = `${inspection.leader.name} has replaced ${failover.to}, which was not stopped`;
-      throw new DrillEnd("fail", {
-        check: "election",
-        message,
-        repair: `Read the log of ${failover.to}.`,
-      });
+      throw fail("election", message, { repair: `Read the log of ${failover.to}.` });
     }
     inspections.push(inspection);
   }

@@ -17,7 +17,7 @@ export type { LeaderProxyOptions } from "./proxy-options.ts";
 export { parseBundle, verifyServer } from "./sockets/certificate-bundle.ts";
 export type { Gate } from "./sockets/gate.ts";
 export { frameMessage } from "./sockets/grpc-frames.ts";
-export { parseAddress, type SocketAddress } from "./sockets/parse-address.ts";
+export { parseAddress, requireAddress, type SocketAddress } from "./sockets/parse-address.ts";
 export type { GateCounters, GateName } from "./sockets/proxy-counters.ts";
 export { defaultGateTimings, type GateTimings } from "./sockets/routed-connection.ts";
 export type { Backend } from "./tracker/backend.ts";

@@ -123,9 +123,9 @@ export { MiddlewareChain } from "./middleware/middleware-chain.ts";
 export { checkOverrides, type OverrideChanges } from "./overrides/check-overrides.ts";
 export {
   labClientKey,
-  SimulationOverrides,
   setupCallKey,
-} from "./overrides/simulation-overrides.ts";
+} from "./overrides/metadata-keys.ts";
+export { SimulationOverrides } from "./overrides/simulation-overrides.ts";
 export { deriveAccountKey } from "./seed/node-key.ts";
 export { type WalletState, walletStates } from "./state/wallet-state.ts";
 export {

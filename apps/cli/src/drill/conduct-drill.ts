@@ -1,7 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { createEndpoint, type Deployment, runDrill } from "@leaderlab/drill";
 import { writeOutput } from "@leaderlab/files";
-import { parseAddress, type SocketAddress } from "@leaderlab/leader-proxy";
+import { requireAddress } from "@leaderlab/leader-proxy";
 import { InputError } from "../command-line/usage-error.ts";
 import { createStyle } from "../terminal/style.ts";
 import {
@@ -88,7 +88,7 @@ function createDeployment(
   const toEndpoint = (protocol: "gRPC" | "REST", address: string) =>
     createEndpoint({
       protocol,
-      ...(parseAddress(address) as SocketAddress),
+      ...requireAddress(address),
       ca,
       macaroon,
       aliases,

@@ -1,5 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import { goQuote } from "@leaderlab/golang";
+import { labClientKey } from "@leaderlab/lnd-sim/metadata-keys";
 import { createRpcClient, RpcError } from "@leaderlab/rpc/client";
 import type { Connection, ConnectionOptions } from "../core/connection.ts";
 import { lncliTexts } from "../core/lncli-texts.ts";
@@ -7,7 +8,7 @@ import type { RpcServer } from "../core/rpc-server.ts";
 import { dialFailure } from "./dial-failure.ts";
 
 /** Tells a lab that these calls are not those of the user's app. Real lnd ignores it. */
-const labClient = { "leaderlab-client": "lncli" };
+const labClient = { [labClientKey]: "lncli" };
 
 /** Creates a connection that dials on its first call. */
 export function connect(options: ConnectionOptions, clock: Clock): Connection {

@@ -4,15 +4,7 @@ import type { Call } from "@leaderlab/rpc";
 import { type OverrideSettings, overrideNames } from "../config/override-settings.ts";
 import { startupTexts } from "../errors/index.ts";
 import type { WalletState } from "../state/wallet-state.ts";
-
-/**
- * The metadata key that marks leaderlab's own calls, which are neither counted nor recorded. With
- * the value `true` they also skip `callDelayMs`; calls that measure a node use `probe`.
- */
-export const setupCallKey = "leaderlab-setup";
-
-/** The metadata key of leaderlab's own clients, such as its lncli. They are recorded, but are not the app. */
-export const labClientKey = "leaderlab-client";
+import { setupCallKey } from "./metadata-keys.ts";
 
 /** Holds a node's `--sim.*` settings, and applies them during startup and to RPC calls. */
 export class SimulationOverrides {

@@ -1,0 +1,8 @@
+/**
+ * The metadata key that marks leaderlab's own calls, which are neither counted nor recorded. With
+ * the value `true` they also skip `callDelayMs`; calls that measure a node use `probe`.
+ */
+export const setupCallKey = "leaderlab-setup";
+
+/** The metadata key of leaderlab's own clients, such as its lncli. They are recorded, but are not the app. */
+export const labClientKey = "leaderlab-client";

@@ -1,0 +1,1 @@
+export { labClientKey } from "@leaderlab/lnd-node/metadata-keys";
