@@ -30,6 +30,10 @@ const handlers: Handlers = {
 };
 const maxBatchSize = 10_000;
 const maxResponseLength = 256 * 1024 * 1024;
+const httpStatusByCode: Readonly<Record<number, number>> = {
+  [errorCodes.invalidRequest]: 400,
+  [errorCodes.methodNotFound]: 404,
+};
 const noContent: HttpReply = { status: 204, body: "" };
 
 /** Creates the JSON-RPC 1.0 and 2.0 interface of a ledger. Mirrors: Bitcoin Core HTTPReq_JSONRPC. */
@@ -69,9 +73,8 @@ async function answerBatch(requests: readonly unknown[], context: CallContext): 
       if (body !== "") bodies.push(body.trimEnd());
     }
   }
-  return bodies.length === 0 && requests.length > 0
-    ? noContent
-    : { status: 200, body: `[${bodies.join(",")}]\n` };
+  const hasOnlyNotifications = bodies.length === 0 && requests.length > 0;
+  return hasOnlyNotifications ? noContent : { status: 200, body: `[${bodies.join(",")}]\n` };
 }
 
 /** What a reply repeats from its request. */
@@ -95,9 +98,11 @@ async function answer(request: unknown, context: CallContext): Promise<HttpReply
   } catch (error) {
     const known =
       error instanceof RpcError ? error : new RpcError("misc", (error as Error).message);
+    // Version 2 reports a method's error in the body only, not in the HTTP status.
     reply = { ...reject(known, envelope), ...(envelope.isVersion2 && { status: 200 }) };
   }
-  return envelope.isVersion2 && id === undefined ? noContent : reply;
+  const isNotification = envelope.isVersion2 && id === undefined;
+  return isNotification ? noContent : reply;
 }
 
 /** Mirrors: Bitcoin Core JSONRPCRequest::parse. */
@@ -131,8 +136,7 @@ function reject(
   { code, message }: RpcError,
   envelope: Envelope = { id: null, isVersion2: false },
 ): HttpReply {
-  const status =
-    code === errorCodes.invalidRequest ? 400 : code === errorCodes.methodNotFound ? 404 : 500;
+  const status = httpStatusByCode[code] ?? 500;
   return { status, body: formatReply({ error: { code, message } }, envelope) };
 }
 

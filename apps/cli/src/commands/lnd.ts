@@ -63,8 +63,8 @@ export async function runLnd(argv: readonly string[], terminal: Terminal): Promi
 }
 
 /**
- * Makes a process in a cluster derive its keys as slowly as lnd, because that is most of a takeover,
- * and decides races such as which of two restarting nodes leads.
+ * Makes a clustered node derive its keys as slowly as lnd does. Key derivation is the longest part
+ * of a takeover, so it decides races such as which of two restarting nodes becomes the leader.
  */
 function withRealCosts(config: LndConfig): LndConfig {
   if (!config.cluster.enableLeaderElection) return config;

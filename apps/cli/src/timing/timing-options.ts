@@ -51,7 +51,7 @@ export interface TimingOptions {
   readonly nodes: readonly TimedNode[];
   /** The manifests, charts, compose files and units among the paths. */
   readonly deployments: readonly string[];
-  /** Applies the command line to a node of one of those. */
+  /** Applies the flags to a node that was found in `deployments`. */
   toTimedNode(node: ConfiguredNode): TimedNode;
   readonly target: TimingTarget;
   /** The number of runs of each incident. */
@@ -178,7 +178,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
   allowPositionals: true,
   read(values, paths, givenFlags) {
     const { takeover: maxMs, "etcd-latency": etcdLatencyMs, "save-worst": worstRunPath } = values;
-    const rest = {
+    const fromFlags = {
       probe: {
         periodMs: values["probe.period"],
         timeoutMs: values["probe.timeout"],
@@ -192,11 +192,12 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
     if (worstRunPath !== undefined && values.simulate === 0)
       throw new UsageError("--save-worst needs a simulation; remove --simulate 0");
     const deployments = paths.filter(isDeployment);
+    // Without any path, there is one node, which only the flags configure.
     const files =
       paths.length === 0 ? [undefined] : paths.filter((path) => !deployments.includes(path));
     const nodes = files.map((path) => {
       const { sessionTtlSeconds, leaderCheck, options } = leaderSettings(path, values);
-      const settings: TimingSettings = { ttlSeconds: sessionTtlSeconds, leaderCheck, ...rest };
+      const settings: TimingSettings = { ttlSeconds: sessionTtlSeconds, leaderCheck, ...fromFlags };
       const problem = explainBadCheck(settings);
       const source = { name: path ?? "flags", isConf: path !== undefined, hasProbe: false };
       if (problem === undefined) return completeNode(settings, { ...source, options }, values);
@@ -206,7 +207,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
     return {
       nodes,
       deployments,
-      toTimedNode: (node) => toTimedNode(node, values, givenFlags, rest),
+      toTimedNode: (node) => toTimedNode(node, values, givenFlags, fromFlags),
       target: {
         ...(maxOutageMs !== undefined && { maxOutageMs }),
         ...(maxOverlapMs !== undefined && { maxOverlapMs }),
@@ -227,10 +228,10 @@ function toTimedNode(
   { name, options, version = "master", probe }: ConfiguredNode,
   values: Values,
   givenFlags: GivenFlags,
-  rest: Pick<TimingSettings, "probe" | "takeover" | "etcdLatencyMs">,
+  fromFlags: Pick<TimingSettings, "probe" | "takeover" | "etcdLatencyMs">,
 ): TimedNode {
   const pick = (key: keyof typeof defaultProbe, flagName: keyof Values) =>
-    (givenFlags.has(flagName) ? rest.probe : (probe ?? rest.probe))[key];
+    probe === undefined || givenFlags.has(flagName) ? fromFlags.probe[key] : probe[key];
   try {
     const { sessionTtlSeconds: ttlSeconds, leaderCheck } = readLeaderSettings(
       undefined,
@@ -243,7 +244,7 @@ function toTimedNode(
       failureThreshold: pick("failureThreshold", "probe.failure-threshold"),
       successThreshold: pick("successThreshold", "probe.success-threshold"),
     };
-    const settings = { ...rest, ttlSeconds, leaderCheck, probe: timings };
+    const settings = { ...fromFlags, ttlSeconds, leaderCheck, probe: timings };
     const problem = explainBadCheck(settings);
     if (problem !== undefined) throw new Error(problem);
     const source = { name, isConf: false, hasProbe: probe !== undefined, options };

@@ -2,7 +2,7 @@ import type { LaneSpan, TimelineLane } from "../view/lanes.ts";
 
 /** A lease, as the lab's API reports it. */
 export interface LiveLease {
-  /** In hexadecimal. */
+  /** The lease ID, in hexadecimal. */
   readonly id: string;
   readonly grantedTtlSeconds: number;
   readonly remainingMs: number;
@@ -44,7 +44,7 @@ export interface QueueChange {
 /** How many changes are remembered, and how many clients are followed. */
 const maxChanges = 200;
 const maxContenders = 50;
-/** The allowance for a poll's delay when a key's disappearance is compared with its lease's end. */
+/** Polls are not exact, so a key that disappears this long before its lease ends counts as expired. */
 const slackMs = 250;
 
 /**
@@ -55,10 +55,15 @@ export function findQueue(key: string, lease: string | null): string | undefined
   return lease !== null && key.endsWith(`/${lease}`) ? key.slice(0, -lease.length - 1) : undefined;
 }
 
+/** clientv3 checks for due renewals only every 500 ms. This allows for that, with a margin. */
+const maxRenewalDelayMs = 700;
+
 /** Clients renew after a third of the TTL, so a lease below half of it has missed a renewal. */
 export function hasMissedRenewal({ remainingMs, grantedTtlSeconds }: LiveLease): boolean {
-  // clientv3 checks for due renewals only every 500 ms, which matters for the shortest leases.
-  return remainingMs < Math.min(grantedTtlSeconds * 500, (grantedTtlSeconds * 2000) / 3 - 700);
+  const ttlMs = grantedTtlSeconds * 1000;
+  // With the shortest TTLs, even a healthy lease falls below half.
+  const minHealthyMs = (ttlMs * 2) / 3 - maxRenewalDelayMs;
+  return remainingMs < Math.min(ttlMs / 2, minHealthyMs);
 }
 
 /** Describes what the first in a queue does: `holds the lock “jobs”`. */
@@ -136,10 +141,8 @@ function listContenders(
     if (contenders.length === maxContenders) break;
     const isTaken = (name: string) =>
       [...before, ...contenders].some((other) => other.name === name);
-    const names = [
-      /^[^\p{C}\uFFFD]{1,24}$/u.test(value) ? value : "",
-      `client-${lease.id.slice(-4)}`,
-    ];
+    const isShortAndPrintable = /^[^\p{C}\uFFFD]{1,24}$/u.test(value);
+    const names = [isShortAndPrintable ? value : "", `client-${lease.id.slice(-4)}`];
     contenders.push({
       name:
         before.find((other) => other.key === key)?.name ??

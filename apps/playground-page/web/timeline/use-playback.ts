@@ -24,7 +24,10 @@ interface PlaybackOptions {
 
 export type Playback = ReturnType<typeof usePlayback>;
 
-/** Plays a run, and renders the component as it does. Returns the commands, which also get keys. */
+/**
+ * Plays a run, and re-renders the calling component as it advances. Returns the playback commands,
+ * and binds keyboard shortcuts to them.
+ */
 export function usePlayback(player: Player, options: PlaybackOptions) {
   const [userTime, setUserTime] = useState<VisibleTime>();
   useStore(player);

@@ -18,7 +18,8 @@ export function createTicker(core: Pick<Etcd, "advance" | "nextDeadline">, clock
     const nextMs = stopped ? undefined : core.nextDeadline();
     // Every keep-alive postpones the deadline. Keeping the earlier timer is cheaper than resetting
     // it.
-    if (nextMs === dueMs || (nextMs !== undefined && dueMs !== undefined && nextMs > dueMs)) return;
+    const isPostponed = nextMs !== undefined && dueMs !== undefined && nextMs > dueMs;
+    if (nextMs === dueMs || isPostponed) return;
     timer?.cancel();
     dueMs = nextMs;
     timer = nextMs === undefined ? undefined : clock.setTimer(nextMs - clock.now(), tick);

@@ -13,6 +13,8 @@ export const segwitWeight = 2n;
 /** The weight of an input without its signature script and witness. */
 export const inputWeight = 164n;
 
+const emptyWitness = 1n;
+const taprootWitness = { wallet: 67n, funding: 66n, sweep: 67n } as const;
 const keyHashWitness = 109n;
 const keyHashScriptWeight = 428n;
 /** The signature script of a nested input. lnd's sweeper sizes it as that of a nested P2WSH. */
@@ -25,11 +27,12 @@ export function outputWeight({ script }: Pick<TxOutput, "script">): bigint {
 
 /** Returns the worst-case weight of a single-key input that spends this script. */
 export function keySpendWeight(script: string, estimator: SizeEstimator): bigint {
-  if (script.startsWith("5120")) return inputWeight + (estimator === "funding" ? 66n : 67n);
-  if (script.startsWith("76a914")) return inputWeight + keyHashScriptWeight + 1n;
-  return (
-    inputWeight + keyHashWitness + (script.startsWith("a914") ? nestedScriptWeight[estimator] : 0n)
-  );
+  const isTaproot = script.startsWith("5120");
+  if (isTaproot) return inputWeight + taprootWitness[estimator];
+  const isLegacy = script.startsWith("76a914");
+  if (isLegacy) return inputWeight + keyHashScriptWeight + emptyWitness;
+  const isNested = script.startsWith("a914");
+  return inputWeight + keyHashWitness + (isNested ? nestedScriptWeight[estimator] : 0n);
 }
 
 /** Returns the fee for a weight, at a rate in satoshis per 1000 weight units. */
@@ -42,7 +45,11 @@ export function feeForWeight(satPerKw: bigint, weight: bigint, estimator?: SizeE
 /** Returns the smallest amount that nodes relay in an output with this script. */
 export function dustThreshold(script: string): bigint {
   const isSegwit = /^(00|5[1-9a-f]|60)/.test(script);
-  return 3n * (BigInt(script.length / 2 + 9) + (isSegwit ? 67n : 148n));
+  // An output is dust if creating and spending it costs more than it is worth.
+  const dustSatPerVbyte = 3n;
+  const outputVbytes = BigInt(script.length / 2 + 9);
+  const inputVbytes = isSegwit ? 67n : 148n;
+  return dustSatPerVbyte * (outputVbytes + inputVbytes);
 }
 
 /** Orders outputs by amount, then by script. Mirrors: BIP 69. */

@@ -60,7 +60,7 @@ export function featuresInRelease(
   });
 }
 
-/** The releases that added each API element of a patch release. */
+/** Maps each API element that came with a patch release to the releases that introduced it. */
 export const patchApiHistory: ReadonlyMap<ApiKey, readonly string[]> = new Map(
   rows.flatMap(({ since, addsApi = [] }) => addsApi.map((key) => [key, since] as const)),
 );
@@ -71,5 +71,6 @@ export function apiStatusIn(release: ReleaseNumber, key: ApiKey): ApiStatus {
   const since = patchApiHistory.get(key);
   if (since === undefined) return status;
   if (!isSince(release, since)) return "absent";
+  // The API history covers only minor versions, so it may lack what a patch has added.
   return status === "absent" ? "present" : status;
 }

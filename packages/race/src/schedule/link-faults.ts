@@ -14,7 +14,7 @@ const resetShareOfTtl = 0.4;
 const responseDelayShareOfTtl = 0.45;
 /** Many programs give a renewal a third of the TTL. The short delay stays just within that timeout. */
 const shortResponseDelayShareOfTtl = 0.31;
-/** Requests are then late by more than the TTL, so that the lock expires. */
+/** In the second phase of a delay, requests are late by more than the TTL, so that the lock expires. */
 const requestDelayShareOfTtl = 1.2;
 
 /** Partitions these copies, except those that another fault has partitioned already. */
@@ -40,14 +40,15 @@ export function resetConnections(context: FaultContext): InjectedFault {
   return {
     target: leader.name,
     async hold() {
-      // A race that is short for its TTL must have time left to see the consequences.
+      // Each wait takes at most a quarter of the remaining time, so that the race can still observe the effect.
       const maxWaitMs = (timing.endMs - harness.record.nowMs) / 4;
       await wait(Math.min(timing.takeoverMs, maxWaitMs), () => hitRequest);
       const burstMs = resetShareOfTtl * timing.ttlMs + workers.periodMs;
       if (hitRequest) await wait(Math.min(burstMs, maxWaitMs));
       hitIdleConnection = leader.traffic.openConnections > 0;
       noteSessionLoss(context);
-      await (await leader.resetConnections())();
+      const undoReset = await leader.resetConnections();
+      await undoReset();
     },
     sawTraffic: () => hitRequest || hitIdleConnection,
     undo: stopResets,

@@ -43,17 +43,19 @@ function decodeUtf8(bytes: string): string {
 }
 
 const escapeLength = 6;
+const isHighSurrogate = (code: number) => code >= 0xd800 && code <= 0xdbff;
+const isLowSurrogate = (code: number) => code >= 0xdc00 && code <= 0xdfff;
 
 /** Returns the offset after a `\u` escape, or after both halves of a surrogate pair. */
 function skipUnicodeEscape(value: string, at: number): number {
   const code = Number.parseInt(value.slice(at + 2, at + escapeLength), 16);
   const end = at + escapeLength;
-  if (code < 0xd800 || code > 0xdfff) return end;
+  if (!isHighSurrogate(code) && !isLowSurrogate(code)) return end;
   const nextEscape = value.slice(end, end + escapeLength);
   if (nextEscape.length < escapeLength) throw new GoJsonTextError("unexpected EOF", true);
   const [, digits] = /^\\u([0-9a-fA-F]{4})$/.exec(nextEscape) ?? [];
   const low = Number.parseInt(digits ?? "0", 16);
-  if (code > 0xdbff || low < 0xdc00 || low > 0xdfff) {
+  if (!isHighSurrogate(code) || !isLowSurrogate(low)) {
     throw new GoJsonTextError(`invalid escape code ${JSON.stringify(nextEscape)} in string`);
   }
   return end + escapeLength;

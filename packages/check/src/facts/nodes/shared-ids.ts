@@ -14,7 +14,10 @@ export function findReplicatedId(node: LndSettings): SharedId | undefined {
   return id !== undefined && (node.nodes ?? 1) > 1 ? { node, id } : undefined;
 }
 
-/** Finds the nodes that have the id of an earlier node in their election. By default, all are in one. */
+/**
+ * Finds the nodes that repeat the id of an earlier node in the same election. `getElection` returns
+ * a key for a node's election. Without it, all nodes count as one election.
+ */
 export function findRepeatedIds(
   nodes: readonly LndSettings[],
   getElection: (node: LndSettings) => string | undefined = () => "",

@@ -38,7 +38,9 @@ function relocateConfig(
     const outer = edits.flatMap(
       (edit) => text.edit(positions.offsetsOf(edit.position), edit.text) ?? [],
     );
-    return outer.length === edits.length ? { ...fix, edits: outer } : fix;
+    // The edits of a fix belong together, so either all of them are offered or none.
+    const isComplete = outer.length === edits.length;
+    return isComplete ? { ...fix, edits: outer } : fix;
   };
   const relocatePool = (pool: ProxiedPool): ProxiedPool => {
     const { check, leak, transportPosition, detectPosition } = pool;

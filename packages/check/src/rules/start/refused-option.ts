@@ -47,21 +47,23 @@ export const refusedOption: CheckRule = {
   },
 };
 
-/** An option that resembles no known one is only a warning if the version is unknown, since another version may have it. */
+/**
+ * Explains why lnd rejects an option. If the node's version is uncertain, an option that another
+ * version may accept is only a warning. A likely typo is always an error.
+ */
 function explainRefusal(
   { message, unknownOption, unknownSection, mayBeSetElsewhere }: Refusal,
   { version, release }: EffectiveConfig,
 ): Omit<RuleMatch, "position"> {
-  const lnd =
-    version === undefined
-      ? "lnd"
-      : `lnd 0.${version.minor}${version.patch === undefined ? "" : `.${version.patch}`}`;
+  const patch = version?.patch === undefined ? "" : `.${version.patch}`;
+  const lnd = version === undefined ? "lnd" : `lnd 0.${version.minor}${patch}`;
   const isCertain = version !== undefined && version.minor === release?.minor;
   if (unknownOption === undefined) {
-    const wasRemoved = /^(?:litecoin|ltcd)/i.test(unknownSection ?? "") && !isCertain;
+    // lnd had Litecoin sections until 0.18 removed them.
+    const mayBeOlderVersion = /^(?:litecoin|ltcd)/i.test(unknownSection ?? "") && !isCertain;
     return {
       message: `${lnd} refuses to start: ${message}`,
-      ...((wasRemoved || mayBeSetElsewhere === true) && { severity: "warning" }),
+      ...((mayBeOlderVersion || mayBeSetElsewhere === true) && { severity: "warning" }),
     };
   }
   const { name, namePosition } = unknownOption;
@@ -86,10 +88,10 @@ function explainRefusal(
       ...(!isCertain && { severity: "warning" }),
     };
   }
-  const isWrittenThere = namePosition.endColumn - namePosition.column === name.length;
-  const isFlag =
-    message.startsWith("unknown flag") &&
-    namePosition.endColumn - namePosition.column === name.length + 2;
+  // The name can be replaced only if its position covers exactly `name` or `--name`.
+  const width = namePosition.endColumn - namePosition.column;
+  const isWrittenThere = width === name.length;
+  const isFlag = message.startsWith("unknown flag") && width === `--${name}`.length;
   const edits =
     isWrittenThere || isFlag
       ? [{ position: namePosition, text: `${isFlag ? "--" : ""}${suggestion}` }]

@@ -28,6 +28,7 @@ import { type HaproxyFile, type HaproxySection, lastLine, startsWith } from "./r
  */
 export function haproxyPools(file: HaproxyFile, notices: Notice[]): readonly HaproxyPool[] {
   for (const line of file.sections.flatMap(({ lines }) => lines)) {
+    // Preprocessor directives such as `.if` start with a dot.
     if (!line.words[0]?.text.startsWith(".")) continue;
     const message = `${line.words[0].text} is not evaluated: the lines under it are treated as active`;
     notices.push({ message, position: file.at(line.from, line.to) });
@@ -56,6 +57,7 @@ function readPool(section: HaproxySection, file: HaproxyFile): HaproxyPool {
     { head: checkedSection.head, skipsVerification },
     file,
   );
+  // A tracked check goes to the port of the tracked servers, unless it names its own.
   const port = checkedSection === section ? undefined : checkedServers[0]?.port;
   const check =
     port === undefined || sectionCheck.kind === "none" ? sectionCheck : { port, ...sectionCheck };
@@ -114,6 +116,8 @@ function toPooledServer(
   const isDefined = file.sections.some(
     (section) => section.kind === "resolvers" && section.name === resolvers,
   );
+  // HAProxy defines the section `default` itself.
+  const lacksResolvers = resolvers !== undefined && resolvers !== "default" && !isDefined;
   const refusal = {
     message: `there is no resolvers section called ${resolvers}, so HAProxy does not start`,
     advice: `Name an existing section, or add \`resolvers ${resolvers}\` with \`parse-resolv-conf\`.`,
@@ -126,8 +130,7 @@ function toPooledServer(
     cutsSessions: options.get("on-marked-down")?.value === "shutdown-sessions",
     ...(checkPort !== undefined && options.has("check") && { checkPort }),
     ...(resolvers === undefined ? { isResolvedOnce: true } : { takes: "unused" }),
-    // HAProxy defines the section `default` itself.
-    ...(resolvers !== undefined && resolvers !== "default" && !isDefined && { refusal }),
+    ...(lacksResolvers && { refusal }),
   };
 }
 
@@ -179,13 +182,17 @@ function verifiesAlike(servers: readonly HaproxyServer[], skipsVerification: boo
   return files.every((file) => file !== undefined && file === files[0]);
 }
 
+/** HAProxy's defaults for a server's `inter` and `fall` options. */
+const defaultInterMs = 2000;
+const defaultFall = 3;
+
 function readSchedule(
   { options, ownOptions }: HaproxyServer,
   section: HaproxySection,
   file: HaproxyFile,
 ): CheckSchedule {
   const readDuration = (name: string) => parseProxyDuration(options.get(name)?.value ?? "", "ms");
-  const intervalMs = readDuration("inter") ?? 2000;
+  const intervalMs = readDuration("inter") ?? defaultInterMs;
   const limit = parseProxyDuration(
     lastLine(section, "timeout", "check")?.words[2]?.text ?? "",
     "ms",
@@ -200,7 +207,7 @@ function readSchedule(
     fastIntervalMs: readDuration("fastinter") ?? intervalMs,
     // Without `timeout check` a check may take as long as the interval.
     timeoutMs: limit ?? intervalMs,
-    failures: Number(options.get("fall")?.value) || 3,
+    failures: Number(options.get("fall")?.value) || defaultFall,
     position: scheduleOption && file.at(scheduleOption.option.from, scheduleOption.word.to),
   };
 }

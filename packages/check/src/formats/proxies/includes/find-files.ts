@@ -3,7 +3,10 @@ import type { ScriptText } from "../../../model/scripts/script-text.ts";
 
 /** The files that a configuration can include. */
 export interface IncludableFiles {
-  /** Whether the paths are the project's, so that the configuration's folder stands for /etc/nginx or /etc/caddy. */
+  /**
+   * Whether the files are read from the project instead of a container's mounts. An include under
+   * /etc/nginx or /etc/caddy is then looked up in the configuration's own folder.
+   */
   readonly isUnmounted: boolean;
   read(path: string): ScriptText | undefined;
   list(folder: string): readonly string[];
@@ -34,7 +37,8 @@ export function findFiles(
     : installedFolder.exec(pattern)?.[0];
   const isAbsolute = pattern.startsWith("/");
   const isInHome = isAbsolute && files.isUnmounted && homePrefix !== undefined;
-  let paths = [isInHome ? home : isAbsolute ? "/" : folder];
+  const start = isAbsolute ? "/" : folder;
+  let paths = [isInHome ? home : start];
   let isGlob = false;
   for (const part of cleanPath(pattern.slice(isInHome ? homePrefix.length : 0)).split("/")) {
     isGlob ||= /[*?[]/.test(part);

@@ -80,14 +80,16 @@ export function checkPrograms(command: readonly string[], path: string): void {
 /** Matches the text that can precede a command. */
 const commandPrefix = String.raw`(?:^|[|;&(\n\x60{!]|\$\(|\b(?:if|then|else|elif|while|until|do|exec|time|timeout\s+\S+|env|xargs|nohup)\s)`;
 
+/** Matches the `!` and the `NAME=value` assignments that can come before a program's name. */
+const modifiers = String.raw`\s*(?:!\s+)?(?:\w+=\S*\s+)*`;
+/** Captures a whole word. `\x60` is a backtick. */
+const programName = String.raw`(?<![\w.-])([\w.-]+)(?=[\s;|&)\x60]|$)`;
+
 function findCalledPrograms([program = "", ...args]: readonly string[]): ReadonlySet<string> {
-  const pattern = new RegExp(
-    `(?<=${commandPrefix}\\s*(?:!\\s+)?(?:\\w+=\\S*\\s+)*)(?<![\\w.-])([\\w.-]+)(?=[\\s;|&)\\x60]|$)`,
-    "g",
-  );
-  const texts = args.filter((arg) => /\s/.test(arg) || args.length === 1);
-  const calledPrograms = texts.flatMap((text) =>
-    [...text.matchAll(pattern)].map(([, name = ""]) => name),
-  );
+  const pattern = new RegExp(`(?<=${commandPrefix}${modifiers})${programName}`, "g");
+  const mayBeScript = (arg: string) => /\s/.test(arg) || args.length === 1;
+  const calledPrograms = args
+    .filter(mayBeScript)
+    .flatMap((text) => [...text.matchAll(pattern)].map(([, name = ""]) => name));
   return new Set([program.slice(program.lastIndexOf("/") + 1), ...calledPrograms]);
 }
