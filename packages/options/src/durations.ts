@@ -19,11 +19,13 @@ export type WithDurations<Options, Nested extends string = never> = {
 export function convertDurations<Fields>(fields: WithDurations<Fields>): Fields {
   const convert = (value: unknown) =>
     typeof value === "string" ? (parseDuration(value) ?? value) : value;
-  return mapValues(fields, (value, name) =>
-    name.endsWith("Ms") ? mapValues(convert(value), convert) : value,
-  ) as Fields;
+  return mapValues(fields, (value, name) => {
+    if (!name.endsWith("Ms")) return value;
+    return typeof value === "object" ? mapValues(value, convert) : convert(value);
+  }) as Fields;
 }
 
+/** Maps the values of an object. Anything else, including an array, is returned unchanged. */
 function mapValues(record: unknown, map: (value: unknown, name: string) => unknown): unknown {
   if (typeof record !== "object" || record === null || Array.isArray(record)) return record;
   return Object.fromEntries(Object.entries(record).map(([name, each]) => [name, map(each, name)]));

@@ -13,13 +13,15 @@ export function readTemplates(
   const templates = paths.map((path) => ({ path, text: readText(path) }));
   const words = [...program.command, ...Object.values(program.env ?? {})];
   const texts = [...words, ...templates.map(({ text }) => text)];
-  const unused = paths.find(
-    (path, index) =>
-      !words.some((word) => word.replace(/^-[\w-]+=/, "") === path) &&
-      !words.some((word) => word.includes("{folder}")) &&
-      !texts.some((text) => text.includes(`{folder}/${basename(path)}`)) &&
-      !(index === 0 && texts.some((text) => text.includes("{template}"))),
-  );
+  const receivesFolder = words.some((word) => word.includes("{folder}"));
+  const isMentioned = (placeholder: string) => texts.some((text) => text.includes(placeholder));
+  const isUsed = (path: string, index: number) => {
+    const isArgument = words.some((word) => word.replace(/^-[\w-]+=/, "") === path);
+    if (isArgument || receivesFolder || isMentioned(`{folder}/${basename(path)}`)) return true;
+    // `{template}` stands for the first template only.
+    return index === 0 && isMentioned("{template}");
+  };
+  const unused = paths.find((path, index) => !isUsed(path, index));
   if (unused === undefined) return templates;
   throw new InputError(
     `--template: the program is never given ${unused}. Put ${unused} or {folder}/${basename(unused)} in its arguments or in --env.`,

@@ -92,11 +92,14 @@ function Card({ step, onGoTo }: { step: number; onGoTo?: (step: number) => void 
 
 /** The time since lnd-1 crashed, which runs up to the step's end and stops there. */
 function useDownSeconds(step: number): number {
-  const [from, to] =
-    step === cards.length
-      ? [basicsPauseSeconds, basicsDowntimeSeconds]
-      : [0, step === cards.length - 1 ? basicsPauseSeconds : 0];
+  const [from, to] = getDownRange(step);
   const [seconds, setSeconds] = useState<number>(prefersReducedMotion() ? to : from);
   useFrames((elapsedMs) => setSeconds(Math.min(to, seconds + (elapsedMs / 1000) * speed)));
   return seconds;
+}
+
+/** The downtime starts on the last card, pauses there, and runs to its end in the final step. */
+function getDownRange(step: number): readonly [fromSeconds: number, toSeconds: number] {
+  if (step === cards.length) return [basicsPauseSeconds, basicsDowntimeSeconds];
+  return step === cards.length - 1 ? [0, basicsPauseSeconds] : [0, 0];
 }

@@ -17,11 +17,14 @@ export interface OriginsQuery {
   readonly abridgesStartup?: boolean;
 }
 
-/** Measurements by query. The searches for different faults of one cluster all begin alike. */
+/** Caches measurements, because the searches for a cluster's faults all start with the same steps. */
 const cache = new Map<string, CycleOrigins | undefined>();
 const maxCachedQueries = 256;
 
-/** Plays the steps before a fault. Returns undefined if they fail, or if no node then serves. */
+/**
+ * Measures when the keep-alive and health check cycles begin, by playing the steps before a fault.
+ * Returns undefined if the steps fail, or if no node serves after them.
+ */
 export async function findCycleOrigins(query: OriginsQuery): Promise<CycleOrigins | undefined> {
   const { scenario: _name, title: _title, ...played } = query.scenario;
   const key = JSON.stringify({ ...query, scenario: played });

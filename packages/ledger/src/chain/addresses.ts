@@ -2,7 +2,7 @@ import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { bytesToHex } from "./bytes.ts";
-import { type CoinLock, toBuilderInput } from "./spend.ts";
+import { buildScripts, type CoinLock } from "./spend.ts";
 
 /** A key, and the script that locks coins to it. */
 export interface SpendingKey {
@@ -17,6 +17,5 @@ export interface SpendingKey {
 export function deriveSpendingKey(seed: string, lock: CoinLock): SpendingKey {
   const secret = sha256(utf8ToBytes(seed));
   const key = { lock, publicKey: secp256k1.getPublicKey(secret, true), privateKey: () => secret };
-  const coin = { txid: "", index: 0, amount: 0n, script: "", height: undefined };
-  return { ...key, script: bytesToHex(toBuilderInput({ ...coin, ...key }).witnessUtxo.script) };
+  return { ...key, script: bytesToHex(buildScripts(key).script) };
 }

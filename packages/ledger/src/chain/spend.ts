@@ -169,17 +169,22 @@ export interface BuilderInput {
 
 /** Converts a coin to an input for the transaction builder. */
 export function toBuilderInput({ txid, index, amount, lock, publicKey }: OwnCoin): BuilderInput {
-  const base = { txid: hexToBytes(txid), index };
+  const { script, ...spendingData } = buildScripts({ lock, publicKey });
+  return { txid: hexToBytes(txid), index, witnessUtxo: { script, amount }, ...spendingData };
+}
+
+/** Returns the output script that locks a coin to a key, and what else is needed to spend it. */
+export function buildScripts({ lock, publicKey }: Pick<OwnCoin, "lock" | "publicKey">): {
+  script: Uint8Array;
+  tapInternalKey?: Uint8Array;
+  redeemScript?: Uint8Array;
+} {
   if (lock === "taproot") {
-    const internalKey = publicKey.subarray(1);
-    const { script } = p2tr(internalKey);
-    return { ...base, witnessUtxo: { script, amount }, tapInternalKey: internalKey };
+    const tapInternalKey = publicKey.subarray(1);
+    return { script: p2tr(tapInternalKey).script, tapInternalKey };
   }
-  if (lock === "legacy")
-    return { ...base, witnessUtxo: { script: p2pkh(publicKey).script, amount } };
+  if (lock === "legacy") return { script: p2pkh(publicKey).script };
   const witnessPayment = p2wpkh(publicKey);
-  if (lock === "witness")
-    return { ...base, witnessUtxo: { script: witnessPayment.script, amount } };
-  const { script } = p2sh(witnessPayment);
-  return { ...base, witnessUtxo: { script, amount }, redeemScript: witnessPayment.script };
+  if (lock === "witness") return { script: witnessPayment.script };
+  return { script: p2sh(witnessPayment).script, redeemScript: witnessPayment.script };
 }

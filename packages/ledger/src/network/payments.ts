@@ -321,10 +321,12 @@ export class Payments {
     const preimage = outcome.status === "settled" ? outcome.preimage : undefined;
     const isSettled = preimage !== undefined;
     const change: Change = isSettled ? { kind: "settle", preimage } : { kind: "forwardFail" };
+    // The result travels back until it meets the blocked leg `stop`, which is -1 if there is none.
     const stop = legs.slice(0, from).findLastIndex(isBlocked);
     if (stop < 0) this.#progress.set(sent.id, outcome);
-    const hasLink =
-      stop < 0 || stop < from - 1 || legs[stop]?.channel.isActiveFor(nodeAt(attempt, from));
+    const isOwnLegBlocked = stop >= 0 && stop >= from - 1;
+    // A node that has not noticed its peer's force close still takes the channel to be active.
+    const hasLink = !isOwnLegBlocked || legs[stop]?.channel.isActiveFor(nodeAt(attempt, from));
     if (lastNodeChange !== "reported" && from === legs.length && hasLink) {
       this.#notify(attempt, from, lastNodeChange ?? change);
     }

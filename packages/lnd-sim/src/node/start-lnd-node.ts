@@ -41,9 +41,12 @@ export interface LndNodeParts extends Omit<HostedNodeParts, "machine" | "lightni
  */
 export async function startLndNode(config: LndConfig, options: LndNodeParts): Promise<LndNode> {
   const { surroundings, lightning, ...rest } = options;
-  const host = options.machine ?? fromSurroundings(surroundings) ?? thisMachine;
-  const usesDisk = host.files === thisMachine.files;
-  const machine = usesDisk ? protectRealFiles(config, host, rest.clock.unixNow()) : host;
+  const unprotected = options.machine ?? fromSurroundings(surroundings) ?? thisMachine;
+  // On the real disk, the node's folder may belong to a real lnd.
+  const usesDisk = unprotected.files === thisMachine.files;
+  const machine = usesDisk
+    ? protectRealFiles(config, unprotected, rest.clock.unixNow())
+    : unprotected;
   const folder = config.lightningNetworkDir;
   const network =
     lightning ?? (folder === "" ? undefined : createFolderNetwork(folder, rest.clock));

@@ -53,7 +53,10 @@ export function findMissingEvidence(
   const wasCutShort =
     log.isTtlMeasured === true &&
     kinds.some((kind) => !faults.some((fault) => fault.kind === kind));
-  if (requiresAllKinds ? untestedKinds.length > 0 : !hitLeader || wasCutShort) {
+  // Kinds that the user chose must all take effect. Otherwise one fault on the leader is enough,
+  // unless an unexpectedly long TTL left no time to inject the others.
+  const endedTooEarly = requiresAllKinds ? untestedKinds.length > 0 : !hitLeader || wasCutShort;
+  if (endedTooEarly) {
     return [
       `The race ended before these faults could take effect: ${untestedKinds.map(preferredRaceFaultName).join(", ")}. Pass a longer --for, omit it, or give the program a shorter lease TTL.`,
     ];

@@ -27,6 +27,7 @@ export const passesWithoutLnd: CheckRule = {
   explainsState: (row) => !shouldPass(row) && !responsiveStates.includes(row.state),
   check: {
     *probe({ probe }) {
+      // A wait in the background delays nothing, so the script continues whether or not lnd answers.
       if (probe.wait?.isDetached) {
         yield {
           message: "it runs in the background, so the script uses lnd without waiting for it",
@@ -35,7 +36,9 @@ export const passesWithoutLnd: CheckRule = {
         };
         return;
       }
-      if (!probe.gatesOnLeader || probe.verdict("nothing-listening") !== "yes") return;
+      const passesWithoutAnswer =
+        probe.gatesOnLeader && probe.verdict("nothing-listening") === "yes";
+      if (!passesWithoutAnswer) return;
       // A probe that passes on a standby is reported by a more important rule.
       if (probe.verdict("WAITING_TO_START") === "yes" || probe.stateCommand() === undefined) return;
       const command = probe.stateCommand();

@@ -47,11 +47,12 @@ export async function pay(
     lab,
     payer ? signal : lab.deps.signal,
   );
-  const held = payee?.isServing ? [waitUntilHeld(invoice, payee, lab, signal)] : [];
+  const held = payee?.isServing ? waitUntilHeld(invoice, payee, lab, signal) : undefined;
+  // A payment that is stuck or held has no settlement yet, and `pay` does not wait for one.
   const settlement: Settlement | undefined = await Promise.race([
     sending,
     ...(getsStuck ? [waitUntilIgnored(invoice, lab, signal)] : []),
-    ...held.map(async (waiting) => ((await waiting) ? undefined : sending)),
+    ...(held ? [held.then((isHeld) => (isHeld ? undefined : sending))] : []),
   ]);
   return {
     status: settlement ? "settled" : "held",
@@ -116,7 +117,9 @@ async function choosePayer(
   const candidates: { readonly node: CounterpartyNode; readonly rank: readonly number[] }[] = [];
   for (const node of lab.deps.nodes()) {
     const key = (await lab.identify(node, signal)) ?? "";
-    if (key === payeeKey || (!node.isServing && allowsDirectPayments(lab.deps.lightning))) continue;
+    if (key === payeeKey) continue;
+    // Where no channel is needed, a payment from outside is better than a payer that is down.
+    if (!node.isServing && allowsDirectPayments(lab.deps.lightning)) continue;
     const direct = ledger ? outboundMsat(ledger, key, payeeKey) : 0n;
     const total = ledger ? outboundMsat(ledger, key) : 0n;
     const canRoute =

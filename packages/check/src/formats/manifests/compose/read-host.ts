@@ -34,7 +34,10 @@ export function readHost(name: string, node: YamlNode, isLnd: boolean, context: 
   };
 }
 
-/** The folder under which the files of a build context count as mounted, since the image may copy them. */
+/**
+ * A built image may copy its proxy's configuration from the build context. To search the context
+ * like a volume, we pretend that it is mounted at this made-up path.
+ */
 const buildFolder = "/.build";
 
 function readProxy(name: string, node: YamlNode, context: HostContext): DeployedProxy | undefined {
@@ -123,6 +126,9 @@ function readOwnNames(node: YamlNode, interpolator: ComposeInterpolator): Map<st
   return new Map(pairs.flatMap(([name, target]) => (name && target ? [[name, target]] : [])));
 }
 
+/** A range is expanded to one entry per port, so only the start of a wide one is read. */
+const maxPortsPerRange = 100;
+
 /** Reads `[[IP:]PUBLISHED:]TARGET[/PROTOCOL]`, where both may be ranges, or the long syntax. */
 function readPort(item: YamlNode, interpolator: ComposeInterpolator): ComposeAddresses["ports"] {
   const text =
@@ -130,7 +136,8 @@ function readPort(item: YamlNode, interpolator: ComposeInterpolator): ComposeAdd
     `${interpolator.at(item, "published") ?? ""}:${interpolator.at(item, "target") ?? ""}`;
   const [, published, first, last = first] =
     /(?:(\d+)(?:-\d+)?:)?(\d+)(?:-(\d+))?(?:\/\w+)?$/.exec(text) ?? [];
-  const length = first === undefined ? 0 : Math.min(100, Number(last) - Number(first) + 1);
+  const length =
+    first === undefined ? 0 : Math.min(maxPortsPerRange, Number(last) - Number(first) + 1);
   return Array.from({ length: Math.max(0, length) }, (_, index) => ({
     port: Number(first) + index,
     published: published === undefined ? undefined : Number(published) + index,
