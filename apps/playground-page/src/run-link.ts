@@ -118,13 +118,9 @@ export function readLink(hash: string): LinkedRun {
   const readInteger = (name: string, defaultValue: number, max: number) => {
     const text = fields.get(name);
     if (text === null) return defaultValue;
-    if (
-      /^\d+$/.test(text) &&
-      Number(text) <= max &&
-      (name === "seed" || name === "peers" || text !== "0")
-    ) {
-      return Number(text);
-    }
+    const allowsZero = name === "seed" || name === "peers";
+    const isInRange = Number(text) <= max && (allowsZero || text !== "0");
+    if (/^\d+$/.test(text) && isInRange) return Number(text);
     problems.push(`${name}=${text} is not a number up to ${max}`);
     return defaultValue;
   };

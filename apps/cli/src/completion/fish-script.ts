@@ -18,13 +18,10 @@ function flagLine(
   const words = [
     `complete -c leaderlab -n '__fish_seen_subcommand_from ${command}' -l ${name}`,
     ...(short === undefined ? [] : [`-s ${short}`]),
-    // -x restricts the value to the listed choices. -r requires a value, which may be a file.
-    ...(choices === undefined
-      ? placeholder === undefined
-        ? []
-        : ["-r"]
-      : [`-x -a '${choices.join(" ")}'`]),
   ];
+  // -x restricts the value to the listed choices. -r requires a value, which may be a file.
+  if (choices !== undefined) words.push(`-x -a '${choices.join(" ")}'`);
+  else if (placeholder !== undefined) words.push("-r");
   return `${words.join(" ")}${describe(help)}`;
 }
 

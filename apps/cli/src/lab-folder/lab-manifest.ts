@@ -130,16 +130,15 @@ export function isManifest(json: object): json is LabManifest {
   const isStrings = (list: unknown) =>
     Array.isArray(list) && list.every((item) => typeof item === "string");
   const isPort = (port: number) => Number.isInteger(port) && port > 0 && port < 65_536;
+  const isNamedList = (list: unknown) =>
+    Array.isArray(list) && isStrings(list.map((item) => item?.name));
+  const hasNodes = Number.isInteger(nodes) && isNamedList(nodeSettings);
+  const hasPeers = isStrings(peers) && isNamedList(removedPeers);
+  const hasChannels =
+    Array.isArray(channels) && channels.every((channel) => isStrings([channel?.from, channel?.to]));
+  const hasFlags = flags != null && Object.values(flags).every(isStrings);
+  const hasPorts = ports != null && Object.values(ports).every(isPort);
   return (
-    typeof isComplete === "boolean" &&
-    Number.isInteger(nodes) &&
-    isStrings(peers) &&
-    [nodeSettings, removedPeers].every(
-      (list) => Array.isArray(list) && isStrings(list.map((item) => item?.name)),
-    ) &&
-    Array.isArray(channels) &&
-    channels.every((channel) => isStrings([channel?.from, channel?.to])) &&
-    Object.values(flags ?? [undefined]).every(isStrings) &&
-    Object.values(ports ?? [0]).every(isPort)
+    typeof isComplete === "boolean" && hasNodes && hasPeers && hasChannels && hasFlags && hasPorts
   );
 }

@@ -158,13 +158,16 @@ export class NodeFiles {
     // lnd renews an expired certificate, but not one from before the clock was set back.
     const isPremature =
       Date.parse(tryParseCertificate(this.#read(certFile))?.validFrom ?? "") > nowMs;
-    if (foreign !== undefined || (hasPair && !isPremature && missingHosts.length === 0)) return [];
+    const isValid = hasPair && !isPremature;
+    const isUsable = isValid && missingHosts.length === 0;
+    if (foreign !== undefined || isUsable) return [];
     for (const file of files) {
       if (origins.get(file) === "unknown") setAside(this.#path(file), warn);
       else rmSync(this.#path(file));
     }
     this.#writeCopies([...this.#readCopies()].filter(([file]) => macaroonModes.has(file)));
-    if ((isPremature || !hasPair) && (origins.has(certFile) || origins.has(keyFile))) {
+    const hadTlsFiles = origins.has(certFile) || origins.has(keyFile);
+    if (hadTlsFiles && !isValid) {
       warn(
         `replacing the TLS certificate of ${this.#name}, which is ${hasPair ? "not valid yet" : "damaged"}. Clients need the new tls.cert.`,
       );

@@ -75,6 +75,7 @@ function describeRemaining(ms: number): string {
   return ms > 0 ? `about ${formatRoughly(ms)} left` : "waiting for the copies";
 }
 
+/** Rounds to 5 s below two minutes, and to whole minutes from there on. */
 function formatRoughly(ms: number): string {
   return ms < 120_000
     ? `${Math.max(1, Math.round(ms / 5000)) * 5} s`

@@ -151,12 +151,11 @@ function findUnreplacedMethods(
 ): readonly MethodUsage[] {
   const isReplaced = ({ replacement = "" }: MethodUsage) =>
     countSuccesses(to, replacement) > countSuccesses(from, replacement);
+  const isNew = ({ name, succeeded }: MethodUsage) => succeeded > 0 && !hasSucceeded(from, name);
+  const isOfficialReplacement = ({ name }: MethodUsage) =>
+    skippedMethods.some(({ replacement }) => replacement === name);
   const newlyUsed = to.methods.filter(
-    (method) =>
-      method.succeeded > 0 &&
-      !hasSucceeded(from, method.name) &&
-      !isReadinessCheck(method) &&
-      !skippedMethods.some(({ replacement }) => replacement === method.name),
+    (method) => isNew(method) && !isReadinessCheck(method) && !isOfficialReplacement(method),
   );
   const otherMethods = skippedMethods.filter(({ replacement }) => replacement === undefined);
   return skippedMethods.filter((method) =>

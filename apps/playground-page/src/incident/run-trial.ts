@@ -74,7 +74,9 @@ async function repeatTrial({ formValues, phase, line }: TrialLink) {
     line === undefined
       ? original
       : candidateChanges(original).find(({ newLine }) => newLine === line)?.setup;
-  if (setup === undefined || !(Number.isInteger(phase) && phase >= 0 && phase < setup.tries))
+  const runExists =
+    setup !== undefined && Number.isInteger(phase) && phase >= 0 && phase < setup.tries;
+  if (!runExists)
     throw new Error(
       "This link names a run that does not exist. Open “Your cluster” to start over.",
     );

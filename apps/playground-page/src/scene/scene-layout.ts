@@ -56,7 +56,8 @@ export function layOutScene(scene: Scene, isNarrow: boolean): SceneLayout {
     : spread(columns.keys, keyCount, processHeight);
   const width = isNarrow ? 440 : 1060;
   const bottom = Math.max(top + height, ...keyBoxes.map((box) => box.y + box.height));
-  const end = bottom + (stores.length > 1 ? (isNarrow ? 62 : 48) : 14);
+  const multiStorePadding = isNarrow ? 62 : 48;
+  const end = bottom + (stores.length > 1 ? multiStorePadding : 14);
   const left = (stores.length > 0 ? columns.near : columns.keys)[0] - 14;
   return {
     width,

@@ -117,7 +117,7 @@ export function layOut(options: LayoutOptions): ClusterLayout {
   const { length: nodes } = options.memberOfNodes;
   if (members > 0 && !isNarrow)
     return layOutColumns(options, hasProxy ? memberAndProxyColumns : memberColumns);
-  const rowHeight = isCompact ? compactRow.height : nodes <= 3 ? 94 : nodes === 4 ? 76 : 60;
+  const rowHeight = isCompact ? compactRow.height : fitRowHeight(nodes, { max: 94, min: 60 });
   const gap = isCompact ? compactRow.gap : isNarrow ? 14 : 18;
   const top = 34;
   const bottom = top + nodes * (rowHeight + gap) + (hasMore ? 26 : 4);
@@ -149,20 +149,14 @@ function layOutColumns(
 ): ClusterLayout {
   const rowAssignment = assignRows(memberOfNodes, members);
   const { count } = rowAssignment;
-  const rowHeight = isCompact
-    ? compactRow.height
-    : count <= 3
-      ? 92
-      : count === 4
-        ? 76
-        : count === 5
-          ? 60
-          : 48;
+  const rowHeight = isCompact ? compactRow.height : fitRowHeight(count, { max: 92, min: 48 });
   const pitch = rowHeight + (count <= 5 && !isCompact ? 20 : 14);
   const top = 48;
   const height = Math.min(58, rowHeight - 8);
+  const backgroundX = 586;
+  const memberX = backgroundX + 16;
   const boxes = rowAssignment.members.map((row) => ({
-    x: 602,
+    x: memberX,
     y: top + row * pitch + (rowHeight - height) / 2,
     width: memberWidth,
     height,
@@ -173,9 +167,9 @@ function layOutColumns(
     rows: rowAssignment.nodes.map((row) => top + row * pitch),
     rowHeight,
     members: {
-      background: { x: 586, y: 30, width: columns.width - 586, height: end + 14 },
+      background: { x: backgroundX, y: 30, width: columns.width - backgroundX, height: end + 14 },
       boxes,
-      sentence: { x: 602, y: end + 30 },
+      sentence: { x: memberX, y: end + 30 },
     },
     moreY: end + 30,
     height: end + 46,
@@ -222,4 +216,11 @@ function layOutBelow(members: number, y: number): MembersLayout {
     boxes,
     sentence: { x: 14, y: end + 52 },
   };
+}
+
+/** Returns the height of each of `count` rows, which shrink as their number grows. */
+function fitRowHeight(count: number, { max, min }: { max: number; min: number }): number {
+  if (count <= 3) return max;
+  if (count === 4) return 76;
+  return count === 5 ? 60 : min;
 }

@@ -21,12 +21,11 @@ export function findLastRequest(
   const node = state.nodes.find((candidate) => candidate.name === name);
   if (node?.state === null) return "failed";
   const isProxyTarget = state.proxyTarget === name;
-  const sinceMs =
-    events.findLast(
-      (event) =>
-        ((event.kind === "state" || event.kind === "paused") && event.node === name) ||
-        (event.kind === "proxyTurned" && isProxyTarget),
-    )?.atMs ?? 0;
+  const lastChange = events.findLast((event) => {
+    if (event.kind === "proxyTurned") return isProxyTarget;
+    return (event.kind === "state" || event.kind === "paused") && event.node === name;
+  });
+  const sinceMs = lastChange?.atMs ?? 0;
   const isOwn = ({ target, atMs, hungMs = 0 }: Outage["first"]) =>
     (target === name || (target === "proxy" && isProxyTarget)) && atMs - hungMs >= sinceMs;
   // An outage also knows of a request that still hangs, whose event is yet to come.

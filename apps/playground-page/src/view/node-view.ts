@@ -128,11 +128,10 @@ export function ordinal(queuePosition: number): string {
 
 /** Whether a node is partitioned from etcd. */
 export function isPartitioned({ faults }: ClusterState, node: string): boolean {
-  return faults.some(
-    ({ spec }) =>
-      (spec.kind === "blackhole" || spec.kind === "reset") &&
-      (spec.link === `${node}:etcd` || spec.link === "*:etcd"),
-  );
+  return faults.some(({ spec }) => {
+    const cutsLink = spec.kind === "blackhole" || spec.kind === "reset";
+    return cutsLink && (spec.link === `${node}:etcd` || spec.link === "*:etcd");
+  });
 }
 
 /** The maximum number of nodes that get their own row. */

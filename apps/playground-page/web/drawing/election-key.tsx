@@ -56,14 +56,16 @@ function viewLease(
   const healthy = { fraction: 0.9, isExpiring: false };
   if (isGuessing) return { ...healthy, caption: `${formatSeconds(ttlMs)} lease` };
   // Without a quorum, etcd neither renews nor expires leases.
-  if (!state.isEtcdRunning || (state.members.length > 0 && !etcdStatus(state).hasMajority)) {
+  const hasQuorum =
+    state.isEtcdRunning && (state.members.length === 0 || etcdStatus(state).hasMajority);
+  if (!hasQuorum) {
     return { ...healthy, caption: "not renewed", isExpiring: true };
   }
   const leftMs = Math.max(0, (leaseExpiries.get(lease) ?? Number.POSITIVE_INFINITY) - atMs);
   // A healthy lease is renewed after a third of its TTL, or slightly later on a busy machine.
   const isSilent = appearance === "dead" || appearance === "frozen" || isPartitioned;
-  if (isSilent ? leftMs > ttlMs : leftMs >= (ttlMs * 2) / 3 - 1000)
-    return { ...healthy, caption: `${formatSeconds(ttlMs)} lease` };
+  const looksHealthy = isSilent ? leftMs > ttlMs : leftMs >= (ttlMs * 2) / 3 - 1000;
+  if (looksHealthy) return { ...healthy, caption: `${formatSeconds(ttlMs)} lease` };
   const caption = `${hasRoom ? "lease: " : ""}${Math.ceil(leftMs / 1000)} s left`;
   return { caption, fraction: leftMs / ttlMs, isExpiring: true };
 }

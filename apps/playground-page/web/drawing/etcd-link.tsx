@@ -37,11 +37,13 @@ export function EtcdLink({ node, state, layout, y, options, showsRenewals }: Etc
     showsRenewals && isSilent && (node.queuePosition > 0 || node.hasLostKey);
   // Beside the members, or in a tight layout, only the icon fits. On a phone no line leads to the
   // members, so the caption names the node's.
+  const fitsWord = isNarrow || length >= 80;
+  const fitsPhrase = length >= 125;
   const caption = [
-    node.isPartitioned && (isNarrow || length >= 80) && "partitioned",
+    node.isPartitioned && fitsWord && "partitioned",
     isNarrow && member?.name,
-    length >= 125 && hasStoppedRenewing && "no more renewals",
-    length >= 125 && isRenewing && node.queuePosition === 1 && "renews its lease",
+    fitsPhrase && hasStoppedRenewing && "no more renewals",
+    fitsPhrase && isRenewing && node.queuePosition === 1 && "renews its lease",
   ].find(Boolean);
   const hasIcon = isBroken || canCut;
   const wire = isBroken ? "wire cut" : classes("wire", (isIdle || hasStoppedRenewing) && "dead");

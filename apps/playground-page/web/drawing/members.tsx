@@ -119,6 +119,9 @@ export interface LinkPath {
   readonly middle: Point;
 }
 
+/** A cubic Bézier curve reaches this share of the way to its two control points. */
+const apexShare = 0.75;
+
 /** Returns a straight line between neighbours, or a curve around the members in between. */
 function pathBetween(from: Box, to: Box, areAdjacent: boolean): LinkPath {
   const [ax, ay] = [from.x + from.width / 2, from.y + from.height / 2];
@@ -127,12 +130,13 @@ function pathBetween(from: Box, to: Box, areAdjacent: boolean): LinkPath {
     const edge = from.x + from.width;
     const bend = Math.min(104, 34 + (by - ay) / 5);
     const d = `M${edge} ${ay}C${edge + bend} ${ay + 30} ${edge + bend} ${by - 30} ${edge} ${by}`;
-    return { d, middle: { x: edge + bend * 0.75, y: (ay + by) / 2 } };
+    return { d, middle: { x: edge + bend * apexShare, y: (ay + by) / 2 } };
   }
   if (ay === by && !areAdjacent) {
     const edge = from.y + from.height;
-    const d = `M${ax} ${edge}C${ax + 30} ${edge + 34} ${bx - 30} ${edge + 34} ${bx} ${edge}`;
-    return { d, middle: { x: (ax + bx) / 2, y: edge + 25.5 } };
+    const bend = 34;
+    const d = `M${ax} ${edge}C${ax + 30} ${edge + bend} ${bx - 30} ${edge + bend} ${bx} ${edge}`;
+    return { d, middle: { x: (ax + bx) / 2, y: edge + bend * apexShare } };
   }
   return { d: `M${ax} ${ay}L${bx} ${by}`, middle: { x: (ax + bx) / 2, y: (ay + by) / 2 } };
 }

@@ -13,6 +13,10 @@ interface ProcessBoxProps {
   readonly selection?: Pick<DiagramOptions, "selected" | "onSelect">;
 }
 
+/** The estimated width of a character in each line of text, in SVG units. */
+const charWidths = { name: 10.9, caption: 7.2, note: 7.6 };
+const iconWidth = 48;
+
 /** A process as a box with its name and state. Spaces separate its texts for screen readers. */
 export function ProcessBox({ process, box, selection }: ProcessBoxProps) {
   const { name, appearance, caption, note } = process;
@@ -30,12 +34,22 @@ export function ProcessBox({ process, box, selection }: ProcessBoxProps) {
     >
       {isSelected && <SelectionRing {...box} />}
       <rect {...box} rx={10} class="body" />
-      <Label x={x} y={y - 5} class="name" text={fitText(name, (room - 48) / 10.9)} />{" "}
-      <Label x={x} y={y + 17} class="words" text={fitText(caption, room / 7.2)} />{" "}
+      <Label
+        x={x}
+        y={y - 5}
+        class="name"
+        text={fitText(name, (room - iconWidth) / charWidths.name)}
+      />{" "}
+      <Label x={x} y={y + 17} class="words" text={fitText(caption, room / charWidths.caption)} />{" "}
       {hasNote && (
-        <Label x={x} y={y + 37} class="note" text={fitText(note, (room - padding) / 7.6)} />
+        <Label
+          x={x}
+          y={y + 37}
+          class="note"
+          text={fitText(note, (room - padding) / charWidths.note)}
+        />
       )}
-      <g transform={`translate(${box.x + box.width - 48} ${y - 10})`}>
+      <g transform={`translate(${box.x + box.width - iconWidth} ${y - 10})`}>
         <StateIcon appearance={appearance} />
       </g>
     </g>
@@ -43,8 +57,16 @@ export function ProcessBox({ process, box, selection }: ProcessBoxProps) {
 }
 
 export function SelectionRing({ x, y, width, height }: Box) {
+  const gap = 6;
   return (
-    <rect x={x - 6} y={y - 6} width={width + 12} height={height + 12} rx={14} class="chosen" />
+    <rect
+      x={x - gap}
+      y={y - gap}
+      width={width + 2 * gap}
+      height={height + 2 * gap}
+      rx={14}
+      class="chosen"
+    />
   );
 }
 

@@ -28,15 +28,18 @@ export interface NodeShape {
 export const maxNameLength = 12;
 const margin = 10;
 const minWideWidth = 700;
+const minWideHeight = 280;
+const maxWideHeight = 430;
+const uprightHeight = 440;
 /** Beyond this many nodes, channels can no longer be followed by eye. */
 const maxNodes = 25;
 
 /** Divides the canvas. Its height leaves a window of `windowHeight` room for the latest payments. */
 export function frameGraph(width: number, windowHeight: number, hasProxy: boolean): GraphFrame {
   const isUpright = width < minWideWidth;
-  const height = isUpright
-    ? 440
-    : Math.round(Math.min(430, Math.max(280, 0.6 * windowHeight - 110)));
+  const availableHeight = 0.6 * windowHeight - 110;
+  const wideHeight = Math.round(Math.min(maxWideHeight, Math.max(minWideHeight, availableHeight)));
+  const height = isUpright ? uprightHeight : wideHeight;
   const anchor = isUpright ? { x: width / 2, y: 114 } : { x: hasProxy ? 294 : 196, y: height / 2 };
   const front = isUpright ? { x: anchor.x, y: 38 } : { x: anchor.x - 112, y: anchor.y };
   const appX = isUpright ? anchor.x - (hasProxy ? 128 : 0) : 58;
