@@ -213,13 +213,9 @@ function mayDeployLnd(source: SourceText, settings: CheckSettings): boolean {
       );
     return deploysLnd(source.text);
   } catch (error) {
-    if (error instanceof SourceError)
-      return (
-        /\.ya?ml$/.test(source.file) &&
-        yamlRoots(source).length === 0 &&
-        (deploysLnd(source.text) || isObjectForLnd(source))
-      );
-    throw error;
+    if (!(error instanceof SourceError)) throw error;
+    const isUnreadableYaml = /\.ya?ml$/.test(source.file) && yamlRoots(source).length === 0;
+    return isUnreadableYaml && (deploysLnd(source.text) || isObjectForLnd(source));
   }
 }
 

@@ -25,10 +25,12 @@ export function withEvidence(
   }
   // Running a probe in a real shell, or starting the proxy, can decide what linting could not.
   // A table from linting settles nothing: it shows only one of a script's waits.
-  const isSettled = ({ subject, isExternal }: Unjudged) =>
-    (report.tables.some(({ probe }) => probe === subject) &&
-      !linted.tables?.some(({ probe }) => probe === subject)) ||
-    (kind in proxyFormats && report.scenarios.length > 0 && isExternal !== true);
+  const wasProbeRun = ({ subject }: Unjudged) =>
+    report.tables.some(({ probe }) => probe === subject) &&
+    !linted.tables?.some(({ probe }) => probe === subject);
+  const wasProxyRun = kind in proxyFormats && report.scenarios.length > 0;
+  const isSettled = (part: Unjudged) =>
+    wasProbeRun(part) || (wasProxyRun && part.isExternal !== true);
   const undecided = unjudged.filter((part) => !isSettled(part));
   if (undecided.length === 0) return report;
   if (!holds) {

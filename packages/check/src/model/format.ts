@@ -56,6 +56,7 @@ export function slowestMs(runs: readonly ProbeRun[]): number {
 /** Formats a duration, such as `12 ms`, `1.5 s`, `2 min 3 s` or `1 h 30 min`. */
 export function formatDuration(ms: number): string {
   if (ms >= Number.MAX_SAFE_INTEGER) return "forever";
+  // The limits are where rounding would print `1000 ms` or `60 s`.
   if (ms < 999.5) return `${Math.round(ms)} ms`;
   if (ms < 59_950) return formatRoundedSeconds(ms, 1);
   const wholeSeconds = Math.round(ms / 1000);

@@ -40,7 +40,9 @@ export function referToCharts(
     if (part?.kind !== "values") return report;
     const isValues = evidence?.kind === "helm-values";
     const isUnknown = problems.some((problem) => problem.includes("looks like none of the kinds"));
-    if (isUnknown || (hasNoResult && (isValues || evidence === undefined))) {
+    const mayBeValues = isValues || evidence === undefined;
+    const needsChart = isUnknown || (hasNoResult && mayBeValues);
+    if (needsChart) {
       const { isUnrelated: _isUnrelated, ...rest } = report;
       const problem = `these values cannot be checked without their Helm chart: run ${part.command}`;
       return { ...rest, problems: [problem], isUnjudged: true };

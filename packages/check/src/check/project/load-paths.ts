@@ -47,11 +47,9 @@ export async function loadPaths(
       for (const file of files) {
         // A folder may also contain binaries, dumps and files that its owner cannot read.
         const source = await readSource(file).catch((error: unknown) => {
-          if (
-            !isFolder ||
-            (!(error instanceof SourceError) && /lnd|compose/i.test(file.slice(path.length)))
-          )
-            fail(file, error);
+          const hasRelevantName = /lnd|compose/i.test(file.slice(path.length));
+          const mayHideDeployment = hasRelevantName && !(error instanceof SourceError);
+          if (!isFolder || mayHideDeployment) fail(file, error);
         });
         if (source === undefined) continue;
         const depth = relative(path, file).split("/").length - 1;

@@ -92,21 +92,15 @@ function listProjectFiles(
 ): readonly SourceText[] {
   if (source.isInFolder !== true) {
     // Files that are named together are one project, unless each is complete by itself.
-    return [
-      source,
-      ...siblings.filter(
-        (other) =>
-          other.isInFolder !== true && (isMain(source) || isFragment(other)) && !isFragment(source),
-      ),
-    ];
+    const named = siblings.filter((other) => other.isInFolder !== true);
+    const extendsSource = (other: SourceText) =>
+      (isMain(source) || isFragment(other)) && !isFragment(source);
+    return [source, ...named.filter(extendsSource)];
   }
   const main = siblings.find(isMain);
-  return main !== undefined &&
-    !isMain(source) &&
-    isFragment(source) &&
-    /compose/.test(basename(source.file))
-    ? [main, source]
-    : [source];
+  if (main === undefined || isMain(source)) return [source];
+  const isOverride = isFragment(source) && /compose/.test(basename(source.file));
+  return isOverride ? [main, source] : [source];
 }
 
 /** Returns whether a file only makes sense on top of another one. */
@@ -132,10 +126,8 @@ function needsTool(source: SourceText, folders: readonly string[]): boolean {
     const { unjudged = [] } = readCompose(source, {
       readFile: createSiblingReader(source.file, { folders }),
     });
-    return (
-      unjudged.some(isComposeNeeded) ||
-      (!mentionsLnd(source.text) && /^include:/m.test(source.text))
-    );
+    const mayIncludeLnd = !mentionsLnd(source.text) && /^include:/m.test(source.text);
+    return unjudged.some(isComposeNeeded) || mayIncludeLnd;
   } catch (error) {
     if (error instanceof SourceError) return false;
     throw error;

@@ -44,13 +44,10 @@ export function planKustomizations(
         !tree.files.has(join(other.source.file)),
     );
     const isNamed = source.isInFolder !== true;
-    return (
-      !isBase &&
-      (tree.transforms || isNamed) &&
-      [...tree.files.values()].some(
-        ({ text }) => deploysLnd(text) || (isNamed && mentionsLnd(text)),
-      )
-    );
+    const needsRendering = tree.transforms || isNamed;
+    const concernsLnd = ({ text }: SourceText) =>
+      deploysLnd(text) || (isNamed && mentionsLnd(text));
+    return !isBase && needsRendering && [...tree.files.values()].some(concernsLnd);
   });
   const jobs = roots.map(({ source, tree }): RenderJob => {
     const folder = toLocalPath(dirname(source.file));

@@ -60,10 +60,9 @@ export async function renderSources(
   }
   const sources = new Set(remaining);
   const failures: LoadFailure[] = [];
-  if (
-    (helm.values?.length || helm.set?.length) &&
-    !jobs.some(({ commands }) => commands[0][0] === "helm")
-  ) {
+  const hasHelmValues = Boolean(helm.values?.length || helm.set?.length);
+  const hasChart = jobs.some(({ commands }) => commands[0][0] === "helm");
+  if (hasHelmValues && !hasChart) {
     failures.push({
       target: "--values and --set",
       message: "there is no Helm chart for lnd to apply them to: pass the chart's folder",

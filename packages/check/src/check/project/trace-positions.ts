@@ -196,7 +196,9 @@ function rateLine(line: string, wanted: string, isLast: boolean): number {
   const [content, goal] = [contentOf(line), contentOf(wanted)];
   if (content.startsWith("#")) return 0;
   if (content === goal) return 4;
-  if (producesLine(content, goal) || (isLast && goal.length > 8 && line.includes(goal))) return 3;
+  // A short text could be part of the line by chance.
+  const containsGoal = isLast && goal.length > 8 && line.includes(goal);
+  if (producesLine(content, goal) || containsGoal) return 3;
   const flag = /^--[\w.-]+=/.exec(goal)?.[0];
   if (flag !== undefined) return line.includes(flag) ? 2 : 0;
   return keyOf(wanted) !== undefined && keyOf(line) === keyOf(wanted) ? 2 : 0;

@@ -86,18 +86,14 @@ function explainsProbeScenario(
     name === subject || owners.some((owner) => isPartOf(name, owner));
   const isNeverReady = demands.some(({ detail }) => detail.endsWith("became ready"));
   if (rulesById[finding.rule].explainsTiming === true) return isInScenario(finding.subject);
-  return tables.some(
-    (table) =>
-      isAbout(finding, table) &&
-      isInScenario(table.probe) &&
-      // If no pod became ready, only a state in which the probe wrongly fails can be the cause.
-      table.rows.some(
-        (row) =>
-          breaks(row) &&
-          (!isNeverReady || row.expected === "yes") &&
-          explainsState(finding, row, table),
-      ),
-  );
+  // If no pod became ready, only a state in which the probe wrongly fails can be the cause.
+  const mayBeCause = (row: TruthTable["rows"][number]) =>
+    breaks(row) && (!isNeverReady || row.expected === "yes");
+  return tables
+    .filter((table) => isAbout(finding, table) && isInScenario(table.probe))
+    .some((table) =>
+      table.rows.some((row) => mayBeCause(row) && explainsState(finding, row, table)),
+    );
 }
 
 const isPartOf = (part: string, whole: string) => part === whole || part.startsWith(`${whole}, `);

@@ -110,11 +110,11 @@ export class Silencer {
     // helm copies a template's comment into its output. The finding that it silences there may map
     // back to another line, such as one in values.yaml, so it is matched by rule and reason.
     const isCopied = this.#renderedTargets.has(target);
-    return silenced.some(
-      (finding) =>
-        covers(comment, finding) ||
-        (isCopied && finding.rule === comment.rule && finding.reason === comment.reason),
-    );
+    return silenced.some((finding) => {
+      const isSilencedByCopy =
+        isCopied && finding.rule === comment.rule && finding.reason === comment.reason;
+      return covers(comment, finding) || isSilencedByCopy;
+    });
   }
 }
 

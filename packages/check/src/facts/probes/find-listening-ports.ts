@@ -47,11 +47,14 @@ export function findListeningPorts(
     ({ owner, sharesNetworkOf, runs }) =>
       runs !== "init" && [owner, sharesNetworkOf].includes(own.owner),
   );
-  const mayListen = ({ subject, image, text, isPartial, runs }: Program) =>
-    servers.test(text) ||
-    (subject !== own.subject &&
-      runs !== "hook" &&
-      (isPartial || !toolImages.test(image) || runsLnd.test(text) || /^(?:-|$)/.test(text)));
+  const mayListen = ({ subject, image, text, isPartial, runs }: Program) => {
+    if (servers.test(text)) return true;
+    if (subject === own.subject || runs === "hook") return false;
+    // With no command, or only flags, the image's entrypoint decides what runs.
+    const usesEntrypoint = /^(?:-|$)/.test(text);
+    const isUnknownProgram = isPartial || !toolImages.test(image) || usesEntrypoint;
+    return isUnknownProgram || runsLnd.test(text);
+  };
   if (!neighbors.some(({ subject }) => subject === container) || neighbors.some(mayListen))
     return undefined;
   const ifKnown = (option: string, addresses: readonly Address[]) =>

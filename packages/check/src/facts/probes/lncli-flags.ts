@@ -57,8 +57,9 @@ function isShared({ name, value, isOwn }: ConfEntry, { effective }: DeclaredNode
 /** Returns the address to dial, or undefined if lncli's default reaches the node. */
 function findServer(node: DeclaredNode): string | undefined {
   const sockets = listSockets(node).filter(({ api }) => api === "gRPC");
-  const ports = sockets
-    .filter(({ scope, entry }) => scope !== "address" && (!entry || isShared(entry, node)))
+  const onLocalhost = sockets.filter(({ scope }) => scope !== "address");
+  const ports = onLocalhost
+    .filter(({ entry }) => !entry || isShared(entry, node))
     .map(({ port }) => port);
   if (ports.includes(apis.gRPC.port)) return undefined;
   if (ports[0] !== undefined) return `localhost:${ports[0]}`;

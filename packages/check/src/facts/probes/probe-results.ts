@@ -140,7 +140,8 @@ export class ProbeResults {
   ): Promise<readonly ProbeResults[]> {
     const { probe, script, scope, isHook } = parsed;
     const { action, role } = probe;
-    if (role === "waiter" && scope !== "whole" && !isHook && script && action.kind === "exec") {
+    const isJudgedPerWait = role === "waiter" && scope !== "whole" && !isHook;
+    if (isJudgedPerWait && script && action.kind === "exec") {
       const options = { nodes: getNodes(lnd, parsed), isWaiter: false, env: getScriptEnv(parsed) };
       const read = (text: string) => ScriptEvaluation.read(action.command, { ...options, text });
       const whole = await read(script.text.text);

@@ -42,11 +42,12 @@ export function parseDsn(
   const [, urlHost, urlPort] = /^(.*?)(?::(\d+))?$/s.exec(authority) ?? [];
   const host = getParameter("host") ?? (urlHost || env.get("PGHOST")) ?? "";
   const port = getParameter("port") ?? urlPort ?? env.get("PGPORT");
+  // A placeholder may expand to a host with a port.
+  const defaultPort = hasPlaceholder(host) ? undefined : 5432;
   const database = getParameter("dbname") ?? (path || env.get("PGDATABASE"));
   return {
     host: host.toLowerCase(),
-    port:
-      port === undefined ? (hasPlaceholder(host) ? undefined : 5432) : Number(port) || undefined,
+    port: port === undefined ? defaultPort : Number(port) || undefined,
     database: database ?? getParameter("user") ?? user ?? "",
     schema: getParameter("search_path") ?? "public",
     requiresTls: /^(?:require|verify)/.test(getParameter("sslmode") ?? ""),

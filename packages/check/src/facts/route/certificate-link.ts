@@ -168,14 +168,10 @@ function checkFiles({
   const missing = cert.kind === "missing" ? cert : key.kind === "missing" ? key : undefined;
   if (missing === undefined) return undefined;
   const isReadOnly = [cert, key].some(({ mount }) => mount?.kind !== "volume" && mount?.isReadOnly);
-  if (
-    !isReadOnly &&
-    !isSupplied(cert) &&
-    !isSupplied(key) &&
-    !ignoresPaths &&
-    missing.mount?.kind !== "absent"
-  )
-    return undefined;
+  // lnd generates a missing pair, which is no mistake unless the user meant to supply one.
+  const canGenerate = !isReadOnly && missing.mount?.kind !== "absent";
+  const expectsOwnPair = isSupplied(cert) || isSupplied(key) || ignoresPaths;
+  if (canGenerate && !expectsOwnPair) return undefined;
   const [noun, path, option] =
     missing === cert ? ["certificate", certPath, "tlscertpath"] : ["key", keyPath, "tlskeypath"];
   if (ignoresPaths && !isReadOnly) {
@@ -304,12 +300,13 @@ function checkNames(pair: KeyPair, access: ClientAccess | undefined): Defect | u
   const dialed = access?.names.find((host) => !names?.some(isAstray) || host.endsWith(".svc"));
   if (names === undefined || dialed === undefined || access?.terminatesTls) return undefined;
   // A public name may point to the entry through DNS records that are not in the files.
-  const mayBeDialed = (name: string) =>
-    hasPlaceholder(name) ||
-    (/\.[a-z]{2,}$/.test(name) &&
-      !/\.svc\b/.test(name) &&
-      /\..+\.|\.(?:com|net|org|io|internal|local|test|example)$/.test(name)) ||
-    (!isAstray(name) && access?.names.some((host) => coversHost(name, host)));
+  const isPublic = (name: string) =>
+    /\.[a-z]{2,}$/.test(name) &&
+    !/\.svc\b/.test(name) &&
+    /\..+\.|\.(?:com|net|org|io|internal|local|test|example)$/.test(name);
+  const coversEntry = (name: string) =>
+    !isAstray(name) && access?.names.some((host) => coversHost(name, host));
+  const mayBeDialed = (name: string) => hasPlaceholder(name) || isPublic(name) || coversEntry(name);
   if (names.some(mayBeDialed)) return undefined;
   const { member, cert } = pair;
   return {

@@ -107,9 +107,9 @@ export function resolveDatabaseLink(
 
 /** Picks the defect to report, preferring an error to one that something outside the files could repair. */
 function pickDefect(first: Defect | undefined, second: Defect | undefined): Defect | undefined {
-  return first === undefined || (first.isRepairable && second && !second.isRepairable)
-    ? second
-    : first;
+  if (first === undefined || second === undefined) return first ?? second;
+  const isSecondWorse = first.isRepairable && !second.isRepairable;
+  return isSecondWorse ? second : first;
 }
 
 /** Returns a key that is equal for members with the same remote database. */
@@ -216,12 +216,10 @@ function checkSameDatabase(
   if (odd === undefined || usual === undefined || a === undefined || b === undefined)
     return undefined;
   const isOneWorkload = odd.node === usual.node;
-  if (
-    !isOneWorkload &&
-    hasPlaceholder(`${getKey(odd)} ${getKey(usual)}`) &&
-    (a.name === b.name || hasPlaceholder(a.name + b.name))
-  )
-    return undefined;
+  // Values that the files do not show may turn out to name the same database.
+  const hasUnknownPart = hasPlaceholder(`${getKey(odd)} ${getKey(usual)}`);
+  const mayShareName = a.name === b.name || hasPlaceholder(a.name + b.name);
+  if (!isOneWorkload && hasUnknownPart && mayShareName) return undefined;
   // The election link compares the etcd servers.
   if (a.name === b.name && a.option !== dsnOption) return undefined;
   const isOtherServer = a.dialed?.server !== undefined && b.dialed?.server !== undefined;

@@ -106,13 +106,14 @@ function dialService(dial: Dial): Result {
   const { member, kind, host, port, surroundings } = dial;
   const labels = host.replace(/\.svc\b.*/, "").split(".");
   const own = member.program?.namespace;
-  const findService = ([name, namespace = own, ...rest]: readonly (string | undefined)[]) =>
-    surroundings.services.find(
-      (item) =>
-        rest.length === 0 &&
-        item.name === name &&
-        (hasPlaceholder(namespace ?? "") || isSameNamespace(item.namespace ?? own, namespace)),
+  const findService = ([name, namespace = own, ...rest]: readonly (string | undefined)[]) => {
+    if (rest.length > 0) return undefined;
+    const mayBeInNamespace = (actual: string | undefined) =>
+      hasPlaceholder(namespace ?? "") || isSameNamespace(actual ?? own, namespace);
+    return surroundings.services.find(
+      (item) => item.name === name && mayBeInNamespace(item.namespace),
     );
+  };
   const governing = /-\d+$/.test(labels[0] ?? "") ? findService(labels.slice(1)) : undefined;
   const service = governing ?? findService(labels);
   if (service === undefined) {

@@ -53,13 +53,15 @@ export async function resolveEntryLinks(
     ...entry.readinessServices,
     ...entry.discoveryServices.filter(({ isHeadless }) => isHeadless),
   ];
+  const ignoresReadiness =
+    entry.readinessServices.length === 0 &&
+    (proxy !== undefined || isLabeled || isHealthUnused(group, deployment));
+  const hasOnlySingleNodePools =
+    entry.pools.size > 0 && [...entry.pools.values()].every((chooser) => chooser === "none");
   const facts = {
     assumption: first.assumption ?? describeLabelAssumption(entry, context),
     access: describeAccess(entry, context),
-    findsLeader:
-      entry.readinessServices.length === 0 &&
-      (proxy !== undefined || isLabeled || isHealthUnused(group, deployment)) &&
-      ([...entry.pools.values()].some((chooser) => chooser !== "none") || entry.pools.size === 0),
+    findsLeader: ignoresReadiness && !hasOnlySingleNodePools,
     internalServices: (deployment.kubernetes?.services ?? []).filter(
       (service) =>
         resolved.length > 0 &&

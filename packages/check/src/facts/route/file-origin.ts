@@ -111,14 +111,12 @@ function findWriter(
         ? word === path
         : found?.kind === "volume" && found.id === mount.id;
     };
-    return (
-      listWrittenPaths(program).some(isFile) ||
-      listFilledFolders(program, name).some((folder) => isFile(`${folder}/${name}`)) ||
-      (mount !== undefined &&
-        listWritingCommands(program).some(
-          (command) => command.split(/[\s>="']|\.\//).includes(name) && /[.-]/.test(name),
-        ))
-    );
+    if (listWrittenPaths(program).some(isFile)) return true;
+    if (listFilledFolders(program, name).some((folder) => isFile(`${folder}/${name}`))) return true;
+    // A plain word such as `password` may occur in a command without being a file's name.
+    const isDistinctive = /[.-]/.test(name);
+    const namesFile = (command: string) => command.split(/[\s>="']|\.\//).includes(name);
+    return mount !== undefined && isDistinctive && listWritingCommands(program).some(namesFile);
   };
   const isPresent =
     path.startsWith("/dev/") || (member.files[path] !== undefined && mount?.lifetime !== "host");
@@ -205,12 +203,14 @@ function listWrittenPaths(program: Program): readonly string[] {
 /** Lists the folders into which a program may put a file with this name without spelling out its path. */
 function listFilledFolders(program: Program, name: string): readonly string[] {
   const copiesMany = /\b(?:tar|rsync|sync)\s|\b(?:cp|mv|ln)\s.*(?:\*|-\w*[rRa]\b|-[rRa]|\/["']?\$)/;
-  const mayBeIt = (command: string) =>
-    copiesMany.test(command) ||
-    (/\b(?:cp|mv|ln|install)\s/.test(command) && command.includes(name)) ||
-    (/\bcd\s/.test(command) && listWritingCommands(program).some((other) => other.includes(name)));
+  const copiesFile = (command: string) =>
+    /\b(?:cp|mv|ln|install)\s/.test(command) && command.includes(name);
+  const entersFolderToWrite = (command: string) =>
+    /\bcd\s/.test(command) && listWritingCommands(program).some((other) => other.includes(name));
   return splitCommands(program)
-    .filter(mayBeIt)
+    .filter(
+      (command) => copiesMany.test(command) || copiesFile(command) || entersFolderToWrite(command),
+    )
     .flatMap((command) => command.match(pathPattern) ?? []);
 }
 

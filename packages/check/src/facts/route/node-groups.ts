@@ -87,8 +87,8 @@ const sharesDatabase = (a: Candidate, b: Candidate) =>
 function isSibling(a: Candidate, b: Candidate): boolean {
   // On Kubernetes, a single pod may hold an election of its own so that it can be replaced safely.
   const hasSimilarName = a.stem === b.stem || a.stem.startsWith("service ");
-  if (!hasSimilarName || !a.isClustered || !b.isClustered || !(elects(a) || elects(b)))
-    return false;
+  const mayShareElection = a.isClustered && b.isClustered && (elects(a) || elects(b));
+  if (!hasSimilarName || !mayShareElection) return false;
   const inEtcd = [a, b].every(({ database }) => database?.startsWith("db.etcd"));
   return a.prefix === b.prefix || a.database === b.database || (inEtcd && a.etcd === b.etcd);
 }

@@ -148,13 +148,9 @@ function resolveUnlocker(
     explainEarlyEnd(unlocker, isInNode) ??
     (isMissed ? `never unlocks ${missed.join(" or ")}` : undefined) ??
     (missing && `cannot read the password (${missing.reason})`);
-  const name = isInNode
-    ? unlocker.runs === "hook"
-      ? "a postStart hook"
-      : "its entrypoint"
-    : member.pod.includes(unlocker)
-      ? "a sidecar"
-      : unlocker.owner;
+  const nameInNode = unlocker.runs === "hook" ? "a postStart hook" : "its entrypoint";
+  const nameOutside = member.pod.includes(unlocker) ? "a sidecar" : unlocker.owner;
+  const name = isInNode ? nameInNode : nameOutside;
   const isLocal = member.pod.includes(unlocker) || unlocker.sharesNetworkOf !== undefined;
   if (problem === undefined && named === undefined && !isLocal) {
     const advice = `Name each node in ${subject}, or set ${fileOption}.`;

@@ -24,11 +24,10 @@ export function mayEvict(
   ).length;
   const desiredHealthy = getDesiredHealthy(budget, expectedCount);
   const isReady = pod.readySinceMs !== undefined;
-  if (
-    !isReady &&
-    (budget.evictsUnready || (currentHealthy >= desiredHealthy && desiredHealthy > 0))
-  )
-    return true;
+  const isBudgetMet = currentHealthy >= desiredHealthy && desiredHealthy > 0;
+  // Evicting a pod that is not ready leaves the number of healthy pods as it is.
+  const mayEvictUnready = budget.evictsUnready || isBudgetMet;
+  if (!isReady && mayEvictUnready) return true;
   return currentHealthy - desiredHealthy > 0;
 }
 

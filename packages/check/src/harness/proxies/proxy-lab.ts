@@ -122,6 +122,7 @@ async function pickPorts(random: Random, count: number): Promise<readonly NodeAd
 }
 
 async function pickHosts(random: Random, count: number): Promise<readonly NodeAddresses[]> {
+  // This picks a random /24 within 127.64.0.0/10, all of which is loopback.
   const subnet = `127.${64 + (random.nextUint32() % 64)}.${1 + (random.nextUint32() % 254)}`;
   const hosts = Array.from({ length: count }, (_, index) => `${subnet}.${index + 1}`);
   // Adding an alias cannot help, because the subnet is random.

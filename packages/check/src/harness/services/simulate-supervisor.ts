@@ -33,18 +33,12 @@ export async function simulateSupervisor(plan: SupervisorPlan): Promise<Supervis
     const supervised = nodes.find(({ node }) => "node" in event && node.name === event.node);
     if (supervised === undefined) return;
     if (event.kind === "exited") supervised.onExit(event.code);
-    if (event.kind === "killed") supervised.onExit(137);
+    if (event.kind === "killed") supervised.onExit(sigkillExitCode);
     supervised.onStateChange();
     const label = supervised.node.isUp
       ? `${supervised.status}, ${supervised.node.state ?? "starting"}`
       : supervised.status;
-    const tone = supervised.isAbandoned
-      ? "bad"
-      : supervised.node.isElected
-        ? "good"
-        : supervised.node.isUp
-          ? "waiting"
-          : "down";
+    const tone = pickTone(supervised);
     lanes.note(supervised.node.name, { atMs: clock.now(), label, tone });
   });
   for (const node of nodes) {
@@ -70,4 +64,13 @@ function getOutageMs(lndFlags: readonly string[]): number {
   const untilExitMs = noticeMs(readLeaderSettings(undefined, options)) + minute / 2;
   // A leader without a health check never notices.
   return untilExitMs <= maxWaitMs ? Math.max(2 * minute, untilExitMs) : 2 * minute;
+}
+
+/** A process that a signal has ended is reported as 128 plus the signal's number. */
+const sigkillExitCode = 137;
+
+function pickTone({ isAbandoned, node }: SupervisedNode) {
+  if (isAbandoned) return "bad";
+  if (node.isElected) return "good";
+  return node.isUp ? "waiting" : "down";
 }

@@ -83,7 +83,8 @@ export class SupervisedNode {
   onStateChange(): void {
     const { startsWhen, afterStart, watchdogMs } = this.#plan;
     if (this.#isStarted || !this.node.isUp || startsWhen === "exited") return;
-    if ((startsWhen === "notified" || afterStart !== "pass") && !this.#isElected) return;
+    const startsOnlyAsLeader = startsWhen === "notified" || afterStart !== "pass";
+    if (startsOnlyAsLeader && !this.#isElected) return;
     this.#isStarted = true;
     this.#cancelTimers();
     this.#schedule(watchdogMs, () => this.#terminate("watchdog"));

@@ -37,13 +37,14 @@ export function lndPools<Pool extends ProxiedPool>(pools: readonly Pool[]): read
   const hosts = new Set(confirmedPools.flatMap(({ servers }) => servers.map(({ host }) => host)));
   // Anything can run next to lnd on localhost.
   for (const local of ["127.0.0.1", "localhost", "::1"]) hosts.delete(local);
+  const usesLndPort = (pool: Pool) =>
+    pool.servers.some(({ port }) => port === 8080 || isGrpcPort(port));
+  const hasOtherEvidence = (pool: Pool) =>
+    confirmedPools.length === 0
+      ? isAboutLnd(pool.fileText ?? "")
+      : pool.servers.some(({ host }) => hosts.has(host));
   return clientPools.filter(
-    (pool) =>
-      confirmedPools.includes(pool) ||
-      (pool.servers.some(({ port }) => port === 8080 || isGrpcPort(port)) &&
-        (confirmedPools.length === 0
-          ? isAboutLnd(pool.fileText ?? "")
-          : pool.servers.some(({ host }) => hosts.has(host)))),
+    (pool) => confirmedPools.includes(pool) || (usesLndPort(pool) && hasOtherEvidence(pool)),
   );
 }
 

@@ -32,11 +32,8 @@ export const passesWhileLocked: CheckRule = {
       // A script that starts lnd may give up waiting for it, but should not take an open port for a usable node.
       const waitsForOwnNode =
         probe.startsLnd && probe.role === "waiter" && !probe.continuesAfterRetries;
-      if (
-        !(waitsForOwnNode || (probe.isSingleNode && probe.gatesOnLeader)) ||
-        probe.settings.contract === "leader"
-      )
-        return;
+      const needsUsableNode = waitsForOwnNode || (probe.isSingleNode && probe.gatesOnLeader);
+      if (!needsUsableNode || probe.settings.contract === "leader") return;
       if (probe.unlocksWallet) return;
       // PROBE012 reports a probe that tells the states apart, and accepts too many.
       if (probe.verdict("LOCKED") !== "yes" || probe.verdict("WAITING_TO_START") !== "yes") return;

@@ -132,7 +132,8 @@ function findMistake(
   const isOnlyStrangers = endpoints.every((item) => !nodes.has(item.host));
   const isProxy =
     stranger !== undefined && stranger.host !== host && stranger.host.proxies.length > 0;
-  if (stranger !== undefined && isOnlyStrangers && (!isProxy || chooser !== "proxy")) {
+  const delegatesToProxy = isProxy && chooser === "proxy";
+  if (stranger !== undefined && isOnlyStrangers && !delegatesToProxy) {
     return {
       message: `${server.host} is ${stranger.host === host ? "the proxy itself" : stranger.host.name}, which is not one of the cluster's nodes`,
       advice: `Name the nodes: ${formatList([...nodes.keys()].flatMap(listReplicas).map(formatReplica))}.`,

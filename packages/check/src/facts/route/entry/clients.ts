@@ -46,17 +46,18 @@ export function applyClients(
   const passesTls = (item: Endpoint) =>
     findPoolsAt(item, pools).length > 0 &&
     pools.every(({ pool }) => [pool, ...pool.servers].every(({ transport }) => !transport));
-  const astray = dials.filter(
-    ({ service, endpoints }) =>
-      service !== undefined &&
-      endpoints.length > 1 &&
-      endpoints.every(isNode) &&
-      // Where readiness is meant to find the leader, the probe or the Service has the defect.
-      !entry.readinessServices.includes(service) &&
-      !entry.frontDefects.some(({ subject }) => subject === service.name) &&
-      selectPods(service, context).leaderLabel === undefined &&
-      context.includesStandbys(service),
-  );
+  const astray = dials.filter(({ service, endpoints }) => {
+    const balancesOverNodes =
+      service !== undefined && endpoints.length > 1 && endpoints.every(isNode);
+    if (!balancesOverNodes) return false;
+    // Where readiness is meant to find the leader, the probe or the Service has the defect.
+    const isJudgedElsewhere =
+      entry.readinessServices.includes(service) ||
+      entry.frontDefects.some(({ subject }) => subject === service.name);
+    if (isJudgedElsewhere) return false;
+    const selectsLeader = selectPods(service, context).leaderLabel !== undefined;
+    return !selectsLeader && context.includesStandbys(service);
+  });
   const defects = astray.map(({ program: { subject }, setting, host, position, service }) => {
     const front = entry.fronts.find((item) => item.service !== service)?.service;
     return {

@@ -63,13 +63,12 @@ export function traceServices(
 /** Returns whether a Service's ports and name say that it is for lnd's clients. */
 function looksLikeFront({ name, selector, ports }: Service): boolean {
   const isNamedAfterLnd = mentionsLnd(`${name} ${[...selector.values()].join(" ")}`);
-  return ports.some(
-    (item) =>
-      [item.port, Number(item.target)].includes(apis.gRPC.port) ||
-      (isNamedAfterLnd &&
-        /grpc|rest|^rpc$/.test(`${item.name}`) &&
-        !/bitcoin|btcd|etcd/.test(name)),
+  const isForBackend = /bitcoin|btcd|etcd/.test(name);
+  const hasGrpcPort = ports.some(({ port, target }) =>
+    [port, Number(target)].includes(apis.gRPC.port),
   );
+  const hasApiPortName = ports.some((item) => /grpc|rest|^rpc$/.test(`${item.name}`));
+  return hasGrpcPort || (isNamedAfterLnd && hasApiPortName && !isForBackend);
 }
 
 /** Returns whether pods show no sign of serving any of a Service's ports. */

@@ -124,10 +124,11 @@ function leadsToNodes(traced: TracedPool, topology: Topology): boolean {
   const looksLikeLnd = proxy.kind === "leaderlab proxy" || lndPools(proxy.pools).includes(pool);
   const atNodes = endpoints.filter((endpoint) => topology.nodes.has(endpoint.host));
   if (atNodes.length > 0) {
-    const isForOthers = /p2p|peer|metric|prometheus|tower/i.test(pool.subject);
-    return (
-      api !== undefined || (looksLikeLnd && !isForOthers && !isPeerPort(atNodes[0]?.port, topology))
-    );
+    if (api !== undefined) return true;
+    const isForOtherProtocol =
+      /p2p|peer|metric|prometheus|tower/i.test(pool.subject) ||
+      isPeerPort(atNodes[0]?.port, topology);
+    return looksLikeLnd && !isForOtherProtocol;
   }
   return looksLikeLnd && endpoints.every((item) => item.host === host && host.proxies.length === 1);
 }

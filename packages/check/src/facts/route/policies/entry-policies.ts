@@ -58,10 +58,11 @@ function findBlockedBackends(pool: TracedPool, network: Network): readonly LinkD
   const from = findPod(pool.host, network);
   if (from === undefined) return [];
   const peerChecks = pool.servers.flatMap(({ peerCheck }) => peerCheck?.endpoints ?? []);
-  const arrivals = [...listPoolArrivals(pool), ...peerChecks].filter(
+  const arrivals = [...listPoolArrivals(pool), ...peerChecks].filter(({ isLoopback, host }) => {
     // A pod can always reach itself.
-    ({ isLoopback, host }) => !isLoopback && (host !== pool.host || host.replicas > 1),
-  );
+    const mayBeOtherPod = host !== pool.host || host.replicas > 1;
+    return !isLoopback && mayBeOtherPod;
+  });
   const usesDns = pool.servers.some(({ service }) => service !== undefined);
   const blocks = [
     ...arrivals.map((arrival) => findArrivalBlock(from, arrival, network)),

@@ -26,6 +26,8 @@ export function createConfigLookup(
   namespace: string | undefined,
 ): FindConfig {
   const cache = new Map<string, ConfigData | undefined>();
+  const mayBeInNamespace = (actual: string | undefined) =>
+    namespace === undefined || actual === undefined || actual === namespace;
   const find: FindConfig = (kind, name) => {
     const candidates = others.filter(
       ({ file, text }) => file !== source.file && text.includes(name),
@@ -40,8 +42,7 @@ export function createConfigLookup(
           (item) =>
             textAt(item, "kind") === kind &&
             textAt(item, "metadata", "name") === name &&
-            (namespace === undefined ||
-              (textAt(item, "metadata", "namespace") ?? namespace) === namespace),
+            mayBeInNamespace(textAt(item, "metadata", "namespace")),
         );
       if (root !== undefined) return readData(file, root, kind === "Secret");
     }

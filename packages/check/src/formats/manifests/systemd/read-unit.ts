@@ -49,12 +49,12 @@ export function readUnit(
   const unjudged: Notice[] = [];
   const execStart = settings.findLast(({ name }) => name === "ExecStart");
   const isLnd = execStart !== undefined && lndCommand.test(execStart.value);
-  const waitCommands = settings.filter(
-    ({ name, value }) =>
-      (isAboutLnd(value) || /wait\S*lnd|lnd\S*wait/.test(value)) &&
-      (/^Exec(Start(Pre|Post)|Condition)$/.test(name) ||
-        (name === "ExecStart" && !isLnd && /\b(?:while|until)\b/.test(value))),
-  );
+  const waitCommands = settings.filter(({ name, value }) => {
+    const concernsLnd = isAboutLnd(value) || /wait\S*lnd|lnd\S*wait/.test(value);
+    const isStartHook = /^Exec(Start(Pre|Post)|Condition)$/.test(name);
+    const isWaitLoop = name === "ExecStart" && !isLnd && /\b(?:while|until)\b/.test(value);
+    return concernsLnd && (isStartHook || isWaitLoop);
+  });
   const readBeside = (name: string) =>
     readFile(source.file.includes(".service.d/") ? `../${name}` : name);
   const find = createSiblingLookup(source, readFile);

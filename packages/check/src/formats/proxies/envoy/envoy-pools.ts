@@ -176,13 +176,7 @@ function readServers(cluster: YamlNode): readonly PooledServer[] {
     const host = textAt(address, "address");
     if (address === undefined || host === undefined) return [];
     const port = numberAt(address, "port_value") ?? 0;
-    const isName = !isIpAddress(host) && !hasPlaceholder(host);
-    const reason =
-      type === "STATIC" && isName
-        ? `a STATIC cluster takes only IP addresses, and ${host} is a name`
-        : type === "LOGICAL_DNS" && endpoints.length > 1
-          ? `a LOGICAL_DNS cluster takes one endpoint, and this one has ${endpoints.length}`
-          : undefined;
+    const reason = explainWrongType(type, host, endpoints.length);
     const refusal = {
       message: `${reason}, so Envoy does not start`,
       advice: "Set `type: STRICT_DNS` on the cluster.",
@@ -199,7 +193,7 @@ function readServers(cluster: YamlNode): readonly PooledServer[] {
     const isShared =
       type === "STRICT_DNS" &&
       endpoints.length === 1 &&
-      isName &&
+      isHostName(host) &&
       !/^(?:localhost|[^.]*\d)(?:\.|$)/.test(host) &&
       itemsAt(cluster, "health_checks").length > 0;
     return isShared ? [server, server] : [server];
@@ -295,4 +289,19 @@ function readIdleLimits(cluster: string, isGrpc: boolean, root: YamlNode): reado
     ];
   });
   return [...tcp, ...http];
+}
+
+const isHostName = (host: string) => !isIpAddress(host) && !hasPlaceholder(host);
+
+/** Returns why Envoy rejects an endpoint in a cluster with this discovery type, if it does. */
+function explainWrongType(
+  type: string | undefined,
+  host: string,
+  endpointCount: number,
+): string | undefined {
+  if (type === "STATIC" && isHostName(host))
+    return `a STATIC cluster takes only IP addresses, and ${host} is a name`;
+  if (type === "LOGICAL_DNS" && endpointCount > 1)
+    return `a LOGICAL_DNS cluster takes one endpoint, and this one has ${endpointCount}`;
+  return undefined;
 }

@@ -183,10 +183,11 @@ export function detectCheckTransport(
 ): Transport {
   const has = (name: string) => server?.options.has(name) === true;
   const words = connects.flatMap((line) => line.words.slice(2).map(({ text }) => text));
-  const serverUsesTls =
-    has("check-ssl") || (has("ssl") && !has("port") && !has("addr") && !has("no-check-ssl"));
-  const isTls =
-    words.includes("ssl") || ((words.length === 0 || words.includes("default")) && serverUsesTls);
+  const hasOwnTarget = has("port") || has("addr");
+  const inheritsSsl = has("ssl") && !hasOwnTarget && !has("no-check-ssl");
+  const serverUsesTls = has("check-ssl") || inheritsSsl;
+  const usesServerOptions = words.length === 0 || words.includes("default");
+  const isTls = words.includes("ssl") || (usesServerOptions && serverUsesTls);
   if (!isTls) return "plain";
   return skipsVerification || acceptsLndCertificate(server) ? "tls" : "public-tls";
 }

@@ -40,13 +40,8 @@ export function readServers(section: HaproxySection): readonly HaproxyServer[] {
     if (keyword?.text === "default-server") inherited = withOptions(inherited, line.words.slice(1));
     const isTemplate = keyword?.text === "server-template";
     const address = isTemplate ? third : second;
-    if (
-      (keyword?.text !== "server" && !isTemplate) ||
-      name === undefined ||
-      address === undefined
-    ) {
-      continue;
-    }
+    const declaresServer = keyword?.text === "server" || isTemplate;
+    if (!declaresServer || name === undefined || address === undefined) continue;
     const optionWords = line.words.slice(isTemplate ? 4 : 3);
     servers.push({
       name: name.text,

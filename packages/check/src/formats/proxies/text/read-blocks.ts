@@ -66,7 +66,9 @@ class BlockReader {
         if (parent === undefined) return directives;
         this.#fail("this block has no }", parent.from);
       }
-      if (char === "}" && (!this.#endsAtLine || /^\}(\s|$)/.test(this.#ahead(2)))) {
+      // In a line-based syntax, a brace closes the block only if it is a word of its own.
+      const closesBlock = char === "}" && (!this.#endsAtLine || /^\}(\s|$)/.test(this.#ahead(2)));
+      if (closesBlock) {
         if (parent === undefined) this.#fail("unexpected }", this.#offset);
         return directives;
       }

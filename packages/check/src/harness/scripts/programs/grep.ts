@@ -23,10 +23,10 @@ export function parseGrep(
   const hasFlag = (...names: readonly string[]) => names.some((flag) => flags.has(flag));
   const pattern = flags.get("e") ?? flags.get("regexp") ?? rest[0];
   if (pattern === undefined || hasFlag("f", "file")) return undefined;
-  const isExtended = hasFlag("E", "extended-regexp") || name === "egrep";
-  const isFixed = hasFlag("F", "fixed-strings") || name === "fgrep";
-  const isPerl = hasFlag("P", "perl-regexp");
-  const kind = isFixed ? "fixed" : isPerl ? "perl" : isExtended ? "extended" : "basic";
+  let kind: GrepCall["kind"] = "basic";
+  if (hasFlag("F", "fixed-strings") || name === "fgrep") kind = "fixed";
+  else if (hasFlag("P", "perl-regexp")) kind = "perl";
+  else if (hasFlag("E", "extended-regexp") || name === "egrep") kind = "extended";
   return { pattern, kind, ignoresCase: hasFlag("i", "y", "ignore-case") };
 }
 

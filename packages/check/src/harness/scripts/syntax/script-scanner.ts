@@ -84,7 +84,11 @@ export class ScriptScanner {
 
   #takeWord(word: string): boolean {
     const start = this.at;
-    if (this.take(word) && (this.isAtEnd || !/\w$/.test(word))) return true;
+    if (this.take(word)) {
+      // A keyword must not match the start of a longer word, as `do` would in `done`.
+      const endsMidWord = !this.isAtEnd && /\w$/.test(word);
+      if (!endsMidWord) return true;
+    }
     this.at = start;
     return false;
   }
