@@ -180,7 +180,9 @@ function readResult(status: number, text: string): unknown {
   if (status === 401)
     throw new CliError("error: Authorization failed: Incorrect rpcuser or rpcpassword");
   if (status === 503) throw new CliError(`error: Server response: ${text}`);
-  if (status > 400 && status !== 404 && status !== 500)
+  // A JSON-RPC error comes with one of these statuses, and is read from the body.
+  const mayBeRpcError = [400, 404, 500].includes(status);
+  if (status >= 400 && !mayBeRpcError)
     throw new CliError(`error: server returned HTTP error ${status}`);
   let reply: unknown;
   try {

@@ -32,7 +32,8 @@ export function parseDuration(text: string): number | undefined {
     parsedLength += part.length;
   }
   if (parsedLength === 0 || parsedLength < unsigned.length) return undefined;
-  if (!Number.isFinite(nanoseconds) || (text.startsWith("-") && nanoseconds > 0)) return undefined;
+  const isNegative = text.startsWith("-") && nanoseconds > 0;
+  if (!Number.isFinite(nanoseconds) || isNegative) return undefined;
   return nanoseconds / 1e6;
 }
 

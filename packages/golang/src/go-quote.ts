@@ -102,7 +102,8 @@ function decodeEscape(match: RegExpExecArray): string {
   const code = hex === undefined ? Number.parseInt(octal ?? "0", 8) : Number.parseInt(hex, 16);
   const isSurrogate = code >= 0xd800 && code <= 0xdfff;
   const isByte = byte !== undefined || octal !== undefined;
-  if (code > 0x10ffff || (isSurrogate && !isByte) || (isByte && code > 0xff)) throw syntaxError();
+  const maxCode = isByte ? 0xff : 0x10ffff;
+  if (code > maxCode || isSurrogate) throw syntaxError();
   return String.fromCodePoint(code);
 }
 

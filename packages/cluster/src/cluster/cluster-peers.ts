@@ -92,12 +92,11 @@ export class ClusterPeers {
     const afterSeq = timeline?.events.at(-1)?.seq ?? 0;
     await peer.start();
     if (timeline === undefined) return;
-    const event = await awaitEvent(
-      timeline,
-      (event) =>
-        event.seq > afterSeq &&
-        (event.kind === "exited" || (event.kind === "state" && event.state === "SERVER_ACTIVE")),
-    );
+    const event = await awaitEvent(timeline, (event) => {
+      if (event.seq <= afterSeq) return false;
+      const isServing = event.kind === "state" && event.state === "SERVER_ACTIVE";
+      return isServing || event.kind === "exited";
+    });
     if (event.kind === "exited")
       throw new Error(`${peer.name} exited: ${event.message ?? event.code}`);
   }

@@ -138,7 +138,8 @@ export function createFaultBoard(
 }
 
 function checkInjection(spec: FaultSpec, forMs: unknown, runtime: RuntimeKind): void {
-  if (forMs !== undefined && !(typeof forMs === "number" && forMs > 0 && forMs <= maxForMs)) {
+  const isValidDuration = typeof forMs === "number" && forMs > 0 && forMs <= maxForMs;
+  if (forMs !== undefined && !isValidDuration) {
     throw new FaultError(
       `forMs is ${typeof forMs === "number" ? forMs : JSON.stringify(forMs)}; expected more than 0 and at most ${maxForMs}`,
     );

@@ -105,8 +105,8 @@ function applyEvent(
 ): event is TimelineEvent & { readonly node: string } {
   if (!("node" in event)) return false;
   // For a key written by an external client, `node` holds the key's value instead of a node name.
-  if ((event.kind === "queued" || event.kind === "leaseExpired") && !processes.has(event.node))
-    return false;
+  const isKeyEvent = event.kind === "queued" || event.kind === "leaseExpired";
+  if (isKeyEvent && !processes.has(event.node)) return false;
   const process = processes.get(event.node) ?? newProcessState(processes.size);
   processes.set(event.node, process);
   switch (event.kind) {

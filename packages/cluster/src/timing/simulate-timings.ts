@@ -173,7 +173,9 @@ export async function searchTimings(
   const measured = new Map<SimulatedName, number[]>(names.map((name) => [name, []]));
   const worst: SearchedTimings["worst"] = {};
   let seed = 0;
-  while (searches.length > 0 && seed < seeds && (seed === 0 || !isOver())) {
+  while (searches.length > 0 && seed < seeds) {
+    // The first seed runs even if the search is already over, so that there is a result.
+    if (seed > 0 && isOver()) break;
     seed += 1;
     for (const { incident, timings, search } of searches) {
       const run = await search.play(seed - 1, seed);

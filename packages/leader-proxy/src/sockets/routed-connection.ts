@@ -188,7 +188,8 @@ export class RoutedConnection {
   #onSocketClose(): void {
     const { client } = this.#options;
     if (this.#isClosed) return;
-    if (!this.#isRefused && (!client.destroyed || this.#upstream?.destroyed === false)) {
+    const hasOpenSide = !client.destroyed || this.#upstream?.destroyed === false;
+    if (!this.#isRefused && hasOpenSide) {
       // One side has closed. Flush what it sent to the other side, then close that too.
       const openSocket = client.destroyed ? this.#upstream : client;
       if (openSocket?.writable) openSocket.destroySoon();

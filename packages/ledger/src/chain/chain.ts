@@ -299,7 +299,9 @@ export class Chain {
     for (const [index, output] of outputs.entries()) {
       const point = pointText({ txid, index });
       // Skip zero-value outputs, such as witness commitments and rewards that have halved to nothing.
-      if (output.amount === 0n || (!isNew && !this.#coins.has(point))) continue;
+      if (output.amount === 0n) continue;
+      const isAlreadySpent = !isNew && !this.#coins.has(point);
+      if (isAlreadySpent) continue;
       this.#coins.set(point, { ...output, txid, index, height });
       const points = this.#coinsByScript.get(output.script) ?? new Set();
       this.#coinsByScript.set(output.script, points.add(point));

@@ -70,7 +70,9 @@ export class Closings {
       return this.#contest(channel, channel.closing, by);
     const { outputs, ...shares } = isForced ? forceClose(channel, by) : this.#negotiate(order);
     const transaction = spendFunding(channelKeys(channel.terms), point, capacity, outputs);
-    const { isActive: wasActive, status } = channel;
+    const wasActive = channel.isActive;
+    const activity = wasActive ? "active" : "inactive";
+    const viewBeforeClose = channel.status === "pending" ? "pending" : activity;
     const closing: Closing = {
       ...shares,
       txid: transaction.txid,
@@ -83,13 +85,7 @@ export class Closings {
       commitments: new Map(
         bothSides(channel).map((side) => [side, buildCommitment(channel, side).txid]),
       ),
-      peerView: isPeerAware
-        ? undefined
-        : status === "pending"
-          ? "pending"
-          : wasActive
-            ? "active"
-            : "inactive",
+      peerView: isPeerAware ? undefined : viewBeforeClose,
       unresolved: new Set(bothSides(channel)),
       contracts: [],
       resolutions: [],
@@ -130,7 +126,8 @@ export class Closings {
     const { closing, status, lostBy } = channel;
     if (closing === undefined || status !== "closed") return;
     for (const side of closing.unresolved ?? []) {
-      if (closing.isForced && (!this.#deps.getOnlineNode(side) || lostBy.has(side))) continue;
+      const canSweep = this.#deps.getOnlineNode(side) !== undefined && !lostBy.has(side);
+      if (closing.isForced && !canSweep) continue;
       if (!this.#createResolver(channel, closing, side).advance(isDuringBlock)) continue;
       if (!closing.unresolved?.delete(side)) continue;
       if (side === closing.by) closing.isSwept = true;

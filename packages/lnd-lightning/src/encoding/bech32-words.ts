@@ -120,7 +120,9 @@ function convertBits(
   }
   const rest = (value << (to - bits)) & ((1 << to) - 1);
   if (pad && bits > 0) regrouped.push(rest);
-  if (!pad && (bits >= from || (bits > 0 && rest !== 0))) throw new LndError("bech32Padding");
+  // Padding must be shorter than one input group, and all zeros.
+  const hasBadPadding = bits >= from || (bits > 0 && rest !== 0);
+  if (!pad && hasBadPadding) throw new LndError("bech32Padding");
   return regrouped;
 }
 

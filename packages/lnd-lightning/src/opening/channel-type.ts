@@ -61,7 +61,9 @@ export function negotiateChannelType(
   if (requested === undefined)
     return withoutOptions(has("ANCHORS") ? "ANCHORS" : "STATIC_REMOTE_KEY");
   const { commitment, wantsZeroConf, wantsAlias } = requested;
-  if (!has(commitment) || (wantsZeroConf && !has("zeroConf")) || (wantsAlias && !has("alias"))) {
+  const lacksZeroConf = wantsZeroConf && !has("zeroConf");
+  const lacksAlias = wantsAlias && !has("alias");
+  if (!has(commitment) || lacksZeroConf || lacksAlias) {
     throw new LndError("unsupportedChannelType");
   }
   return requested;

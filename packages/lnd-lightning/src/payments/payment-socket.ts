@@ -107,15 +107,14 @@ function parsePayment(line: string | undefined): IncomingPayment | undefined {
   const { hash, paymentAddr, amountMsat, htlc, totalMsat, amp, records, wireRecords } =
     parseObject(line);
   const { chanId, htlcIndex = 0, acceptHeight = 0, expiryHeight = 0 } = asObject(htlc);
-  const isValid =
-    isHash(hash) &&
-    // A payment address may be missing. The payee then rejects the payment.
-    (paymentAddr === "" || isHash(paymentAddr)) &&
-    isDecimal(amountMsat, 63) &&
+  // A payment address may be missing. The payee then rejects the payment.
+  const hasValidAddress = paymentAddr === "" || isHash(paymentAddr);
+  const hasValidHtlc =
     isDecimal(chanId, 64) &&
     isInteger(htlcIndex, 53) &&
     isInteger(acceptHeight, 31) &&
     isInteger(expiryHeight, 31);
+  const isValid = isHash(hash) && hasValidAddress && isDecimal(amountMsat, 63) && hasValidHtlc;
   if (!isValid) return undefined;
   return {
     hash,

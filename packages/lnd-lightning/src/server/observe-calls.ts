@@ -143,7 +143,8 @@ const rules: Readonly<Record<string, MethodRule>> = {
     kind: "payment",
     role: "other",
     onResponse(log, { event_type, settle_event }: lnd.routerrpc.HtlcEventInput) {
-      if (!settle_event || (event_type !== "SEND" && event_type !== "RECEIVE")) return;
+      const isOwnPayment = event_type === "SEND" || event_type === "RECEIVE";
+      if (!settle_event || !isOwnPayment) return;
       const hash = sha256Hex(toHex(settle_event.preimage));
       log.noteSent(event_type === "SEND" ? "payment" : "invoice", hash, finalProgress);
     },

@@ -130,8 +130,8 @@ function checkChannelSizes(values: FlagValues): string | undefined {
   const isWumbo = values.get("protocol.wumbo-channels");
   const minSize = values.get("minchansize");
   const configuredMax = values.get("maxchansize");
-  const maxSize =
-    configuredMax === 0 ? (isWumbo ? maxWumboChannelSize : maxChannelSize) : configuredMax;
+  const defaultMax = isWumbo ? maxWumboChannelSize : maxChannelSize;
+  const maxSize = configuredMax === 0 ? defaultMax : configuredMax;
   if (maxSize < minSize) return texts.channelSizes(maxSize, minSize);
   return !isWumbo && maxSize > maxChannelSize ? texts.channelTooLarge(maxSize) : undefined;
 }

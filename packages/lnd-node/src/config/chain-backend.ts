@@ -65,14 +65,16 @@ function hasBitcoindCredentials(
   const user = expandEnvValue(values.get("bitcoind.rpcuser"), environment);
   const pass = expandEnvValue(values.get("bitcoind.rpcpass"), environment);
   const cookie = values.get("bitcoind.rpccookie");
-  if (cookie !== "" && (user !== "" || pass !== "")) {
+  const hasUserOrPass = user !== "" || pass !== "";
+  if (cookie !== "" && hasUserOrPass) {
     throw createError(configTexts.cookieOrCredentials("bitcoind"));
   }
   const hasCredentials = cookie !== "" || (user !== "" && pass !== "");
-  if (hasCredentials && ((block !== "" && tx !== "") || values.get("bitcoind.rpcpolling"))) {
-    return true;
-  }
-  if (hasCredentials || user !== "" || pass !== "" || block !== "" || tx !== "") {
+  const hasZmq = block !== "" && tx !== "";
+  const canFollowChain = hasZmq || values.get("bitcoind.rpcpolling");
+  if (hasCredentials && canFollowChain) return true;
+  const isPartlyConfigured = [cookie, user, pass, block, tx].some((value) => value !== "");
+  if (isPartlyConfigured) {
     throw createError(configTexts.credentialsWithZmq("bitcoind"));
   }
   return false;

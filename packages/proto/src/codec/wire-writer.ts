@@ -86,7 +86,8 @@ export class WireWriter {
   /** Writes an int32, uint32, int64 or uint64 field from a number or a decimal string. */
   integer(value: string | number | undefined | null, tag: number, always = false): void {
     if (value === undefined || value === null) return;
-    if (!always && (value === 0 || value === "0" || value === "")) return;
+    const isDefault = value === 0 || value === "0" || value === "";
+    if (isDefault && !always) return;
     this.#integer(value);
     this.#shortVarint(tag);
   }

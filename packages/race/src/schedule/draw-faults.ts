@@ -71,6 +71,7 @@ export function drawSecondHalf(
   { ttlMs, periodMs, kinds }: Pick<RoundOptions, "ttlMs" | "periodMs" | "kinds">,
 ): readonly PlannedFault[] {
   const draw = createDrawer(random, periodMs);
+  // The arguments are the shortest and the longest duration, and the job intervals to add.
   const faults = [
     draw("halfOpen", 1.4 * ttlMs, 1.6 * ttlMs, 1),
     draw("cutStandby", 1.3 * ttlMs, 1.5 * ttlMs),

@@ -31,11 +31,12 @@ export function explainViolations(
   const isStartupLatency = (fault: PlayedFault) => plan[faults.indexOf(fault)]?.isAtStart === true;
   const needsStartupLatency = sufficient?.some(({ isAtStart }) => isAtStart) === true;
   const hadNoFault = ({ fromMs }: Violation) =>
-    faults.every(
-      (fault) =>
-        fault.fromMs > fromMs ||
-        (!needsStartupLatency && isStartupLatency(fault) && (fault.toMs ?? fromMs) < fromMs),
-    );
+    faults.every((fault) => {
+      const startedLater = fault.fromMs > fromMs;
+      const endedEarlier = (fault.toMs ?? fromMs) < fromMs;
+      const isIncidental = !needsStartupLatency && isStartupLatency(fault);
+      return startedLater || (isIncidental && endedEarlier);
+    });
   // A rerun looks only for the kind of the first violation.
   const faultless = sufficient?.length === 0 ? moments.slice(0, 1) : [];
   const faultlessKinds = new Set(

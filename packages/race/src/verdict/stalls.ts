@@ -40,27 +40,26 @@ export function analyzeStalls<Fault extends PlayedFault & { readonly isAtStart?:
       );
       return { violation, suspects };
     });
+  const isSuspect = (fault: Fault) => incidents.some(({ suspects }) => suspects.includes(fault));
   // `halfOpen` has no effect on a client that keeps no connection open, however idle the machine is.
+  const lacksEffect = ({ effect, kind }: Fault) => effect !== "confirmed" && kind !== "halfOpen";
+  const wasStalled = ({ fromMs, toMs }: Fault) =>
+    lagAllowanceMs({ fromMs, toMs: toMs ?? nowMs }, lags) >= minStallAllowanceMs;
   const spoiled = faults.filter(
-    (fault) =>
-      incidents.some(({ suspects }) => suspects.includes(fault)) ||
-      (fault.effect !== "confirmed" &&
-        fault.kind !== "halfOpen" &&
-        lagAllowanceMs({ fromMs: fault.fromMs, toMs: fault.toMs ?? nowMs }, lags) >=
-          minStallAllowanceMs),
+    (fault) => isSuspect(fault) || (lacksEffect(fault) && wasStalled(fault)),
   );
   const repeatable = spoiled.filter(({ isAtStart }) => !isAtStart);
   // An election tests what the fault before it did to the standbys, so its repeat must follow the same fault.
   const getPreviousKind = (fault: Fault) => faults[faults.indexOf(fault) - 1]?.kind;
+  const isRepeat = (later: Fault, fault: Fault) =>
+    getVariant(later) === getVariant(fault) &&
+    later.fromMs > fault.fromMs &&
+    (!isFailedElection(fault) || getPreviousKind(later) === getPreviousKind(fault));
+  const conclusive = faults.filter(
+    (fault) => fault.effect === "confirmed" && !spoiled.includes(fault),
+  );
   const superseded = repeatable.filter((fault) =>
-    faults.some(
-      (later) =>
-        getVariant(later) === getVariant(fault) &&
-        later.fromMs > fault.fromMs &&
-        (!isFailedElection(fault) || getPreviousKind(later) === getPreviousKind(fault)) &&
-        later.effect === "confirmed" &&
-        !spoiled.includes(later),
-    ),
+    conclusive.some((later) => isRepeat(later, fault)),
   );
   const isResolved = (suspects: readonly Fault[]) =>
     suspects.length > 0 && suspects.every((fault) => superseded.includes(fault));

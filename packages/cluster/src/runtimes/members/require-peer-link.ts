@@ -16,7 +16,8 @@ export function requirePeerLink(
   }
   const isMember = (candidate: string) => members.some(({ name }) => name === candidate);
   const { from, to } = link;
-  if ((from === "*" || isMember(from)) && isMember(to) && from !== to) return;
+  const joinsMembers = (from === "*" || isMember(from)) && isMember(to);
+  if (joinsMembers && from !== to) return;
   const names = members.map(({ name }) => name).join(", ");
   throw new FaultError(
     members.length === 0

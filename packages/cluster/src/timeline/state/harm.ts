@@ -98,9 +98,7 @@ function track(periods: Period[], isActive: boolean, atMs: number): void {
  */
 function isMisrouting(state: ClusterState): boolean {
   const targets = state.proxyTarget === undefined ? (state.ready ?? []) : [state.proxyTarget];
-  return state.nodes.some(
-    (node) =>
-      targets.includes(node.name) &&
-      (node.state !== "SERVER_ACTIVE" || node.isPaused || placeOf(node, state) !== 1),
-  );
+  const isServingLeader = (node: ClusterState["nodes"][number]) =>
+    node.state === "SERVER_ACTIVE" && !node.isPaused && placeOf(node, state) === 1;
+  return state.nodes.some((node) => targets.includes(node.name) && !isServingLeader(node));
 }

@@ -104,12 +104,12 @@ function readPair(certFile: string, keyFile: string): KeyPair {
 
 /** Returns Go's message for an invalid key pair. Mirrors: Go tls.X509KeyPair. */
 function describeKeyPairError({ cert, key }: KeyPair, error: Error): string {
-  const checkPem = (description: string, data: Buffer, type: RegExp) =>
-    /-----BEGIN /.test(data.toString("latin1"))
-      ? type.test(data.toString("latin1"))
-        ? undefined
-        : `tls: failed to find ${description}`
-      : `tls: failed to find any PEM data in ${description.replace(/.* in /, "")}`;
+  const checkPem = (description: string, data: Buffer, type: RegExp) => {
+    const text = data.toString("latin1");
+    if (!text.includes("-----BEGIN "))
+      return `tls: failed to find any PEM data in ${description.replace(/.* in /, "")}`;
+    return type.test(text) ? undefined : `tls: failed to find ${description}`;
+  };
   return (
     checkPem('"CERTIFICATE" PEM block in certificate input', cert, /BEGIN CERTIFICATE/) ??
     checkPem('PEM block with type ending in "PRIVATE KEY" in key input', key, /PRIVATE KEY/) ??

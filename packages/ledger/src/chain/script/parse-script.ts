@@ -50,8 +50,9 @@ export function isPushOnly(script: Uint8Array): boolean {
 /** Whether a push uses the shortest opcode for its data. */
 export function isMinimalPush(opcode: number, data: Uint8Array): boolean {
   const [first = 0] = data;
-  if (data.length === 1 && ((first >= 1 && first <= 16) || first === 0x81))
-    return opcode > OP.PUSHDATA4;
+  // The numbers 1 to 16 and -1, which is encoded as 0x81, have opcodes of their own.
+  const isSmallNumber = (first >= 1 && first <= 16) || first === 0x81;
+  if (data.length === 1 && isSmallNumber) return opcode > OP.PUSHDATA4;
   if (data.length < OP.PUSHDATA1) return opcode === data.length;
   return opcode === (data.length < 256 ? OP.PUSHDATA1 : OP.PUSHDATA2);
 }

@@ -45,5 +45,8 @@ export function readNumber(bytes: Uint8Array, maxLength = 4): number {
 
 /** Whether an item is neither zero nor negative zero. */
 export function isTrue(item: Uint8Array): boolean {
-  return item.some((byte, index) => byte !== 0 && (byte !== 0x80 || index < item.length - 1));
+  return item.some((byte, index) => {
+    const isOnlySignBit = byte === 0x80 && index === item.length - 1;
+    return byte !== 0 && !isOnlySignBit;
+  });
 }

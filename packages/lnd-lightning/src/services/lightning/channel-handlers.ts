@@ -31,15 +31,14 @@ export function channelHandlers({ getServices, release }: HandlerDeps): Lightnin
       if (ledger === undefined) return {};
       const peer = request.peer.toString("hex");
       const nowMs = invoiceDeps.clock.unixNow();
-      const found = listReportedChannels(getServices()).filter(
-        (channel) =>
-          channel.statusFor(identity) === "open" &&
-          !(request.active_only && !channel.isActiveFor(identity)) &&
-          !(request.inactive_only && channel.isActiveFor(identity)) &&
-          !(request.public_only && channel.terms.isPrivate) &&
-          !(request.private_only && !channel.terms.isPrivate) &&
-          (peer === "" || channel.peerOf(identity) === peer),
-      );
+      const found = listReportedChannels(getServices()).filter((channel) => {
+        if (channel.statusFor(identity) !== "open") return false;
+        if (request.active_only && !channel.isActiveFor(identity)) return false;
+        if (request.inactive_only && channel.isActiveFor(identity)) return false;
+        if (request.public_only && channel.terms.isPrivate) return false;
+        if (request.private_only && !channel.terms.isPrivate) return false;
+        return peer === "" || channel.peerOf(identity) === peer;
+      });
       return {
         channels: await mapInTurns(found, (channel) => ({
           ...describeChannel(channel, { ledger, identity, network, nowMs }),

@@ -58,14 +58,14 @@ async function listForwardings(
   const nowMs = invoiceDeps.clock.unixNow();
   const startMs = Number(request.start_time) * 1000;
   const endMs = request.end_time === "0" ? nowMs : Number(request.end_time) * 1000;
+  const isInPeriod = (atMs: number) => atMs >= startMs && atMs <= endMs;
   const matchesFilter = (ids: readonly string[], id: string) =>
     ids.length === 0 || ids.includes(id);
   const forwards =
     ledger?.payments.forwardings.filter(
       ({ node, atMs, incomingChannel, outgoingChannel }) =>
         node === identity &&
-        atMs >= startMs &&
-        atMs <= endMs &&
+        isInPeriod(atMs) &&
         matchesFilter(request.incoming_chan_ids, incomingChannel) &&
         matchesFilter(request.outgoing_chan_ids, outgoingChannel),
     ) ?? [];

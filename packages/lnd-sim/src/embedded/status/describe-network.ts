@@ -55,14 +55,12 @@ function describeNode(node: NamedNode, { lightning, names }: DescribeNetworkOpti
 function listChannels(ledger: Ledger, { nodes, names }: DescribeNetworkOptions) {
   // A removed peer never sweeps its funds, and neither does a node that has lost the channel.
   const isListed = (channel: Channel) =>
-    nodes.some(
-      ({ pubkey }) =>
-        pubkey !== null &&
-        channel.has(pubkey) &&
-        !channel.abandonedAt.has(pubkey) &&
-        !channel.isResolvedFor(pubkey) &&
-        !(channel.status === "closed" && channel.lostBy.has(pubkey)),
-    );
+    nodes.some(({ pubkey }) => {
+      if (pubkey === null || !channel.has(pubkey)) return false;
+      const isFinished = channel.abandonedAt.has(pubkey) || channel.isResolvedFor(pubkey);
+      const isNeverSwept = channel.status === "closed" && channel.lostBy.has(pubkey);
+      return !isFinished && !isNeverSwept;
+    });
   const getName = (pubkey: string) => names.get(pubkey) ?? pubkey.slice(0, 8);
   return ledger.channels
     .filter(isListed)
