@@ -1,6 +1,6 @@
 /** Where a bitcoind listens, and its credentials. */
 export interface Connection {
-  /** Such as `http://127.0.0.1:18443`. */
+  /** The server's URL, such as `http://127.0.0.1:18443`. */
   readonly url: string;
   readonly user: string;
   readonly password: string;

@@ -51,12 +51,13 @@ export interface Finding {
 export interface Failover {
   readonly from: string;
   readonly to: string;
-  /** From the last answer of the old leader until clients reach the new one over every protocol. */
+  /** The time from the last answer of the old leader until clients reach the new one over every protocol. */
   readonly downtimeMs: number;
-  /** Until the successor leaves WAITING_TO_START. */
+  /** The first phase, which ends when the successor leaves WAITING_TO_START. */
   readonly electionMs: number;
-  /** From there to SERVER_ACTIVE. */
+  /** The second phase, which ends when the successor is SERVER_ACTIVE. */
   readonly takeoverMs: number;
+  /** The third phase, which ends when clients reach the successor. */
   readonly routingMs: number;
 }
 

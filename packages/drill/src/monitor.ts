@@ -67,7 +67,7 @@ export class Monitor {
     return [...this.#pending].every(({ sentMs }) => sentMs >= untilMs);
   }
 
-  /** Describes a sample, such as `lnd-2 is LOCKED` or `REST clients get ECONNRESET`. */
+  /** Describes a sample, such as `lnd-2 is LOCKED` or `REST clients fail (ECONNRESET)`. */
   describe(sample = this.latest): string {
     const { state, error = "timeout" } = sample ?? {};
     if (this.#isClient) return `${this.name} ${state ? `get ${state}` : `fail (${error})`}`;

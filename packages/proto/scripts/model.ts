@@ -17,7 +17,7 @@ export interface ProtoEnum extends NamedType {
 
 export interface ProtoMessage extends NamedType {
   readonly kind: "message";
-  /** In declaration order. */
+  /** The message's fields, in the order of their declaration. */
   readonly fields: ProtoField[];
   readonly oneofs: readonly string[];
 }

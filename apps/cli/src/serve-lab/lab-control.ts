@@ -8,7 +8,7 @@ import { parseState } from "./serve-lab-options.ts";
 
 /** The HTTP server that changes the states of `serve-lab`'s nodes. */
 export interface LabControl extends AsyncDisposable {
-  /** For example `http://127.0.0.1:5172`. */
+  /** The control API's URL, such as `http://127.0.0.1:5172`. */
   readonly url: string;
 }
 

@@ -19,7 +19,7 @@ export interface RaceRecording {
   /** For an inconclusive race, what was missing and how to supply it. */
   readonly missing: readonly string[];
   readonly faults: readonly RecordedRaceFault[];
-  /** In time order. */
+  /** The race's findings, oldest first. */
   readonly findings: readonly RecordedRaceFinding[];
   /** When each copy worked, as the verdict counts it. One run of a periodic job has no length. */
   readonly work: readonly RecordedRaceSpan[];
@@ -67,7 +67,7 @@ export interface RecordedRaceFinding {
   readonly copies: readonly string[];
   readonly fromMs: number;
   readonly toMs: number;
-  /** Such as `Split brain`. */
+  /** The finding's heading, such as `Split brain`. */
   readonly title: string;
   /** Such as `copy-2 and copy-3 both work`. */
   readonly description: string;

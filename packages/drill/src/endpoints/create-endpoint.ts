@@ -13,7 +13,7 @@ export interface EndpointOptions extends SocketAddress {
   readonly protocol: Endpoint["protocol"];
   /** The trusted certificates, as PEM. Default: the system's authorities. */
   readonly ca: Buffer | undefined;
-  /** In hex. */
+  /** The hex-encoded macaroon for calls that need one. */
   readonly macaroon: string;
   /** Other names for which the certificate may be valid, such as those that clients dial. */
   readonly aliases?: readonly string[];

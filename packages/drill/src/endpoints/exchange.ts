@@ -27,7 +27,7 @@ export interface Request {
   readonly message?: object;
   /** `HOST:PORT`. */
   readonly authority: string;
-  /** In hex. */
+  /** The hex-encoded macaroon to send with the request. */
   readonly macaroon?: string;
 }
 

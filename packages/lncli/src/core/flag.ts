@@ -19,7 +19,7 @@ export interface Flag {
   readonly defaultValue?: string | bigint;
   /** The environment variable that can set it. */
   readonly variable?: string;
-  /** Not shown in the help. */
+  /** Whether the help leaves the flag out. */
   readonly isHidden?: true;
 }
 

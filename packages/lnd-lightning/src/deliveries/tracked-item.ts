@@ -20,7 +20,7 @@ export interface MissedEvent {
 /** A stream with which the app follows one invoice or payment, or all of them. */
 export interface AppStream {
   readonly kind: ItemKind;
-  /** Such as `SubscribeInvoices`. */
+  /** The streaming RPC, such as `SubscribeInvoices`. */
   readonly method: string;
   readonly node: string;
   readonly openedUnixMs: number;

@@ -1,6 +1,6 @@
 /** How messages refer to the server that holds the lock. */
 export interface ServerNames {
-  /** Its name in a sentence. */
+  /** What messages call the server. */
   readonly server: string;
   /** Where a copy finds its own address of the server. */
   readonly address: string;

@@ -18,7 +18,7 @@ export interface ObservedFault extends PlayedFault {
 
 /** The data of a finished race that is needed to assess its faults. */
 export interface RaceHistory {
-  /** In time order. */
+  /** The events of all copies, oldest first. */
   readonly events: readonly CopyEvent[];
   readonly ranMs: number;
   /** The interval of a periodic job, or 0 for a program that works continuously. */

@@ -19,7 +19,7 @@ export interface LeaderProxyAddress {
 
 /** Options for generating a reference configuration. */
 export interface GenerateOptions {
-  /** At least two nodes. */
+  /** The cluster's nodes. There must be at least two. */
   readonly nodes: readonly NamedNode[];
   /** The address that clients connect to. An empty host means all interfaces. */
   readonly listen: { readonly host: string; readonly grpcPort: number; readonly restPort: number };

@@ -5,7 +5,7 @@ import { grpcClient, openRest, type Protocol } from "./requests.ts";
 
 /** A streaming call that is being monitored. */
 export interface OpenStream {
-  /** For example `SubscribeState over gRPC`. */
+  /** The method and protocol, such as `SubscribeState over gRPC`. */
   readonly name: string;
   readonly protocol: Protocol;
   /** Number of messages or chunks received. */

@@ -31,7 +31,7 @@ export interface ComposeAddresses {
   readonly networks: ReadonlyMap<string, readonly string[]>;
   /** The further names that it resolves through `links` and `extra_hosts`, and what they stand for. */
   readonly ownNames: ReadonlyMap<string, string>;
-  /** Such as `host` or `service:lnd-1`. */
+  /** The service's `network_mode`, such as `host` or `service:lnd-1`. */
   readonly networkMode?: string | undefined;
   /** Its `ports`. `published` is undefined if Docker chooses the port. */
   readonly ports: readonly (HostPort & { readonly published?: number | undefined })[];

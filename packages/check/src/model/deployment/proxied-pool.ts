@@ -156,7 +156,7 @@ export interface UnevaluatedDirective {
 
 /** A group of servers that a proxy balances between, independent of the proxy's format. */
 export interface ProxiedPool {
-  /** For example `backend lnd_grpc`. */
+  /** The pool's name in reports, such as `backend lnd_grpc`. */
   readonly subject: string;
   readonly position: Position;
   readonly servers: readonly PooledServer[];

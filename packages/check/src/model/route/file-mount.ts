@@ -3,7 +3,7 @@ export interface ProvidedFile {
   readonly kind: "provided";
   /** Identifies the file: containers that get the same file have the same id. */
   readonly id: string;
-  /** For example `Secret lnd-tls`. */
+  /** What supplies the file, such as `Secret lnd-tls`. */
   readonly source: string;
   readonly isReadOnly: boolean;
   /** Undefined if the source is not among the checked files. */
@@ -29,7 +29,7 @@ export interface VolumeFile {
   readonly kind: "volume";
   /** Identifies the file: containers that see the same file have the same id. */
   readonly id: string;
-  /** For example `volume data`. */
+  /** The volume's name in reports, such as `volume data`. */
   readonly source: string;
   /** Whether all replicas mount the same volume, rather than one each. */
   readonly isShared: boolean;

@@ -36,7 +36,7 @@ export interface PolicyRule {
 
 /** A Kubernetes NetworkPolicy. */
 export interface NetworkPolicy {
-  /** For example `NetworkPolicy etcd`. */
+  /** The policy's kind and name, such as `NetworkPolicy etcd`. */
   readonly name: string;
   readonly namespace: string | undefined;
   readonly position: Position;

@@ -2,7 +2,7 @@ import type { Position } from "../finding.ts";
 
 /** A Kubernetes Role or ClusterRole. */
 export interface RbacRole {
-  /** For example `Role labeler`. */
+  /** The role's kind and name, such as `Role labeler`. */
   readonly name: string;
   /** Whether it also gets the rules of other ClusterRoles. */
   readonly isAggregated: boolean;

@@ -31,7 +31,7 @@ const timeoutHints: Readonly<Record<string, string>> = {
     "check that a node is SERVER_ACTIVE, and that none is paused or cut off from its database",
 };
 
-/** The timeouts of the operations that wait for a failover, which may take longer than lnd's TTL of 60 s. */
+/** The timeouts of the operations that wait for a failover, which may take longer than lnd's default TTL of 90 s. */
 const longTimeoutsMs: Readonly<Record<string, number>> = {
   "pay with wait": 110_000,
   missedEvents: timeoutMs + maxGraceMs,

@@ -9,7 +9,7 @@ import { mayShareNamespace } from "../entry/select-pods.ts";
 
 /** The pods of a workload, as a NetworkPolicy sees them. */
 export interface Pod {
-  /** For example `StatefulSet lnd`. */
+  /** The workload's kind and name, such as `StatefulSet lnd`. */
   readonly name: string;
   readonly namespace: string | undefined;
   /** Undefined, like `namedPorts`, if the pods are not in the checked files. */

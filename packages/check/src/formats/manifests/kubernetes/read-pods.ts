@@ -15,7 +15,7 @@ import { workloadFields } from "./known-fields.ts";
 
 /** A Pod, or a workload's pod template. */
 export interface PodSource {
-  /** For example `StatefulSet lnd`. */
+  /** The workload's kind and name, such as `StatefulSet lnd`. */
   readonly name: string;
   readonly kind: string;
   /** The object that creates it. */
