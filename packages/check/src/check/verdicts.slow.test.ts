@@ -63,6 +63,8 @@ test("a Service that selects a value which its labeler never sets is an error", 
       [relabel, "broken"],
       [byFunction, "broken"],
       [`echo active; ${relabel}`, "broken"],
+      [`${relabel}; $KUBECTL label pod "$P" role=active`, "holds"],
+      [`${relabel}; $KUBECTL label pod "$P" \\\n  role=active`, "holds"],
       [relabel.replace("r=leader", "r=$(cat /role)"), "holds"],
     ],
   );
@@ -82,6 +84,23 @@ test("a NetworkPolicy that allows an outside server's port to no destination is 
     [[2379, 6432], ""],
     [[2380, 5432], "error ROUTE003 f.yaml"],
     [[2379], "error ROUTE004 f.yaml"],
+  ]);
+});
+
+test("an egress policy leaves an outside server unverified, except on the host's network", async () => {
+  const [lnd = "", service] = wiredManifest.split("---\n");
+  const policy =
+    "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: lnd, namespace: pay}, spec: {podSelector: {}, policyTypes: [Egress], egress: [{to: [{namespaceSelector: {}}]}]}}\n";
+  const isUnverified = async (hostNetwork: boolean) => {
+    const pods = withSlips(lnd, [
+      ["containers:", `hostNetwork: ${hostNetwork}\n      containers:`],
+    ]);
+    const { text } = await checkFolder({ "f.yaml": [pods, service, policy].join("---\n") }, strict);
+    return /NetworkPolicy\s+limits/.test(text);
+  };
+  await assertRows(isUnverified, [
+    [false, true],
+    [true, false],
   ]);
 });
 

@@ -119,7 +119,43 @@ test("a node that may be another environment's gets only warnings", async () => 
 test("vouching for an election does not hide a later typo in its prefix", async () => {
   const check = (a: string) =>
     checkFolder({ "a.conf": a, "b.conf": conf("b"), "c.conf": conf("c") }, { isStrict: true });
-  const vouched = `# leaderlab-ignore ROUTE001, ROUTE003, ROUTE006: drilled\n${conf("a", ["etcd.internal", "10.0.0.1"])}`;
+  const vouched = `# leaderlab-ignore ROUTE001, ROUTE003, ROUTE006: drilled\n[Application Options]\n${conf("a", ["etcd.internal", "10.0.0.1"])}`;
   assert.equal((await check(vouched)).outcome, "holds");
   assert.equal((await check(vouched.replace("=/lnd/", "=/lmd/"))).outcome, "broken");
+});
+
+test("the line to vouch at is not the prefix, even if the file starts with it", async () => {
+  const prefix = "cluster.etcd-election-prefix=/lnd/\n";
+  const a = prefix + conf("a", [prefix, ""], ["etcd.internal", "10.0.0.1"]);
+  const check = (text: string) =>
+    checkFolder({ ...hosts(), "a/lnd.conf": text }, { isStrict: true });
+  const [, line] = /a\/lnd\.conf:(\d+):.*ignore ROUTE003/.exec((await check(a)).text) ?? [];
+  const comment = "# leaderlab-ignore ROUTE001, ROUTE003, ROUTE006: drilled";
+  const vouched = a
+    .split("\n")
+    .toSpliced(Number(line) - 1, 0, comment)
+    .join("\n");
+  assert.equal((await check(vouched)).outcome, "holds");
+  assert.equal((await check(vouched.replace("=/lnd/", "=/lmd/"))).outcome, "broken");
+});
+
+test("an id that repeats in an environment with its own servers is only a warning", async () => {
+  const ownEtcd: Slip = ["etcd.internal", "etcd.staging"];
+  const ownPostgres: Slip = ["pg.internal", "pg.staging"];
+  const withStaging = (slips: readonly Slip[]) =>
+    listMistakes({
+      "prod/a.conf": conf("a"),
+      "prod/b.conf": conf("b"),
+      "staging/a.conf": conf("a", ...slips),
+      "staging/c.conf": conf("c", ...slips),
+    });
+  await assertRows(withStaging, [
+    [[ownEtcd, ownPostgres], "warning TIME002 staging/a.conf"],
+    [[ownEtcd], "error TIME002 staging/a.conf"],
+    [[ownPostgres], "error TIME002 staging/a.conf"],
+    [
+      [ownEtcd, ownPostgres, ["cluster.id=", "cluster.id=a\n;"]],
+      "warning TIME002 staging/a.conf,error TIME002 staging/c.conf",
+    ],
+  ]);
 });

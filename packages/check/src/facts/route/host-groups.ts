@@ -5,7 +5,7 @@ import type { SharedId } from "../../model/route/resolved-route.ts";
 import { findRepeatedIds } from "../nodes/shared-ids.ts";
 import { parseDsn } from "./addresses.ts";
 import { findDatabase, networks } from "./database-link.ts";
-import { dialServer } from "./dial-server.ts";
+import { type Dialed, dialServer } from "./dial-server.ts";
 import { dialEtcd, getElectionPrefix } from "./election-link.ts";
 import type { Member } from "./members.ts";
 import { getEntry, getValue, isEnabled, listMembers } from "./members.ts";
@@ -116,13 +116,34 @@ function isCluster(members: readonly Member[]): boolean {
   return members.some(hasClusterOption) || (members.length > 1 && members.every(hasRemoteDatabase));
 }
 
-/** Finds the ids that repeat in what may be one election. The addresses of hosts do not show whether it is. */
+/**
+ * Finds the ids that repeat among hosts with the same election prefix and network. Different etcd
+ * addresses may be members of one etcd, so they do not prove that the elections are separate.
+ */
 export function findRepeatedHostIds(nodes: readonly DeclaredNode[]): readonly SharedId[] {
-  const elections = new Map<LndSettings, string>(
-    listMembers(nodes, undefined).map((member) => [
-      member.node,
-      `${getElectionPrefix(member)} ${describeWiring(member).network}`,
-    ]),
+  const members = new Map<LndSettings, Member>(
+    listMembers(nodes, undefined).map((member) => [member.node, member]),
   );
-  return findRepeatedIds(nodes, (node) => elections.get(node));
+  const repeats = findRepeatedIds(nodes, (node) => {
+    const member = members.get(node);
+    return member && `${getElectionPrefix(member)} ${describeWiring(member).network}`;
+  });
+  return repeats.map((repeat, index) => {
+    // Each repeat names the first node with its id, but a later one may be in its own environment.
+    const earlierRepeats = repeats.slice(0, index).filter(({ other }) => other === repeat.other);
+    const rival = [repeat.other, ...earlierRepeats.map(({ node }) => node)].find(
+      (node) => node && !haveSeparateServers(members.get(node), members.get(repeat.node)),
+    );
+    return rival === undefined ? { ...repeat, isUncertain: true } : { ...repeat, other: rival };
+  });
+}
+
+/** Returns whether two nodes dial both another etcd and another Postgres, as two environments do. */
+function haveSeparateServers(a: Member | undefined, b: Member | undefined): boolean {
+  if (a === undefined || b === undefined) return false;
+  const differ = (first?: Dialed, second?: Dialed) =>
+    first?.isLocal === false && second?.isLocal === false && first.key !== second.key;
+  return (
+    differ(dialEtcd(a, undefined), dialEtcd(b, undefined)) && differ(getPostgres(a), getPostgres(b))
+  );
 }

@@ -64,6 +64,8 @@ export interface SharedId {
   readonly id: ConfEntry;
   /** The earlier node with this id. Undefined if the node's own replicas share it. */
   readonly other?: LndSettings;
+  /** Whether the two nodes may be in separate environments, where they can have the same id. */
+  readonly isUncertain?: boolean;
 }
 
 /** A link, with the facts that rules and simulations need but reports leave out. */

@@ -60,10 +60,16 @@ const findRepeatedInFile = ({ deployment: { nodes = [] } }: Facts) =>
   findRepeatedIds(nodes, ({ effective }) => effective?.electionKey);
 
 /** Describes an id that several nodes have. `name` is how the message refers to the later node. */
-export function describeSharedId({ node, id, other }: SharedId, name = "it"): RuleMatch {
+export function describeSharedId(
+  { node, id, other, isUncertain }: SharedId,
+  name = "it",
+): RuleMatch {
   const message =
     other === undefined
       ? `each of the ${node.nodes} nodes has the cluster.id ${id.value}: all of them would believe that they lead`
       : `${name} has the cluster.id ${id.value} of ${other.subject}: both would believe that they lead`;
-  return { message, about: { name: node.subject }, ...atOption(id) };
+  const match = { message, about: { name: node.subject }, ...atOption(id) };
+  return isUncertain
+    ? { ...match, message: `${message}, if they use the same etcd`, severity: "warning" }
+    : match;
 }

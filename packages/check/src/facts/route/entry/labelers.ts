@@ -117,6 +117,7 @@ function findUnsetLabel(
   // A command that was not understood may still set the value.
   const isMentioned = programs.some(({ text }) =>
     text
+      .replaceAll("\\\n", " ")
       .split(/[\n;]/)
       .some((line) => /\b(?:labels?|patch)\b/i.test(line) && hasWord(line, `${value}`)),
   );

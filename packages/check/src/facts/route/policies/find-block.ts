@@ -91,6 +91,7 @@ export function findPortBlock(
 
 /** Returns whether the policies let a pod reach a port of every destination. */
 export function allowsAnywhere(from: Pod, port: number | undefined, network: Network): boolean {
+  if (from.isOnHostNetwork) return true;
   const to = { name: "any server", namespace: undefined, matchesPeers: false };
   return findDenial({ from, to, port, protocol: "TCP" }, "egress", network) === undefined;
 }

@@ -18,10 +18,10 @@ export const lndConfKind: FileKind = {
     const file = toMountedFile(source);
     const env = new Map<string, string>();
     const main = { argv: ["lnd"], env, volumes: [], paths: [], readFile: () => file };
-    const firstLine = Math.max(0, file.text.text.search(/^[ \t]*[^\s;#]/m));
+    const head = findHead(file.text.text);
     // Flags may add to the file, so it need not be valid by itself.
     const launch = {
-      position: file.text.position([firstLine, firstLine]),
+      position: file.text.position([head, head]),
       isPartial: true,
       processes: () => ({ main }),
     };
@@ -29,3 +29,19 @@ export const lndConfKind: FileKind = {
     return { containers: [], nodes, notices: [] };
   },
 };
+
+/** Matches a line that is neither blank nor a comment. */
+const contentLine = /^[ \t]*[^\s;#].*/gm;
+/** Matches the options on whose lines a broken link of the route is reported. */
+const routeOption =
+  /^\s*(?:cluster\.|db\.|tls|wallet-unlock|noseedbackup|bitcoin\.(?:\w+net\d?|regtest)\b)/;
+
+/**
+ * Returns the offset of the line that stands for the whole file, usually a section's heading. A
+ * comment that vouches for a link goes above it, and would also silence a mistake on that line.
+ */
+function findHead(text: string): number {
+  const lines = [...text.matchAll(contentLine)];
+  const head = lines.find(([line]) => !routeOption.test(line)) ?? lines[0];
+  return head?.index ?? 0;
+}
