@@ -98,7 +98,7 @@ export async function checkTogether(
     if (report === undefined) continue;
     checked.push(source);
     if (hasFixes(report)) filesWithFixes++;
-    // Next to the files of a cluster's hosts, a proxy is part of a deployment, as a mounted one is.
+    // A proxy that is checked with its nodes' files is judged as part of their deployment.
     const judged = hosts.size > 0 ? acceptSplitTraffic(report) : report;
     reports.push(noticeObstacles(withoutRepeatedFindings(judged, findings), source, mounted));
     findings.push(...report.findings);

@@ -57,9 +57,11 @@ export function findUnit(
   const mayRead = (unit: HostFile) => {
     const name = baseName(findLastEntry(unit.node.entries, "configfile")?.value ?? "lnd.conf");
     const namesakes = confs.filter(({ source }) => baseName(source.file) === name);
-    // Only lnd's usual unit is trusted to read a file that is elsewhere, or is renamed when it is installed.
-    if (!/(?:^|\/)lnd(?:@|-?\d+)?\.service/.test(unit.source.file))
+    const hasStandardName = /(?:^|\/)lnd(?:@|-?\d+)?\.service/.test(unit.source.file);
+    // A unit with another name, such as a signer's, gets only the file that it names, in its own folder.
+    if (!hasStandardName)
       return namesakes.includes(conf) && findCommonFolder(unit) === findCommonFolder(conf);
+    // The file of lnd.service may be in another folder, or get its name only when it is installed.
     return listNearest(unit, namesakes.length > 0 ? namesakes : confs).includes(conf);
   };
   const nearest = listNearest(conf, units).filter(mayRead);

@@ -17,7 +17,7 @@ const maxHostFiles = 500;
 /** A node on a plain host, and the files that configure it. */
 interface HostNode {
   readonly node: DeclaredNode;
-  /** The innermost folder that also has another node. It keeps environments apart. */
+  /** The innermost folder that it shares with another node, such as `prod/`. It stands for its environment. */
   readonly folder: string;
   readonly conf: HostFile;
   readonly unit: readonly HostFile[];
@@ -38,6 +38,7 @@ export async function joinHosts(
     const members = hosts.filter(({ node }) => group.members.some((item) => item.node === node));
     const route = resolveRoute(members, group.isGuessed);
     const mistake = route.links.find(({ status }) => status === "broken")?.position;
+    // The route appears in one report only: that of the file with the mistake, or else the first.
     const reporter = members.find(({ conf }) => conf.source.file === mistake?.file) ?? members[0];
     for (const { node, conf, unit } of members) {
       const common = { objects: noObjects, clusters: [], hostNode: node };
@@ -87,7 +88,7 @@ async function resolveHosts(files: readonly HostFile[]) {
     const declared = unit[0] === undefined ? conf.node : withConf(unit[0], conf);
     const subject = `file ${conf.source.file.slice(root.length)}`;
     const resolved = await resolveNode({ ...declared, subject }, {});
-    // Unless a unit spells its id out, a specifier, a variable or a template can give each host its own.
+    // An id with a specifier such as %H, a variable or a template may differ from host to host.
     const isLiteral = /^[a-z\d][\w.-]*$/i.test(
       findLastEntry(declared.entries, "cluster.id")?.value ?? "",
     );
@@ -104,7 +105,8 @@ function withVisibility({ node, unit }: HostNode, members: readonly HostNode[]):
   const { effective, launch } = node;
   const isCluster = members.some((member) => member.node.effective?.election === "yes");
   const hasEvidence = unit.length > 0 || members.length > 1;
-  if (effective?.gaps.length !== 0 || !isCluster || !hasEvidence) return node;
+  const isFullyResolved = effective?.gaps.length === 0;
+  if (!isFullyResolved || !isCluster || !hasEvidence) return node;
   // An image's entrypoint, a command that prepares lnd.conf, or a unit outside the files may add options.
   const isPrepared = unit.some(({ source }) => /^\s*ExecStartPre\s*=.*conf/m.test(source.text));
   const isComplete = unit.length > 0 && launch?.image === undefined && !isPrepared;

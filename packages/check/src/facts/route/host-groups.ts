@@ -46,10 +46,12 @@ export function groupHosts(folders: ReadonlyMap<DeclaredNode, string>): readonly
     alike.set(key, [...(alike.get(key) ?? []), member]);
   }
   const groups: HostGroup[] = [];
+  // The largest groups come first, so that they exist when a single node looks for one to join.
   for (const members of [...alike.values()].toSorted((a, b) => b.length - a.length)) {
     const loner = members.length === 1 ? members[0] : undefined;
-    const findGroup = (kinship: Kinship) =>
-      loner && groups.find((group) => compare(loner, group.members, folders) === kinship);
+    const findGroup = (membership: Membership) =>
+      loner &&
+      groups.find((group) => judgeMembership(loner, group.members, folders) === membership);
     const proven = findGroup("proven");
     const target = proven ?? findGroup("guessed");
     if (target === undefined)
@@ -62,14 +64,15 @@ export function groupHosts(folders: ReadonlyMap<DeclaredNode, string>): readonly
   return groups.filter(({ members }) => isCluster(members));
 }
 
-type Kinship = "proven" | "guessed" | "none";
+/** How sure it is that a node belongs to a group. In a guessed group, mistakes are only warnings. */
+type Membership = "proven" | "guessed" | "none";
 
-/** Decides whether a node is one of a group with a mistake, or belongs to another environment. */
-function compare(
+/** Decides whether a node is a misconfigured member of a group, or belongs to another environment. */
+function judgeMembership(
   member: Member,
   group: readonly Member[],
   folders: ReadonlyMap<DeclaredNode, string>,
-): Kinship {
+): Membership {
   const [usual = member] = group;
   const [own, wanted] = [describeWiring(member), describeWiring(usual)];
   const options = Object.keys(own) as (keyof typeof own)[];
@@ -83,17 +86,20 @@ function compare(
   const sharesPostgres =
     hasSamePostgres && postgres?.isLocal === false && difference !== "database";
   // A namespace separates both the election and the data in etcd, which may be intended.
-  if (sharesPostgres || (sharesEtcd && difference !== "namespace")) return "proven";
+  const mayBeIntended = difference === "namespace";
+  if (sharesPostgres || (sharesEtcd && !mayBeIntended)) return "proven";
   const isNeighbor = folders.get(member.node) === folders.get(usual.node);
   // A file without an id of its own may be for all hosts of another cluster.
   const id = getEntry(member, "cluster.id");
   const hasOwnId = id !== undefined && id.isFlag !== true;
   const isOneHost = group.length > 1 || hasOwnId;
-  if (!isNeighbor || !isOneHost || !hasSamePostgres || difference === "network") return "none";
-  // Hosts that each dial their own member of etcd have only their likeness to show that they are one cluster.
-  const dialsAlike =
-    hasSameEtcd || (hasOwnId && etcd?.isLocal === false && describeEtcdUse(group) === "one each");
-  const isOutvoted = group.length > 1 && dialsAlike && difference !== "namespace";
+  const looksLikeSameEnvironment = isNeighbor && hasSamePostgres && difference !== "network";
+  if (!looksLikeSameEnvironment || !isOneHost) return "none";
+  // If every host dials its own member of etcd, one more address does not suggest another cluster.
+  const dialsOwnMember =
+    hasOwnId && etcd?.isLocal === false && describeEtcdUse(group) === "one each";
+  const dialsAlike = hasSameEtcd || dialsOwnMember;
+  const isOutvoted = group.length > 1 && dialsAlike && !mayBeIntended;
   return isOutvoted ? "proven" : "guessed";
 }
 

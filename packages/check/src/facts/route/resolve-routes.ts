@@ -39,9 +39,9 @@ export function resolveHostRoute(
 }
 
 /**
- * Points the unverified links of the nodes at the head of their workload, service or lnd.conf, where
- * a comment can vouch for them. On an option's own line it would also silence a later mistake
- * there, and that line may be inside a string.
+ * Moves each unverified link to `anchor`: the head of the nodes' workload, service or lnd.conf. A user
+ * vouches for a link with a comment at its position. An option's own line would not do, because the
+ * comment would also silence a later mistake in that option, and the line may be inside a string.
  */
 function anchorLinks(
   links: readonly ResolvedLink[],

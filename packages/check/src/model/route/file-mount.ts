@@ -17,7 +17,7 @@ export interface ProvidedFile {
 /** A path inside a mount whose source does not contain that file. */
 export interface AbsentFile {
   readonly kind: "absent";
-  /** For example `Secret lnd has no key password`. */
+  /** Why the file is absent, such as `Secret lnd has no key password`. */
   readonly reason: string;
   readonly isReadOnly: boolean;
   /** Whether it is certainly missing, because nothing outside the checked files can add it. */

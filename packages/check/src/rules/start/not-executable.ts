@@ -44,7 +44,10 @@ export const notExecutable: CheckRule = {
   },
 };
 
-/** `isDirect` means that no shell is involved, which would run a file without a `#!` line itself. */
+/**
+ * Returns why a mounted file cannot be executed. `isDirect` is true if the container runtime starts
+ * it. Only then does it need a `#!` line, because a shell interprets a file without one.
+ */
 function explainFailure(
   { source, mode, text }: ProvidedFile,
   isDirect: boolean,
@@ -54,7 +57,7 @@ function explainFailure(
     return `has the mode ${mode}: without a leading zero that is decimal, and Kubernetes refuses it`;
   if ((mode & 0o111) === 0)
     return `${source} supplies with mode 0${mode.toString(8)}: permission denied`;
-  // Binary data is a placeholder here.
+  // Binary data is represented by a placeholder, which starts with `${?`, and needs no interpreter.
   const lacksInterpreter = text !== undefined && !text.startsWith("#!") && !text.startsWith("${?");
   return isDirect && lacksInterpreter
     ? "does not start with a #! line: exec format error"

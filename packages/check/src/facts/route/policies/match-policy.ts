@@ -17,7 +17,10 @@ export interface Pod {
   readonly namedPorts?: ReadonlyMap<string, number>;
   /** Whether they use their node's network, for which the effect of a policy is undefined. */
   readonly isOnHostNetwork?: boolean;
-  /** For a server outside the files: whether to assume that a rule's peers include it. */
+  /**
+   * Set only for a server outside the files, whose labels and address are unknown. True assumes that
+   * every peer in a rule matches it, and false that none does.
+   */
   readonly matchesPeers?: boolean;
 }
 

@@ -117,6 +117,7 @@ function listOutsidePorts(
   { host, port }: Address,
   { services }: Surroundings,
 ): readonly (number | undefined)[] {
+  // A Service is dialed as NAME, NAME.NAMESPACE or NAME.NAMESPACE.svc.
   const mayBeService = /\.svc\b/.test(host) || host.split(".").length <= 2;
   if (!mayBeService) return [port];
   const target = services.find(({ name }) => name === host.split(".")[0])?.ports.get(port ?? 0);
