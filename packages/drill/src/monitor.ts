@@ -30,7 +30,7 @@ export function describeError(error: unknown): string {
 /** Probes one endpoint until it is stopped. Probes overlap, so that one that hangs hides no recovery. */
 export class Monitor {
   readonly endpoint: Endpoint;
-  /** A node's name, or such as `REST clients`. */
+  /** The node's name or, for a client address, a label such as `REST clients`. */
   readonly name: string;
   /** The probes that have completed, in the order in which they were sent. */
   samples: Sample[] = [];
@@ -39,7 +39,7 @@ export class Monitor {
   /** When each probe that is under way was sent. */
   readonly #pending = new Set<{ readonly sentMs: number }>();
 
-  /** Without a node's name, the endpoint is one of the clients', which reject an untrusted certificate. */
+  /** Omit `node` for a client address. Its probes then reject an untrusted certificate, as clients do. */
   constructor(endpoint: Endpoint, clock: Clock, node?: string) {
     this.endpoint = endpoint;
     this.name = node ?? `${endpoint.protocol} clients`;
@@ -79,7 +79,8 @@ export class Monitor {
       const entry = { sentMs: this.#clock.now() };
       this.#pending.add(entry);
       void this.probe(signal).then((sample) => {
-        if (!this.#pending.delete(entry) || signal.aborted) return;
+        const wasCleared = !this.#pending.delete(entry);
+        if (wasCleared || signal.aborted) return;
         const index = this.samples.findLastIndex(({ sentMs }) => sentMs <= sample.sentMs);
         this.samples.splice(index + 1, 0, sample);
       });

@@ -70,10 +70,12 @@ async function findSuggestions(
   if (!hasTarget && noticesInTime(settings)) return {};
   const { simulateSuggestion } = await import("@leaderlab/cluster/worst-case");
   const suggestion = await simulateSuggestion(settings, target);
+  // Only the text report has an alternative, and only if the user set no target.
+  if (hasTarget || isJson) return { suggestion };
   // The smallest change is usually a longer TTL, which can multiply the outage after a crash.
   const maxOutageMs = worstCaseOf(settings).outageMs;
-  if (hasTarget || isJson || worstCaseOf(suggestion.settings).outageMs <= maxOutageMs)
-    return { suggestion };
+  const keepsOutage = worstCaseOf(suggestion.settings).outageMs <= maxOutageMs;
+  if (keepsOutage) return { suggestion };
   const alternative = await simulateSuggestion(settings, { maxOutageMs });
   return alternative.isMet ? { suggestion, alternative } : { suggestion };
 }

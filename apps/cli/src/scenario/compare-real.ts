@@ -84,8 +84,8 @@ async function playWithLog(options: PlayRealOptions, terminal: Terminal) {
 }
 
 /**
- * Predicts the scenario and compares. This follows the real run, so that it takes no CPU time from
- * it. The prediction uses nothing from that run but lnd's version.
+ * Simulates the scenario, and compares the result with the real run. The simulations start after
+ * that run, so that they do not compete with it for the CPU. They take only lnd's version from it.
  */
 async function compare(
   scenario: Scenario,

@@ -35,12 +35,13 @@ function listLeases(index: TraceIndex, owner: string, atMs: number) {
     const lease = viewLease(index.records("lease", id, atMs), atMs);
     if (lease === undefined) return [];
     const key = index.records("key", id, atMs).at(-1);
+    const hasNewerSession = position < lastChanges.length - 1;
     const hasEnded = change !== "opened" && change !== "renewed";
     return {
       owner,
       lease: key === undefined ? lease : { ...lease, revision: key.createRevision },
       key: key?.exists ? key.key : undefined,
-      isStale: hasEnded && position < lastChanges.length - 1,
+      isStale: hasEnded && hasNewerSession,
     };
   });
 }
@@ -59,7 +60,8 @@ function viewLease(records: readonly Traced<"lease">[], atMs: number): LeaseView
   const last = records.at(-1);
   if (last === undefined) return undefined;
   const state = leaseStates[last.change];
-  const since = records[records.findLastIndex(({ change }) => leaseStates[change] !== state) + 1];
+  const lastInOtherState = records.findLastIndex(({ change }) => leaseStates[change] !== state);
+  const since = records[lastInOtherState + 1];
   const start = records.findLast(({ change }) => /^(granted|renewed|reset)$/.test(change)) ?? last;
   const countedToMs = { held: atMs, frozen: last.atMs, expired: Infinity, revoked: Infinity };
   return {

@@ -137,7 +137,8 @@ export function locatePayment(
       (channel) => channel.inFlight > 0 && connectsTo(channel, from) && connectsTo(channel, to),
     ),
   );
-  const maxProgress = status === "settled" ? hops.length : Math.max(0, inFlightHopIndex) + 0.5;
+  const middleOfHeldHop = Math.max(0, inFlightHopIndex) + 0.5;
+  const maxProgress = status === "settled" ? hops.length : middleOfHeldHop;
   const progress = Math.min(maxProgress, (atMs - payment.fromMs) / hopMs);
   const hop = hops[Math.floor(progress)];
   return hop && { ...hop, fraction: progress % 1 };

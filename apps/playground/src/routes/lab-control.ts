@@ -42,7 +42,7 @@ export interface LabStatus extends Pick<NetworkStatus, "missedEvents" | "eventCo
   /** The nodes, then the peers. */
   readonly nodes: readonly NodeDetails[];
   readonly channels: readonly ChannelBalances[];
-  /** Why calls of the app have failed, where a setting of the lab would help. */
+  /** Explanations of the app's failed calls that a setting of the lab would fix. */
   readonly hints: readonly string[];
 }
 
@@ -55,7 +55,7 @@ export interface ClosedChannel {
 
 /** How to close a channel. */
 export interface CloseOptions {
-  /** Whether to force close it if it cannot close cooperatively, or `always`. */
+  /** With true, it is force closed if it cannot close cooperatively. With `always`, in any case. */
   readonly force: boolean | "always";
   /** The side that closes it. Default: the funder, if it is online. */
   readonly by?: string | undefined;

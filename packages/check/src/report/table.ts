@@ -202,11 +202,9 @@ function renderBrief(
       const isFirst = !findings.some(
         ({ rule, advice }) => rule === finding.rule && advice === finding.advice,
       );
-      if (
-        findings.some((other) => isSameFinding(finding, other)) ||
-        (finding.severity === "note" && !isFirst)
-      )
-        return [];
+      const isDuplicate = findings.some((other) => isSameFinding(finding, other));
+      const isRepeatedNote = finding.severity === "note" && !isFirst;
+      if (isDuplicate || isRepeatedNote) return [];
       findings.push(finding);
       const all = findingLines(finding, context, style);
       if (finding.severity === "note") return [`${all[0]}. ${visibleText(finding.advice)}`];

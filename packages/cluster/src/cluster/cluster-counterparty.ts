@@ -13,7 +13,7 @@ import type { ClusterNode } from "./cluster-node.ts";
 /**
  * Creates the counterparty of a cluster. It treats the cluster as one node named `lnd`, and sends
  * that node's calls to the current leader. `chain` replaces the cluster's own chain for `mine` and `fund`,
- * and `addPeer` the way it starts a peer when the lab has none.
+ * and `addPeer` is called to start a peer when the lab has none.
  */
 export function createClusterCounterparty(
   cluster: Cluster,
@@ -53,6 +53,7 @@ export function createClusterCounterparty(
   });
 }
 
+const isRunning = ({ isUp, isPaused }: ClusterNode) => isUp && !isPaused;
 const isServing = ({ state, isPaused }: ClusterNode) => state === "SERVER_ACTIVE" && !isPaused;
 
 /** Returns the cluster as one node, or nothing if it has no nodes. */
@@ -72,7 +73,7 @@ function asOneNode({ nodes, timeline }: Cluster): readonly CounterpartyNode[] {
       },
       connect: () => node.connect(),
       async waitUntilStarted(signal) {
-        while (!nodes.some(isServing) && nodes.some(({ isUp, isPaused }) => isUp && !isPaused)) {
+        while (!nodes.some(isServing) && nodes.some(isRunning)) {
           const afterSeq = timeline.events.at(-1)?.seq ?? 0;
           await awaitEvent(timeline, () => true, { afterSeq, signal });
         }

@@ -7,6 +7,8 @@ export interface LeaseIdSource {
   readonly startMs: number;
 }
 
+/** The member's two bytes lose their top bit, so that an id is a positive int64. */
+const memberBits = 15;
 const timeBits = 40;
 const countBits = 8n;
 
@@ -17,7 +19,7 @@ const countBits = 8n;
  */
 export function createLeaseIds({ memberId, startMs }: LeaseIdSource): () => LeaseId {
   const suffixBits = timeBits + Number(countBits);
-  const prefix = BigInt.asUintN(15, memberId) << BigInt(suffixBits);
+  const prefix = BigInt.asUintN(memberBits, memberId) << BigInt(suffixBits);
   let suffix = BigInt.asUintN(timeBits, BigInt(Math.trunc(startMs))) << countBits;
   return () => {
     suffix += 1n;

@@ -59,7 +59,9 @@ export function readChannelPoint(flags: FlagValues, args: readonly string[]) {
   const pointParts = flags.isSet("chan_point") ? flags.string("chan_point").split(":") : undefined;
   const remaining = [...args];
   const txid = flags.isSet("funding_txid") ? flags.string("funding_txid") : remaining.shift();
-  const [funding_txid_str = txid, index = remaining.shift() ?? "0"] = pointParts ?? [];
+  // `--chan_point` takes precedence over `--funding_txid` and the positional arguments.
+  const funding_txid_str = pointParts?.[0] ?? txid;
+  const index = pointParts?.[1] ?? remaining.shift() ?? "0";
   if (funding_txid_str === undefined) throw new LncliError(lncliTexts.missing("funding txid"));
   const output_index = flags.isSet("output_index")
     ? flags.integer("output_index")

@@ -22,11 +22,11 @@ export class EtcdObserver {
     const events = readHistory(core, this.#version.revision + 1);
     const changesLease = events.some(({ kv, prevKv }) => kv.lease !== (prevKv?.lease ?? 0n));
     const usesLeases = this.#version.usesLeases || changesLease;
-    // A lock without a lease is released by deleting it. Compacted history could contain anything.
-    const mayChangeLock =
-      changesLease ||
-      (!usesLeases && events.some(({ type }) => type === "delete")) ||
-      events.at(-1)?.kv.modRevision !== core.revision;
+    // A lock without a lease is released by deleting it.
+    const mayReleaseLock = !usesLeases && events.some(({ type }) => type === "delete");
+    // Compacted history could contain anything.
+    const isHistoryMissing = events.at(-1)?.kv.modRevision !== core.revision;
+    const mayChangeLock = changesLease || mayReleaseLock || isHistoryMissing;
     const lockVersion = this.#version.lockVersion + (mayChangeLock ? 1 : 0);
     this.#version = { revision: core.revision, lockVersion, usesLeases };
     return this.#version;

@@ -14,12 +14,12 @@ export function mayConcernLnd({ file, text, renderedFrom }: SourceText): boolean
   if (renderedFrom !== undefined) return true;
   if (!anyTrace.test(text) && !/lnd[^/]*$/i.test(file)) return false;
   const isScript = /\.(?:ba|da|a)?sh$/.test(file) || text.startsWith("#!");
-  // Without an extension, a file is a script only if it says so. CHANGELOG and Makefile are not.
-  const isText =
-    !isScript &&
-    /(?:^|\/)(?!(?:docker|container|caddy)file)[^./]+$/i.test(file) &&
-    !/^\s*(?:server|upstream)\b.*\{/m.test(text);
-  return isScript ? queryTrace.test(text) : !isText;
+  if (isScript) return queryTrace.test(text);
+  // Files without an extension, such as CHANGELOG and Makefile, are skipped unless their name or
+  // their text shows a format that we read.
+  const hasUnknownName = /(?:^|\/)(?!(?:docker|container|caddy)file)[^./]+$/i.test(file);
+  const nginxBlock = /^\s*(?:server|upstream)\b.*\{/m;
+  return !hasUnknownName || nginxBlock.test(text);
 }
 
 /** Returns whether a text runs or probes lnd, as opposed to only mentioning it or connecting to it. */

@@ -11,12 +11,16 @@ export interface RelevantMessages {
 const leaseIdField = 1;
 const eventsField = 11;
 
+/** Protobuf's wire types, which are the low three bits of a field's tag. */
+const wireTypes = { varint: 0, fixed64: 1, lengthDelimited: 2, fixed32: 5 };
+const maxVarintBytes = 10;
+
 /**
  * Reads a protobuf varint and returns its value and end offset, or undefined if it is truncated.
  */
 function readVarint(bytes: Buffer, offset: number): { value: bigint; end: number } | undefined {
   let value = 0n;
-  for (let index = offset; index < Math.min(bytes.length, offset + 10); index++) {
+  for (let index = offset; index < Math.min(bytes.length, offset + maxVarintBytes); index++) {
     const byte = bytes[index] ?? 0;
     value |= BigInt(byte & 0x7f) << BigInt(7 * (index - offset));
     if (byte < 0x80) return { value: BigInt.asUintN(64, value), end: index + 1 };
@@ -34,13 +38,16 @@ function* readFields(bytes: Buffer): Generator<{ readonly field: number; readonl
     if (tag === undefined) return;
     const field = Number(tag.value >> 3n);
     const wireType = Number(tag.value & 7n);
-    const number = wireType === 0 || wireType === 2 ? readVarint(bytes, tag.end) : undefined;
-    if (wireType === 0 && number === undefined) return;
+    const startsWithVarint =
+      wireType === wireTypes.varint || wireType === wireTypes.lengthDelimited;
+    const number = startsWithVarint ? readVarint(bytes, tag.end) : undefined;
+    if (wireType === wireTypes.varint && number === undefined) return;
     yield { field, value: number?.value ?? 0n };
-    if (wireType === 0) offset = number?.end ?? bytes.length;
-    else if (wireType === 2 && number !== undefined) offset = number.end + Number(number.value);
-    else if (wireType === 1) offset = tag.end + 8;
-    else if (wireType === 5) offset = tag.end + 4;
+    if (wireType === wireTypes.varint) offset = number?.end ?? bytes.length;
+    else if (wireType === wireTypes.lengthDelimited && number !== undefined)
+      offset = number.end + Number(number.value);
+    else if (wireType === wireTypes.fixed64) offset = tag.end + 8;
+    else if (wireType === wireTypes.fixed32) offset = tag.end + 4;
     else return;
   }
 }

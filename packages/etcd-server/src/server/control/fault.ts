@@ -62,6 +62,7 @@ export function validateFault(fault: Fault): string | undefined {
   if (effectCount === 0 && delayMs === undefined)
     return "expected one of code, delayMs, hang and drop";
   if (effectCount > 1) return "code, hang and drop exclude each other";
+  // The range checks are negated, so that they also reject NaN.
   if (delayMs !== undefined && !(delayMs >= 0)) return `delayMs is ${delayMs}`;
   if (code !== undefined && (code === "OK" || !Object.hasOwn(statusCodes, code))) {
     return `code ${code} is not one of gRPC's`;

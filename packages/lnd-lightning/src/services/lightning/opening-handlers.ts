@@ -34,7 +34,8 @@ export function openingHandlers(deps: HandlerDeps): LightningHandlers {
           : yield* openFromPsbt(requireLedger(services, "OpenChannel"), request, shim);
       const pending_chan_id = Buffer.from(channel.terms.pendingId, "hex");
       yield { chan_pending: pendingUpdate(channel.terms.point), pending_chan_id };
-      if (await until(services.streams.channels, () => channel.id !== "0", call.signal)) {
+      const hasChannelId = () => channel.id !== "0";
+      if (await until(services.streams.channels, hasChannelId, call.signal)) {
         yield { chan_open: { channel_point: toChannelPointMessage(channel) }, pending_chan_id };
       }
     },
@@ -108,8 +109,9 @@ async function* openFromPsbt(
   if (request.fund_max) throw new LndError("shimAndFundMax");
   const requested = readOpenRequest({ ...request, pending_chan_id }, services);
   if (pending_chan_id.length !== pendingIdBytes) throw new LndError("noPendingId");
-  if ([request.sat_per_byte, request.sat_per_vbyte, request.target_conf].some(Number))
-    throw new LndError("feeWithPsbt");
+  const feeOptions = [request.sat_per_byte, request.sat_per_vbyte, request.target_conf];
+  const setsFee = feeOptions.some(Number);
+  if (setsFee) throw new LndError("feeWithPsbt");
   if (base_psbt.length > 0) wrapError("basePsbt", () => readPsbt(base_psbt, ledger));
   const agreement = await negotiateForPsbt(services, requested);
   const { output } = agreement;
@@ -131,6 +133,7 @@ async function* openFromPsbt(
 /** Returns the node's services once it may open channels. Mirrors: lnd rpcserver canOpenChannel. */
 function requireSynced(deps: HandlerDeps): NodeServices {
   const services = requireStarted(deps);
-  if (services.lag?.syncedHeight !== undefined) throw new LndError("walletNotSynced");
+  const isBehindChain = services.lag?.syncedHeight !== undefined;
+  if (isBehindChain) throw new LndError("walletNotSynced");
   return services;
 }

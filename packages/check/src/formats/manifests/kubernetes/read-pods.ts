@@ -52,7 +52,7 @@ export function findPods(
     return itemsAt(root, "items").flatMap((item) => findPods(item, notices, unjudged, depth + 1));
   }
   const name = `${kind} ${textAt(root, "metadata", "name") ?? textAt(root, "metadata", "generateName") ?? "without a name"}`;
-  if (kind === "Pod") return readPod(root, root, name, 1, name, notices);
+  if (kind === "Pod") return readPod(root, root, name, 1, notices);
   const fields = Object.hasOwn(workloadFields, kind) ? workloadFields[kind] : undefined;
   if (fields === undefined) return readCustomWorkload(root, kind, name, notices, unjudged);
   const spec = nodeAt(root, "spec");
@@ -65,7 +65,7 @@ export function findPods(
   if (template === undefined) return [];
   checkFields(template, "template", `${kind}.spec.template`, notices);
   const replicas = kind === "DaemonSet" ? 2 : (numberAt(spec, "replicas") ?? 1);
-  return readPod(root, template, name, Number.isNaN(replicas) ? 1 : replicas, undefined, notices);
+  return readPod(root, template, name, Number.isNaN(replicas) ? 1 : replicas, notices);
 }
 
 /**
@@ -92,8 +92,8 @@ function readCustomWorkload(
   }
   if (template === undefined || nodeAt(template, "spec", "containers") === undefined) return [];
   notices.push({ message: `${kind} is read as a Deployment`, ...location });
-  const replicas = (numberAt(root, "spec", "replicas") ?? 1) || 1;
-  return readPod(root, template, name, replicas, undefined, notices);
+  const replicas = numberAt(root, "spec", "replicas") || 1;
+  return readPod(root, template, name, replicas, notices);
 }
 
 /** Reads the pod spec of a Pod or of a workload's template. */
@@ -102,12 +102,13 @@ function readPod(
   pod: YamlNode,
   name: string,
   replicas: number,
-  path: string | undefined,
   notices: Notice[],
 ): readonly PodSource[] {
   const spec = nodeAt(pod, "spec");
   if (spec === undefined || spec.kind === "scalar") return [];
-  if (path !== undefined) checkFields(spec, "podSpec", `${path.split(" ")[0]}.spec`, notices);
+  // A workload's template is checked as a whole by `findPods`.
+  const isBarePod = pod === owner;
+  if (isBarePod) checkFields(spec, "podSpec", "Pod.spec", notices);
   const labels = textsAt(pod, "metadata", "labels");
   return [{ name, kind: name.split(" ")[0] ?? "", owner, podSpec: spec, replicas, labels }];
 }

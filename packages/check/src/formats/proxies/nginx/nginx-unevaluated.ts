@@ -28,11 +28,6 @@ export function findUnevaluated(
     name: name.text,
     position: file.at(name.from, name.to),
   });
-  // Only includes whose files were not read are left. One outside of a server or an upstream usually adds other sites.
-  const isIncluded = ({ name, args, parent }: NginxDirective) =>
-    name.text === "include" &&
-    !/^(?:http|stream)$/.test(parent?.name.text ?? "http") &&
-    (parent?.name.text === "upstream" || !harmlessFiles.test(args[0]?.text ?? ""));
   const matchNames = passes.flatMap(
     ({ directive }) => findDirective(directive.parent?.block, "health_check")?.args ?? [],
   );
@@ -46,9 +41,18 @@ export function findUnevaluated(
     ...inScope
       .filter(({ name }) => scripts.test(name.text))
       .map((item) => ({ ...locate(item), remedy: "check a copy without scripts" })),
-    ...inScope.filter(isIncluded).map((item) => toUnevaluated(item, file)),
+    ...inScope.filter(isRelevantInclude).map((item) => toUnevaluated(item, file)),
     ...conditions.map(locate),
   ];
+}
+
+/** Returns whether a directive includes a file that may affect a pass. Readable files are already inlined. */
+function isRelevantInclude({ name, args, parent }: NginxDirective): boolean {
+  if (name.text !== "include") return false;
+  const block = parent?.name.text;
+  // An include outside of a server or an upstream usually adds other sites.
+  if (block === undefined || block === "http" || block === "stream") return false;
+  return block === "upstream" || !harmlessFiles.test(args[0]?.text ?? "");
 }
 
 /** Lists the passes that name lnd, and that belong to no pool because their target is an unknown variable. */

@@ -12,6 +12,7 @@ import { checkPrograms, localProgram, requireProgram } from "./tools.ts";
 export interface ExecVariant {
   /** The shell that stands in for `sh`. Undefined if the command does not call `sh`. */
   readonly shell?: Shell;
+  /** The number of spaces after a colon in lncli's JSON output. */
   readonly spaces: 1 | 2;
 }
 
@@ -89,12 +90,7 @@ export async function runExec(
   );
   const { shell, spaces } = variant;
   const isBusybox = shell === "busybox";
-  const launcher =
-    shell === undefined
-      ? [localProgram(program, machinePath)]
-      : isBusybox
-        ? ["busybox", "ash"]
-        : [shell];
+  const launcher = isBusybox ? ["busybox", "ash"] : [shell ?? localProgram(program, machinePath)];
   const sandboxed = sandbox.enter({ node, ports, spaces, isBusybox, isLoop });
   try {
     const run = await runCommand({
