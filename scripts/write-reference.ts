@@ -7,9 +7,9 @@ import { renderScenarioFormat } from "./reference/scenario-page.ts";
 
 /** Each generated page, with the function that returns its text. */
 export const referencePages = {
-  "docs/commands.md": renderCommands,
-  "docs/http-api.md": renderHttpApi,
-  "docs/scenario-format.md": renderScenarioFormat,
+  "docs/reference/commands.md": renderCommands,
+  "docs/reference/http-api.md": renderHttpApi,
+  "docs/reference/scenario-format.md": renderScenarioFormat,
 };
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

@@ -1,5 +1,5 @@
 /**
- * Generates docs/rules.md from the rule table of `leaderlab check`. `npm run gen` runs this script,
+ * Generates docs/reference/rules.md from the rule table of `leaderlab check`. `npm run gen` runs this script,
  * and test/rules.test.ts fails if the page is stale.
  */
 import { writeFileSync } from "node:fs";
@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { type RuleFamily, type RuleId, ruleIds, ruleTable } from "@leaderlab/check/rules";
 import { generatedBy, toMarkdown } from "./reference/markdown.ts";
 
-const page = new URL("../docs/rules.md", import.meta.url);
+const page = new URL("../docs/reference/rules.md", import.meta.url);
 
 const families: readonly (readonly [RuleFamily, string])[] = [
   ["probe", "Probes"],
@@ -28,7 +28,7 @@ export function renderRules(): string {
 
 ${generatedBy("write-rules.ts")}
 
-These are the rules of [\`leaderlab check\`](check.md), each with its remedy. An error breaks the contract, and a warning may break it.
+These are the rules of [\`leaderlab check\`](../guides/check.md), each with its remedy. An error breaks the contract, and a warning may break it.
 The severity is the usual one: a finding's can be higher or lower. A rule's id is never reused.
 
 \`\`\`

@@ -6,7 +6,7 @@ import type { Command } from "../apps/cli/src/command-line/command-line.ts";
 import { listVisibleFlags } from "../apps/cli/src/command-line/flag.ts";
 import { commands } from "../apps/cli/src/command-table.ts";
 import { runAt } from "../apps/cli/src/testing/fake-terminal.ts";
-import { contentsPath, parseContents } from "../scripts/manual/contents.ts";
+import { contentsPath, isGuide, parseContents } from "../scripts/manual/contents.ts";
 import { listExamples } from "../scripts/manual/example-links.ts";
 import { referencePages } from "../scripts/write-reference.ts";
 import { temporaryFolder } from "./harness/temporary-folder.ts";
@@ -45,10 +45,10 @@ test("every link leads to a file, and to a heading in it", () => {
 });
 
 test("the table of contents, which is the site's sidebar, lists every page of the manual once", () => {
-  const isManual = (path: string) => dirname(path) === "docs" && path !== contentsPath;
+  const isManual = (path: string) => /^docs\/(?!decisions\/)/.test(path) && path !== contentsPath;
   const listed = parseContents(read(contentsPath)).flatMap((section) => section.pages);
   const manual = pages.map(({ path }) => path).filter(isManual);
-  assert.ok(manual.includes("docs/start.md"));
+  assert.ok(manual.includes("docs/guides/start.md"));
   assert.deepEqual(
     listed
       .map(({ path }) => path)
@@ -59,6 +59,15 @@ test("the table of contents, which is the site's sidebar, lists every page of th
   assert.ok(read("README.md").includes(`(${contentsPath})`), "the README links to it");
 });
 
+test("a guide takes about five minutes to read", () => {
+  const tooLong = pages.filter(({ path, text }) => isGuide(path) && text.split(/\s+/).length > 900);
+  assert.deepEqual(
+    tooLong.map(({ path }) => path),
+    [],
+    "move details to docs/reference",
+  );
+});
+
 test("the README quotes the whole range of etcd's measured rates", () => {
   const rows = read("docs/performance.md").matchAll(/\| per second \|.*?\| ([\d.]+) ×/g);
   const ratios = [...rows].map(([, ratio]) => Number(ratio));
@@ -66,9 +75,9 @@ test("the README quotes the whole range of etcd's measured rates", () => {
   assert.ok(read("README.md").includes(range), `README.md should say "${range}"`);
 });
 
-test("docs/race.md and race's help agree on how long a race takes", () => {
-  const length = /A race lasts (.+?),/.exec(read("docs/race.md"))?.[1];
-  assert.ok(read("docs/commands.md").includes(`takes ${length}.`), length);
+test("docs/guides/race.md and race's help agree on how long a race takes", () => {
+  const length = /A race lasts (.+?),/.exec(read("docs/guides/race.md"))?.[1];
+  assert.ok(read("docs/reference/commands.md").includes(`takes ${length}.`), length);
 });
 
 test("every file in examples/ is included by a page", () => {
@@ -112,8 +121,8 @@ function assertPrints(stdout: string, parts: readonly string[]): void {
   for (const part of parts) assert.ok(stdout.includes(part), `${part}\nis not in\n${stdout}`);
 }
 
-test("the outage in docs/scenarios.md prints what the page shows, and so does its fix", async () => {
-  const [page, example] = ["docs/scenarios.md", "examples/scenarios/last-night.yaml"];
+test("the outage in docs/guides/scenarios.md prints what the page shows, and so does its fix", async () => {
+  const [page, example] = ["docs/guides/scenarios.md", "examples/scenarios/last-night.yaml"];
   const outage = await runAt(["scenario", "run", join(root, example)]);
   assert.deepEqual(outage.ending, { code: 1 });
   assertPrints(outage.stdout, readSampleOutput(page, "scenario run last-night.yaml\n"));
@@ -134,7 +143,7 @@ test("the example of scripted etcd clients passes", async () => {
   assert.deepEqual((await runAt(["scenario", "run", path])).ending, { code: 0 });
 });
 
-test("timing prints what docs/lessons.md shows for its lnd.conf", async () => {
+test("timing prints what docs/guides/timing.md shows for its lnd.conf", async () => {
   const limits = "--max-outage 2m --max-overlap 15s";
   const path = join(root, "examples/scenarios/lnd.conf");
   for (const [command, flags] of [
@@ -142,6 +151,9 @@ test("timing prints what docs/lessons.md shows for its lnd.conf", async () => {
     [limits, limits.split(" ")],
   ] as const) {
     const { stdout } = await runAt(["timing", path, "--simulate=0", ...flags]);
-    assertPrints(stdout.replace(path, "lnd.conf"), readSampleOutput("docs/lessons.md", command));
+    assertPrints(
+      stdout.replace(path, "lnd.conf"),
+      readSampleOutput("docs/guides/timing.md", command),
+    );
   }
 });

@@ -42,6 +42,13 @@ test("a link to a file that the site lacks fails the build", () => {
   );
 });
 
+test("two pages with one file name fail the build", () => {
+  assert.throws(
+    () => render({ "docs/guides/a.md": "", "docs/reference/a.md": "" }),
+    /Rename docs\/reference\/a\.md/,
+  );
+});
+
 test("a link is dead if its page or its anchor is missing, or if it ignores the base path", () => {
   const live = ["./b.html#here", "/x/manual/", "../", "https://example.com/"];
   const dead = ["./b.html#gone", "./c.html", "/b.html", "#here"];

@@ -39,7 +39,7 @@ export const lndDifferences: Differences = {
 /** Where payments differ from those between real nodes. */
 export const paymentDifferences: Differences = {
   "Without a channel":
-    "In [some labs](payments.md#without-a-channel), any amount arrives without a fee, over a fake one-hop route, until the lab has a channel. Payments between processes (`--lightning-network`) always do.",
+    "In [some labs](reference/payments.md#without-a-channel), any amount arrives without a fee, over a fake one-hop route, until the lab has a channel. Payments between processes (`--lightning-network`) always do.",
   Onions: "There are none. `onion_blob` and the signatures of channel updates are zeros.",
   "Blinded paths":
     "They are masked, not encrypted, so only simulated nodes can pay them. They have at most 5 hops, the shortest are offered instead of the most probable, and `--routing.blinding.*` has no effect.",

@@ -18,7 +18,7 @@ The facts come from lnd's release notes and source; no old release was run. \`ln
 A method that a version lacks fails with UNIMPLEMENTED, and its REST route with 404, or 501 if the path exists with another verb.
 An unknown request field is ignored, except in a JSON body (400), and newer response fields are left out. An unknown flag stops the start.
 
-[\`leaderlab upgrade\`](commands.md#upgrade) tells you which of the changes below affect your program.
+[\`leaderlab upgrade\`](reference/commands.md#upgrade) tells you which of the changes below affect your program.
 \`leaderlab lnd --sim.version=0.18.2 --help\` lists a version's flags and defaults. The full data is in leaderlab's repository, in
 \`packages/lnd-node/src/versions\` and \`packages/proto/protos/lnd-api-history.tsv\`.
 

@@ -13,7 +13,7 @@ import {
 import { dirname, join } from "node:path";
 import type { ApiModule } from "./api-model.ts";
 import { renderApi, toPageName } from "./api-pages.ts";
-import { contentsPath, parseContents, type Section } from "./contents.ts";
+import { contentsPath, isGuide, parseContents, type Section } from "./contents.ts";
 import { findDeadLinks } from "./dead-links.ts";
 import { renderGuides, toSiteName } from "./guide-pages.ts";
 import { ensureTools, root, toolsFolder } from "./tools.ts";
@@ -31,7 +31,12 @@ async function buildManual(output: string, base: string): Promise<void> {
     const { readApi } = await import("./read-api.ts");
     const modules = await readApi(join(folder, "api"));
     const source = join(folder, "source");
-    const settings = { base, outDir: output, sidebar: createSidebars(sections, modules) };
+    const settings = {
+      base,
+      outDir: output,
+      sidebar: createSidebars(sections, modules),
+      guidePages: paths.filter(isGuide).map((path) => toSiteName(path).replace(/md$/, "html")),
+    };
     stage(source, [
       ...guides,
       ...renderApi(modules),
@@ -79,6 +84,8 @@ function readTokens(): string {
 function createSidebars(sections: readonly Section[], modules: readonly ApiModule[]) {
   const guides = sections.map(({ title, pages }) => ({
     text: title,
+    // Only the guides start expanded, so that the sidebar stays short.
+    collapsed: !pages.some(({ path }) => isGuide(path)),
     items: [
       ...(title === "Reference" ? [{ text: "API", link: "/api" }] : []),
       ...pages.map((page) => ({ text: page.title, link: `/${toSiteName(page.path)}` })),

@@ -3,6 +3,9 @@ import { posix } from "node:path";
 /** The table of contents. It is also the site's sidebar. */
 export const contentsPath = "docs/README.md";
 
+/** Returns whether a page is a guide, as opposed to reference or background. */
+export const isGuide = (path: string) => path.startsWith("docs/guides/");
+
 /** A group of pages. */
 export interface Section {
   readonly title: string;

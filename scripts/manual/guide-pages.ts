@@ -45,7 +45,9 @@ export function renderGuides(
       if (target === undefined) deadLinks.push(`${path}: ${link}`);
       return `./${target}`;
     });
-    pages.set(toSiteName(path), text);
+    const name = toSiteName(path);
+    if (pages.has(name)) throw new Error(`The site already has a page ${name}. Rename ${path}.`);
+    pages.set(name, text);
   }
   if (deadLinks.length > 0) {
     throw new Error(

@@ -26,7 +26,7 @@ These hold for every command except the drop-in programs.
 - Control characters in values from etcd, files and requests are printed as escapes, except in a patch that goes to a pipe or a file.
 - A DURATION has a unit: \`250ms\`, \`30s\`, \`1m30s\`, \`24h\`. An AMOUNT is in satoshis, or in bitcoin as in \`0.5btc\`.`;
 
-/** Renders docs/commands.md from the tables that also parse command lines and print `--help`. */
+/** Renders docs/reference/commands.md from the tables that also parse command lines and print `--help`. */
 export async function renderCommands(): Promise<string> {
   const commands = await Promise.all(
     listCommands().map(async (entry) => {
@@ -68,7 +68,7 @@ ${table(["command", "what it does"], labLines.map(toLabRow))}
 
 ## Drop-in programs
 
-These keep the originals' flags, output and exit codes. \`--help\` lists the flags, and [Fidelity](fidelity.md) the differences.
+These keep the originals' flags, output and exit codes. \`--help\` lists the flags, and [Fidelity](../fidelity.md) the differences.
 \`lncli\` and \`bitcoin-cli\` also take a lab's \`--dir\`.
 
 ${table(

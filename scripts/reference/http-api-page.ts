@@ -17,7 +17,7 @@ interface Operation {
   };
 }
 
-/** Renders docs/http-api.md, an index of the OpenAPI document that a playground serves. */
+/** Renders docs/reference/http-api.md, an index of the OpenAPI document that a playground serves. */
 export function renderHttpApi(): string {
   const { paths, components } = describeApi();
   const routes = Object.entries(paths).flatMap(([path, operations]) =>

@@ -9,7 +9,7 @@ import { scenarioJsonSchema } from "../../packages/cluster/src/scenarios/scenari
 import { generatedBy, table, toMarkdown } from "./markdown.ts";
 import { fieldTable, formatField, type Schema } from "./schema-table.ts";
 
-/** Renders docs/scenario-format.md from the schema that validates scenario files. */
+/** Renders docs/reference/scenario-format.md from the schema that validates scenario files. */
 export function renderScenarioFormat(): string {
   const file: Schema = scenarioJsonSchema();
   const { steps, expect: _, ...settings } = file.properties ?? {};
@@ -17,18 +17,35 @@ export function renderScenarioFormat(): string {
 
 ${generatedBy("write-reference.ts")}
 
-To write your first scenario, see [Break a cluster](scenarios.md). \`leaderlab scenario schema\` prints the full JSON schema, for your editor.
+To write your first scenario, see [the guide](../guides/scenarios.md). For completion in your editor, run \`leaderlab scenario schema > scenario.schema.json\`,
+and start the file with \`# yaml-language-server: $schema=./scenario.schema.json\`.
+
 Fields in bold are required. Durations are strings such as \`500ms\`, \`5s\` or \`2m\`, but a field whose name ends in \`Ms\` takes a number of milliseconds.
 
 ## The file
 
 ${fieldTable({ ...file, properties: settings })}
 
-Two lists are required as well: **\`steps\`** (below) and **\`expect\`** ([expectations](scenarios.md#expectations)).
+Two lists are required as well: **\`steps\`** (below) and **\`expect\`** ([expectations](scenario-results.md#expectations)).
 
 ## Steps
 
+Each step waits for \`after\`, then for \`await\`, and then acts. A simulated scenario may last up to a day.
+
 ${fieldTable(steps?.items ?? {})}
+
+After \`stop\` or \`kill\`, a node stays down until a \`start\`, even with \`supervised: true\`.
+
+### etcd clients
+
+An \`etcd\` step sends its request as the client that \`by\` names, to the member that \`at\` names. It does not wait for the response, so use \`await\`.
+Most built-in scenarios named \`etcd-…\` show what such clients see when a member dies, hangs or is partitioned.
+
+<details><summary>A paused worker whose write is fenced off</summary>
+
+[examples/scenarios/etcd-clients.yaml](../../examples/scenarios/etcd-clients.yaml)
+
+</details>
 
 ## Processes
 
@@ -39,7 +56,7 @@ ${fieldTable(steps?.items ?? {})}
 | \`etcd-2\` | The same, and a leader first transfers its leadership. | its disk; it cannot start again while a member that knew it is running |
 | \`postgres\` | A fast shutdown (SIGINT) ends every session. | all tables |
 
-A step that does not apply, such as \`resume\` without a pause, fails on a node, and is [inconclusive](scenarios.md#inconclusive-runs) on etcd or Postgres.
+A step that does not apply, such as \`resume\` without a pause, fails on a node, and is [inconclusive](scenario-results.md#inconclusive-runs) on etcd or Postgres.
 A wiped process stays down until a \`start\`. The lab creates the first wallet, but none after the database is wiped.
 
 ## Admin actions
@@ -73,14 +90,14 @@ ${table(["kind", "effect", "fields"], faultRows())}
 
 ## Events
 
-A pattern in \`await\` or in an [expectation](scenarios.md#expectations) is a \`kind\` with any of its fields.
+A pattern in \`await\` or in an [expectation](scenario-results.md#expectations) is a \`kind\` with any of its fields.
 
 ${table(["kind", "fields"], eventRows())}
 
 - \`callEnded\` ends a \`call\` or \`unlock\` step, and \`etcdAnswered\` an \`etcd\` step; \`repeatFor\` records each change of the result. Their \`code\` is gRPC's, such as \`OK\` or \`UNAVAILABLE\`. A call that is still waiting when the run ends is cancelled.
 - In \`etcdAnswered\`, \`found\` is the current value if \`expects\` did not match, and \`isFencedOff\` means that the lock of \`fencedBy\` was gone.
 - A key that a step removes is a \`leaseExpired\` with \`removedBy\`: \`revokeLease\`, \`deleteKey\` or \`wipe\`. Passwords never appear in events.
-- \`isDryRun\` marks the page's own [dry runs](scenarios.md#watch-for-downtime).
+- \`isDryRun\` marks the page's own [dry runs](lab.md#downtime).
 `;
 }
 

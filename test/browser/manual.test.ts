@@ -90,7 +90,10 @@ describe("the manual", { ...needs(parts.chromium, parts.vitepress), timeout: 900
       await open("start.html");
       for (const [query, address] of [
         ["redis lock", "race.html#race-a-redis-lock"],
-        ["timing postgres", "lessons.html#timing-with-postgres"],
+        ["timing postgres", "timing.html#timing-with-postgres"],
+        ["ttl", "timing.html#pick-a-ttl"],
+        ["readiness probe", "probes.html#check-a-probe-or-a-script"],
+        ["ROLLOUT002", "rules.html#rollout002-a-rolling-update-that-never-finishes"],
         ["PROBE020", "rules.html#probe020-a-check-that-fails-even-when-lnd-serves"],
         ["startCluster", "api-cluster.html#startcluster"],
       ] as const) {

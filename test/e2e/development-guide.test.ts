@@ -8,14 +8,14 @@ import { freePortFlags } from "../harness/running-lab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
 
-const guide = readFileSync(join(root, "docs/development.md"), "utf8");
+const guide = readFileSync(join(root, "docs/guides/development.md"), "utf8");
 
 /** Returns the arguments of the guide's first command line that matches. */
 function findCommand(pattern: RegExp): readonly string[] {
   return (pattern.exec(guide)?.[1] ?? assert.fail(`the guide has no ${pattern}`)).split(" ");
 }
 
-test("the app of docs/development.md gets paid, and has the same balance after kill -9", {
+test("the app of docs/guides/development.md gets paid, and has the same balance after kill -9", {
   timeout: 240_000,
 }, async () => {
   using folder = temporaryFolder();

@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { RunningLab } from "../harness/running-lab.ts";
 
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
-const page = read("docs/regtest.md");
+const page = read("docs/guides/regtest.md");
 const blocks = [...page.matchAll(/```sh\n(.*?)```/gs)].map(([, text = ""]) => text);
 const findBlock = (text: string) =>
   blocks.find((block) => block.includes(text)) ?? assert.fail(`the guide has no ${text}`);

@@ -28,7 +28,7 @@ const program = `
   process.exit(paid.payment_error === "" ? 0 : 1);
 `;
 
-test("leaderlab upgrade prints the report in docs/lnd-in-tests.md, including nodes that the program starts", () => {
+test("leaderlab upgrade prints the report in docs/guides/upgrade.md, including nodes that the program starts", () => {
   const command = "apps/cli/bin/leaderlab.js upgrade --from 0.20 --to 0.21".split(" ");
   const variable = "--env=PAY_URL={rest-url}/v1/channels/transactions";
   const { status, stdout, stderr } = spawnSync(
@@ -38,7 +38,7 @@ test("leaderlab upgrade prints the report in docs/lnd-in-tests.md, including nod
   );
   assert.equal(status, 1, stderr);
   assert.match(stderr, /commit=v0\.20\..*commit=v0\.21\./s);
-  const page = readFileSync(new URL("docs/lnd-in-tests.md", root), "utf8");
+  const page = readFileSync(new URL("docs/guides/upgrade.md", root), "utf8");
   const [start = "", end = ""] =
     /```text(.*?)```/s.exec(page)?.[1]?.split("  …\n") ?? assert.fail();
   assert.equal(stdout.slice(0, start.length), start);

@@ -6,7 +6,7 @@ import { projectFiles, root, type SourceFile } from "../tidy/source-files.ts";
 
 /** A complete file for one test runner: a code block of a page, or a file in examples/. */
 export interface Example {
-  /** Such as `docs/etcd.md:12` or `examples/failover.test.js`. */
+  /** Such as `docs/guides/etcd.md:12` or `examples/failover.test.js`. */
   readonly name: string;
   /** `node:test`, `vitest`, `jest`, or `node` for a plain program. */
   readonly runner: string;
@@ -27,7 +27,7 @@ const runnersBySuffix: Readonly<Record<string, string>> = {
  */
 export function findExamples(): readonly Example[] {
   return projectFiles().flatMap((file) => {
-    if (/^(README|docs\/[^/]+)\.md$/.test(file.path)) return extractExamples(file);
+    if (/^(README|docs\/.+)\.md$/.test(file.path)) return extractExamples(file);
     if (file.path.startsWith("examples/race/")) return [];
     const [, stem, suffix = ""] = /^(examples\/.*\.(\w+))\.js$/.exec(file.path) ?? [];
     const runner = runnersBySuffix[suffix];

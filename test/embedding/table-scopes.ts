@@ -22,19 +22,19 @@ type CreateScope = (
 
 /** The scopes, by page and heading. */
 export const createScopes: Readonly<Record<string, CreateScope>> = {
-  async "docs/lnd-in-tests.md#Try other failures"(defer) {
+  async "docs/reference/test-library.md#Cluster failures"(defer) {
     return async () => {
       const cluster = await startCluster({ nodes: 2, clock: "virtual" });
       defer(() => cluster.stop());
       return { variables: { cluster } };
     };
   },
-  async "docs/etcd.md#Make requests fail"(defer) {
+  async "docs/guides/etcd.md#Make requests fail"(defer) {
     const etcd = await startEtcd();
     defer(() => etcd.stop());
     return () => ({ use: (fault) => etcd.injectFault(fault as object).undo() });
   },
-  async "docs/development.md#Act as the other party"(defer) {
+  async "docs/reference/counterparty.md#Operations"(defer) {
     const { counterparty, stop } = await startLnd({ chain: true });
     defer(stop);
     return async () => {
@@ -54,7 +54,7 @@ export const createScopes: Readonly<Record<string, CreateScope>> = {
       return { variables, subject: counterparty };
     };
   },
-  async "docs/race.md#Elect a leader in Node"(defer) {
+  async "docs/reference/election.md#The election library"(defer) {
     const etcd = await startEtcd();
     defer(() => etcd.stop());
     const clock = createRealClock();

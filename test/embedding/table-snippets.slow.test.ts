@@ -5,10 +5,16 @@ import { root } from "../tidy/source-files.ts";
 import { createScopes, type Scope } from "./table-scopes.ts";
 
 /** The pages whose tables show JavaScript in their first column. */
-const pages = ["docs/lnd-in-tests.md", "docs/etcd.md", "docs/development.md", "docs/race.md"];
+const pages = [
+  "docs/guides/etcd.md",
+  "docs/reference/counterparty.md",
+  "docs/reference/election.md",
+  "docs/reference/etcd-server.md",
+  "docs/reference/test-library.md",
+];
 
 interface Row {
-  /** The page and the heading above the table, such as `docs/etcd.md#Make requests fail`. */
+  /** The page and the heading above the table, such as `docs/guides/etcd.md#Make requests fail`. */
   readonly section: string;
   /** The code spans in the row's first cell. */
   readonly snippets: readonly string[];
@@ -18,7 +24,7 @@ function readRows(page: string): readonly Row[] {
   const lines = readFileSync(`${root}/${page}`, "utf8").split("\n");
   let heading = "";
   return lines.flatMap((line, index) => {
-    heading = /^##+ (.*)/.exec(line)?.[1] ?? heading;
+    heading = /^#+ (.*)/.exec(line)?.[1] ?? heading;
     const isHeader = lines[index + 1]?.startsWith("|---");
     const cell = isHeader ? "" : (/^\| ([^|]*) \|/.exec(line)?.[1] ?? "");
     const snippets = [...cell.matchAll(/`([^`]+)`/g)].map(([, code = ""]) => code);

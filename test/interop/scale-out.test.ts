@@ -34,7 +34,7 @@ function ask(node: ReadyNode, macaroonPath: string, path: string, body?: object)
   });
 }
 
-test("docs/etcd.md: three real etcd members with TLS and users, and a real PostgreSQL; both fail for a while", {
+test("docs/guides/scale-out.md: three real etcd members with TLS and users, and a real PostgreSQL; both fail for a while", {
   skip,
   timeout: 180_000,
 }, async () => {

@@ -49,7 +49,9 @@ test("no workspace imports another by a relative path, which turbo's cache would
 
 test("CONTRIBUTING.md or a page of docs/ documents every LEADERLAB_ variable", () => {
   const names = (text: string) => text.match(/\bLEADERLAB_[A-Z0-9_]+/g) ?? [];
-  const docs = files.filter(({ path }) => /^docs\/[^/]+\.md$/.test(path)).map(({ text }) => text);
+  const docs = files
+    .filter(({ path }) => /^docs\/(?!decisions\/).+\.md$/.test(path))
+    .map(({ text }) => text);
   const documented = new Set(
     names([readFileSync(`${root}/CONTRIBUTING.md`, "utf8"), ...docs].join("\n")),
   );

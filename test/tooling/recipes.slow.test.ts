@@ -49,8 +49,8 @@ test("the generators document the new fault and the new rule", () => {
     run("--import", "tsx", "--conditions=source", `scripts/write-${name}.ts`);
   }
   assert.match(read("packages/cluster/scenarios/scenario.schema.json"), /"slowStart"/);
-  assert.match(read("docs/scenario-format.md"), /`slowStart`/);
-  assert.match(read("docs/rules.md"), /restarts a node without a wallet/);
+  assert.match(read("docs/reference/scenario-format.md"), /`slowStart`/);
+  assert.match(read("docs/reference/rules.md"), /restarts a node without a wallet/);
 });
 
 test("the recipes pass the type check, including the promises of earlier releases", () => {

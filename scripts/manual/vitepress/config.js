@@ -5,7 +5,7 @@ import { fixAccessibility } from "./fix-accessibility.js";
 import { slugify } from "./markdown.ts";
 import settings from "./settings.json";
 
-const { base, outDir, sidebar } = settings;
+const { base, outDir, sidebar, guidePages } = settings;
 
 /** Highlights code in the product's colours, which follow the system's light or dark mode. */
 const codeTheme = {
@@ -64,6 +64,20 @@ const writeLicenses = {
   },
 };
 
+/**
+ * Weighs a search hit: guides first, then the reference, then declarations and the changelog.
+ * It runs in the browser, so it can't refer to anything outside itself.
+ */
+function weighHit(guides, id, term, { title }) {
+  const page = id.split("#")[0].split("/").at(-1);
+  if (guides.includes(page)) return 4;
+  // Someone who types a rule's id or a camel-case name wants its definition.
+  const isNamed = title.toLowerCase().split(":")[0] === term;
+  if (page === "rules.html") return isNamed ? 10 : 0.3;
+  if (!page.startsWith("api-") && page !== "changelog.html") return 1;
+  return isNamed && /[a-z][A-Z]/.test(title) ? 2 : 0.05;
+}
+
 // biome-ignore lint/style/noDefaultExport: VitePress requires it.
 export default {
   base,
@@ -103,13 +117,11 @@ export default {
           searchOptions: {
             combineWith: "AND",
             fuzzy: 0.1,
-            // A guide is a better first answer than a declaration or a change, unless the term is
-            // the declaration's own camel-case name. This function is serialized for the browser,
-            // so it can't refer to anything outside itself.
-            boostDocument: (id, term, { title }) => {
-              if (!/\/(api-[^/]*$|changelog\.html)/.test(id)) return 1;
-              return /[a-z][A-Z]/.test(title) && title.toLowerCase() === term ? 0.5 : 0.05;
-            },
+            // VitePress sends this function's source to the browser, so it has to contain the list.
+            boostDocument: new Function(
+              "...hit",
+              `return (${weighHit})(${JSON.stringify(guidePages)}, ...hit)`,
+            ),
           },
         },
       },

@@ -45,7 +45,7 @@ export const defaultBitcoind: BitcoindInfo = {
   password: "leaderlab",
 };
 
-/** The content of `lab.json`, which docs/development.md documents. Fields are only ever added. */
+/** The content of `lab.json`, which docs/reference/lab.md documents. Fields are only ever added. */
 export interface LabInfo {
   readonly format: typeof infoFormat;
   readonly version: 1;
