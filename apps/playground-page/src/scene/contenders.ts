@@ -44,7 +44,7 @@ export interface QueueChange {
 /** How many changes are remembered, and how many clients are followed. */
 const maxChanges = 200;
 const maxContenders = 50;
-/** Polls are not exact, so a key that disappears this long before its lease ends counts as expired. */
+/** Polls are not exact, so a silent client's key may vanish up to this early and count as expired. */
 const slackMs = 250;
 
 /**

@@ -172,7 +172,7 @@ function skipEmptyFiles(
   return reports.map((report, index) => {
     const isInFolder = sources[index]?.isInFolder === true;
     const isScript = report.evidence?.kind === "script";
-    // A named file needs a verdict if nothing else has one, or if the user gave it a role.
+    // A named file needs a verdict if nothing else has one, or if it is a script with a role.
     const needsVerdict = !hasChecked || (isScript && hasRole);
     if (!isInFolder && needsVerdict) return report;
     // Something was piped in to be checked. If it is not about lnd, the command that produced it has probably failed.

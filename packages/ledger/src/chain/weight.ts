@@ -45,7 +45,7 @@ export function feeForWeight(satPerKw: bigint, weight: bigint, estimator?: SizeE
 /** Returns the smallest amount that nodes relay in an output with this script. */
 export function dustThreshold(script: string): bigint {
   const isSegwit = /^(00|5[1-9a-f]|60)/.test(script);
-  // An output is dust if creating and spending it costs more than it is worth.
+  // An output is dust if creating and spending it at this rate costs more than it is worth.
   const dustSatPerVbyte = 3n;
   const outputVbytes = BigInt(script.length / 2 + 9);
   const inputVbytes = isSegwit ? 67n : 148n;

@@ -42,7 +42,7 @@ export function assertNeverTwo(race: ManualRace): string {
   const contenders = copies.filter(
     ({ name, isRunning, usedLink }) => isRunning || usedLink || workers.has(name),
   );
-  const needsLinkToWork = (name: string) => backend !== undefined && workers.has(name);
+  const shouldHaveUsedLink = (name: string) => backend !== undefined && workers.has(name);
   const missing = [
     workers.size === 0 &&
       `no copy has ever worked: none printed ${race.begins}. Pass the markers that the program prints.`,
@@ -54,7 +54,7 @@ export function assertNeverTwo(race: ManualRace): string {
       partitioned.includes(name) &&
         !usedLink &&
         `${name} never used its link to ${server}, so cutting it had no effect. It must connect to ${address}.`,
-      needsLinkToWork(name) &&
+      shouldHaveUsedLink(name) &&
         !partitioned.includes(name) &&
         !usedLink &&
         `${name} worked without ever using its link to ${server}. It must connect to ${address}.`,

@@ -67,9 +67,9 @@ function handleLowerTerm<Data, State>(
   { kind, from: to }: RaftMessage<Data, State>,
 ): void {
   const { preVote, checkQuorum } = node.options;
-  const isFromLeader = kind === "append" || kind === "heartbeat";
+  const isAppendOrHeartbeat = kind === "append" || kind === "heartbeat";
   if (kind === "preVote") node.send({ kind: "preVoteResponse", to, reject: true });
-  else if (isFromLeader && (preVote || checkQuorum)) {
+  else if (isAppendOrHeartbeat && (preVote || checkQuorum)) {
     node.send({ kind: "appendResponse", to, index: 0, reject: false, hint: 0, logTerm: 0 });
   }
 }

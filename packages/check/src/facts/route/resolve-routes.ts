@@ -42,6 +42,7 @@ export function resolveHostRoute(
  * Moves each unverified link to `anchor`: the head of the nodes' workload, service or lnd.conf. A user
  * vouches for a link with a comment at its position. An option's own line would not do, because the
  * comment would also silence a later mistake in that option, and the line may be inside a string.
+ * An entry link that already has a position keeps it.
  */
 function anchorLinks(
   links: readonly ResolvedLink[],

@@ -125,10 +125,11 @@ function leadsToNodes(traced: TracedPool, topology: Topology): boolean {
   const atNodes = endpoints.filter((endpoint) => topology.nodes.has(endpoint.host));
   if (atNodes.length > 0) {
     if (api !== undefined) return true;
+    if (!looksLikeLnd) return false;
     const isForOtherProtocol =
       /p2p|peer|metric|prometheus|tower/i.test(pool.subject) ||
       isPeerPort(atNodes[0]?.port, topology);
-    return looksLikeLnd && !isForOtherProtocol;
+    return !isForOtherProtocol;
   }
   return looksLikeLnd && endpoints.every((item) => item.host === host && host.proxies.length === 1);
 }

@@ -106,7 +106,7 @@ function readPod(
 ): readonly PodSource[] {
   const spec = nodeAt(pod, "spec");
   if (spec === undefined || spec.kind === "scalar") return [];
-  // A workload's template is checked as a whole by `findPods`.
+  // A built-in workload's template is checked as a whole by `findPods`.
   const isBarePod = pod === owner;
   if (isBarePod) checkFields(spec, "podSpec", "Pod.spec", notices);
   const labels = textsAt(pod, "metadata", "labels");
