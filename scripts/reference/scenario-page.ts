@@ -26,6 +26,8 @@ Fields in bold are required. Durations are strings such as \`500ms\`, \`5s\` or 
 
 ${fieldTable({ ...file, properties: settings })}
 
+For a rolling upgrade, write \`lndVersion: { lnd-1: 0.18.2, "*": 0.19 }\`.
+
 Two lists are required as well: **\`steps\`** (below) and **\`expect\`** ([expectations](scenario-results.md#expectations)).
 
 ## Steps

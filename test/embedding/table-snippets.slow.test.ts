@@ -6,7 +6,10 @@ import { createScopes, type Scope } from "./table-scopes.ts";
 
 /** The pages whose tables show JavaScript in their first column. */
 const pages = [
+  "docs/guides/development.md",
   "docs/guides/etcd.md",
+  "docs/guides/lnd-in-tests.md",
+  "docs/guides/race.md",
   "docs/reference/counterparty.md",
   "docs/reference/election.md",
   "docs/reference/etcd-server.md",
