@@ -22,6 +22,6 @@ while (true) {
   const stream = lnd.default.subscribeInvoices({}).on("data", shipIfPaid);
   if (process.argv.includes("--catch-up")) shipIfPaid();
   await new Promise((resolve) => stream.on("end", resolve).on("error", resolve));
-  console.log("The stream ended. Subscribing again in 10 s.");
-  await setTimeout(10_000);
+  console.log("The stream ended. Subscribing again in 7 s.");
+  await setTimeout(7000);
 }

@@ -43,7 +43,7 @@ const defects: Record<string, readonly [Plant, DrillReport["status"], number, Re
     (lab) => Object.assign(lab, { stop: () => "exited with code 1" }),
     "inconclusive",
     1,
-    /lnd-1 still serves after 10 s, and the command exited with code 1/,
+    /lnd-1 was not seen to stop within 10 s, and the command exited with code 1/,
   ],
   "a command that stops a standby": [
     (lab) => Object.assign(lab, { stop: () => lab.kill(lab.node(2)) }),

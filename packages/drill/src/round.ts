@@ -123,8 +123,9 @@ export class Round {
     };
     throw new DrillEnd("inconclusive", {
       check: "stop",
-      message: `${leader.name} still serves after ${formatSeconds(clock.now() - startMs, 0)}, and the command ${failure}`,
-      likelyCause: "The command stopped nothing, or the node is still shutting down.",
+      message: `${leader.name} was not seen to stop within ${formatSeconds(clock.now() - startMs, 0)}, and the command ${failure}`,
+      likelyCause:
+        "The command stopped nothing, or --timeout is too short for the command and the node's shutdown.",
       repair: "Make --stop act on $LEADER, which is a NAME of --node, and put it in single quotes.",
     });
   }

@@ -183,6 +183,15 @@ test("a restore that leaves two leaders is reported", async () => {
   ]);
 });
 
+test("a resumed leader that outlasts --timeout is not blamed on a standby", async () => {
+  const lab = new FakeDeployment();
+  useFreeze(lab, () => {});
+  const [failure, warning] = (await lab.drill()).findings.slice(-2);
+  assert.match(failure?.likelyCause ?? "", /--timeout/);
+  assert.equal(warning?.message, "lnd-1 and lnd-2 are both elected now");
+  assert.equal(warning?.likelyCause, undefined);
+});
+
 test("Ctrl-C during a slow shutdown restores the node after it has exited", async () => {
   const lab = new FakeDeployment();
   lab.restarts = false;

@@ -1,4 +1,3 @@
-import { causes } from "./causes.ts";
 import { type Inspection, inspect } from "./inspect.ts";
 import {
   type Deployment,
@@ -183,7 +182,9 @@ async function awaitRecovery(observer: Observer): Promise<void> {
   const elected = nodes.filter(({ latest }) => latest?.state !== undefined && !isStandby(latest));
   if (elected.length < 2) return;
   const message = `${listNames(elected)} are ${elected.length === 2 ? "both" : "all"} elected now`;
-  options.onFinding({ check: "election", status: "warning", message, ...causes.twoElected });
+  // This state has many causes, and the finding that ended the drill has named the likely one.
+  const repair = "Stop all but one of them now.";
+  options.onFinding({ check: "election", status: "warning", message, repair });
 }
 
 function listNotTested({ clients, notTested }: Observer): string[] {

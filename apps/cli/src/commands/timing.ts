@@ -71,7 +71,7 @@ async function findSuggestions(
   const { simulateSuggestion } = await import("@leaderlab/cluster/worst-case");
   const suggestion = await simulateSuggestion(settings, target);
   // Only the text report has an alternative, and only if the user set no target.
-  if (hasTarget || isJson) return { suggestion };
+  if (hasTarget || isJson) return { target, suggestion };
   // The smallest change is usually a longer TTL, which can multiply the outage after a crash.
   const maxOutageMs = worstCaseOf(settings).outageMs;
   const keepsOutage = worstCaseOf(suggestion.settings).outageMs <= maxOutageMs;

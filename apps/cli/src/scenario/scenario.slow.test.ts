@@ -47,7 +47,7 @@ test("a scenario's expectations decide the exit code: 0 when all hold, 1 when on
   assert.deepEqual((await run("run", file(mine))).ending, { code: 0 });
   const { ending, out } = await run("run", file(`${mine}  - never: { kind: killed }\n`));
   assert.deepEqual(ending, { code: 1 });
-  assert.match(out, /broken +never killed: it happened, as event \d+/);
+  assert.match(out, /broken +never killed: it happened at [\d.]+ s/);
 });
 
 test("an error in a file is reported with line and column, and exit code 2", async () => {

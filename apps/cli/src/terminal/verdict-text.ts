@@ -32,7 +32,7 @@ export function formatMissing(missing: readonly string[]): readonly string[] {
 export function formatSplitBrain(longestMs: number): readonly string[] {
   if (longestMs === 0) return [];
   const what = Number.isFinite(longestMs)
-    ? `served at once for ${formatSeconds(longestMs, 1)}`
+    ? `served at once for ${formatSeconds(longestMs, longestMs < 100 ? 3 : 1)}`
     : "still serve at once";
   return [
     `Split brain: two nodes ${what}. Real lnd allows that, so ruling it out is not an invariant.`,

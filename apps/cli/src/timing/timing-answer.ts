@@ -11,7 +11,9 @@ import {
   seconds,
   type TimingName,
   type TimingSettings,
+  type TimingTarget,
   timingOf,
+  worstCaseOf,
 } from "@leaderlab/lnd-timing";
 import { formatCommand } from "../terminal/format-command.ts";
 import type { Style } from "../terminal/style.ts";
@@ -20,6 +22,8 @@ import { wrapText } from "./wrap-text.ts";
 
 /** The settings suggested for a node. */
 export interface Suggestions {
+  /** The user's limits, if any. */
+  readonly target?: TimingTarget;
   /** Undefined if the settings do not conflict and there is no target. */
   readonly suggestion?: Suggestion | undefined;
   /** Another way to resolve a conflict, if `suggestion` lengthens the outage after a crash. */
@@ -34,7 +38,9 @@ export function renderAnswer(node: TimedNode, suggestions: Suggestions, style: S
     "",
     ...renderAdvice(node, suggestions, style),
     "",
-    ...wrapText(`Warning: ${explainSplitBrainOutage(node.settings)}. To see how:`),
+    ...wrapText(
+      `Warning: with your current settings, ${explainSplitBrainOutage(node.settings)}. To see how:`,
+    ),
     `  ${formatCommand(["scenario", "run", "three-leaders"])}`,
   ];
   return `${lines.join("\n")}\n`;
@@ -80,7 +86,7 @@ function describeDatabase({ backend }: TimedNode): string {
 /** Renders any conflict between the settings, and the changes that resolve it or meet the target. */
 function renderAdvice(
   node: TimedNode,
-  { suggestion, alternative }: Suggestions,
+  { target, suggestion, alternative }: Suggestions,
   style: Style,
 ): string[] {
   if (suggestion === undefined)
@@ -94,6 +100,7 @@ function renderAdvice(
     suggestion.changes.length === 0 ? "The target holds with these settings." : "Set this instead:";
   return [
     ...conflict.map((line) => style.bad(line)),
+    ...explainLongOutage(node.settings, target),
     suggestion.isMet ? style.good(heading) : style.bad("No settings meet both limits."),
     ...renderChanges(node, suggestion, style),
     ...(alternative === undefined
@@ -103,6 +110,18 @@ function renderAdvice(
           ...renderChanges(node, alternative, style),
         ]),
   ];
+}
+
+/** Names the time that exceeds `--max-outage`, because it is longer than the headline's. */
+function explainLongOutage(
+  settings: TimingSettings,
+  { maxOutageMs = Infinity }: TimingTarget = {},
+): readonly string[] {
+  const { outageMs } = worstCaseOf(settings);
+  if (outageMs <= maxOutageMs) return [];
+  return wrapText(
+    `With the readiness probe's lag, the outage of ${seconds(outageMs)} exceeds --max-outage. This assumes a probe every ${seconds(settings.probe.periodMs)} (--probe.period).`,
+  );
 }
 
 /** Renders a suggestion's changes, followed by its costs, its gains and its other remarks. */

@@ -141,7 +141,7 @@ const flags = {
   "etcd-latency": etcdLatencyFlag(),
   "max-outage": flag({
     placeholder: "DURATION",
-    help: "Suggest settings that keep the outage below this.",
+    help: "Suggest settings that keep the outage below this, including the readiness probe's lag.",
     read: duration,
   }),
   "max-overlap": flag({

@@ -23,7 +23,7 @@ test("lnd's defaults are explained with their formulas", async () => {
   assert.match(out, /62\.9 s to 93\.5 s +outage after a crash/);
   assert.match(out, /= TTL 90 s \+ etcd's expiry tick 0\.5 s \+ takeover 3 s/);
   assert.match(out, /0 s to 67\.2 s +two leaders while/);
-  assert.match(out, /^Warning: an etcd outage of 34 s or more can cause split brain/m);
+  assert.match(out, /^Warning: with your current settings, an etcd outage of 34 s or more/m);
   assert.match(out, /^These settings do not conflict\. For shorter times, pass --max-outage/m);
   assert.doesNotMatch(out, /simulated|without a key/);
 });
@@ -41,6 +41,14 @@ test("the advice and its cost precede the details, with an alternative that keep
     /^Or, .*\n {2}--healthcheck\.leader\.interval=10s\n {2}Cost: short outages/m,
   );
   assert.doesNotMatch(advice, /Note: (the outage|short outages)/);
+});
+
+test("an outage that exceeds --max-outage only with the probe's lag is named", async () => {
+  const settings = ["--ttl=41s", "--healthcheck.leader.interval=15s", "--simulate=0"];
+  const { out } = await run(...settings, "--max-outage=45s");
+  assert.match(out, /^Worst case: no leader for 44\.5 s/);
+  assert.match(out, /^With the readiness probe's lag, the outage of 55\.5 s exceeds --max-outage/m);
+  assert.doesNotMatch((await run(...settings, "--max-outage=56s")).out, /exceeds --max-outage/);
 });
 
 test("each formula comes with the results of a few simulations, also in JSON", async () => {

@@ -96,7 +96,7 @@ function listFailures(report: CheckReport): readonly string[] {
   const wrongStates = rows.filter(failsCheck).length;
   const failed = scenarios.filter(failsCheck).length;
   return [
-    ...(errors.size > 0 ? [[...errors].join(" and ")] : []),
+    ...(errors.size > 0 ? [formatList([...errors])] : []),
     ...(wrongStates > 0 ? [`${wrongStates} of ${pluralize(rows.length, "state")} wrong`] : []),
     ...(failed > 0 ? [`${failed} of ${pluralize(scenarios.length, "scenario")} broken`] : []),
     ...(problems.length > 0 ? [`${pluralize(problems.length, "part")} not judged`] : []),
@@ -116,7 +116,8 @@ function nextStep(report: CheckReport): string {
   if (isFixable && target !== "-") {
     return `Next: leaderlab fix ${visibleText(quoteForShell(target))}`;
   }
-  const [first] = errors;
+  // With --strict, warnings fail the check too, but an error matters more.
+  const first = errors.find(({ severity }) => severity === "error") ?? errors[0];
   if (first !== undefined) return `Next: leaderlab explain ${first.rule}`;
   const table = tables.find(({ rows }) => rows.some(failsCheck));
   const state = table?.rows.find(failsCheck);

@@ -34,6 +34,7 @@ test("the conclusion sums up a report, and names the most useful next step", () 
       { findings: unfixable, problems: ["x"] },
       /, 1 part not judged\. Next: leaderlab explain PROBE003$/,
     ],
+    [{ isStrict: true, findings: [...warning, ...unfixable] }, /Next: leaderlab explain PROBE003$/],
     [{ tables }, /^Broken: 1 of 13 states wrong\. Next: .* in SERVER_ACTIVE/],
     [{ scenarios }, /^Broken: 1 of 1 scenario broken\. Next: .* failover by kill/],
     [{ problems: ["first", "second"] }, /^Could not run: first$/],

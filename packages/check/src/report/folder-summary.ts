@@ -88,4 +88,4 @@ function findSource(path: string, sourceOf: ReportContext["sourceOf"]): string |
 const suggestDetails = (chart: string | undefined) =>
   chart === undefined
     ? "For a file's states and scenarios, run leaderlab check FILE."
-    : `For its states and scenarios, run leaderlab check ${visibleText(quoteForShell(chart))}.`;
+    : `For its states and scenarios, pass ${visibleText(quoteForShell(chart))} instead of the folder.`;

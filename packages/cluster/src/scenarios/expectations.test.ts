@@ -58,7 +58,7 @@ test("a failed expectation says what happened instead", () => {
     [{ event: elected, since: killed, within: ["3001ms", "4s"] }, "it took 3.00 s"],
     [{ event: killed, since: elected }, "there was no elected lnd-2 before it"],
     [{ event: { kind: "windowOpened" }, times: 1 }, "it happened 2 times"],
-    [{ never: elected }, "it happened, as event 3"],
+    [{ never: elected }, "it happened at 4 s"],
     [{ never: { kind: "exitted" } }, 'unknown event kind "exitted"; did you mean exited?'],
     [{ order: [killed, killed] }, "killed lnd-1 did not follow"],
     [{ window: "overlap", nodes: ["lnd-1", "lnd-2"], lasts: ["1s", "9s"] }, "there was none"],

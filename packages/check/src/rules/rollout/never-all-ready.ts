@@ -10,7 +10,7 @@ export const neverAllReady: CheckRule = {
   reason:
     "kubectl rollout status, helm --wait and Argo CD wait until every pod is ready, and standbys never are. After progressDeadlineSeconds Kubernetes also reports that a Deployment makes no progress, and does nothing else.",
   advice:
-    "Use a StatefulSet with podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}, and wait for one ready pod: `kubectl wait --for=jsonpath='{.status.readyReplicas}'=1 statefulset/lnd`.",
+    "Use a StatefulSet with podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}, and wait for one ready pod: `kubectl wait --for=jsonpath='{.status.readyReplicas}'=1 statefulset/<name>`.",
   example: {
     wrong: "helm upgrade lnd ./chart --wait",
     right:

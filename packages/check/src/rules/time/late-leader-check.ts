@@ -109,7 +109,7 @@ function suggestFix(
     const lines = changed.map(([name, text]) => `${name}=${text}`).join(" and ");
     return {
       edits,
-      advice: `Set ${lines}. The cost: ${costs.join("; ")}. \`leaderlab timing\` suggests other values.`,
+      advice: `Set ${lines}. The cost: ${costs.join("; ")}. \`leaderlab timing\` suggests other values, and says how much split brain remains.`,
     };
   }
   return {};

@@ -147,7 +147,7 @@ function describeNode(event: NodeEvent): EventWords | undefined {
     case "stopping":
       return line("stopping");
     case "resigned":
-      return line("resigned, so the next node takes over immediately");
+      return line("resigned from the election");
     case "leadershipLost":
       return line("could not confirm leadership; stopping", "bad");
     case "leaseExpired":
