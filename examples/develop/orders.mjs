@@ -12,15 +12,18 @@ const { id, request } = await createInvoice({ lnd, description: "Order 1", token
 console.log(`Please pay ${request}`);
 
 async function shipIfPaid() {
-  const invoice = await getInvoice({ lnd, id }).catch(() => undefined);
-  if (!invoice?.is_confirmed) return;
+  const invoice = await getInvoice({ lnd, id });
+  if (!invoice.is_confirmed) return;
   console.log("Shipped order 1");
   process.exit();
 }
 
 while (true) {
-  const stream = lnd.default.subscribeInvoices({}).on("data", shipIfPaid);
-  if (process.argv.includes("--catch-up")) shipIfPaid();
+  const stream = lnd.default.subscribeInvoices({});
+  // If a lookup fails, start over with a new stream.
+  const checkOrder = () => shipIfPaid().catch(() => stream.cancel());
+  stream.on("data", checkOrder);
+  if (process.argv.includes("--catch-up")) checkOrder();
   await new Promise((resolve) => stream.on("end", resolve).on("error", resolve));
   console.log("The stream ended. Subscribing again in 7 s.");
   await setTimeout(7000);

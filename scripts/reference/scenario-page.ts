@@ -99,7 +99,7 @@ ${table(["kind", "fields"], eventRows())}
 - \`callEnded\` ends a \`call\` or \`unlock\` step, and \`etcdAnswered\` an \`etcd\` step; \`repeatFor\` records each change of the result. Their \`code\` is gRPC's, such as \`OK\` or \`UNAVAILABLE\`. A call that is still waiting when the run ends is cancelled.
 - In \`etcdAnswered\`, \`found\` is the current value if \`expects\` did not match, and \`isFencedOff\` means that the lock of \`fencedBy\` was gone.
 - A key that a step removes is a \`leaseExpired\` with \`removedBy\`: \`revokeLease\`, \`deleteKey\` or \`wipe\`. Passwords never appear in events.
-- A \`failover\` counts from when the leader was killed, began to stop or lost its lease. After a pause or a partition, clients were down for longer than that.
+- A \`failover\` counts from when the leader was killed, began to stop or lost its lease. After a pause or a partition, clients can be down for longer than that.
 - \`isDryRun\` marks the page's own [dry runs](lab.md#downtime).
 `;
 }

@@ -15,8 +15,7 @@ function assertShown(guide: string, output: string): void {
   assert.ok(output !== "" && text.includes(output), `${guide} does not show: ${output}`);
 }
 
-// The `lightning` client is installed together with Vitest.
-describe("the sample apps", { ...needs(parts.vitest), timeout: 300_000 }, () => {
+describe("the sample apps", { ...needs(parts.lndClients), timeout: 300_000 }, () => {
   const folder = temporaryFolder();
   const cwd = folder.path;
   let lab: TestProcess;
@@ -38,30 +37,37 @@ describe("the sample apps", { ...needs(parts.vitest), timeout: 300_000 }, () => 
     return command.output;
   }
 
-  function startApp(name: string, ...args: readonly string[]): TestProcess {
+  function startApp(signal: AbortSignal, name: string, ...args: readonly string[]): TestProcess {
     copyFileSync(join(root, "examples/develop", name), join(cwd, name));
-    return new TestProcess([process.execPath, "--env-file=.lab/.env", name, ...args], { cwd });
+    return new TestProcess([process.execPath, "--env-file=.lab/.env", name, ...args], {
+      cwd,
+      signal,
+    });
   }
 
-  test("pay.mjs reports a failed payment, and then pays the invoice", async () => {
+  test("pay.mjs reports a failed payment, and then pays the invoice", async (t) => {
     const invoice = await run("create-invoice", "5000");
     await run("fail-next-payment", "no_route");
-    await using failing = startApp("pay.mjs", invoice);
+    await using failing = startApp(t.signal, "pay.mjs", invoice);
     assertShown("development.md", await failing.line(/^Failed/));
-    await using paying = startApp("pay.mjs", invoice);
+    assert.equal((await failing.ended).code, 1);
+    await using paying = startApp(t.signal, "pay.mjs", invoice);
     assertShown("development.md", await paying.line(/^Paid/));
     assertShown("development.md", await run("lookup-invoice", invoice));
   });
 
-  test("orders.mjs --catch-up ships an order that was paid while it had no stream", async () => {
-    await using shop = startApp("orders.mjs", "--catch-up");
+  test("orders.mjs --catch-up ships an order that was paid while it had no stream", async (t) => {
+    await using shop = startApp(t.signal, "orders.mjs", "--catch-up");
     const invoice = (await shop.line(/^Please pay/)).split(" ").at(-1) ?? "";
+    // The first lookup must be over, or it could ship the order without a reconnect.
+    while (!/LookupInvoice\w* +OK/.test(await run("calls"))) t.signal.throwIfAborted();
     // Pausing the shop keeps it from reconnecting before the payment, however slow the machine is.
     process.kill(shop.pid, "SIGSTOP");
     await run("stop", "lnd-1");
     await run("pay", invoice, "--wait");
     process.kill(shop.pid, "SIGCONT");
     assertShown("failover.md", await shop.line(/^Shipped/));
+    assert.match(shop.output, /The stream ended.*\nShipped/);
     assert.match(await run("status"), /missed none/);
   });
 });

@@ -84,7 +84,8 @@ export const causes = {
   stillLeading: {
     likelyCause:
       "Its leader check runs less often than --timeout, or is off (lnd before 0.18.3 has none), or it has the same cluster.id as its successor.",
-    repair: "Stop it now. Then check healthcheck.leader.interval and cluster.id.",
+    repair:
+      "Stop it now. Then check cluster.id, and that --timeout exceeds healthcheck.leader.interval.",
   },
 } as const;
 

@@ -125,8 +125,9 @@ export class Round {
       check: "stop",
       message: `${leader.name} was not seen to stop within ${formatSeconds(clock.now() - startMs, 0)}, and the command ${failure}`,
       likelyCause:
-        "The command stopped nothing, or --timeout is too short for the command and the node's shutdown.",
-      repair: "Make --stop act on $LEADER, which is a NAME of --node, and put it in single quotes.",
+        "The command stopped nothing, or the command or the node's shutdown takes longer.",
+      repair:
+        "Make --stop act on $LEADER, which is a NAME of --node, and put it in single quotes. If the stop is only slow, raise --timeout.",
     });
   }
 

@@ -182,7 +182,7 @@ async function awaitRecovery(observer: Observer): Promise<void> {
   const elected = nodes.filter(({ latest }) => latest?.state !== undefined && !isStandby(latest));
   if (elected.length < 2) return;
   const message = `${listNames(elected)} are ${elected.length === 2 ? "both" : "all"} elected now`;
-  // This state has many causes, and the finding that ended the drill has named the likely one.
+  // This state has many causes, so the warning names none.
   const repair = "Stop all but one of them now.";
   options.onFinding({ check: "election", status: "warning", message, repair });
 }

@@ -35,6 +35,7 @@ function describeMeasurement(
   run: RunHandle,
 ): string {
   if ("readyIn" in expectation) return problem;
+  if ("never" in expectation) return "";
   if ("window" in expectation && expectation.window === "noInvoice") {
     return `down for ${formatDuration(measureService(run.events).longestMs(run.nowMs))}`;
   }

@@ -154,7 +154,7 @@ export function judgeExpectation(
   if ("never" in expectation) {
     const found = events.find((event) => matches(event, expectation.never));
     if (found === undefined) return describeUnknownKind(expectation.never.kind);
-    return `it happened at ${formatSeconds(found.atMs)}`;
+    return `it happened at ${formatSeconds(Math.floor(found.atMs))}`;
   }
   if ("order" in expectation) return judgeOrder(expectation.order, events);
   if ("window" in expectation) return judgeWindow(expectation, record);
