@@ -57,6 +57,7 @@ const suite = (name, files, env = {}) => ({
 const splitBrain = "test/e2e/lnd-split-brain.test.ts";
 const etcdSuite = "test/interop/etcd-common.test.ts";
 const nodeCrashes = "test/interop/lnd-crash.test.ts";
+const proxyFailovers = "packages/cluster/src/cluster/proxy-failovers.slow.test.ts";
 const members = "test/conformance/members";
 const checkers = ["test/linearizability", "test/watch-guarantees"];
 
@@ -95,6 +96,8 @@ function listLongSuites() {
     }),
     // On a busy machine a leader can miss a proxy's health checks, and is then marked down.
     { ...suite("ours", select(["test/proxies"])), needsQuietMachine: true },
+    // Its clients share an event loop with the nodes, so a busy machine stretches every takeover.
+    { ...suite("ours", select([proxyFailovers])), needsQuietMachine: true },
   ];
 }
 
