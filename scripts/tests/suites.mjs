@@ -58,6 +58,7 @@ const splitBrain = "test/e2e/lnd-split-brain.test.ts";
 const etcdSuite = "test/interop/etcd-common.test.ts";
 const nodeCrashes = "test/interop/lnd-crash.test.ts";
 const proxyFailovers = "packages/cluster/src/cluster/proxy-failovers.slow.test.ts";
+const raceMistakes = "test/race/usual-mistakes.test.ts";
 const members = "test/conformance/members";
 const checkers = ["test/linearizability", "test/watch-guarantees"];
 
@@ -69,7 +70,10 @@ function listLongSuites() {
   return [
     suite("installed", select(["test/installation"]), { NODE_EXTRA_CA_CERTS }),
     suite("ours", select(["test/platforms"])),
-    suite("ours", select(["test/race", etcdSuite, splitBrain, "test/e2e/scenarios.test.ts"])),
+    suite(
+      "ours",
+      select(["test/race", etcdSuite, splitBrain, "test/e2e/scenarios.test.ts"], [raceMistakes]),
+    ),
     suite("500 seeds", select(["test/simulation/sweep.slow.test.ts"]), { LEADERLAB_SEEDS: "500" }),
     suite("30 kills", select([nodeCrashes]), { LEADERLAB_CRASHES: "30" }),
     suite("25 kills", select(["test/e2e/lab-crash.test.ts"]), { LEADERLAB_CRASHES: "25" }),
@@ -98,6 +102,8 @@ function listLongSuites() {
     { ...suite("ours", select(["test/proxies"])), needsQuietMachine: true },
     // Its clients share an event loop with the nodes, so a busy machine stretches every takeover.
     { ...suite("ours", select([proxyFailovers])), needsQuietMachine: true },
+    // Eight races share an event loop, and their workers time out after as little as 0.3 s.
+    { ...suite("ours", select([raceMistakes])), needsQuietMachine: true },
   ];
 }
 

@@ -123,12 +123,16 @@ const queue = mutate("second-set/right_queue.py", [
 
 const threads = mutate("second-set/right_fenced_threads.py", [
   {
-    name: "renews for a dead thread",
-    // It renews until its lease is gone, and does not spin. On a busy machine it could otherwise give up its lock
-    // during every reset, which hides the bug.
+    name: "renews after its work has failed",
+    // Only a connection error triggers the bug: a busy machine causes timeouts before the first fault. The copy then
+    // renews until its lease is gone, because giving up the lock at a missed deadline would hide the bug.
     edit: [
-      "thread.is_alive():\n        if now() < deadline:\n            deadline = renew(lease, deadline)\n        thread.join(0.5)",
-      "deadline > 0:\n        deadline = renew(lease, max(deadline, now() + 0.5))\n        time.sleep(0.2)",
+      "except OSError:\n            pass",
+      [
+        "except OSError as error:",
+        '    while "timed out" not in str(error) and renew(lease, now() + 1) > 0:',
+        "        time.sleep(0.2)",
+      ].join("\n        "),
     ],
   },
   {

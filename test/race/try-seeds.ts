@@ -29,6 +29,7 @@ export interface AttemptOptions {
   readonly ttlMs?: number;
   readonly durationMs?: number;
   readonly longestGapMs?: number;
+  readonly allowFreezeOverlap?: boolean;
   readonly kinds?: readonly RaceFaultKind[];
   /** Runs to the end and counts only the verdict, which also knows of stalls that were measured after a violation. */
   readonly isCorrect?: boolean;

@@ -48,6 +48,8 @@ function expectRace(
       } = await raceWorker(subject, seed, servers, {
         ...options,
         ...((expected === "pass" || expected === "two") && { longestGapMs: starvedGapMs }),
+        // A faulty copy that is slow to wake up would end the race before the expected violation.
+        allowFreezeOverlap: expected === "two" || expected === "none",
         ...(kinds && { kinds }),
       });
       const actual = expected === "fail" && found ? "fail" : (found?.moment.kind ?? "pass");
@@ -81,7 +83,9 @@ describe("races", { concurrency: 8 }, () => {
   expectRace(skipsQueue, "two", ["cutOneStandby"]);
   expectRace(getMutant("right_exits_on_loss.py", "ignores a TTL of 0"), "two", ["revoke"]);
   expectRace(getMutant("advisory-lock.mjs", "never checks its session"), "two", ["halfOpen"]);
-  expectRace(getMutant("right_fenced_threads.py", "renews for a dead thread"), "none", ["reset"]);
+  expectRace(getMutant("right_fenced_threads.py", "renews after its work has failed"), "none", [
+    "reset",
+  ]);
   const neverReturns = getMutant("right_fenced_threads.py", "keeps its thread after the deadline");
   expectRace(neverReturns, "none", ["freeze", "killOthers"]);
   const trustsErrors = getMutant("right_exits_on_loss.py", "takes an error response for a renewal");
