@@ -100,7 +100,7 @@ function listLongSuites() {
     }),
     // On a busy machine a leader can miss a proxy's health checks, and is then marked down.
     { ...suite("ours", select(["test/proxies"])), needsQuietMachine: true },
-    // Its clients share an event loop with the nodes, so a busy machine stretches every takeover.
+    // This test's clients and nodes share an event loop, so a busy machine stretches every takeover.
     { ...suite("ours", select([proxyFailovers])), needsQuietMachine: true },
     // Eight races share an event loop, and their workers time out after as little as 0.3 s.
     { ...suite("ours", select([raceMistakes])), needsQuietMachine: true },

@@ -124,8 +124,8 @@ const queue = mutate("second-set/right_queue.py", [
 const threads = mutate("second-set/right_fenced_threads.py", [
   {
     name: "renews after its work has failed",
-    // Only a connection error triggers the bug: a busy machine causes timeouts before the first fault. The copy then
-    // renews until its lease is gone, because giving up the lock at a missed deadline would hide the bug.
+    // Timeouts don't trigger the bug, because a busy machine causes them before the first fault. After any other I/O
+    // error, the copy renews until its lease is gone: giving up the lock at a missed deadline would hide the bug.
     edit: [
       "except OSError:\n            pass",
       [

@@ -48,7 +48,7 @@ function expectRace(
       } = await raceWorker(subject, seed, servers, {
         ...options,
         ...((expected === "pass" || expected === "two") && { longestGapMs: starvedGapMs }),
-        // A faulty copy that is slow to wake up would end the race before the expected violation.
+        // A faulty copy can work briefly after a freeze, which would end the race before the expected violation.
         allowFreezeOverlap: expected === "two" || expected === "none",
         ...(kinds && { kinds }),
       });

@@ -124,8 +124,7 @@ export class Round {
     throw new DrillEnd("inconclusive", {
       check: "stop",
       message: `${leader.name} was not seen to stop within ${formatSeconds(clock.now() - startMs, 0)}, and the command ${failure}`,
-      likelyCause:
-        "The command stopped nothing, or the command or the node's shutdown takes longer.",
+      likelyCause: "The command stopped nothing, or stopping the node takes longer than --timeout.",
       repair:
         "Make --stop act on $LEADER, which is a NAME of --node, and put it in single quotes. If the stop is only slow, raise --timeout.",
     });
