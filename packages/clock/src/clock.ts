@@ -18,6 +18,11 @@ export interface Clock {
   /** Returns wall-clock time in Unix milliseconds. Use it for logs, certificates and invoices. */
   unixNow(): number;
   /**
+   * The time zone of logs and messages. A virtual clock uses UTC, so that a simulation prints the
+   * same on every machine. Default: local time.
+   */
+  readonly timeZone?: "UTC" | undefined;
+  /**
    * Calls `callback` once, after at least `delayMs`. A negative delay counts as 0. The callback may
    * return `nothingSettled`.
    */

@@ -123,6 +123,10 @@ class DriftingClock implements HostClock {
     return this.#anchor.nowMs + (this.#base.now() - this.#anchor.baseMs) * this.#rate;
   }
 
+  get timeZone(): Clock["timeZone"] {
+    return this.#base.timeZone;
+  }
+
   unixNow(): number {
     if (this.#anchor === undefined) return this.#base.unixNow() + this.skewMs;
     return this.#base.unixNow() + this.skewMs + (this.now() - this.#base.now());

@@ -90,6 +90,10 @@ class AdjustableClock implements ScaledClock {
     return this.#anchor.nowMs + (baseMs - this.#anchor.baseMs) * this.#speed;
   }
 
+  get timeZone(): Clock["timeZone"] {
+    return this.#base.timeZone;
+  }
+
   unixNow(): number {
     const nowMs = this.now();
     this.#followWallClock();

@@ -82,6 +82,7 @@ export function createVirtualClock(
   const clock: VirtualClock = {
     now: () => nowMs,
     unixNow: () => unixStartMs + nowMs,
+    timeZone: "UTC",
     setTimer,
     sleep: (delayMs, signal) => sleepWith(clock, delayMs, signal),
     async advance(duration) {

@@ -1,9 +1,9 @@
+import { formatTimeOfDay } from "@leaderlab/clock";
 import type { LeaderChange, LeaderProxy, LeaderTracker } from "@leaderlab/leader-proxy";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { version } from "../process/version.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { timeOfDay } from "../terminal/time-of-day.ts";
 import type { ProxyOptions } from "./proxy-options.ts";
 
 /** Prints the proxy's addresses, then one line for each change. */
@@ -23,7 +23,7 @@ export function createProxyReport(options: ProxyOptions, terminal: Terminal): Pr
   return {
     begin(proxy) {
       report(createReadyEvent(proxy, options), renderBanner(proxy, options, terminal));
-      const time = () => style.dim(timeOfDay(terminal.clock.unixNow()));
+      const time = () => style.dim(formatTimeOfDay(terminal.clock.unixNow(), terminal.clock));
       proxy.tracker.onChange(({ from, to, why }: LeaderChange) => {
         const json = { kind: "turn", from: from?.name ?? null, to: to?.name ?? null, why };
         const status = to === undefined ? style.bad("no leader") : style.good(`${to.name} leads`);

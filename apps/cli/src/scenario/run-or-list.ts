@@ -59,8 +59,9 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
   let cluster: Cluster | undefined;
   try {
     cluster = await start(options, folder, terminal);
+    const { clock } = cluster;
     const printEvent = (event: Cluster["timeline"]["events"][number]) =>
-      terminal.out(isJson ? `${JSON.stringify(event)}\n` : renderEvent(event, style));
+      terminal.out(isJson ? `${JSON.stringify(event)}\n` : renderEvent(event, style, clock));
     if (!isJson) terminal.out(`${style.bold(escapeStrings(scenario.title))}\n`);
     for (const event of cluster.timeline.events) printEvent(event);
     const unsubscribe = cluster.timeline.onEvent(printEvent);

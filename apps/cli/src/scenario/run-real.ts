@@ -21,7 +21,9 @@ export async function runReal(
       if (!isJson) terminal.out(`${style.bold(escapeStrings(scenario.title))}\n`);
     },
     onEvent: (event) =>
-      terminal.out(isJson ? `${JSON.stringify(event)}\n` : renderEvent(event, style)),
+      terminal.out(
+        isJson ? `${JSON.stringify(event)}\n` : renderEvent(event, style, terminal.clock),
+      ),
   });
   const { outcome, versions, cpu } = run;
   terminal.out(

@@ -36,7 +36,11 @@ test("JSON stays the same JSON", () => {
 
 test("an event is one line, whatever its fields contain", () => {
   const node = `x${title}\r\n  00:00:00.000  lnd-1   a forged line`;
-  const line = renderEvent({ ...at, kind: "leaseExpired", node, lease: "1" }, createStyle(false));
+  const line = renderEvent(
+    { ...at, kind: "leaseExpired", node, lease: "1" },
+    createStyle(false),
+    {},
+  );
   assert.equal(line.indexOf("\n"), line.length - 1);
   assert.match(line, /x\\x1b\]0;title\\x07\\r\\n {2}00:00/);
 });

@@ -1,15 +1,19 @@
+import { type Clock, formatTimeOfDay } from "@leaderlab/clock";
 import { describeFault, type TimelineEvent } from "@leaderlab/cluster";
 import { type EventTone, eventWords } from "@leaderlab/cluster/state";
 import { escapeStrings } from "./escaping-terminal.ts";
 import type { Style } from "./style.ts";
-import { timeOfDay } from "./time-of-day.ts";
 
 /** Renders an event as one line with the time of day, the node and a description. */
-export function renderEvent(rawEvent: TimelineEvent, style: Style): string {
+export function renderEvent(
+  rawEvent: TimelineEvent,
+  style: Style,
+  clock: Pick<Clock, "timeZone">,
+): string {
   const event = escapeStrings(rawEvent);
   const node = "node" in event ? event.node : "";
   const { words, tone } = eventWords(event, describeFault);
-  return `  ${style.dim(timeOfDay(event.unixMs))}  ${node.padEnd(7)} ${colorize(words, tone, style)}\n`;
+  return `  ${style.dim(formatTimeOfDay(event.unixMs, clock))}  ${node.padEnd(7)} ${colorize(words, tone, style)}\n`;
 }
 
 function colorize(words: string, tone: EventTone, style: Style): string {

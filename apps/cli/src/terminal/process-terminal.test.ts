@@ -3,7 +3,6 @@ import { EventEmitter } from "node:events";
 import { type TestContext, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { createProcessTerminal } from "./process-terminal.ts";
-import { timeOfDay } from "./time-of-day.ts";
 
 /** A stream whose writes are done at once, fail with `problem`, or never end while it `isStuck`. */
 class Output extends EventEmitter {
@@ -120,10 +119,6 @@ test("a command waits for its reader until a signal ends it, but only for 0.3 s 
     assert.equal(delayMs, 300);
     assert.throws(() => end?.(), exited);
   });
-});
-
-test("the time of day is local, with leading zeros", () => {
-  assert.equal(timeOfDay(new Date(2026, 0, 1, 9, 5, 3, 7).getTime()), "09:05:03.007");
 });
 
 test("an exit callback that throws is reported, and the others still run", (t) => {

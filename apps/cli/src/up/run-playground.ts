@@ -241,10 +241,14 @@ function printBanner(
 }
 
 /** Prints the events so far, then each new event. */
-function printEvents({ timeline }: Cluster, { isJson }: UpOptions, terminal: Terminal): void {
+function printEvents(
+  { timeline, clock }: Cluster,
+  { isJson }: UpOptions,
+  terminal: Terminal,
+): void {
   const style = createStyle(terminal.hasColor);
   const print = (event: TimelineEvent) =>
-    terminal.out(isJson ? `${JSON.stringify(event)}\n` : renderEvent(event, style));
+    terminal.out(isJson ? `${JSON.stringify(event)}\n` : renderEvent(event, style, clock));
   for (const event of timeline.events) print(event);
   timeline.onEvent((event) => {
     // An open page creates an invoice every second, which would flood the output.

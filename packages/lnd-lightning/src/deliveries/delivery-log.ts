@@ -37,7 +37,7 @@ const toKey = (kind: ItemKind, hash: string) => `${kind} ${hash}`;
  * recorded independently.
  */
 export class DeliveryLog {
-  readonly #clock: Pick<Clock, "unixNow">;
+  readonly #clock: Pick<Clock, "unixNow" | "timeZone">;
   readonly #grace = { invoice: new GracePeriod(), payment: new GracePeriod() };
   readonly #items = new Map<string, TrackedItem>();
   readonly #unsent = new Map<string, TrackedItem>();
@@ -46,7 +46,7 @@ export class DeliveryLog {
   readonly #latestGlobalStreams: Partial<Record<ItemKind, AppStream>> = {};
   #sentCount = 0;
 
-  constructor(clock: Pick<Clock, "unixNow">) {
+  constructor(clock: Pick<Clock, "unixNow" | "timeZone">) {
     this.#clock = clock;
   }
 
@@ -65,7 +65,9 @@ export class DeliveryLog {
 
   report(): DeliveryReport {
     const missed = [...this.#unsent.values()].flatMap((item) =>
-      item.change !== undefined && this.#isOverdue(item) ? [explainMiss(item, item.change)] : [],
+      item.change !== undefined && this.#isOverdue(item)
+        ? [explainMiss(item, item.change, this.#clock)]
+        : [],
     );
     return { missed, pendingCount: this.#unsent.size - missed.length, sentCount: this.#sentCount };
   }
@@ -226,10 +228,10 @@ function setBounded<T>(map: Map<string, T>, key: string, value: T, maxSize: numb
 export class DeliveryTracker {
   /** By the wallet's public key in hex. */
   readonly logs = new Map<string, DeliveryLog>();
-  #clock: Pick<Clock, "unixNow"> | undefined;
+  #clock: Pick<Clock, "unixNow" | "timeZone"> | undefined;
 
   /** Starts to record. `clock` is the app's, which pausing or speeding up the lab does not affect. */
-  start(clock: Pick<Clock, "unixNow">): void {
+  start(clock: Pick<Clock, "unixNow" | "timeZone">): void {
     this.#clock ??= clock;
   }
 

@@ -1,4 +1,5 @@
 /** Describes a missed event. The cause states only what the lab has observed. */
+import { type Clock, formatTimeOfDay } from "@leaderlab/clock";
 import {
   type AppStream,
   finalProgress,
@@ -20,10 +21,13 @@ const outcomes = {
   payment: { held: "was held", settled: "succeeded", canceled: "was canceled", failed: "failed" },
 } as const;
 
-const formatTime = (unixMs: number) => new Date(unixMs).toTimeString().slice(0, 8);
-
 /** Describes an unsent change. */
-export function explainMiss(item: TrackedItem, change: ObservedChange): MissedEvent {
+export function explainMiss(
+  item: TrackedItem,
+  change: ObservedChange,
+  clock: Pick<Clock, "timeZone">,
+): MissedEvent {
+  const formatTime = (unixMs: number) => formatTimeOfDay(unixMs, clock).slice(0, 8);
   const { kind, hash } = item;
   const { state, unixMs } = change;
   const outcome = outcomes[kind][state];
@@ -35,7 +39,7 @@ export function explainMiss(item: TrackedItem, change: ObservedChange): MissedEv
     state,
     unixMs: Math.round(unixMs),
     message: `Your app was never told that ${nameItem(item, change)} ${outcome}${suffix}.`,
-    cause: `${moment} ${describeStreamsSince(item, change)}`,
+    cause: `${moment} ${describeStreamsSince(item, change, formatTime)}`,
   };
 }
 
@@ -66,7 +70,11 @@ function describeStreamsAtChange(change: ObservedChange): string {
   return `while ${stream.method} was open, but it was not sent on that stream`;
 }
 
-function describeStreamsSince({ ownStream }: TrackedItem, change: ObservedChange): string {
+function describeStreamsSince(
+  { ownStream }: TrackedItem,
+  change: ObservedChange,
+  formatTime: (unixMs: number) => string,
+): string {
   const { globalStream, nextGlobalStream: next } = change;
   if (next !== undefined && !(next.end && isRefusal(next.end.code, next.end.message))) {
     const verb = globalStream === undefined ? "subscribed" : "subscribed again";

@@ -9,7 +9,7 @@ export class LogTail {
   readonly #lines: string[] = [];
   readonly #write: Log;
 
-  constructor(clock: Pick<Clock, "unixNow">) {
+  constructor(clock: Pick<Clock, "unixNow" | "timeZone">) {
     this.#write = createTextLog((text) => {
       this.#lines.push(...text.slice(0, maxLineLength).trimEnd().split("\n"));
       this.#lines.splice(0, this.#lines.length - maxLines);
