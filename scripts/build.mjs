@@ -21,7 +21,7 @@ export async function build({ withTypes = true } = {}) {
   } else {
     await transpile();
     if (withTypes && hasDevDependencies()) {
-      emitOrRestoreDeclarations();
+      await emitOrRestoreDeclarations();
       copyToWorkspaces();
       copyToPackage();
     }
@@ -41,10 +41,13 @@ function isNpmCacheClone() {
   return cache !== undefined && root.startsWith(cache + sep);
 }
 
-function emitOrRestoreDeclarations() {
-  const result = runTurbo(["declarations", "--output-logs=errors-only"], { encoding: "utf8" });
-  if (result.status !== 0) process.stderr.write(`${result.stdout}${result.stderr}`);
-  exitOnFailure(result.status ?? 1);
+async function emitOrRestoreDeclarations() {
+  /** @type {string[]} */
+  const output = [];
+  const args = ["declarations", "--output-logs=errors-only"];
+  const exitCode = await runTurbo(args, (line) => output.push(line));
+  if (exitCode !== 0) console.error(output.join("\n"));
+  exitOnFailure(exitCode);
 }
 
 /** @param {number} exitCode */

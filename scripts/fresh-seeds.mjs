@@ -29,7 +29,7 @@ const timeoutMs = 900_000;
 const { files, durationMs, concurrency, listOnly } = parseFreshSeedsOptions();
 if (listOnly) await exitWith(files.join("\n"), 0);
 
-// Properties try all their inputs, and comparisons use etcd 3.6 if `.ci/run` has built it.
+// Properties try all their inputs, and comparisons use etcd 3.6 if install-tools.sh has built it.
 process.env["LEADERLAB_THOROUGH"] ??= "1";
 const etcd36 = join(root, ".cache", "parts", "etcd");
 if (existsSync(etcd36)) process.env["LEADERLAB_ETCD36"] ??= etcd36;

@@ -8,4 +8,4 @@ cd "$(dirname "$0")/.."
 mkdir -p ".cache/$name"
 cp .npmrc "test/parts/$name/package.json" "test/parts/$name/package-lock.json" ".cache/$name/"
 cd ".cache/$name"
-npm ci --ignore-scripts --no-audit --no-fund
+npm ci --include=dev --ignore-scripts --no-audit --no-fund

@@ -33,7 +33,8 @@ export function ensureInstalled(mode = "develop") {
   const isCurrent = existsSync(installed) && statSync(installed).mtimeMs >= statSync(lock).mtimeMs;
   if (isCurrent && (!includeDev || hasDevDependencies())) return;
   const options = ["--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"];
-  if (!includeDev) options.push("--omit=dev");
+  // With NODE_ENV=production, npm omits the development dependencies unless it is told otherwise.
+  options.push(includeDev ? "--include=dev" : "--omit=dev");
   const what = includeDev ? "all npm dependencies, including development ones" : "npm dependencies";
   console.error(`leaderlab: installing ${what}; this happens once ...`);
   if (!isCurrent && npm(["ci", ...options]) === 0) return;

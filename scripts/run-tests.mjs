@@ -7,7 +7,6 @@ import { compileTests } from "./tests/compile-tests.mjs";
 import { failUnexpectedSkips, readExpectedSkips } from "./tests/expected-skips.mjs";
 import { defaultLimits, runJobs } from "./tests/job-queue.mjs";
 import { describeFailures, hasFailed, printRun, printSlowest } from "./tests/print-run.mjs";
-import { applyQuarantine, describeQuarantine, readQuarantine } from "./tests/quarantine.mjs";
 import { groupIntoBatches, runBatch } from "./tests/run-batch.mjs";
 import { createEmptyRun, runFile } from "./tests/run-file.mjs";
 import { parseRunnerOptions } from "./tests/runner-options.mjs";
@@ -16,7 +15,7 @@ import { createSourceMapper } from "./tests/source-positions.mjs";
 /** @import { FileRun } from "./tests/run-file.mjs" */
 /** @import { Suite } from "./tests/suites.mjs" */
 
-const { suites, concurrency, timeoutMs, quarantineFile, expectedSkipsFile, listOnly } =
+const { suites, concurrency, timeoutMs, namePatterns, expectedSkipsFile, listOnly } =
   parseRunnerOptions();
 const files = [...new Set(suites.flatMap((suite) => suite.files))];
 if (listOnly) {
@@ -26,7 +25,6 @@ if (listOnly) {
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, () => process.exit(1));
 // A Mac's temporary folder lies behind a link, and tests compare paths. test/platforms covers the link.
 process.env["TMPDIR"] = realpathSync(tmpdir());
-const quarantine = readQuarantine(quarantineFile);
 const expectedSkips = readExpectedSkips(expectedSkipsFile);
 const refusesSkips = process.env["LEADERLAB_REQUIRE_PARTS"] === "1";
 const { folder, problems } = await compileTests(files);
@@ -49,9 +47,9 @@ const passed = tests.filter(({ isPassed, isSkipped }) => isPassed && !isSkipped)
 // A skipped suite does not report its tests, so it counts as one.
 const skipped = results.filter(({ isPassed, isSkipped }) => isPassed && isSkipped).length;
 const failed = runs.filter(hasFailed).reduce((sum, run) => sum + countFailures(run), 0);
-printSlowest(runs, suites.length > 1 ? 40 : 5);
-console.log(`${describeFailures(runs)}\n${describeQuarantine(quarantine)}`);
-if (passed + failed === 0) console.log("Every test was skipped, so the run counts as failed.");
+if (suites.length > 1) printSlowest(runs, 20);
+console.log(describeFailures(runs));
+if (passed + failed === 0) console.log("No test ran, so the run counts as failed.");
 // Waits until a pipe has taken all output, because exiting would drop the rest.
 process.stdout.write(`${passed} passed, ${failed} failed, ${skipped} skipped\n`, () =>
   process.exit(passed > 0 && failed === 0 ? 0 : 1),
@@ -63,9 +61,8 @@ process.stdout.write(`${passed} passed, ${failed} failed, ${skipped} skipped\n`,
  * @param {typeof defaultLimits} limits
  */
 function runSuites(queued, limits) {
-  /** @param {string} file */
-  const mustRunAlone = (file) =>
-    problems.has(file) || quarantine.some((entry) => entry.file === file);
+  /** @param {string} file In a shared process, a pattern would match the file's path too. */
+  const mustRunAlone = (file) => problems.has(file) || namePatterns.length > 0;
   /** @type {(batch: string[], suite: Suite) => () => Promise<void>} */
   const toJob = (batch, suite) => async () => {
     const rest = await runFiles(batch, suite);
@@ -85,7 +82,7 @@ function runSuites(queued, limits) {
 async function runFiles(batch, suite) {
   const [first = ""] = batch;
   if (batch.length === 1) {
-    record(applyQuarantine(await runAlone(first, suite), quarantine), suite);
+    record(await runAlone(first, suite), suite);
     return [];
   }
   const started = await runBatch(batch, folder, timeoutMs, suite.env);
@@ -99,7 +96,9 @@ async function runFiles(batch, suite) {
  */
 async function runAlone(file, { env }) {
   const problem = problems.get(file);
-  return problem ? createEmptyRun(file, problem) : await runFile(file, folder, timeoutMs, env);
+  return problem
+    ? createEmptyRun(file, problem)
+    : await runFile(file, folder, timeoutMs, env, namePatterns);
 }
 
 /**
@@ -123,7 +122,7 @@ function record(run, suite) {
   if (refusesSkips) run.results = failUnexpectedSkips(run, expectedSkips);
   run.output = toSources(run.output);
   for (const result of run.results) if (result.error) result.error = toSources(result.error);
-  printRun(run);
+  printRun(run, files.length === 1 || namePatterns.length > 0);
   runs.push(run);
 }
 

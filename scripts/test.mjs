@@ -6,18 +6,18 @@ import { join } from "node:path";
 import { build } from "./build.mjs";
 import { ensureInstalled, requireNode, root } from "./install.mjs";
 import { isSlow, testFiles } from "./tests/find-files.mjs";
-import { describeQuarantine, readQuarantine } from "./tests/quarantine.mjs";
+import { formatMark } from "./tests/print-run.mjs";
 import { clearSummaries, readTaskResults } from "./tests/task-results.mjs";
 import { runTurbo } from "./turbo.mjs";
 
-const tasks = ["lint", "typecheck:node", "typecheck:web", "test", "test:root"];
+const tasks = ["lint", "typecheck", "test", "test:root"];
 
 requireNode();
 const args = process.argv.slice(2);
 ensureInstalled();
 await build();
 if (args.every((arg) => arg === "--force")) {
-  process.exitCode = runAllTasks();
+  process.exitCode = await runAllTasks();
 } else {
   const runnerArgs = args.flatMap((arg) => (arg === "--wide" ? ["--slow", root] : [arg]));
   const runner = join(root, "scripts", "run-tests.mjs");
@@ -25,14 +25,31 @@ if (args.every((arg) => arg === "--force")) {
   process.exitCode = status ?? 1;
 }
 
-/** Runs the tasks, prints one summary for all of them, and returns the exit code. */
-function runAllTasks() {
+/** @type {(id: string, isPassed: boolean, counts?: string) => void} */
+function printTask(id, isPassed, counts = "") {
+  const name = id.replace(/^(@leaderlab\/|\/\/[#:])|[#:]test$/g, "");
+  console.log(`${formatMark(isPassed)} ${name.padEnd(16)} ${counts}`.trimEnd());
+}
+
+/** Runs the tasks, prints a line for each and then the failures, and returns the exit code. */
+async function runAllTasks() {
   clearSummaries();
-  const output = ["--output-logs=new-only", "--log-order=grouped", "--log-prefix=none"];
-  const { status } = runTurbo([...tasks, "--continue", "--summarize", ...output, ...args]);
+  /** @type {string[]} */
+  const turboMessages = [];
+  const output = ["--output-logs=full", "--log-order=stream", "--log-prefix=task"];
+  const flags = ["--continue", "--summarize", ...output, ...args];
+  const status = await runTurbo([...tasks, ...flags], (line) => {
+    const [, id, text = ""] = /^((?:@leaderlab|\/)\/\S+): ?(.*)/.exec(line) ?? [];
+    const [, passed, failed] = /^(\d+) passed, (\d+) failed, \d+ skipped$/.exec(text) ?? [];
+    if (id === undefined) turboMessages.push(line);
+    else if (passed) printTask(id, passed !== "0" && failed === "0", text.replace(/, 0 \w+/g, ""));
+  });
   const results = readTaskResults();
+  for (const { id, hasFailed, hasCounts } of results) if (!hasCounts) printTask(id, !hasFailed);
   const failedTasks = results.filter(({ hasFailed }) => hasFailed);
-  for (const { id, failures } of failedTasks) console.log(`\n${id} failed:\n${failures}`);
+  for (const { id, failures } of failedTasks) console.log(`\n${id} failed:\n${failures}\n`);
+  // If turbo itself failed or was interrupted, no task reports it.
+  if (status !== 0 && failedTasks.length === 0) console.log(turboMessages.join("\n"));
   /** @param {"passed" | "failed" | "skipped"} field */
   const sum = (field, items = results) => items.reduce((total, result) => total + result[field], 0);
   const fromCache = sum(
@@ -46,8 +63,6 @@ function runAllTasks() {
   }
   const slowCount = testFiles(root).filter(isSlow).length;
   console.log(`Skipped ${slowCount} slow test files. Run them with \`npm run test:wide\`.`);
-  console.log(describeQuarantine(readQuarantine()));
-  // If turbo itself failed or was interrupted, no task reports it.
   const failed = Math.max(sum("failed"), status === 0 ? 0 : 1);
   console.log(`${sum("passed")} passed, ${failed} failed, ${sum("skipped")} skipped`);
   return failed === 0 && sum("passed") > 0 ? 0 : 1;

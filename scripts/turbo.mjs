@@ -1,21 +1,27 @@
 // Runs turbo without telemetry or update checks: `node scripts/turbo.mjs TASK ... [turbo's flags]`.
-import { spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { availableParallelism } from "node:os";
 import { delimiter, dirname, join } from "node:path";
+import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { stripVTControlCharacters } from "node:util";
 import { root } from "./install.mjs";
 
 /**
- * Runs `turbo run` with these arguments, and returns the result of `spawnSync`.
+ * Runs `turbo run` with these arguments, and resolves with its exit code. Its output goes to
+ * `onLine`, or else to the terminal.
  * @param {string[]} args
- * @param {import("node:child_process").SpawnSyncOptions} spawnOptions
+ * @param {(line: string) => void} [onLine]
+ * @returns {Promise<number>}
  */
-export function runTurbo(args, spawnOptions = { stdio: "inherit" }) {
+export async function runTurbo(args, onLine) {
   const env = {
     // The TypeScript compiler is a Go program that runs for a second or two, so frequent garbage
     // collection is wasted work.
     GOGC: "400",
-    TURBO_CONCURRENCY: String(Math.max(2, availableParallelism())),
+    // Each task runs several processes, so on a large machine memory would run out before cores do.
+    TURBO_CONCURRENCY: String(Math.min(8, Math.max(2, availableParallelism()))),
     ...process.env,
     // Tasks run on the same Node as this script, and test results are cached per Node version.
     PATH: [dirname(process.execPath), process.env["PATH"]].join(delimiter),
@@ -26,11 +32,21 @@ export function runTurbo(args, spawnOptions = { stdio: "inherit" }) {
     npm_config_update_notifier: "false",
   };
   const turbo = join(root, "node_modules", "turbo", "bin", "turbo");
-  return spawnSync(process.execPath, [turbo, "run", ...args], { cwd: root, env, ...spawnOptions });
+  const child = spawn(process.execPath, [turbo, "run", ...args], {
+    cwd: root,
+    env,
+    stdio: onLine ? ["ignore", "pipe", "pipe"] : "inherit",
+  });
+  for (const input of [child.stdout, child.stderr]) {
+    if (input)
+      createInterface({ input }).on("line", (line) => onLine?.(stripVTControlCharacters(line)));
+  }
+  const [code] = await once(child, "close");
+  return code ?? 1;
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const args = process.argv.slice(2);
   if (!args.some((arg) => arg.startsWith("--output-logs"))) args.push("--output-logs=new-only");
-  process.exitCode = runTurbo(args).status ?? 1;
+  process.exitCode = await runTurbo(args);
 }

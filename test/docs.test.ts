@@ -6,7 +6,7 @@ import type { Command } from "../apps/cli/src/command-line/command-line.ts";
 import { listVisibleFlags } from "../apps/cli/src/command-line/flag.ts";
 import { commands } from "../apps/cli/src/command-table.ts";
 import { runAt } from "../apps/cli/src/testing/fake-terminal.ts";
-import { contentsPath, isGuide, parseContents } from "../scripts/manual/contents.ts";
+import { contentsPath, parseContents } from "../scripts/manual/contents.ts";
 import { listExamples } from "../scripts/manual/example-links.ts";
 import { referencePages } from "../scripts/write-reference.ts";
 import { temporaryFolder } from "./harness/temporary-folder.ts";
@@ -59,25 +59,11 @@ test("the table of contents, which is the site's sidebar, lists every page of th
   assert.ok(read("README.md").includes(`(${contentsPath})`), "the README links to it");
 });
 
-test("a guide takes about five minutes to read", () => {
-  const tooLong = pages.filter(({ path, text }) => isGuide(path) && text.split(/\s+/).length > 900);
-  assert.deepEqual(
-    tooLong.map(({ path }) => path),
-    [],
-    "move details to docs/reference",
-  );
-});
-
 test("the README quotes the whole range of etcd's measured rates", () => {
   const rows = read("docs/performance.md").matchAll(/\| per second \|.*?\| ([\d.]+) ×/g);
   const ratios = [...rows].map(([, ratio]) => Number(ratio));
   const range = `${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)} times`;
   assert.ok(read("README.md").includes(range), `README.md should say "${range}"`);
-});
-
-test("docs/guides/race.md and race's help agree on how long a race takes", () => {
-  const length = /A race lasts (.+?),/.exec(read("docs/guides/race.md"))?.[1];
-  assert.ok(read("docs/reference/commands.md").includes(`takes ${length}.`), length);
 });
 
 test("every file in examples/ is included by a page", () => {

@@ -1,4 +1,4 @@
-# Runs the randomized tests with new seeds, and repeats tests on the real etcds. Each log ends with a command that
+# Runs the randomized tests with new seeds, and every area of `.ci/run --full`. Each log ends with a command that
 # reproduces each failure.
 name: Nightly
 
@@ -34,19 +34,20 @@ jobs:
           go-version-file: test/parts/etcd-3.6/go.mod
           cache-dependency-path: "**/go.sum"
       - name: Install the real programs that the tests compare with
-        run: |
-          sudo apt-get update -qq
-          sudo apt-get install -y -qq postgresql redis-server
-          go build -C test/parts/etcd-3.6 -o "$PWD/.cache/parts/etcd" go.etcd.io/etcd/server/v3
+        run: scripts/install-tools.sh postgres redis etcd-3.6
       - run: npm ci
       - run: npm run test:seeds -- --for "$DURATION"
         env:
           DURATION: ${{ inputs.duration || '1h' }}
 
-  real-etcds:
+  full:
     # This release of Ubuntu has etcd 3.4.
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        area: [etcd, cluster, check, race, page, install]
     steps:
       - uses: actions/checkout@v6
         with:
@@ -59,14 +60,6 @@ jobs:
         with:
           go-version-file: test/parts/etcd-3.6/go.mod
           cache-dependency-path: "**/go.sum"
-      - name: Install etcd 3.4 and 3.6
-        run: |
-          sudo apt-get update -qq
-          sudo apt-get install -y -qq etcd-server etcd-client postgresql
-          go build -C test/parts/etcd-3.6 -o "$PWD/.cache/parts/etcd" go.etcd.io/etcd/server/v3
-          go build -C test/parts/etcd-3.6 -o "$PWD/.cache/parts/etcdctl" go.etcd.io/etcd/etcdctl/v3
-          go build -C test/parts/etcd-3.6 -o "$PWD/.cache/parts/etcdutl" go.etcd.io/etcd/etcdutl/v3
-      - run: npm ci
-      - run: node scripts/run-tests.mjs --timeout 900 --suites nightly
-        env:
-          LEADERLAB_REQUIRE_PARTS: "1"
+      - uses: mamba-org/setup-micromamba@v2
+        if: matrix.area == 'check' || matrix.area == 'install'
+      - run: .ci/run --full ${{ matrix.area }}

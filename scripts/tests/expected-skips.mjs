@@ -3,7 +3,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../install.mjs";
-import { quarantineReason } from "./quarantine.mjs";
 
 /** @import { FileRun } from "./run-file.mjs" */
 
@@ -46,7 +45,7 @@ export function readExpectedSkips(path = join(root, "test", "expected-skips.json
 export function failUnexpectedSkips({ file, results }, entries) {
   return results.map((result) => {
     const { name, isPassed, isSkipped, reason } = result;
-    if (!isPassed || !isSkipped || reason === quarantineReason) return result;
+    if (!isPassed || !isSkipped) return result;
     const isDeclared = entries.some(
       (entry) =>
         entry.file === file && entry.reason === reason && (entry.tests?.includes(name) ?? true),

@@ -1,5 +1,5 @@
 // Wraps fast-check in tests. By default a property gets a fifth of its `numRuns`, and with
-// LEADERLAB_THOROUGH=1 (as in .ci/run) it gets all of them. The seed is that of the other
+// LEADERLAB_THOROUGH=1 (as in `.ci/run --full`) it gets all of them. The seed is that of the other
 // randomized tests, so by default every run tries the same inputs.
 import { getSeed } from "@leaderlab/clock/testing";
 import fastCheck from "fast-check";

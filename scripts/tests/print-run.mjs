@@ -1,25 +1,31 @@
-// Prints the output of a test run: a line for each test, and a summary of the failures at the end.
+// Prints the output of a test run: a line for each file, and a summary of the failures at the end.
 import { styleText } from "node:util";
 
 /** @import { FileRun, TestResult } from "./run-file.mjs" */
 
 const isColored = process.stdout.isTTY === true;
-/** @type {(color: "red" | "green" | "bold", text: string) => string} */
+/** @type {(color: "red" | "green", text: string) => string} */
 const colorize = (color, text) => (isColored ? styleText(color, text) : text);
 /** @type {(text: string, depth: number) => string} */
 const indent = (text, depth) => text.replace(/^(?=.)/gm, "  ".repeat(depth));
 
 /**
- * Prints a file's test results. If the file failed, also prints its stdout and stderr.
+ * Prints a line for a file, and one for each skipped test. `describeFailure` has the errors.
  * @param {FileRun} run
+ * @param {boolean} isDetailed Whether to print each test, and the file's stdout and stderr.
  */
-export function printRun(run) {
+export function printRun(run, isDetailed) {
   const isFailed = hasFailed(run);
+  if (!isFailed && run.results.length === 0) return;
   const times = `${run.seconds.toFixed(1)} s, ${run.cpuSeconds.toFixed(1)} s of CPU`;
-  console.log(`${colorize(isFailed ? "red" : "bold", formatTitle(run))} (${times})`);
-  for (const result of run.results) printResult(result);
-  if (run.problem !== undefined) console.log(colorize("red", `  ✖ the file ${run.problem}`));
-  if (isFailed && run.output.trim() !== "") console.log(indent(run.output.trimEnd(), 2));
+  console.log(`${formatMark(!isFailed)} ${formatTitle(run)} (${times})`);
+  for (const result of run.results) if (isDetailed || result.isSkipped) printResult(result);
+  if (isDetailed && !isFailed && run.output.trim() !== "") console.log(`\n${run.output.trimEnd()}`);
+}
+
+/** @param {boolean} isPassed */
+export function formatMark(isPassed) {
+  return isPassed ? colorize("green", "✔") : colorize("red", "✖");
 }
 
 /** @param {FileRun} run */
@@ -28,11 +34,10 @@ function formatTitle({ file, suite }) {
 }
 
 /** @param {TestResult} result */
-function printResult({ name, nesting, isPassed, isSkipped, reason, ms, error }) {
-  const mark = isSkipped ? "﹣" : isPassed ? colorize("green", "✔") : colorize("red", "✖");
+function printResult({ name, nesting, isPassed, isSkipped, reason, ms }) {
+  const mark = isSkipped ? "﹣" : formatMark(isPassed);
   const after = isSkipped ? `# skipped${reason ? `: ${reason}` : ""}` : `(${ms.toFixed(0)} ms)`;
   console.log(indent(`${mark} ${name} ${after}`, nesting + 1));
-  if (error !== undefined) console.log(indent(error, nesting + 3));
 }
 
 /**
@@ -74,6 +79,7 @@ export function describeFailure(run, env) {
   if (run.problem !== undefined) lines.push(`  ✖ the file ${run.problem}`);
   if (run.diagnosis !== undefined) lines.push(`  ${run.diagnosis}`);
   const [, seed] = /\bLEADERLAB_SEED=(\d+)/.exec(lines.join("\n")) ?? [];
+  if (run.output.trim() !== "") lines.push(`  Output:\n${indent(run.output.trimEnd(), 3)}`);
   lines.push(`  Run it alone: ${formatRerunCommand(run.file, env)}`);
   if (seed !== undefined && seed !== env["LEADERLAB_SEED"]) {
     const command = formatRerunCommand(run.file, { ...env, LEADERLAB_SEED: seed });

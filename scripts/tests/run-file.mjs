@@ -61,9 +61,15 @@ export function createEmptyRun(file, problem) {
  * @param {string} folder
  * @param {number} timeoutMs
  * @param {NodeJS.ProcessEnv} env
+ * @param {string[]} namePatterns The values of node:test's `--test-name-pattern`.
  */
-export function runFile(file, folder, timeoutMs, env = {}) {
-  return runProcess(file, [join(folder, compiledName(file))], timeoutMs, env);
+export async function runFile(file, folder, timeoutMs, env = {}, namePatterns = []) {
+  const flags = namePatterns.map((pattern) => `--test-name-pattern=${pattern}`);
+  const run = await runProcess(file, [...flags, join(folder, compiledName(file))], timeoutMs, env);
+  if (run.results.length === 0 && flags.length === 0) run.problem ??= "has no tests";
+  // Node 20 reports the other tests as skipped, and later versions leave them out.
+  run.results = run.results.filter(({ reason }) => reason !== "test name does not match pattern");
+  return run;
 }
 
 /**
@@ -80,7 +86,8 @@ export async function runProcess(file, script, timeoutMs, env = {}) {
     [...v8Flags, `--test-reporter=${reporter}`, "--test-reporter-destination=stdout", ...script],
     {
       cwd: root,
-      env: { ...process.env, ...env },
+      // Tests compare the output of child processes, which must not depend on the user's terminal.
+      env: { ...process.env, FORCE_COLOR: undefined, NO_COLOR: undefined, ...env },
       stdio: ["ignore", "pipe", "pipe", "pipe"],
       detached: hasProcessGroups,
     },
@@ -133,7 +140,7 @@ export async function runProcess(file, script, timeoutMs, env = {}) {
   const expectedCode = run.results.some(({ isPassed }) => !isPassed) ? 1 : 0;
   if (code !== 0 && code !== expectedCode) {
     run.problem ??= `exited with ${signal ?? `exit code ${code}`}`;
-  } else if (unfinished > 0 || run.results.length === 0) {
+  } else if (unfinished > 0) {
     run.problem ??= "exited before its tests finished";
   }
   return run;

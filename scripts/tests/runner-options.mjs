@@ -10,14 +10,16 @@ const usage = `Usage: node scripts/run-tests.mjs [flags] FOLDER|FILE ...
   --quick            Run only the files that belong to \`npm test\`.
   --slow             Run only the files that belong to \`npm run test:wide\`.
   --except PATH      Leave out a file or folder; may be repeated.
-  --suites NAME      Run a list of suites from scripts/tests/suites.mjs, each with its own variables.
+  --test-name-pattern REGEX
+                     Run only the tests whose name matches, as node --test does; may be repeated.
+  --suites NAME      Run the gate or an area of \`.ci/run\`, without installing its tools.
   --concurrency N    Run N processes at a time. Default: 2, and more while a core is idle.
   --timeout SECONDS  Fail a file that reports no result for this long. Default: 300.
-  --quarantine FILE  The list of known flaky tests. Default: test/quarantine.json.
   --skips FILE       The skips that LEADERLAB_REQUIRE_PARTS=1 accepts; any other then fails.
                      Default: test/expected-skips.json.
   --list             Print the selected files instead of running them.
 
+A single file is shown with each of its tests, and with what it logs.
 Exit code 0: passed; 1: a test failed, or none passed; 2: bad input.`;
 
 const flags = /** @type {const} */ ({
@@ -27,7 +29,7 @@ const flags = /** @type {const} */ ({
   suites: { type: "string" },
   concurrency: { type: "string" },
   timeout: { type: "string", default: "300" },
-  quarantine: { type: "string" },
+  "test-name-pattern": { type: "string", multiple: true },
   skips: { type: "string" },
   list: { type: "boolean" },
   help: { type: "boolean", short: "h" },
@@ -50,7 +52,7 @@ export function parseRunnerOptions() {
       values.suites === undefined ? [selectSuite(paths, values)] : getSuites(values.suites, paths),
     concurrency: values.concurrency === undefined ? undefined : positive("concurrency"),
     timeoutMs: positive("timeout") * 1000,
-    quarantineFile: values.quarantine,
+    namePatterns: values["test-name-pattern"] ?? [],
     expectedSkipsFile: values.skips,
     listOnly: values.list === true,
   };
@@ -77,7 +79,7 @@ function selectSuite(paths, { except = [], quick, slow }) {
 function getSuites(name, paths) {
   if (paths.length > 0) exitWithUsage("--suites takes no folders or files");
   const [, list] = Object.entries(suiteLists).find(([key]) => key === name) ?? [];
-  return list?.() ?? exitWithUsage(`there is no list of suites called ${name}`);
+  return list?.listSuites() ?? exitWithUsage(`there is no list of suites called ${name}`);
 }
 
 function parse() {

@@ -1,7 +1,9 @@
 // Maps positions in compiled files, such as those in stack traces, back to the source files.
+
 import { existsSync, readFileSync } from "node:fs";
 import { SourceMap } from "node:module";
 import { dirname, join, relative } from "node:path";
+import { pathToFileURL } from "node:url";
 import { root } from "../install.mjs";
 
 /**
@@ -20,8 +22,12 @@ export function createSourceMapper(folder) {
     }
     return maps.get(file);
   };
+  // Stack traces have the folder as a URL, in which a space is `%20`.
+  const spellings = [pathToFileURL(folder).href, folder].map((text) =>
+    text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"),
+  );
   const compiled = new RegExp(
-    `(?:file://)?${folder.replace(/[.\\]/g, "\\$&")}/([^\\s:()]+\\.mjs)(?::(\\d+)(?::(\\d+))?)?`,
+    `(?:${spellings.join("|")})/([^\\s:()]+\\.mjs)(?::(\\d+)(?::(\\d+))?)?`,
     "g",
   );
   return (text) =>

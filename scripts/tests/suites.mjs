@@ -1,5 +1,5 @@
-// The suites that `.ci/run` runs after `npm test`, and those of the nightly workflow. They share one
-// queue in the order given here, so the longest come first and no core idles at the end.
+// What `.ci/run` runs: the gate, which follows `npm test`, and the areas of `.ci/run --full`. The
+// suites of a list share one queue in the order given here, so the longest come first.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../install.mjs";
@@ -13,151 +13,233 @@ import { isSlow, selectFiles } from "./find-files.mjs";
  * @property {boolean} [needsQuietMachine] Whether it has to wait until the other suites have ended.
  */
 
-/** @param {string} name */
-const part = (name) => join(root, ".cache", "parts", name);
-const tools36 = {
-  LEADERLAB_ETCD36: part("etcd"),
-  LEADERLAB_ETCDCTL: part("etcdctl"),
-  LEADERLAB_ETCDUTL: part("etcdutl"),
-};
-const on36 = { ...tools36, LEADERLAB_TEST_ETCD: part("etcd") };
-/** Debian's and Ubuntu's etcd. */
-const on34 = { ...tools36, LEADERLAB_TEST_ETCD: "etcd", LEADERLAB_ETCDCTL: "etcdctl" };
-
-/** @param {string} path */
-const fromRoot = (path) => join(root, path);
 /** @type {(paths: string[], except?: string[]) => string[]} */
 const select = (paths, except = []) => selectFiles(paths.map(fromRoot), except.map(fromRoot));
+/** @param {string} path */
+const fromRoot = (path) => join(root, path);
+/** @type {(folder: string, names: string) => string[]} */
+const named = (folder, names) => names.split(/\s+/).map((name) => `${folder}/${name}.test.ts`);
+/** @type {(pattern: RegExp) => (file: string) => boolean} */
+const mentions = (pattern) => (file) => pattern.test(readFileSync(fromRoot(file), "utf8"));
 
 /**
- * Returns the files whose result depends on the etcd under test. It leaves out the conformance
- * cases, which run-conformance.ts runs on every etcd, and two files that always use the same one.
- * @param {string[]} paths
- * @param {string[]} except
+ * Creates a suite without the machine's extra CA certificates, which slow down the start of every
+ * Node process, and which only npm needs.
+ * @type {(name: string, paths: string[], env?: NodeJS.ProcessEnv) => Suite}
  */
-function selectEtcdTests(paths, except = []) {
-  return select(paths, except)
-    .filter((file) => !/etcd-(cases|common|command-lines)/.test(file))
-    .filter((file) =>
-      /etcd-target|default-etcd|real-etcds/.test(readFileSync(join(root, file), "utf8")),
-    );
-}
-
-/**
- * Creates a suite that has etcd 3.6's programs. It lacks the machine's extra CA certificates, which
- * slow down the start of every Node process, and which only npm needs.
- * @type {(name: string, files: string[], env?: NodeJS.ProcessEnv) => Suite}
- */
-const suite = (name, files, env = {}) => ({
+const suite = (name, paths, env = {}) => ({
   name,
-  files,
-  env: { NODE_EXTRA_CA_CERTS: undefined, ...tools36, ...env },
+  files: select(paths),
+  env: { NODE_EXTRA_CA_CERTS: undefined, ...env },
 });
+/** @type {typeof suite} */
+const quietSuite = (...args) => ({ ...suite(...args), needsQuietMachine: true });
+/** @type {(count: number, paths: string[], env?: NodeJS.ProcessEnv) => Suite} */
+const seeds = (count, paths, env) =>
+  suite(`${count} seeds`, paths, { LEADERLAB_SEEDS: String(count), ...env });
+/** @type {(count: number, paths: string[]) => Suite} */
+const kills = (count, paths) =>
+  suite(`${count} kills`, paths, { LEADERLAB_CRASHES: String(count) });
 
-const splitBrain = "test/e2e/lnd-split-brain.test.ts";
-const etcdSuite = "test/interop/etcd-common.test.ts";
-const nodeCrashes = "test/interop/lnd-crash.test.ts";
-const proxyFailovers = "packages/cluster/src/cluster/proxy-failovers.slow.test.ts";
-const raceMistakes = "test/race/usual-mistakes.test.ts";
-const members = "test/conformance/members";
-const checkers = ["test/linearizability", "test/watch-guarantees"];
+const forNpm = { NODE_EXTRA_CA_CERTS: process.env["NODE_EXTRA_CA_CERTS"] };
+const tools36 = {
+  LEADERLAB_ETCD36: fromRoot(".cache/parts/etcd"),
+  LEADERLAB_ETCDCTL: fromRoot(".cache/parts/etcdctl"),
+  LEADERLAB_ETCDUTL: fromRoot(".cache/parts/etcdutl"),
+};
+const on36 = { LEADERLAB_TEST_ETCD: tools36.LEADERLAB_ETCD36 };
+/** Debian's and Ubuntu's etcd. */
+const on34 = { LEADERLAB_TEST_ETCD: "etcd" };
 
-/** Lists the slow files that run early or with their own variables. */
-function listLongSuites() {
-  const { NODE_EXTRA_CA_CERTS } = process.env;
-  const spoiledConfig =
-    "packages/etcd-server/src/command/config/spoiled-configuration.slow.test.ts";
-  return [
-    suite("installed", select(["test/installation"]), { NODE_EXTRA_CA_CERTS }),
-    suite("ours", select(["test/platforms"])),
-    suite(
-      "ours",
-      select(["test/race", etcdSuite, splitBrain, "test/e2e/scenarios.test.ts"], [raceMistakes]),
+const labCrashes = named("test/e2e", "lab-crash");
+const sweep = named("test/simulation", "sweep.slow");
+const memberSweep = named("test/simulation/members", "members.slow");
+
+/**
+ * The gate costs about four times the CPU time of `npm test`, so make room before you add to it.
+ * None of its tests may need a quiet machine.
+ */
+function listGate() {
+  const costlyOrInRealTime = [
+    ...named("apps/playground-page/src/incident", "analyze-incident.slow"),
+    ...named("apps/cli/src/race", "race.slow"),
+    ...named("packages/race/src", "start-race.slow live/live-harness.slow"),
+    ...named(
+      "packages/cluster/src",
+      `cluster/cluster.slow cluster/cluster-defaults.slow cluster/counterparty.slow
+       cluster/deposed-write.slow cluster/invoice-failover.slow cluster/proxy-failovers.slow
+       database/postgres.slow runtimes/sockets/sockets-faults.slow`,
     ),
-    suite("500 seeds", select(["test/simulation/sweep.slow.test.ts"]), { LEADERLAB_SEEDS: "500" }),
-    suite("30 kills", select([nodeCrashes]), { LEADERLAB_CRASHES: "30" }),
-    suite("25 kills", select(["test/e2e/lab-crash.test.ts"]), { LEADERLAB_CRASHES: "25" }),
-    suite(
-      "ours",
-      select(["test/browser", "test/interop", "test/tooling"], [nodeCrashes, etcdSuite]).filter(
-        isSlow,
-      ),
-    ),
-    suite("1000 seeds", select(["test/simulation/members/members.slow.test.ts"]), {
-      LEADERLAB_SEEDS: "1000",
-    }),
-    suite("40 seeds", select(["test/simulation/planted-bugs.slow.test.ts"]), {
-      LEADERLAB_SEEDS: "40",
-    }),
-    suite("20 seeds", select(["test/linearizability"]), {
-      LEADERLAB_SEEDS: "20",
-      LEADERLAB_OPERATIONS: "200",
-    }),
-    suite("8 seeds", select(["test/watch-guarantees"]), { LEADERLAB_SEEDS: "8" }),
-    suite("fuzzing", select(["test/fuzz", spoiledConfig]), {
-      LEADERLAB_INPUTS: "4000",
-      LEADERLAB_SEED: "20261125",
-    }),
-    // On a busy machine a leader can miss a proxy's health checks, and is then marked down.
-    { ...suite("ours", select(["test/proxies"])), needsQuietMachine: true },
-    // This test's clients and nodes share an event loop, so a busy machine stretches every takeover.
-    { ...suite("ours", select([proxyFailovers])), needsQuietMachine: true },
-    // Eight races share an event loop, and their workers time out after as little as 0.3 s.
-    { ...suite("ours", select([raceMistakes])), needsQuietMachine: true },
   ];
-}
-
-function listRealEtcdSuites() {
-  // On ours, snapshots.test.ts already compares with 3.6.
-  const except = [members, "test/interop/snapshots.test.ts"];
-  const etcdctl = select(["test/interop"]).filter((file) => file.includes("/etcdctl"));
+  const needRealEtcd = named("test/conformance", "differential.slow keepalive.slow");
   return [
-    suite(
-      "etcd 3.6",
-      selectEtcdTests([splitBrain, "test/interop", "test/conformance"], except),
-      on36,
-    ),
-    // A real etcd must pass too, which shows that the checkers raise no false alarms.
-    suite("etcd 3.6", select(checkers), { ...on36, LEADERLAB_SEEDS: "3" }),
-    // Real members have no virtual clock.
-    { ...suite("etcd 3.6", selectEtcdTests([members]), on36), needsQuietMachine: true },
-    suite("etcd 3.4", selectEtcdTests(["test/conformance"]), on34),
-    suite("etcdctl 3.4", etcdctl, { LEADERLAB_ETCDCTL: "etcdctl" }),
+    suite("", named("test/installation", "examples"), forNpm),
+    suite("", named("test/browser", "develop-page course")),
+    suite("", select(["packages", "apps"], costlyOrInRealTime).filter(isSlow)),
+    suite("", select(["test/conformance", "test/compatibility"], needRealEtcd).filter(isSlow)),
+    suite("", named("test/e2e", "playground lnd-payments regtest stored-lab check")),
+    suite("", named("test", "package.slow embedding/embedding embedding/start-contract")),
+    kills(3, labCrashes),
+    suite("etcd 3.4", named("test/e2e", "external-etcd"), on34),
+    suite("", named("test", "interop/etcdctl interop/postgres proxies/haproxy")),
+    seeds(100, memberSweep),
+    seeds(48, sweep),
+    seeds(2, ["test/linearizability"]),
   ];
-}
-
-/** @returns {Suite[]} */
-function listCiSuites() {
-  const long = listLongSuites();
-  const listed = new Set(long.flatMap(({ files }) => files));
-  // `.ci/run` runs the conformance cases with run-conformance.ts, and the differential test runs on the real etcds.
-  const except = ["etcd-cases", "differential"].map(
-    (name) => `test/conformance/${name}.slow.test.ts`,
-  );
-  const remaining = select(["."], except).filter((file) => isSlow(file) && !listed.has(file));
-  return [...long, ...listRealEtcdSuites(), suite("ours", remaining)];
 }
 
 /**
- * Repeats on the real etcds what `.ci/run` proves on ours. Other projects' clients need Java and
- * Python packages, so only `.ci/run` has them.
+ * Returns an area's suites: the special ones, and one with the rest of `paths`. Of the files in the
+ * gate and in `npm test`, it repeats only those that try more inputs with LEADERLAB_THOROUGH.
+ * @param {string[]} paths
+ * @param {Suite[]} special
+ * @param {NodeJS.ProcessEnv} env Variables for all of the suites.
  * @returns {Suite[]}
  */
-function listNightlySuites() {
-  const clients = ["go-clients", "java-client", "patroni", "python-clients"];
-  const except = clients.map((name) => `test/interop/${name}.test.ts`);
-  const realRuns = ["real-runtime", "real-endings", "compare"].map(
-    (name) => `test/e2e/${name}.test.ts`,
+function listArea(paths, special, env = {}) {
+  /** @param {Suite[]} suites */
+  const listRunOnOurs = (suites) =>
+    suites.flatMap(({ files, env }) => (env["LEADERLAB_TEST_ETCD"] ? [] : files));
+  const inGate = new Set(listRunOnOurs(listGate()));
+  const hasMoreInputs = mentions(/LEADERLAB_THOROUGH|"fast-check"/);
+  const rest = select(paths, listRunOnOurs(special)).filter(
+    (file) => (isSlow(file) && !inGate.has(file)) || hasMoreInputs(file),
   );
-  return [
-    suite("etcd 3.6", selectEtcdTests(["test/e2e"], [splitBrain]), on36),
-    suite(
-      "etcd 3.4",
-      [...selectEtcdTests(["test/e2e", "test/interop"], except), ...select(realRuns)],
-      on34,
-    ),
-  ];
+  return [...special, suite("", rest)].map((one) => ({
+    ...one,
+    env: { LEADERLAB_THOROUGH: "1", ...env, ...one.env },
+  }));
 }
 
-/** The lists that `run-tests.mjs --suites` takes. */
-export const suiteLists = { ci: listCiSuites, nightly: listNightlySuites };
+/** @param {string} names */
+const packages = (names) => names.split(" ").map((name) => `packages/${name}`);
+
+function listEtcdArea() {
+  const etcdctl = select(["test/interop"]).filter((file) => file.includes("/etcdctl"));
+  const clients = named(
+    "test/interop",
+    "go-clients go-election java-client npm-etcd3 patroni python-clients three-members",
+  );
+  const members = "test/conformance/members";
+  // `.ci/run` runs the cases with run-conformance.ts, which compares ours with both real etcds.
+  const cases = named("test/conformance", "etcd-cases.slow");
+  const spoiledConfig = named(
+    "packages/etcd-server/src/command/config",
+    "spoiled-configuration.slow",
+  );
+  const expectations = select([...clients, ...etcdctl, "test/conformance"], [members, ...cases]);
+  return listArea(
+    [
+      ...clients,
+      ...named("test/interop", "etcd-command-lines raft snapshots"),
+      ...select(
+        ["test/conformance"],
+        [...cases, ...named("test/conformance", "differential.slow")],
+      ),
+      ...packages("bbolt election etcd-core etcd-member etcd-server golang proto raft rpc"),
+      ...named("test/simulation", "raft-rules.slow replicas/replicas.slow"),
+      "test/simulation/members",
+    ],
+    [
+      suite("", [...named("test/interop", "etcd-common"), ...etcdctl]),
+      seeds(1000, memberSweep),
+      seeds(20, ["test/linearizability"], { LEADERLAB_OPERATIONS: "200" }),
+      seeds(8, ["test/watch-guarantees"]),
+      suite("fuzzing", ["test/fuzz", ...spoiledConfig], {
+        LEADERLAB_INPUTS: "4000",
+        LEADERLAB_SEED: "20261125",
+      }),
+      suite("etcdctl 3.4", etcdctl, { LEADERLAB_ETCDCTL: "etcdctl" }),
+      suite("etcd 3.6", expectations.filter(mentions(/etcd-target|default-etcd|real-etcds/)), on36),
+      // A real etcd must pass too, which shows that the checkers raise no false alarms.
+      suite("etcd 3.6", ["test/linearizability", "test/watch-guarantees"], {
+        ...on36,
+        LEADERLAB_SEEDS: "3",
+      }),
+      // Real members have no virtual clock.
+      quietSuite("etcd 3.6", [members], on36),
+    ],
+    tools36,
+  );
+}
+
+function listClusterArea() {
+  const nodeCrashes = named("test/interop", "lnd-crash");
+  return listArea(
+    [
+      "test/e2e",
+      "test/embedding",
+      ...named(
+        "test/interop",
+        "clients ln-service/ln-service ready-file-examples scale-out terminal-keys",
+      ),
+      ...named("test/simulation", "bundles.slow determinism.slow timing.slow"),
+      ...named("test", "lnd-flag-effects.slow"),
+      ...packages("bitcoind clock cluster drill files leader-proxy ledger lncli options secrets"),
+      ...packages("lnd-lightning lnd-node lnd-sim lnd-timing"),
+      ...select(["apps/cli", "apps/playground"], ["apps/cli/src/race"]),
+    ],
+    [
+      suite("etcd 3.6", [...named("test/e2e", "lnd-split-brain"), ...nodeCrashes], on36),
+      seeds(500, sweep),
+      seeds(40, named("test/simulation", "planted-bugs.slow")),
+      kills(30, nodeCrashes),
+      kills(25, labCrashes),
+      // This test's clients and nodes share an event loop, so a busy machine stretches every takeover.
+      quietSuite("", named("packages/cluster/src/cluster", "proxy-failovers.slow")),
+      // On a busy machine, the leader misses HAProxy's health checks.
+      quietSuite("", named("test/e2e", "drill")),
+    ],
+    tools36,
+  );
+}
+
+function listCheckArea() {
+  const interop = named(
+    "test/interop",
+    `check-chart-values check-project-files check-projects check-tool-isolation documented-chart
+     fixed-probes fixtures guide-probe judged-scripts probe-live sarif`,
+  );
+  // On a busy machine a leader can miss a proxy's health checks, and is then marked down.
+  const timed = quietSuite("", named("test/proxies", "proxies lesson-model"));
+  return listArea([...interop, "test/proxies", "packages/check"], [timed]);
+}
+
+function listRaceArea() {
+  // Eight races share an event loop, and their workers time out after as little as 0.3 s.
+  const timed = quietSuite("", named("test/race", "usual-mistakes"));
+  return listArea(["test/race", "packages/race", "apps/cli/src/race"], [timed]);
+}
+
+function listInstallArea() {
+  const paths = ["test/installation", "test/platforms", "test/tooling"];
+  const installing = suite(
+    "",
+    named("test/installation", "installation node-versions containers"),
+    forNpm,
+  );
+  return listArea([...paths, ...named("test/interop", "fish-completion")], [installing]);
+}
+
+/** The gate and the areas. `tools` are the arguments of scripts/install-tools.sh. */
+export const suiteLists = {
+  gate: {
+    tools: "etcd postgres haproxy chromium shells test-runners",
+    listSuites: listGate,
+  },
+  etcd: { tools: "etcd etcd-3.6 postgres python jetcd test-runners", listSuites: listEtcdArea },
+  cluster: {
+    tools: "etcd-3.6 postgres haproxy shells python test-runners",
+    listSuites: listClusterArea,
+  },
+  check: { tools: "haproxy nginx caddy shells loaders go", listSuites: listCheckArea },
+  race: { tools: "postgres redis go", listSuites: listRaceArea },
+  page: {
+    tools: "chromium etcd shells go manual",
+    listSuites: () => listArea(["test/browser", "apps/playground-page"], []),
+  },
+  install: {
+    tools: "nodes wine haproxy shells fish python actionlint test-runners package-checks",
+    listSuites: listInstallArea,
+  },
+};

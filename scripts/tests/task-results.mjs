@@ -1,7 +1,9 @@
 // Reads the outcome of each task from turbo's run summary and the tasks' logs. turbo restores the
 // log of a cached task, so its tests are counted too.
+
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { stripVTControlCharacters } from "node:util";
 import { root } from "../install.mjs";
 
 /**
@@ -10,8 +12,7 @@ import { root } from "../install.mjs";
  */
 
 const summaries = join(root, ".turbo", "runs");
-/** How much of a failed task's log is repeated at the end of the run. */
-const maxFailureLength = 8000;
+const countsLine = /^(\d+) passed, (\d+) failed, (\d+) skipped\r?$/gm;
 
 /** Deletes the summaries of earlier runs. */
 export function clearSummaries() {
@@ -30,8 +31,8 @@ export function readTaskResults() {
 /** @param {Task} task */
 function toResult({ taskId, logFile, cache, execution }) {
   const path = join(root, logFile);
-  const log = existsSync(path) ? readFileSync(path, "utf8") : "";
-  const counts = [...log.matchAll(/^(\d+) passed, (\d+) failed, (\d+) skipped\r?$/gm)].at(-1);
+  const log = existsSync(path) ? stripVTControlCharacters(readFileSync(path, "utf8")) : "";
+  const counts = [...log.matchAll(countsLine)].at(-1);
   const [passed = 0, failed = 0, skipped = 0] = counts?.slice(1).map(Number) ?? [];
   const hasFailed = execution?.exitCode !== 0;
   const start = Math.max(0, log.search(/^failed: /m));
@@ -39,9 +40,10 @@ function toResult({ taskId, logFile, cache, execution }) {
     id: taskId,
     isCached: cache.status === "HIT",
     hasFailed,
+    hasCounts: counts !== undefined,
     passed,
     failed: Math.max(failed, hasFailed ? 1 : 0),
     skipped,
-    failures: log.slice(start, start + maxFailureLength).replace(/^Quarantine[\s\S]*/m, ""),
+    failures: log.slice(start).replace(countsLine, "").trimEnd(),
   };
 }

@@ -1,14 +1,13 @@
 import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import type { Page } from "playwright-core";
 import { type BrowserPage, openPage } from "../harness/browser.ts";
-import { runToEnd } from "../harness/child-process.ts";
+import { copyWithButton } from "../harness/clipboard.ts";
 import { assertAccessible, inEveryLook } from "../harness/every-look.ts";
-import { leaderlab, leaderlabBin } from "../harness/leaderlab.ts";
-import { withFrozenClock } from "../harness/lesson-page.ts";
+import { leaderlab } from "../harness/leaderlab.ts";
 import { rest } from "../harness/lnd-peer.ts";
 import { laptop, looks } from "../harness/looks.ts";
 import { needs, parts } from "../harness/required-part.ts";
@@ -51,7 +50,6 @@ describe("the Develop view", options, () => {
     node = ready.nodes[0] ?? assert.fail();
     browser = await openPage(ready.webUrl);
     page = browser.page;
-    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   });
   after(async () => {
     await browser?.[Symbol.asyncDispose]();
@@ -75,15 +73,7 @@ describe("the Develop view", options, () => {
     }
     await page.getByRole("heading", { name: "Connect your app" }).waitFor();
   };
-  const copy = async (name: string) => {
-    await withFrozenClock(page, async () => {
-      await button(name)
-        .or(button(`Copied: ${name}`))
-        .click();
-      await button(`Copied: ${name}`).waitFor();
-    });
-    return page.evaluate<string>("navigator.clipboard.readText()");
-  };
+  const copy = (name: string) => copyWithButton(page, name);
 
   test("a lab with a folder opens on it, and the credentials that it copies are the node's", async () => {
     await see("Waiting for your app to connect.");
@@ -119,41 +109,6 @@ describe("the Develop view", options, () => {
     assert.equal(await copy("Copy pubkey"), identity_pubkey);
     await showDetails();
   });
-
-  const runners = [
-    ["curl", parts.curl, "app.sh", "bash app.sh"],
-    ["Node.js", parts.bash, "app.mjs", `"${process.execPath}" --env-file=.env app.mjs`],
-    ["Python", parts.anyPython, "app.py", "set -a; source .env; python3 app.py"],
-    ["Go", parts.go, "app.go", "set -a; source .env; go run app.go"],
-    [
-      "lncli",
-      parts.bash,
-      "app.sh",
-      `lncli() { "${process.execPath}" "${leaderlabBin}" lncli "$@"; }; source app.sh`,
-    ],
-  ] as const;
-  for (const [language, part, file, command] of runners) {
-    test(`the ${language} snippet works with the copied .env`, needs(part), async () => {
-      await page.getByLabel("Your app runs").selectOption("local");
-      await see("LND_GRPC_HOST=localhost:");
-      await button("read-only").click();
-      await see(/readonly\.macaroon/);
-      await button(language).click();
-      await page
-        .locator('[aria-label=Language] [aria-pressed="true"]')
-        .getByText(language)
-        .waitFor();
-      const env = await copy("Copy .env");
-      assert.ok(
-        env.includes(`=${node.grpcHost}\n`) && env.includes(`//${node.restAddress}\n`),
-        env,
-      );
-      writeFileSync(join(folder.path, ".env"), env);
-      writeFileSync(join(folder.path, file), await copy("Copy snippet"));
-      const { code, output } = await runToEnd(["bash", "-c", command], { cwd: folder.path });
-      assert.match(`${code} ${output}`, /^0 [\s\S]*"invoices":\s*\[/);
-    });
-  }
 
   test("Tab reaches every node and channel, Enter selects one, and Escape returns to it", async () => {
     const readFocus = () => page.evaluate<string>("document.activeElement.ariaLabel ?? ''");

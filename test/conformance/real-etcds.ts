@@ -17,7 +17,8 @@ const wanted = [
       process.env["LEADERLAB_ETCD36"],
       fileURLToPath(new URL("../../.cache/parts/etcd", import.meta.url)),
     ],
-    install: "build it with `.ci/run`, or name one by --etcd or LEADERLAB_ETCD36",
+    install:
+      "build it with `scripts/install-tools.sh etcd-3.6`, or name one by --etcd or LEADERLAB_ETCD36",
   },
   { version: "3.4", places: ["etcd"], install: "apt-get install etcd-server" },
 ] as const;

@@ -25,10 +25,10 @@ function debianServer(name: string): string {
   return existsSync(program) ? program : name;
 }
 
-/** The Python virtual environment that `.ci/run` creates. */
+/** The Python virtual environment that scripts/install-tools.sh creates. */
 const pythonFolder = new URL("../../.cache/python/", import.meta.url);
 
-/** Describes a Node version that `.ci/run` installs. */
+/** Describes a Node version that scripts/install-tools.sh installs. */
 function nodeOf(version: string): Part {
   const [major] = version.split(".");
   const folder = fileURLToPath(new URL(`../../.cache/nodes/${major}`, import.meta.url));
@@ -66,7 +66,7 @@ export const parts = {
   /** The tool for offline operations on data files, split from etcdctl in 3.5. */
   etcdutl: {
     program: process.env["LEADERLAB_ETCDUTL"] ?? "etcdutl",
-    install: "build it from test/parts/etcd-3.6, as .ci/run does, and name it by LEADERLAB_ETCDUTL",
+    install: "scripts/install-tools.sh etcd-3.6, then set LEADERLAB_ETCDUTL=.cache/parts/etcdutl",
   },
   curl: { program: "curl", install: "apt-get install curl" },
   nc: { program: "nc", install: "apt-get install netcat-openbsd" },

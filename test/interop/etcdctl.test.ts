@@ -167,12 +167,12 @@ etcdctlTest("leases: grant, time to live, list, keep-alive, revoke", async (ctl)
   const lease = /^lease ([0-9a-f]+) granted with TTL\(100s\)\n$/.exec(granted)?.[1] ?? "";
   assert.match(await ctl.say("lease", "grant", "1"), /granted with TTL\(2s\)/);
   await ctl.say("put", "k", "v", `--lease=${lease}`);
-  const left = `lease ${lease} granted with TTL(100s), remaining(99s)`;
-  assert.equal(await ctl.say("lease", "timetolive", lease), `${left}\n`);
-  assert.equal(
-    await ctl.say("lease", "timetolive", lease, "--keys"),
-    `${left}, attached keys([k])\n`,
-  );
+  // The remaining time is rounded down, so it is below 100 s however fast the machine is.
+  const timeToLive = async (...flags: string[]) =>
+    (await ctl.say("lease", "timetolive", lease, ...flags)).replace(/\([1-9]\ds\)/, "(NNs)");
+  const left = `lease ${lease} granted with TTL(100s), remaining(NNs)`;
+  assert.equal(await timeToLive(), `${left}\n`);
+  assert.equal(await timeToLive("--keys"), `${left}, attached keys([k])\n`);
   assert.match(
     await ctl.say("lease", "list"),
     new RegExp(`^found \\d leases\n[^]*^${lease}$`, "m"),

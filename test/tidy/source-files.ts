@@ -1,5 +1,5 @@
-import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 /** The repository root. */
@@ -12,26 +12,33 @@ export interface SourceFile {
   readonly text: string;
 }
 
-/** Lists the project's text files, tracked or untracked, except those that git ignores. */
+/** The patterns of .gitignore, whose only wildcard is `*`. A source archive has no git to ask. */
+const ignoredNames = readFileSync(join(root, ".gitignore"), "utf8")
+  .split(/\s+/)
+  .filter((pattern) => pattern !== "")
+  .map((pattern) => pattern.replace(/\/$/, "").replaceAll(".", "\\.").replaceAll("*", "[^/]*"));
+const ignored = new RegExp(`(^|/)(${ignoredNames.join("|")})$`);
+/** Other hidden entries belong to git, an editor or a lab. */
+const foreignEntry = /^\.(?!(ci|github|gitattributes|gitignore|dockerignore|npmrc)$)/;
+
+function listFiles(prefix: string): readonly string[] {
+  return readdirSync(join(root, prefix), { withFileTypes: true }).flatMap((entry) => {
+    const path = prefix + entry.name;
+    if (ignored.test(path) || foreignEntry.test(entry.name)) return [];
+    if (entry.isDirectory()) return listFiles(`${path}/`);
+    return entry.isFile() ? [path] : [];
+  });
+}
+
+let files: readonly SourceFile[] | undefined;
+
+/** Lists the project's text files, except those in .gitignore. */
 export function projectFiles(): readonly SourceFile[] {
-  const listed = execFileSync(
-    "git",
-    ["ls-files", "--cached", "--others", "--exclude-standard", "-z"],
-    {
-      cwd: root,
-      encoding: "utf8",
-    },
-  );
-  return listed
-    .split("\0")
-    .filter((path) => path !== "" && !/\.(gz|png|ico)$|^package-lock\.json$|go\.sum$/.test(path))
-    .flatMap((path) => {
-      try {
-        return [{ path, text: readFileSync(`${root}/${path}`, "utf8") }];
-      } catch {
-        return []; // The file was deleted but is still in git's index.
-      }
-    });
+  files ??= listFiles("")
+    .filter((path) => !/\.(gz|png|ico)$|^package-lock\.json$|go\.sum$/.test(path))
+    .sort()
+    .map((path) => ({ path, text: readFileSync(join(root, path), "utf8") }));
+  return files;
 }
 
 /** Lists the TypeScript files that are not generated. */

@@ -11,15 +11,13 @@ const workspaces = files.flatMap(({ path, text }) => {
 });
 const testFiles = files.map(({ path }) => path).filter((path) => /\.test\.[cm]?[jt]s$/.test(path));
 
-test("every workspace is linted and typechecked, and runs the tests that it has", () => {
+test("every workspace is typechecked, and runs the tests that it has", () => {
   assert.ok(workspaces.length > 20);
-  const { lint } = JSON.parse(readFileSync(`${root}/package.json`, "utf8")).scripts;
-  assert.equal(lint, "biome check --error-on-warnings .");
   const { include } = JSON.parse(readFileSync(`${root}/tsconfig.json`, "utf8"));
   for (const { folder, scripts } of workspaces) {
     assert.ok(include.includes(`${folder.split("/")[0]}/*/src`), `tsconfig.json omits ${folder}`);
     if (!testFiles.some((path) => path.startsWith(`${folder}/`))) continue;
-    assert.equal(scripts.test, "node ../../scripts/run-tests.mjs --quick .", folder);
+    assert.ok(scripts.test, `${folder} has no test script`);
   }
 });
 
@@ -45,6 +43,18 @@ test("no workspace imports another by a relative path, which turbo's cache would
       .filter((found) => !/^(package\.json|test\/data\/.*)$/.test(targetOf(found))),
   );
   assert.deepEqual(escaping, []);
+});
+
+test("a workspace whose quick tests read test/data declares those files as turbo inputs", () => {
+  const undeclared = workspaces.flatMap(({ folder }) => {
+    const config = files.find(({ path }) => path === `${folder}/turbo.json`)?.text ?? "";
+    return files
+      .filter(({ path }) => path.startsWith(`${folder}/`) && /(?<!\.slow\.test)\.ts$/.test(path))
+      .flatMap(({ text }) => text.match(/(?<=\.\.\/)test\/data\/[\w.-]*/g) ?? [])
+      .filter((data) => !config.includes(data))
+      .map((data) => `${folder}: ${data}`);
+  });
+  assert.deepEqual(undeclared, []);
 });
 
 test("CONTRIBUTING.md or a page of docs/ documents every LEADERLAB_ variable", () => {

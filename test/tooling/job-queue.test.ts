@@ -1,10 +1,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { nextTurn } from "@leaderlab/clock";
-import { isSlow, testFiles } from "../../scripts/tests/find-files.mjs";
 import { runJobs } from "../../scripts/tests/job-queue.mjs";
-import { suiteLists } from "../../scripts/tests/suites.mjs";
-import { root } from "../tidy/source-files.ts";
 
 /** Starts ten jobs that run until the test ends them. */
 function startJobs(t: TestContext) {
@@ -42,20 +39,4 @@ test("a job that ends is replaced unless the cores are saturated, and two always
   assert.deepEqual([await endOne(), await endOne(), await endOne()], [3, 2, 2]);
   while (running.length > 0) await endOne();
   await done;
-});
-
-test("CI runs every slow file, except for the cases that run-conformance.ts runs", () => {
-  const listed = new Set(suiteLists.ci().flatMap(({ files }) => files));
-  assert.deepEqual(
-    testFiles(root).filter((file) => isSlow(file) && !listed.has(file)),
-    ["test/conformance/etcd-cases.slow.test.ts"],
-  );
-});
-
-test("no suite is empty", () => {
-  const suites = Object.values(suiteLists).flatMap((list) => list());
-  assert.deepEqual(
-    suites.filter(({ files }) => files.length === 0),
-    [],
-  );
 });

@@ -17,15 +17,13 @@ const failsOnce = `test("fails once", () => {
 
 interface RunOptions {
   readonly flags?: readonly string[];
-  /** The name of a test in `b.test.ts` to put in quarantine. */
-  readonly quarantined?: string;
   /** The expected skips of `b.test.ts`. If given, other skips fail, as they do in CI. */
   readonly skips?: readonly { readonly reason: string; readonly tests?: readonly string[] }[];
 }
 
 /** Runs these test files as one package, so that they share a process. */
 function runTests(files: Record<string, string>, options: RunOptions = {}) {
-  const { flags = [], quarantined, skips } = options;
+  const { flags = [], skips } = options;
   mkdirSync(join(root, ".cache"), { recursive: true });
   const home = mkdtempSync(join(root, ".cache", "runner-"));
   try {
@@ -35,13 +33,9 @@ function runTests(files: Record<string, string>, options: RunOptions = {}) {
       writeFileSync(join(folder, `${name}.test.ts`), imports + text);
     }
     const file = relative(root, join(folder, "b.test.ts"));
-    const entries = quarantined ? [{ file, test: quarantined, reason: "a known race" }] : [];
-    const list = join(home, "quarantine.json");
-    writeFileSync(list, JSON.stringify(entries));
     const skipList = join(home, "skips.json");
     writeFileSync(skipList, JSON.stringify((skips ?? []).map((skip) => ({ file, ...skip }))));
-    const lists = ["--quarantine", list, "--skips", skipList];
-    const args = ["scripts/run-tests.mjs", ...lists, ...flags, folder];
+    const args = ["scripts/run-tests.mjs", "--skips", skipList, ...flags, folder];
     const env = {
       ...process.env,
       LEADERLAB_REQUIRE_PARTS: skips ? "1" : "",
@@ -113,13 +107,21 @@ test("a skip for a missing program or a slow machine cannot be declared", () => 
   }
 });
 
-test("a quarantined test is listed with its reason, and excuses no other failure", () => {
-  const alone = runTests({ a: passes, b: failsOnce }, { quarantined: "fails once", skips: [] });
-  assert.deepEqual([alone.status, alone.summary], [0, "1 passed, 0 failed, 1 skipped"]);
-  assert.match(alone.stdout, /b\.test\.ts: fails once\n +a known race/);
-  assert.equal(runTests({ b: failsOnce + fails }, { quarantined: "fails once" }).status, 1);
-  const crashes = `test("crashes", () => process.exit(3));`;
-  assert.equal(runTests({ b: failsOnce + crashes }, { quarantined: "fails once" }).status, 1);
+test("a single file shows its tests and what it logs, and several files a line each", () => {
+  const logs = `test("logs", () => console.log("the value is", 6 * 7));`;
+  assert.match(runTests({ a: logs }).stdout, /✔ logs .*\n\nthe value is 42$/m);
+  assert.match(runTests({ a: logs + fails }).stdout, /the value is 42$/m);
+  assert.match(runTests({ a: logs, b: passes }).stdout, /^(✔ \S+\.test\.ts .*\n){2}\n2 passed/);
+});
+
+test("--test-name-pattern selects tests, and fails if it selects none", () => {
+  const select = (pattern: string) => {
+    const flags = [`--test-name-pattern=${pattern}`];
+    const { status, summary } = runTests({ a: passes + fails, b: fails }, { flags });
+    return [status, summary];
+  };
+  assert.deepEqual(select("^pass"), [0, "1 passed, 0 failed, 0 skipped"]);
+  assert.deepEqual(select("example"), [1, "0 passed, 0 failed, 0 skipped"]);
 });
 
 test("--quick and --slow divide the files by name", () => {

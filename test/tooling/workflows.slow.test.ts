@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { parse } from "yaml";
+import { suiteLists } from "../../scripts/tests/suites.mjs";
 import { runToEnd } from "../harness/child-process.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { root } from "../tidy/source-files.ts";
@@ -26,6 +27,11 @@ test("every job has a timeout, and no workflow lets all of its jobs write", () =
     for (const [name, job] of Object.entries<object>(jobs))
       assert.ok("timeout-minutes" in job, `${path}: ${name}`);
   }
+});
+
+test("the scheduled workflow runs every area", () => {
+  const { area } = readYaml(join(folder, "nightly.yml")).jobs.full.strategy.matrix;
+  assert.deepEqual(["gate", ...area], Object.keys(suiteLists));
 });
 
 test("npm test runs on the oldest supported Node, and on each later one that the package is tested on", () => {

@@ -11,11 +11,11 @@ const upgrade = "upgrade --from 0.20 --to 0.21 worker";
 const link = "link --listen a:1 --to a:2";
 
 /** The options of a command line, without running the command. */
-async function optionsOf(text: string): Promise<Record<string, unknown>> {
+async function optionsOf(text: string, ...more: string[]): Promise<Record<string, unknown>> {
   const [name, ...argv] = text.split(" ");
   const { line }: Command = await commands[name as keyof typeof commands].load();
   assert.ok(line !== undefined);
-  return readCommandLine(line, argv) as Record<string, unknown>;
+  return readCommandLine(line, [...argv, ...more]) as Record<string, unknown>;
 }
 
 /** Asserts the values at these paths of the options, such as `race.copies`. */
@@ -135,10 +135,13 @@ test("up's flags describe peers, channels and lnd's flags", async () => {
     "--channel lnd": /--channel takes FROM:TO=SATOSHIS/,
     "--peer --channel lnd:alice=1 --lightning-network f": /share no chain/,
     "--network plan --channel lnd:alice=1 --lightning-network f": /share no chain/,
-    [`--network ${file} --timeline ${file}`]: /--timeline would replace/,
   })) {
     await assert.rejects(optionsOf(`up ${flags}`), message);
   }
+  await assert.rejects(
+    optionsOf("up", "--network", file, "--timeline", file),
+    /--timeline would replace/,
+  );
 });
 
 test("race recognizes work by the usual lines, unless it is given another sign", async () => {

@@ -3,9 +3,10 @@ import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { runAt } from "../testing/fake-terminal.ts";
 
-const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
+const hasBash = process.platform !== "win32" && spawnSync("bash", ["--version"]).status === 0;
+const needsBash = { skip: !hasBash && "bash is not installed" };
 
-test("the script completes commands, flags and values in bash", posixOnly, async () => {
+test("the script completes commands, flags and values in bash", needsBash, async () => {
   const { stdout, ending } = await runAt(["completion"]);
   assert.deepEqual(ending, { code: 0 });
   const completed = (...words: readonly string[]) => {

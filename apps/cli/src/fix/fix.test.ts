@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -71,35 +71,36 @@ test("fix says that a patch for a rendered chart has to be carried over", async 
   });
 });
 
-test(
-  "fix prints a patch that git and patch apply, and --write writes the same",
-  posixOnly,
-  async () => {
-    await inFolder(async (path, folder) => {
-      const { code, out, err } = await run("fix", path);
-      assert.equal(code, 0, err);
-      assert.equal(readFileSync(path, "utf8"), manifest);
-      assert.match(err, /fixed {4}\S+:10:\d+ {2}PROBE001 /);
-      const patch = out.replaceAll(path, "lnd.yaml");
-      execFileSync("git", ["apply", "-p0", "--check", "-"], { cwd: folder, input: patch });
-      execFileSync("git", ["apply", "-p0", "-"], { cwd: folder, input: patch });
-      const patched = readFileSync(path, "utf8");
-      assert.match(
-        patched,
-        /"timeout 1 lncli state \| grep -q SERVER_ACTIVE"\]\n {6}periodSeconds: {3}1\n$/,
-      );
-
-      writeFileSync(path, manifest);
-      assert.equal((await run("fix", path, "--write")).code, 0);
-      assert.equal(readFileSync(path, "utf8"), patched);
-      assert.deepEqual(await run("fix", path), {
-        code: 0,
-        out: "",
-        err: `${path}: nothing to fix (linted: 1, states run: 13)\n`,
-      });
+test("fix prints a patch that git and patch apply, and --write writes the same", {
+  skip: posixOnly.skip || (spawnSync("git", ["--version"]).status !== 0 && "git is not installed"),
+}, async () => {
+  await inFolder(async (path, folder) => {
+    const { code, out, err } = await run("fix", path);
+    assert.equal(code, 0, err);
+    assert.equal(readFileSync(path, "utf8"), manifest);
+    assert.match(err, /fixed {4}\S+:10:\d+ {2}PROBE001 /);
+    const patch = out.replaceAll(path, "lnd.yaml");
+    execFileSync("git", ["apply", "-p0", "--check", "-"], { cwd: folder, input: patch });
+    execFileSync("git", ["-c", "core.autocrlf=false", "apply", "-p0", "-"], {
+      cwd: folder,
+      input: patch,
     });
-  },
-);
+    const patched = readFileSync(path, "utf8");
+    assert.match(
+      patched,
+      /"timeout 1 lncli state \| grep -q SERVER_ACTIVE"\]\n {6}periodSeconds: {3}1\n$/,
+    );
+
+    writeFileSync(path, manifest);
+    assert.equal((await run("fix", path, "--write")).code, 0);
+    assert.equal(readFileSync(path, "utf8"), patched);
+    assert.deepEqual(await run("fix", path), {
+      code: 0,
+      out: "",
+      err: `${path}: nothing to fix (linted: 1, states run: 13)\n`,
+    });
+  });
+});
 
 test("fix reports what it leaves and why, and exits with 1", async () => {
   await inFolder(async (_, folder) => {
