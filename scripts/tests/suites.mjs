@@ -78,7 +78,13 @@ function listGate() {
     suite("", select(["packages", "apps"], costlyOrInRealTime).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], needRealEtcd).filter(isSlow)),
     suite("", named("test/e2e", "playground lnd-payments regtest stored-lab check")),
-    suite("", named("test", "package.slow embedding/embedding embedding/start-contract")),
+    suite(
+      "",
+      named(
+        "test",
+        "package.slow embedding/embedding embedding/start-contract embedding/start-lab",
+      ),
+    ),
     kills(3, labCrashes),
     suite("etcd 3.4", named("test/e2e", "external-etcd"), on34),
     suite("", named("test", "interop/etcdctl interop/postgres proxies/haproxy")),
@@ -176,7 +182,7 @@ function listClusterArea() {
       ...named("test/simulation", "bundles.slow determinism.slow timing.slow"),
       ...named("test", "lnd-flag-effects.slow"),
       ...packages("bitcoind clock cluster drill files leader-proxy ledger lncli options secrets"),
-      ...packages("lnd-lightning lnd-node lnd-sim lnd-timing"),
+      ...packages("lab lnd-lightning lnd-node lnd-sim lnd-timing"),
       ...select(["apps/cli", "apps/playground"], ["apps/cli/src/race"]),
     ],
     [

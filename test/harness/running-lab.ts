@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { LabInfo, NodeInfo } from "@leaderlab/lab/folder";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
-import type { LabInfo, NodeInfo } from "../../apps/cli/src/lab-folder/lab-info.ts";
 import type { TestProcess } from "./child-process.ts";
 import { leaderlab } from "./leaderlab.ts";
 

@@ -1,5 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Cluster, LabNetwork } from "@leaderlab/cluster";
+import type { RunningLab } from "@leaderlab/lab";
 import express from "express";
 import { handleError } from "./http/handle-error.ts";
 import { PendingChanges } from "./http/pending-changes.ts";
@@ -11,7 +12,6 @@ import { serveApp } from "./http/serve-app.ts";
 import { servePage } from "./player-page.ts";
 import { createApi } from "./routes/api.ts";
 import type { ConnectionOptions } from "./routes/connection-routes.ts";
-import type { LabControl } from "./routes/lab-control.ts";
 import { serviceRoutes } from "./routes/service-routes.ts";
 
 /** Options for `startPlayground`. */
@@ -26,7 +26,7 @@ export interface PlaygroundOptions {
    */
   readonly connection?: ConnectionOptions | undefined;
   /** Adds and removes peers, and stops the lab. Without it, those routes return 409. */
-  readonly lab?: LabControl | undefined;
+  readonly lab?: RunningLab | undefined;
   /** The address to listen on. Default: 127.0.0.1. */
   readonly host?: string;
   /** The port to listen on, or 0 for a free one. */

@@ -1,4 +1,5 @@
 import { type Clock, nothingSettled, sleepWith, type Timer } from "./clock.ts";
+import { abortable } from "./timeout.ts";
 
 /** The maximum drift in parts per million, which is 50%. */
 const maxDriftPpm = 500_000;
@@ -55,6 +56,16 @@ export function createHostClock(
 }
 
 /**
+ * Waits until a paused host clock resumes. Returns undefined at once for any other clock. Rejects if
+ * `signal` aborts first, and otherwise never settles if the process dies.
+ */
+export function untilResumed(clock: Clock, signal?: AbortSignal): Promise<void> | undefined {
+  if (!(clock instanceof DriftingClock && clock.isPaused)) return undefined;
+  const resumed = signal ? abortable(clock.resumed, signal) : clock.resumed;
+  return resumed.then(() => untilResumed(clock, signal));
+}
+
+/**
  * A host clock's timer, which is either scheduled on the base clock, in the backlog, or idle.
  * Scheduled timers form a doubly linked list in insertion order, so that setting and cancelling
  * them is cheap.
@@ -86,6 +97,9 @@ class HostTimer implements Timer {
 
 class DriftingClock implements HostClock {
   skewMs = 0;
+  /** Resolves at the end of the current pause. */
+  resumed = Promise.resolve();
+  #resolveResumed = () => {};
   readonly #base: Clock;
   #first: HostTimer | undefined;
   #last: HostTimer | undefined;
@@ -153,6 +167,10 @@ class DriftingClock implements HostClock {
   }
 
   pause(): void {
+    if (this.#isPaused) return;
+    this.resumed = new Promise((resolve) => {
+      this.#resolveResumed = resolve;
+    });
     this.#isPaused = true;
     this.#drainTimer?.cancel();
     this.#drainTimer = undefined;
@@ -160,6 +178,7 @@ class DriftingClock implements HostClock {
 
   resume(): void {
     this.#isPaused = false;
+    this.#resolveResumed();
     this.#drain();
   }
 

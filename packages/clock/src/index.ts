@@ -11,7 +11,12 @@ export { AsyncQueue, type AsyncQueueOptions } from "./async-queue.ts";
 export { type Clock, nothingSettled, type Timer } from "./clock.ts";
 export { formatRoundedSeconds, formatSeconds } from "./format-duration.ts";
 export { formatDateTime, formatTimeOfDay } from "./format-time.ts";
-export { createHostClock, type HostClock, type HostClockOptions } from "./host-clock.ts";
+export {
+  createHostClock,
+  type HostClock,
+  type HostClockOptions,
+  untilResumed,
+} from "./host-clock.ts";
 export { type Duration, parseDuration, toMilliseconds } from "./parse-duration.ts";
 export { createSeededRandom, createSystemRandom, type Random } from "./random.ts";
 export { createRealClock } from "./real-clock.ts";

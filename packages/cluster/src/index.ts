@@ -40,6 +40,7 @@ export {
   type ReadinessProbesParts,
   startReadinessProbes,
 } from "./clients/readiness-probes.ts";
+export { awaitCondition } from "./cluster/await-condition.ts";
 export {
   type BackendLinks,
   type BackendLinksOptions,
@@ -47,6 +48,7 @@ export {
 } from "./cluster/backend-links.ts";
 export { type ClusterOptions, type LabCluster, startCluster } from "./cluster/cluster.ts";
 export type { Cluster } from "./cluster/cluster-api.ts";
+export type { WaitUntil } from "./cluster/cluster-counterparty.ts";
 export { createClusterCounterparty } from "./cluster/cluster-counterparty.ts";
 export { type ClusterNode, NodeStateError } from "./cluster/cluster-node.ts";
 export type { MemoryClusterOptions, SocketsClusterOptions } from "./cluster/cluster-options.ts";
@@ -54,6 +56,8 @@ export type { ClusterProcess } from "./cluster/cluster-process.ts";
 export type { ClusterProxy, ProxySnapshot } from "./cluster/cluster-proxy.ts";
 export { controlEtcd } from "./cluster/control-etcd.ts";
 export type { EtcdProcess } from "./cluster/etcd-process.ts";
+export { findLeader, isServing, toLabNode } from "./cluster/find-leader.ts";
+export { isHeld } from "./cluster/pause-when-serving.ts";
 export {
   type ClusterSnapshot,
   describeActive,
@@ -64,6 +68,7 @@ export {
 } from "./cluster/snapshot.ts";
 export { walletPassword } from "./cluster/start-cluster.ts";
 export { startMemoryCluster } from "./cluster/start-memory-cluster.ts";
+export { withLeaderName } from "./cluster/with-leader-name.ts";
 export type { PostgresOptions } from "./database/start-database.ts";
 export * from "./deprecated.ts";
 export {

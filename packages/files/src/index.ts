@@ -12,4 +12,5 @@ export { FileLimitError, readDatabaseFile, readFile, readParts } from "./read-fi
 export { realPathForWriting } from "./real-path.ts";
 export { isSameFile } from "./same-file.ts";
 export { isStream, StreamWriter } from "./stream-writer.ts";
+export { decodeText, isUtf16, tryReadText } from "./text.ts";
 export { writeOutput } from "./write-output.ts";

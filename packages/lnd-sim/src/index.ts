@@ -114,7 +114,6 @@ export {
   type LabNode,
 } from "./embedded/lab-network.ts";
 export type { LndHistory } from "./embedded/lnd-history.ts";
-export { getNetworkChain } from "./embedded/network-chain.ts";
 export { nodeOptionTable } from "./embedded/option-tables.ts";
 export { type LabLnd, type Lnd, type LndOptions, startLnd } from "./embedded/start-lnd.ts";
 export {

@@ -1,4 +1,4 @@
-export { readUsage, usageVariable } from "@leaderlab/lnd-lightning/usage-files";
+export { readUsage, reportingCounters, usageVariable } from "@leaderlab/lnd-lightning/usage-files";
 export {
   formatRelease,
   hasChange,

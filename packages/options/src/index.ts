@@ -7,8 +7,10 @@
  */
 export { checkOptions, conflictingNames, type OptionTable } from "./check-options.ts";
 export { convertDurations, type WithDurations } from "./durations.ts";
+export { CommandError, InputError, UsageError } from "./errors.ts";
 export { nearest } from "./near-names.ts";
 export { inflect, pluralize } from "./pluralize.ts";
 export { quoteForShell, singleQuote } from "./quote-for-shell.ts";
 export { outOfRange, type Rule, wrongType } from "./rule.ts";
 export * as is from "./rules.ts";
+export { visibleLines, visibleText } from "./visible-text.ts";

@@ -1,27 +1,61 @@
 import { runBitcoinCli } from "@leaderlab/bitcoind/cli";
-import { type BitcoindInfo, defaultBitcoind, readRunningLab } from "../lab-folder/lab-info.ts";
-import { LabFolderError } from "../lab-folder/lab-paths.ts";
+import { withTimeout } from "@leaderlab/clock";
+import type { LabInfo } from "@leaderlab/lab/folder";
+import {
+  type BitcoindInfo,
+  defaultBitcoind,
+  LabFolderError,
+  readRunningLab,
+} from "@leaderlab/lab/folder";
+import { CommandError } from "../command-line/usage-error.ts";
+import { getApiUrl, LabApi } from "../lab/lab-api.ts";
+import { takeFlags } from "../lab/take-flags.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 
-/** Runs `leaderlab bitcoin-cli`, which takes `--dir FOLDER` anywhere besides bitcoin-cli's flags. */
+const lookupTimeoutMs = 5000;
+
+/** Runs `leaderlab bitcoin-cli`, which takes `--dir` or `--api` anywhere besides bitcoin-cli's flags. */
 export async function runBitcoinCliCommand(
   argv: readonly string[],
   terminal: Terminal,
 ): Promise<ExitStatus> {
-  const args = [...argv];
-  const index = args.findIndex((text) => /^--dir(=|$)/.test(text));
-  const [flag, value] = index < 0 ? [] : args.splice(index, args[index] === "--dir" ? 2 : 1);
+  const {
+    values: { dir, api },
+    rest,
+  } = takeFlags(argv, ["dir", "api"]);
   try {
-    const defaults =
-      flag === undefined
-        ? readEnvironment(terminal)
-        : watchLab(value ?? flag.slice("--dir=".length));
-    return { code: await runBitcoinCli(args, { ...terminal, defaults }) };
+    const defaults = dir === undefined ? await findBitcoind(api, rest, terminal) : watchLab(dir);
+    return { code: await runBitcoinCli(rest, { ...terminal, defaults }) };
   } catch (error) {
-    if (!(error instanceof LabFolderError)) throw error;
+    if (!(error instanceof CommandError)) throw error;
     terminal.err(`error: ${error.message}\n`);
     return { code: 1 };
   }
+}
+
+/** Asks a running lab for its bitcoind, unless flags or variables say where to connect. */
+async function findBitcoind(
+  api: string | undefined,
+  args: readonly string[],
+  terminal: Terminal,
+): Promise<BitcoindInfo> {
+  const { env, clock } = terminal;
+  const ask = async (url: string, signal?: AbortSignal) => {
+    const { bitcoind } = await new LabApi(url).get<Pick<LabInfo, "bitcoind">>(
+      "connections",
+      signal,
+    );
+    if (bitcoind) return bitcoind;
+    throw new CommandError("the lab serves no JSON-RPC; restart it without --no-bitcoind");
+  };
+  if (api !== undefined) return ask(api);
+  const isChosen =
+    env["BITCOIND_RPC_URL"] ||
+    args.some((text) => /^--?rpc(port|connect|user|password)=/.test(text));
+  if (isChosen) return readEnvironment(terminal);
+  return withTimeout(clock, lookupTimeoutMs, (signal) => ask(getApiUrl(env), signal)).catch(() =>
+    readEnvironment(terminal),
+  );
 }
 
 function readEnvironment({ env }: Terminal): BitcoindInfo {

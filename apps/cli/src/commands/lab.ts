@@ -1,15 +1,13 @@
 import { existsSync } from "node:fs";
+import { getLabPaths, LabFolderError, LabInUseError, readLabDir } from "@leaderlab/lab/folder";
 import { type Command, defineCommand } from "../command-line/command-line.ts";
 import { anyString, type Flags, flag, toggle } from "../command-line/flag.ts";
 import { CommandError, UsageError } from "../command-line/usage-error.ts";
 import { findLab, requireRunningLab } from "../lab/find-lab.ts";
-import { LabApi } from "../lab/lab-api.ts";
+import { defaultApi, getApiUrl, LabApi } from "../lab/lab-api.ts";
 import type { LabCommand, LabCommandResult } from "../lab/lab-command.ts";
 import { type LabCommandName, labCommands } from "../lab/lab-commands.ts";
-import { getLabPaths, LabFolderError, LabInUseError, readLabDir } from "../lab-folder/lab-paths.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-
-const defaultApi = "http://127.0.0.1:5170";
 
 const maxAttempts = 20;
 
@@ -58,7 +56,7 @@ export async function labCommand(name: LabCommandName): Promise<Command> {
       code = 0,
     } = await (typeof flags.dir === "string"
       ? runInFolder(flags.dir, { whenStopped: command.whenStopped, args, run }, terminal)
-      : run(flags.api ?? (terminal.env["LEADERLAB_API"] || defaultApi)));
+      : run(flags.api ?? getApiUrl(terminal.env)));
     terminal.out(`${isJson ? JSON.stringify(json) : text}\n`);
     return { code };
   });

@@ -6,14 +6,13 @@ import { after, test } from "node:test";
 import { type Clock, createVirtualClock, settle, type Timer } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { parseTimeline, timelineHeaderLine } from "@leaderlab/cluster";
+import { buildNetworkPlan, explainListenError } from "@leaderlab/lab";
 import { parseLndConfig, type WalletState } from "@leaderlab/lnd-sim";
 import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { ProcessGroup } from "@leaderlab/race/run";
 import { isReady, splitReadyFile } from "../lnd/ready-node.ts";
 import { runAt, startAt } from "../testing/fake-terminal.ts";
 import { occupyPort, tempFolder } from "../testing/fixtures.ts";
-import { explainListenError } from "../up/listen-error.ts";
-import { buildNetworkPlan } from "../up/network-plan.ts";
 import type { UpOptions } from "../up/up-options.ts";
 
 const real = createRealClock();

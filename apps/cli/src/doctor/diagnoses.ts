@@ -1,7 +1,8 @@
 import { probePrograms } from "@leaderlab/check/run";
 import { getInstallHint, isWindows } from "@leaderlab/files/system";
+import { defaultWebPort } from "@leaderlab/lab/options";
 import { tryListen } from "@leaderlab/rpc/ports";
-import { defaultWebPort, upFlags as flags } from "../up/up-flags.ts";
+import { upFlags as flags } from "../up/up-flags.ts";
 
 /** The result of checking one requirement. */
 export interface Diagnosis {

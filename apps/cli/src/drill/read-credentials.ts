@@ -1,6 +1,7 @@
+import { decodeText } from "@leaderlab/files";
 import { parseBundle } from "@leaderlab/leader-proxy";
 import { InputError } from "../command-line/usage-error.ts";
-import { decodeText, readInputFile } from "../files/read-file.ts";
+import { readInputFile } from "../files/read-file.ts";
 import { readPem } from "../files/read-pem.ts";
 
 const maxMacaroonBytes = 1024 * 1024;

@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { decodeText, readFile, readLines } from "./read-file.ts";
+import { decodeText } from "@leaderlab/files";
+import { readFile, readLines } from "./read-file.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "read-file-"));
 after(() => rmSync(folder, { recursive: true }));

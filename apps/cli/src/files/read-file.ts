@@ -1,4 +1,10 @@
-import { FileLimitError, readParts, readFile as readUpTo } from "@leaderlab/files";
+import {
+  decodeText,
+  FileLimitError,
+  isUtf16,
+  readParts,
+  readFile as readUpTo,
+} from "@leaderlab/files";
 import { goErrorReason } from "@leaderlab/golang";
 import { InputError } from "../command-line/usage-error.ts";
 
@@ -70,13 +76,3 @@ export function* readLines(path: string, maxLineBytes: number): Generator<string
 }
 
 const lineFeed = 0x0a;
-
-/** Decodes text according to its byte order mark, or as UTF-8 if it has none. */
-export function decodeText(bytes: Buffer): string {
-  const encoding = !isUtf16(bytes) ? "utf-8" : bytes[0] === 0xff ? "utf-16le" : "utf-16be";
-  return new TextDecoder(encoding).decode(bytes);
-}
-
-function isUtf16([first, second]: Uint8Array): boolean {
-  return (first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff);
-}

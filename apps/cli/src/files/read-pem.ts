@@ -1,5 +1,6 @@
+import { decodeText } from "@leaderlab/files";
 import { UsageError } from "../command-line/usage-error.ts";
-import { decodeText, readInputFile } from "./read-file.ts";
+import { readInputFile } from "./read-file.ts";
 
 const maxPemBytes = 1024 * 1024;
 

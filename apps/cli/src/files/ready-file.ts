@@ -1,5 +1,5 @@
 import { realpathSync, rmSync, type Stats, statSync } from "node:fs";
-import { FileReplacement, readFile, replaceFile } from "@leaderlab/files";
+import { FileReplacement, replaceFile, tryReadText } from "@leaderlab/files";
 import { InputError } from "../command-line/usage-error.ts";
 
 const flagName = "--ready-file";
@@ -48,13 +48,4 @@ export class ReadyFile {
 function isReadyFile(path: string, stats: Stats): boolean {
   if (!stats.isFile() || stats.size > maxBytes) return false;
   return stats.size === 0 || /^\{"version":\d+,"pid":/.test(tryReadText(path, "utf8") ?? "");
-}
-
-/** Returns a file's content, or null if it cannot be read. */
-export function tryReadText(path: string, encoding: "utf8" | "hex"): string | null {
-  try {
-    return readFile(path).toString(encoding);
-  } catch {
-    return null;
-  }
 }

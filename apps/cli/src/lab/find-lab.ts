@@ -1,8 +1,13 @@
 import { existsSync, realpathSync } from "node:fs";
 import { type Clock, withTimeout } from "@leaderlab/clock";
-import type { LabStatus } from "@leaderlab/playground";
-import { isLabRunning, readLabInfo, readRunningLab } from "../lab-folder/lab-info.ts";
-import { getLabPaths, LabFolderError } from "../lab-folder/lab-paths.ts";
+import type { LabStatus } from "@leaderlab/lab";
+import {
+  getLabPaths,
+  isLabRunning,
+  LabFolderError,
+  readLabInfo,
+  readRunningLab,
+} from "@leaderlab/lab/folder";
 import { LabApi } from "./lab-api.ts";
 
 const timeoutMs = 30_000;

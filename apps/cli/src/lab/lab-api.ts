@@ -8,6 +8,14 @@ const maxResponseBytes = 64 * 1024 * 1024;
 const idleTimeoutMs = 300_000;
 const maxRedirects = 5;
 
+/** Where `up` serves its API by default. */
+export const defaultApi = "http://127.0.0.1:5170";
+
+/** Returns the URL of the lab that a command means if its flags name none. */
+export function getApiUrl(env: Readonly<Record<string, string | undefined>>): string {
+  return env["LEADERLAB_API"] || defaultApi;
+}
+
 /** The playground rejected a request or could not be reached. */
 export class LabError extends CommandError {
   override readonly name = "LabError";

@@ -1,4 +1,4 @@
-import type { ClosedChannel, LabStatus, NodeDetails, RemovedPeer } from "@leaderlab/playground";
+import type { ClosedChannel, LabStatus, NodeDetails, RemovedPeer } from "@leaderlab/lab";
 import { anyString, type FlagValues, flag, repeatedFlag, toggle } from "../command-line/flag.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
 import { parseAmount } from "./chain-commands.ts";

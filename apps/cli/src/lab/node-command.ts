@@ -9,14 +9,14 @@ import type { LabCommand } from "./lab-command.ts";
 export function createNodeCommand(action: string, description: string): LabCommand {
   return {
     form: "NODE",
-    about: description,
+    about: `${description}\n\nThe name lnd means the leader.`,
     flags: {},
-    examples: ["lnd-1"],
+    examples: ["lnd-1", "alice"],
     async run({ api, args }) {
       const [name, ...extraArgs] = args;
       if (name === undefined || extraArgs.length > 0)
         throw new UsageError("expected one node, such as lnd-1");
-      let snapshot: ClusterSnapshot;
+      let snapshot: ClusterSnapshot & { readonly node?: string };
       try {
         snapshot = await api.post(`nodes/${encodeURIComponent(name)}/${action}`);
       } catch (error) {
@@ -27,11 +27,13 @@ export function createNodeCommand(action: string, description: string): LabComma
       }
       const { nodes, members, leader, peers, etcdEndpoints } = snapshot;
       const peer = peers?.find((candidate) => candidate.name === name);
-      if (peer !== undefined) return { json: peer, text: `${name} is ${peer.status}` };
+      if (peer !== undefined)
+        return { json: peer, text: `${name} is ${peer.isPaused ? "paused" : peer.status}` };
       const member = members.find((candidate) => candidate.name === name);
       if (member !== undefined) return { json: member, text: formatMember(member, members) };
-      // The lab also accepts `lnd` for its only node.
-      const node = nodes.find((candidate) => candidate.name === name) ?? nodes[0];
+      // The reply says which node `lnd` meant.
+      const node =
+        nodes.find((candidate) => candidate.name === (snapshot.node ?? name)) ?? nodes[0];
       const status = node?.isPaused === true ? "paused" : node?.status;
       const state = node?.state === null || node?.state === undefined ? "" : `, ${node.state}`;
       const leaderText = leader === null ? "; no node leads" : `; ${leader} leads`;

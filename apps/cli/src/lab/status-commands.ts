@@ -1,11 +1,15 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
+import type { LabStatus, NodeDetails } from "@leaderlab/lab";
+import {
+  getLabPaths,
+  isLabRunning,
+  type NodeInfo,
+  quote,
+  readLabInfo,
+} from "@leaderlab/lab/folder";
 import { pluralize } from "@leaderlab/options";
-import type { LabStatus, NodeDetails } from "@leaderlab/playground";
 import { CommandError, UsageError } from "../command-line/usage-error.ts";
-import { quote } from "../lab-folder/env-file.ts";
-import { isLabRunning, type NodeInfo, readLabInfo } from "../lab-folder/lab-info.ts";
-import { getLabPaths } from "../lab-folder/lab-paths.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { pollUntil, tryReadStatus } from "./find-lab.ts";
 import type { LabCommand } from "./lab-command.ts";
@@ -26,13 +30,16 @@ export const statusCommand: LabCommand = {
   async run({ api, args }) {
     rejectArguments(args);
     const status = await api.get<LabStatus>("lab");
-    const { pid, dir, height, nodes, channels, hints } = status;
+    const { pid, dir, height, nodes, channels, hints, leader, envPath } = status;
+    const isCluster = nodes.filter(({ role }) => role === "node").length > 1;
     const logPath = nodes[0]?.logPath;
     const sections = [
       [
         `the lab${formatFolder(dir)} is running as process ${pid}`,
         `API     ${api.url}`,
         ...(logPath === undefined ? [] : [`logs    ${dirname(logPath)}`]),
+        ...(envPath ? [`env     ${envPath}`] : []),
+        ...(isCluster ? [`leader  ${leader ?? "none"}`] : []),
         ...(height === null ? [] : [`height  ${height}`]),
       ],
       formatNodes(nodes),
@@ -80,10 +87,12 @@ export const downCommand: LabCommand = {
   },
 };
 
-function formatNodes(nodes: readonly (NodeInfo & Pick<NodeDetails, "state">)[]): string[] {
-  const rows = nodes.map(({ name, state, version, grpcHost, restUrl, alias, flags }) => [
+function formatNodes(
+  nodes: readonly (NodeInfo & Partial<Pick<NodeDetails, "state" | "isPaused">>)[],
+): string[] {
+  const rows = nodes.map(({ name, state, isPaused, version, grpcHost, restUrl, alias, flags }) => [
     name,
-    state ?? "stopped",
+    isPaused ? "paused" : (state ?? "stopped"),
     version ?? "",
     grpcHost,
     restUrl,

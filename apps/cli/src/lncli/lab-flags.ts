@@ -1,24 +1,32 @@
-import { readRunningLab } from "../lab-folder/lab-info.ts";
-import { LabFolderError } from "../lab-folder/lab-paths.ts";
+import type { LabStatus } from "@leaderlab/lab";
+import { LabFolderError, readRunningLab } from "@leaderlab/lab/folder";
+import { tryReadStatus } from "../lab/find-lab.ts";
+import { getApiUrl, LabApi } from "../lab/lab-api.ts";
+import { takeFlags } from "../lab/take-flags.ts";
+import type { Terminal } from "../terminal/terminal.ts";
 import { toNodeArguments } from "./script-flags.ts";
 
+const macaroonTimeoutSeconds = 10 * 365 * 24 * 3600;
+
 /**
- * Replaces `--dir FOLDER` and `--node NAME`, which lncli does not have, with lncli's own connection
- * flags. They may be anywhere before `--`. Rejects with a LabFolderError.
+ * Replaces `--dir FOLDER`, `--api URL` and `--node NAME`, which lncli does not have, with lncli's own
+ * connection flags. Rejects with a CommandError.
  */
-export async function expandLabFlags(argv: readonly string[]): Promise<readonly string[]> {
-  const rest = [...argv];
-  const values = new Map<string, string>();
-  for (let index = 0; index < rest.length && rest[index] !== "--"; ) {
-    const [, flag, attached] = /^--(dir|node)(?:=(.*))?$/s.exec(rest[index] ?? "") ?? [];
-    if (flag === undefined) {
-      index++;
-      continue;
-    }
-    const [, value] = rest.splice(index, attached === undefined ? 2 : 1);
-    values.set(flag, attached ?? value ?? "");
+export async function expandLabFlags(
+  argv: readonly string[],
+  { env, clock }: Terminal,
+): Promise<readonly string[]> {
+  const { values, rest: given } = takeFlags(argv, ["dir", "api", "node"]);
+  // A lab's clock may have been advanced far beyond the minute for which lncli binds its macaroon.
+  const rest = [`--macaroontimeout=${macaroonTimeoutSeconds}`, ...given];
+  const { dir, api = getApiUrl(env), node } = values;
+  if (dir === "") throw new LabFolderError("expected --dir FOLDER, such as --dir .lab");
+  if (dir === undefined) {
+    const { nodes, leader } = await new LabApi(api).get<LabStatus>("lab");
+    return toNodeArguments({ network: "regtest", proxy: null, nodes, leader }, node, rest);
   }
-  const [dir, name] = [values.get("dir"), values.get("node")];
-  if (!dir) throw new LabFolderError("expected --dir FOLDER, such as --dir .lab");
-  return toNodeArguments(await readRunningLab(dir), name, rest);
+  const info = await readRunningLab(dir);
+  const needsLeader = info.proxy === null && info.etcdEndpoints.length > 0;
+  const status = needsLeader ? await tryReadStatus(new LabApi(info.apiUrl), clock) : undefined;
+  return toNodeArguments({ ...info, leader: status?.leader }, node, rest);
 }

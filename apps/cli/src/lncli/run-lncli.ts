@@ -1,16 +1,18 @@
 import { runLncli as run } from "@leaderlab/lncli";
 import { thisMachine } from "@leaderlab/lncli/this-machine";
-import { LabFolderError } from "../lab-folder/lab-paths.ts";
+import { CommandError } from "../command-line/usage-error.ts";
 import { type ExitStatus, exitBySignal, firstSignal, type Terminal } from "../terminal/terminal.ts";
 
 /** Follows lncli's own help, which does not know these flags. */
 const labHelp = `LAB OPTIONS (anywhere on the line):
    --dir value   The folder of a lab that \`leaderlab up --dir\` is running. It sets the address and credentials,
                  and replaces a container's --lnddir, --tlscertpath, --macaroonpath and --rpcserver.
-   --node value  The node or peer of that lab to call (default: your node)
+   --api value   The URL of a running lab, instead of --dir
+   --node value  The node or peer to call (default: lnd, which is the leader). Without --dir and --api, it
+                 must precede the command, and the lab is the one at LEADERLAB_API or on the default port.
 `;
 
-/** Runs `leaderlab lncli` for a user, who may name a stored lab with `--dir` and `--node`. */
+/** Runs `leaderlab lncli` for a user, who may name a lab's node with `--dir`, `--api` and `--node`. */
 export async function runLncliCommand(
   argv: readonly string[],
   terminal: Terminal,
@@ -21,15 +23,20 @@ export async function runLncliCommand(
     return status;
   }
   const ownArgs = argv.includes("--") ? argv.slice(0, argv.indexOf("--")) : argv;
+  const commandIndex = argv.findIndex(
+    (text, index) => !text.startsWith("-") && !/^-[^=]+$/.test(argv[index - 1] ?? ""),
+  );
+  const globalFlags = commandIndex < 0 ? argv : argv.slice(0, commandIndex);
   // Without --dir, a later --node is a mistyped flag of the subcommand, which lncli reports.
   const namesLab =
-    ownArgs.some((text) => /^--dir(=|$)/.test(text)) || /^--node(=|$)/.test(argv[0] ?? "");
+    ownArgs.some((text) => /^--(dir|api)(=|$)/.test(text)) ||
+    globalFlags.some((text) => /^--node(=|$)/.test(text));
   if (!namesLab) return runLncli(argv, terminal);
   const { expandLabFlags } = await import("./lab-flags.ts");
   try {
-    return await runLncli(await expandLabFlags(argv), terminal);
+    return await runLncli(await expandLabFlags(argv, terminal), terminal);
   } catch (error) {
-    if (!(error instanceof LabFolderError)) throw error;
+    if (!(error instanceof CommandError)) throw error;
     terminal.err(`[lncli] ${error.message}\n`);
     return { code: 1 };
   }

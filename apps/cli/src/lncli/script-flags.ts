@@ -1,7 +1,6 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { getDefaultNode, type LabInfo, type NodeInfo } from "../lab-folder/lab-info.ts";
-import { LabFolderError } from "../lab-folder/lab-paths.ts";
+import { getDefaultNode, LabFolderError, type LabInfo, type NodeInfo } from "@leaderlab/lab/folder";
 
 /** The global flags of lncli that say where a node and its files are. */
 const locationFlags = /^(rpcserver|lnddir|tlscertpath|macaroonpath|network|n)$/;
@@ -9,13 +8,25 @@ const locationFlags = /^(rpcserver|lnddir|tlscertpath|macaroonpath|network|n)$/;
 const switches = /^(no-macaroons|insecure|help|h|version|v)$/;
 const defaultRpcPort = "10009";
 
+/** Where a lab's nodes are, and which of them leads, if that is known. */
+interface LabAddresses extends Pick<LabInfo, "network" | "nodes" | "proxy"> {
+  readonly leader?: string | null | undefined;
+}
+
+/** Returns the leader, through the proxy if there is one, or else the first node. */
+function getOwnNode(lab: LabAddresses): NodeInfo {
+  if (lab.nodes.length === 0)
+    throw new LabFolderError("this lab has no nodes; add one with `leaderlab add-peer`");
+  return lab.nodes.find(({ name }) => name === lab.leader) ?? getDefaultNode(lab);
+}
+
 /**
  * Returns the arguments with which lncli calls a node of a lab. A script that was written for
  * containers passes its own `--lnddir`, `--rpcserver` and so on, which the lab's values replace.
  * Throws a LabFolderError.
  */
 export function toNodeArguments(
-  lab: LabInfo,
+  lab: LabAddresses,
   name: string | undefined,
   argv: readonly string[],
 ): readonly string[] {
@@ -27,7 +38,7 @@ export function toNodeArguments(
   const server = name === undefined ? given.get("rpcserver") : undefined;
   const node = server === undefined ? findByName(lab, name) : findByAddress(lab, server);
   // An address that names no node may be a tunnel to the default one.
-  const { lndDir, macaroonPath } = node ?? getDefaultNode(lab);
+  const { lndDir, macaroonPath } = node ?? getOwnNode(lab);
   const macaroon = given.get("macaroonpath");
   return [
     `--network=${lab.network}`,
@@ -52,22 +63,22 @@ function takeLocationFlags(argv: readonly string[]) {
   }
 }
 
-function findByName(lab: LabInfo, name: string | undefined): NodeInfo {
+function findByName(lab: LabAddresses, name: string | undefined): NodeInfo {
   const isDefault = name === undefined || (name === "lnd" && lab.nodes[0]?.role === "node");
-  const node = isDefault ? getDefaultNode(lab) : lab.nodes.find((other) => other.name === name);
+  const node = isDefault ? getOwnNode(lab) : lab.nodes.find((other) => other.name === name);
   if (node !== undefined) return node;
   const names = lab.nodes.map((other) => other.name).join(", ");
   throw new LabFolderError(`there is no node ${name}; the nodes are ${names}`);
 }
 
 /** Finds the node that `--rpcserver` means: by its name as the host, or by its port on loopback. */
-function findByAddress(lab: LabInfo, server: string): NodeInfo | undefined {
+function findByAddress(lab: LabAddresses, server: string): NodeInfo | undefined {
   const [, host = "", port = defaultRpcPort] = /^(.*?)(?:(?:^|:)(\d+))?$/s.exec(server) ?? [];
   if (!/^(localhost|127\.0\.0\.1|\[::1\]|0\.0\.0\.0|)$/.test(host)) {
     const isContainer = /^[\w-]+$/.test(host);
     return isContainer ? findByName(lab, host) : undefined;
   }
-  const candidates = [getDefaultNode(lab), ...lab.nodes];
+  const candidates = [getOwnNode(lab), ...lab.nodes];
   const node = candidates.find(({ grpcHost }) => grpcHost.endsWith(`:${port}`));
   return node ?? (port === defaultRpcPort ? candidates[0] : undefined);
 }

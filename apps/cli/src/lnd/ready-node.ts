@@ -1,6 +1,6 @@
+import { tryReadText } from "@leaderlab/files";
 import type { LndConfig, LndNode, WalletState } from "@leaderlab/lnd-sim";
 import { toGrpcHost } from "@leaderlab/rpc";
-import { tryReadText } from "../files/ready-file.ts";
 
 const flagName = "--ready-file";
 

@@ -1,3 +1,4 @@
+import { parseEtcdEndpoint, parseEtcdUser } from "@leaderlab/lab/options";
 import {
   type Backend,
   parseAddress,
@@ -6,7 +7,6 @@ import {
 } from "@leaderlab/leader-proxy";
 import { contractFlag } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";
-import { parseEtcdEndpoint, parseEtcdUser } from "../command-line/etcd-endpoint.ts";
 import {
   anyString,
   type FlagValues,

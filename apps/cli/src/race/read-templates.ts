@@ -1,7 +1,8 @@
 import { basename } from "node:path";
+import { decodeText } from "@leaderlab/files";
 import type { RacedProgram, Template } from "@leaderlab/race/run";
 import { InputError } from "../command-line/usage-error.ts";
-import { decodeText, readInputFile } from "../files/read-file.ts";
+import { readInputFile } from "../files/read-file.ts";
 
 const maxTemplateBytes = 1024 * 1024;
 

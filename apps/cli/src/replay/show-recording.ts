@@ -1,8 +1,9 @@
 import { parseTimeline } from "@leaderlab/cluster";
 import { isReport, parseReport, summarizeComparison } from "@leaderlab/cluster/comparison";
+import { decodeText } from "@leaderlab/files";
 import { startRecordingPage } from "@leaderlab/playground";
 import { CommandError } from "../command-line/usage-error.ts";
-import { decodeText, readInputFile } from "../files/read-file.ts";
+import { readInputFile } from "../files/read-file.ts";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { isFileError } from "./is-file-error.ts";
 

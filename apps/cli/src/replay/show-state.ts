@@ -1,8 +1,9 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { describeFault, FaultError, parseTimeline } from "@leaderlab/cluster";
 import { type ClusterState, type NodeState, placeOf, StateHistory } from "@leaderlab/cluster/state";
+import { decodeText } from "@leaderlab/files";
 import { InputError } from "../command-line/usage-error.ts";
-import { decodeText, readInputFile } from "../files/read-file.ts";
+import { readInputFile } from "../files/read-file.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";

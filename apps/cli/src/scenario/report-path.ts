@@ -1,9 +1,9 @@
 import { statSync } from "node:fs";
 import { basename } from "node:path";
 import { maxReportBytes, parseReport } from "@leaderlab/cluster/comparison";
-import { FileReplacement, isStream } from "@leaderlab/files";
+import { decodeText, FileReplacement, isStream } from "@leaderlab/files";
 import { InputError } from "../command-line/usage-error.ts";
-import { decodeText, readFile } from "../files/read-file.ts";
+import { readFile } from "../files/read-file.ts";
 
 /** Returns the report's default path: `dir/partition.yaml` gives `partition.report.json`. */
 export function defaultReportPath(source: string): string {

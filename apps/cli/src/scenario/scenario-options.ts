@@ -8,9 +8,10 @@ import {
   ScenarioError,
   scenarioNames,
 } from "@leaderlab/cluster/scenarios";
+import { decodeText } from "@leaderlab/files";
 import { goErrorReason } from "@leaderlab/golang";
+import { parseEtcdEndpoint } from "@leaderlab/lab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
-import { parseEtcdEndpoint } from "../command-line/etcd-endpoint.ts";
 import {
   anyString,
   choice,
@@ -22,7 +23,7 @@ import {
 import { didYouMean } from "../command-line/suggestion.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
 import { checkOutput } from "../files/check-output.ts";
-import { decodeText, readFile } from "../files/read-file.ts";
+import { readFile } from "../files/read-file.ts";
 import { versionFlag } from "../lnd/version-flag.ts";
 import { etcdLatencyFlag, saveWorstFlag } from "../timing/search-flags.ts";
 import { type CompareOptions, compareFlags, readCompareOptions } from "./compare-options.ts";

@@ -23,6 +23,7 @@ test("the banner mentions a feature only when the playground has it", async () =
       version: "master",
       restUrl: "https://lnd:8080",
     })),
+    envPath: "/tmp/lab/.env",
     logsFolder: "/logs",
     isDetached: false,
     lightning: createLightningNetwork(),
@@ -40,7 +41,7 @@ test("the banner mentions a feature only when the playground has it", async () =
   const lightning = { ...(await createChainNetwork(cluster.clock)), requiresChannels: true };
   const features: readonly (readonly [Partial<BannerInfo>, RegExp])[] = [
     [{ peers: [bob] }, /: outside the cluster/],
-    [{ peers: [bob] }, /--lnddir=\/bob --rpcserver=bob:2 payinvoice/],
+    [{ peers: [bob] }, /lncli --node bob payinvoice/],
     [{ lightning }, /Pay +over channels .*--direct-payments/],
     [{ isDetached: true }, /`npx --no leaderlab down` stops it/],
     [
@@ -52,7 +53,7 @@ test("the banner mentions a feature only when the playground has it", async () =
       },
       /lnd +0\.19\.3 +bob runs 0\.18\.5;/,
     ],
-    [{ bitcoindUrl: "http://127.0.0.1:2" }, /bitcoin-cli -rpcport=2 help/],
+    [{ bitcoindUrl: "http://127.0.0.1:2" }, /JSON-RPC: .* bitcoin-cli help/],
     [{ webUrl: undefined }, /API +http:\S+\/api\//],
     [{ hasKeys: true }, /o opens the page, k kills the leader/],
     [{ isEmbeddedEtcd: false }, /an external etcd runs in real time/],

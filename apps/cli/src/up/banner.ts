@@ -1,14 +1,14 @@
 import { dirname, join } from "node:path";
-import type { ClusterSnapshot, Peer } from "@leaderlab/cluster";
+import type { ClusterNode, ClusterSnapshot } from "@leaderlab/cluster";
+import type { NodeDetails } from "@leaderlab/lab";
+import { quote } from "@leaderlab/lab/folder";
+import { defaultWebPort, loopback } from "@leaderlab/lab/options";
 import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-sim";
 import { masterRelease } from "@leaderlab/lnd-sim/versions";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
-import type { NodeDetails } from "@leaderlab/playground";
 import { toGrpcHost } from "@leaderlab/rpc";
-import { quote } from "../lab-folder/env-file.ts";
 import { program } from "../terminal/format-command.ts";
 import type { Style } from "../terminal/style.ts";
-import { defaultWebPort, loopback } from "./up-flags.ts";
 
 /** The data shown in the startup banner. */
 export interface BannerInfo {
@@ -22,10 +22,14 @@ export interface BannerInfo {
   /** The URL of bitcoind's JSON-RPC, if it is served. */
   readonly bitcoindUrl?: string | undefined;
   /** Nodes outside the cluster. */
-  readonly peers: readonly Peer[];
+  readonly peers: readonly Pick<
+    ClusterNode,
+    "name" | "rpcAddress" | "tlsCertPath" | "macaroonPath"
+  >[];
   /** The nodes, then the peers. */
   readonly nodes: readonly Pick<NodeDetails, "name" | "version" | "restUrl">[];
   readonly logsFolder: string;
+  readonly envPath: string;
   readonly isDetached: boolean;
   readonly lightning: LightningNetwork;
   readonly isEmbeddedEtcd: boolean;
@@ -83,9 +87,9 @@ export function renderBanner(info: BannerInfo, style: Style): string {
   ].join("\n");
 }
 
-function folderLines({ stored }: BannerInfo, style: Style): string[] {
-  if (stored === undefined) return [];
+function folderLines({ stored, envPath }: BannerInfo, style: Style): string[] {
   const line = createLineFormatter(style);
+  if (stored === undefined) return [line("Env", envPath, "connection details for your app")];
   return [
     line(
       "Lab",
@@ -128,10 +132,10 @@ function listenLine({ listen = loopback }: BannerInfo, style: Style): string[] {
   ];
 }
 
-function bitcoindLine({ bitcoindUrl, stored }: BannerInfo, style: Style): string[] {
+function bitcoindLine(info: BannerInfo, style: Style): string[] {
+  const { bitcoindUrl } = info;
   if (bitcoindUrl === undefined) return [];
-  const flag = stored ? `--dir ${quote(stored.dir)}` : `-rpcport=${new URL(bitcoindUrl).port}`;
-  const text = `bitcoind's JSON-RPC: ${program} bitcoin-cli ${flag} help`;
+  const text = `bitcoind's JSON-RPC: ${labCommand("bitcoin-cli", info)} help`;
   return [
     `  ${style.good("➜")}  ${style.bold("Chain")}   ${style.accent(bitcoindUrl)}  ${style.dim(text)}`,
   ];
@@ -263,16 +267,14 @@ function nextCommands(info: BannerInfo): string[] {
       labCommand("fault partition --link worker-1:etcd", info),
     ];
   }
-  const lncli = ({ tlsCertPath, rpcAddress }: { tlsCertPath: string; rpcAddress: string }) =>
-    `${program} lncli --network=regtest --lnddir=${dirname(tlsCertPath)} --rpcserver=${toGrpcHost(rpcAddress)}`;
   return [
     `curl -sk ${info.nodes[0]?.restUrl}/v1/state`,
     `etcdctl --endpoints=${endpoints} get --prefix ${electionPrefix}/`,
     ...(peer === undefined
       ? []
       : [
-          `${lncli(first)} addinvoice 1000`,
-          `${lncli(peer)} payinvoice --force PAYMENT_REQUEST`,
+          `${labCommand("lncli --node lnd", info)} addinvoice 1000`,
+          `${labCommand(`lncli --node ${peer.name}`, info)} payinvoice --force PAYMENT_REQUEST`,
           labCommand("mine 6", info),
         ]),
     `curl -X POST ${apiUrl}api/nodes/${first.name}/kill`,

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
+import type { LogFile } from "@leaderlab/lab";
 import { CommandError } from "../command-line/usage-error.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
-import type { LogFile } from "./nodes/log-file.ts";
 import { upFlags } from "./up-flags.ts";
 import type { UpOptions } from "./up-options.ts";
 

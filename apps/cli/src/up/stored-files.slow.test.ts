@@ -5,11 +5,11 @@ import { dirname, join } from "node:path";
 import { after, before, test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import { openStoredLab } from "@leaderlab/lab";
+import { toFolderError } from "@leaderlab/lab/folder";
 import { OwnFiles } from "@leaderlab/lnd-sim/real-files";
 import { readCommandLine } from "../command-line/command-line.ts";
-import { toFolderError } from "../lab-folder/folder-problem.ts";
 import { startAt } from "../testing/fake-terminal.ts";
-import { openStoredLab } from "./stored-lab.ts";
 import { type UpOptions, upCommandLine } from "./up-options.ts";
 
 const freePorts = ["--port=0", "--etcd-port=0", "--rest-port=0", "--rpc-port=0"];
@@ -42,9 +42,13 @@ async function copyLab(isOld = false) {
   const path = (name: string) => join(dir, name);
   const open = (flags: readonly string[] = [], wallClock = clock) => {
     const given = readCommandLine(upCommandLine, ["--dir", dir, ...freePorts, ...flags]);
-    const terminal = { clock: wallClock, random: createSystemRandom() };
     const warn = (text: string) => warnings.push(text);
-    return openStoredLab(dir, given as UpOptions, { terminal, clock, warn });
+    return openStoredLab(dir, given as UpOptions, {
+      realClock: wallClock,
+      random: createSystemRandom(),
+      clock,
+      warn,
+    });
   };
   if (isOld) {
     const lab = await open();

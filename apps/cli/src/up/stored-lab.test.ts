@@ -8,11 +8,10 @@ import { type TestContext, test } from "node:test";
 import { parseEnv } from "node:util";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import { openStoredLab } from "@leaderlab/lab";
+import { formatEnvFile, infoFormat, type LabInfo, readRunningLab } from "@leaderlab/lab/folder";
 import { readCommandLine } from "../command-line/command-line.ts";
-import { formatEnvFile } from "../lab-folder/env-file.ts";
-import { infoFormat, type LabInfo, readRunningLab } from "../lab-folder/lab-info.ts";
 import { runAt } from "../testing/fake-terminal.ts";
-import { openStoredLab } from "./stored-lab.ts";
 import { type UpOptions, upCommandLine } from "./up-options.ts";
 
 const freePorts = ["--port=0", "--etcd-port=0", "--rest-port=0", "--rpc-port=0"];
@@ -31,9 +30,13 @@ function createFolder(context: TestContext) {
   const warnings: string[] = [];
   const open = (flags = "", ports = freePorts) => {
     const argv = ["--dir", dir, ...ports, ...flags.split(" ").filter(Boolean)];
-    const terminal = { clock, random: createSystemRandom() };
     const options = readCommandLine(upCommandLine, argv) as UpOptions;
-    return openStoredLab(dir, options, { terminal, clock, warn: (text) => warnings.push(text) });
+    return openStoredLab(dir, options, {
+      realClock: clock,
+      random: createSystemRandom(),
+      clock,
+      warn: (text) => warnings.push(text),
+    });
   };
   const complete = async (flags = "", ports = freePorts) => {
     const lab = await open(flags, ports);

@@ -1,5 +1,13 @@
-import { isIP } from "node:net";
-import { type ChannelOrder, maxFolderBytes, parseChannelOrder } from "@leaderlab/lnd-sim";
+import { defaultBitcoindPort } from "@leaderlab/lab/folder";
+import {
+  defaultTtlSeconds,
+  defaultWebPort,
+  labDefaults,
+  labLimits,
+  loopback,
+  type ProxyPorts,
+  usualPorts,
+} from "@leaderlab/lab/options";
 import {
   anyString,
   choice,
@@ -12,35 +20,16 @@ import {
   toggle,
 } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { defaultBitcoindPort } from "../lab-folder/lab-info.ts";
-import { readLabDir } from "../lab-folder/lab-paths.ts";
 import { versionFlag } from "../lnd/version-flag.ts";
 
-/** The proxy's client ports and its admin port. */
-export interface ProxyPorts {
-  readonly grpcPort: number;
-  readonly restPort: number;
-  readonly adminPort: number;
-}
-
-const maxNodes = 50;
-const maxMembers = 7;
-/** etcd's maximum lease TTL. */
-const maxTtlSeconds = 9_000_000_000;
-/** The highest TCP port. */
-export const maxPort = 65_535;
-const maxSpeed = 1000;
-/** The default port of the page and the API. */
-export const defaultWebPort = 5170;
-/** The address that everything listens on by default. */
-export const loopback = "127.0.0.1";
+const { maxFeeRate, maxMembers, maxNodes, maxPort, maxSeed, maxSpeed, maxTtlSeconds } = labLimits;
 
 /** The flags of `leaderlab up`. */
 export const upFlags = {
   dir: flag({
     placeholder: "FOLDER",
     help: "Keeps the lab in this folder, so that it survives restarts, and writes .env and lab.json there. A new lab has one funded node with a channel to alice, unless other flags describe the network.",
-    read: readLabDir,
+    read: anyString,
   }),
   fresh: toggle(
     "With --dir: deletes the stored lab and creates a new one. Other files in the folder stay.",
@@ -55,13 +44,13 @@ export const upFlags = {
   nodes: flag({
     placeholder: "N",
     help: `The number of nodes, from 0 to ${maxNodes}. With --dir, a new lab has 1 unless you pass this flag, and has an etcd only with 2 or more.`,
-    initial: "3",
+    initial: String(labDefaults.playground.nodes),
     read: integerBetween(0, maxNodes),
   }),
   ttl: flag({
     placeholder: "DURATION",
     help: "The election's session TTL; lnd's own is 90s, and etcd grants at least 2s.",
-    initial: "3s",
+    initial: `${defaultTtlSeconds}s`,
     read: secondsBetween(1, maxTtlSeconds),
   }),
   speed: flag({
@@ -104,19 +93,19 @@ export const upFlags = {
     placeholder: "ADDRESS",
     help: "The IP address of the nodes, the peers, the proxy and bitcoind, such as 0.0.0.0 for containers and phones. It is added to the certificates.",
     initial: loopback,
-    read: readListenAddress,
+    read: anyString,
   }),
   "api-listen": flag({
     placeholder: "ADDRESS",
     help: "The IP address of the page and the API. They have no authentication, and reveal the macaroons.",
     initial: loopback,
-    read: readListenAddress,
+    read: anyString,
   }),
   "etcd-listen": flag({
     placeholder: "ADDRESS",
     help: "The IP address of the in-memory etcd, which has no authentication.",
     initial: loopback,
-    read: readListenAddress,
+    read: anyString,
   }),
   port: flag({
     placeholder: "P",
@@ -125,24 +114,24 @@ export const upFlags = {
   }),
   "bitcoind-port": flag({
     placeholder: "P",
-    help: `Serves bitcoind's JSON-RPC for the lab's chain on this port. With --dir that is the default, on port ${defaultBitcoindPort}, or on a free one if you pass --rpc-port.`,
+    help: `Serves bitcoind's JSON-RPC for the lab's chain on this port. Default: a free one, or ${defaultBitcoindPort} with --dir unless you pass --rpc-port.`,
     read: port,
   }),
   "bitcoind-auth": flag({
     placeholder: "USER:PASSWORD",
-    help: "The credentials of the JSON-RPC. Default: leaderlab:leaderlab, or with --dir the random password in .env.",
-    read: readCredentials,
+    help: "The credentials of the JSON-RPC. Default: the random password in .env, or leaderlab:leaderlab with --bitcoind-port and no --dir.",
+    read: anyString,
   }),
-  "no-bitcoind": toggle("Do not serve bitcoind's JSON-RPC, even with --dir."),
+  "no-bitcoind": toggle("Do not serve bitcoind's JSON-RPC."),
   "fee-rate": flag({
     placeholder: "N",
     help: "The fee estimate in sat/vbyte. lnd with bitcoind on regtest estimates 25. Default: 1, or what a stored lab last had.",
-    read: integerBetween(1, 10_000),
+    read: integerBetween(1, maxFeeRate),
   }),
   "etcd-port": flag({
     placeholder: "P",
     help: "The port of the in-memory etcd.",
-    initial: "2379",
+    initial: String(usualPorts.etcdPort),
     read: port,
   }),
   "etcd-members": flag({
@@ -156,13 +145,13 @@ export const upFlags = {
   "rest-port": flag({
     placeholder: "P",
     help: "The first node's REST port; the others use the next ones.",
-    initial: "8080",
+    initial: String(usualPorts.restPort),
     read: port,
   }),
   "rpc-port": flag({
     placeholder: "P",
     help: "The first node's gRPC port; the others use the next ones.",
-    initial: "10009",
+    initial: String(usualPorts.rpcPort),
     read: port,
   }),
   proxy: toggle(
@@ -180,12 +169,12 @@ export const upFlags = {
     placeholder: "NAME,…",
     help: "Adds further peers with these names. A stored lab gains those that it lacks.",
     initial: "",
-    read: readPeers,
+    read: (text) => (text === "" ? [] : text.split(",")),
   }),
   channel: repeatedFlag({
     placeholder: "FROM:TO=SAT",
     help: "Opens a channel at startup; the name lnd stands for the cluster. FROM:TO=SAT,PUSHED pushes part of the capacity to the other side.",
-    read: readChannel,
+    read: anyString,
   }),
   "direct-payments": toggle(
     "Lets nodes pay each other any amount until the lab has a channel. That is the default with --peer, and in a lab without --dir or --bitcoind-port. A stored lab remembers it.",
@@ -205,7 +194,7 @@ export const upFlags = {
   lag: flag({
     placeholder: "SEED",
     help: "Makes balances, chain sync and gossip lag as on a real network. 0, the default, turns it off.",
-    read: integerBetween(0, 2 ** 32 - 1),
+    read: integerBetween(0, maxSeed),
   }),
   "lnd-version": versionFlag("The version of lnd that every node and peer simulates"),
   "lnd-flag": repeatedFlag({
@@ -217,7 +206,7 @@ export const upFlags = {
     placeholder: "FOLDER",
     help: "Allows payments to and from nodes of other processes that were started with --sim.lightning-network=FOLDER.",
     initial: "",
-    read: readFolder,
+    read: anyString,
   }),
   "no-web": toggle(
     "Serve only the API, without the page. Commands such as leaderlab time, fault and mine still work.",
@@ -230,28 +219,6 @@ export const upFlags = {
   }),
 };
 
-const maxPeers = 10;
-/** What a peer can be named. The name is also that of its folder, on any file system. */
-export const peerNamePattern = /^[a-z][a-z0-9_-]{0,30}$/;
-
-function readPeers(text: string): readonly string[] {
-  const names = text === "" ? [] : text.split(",");
-  const invalid = names.find((name) => !peerNamePattern.test(name));
-  if (invalid !== undefined) {
-    throw new UsageError(
-      `--peers takes names made of a-z, 0-9, _ and -, starting with a letter: "${invalid}". Choose another name; it need not match a container's.`,
-    );
-  }
-  if (names.length > maxPeers) throw new UsageError(`--peers takes ${maxPeers} names at most`);
-  return names;
-}
-
-function readChannel(text: string): ChannelOrder {
-  const order = parseChannelOrder(text);
-  if (order !== undefined) return order;
-  throw new UsageError(`--channel takes FROM:TO=SATOSHIS, such as lnd:bob=1000000, not "${text}"`);
-}
-
 function readProxyPorts(text: string): ProxyPorts {
   const [grpcPort, restPort, adminPort, ...extra] = text.split(",").map((item) => {
     if (/^\d{1,5}$/.test(item) && Number(item) <= maxPort) return Number(item);
@@ -263,32 +230,8 @@ function readProxyPorts(text: string): ProxyPorts {
   throw new UsageError(`--proxy-ports takes three ports: GRPC,REST,ADMIN, not "${text}"`);
 }
 
-function readFolder(path: string): string {
-  if (Buffer.byteLength(path) <= maxFolderBytes) return path;
-  throw new UsageError(`--lightning-network takes a path of at most ${maxFolderBytes} bytes`);
-}
-
 function readSpeed(text: string): number {
   const speed = Number(text);
   if (/^\d+(\.\d+)?$/.test(text) && speed <= maxSpeed) return speed;
   throw new UsageError(`--speed takes a number from 0 to ${maxSpeed}, not "${text}"`);
-}
-
-function readListenAddress(text: string, name: string): string {
-  const host = text === "localhost" ? loopback : text.replace(/^\[(.*)\]$/, "$1");
-  if (isIP(host) !== 0 && !host.includes("%")) return host;
-  throw new UsageError(
-    `--${name} takes an IP address without a port, such as 0.0.0.0 or 192.168.1.20, not "${text}"`,
-  );
-}
-
-function readCredentials(text: string, name: string) {
-  const [, user, password] = /^([^:\p{Cc}]+):(\P{Cc}+)$/u.exec(text) ?? [];
-  if (user !== undefined && password !== undefined) return { user, password };
-  throw new UsageError(`--${name} takes USER:PASSWORD, and neither may be empty`);
-}
-
-/** Adds the dashes that `--lnd-flag` lets users leave out. */
-export function toLndFlag(text: string): string {
-  return text.startsWith("-") ? text : `--${text}`;
 }

@@ -1,7 +1,7 @@
-import type { Lnd } from "@leaderlab/lnd-sim";
+import type { ClusterNode } from "@leaderlab/cluster";
 import { toGrpcHost } from "@leaderlab/rpc";
 
-const placeholders = new Map<string, (node: Lnd) => string>([
+const placeholders = new Map<string, (node: ClusterNode) => string>([
   ["grpc-host", (node) => toGrpcHost(node.rpcAddress)],
   // The old spelling of grpc-host, which is not documented.
   ["address", (node) => node.rpcAddress],
@@ -40,7 +40,7 @@ export function unknownPlaceholder(text: string): string | undefined {
 }
 
 /** Substitutes known placeholders and leaves other braces unchanged. */
-export function fillPlaceholders(text: string, node: Lnd, peer: Lnd): string {
+export function fillPlaceholders(text: string, node: ClusterNode, peer: ClusterNode): string {
   return text.replaceAll(
     pattern,
     (placeholder, isPeer, name) => placeholders.get(name)?.(isPeer ? peer : node) ?? placeholder,

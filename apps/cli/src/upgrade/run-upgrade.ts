@@ -1,8 +1,9 @@
 import { rm } from "node:fs/promises";
 import { killAllGroups, ProcessGroup, SpawnError } from "@leaderlab/cluster/processes";
-import { clusterName, startNetwork } from "@leaderlab/lnd-sim";
+import { labDefaults } from "@leaderlab/lab/options";
 import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import { readUsage, usageVariable, versionVariable } from "@leaderlab/lnd-sim/versions";
+import { startLab } from "@leaderlab/playground";
 import { InputError } from "../command-line/usage-error.ts";
 import type { ChosenVersion } from "../lnd/version-flag.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
@@ -15,14 +16,10 @@ import {
 } from "../terminal/terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
 import { defaultVariables, fillPlaceholders } from "./node-placeholders.ts";
-import { type LabServices, serveLabServices } from "./serve-lab-services.ts";
 import { listOtherChanges, withMethodChanges } from "./table-changes.ts";
 import type { UpgradeOptions } from "./upgrade-options.ts";
 import { compareRuns, renderUpgrade, type VersionRun } from "./upgrade-report.ts";
 
-/** The nodes are named as in a new lab, so that `leaderlab pay --from alice` means the same. */
-const channel = { from: clusterName, to: "alice", capacity: 10_000_000, pushed: 5_000_000 };
-const walletSatoshis = 100_000_000;
 const statuses = { works: "pass", breaks: "fail", inconclusive: "inconclusive" } as const;
 
 interface UpgradeContext {
@@ -69,41 +66,37 @@ async function runOnVersion(
   context: UpgradeContext,
 ): Promise<VersionRun> {
   const { options, terminal } = context;
-  const names = [channel.from, channel.to];
-  const plan = {
-    version,
-    nodes: names,
-    flags: options.lndFlags,
-    channels: [channel],
-  } as const;
-  const network = await startNetwork(plan).catch(({ message }: Error) => {
-    const [, reason] = /^startLnd: (failed to load config.*)/s.exec(message) ?? [];
+  const { clock, random } = terminal;
+  // The report explains the calls that fail, so the lab's own hints would only repeat it.
+  const labContext = { defaults: labDefaults.test, clock, random, warn() {}, isUnattended: true };
+  const labOptions = { lndVersion: version, lndFlags: options.lndFlags };
+  const lab = await startLab(labOptions, labContext).catch(({ message }: Error) => {
+    const [reason] = /failed to load config.*/s.exec(message) ?? [];
     if (reason !== undefined) return reason;
-    throw new InputError(message.replace(/^startLnd:/, "cannot start lnd:"));
+    throw new InputError(`cannot start lnd: ${message}`);
   });
-  if (typeof network === "string") {
-    return { version: label, failure: "lnd did not start", nodes: [], startError: network };
+  if (typeof lab === "string") {
+    return { version: label, failure: "lnd did not start", nodes: [], startError: lab };
   }
   const folder = createRunFolder("upgrade");
-  let services: LabServices | undefined;
   try {
-    await network.fund(channel.from, walletSatoshis);
-    services = await serveLabServices(network, terminal.random);
-    const nodes = [network.node(channel.from), network.node(channel.to)] as const;
+    const nodes = [lab.cluster.node("lnd"), lab.cluster.node("alice")] as const;
     const variables = [...defaultVariables, ...options.variables].map(([name, text]) => [
       name,
       fillPlaceholders(text, ...nodes),
     ]);
     const env = {
       ...terminal.env,
-      ...services.variables,
+      ...lab.env,
       ...Object.fromEntries(variables),
       [versionVariable]: version,
       [usageVariable]: folder,
     };
     terminal.err(`Running ${options.command[0]} against lnd ${version} …\n`);
     const failure = await runProgram(env, context);
-    const providedNodeUsage = nodes.map((node) => node.history.usage());
+    const providedNodeUsage = [...new Set([...nodes, ...lab.nodes.peers])].map((node) =>
+      node.history.usage(),
+    );
     try {
       return { version: label, failure, nodes: [...providedNodeUsage, ...readUsage(folder)] };
     } catch (error) {
@@ -117,8 +110,7 @@ async function runOnVersion(
   } catch (error) {
     throw error instanceof SpawnError ? new InputError(error.message) : error;
   } finally {
-    await services?.stop();
-    await network.stop();
+    await lab.stop();
     // A daemon that the program left behind may still be writing here. A failed cleanup must not
     // discard the result.
     await rm(folder, { recursive: true, force: true, maxRetries: 3 }).catch(() => {});

@@ -20,6 +20,7 @@ export type MacaroonScope = "admin" | "invoice" | "readonly";
 export interface NodeConnection {
   readonly name: string;
   readonly kind: "node" | "peer" | "proxy";
+  readonly isLeader?: boolean;
   readonly state: string | null;
   readonly version: string;
   readonly network: string;

@@ -29,6 +29,6 @@ test("a name that a route does not take is refused with those that it does", asy
     const error = `${name} is not a node of the cluster; the nodes with knobs are lnd-1, lnd-2`;
     assert.deepEqual(await ask("PATCH", `${name}/knobs`), [404, error]);
   }
-  const error = "unknown node lnd; there are lnd-1, lnd-2, etcd-1, etcd-2, etcd-3";
-  assert.deepEqual(await ask("POST", "lnd/kill"), [404, error]);
+  const error = "unknown node lnd-9; there are lnd-1, lnd-2, etcd-1, etcd-2, etcd-3";
+  assert.deepEqual(await ask("POST", "lnd-9/kill"), [404, error]);
 });

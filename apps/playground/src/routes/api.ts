@@ -2,13 +2,14 @@ import { type Clock, withTimeout } from "@leaderlab/clock";
 import {
   type Cluster,
   type ClusterNode,
-  type ClusterProcess,
   createClusterCounterparty,
   type LabNetwork,
   parseOverrides,
   startDryRuns,
   writeTimeline,
 } from "@leaderlab/cluster";
+import type { RunningLab } from "@leaderlab/lab";
+import { controlNode, findNode, nodeActions } from "@leaderlab/lab";
 import express, { type Response, type Router } from "express";
 import { ConflictError } from "../http/conflict-error.ts";
 import { NotFoundError } from "../http/not-found-error.ts";
@@ -17,7 +18,6 @@ import { type ConnectionOptions, connectionRoutes } from "./connection-routes.ts
 import { counterpartyRoutes, runPeerAction } from "./counterparty-routes.ts";
 import { streamEvents } from "./event-stream.ts";
 import { faultRoutes } from "./fault-routes.ts";
-import type { LabControl } from "./lab-control.ts";
 import { labRoutes } from "./lab-routes.ts";
 import { programRoutes } from "./program-routes.ts";
 import { storeRoutes } from "./store-routes.ts";
@@ -29,16 +29,6 @@ const actionTimeoutMs = 60_000;
 const maxBodySize = "16kb";
 /** The maximum number of concurrent event streams. */
 const maxEventStreams = 100;
-
-/** The node actions, keyed by the last path segment. */
-const actions: { readonly [action: string]: (process: ClusterProcess) => Promise<unknown> } = {
-  kill: (node) => node.kill(),
-  stop: (node) => node.stop(),
-  start: (node) => node.start(),
-  restart: (node) => node.restart(),
-  pause: (node) => node.pause(),
-  resume: (node) => node.resume(),
-};
 
 /** The playground's HTTP API. */
 export interface Api {
@@ -55,8 +45,7 @@ export interface Api {
  *                                ?format=state adds the state before the oldest event
  *     GET   /invariants          the verdict, the status of each invariant, and the windows
  *     GET   /events              server-sent `timeline` and `snapshot` events
- *     POST  /nodes/NAME/ACTION   kills, stops, starts, restarts, pauses or resumes a node or member;
- *                                stops or starts a peer
+ *     POST  /nodes/NAME/ACTION   kills, stops, starts, restarts, pauses or resumes a node, peer or member
  *     PATCH /nodes/NAME/knobs    changes a node's simulation-only settings
  */
 export function createApi(
@@ -64,10 +53,9 @@ export function createApi(
   clock: Clock,
   network?: LabNetwork,
   connection?: ConnectionOptions,
-  lab?: LabControl,
+  lab?: RunningLab,
 ): Api {
-  const addPeer = lab && ((name: string) => lab.addPeer(name, {}));
-  const counterparty = createClusterCounterparty(cluster, network, addPeer);
+  const counterparty = lab?.counterparty ?? createClusterCounterparty(cluster, network);
   const eventStreams = new Set<Response>();
   const measureWhileOpen = shareDryRuns(cluster, clock);
   const router = express.Router();
@@ -98,11 +86,12 @@ export function createApi(
   });
   router.post("/nodes/:name/:action", async (request, response) => {
     const { name, action } = request.params;
-    const isPeer = cluster.peers.all.some((peer) => peer.name === name);
-    await (isPeer
+    const node = findNode(cluster, name);
+    const isAdopted = node === undefined && cluster.peers.all.some((peer) => peer.name === name);
+    await (isAdopted
       ? runPeerAction(counterparty, name, action)
-      : runNodeAction(cluster, clock, name, action));
-    response.json(cluster.snapshot());
+      : runNodeAction(cluster, clock, node ?? name, action));
+    response.json({ ...cluster.snapshot(), node: node?.name ?? name });
   });
   router.patch("/nodes/:name/knobs", express.json({ limit: maxBodySize }), (request, response) => {
     findNodeWithKnobs(cluster, request.params["name"] ?? "").override(parseOverrides(request.body));
@@ -139,19 +128,23 @@ function shareDryRuns(cluster: Cluster, clock: Clock): (response: Response) => v
   };
 }
 
-async function runNodeAction(cluster: Cluster, clock: Clock, name: string, action: string) {
-  const handler = Object.hasOwn(actions, action) ? actions[action] : undefined;
-  const member = cluster.etcd.members.find((candidate) => candidate.name === name);
-  const process = member === undefined ? requireNode(cluster, name) : cluster.process(name);
-  const isMemberAction = member !== undefined && Object.hasOwn(memberActions, action);
-  if (isMemberAction) await runMemberAction(member, action);
-  else if (handler === undefined) throw new NotFoundError(`unknown action ${action}`);
-  else {
-    const message = `${action} of ${name} is still in progress; check that the node and the clock are not paused`;
-    await withTimeout(clock, actionTimeoutMs, handler(process), {
-      createError: () => new ConflictError(message),
-    });
-  }
+/** Applies an action to a node or peer, or to the etcd member with this name. */
+async function runNodeAction(
+  cluster: Cluster,
+  clock: Clock,
+  target: ClusterNode | string,
+  verb: string,
+) {
+  const isMember = typeof target === "string";
+  const member = isMember ? requireMember(cluster, target) : undefined;
+  if (member && Object.hasOwn(memberActions, verb)) return runMemberAction(member, verb);
+  const action = nodeActions.find((candidate) => candidate === verb);
+  if (action === undefined) throw new NotFoundError(`unknown action ${verb}`);
+  const work = isMember ? cluster.process(target)[action]() : controlNode(cluster, target, action);
+  const message = `${action} of ${isMember ? target : target.name} is still in progress; check that the node and the clock are not paused`;
+  await withTimeout(clock, actionTimeoutMs, work, {
+    createError: () => new ConflictError(message),
+  });
 }
 
 type EtcdMember = Cluster["etcd"]["members"][number];
@@ -171,11 +164,6 @@ async function runMemberAction(member: EtcdMember, action: string): Promise<void
   });
 }
 
-/** Finds a node of the cluster. If there is only one, `lnd` also names it. */
-function findNode({ nodes }: Cluster, name: string): ClusterNode | undefined {
-  return nodes.find((node) => node.name === name || (name === "lnd" && nodes.length === 1));
-}
-
 function findNodeWithKnobs(cluster: Cluster, name: string): ClusterNode {
   const node = findNode(cluster, name);
   if (node !== undefined) return node;
@@ -184,13 +172,9 @@ function findNodeWithKnobs(cluster: Cluster, name: string): ClusterNode {
   throw new NotFoundError(`${name} is not a node of the cluster; ${hint}`);
 }
 
-function requireNode(cluster: Cluster, name: string): ClusterNode {
-  const node = findNode(cluster, name);
-  if (node === undefined) {
-    const names = [...cluster.nodes, ...cluster.peers.all, ...cluster.etcd.members]
-      .map((target) => target.name)
-      .join(", ");
-    throw new NotFoundError(`unknown node ${name}; there are ${names}`);
-  }
-  return node;
+function requireMember({ nodes, peers, etcd }: Cluster, name: string): EtcdMember {
+  const member = etcd.members.find((candidate) => candidate.name === name);
+  if (member !== undefined) return member;
+  const names = [...nodes, ...peers.all, ...etcd.members].map((target) => target.name).join(", ");
+  throw new NotFoundError(`unknown node ${name}; there are ${names}`);
 }

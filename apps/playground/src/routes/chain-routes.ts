@@ -1,6 +1,7 @@
 import { type Clock, withTimeout } from "@leaderlab/clock";
 import { type Cluster, isLabRefusal, type LabNetwork, ScenarioNetwork } from "@leaderlab/cluster";
 import { nextState } from "@leaderlab/cluster/state";
+import { openChannel, requireChain } from "@leaderlab/lab";
 import express, { type Router } from "express";
 import { BadRequestError } from "../http/bad-request-error.ts";
 import { ConflictError } from "../http/conflict-error.ts";
@@ -24,30 +25,22 @@ export function chainRoutes(
 ): Router {
   const router = express.Router();
   const json = express.json({ limit: "1kb" });
-  const requireNetwork = (): LabNetwork => {
-    if (network !== undefined) return network;
-    throw new ConflictError("this lab has no chain; start it with --peer, or with --peers bob");
-  };
   router.get("/chain", (_request, response) => {
-    response.json(requireNetwork().tip);
+    response.json(requireChain(network).tip);
   });
   router.post("/channels", json, async (request, response) => {
     const body = (request.body ?? {}) as Record<string, unknown>;
     const params = {
-      from: requireServing(cluster, requireName("from", body["from"])),
-      to: requireServing(cluster, requireName("to", body["to"])),
+      from: requireName("from", body["from"]),
+      to: requireName("to", body["to"]),
       capacity: requireInteger("capacity", body["capacity"]),
       pushed: requireInteger("pushed", body["pushed"] ?? 0),
     };
     const options = {
-      isPrivate: readFlag("private", body["private"], false),
+      private: readFlag("private", body["private"], false),
       confirmed: readFlag("confirmed", body["confirmed"], true),
     };
-    const channel = await mapRefusalToBadRequest(() =>
-      requireNetwork().openChannel(params, options),
-    );
-    const { txid, index } = channel.terms.point;
-    response.status(201).json({ channelPoint: `${txid}:${index}`, id: channel.id });
+    response.status(201).json(await openChannel({ cluster, network }, params, options));
   });
   router.get("/channels", (_request, response) => {
     const { events, before } = cluster.timeline;
@@ -62,7 +55,7 @@ export function chainRoutes(
     };
     if (params.satoshis === 0) throw new BadRequestError("satoshis must be 1 or more");
     const payment = mapRefusalToBadRequest(() =>
-      new ScenarioNetwork(cluster, requireNetwork()).pay(params),
+      new ScenarioNetwork(cluster, requireChain(network)).pay(params),
     );
     const message = "the payment has no result yet; the timeline will show it";
     response.json(
@@ -72,19 +65,6 @@ export function chainRoutes(
     );
   });
   return router;
-}
-
-/** Returns the network's name for a node, which is `lnd` for those of the cluster. Throws if it is offline. */
-function requireServing({ nodes, peers }: Cluster, name: string): string {
-  const isCluster = nodes.some((node) => name === "lnd" || name === node.name);
-  const processes = isCluster ? nodes : peers.all.filter((peer) => peer.name === name);
-  const isServing = processes.some(
-    (node) => node.state === "SERVER_ACTIVE" && !("isPaused" in node && node.isPaused),
-  );
-  if (processes.length > 0 && !isServing) {
-    throw new ConflictError(`${name} is offline; start it and try again`);
-  }
-  return isCluster ? "lnd" : name;
 }
 
 /** Runs `work`, and turns a rejection by the ledger or a node into a 400. */

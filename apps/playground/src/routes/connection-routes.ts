@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { type Cluster, toGrpcHost } from "@leaderlab/cluster";
+import { type Cluster, findLeader, toGrpcHost } from "@leaderlab/cluster";
+import type { BitcoindInfo } from "@leaderlab/lab/folder";
 import express, { type Router } from "express";
 
 /** How a lab was started, as far as that affects the way apps connect to it. */
@@ -11,6 +12,8 @@ export interface ConnectionOptions {
   readonly listen?: string | undefined;
   /** The names and addresses in the nodes' certificates, besides loopback. Default: none. */
   readonly hosts?: readonly string[] | undefined;
+  /** The address and credentials of bitcoind's JSON-RPC, if it is served. */
+  readonly bitcoind?: BitcoindInfo | null | undefined;
 }
 
 type Node = Pick<
@@ -30,8 +33,11 @@ type Node = Pick<
 export function connectionRoutes(cluster: Cluster, options: ConnectionOptions = {}): Router {
   const router = express.Router();
   router.get("/connections", (_request, response) => {
-    const { dir = null, listen = "127.0.0.1", hosts = [] } = options;
-    const nodes = cluster.nodes.map((node) => describeNode(node, "node"));
+    const { dir = null, listen = "127.0.0.1", hosts = [], bitcoind = null } = options;
+    const nodes = cluster.nodes.map((node) => ({
+      ...describeNode(node, "node"),
+      isLeader: node === findLeader(cluster),
+    }));
     const peers = cluster.peers.all.map((peer) => describeNode(peer, "peer"));
     const { proxy } = cluster;
     // The nodes behind a proxy share one certificate and one wallet.
@@ -53,7 +59,15 @@ export function connectionRoutes(cluster: Cluster, options: ConnectionOptions = 
     response.setHeader("Cache-Control", "no-store");
     const height = cluster.lightning.ledger?.chain.tip.height ?? null;
     const unixMs = cluster.clock.unixNow();
-    response.json({ dir, listen, hosts, height, unixMs, nodes: [...proxies, ...nodes, ...peers] });
+    response.json({
+      dir,
+      listen,
+      hosts,
+      height,
+      unixMs,
+      bitcoind,
+      nodes: [...proxies, ...nodes, ...peers],
+    });
   });
   return router;
 }

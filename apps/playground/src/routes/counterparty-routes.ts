@@ -74,7 +74,7 @@ export function counterpartyRoutes(counterparty: Counterparty): Router {
   return router;
 }
 
-/** Applies the action of `POST /nodes/NAME/ACTION` to a peer. */
+/** Applies the action of `POST /nodes/NAME/ACTION` to a peer from the deprecated `startPeer`. */
 export async function runPeerAction(counterparty: Counterparty, name: string, action: string) {
   if (!["kill", "stop", "start", "restart"].includes(action)) {
     throw new NotFoundError(`${name} is a peer, which can only stop, start and restart`);

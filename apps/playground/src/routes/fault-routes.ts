@@ -6,6 +6,7 @@ import {
   faultNames,
   fieldsOfFault,
   parseFaultSpec,
+  withLeaderName,
 } from "@leaderlab/cluster";
 import express, { type Router } from "express";
 import { NotFoundError } from "../http/not-found-error.ts";
@@ -38,7 +39,10 @@ export function faultRoutes(cluster: Cluster): Router {
   });
   router.post("/faults", express.json({ limit: maxBodySize }), async (request, response) => {
     const { forMs, ...spec } = (request.body ?? {}) as { readonly forMs?: unknown };
-    const fault = await cluster.inject(parseFaultSpec(spec), parseInjectOptions(forMs));
+    const fault = await cluster.inject(
+      withLeaderName(parseFaultSpec(spec), cluster),
+      parseInjectOptions(forMs),
+    );
     response.status(201).json(describeActive(fault));
   });
   router.delete("/faults/:id", async (request, response) => {

@@ -1,5 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Cluster } from "../cluster/cluster-api.ts";
+import { findLeader } from "../cluster/find-leader.ts";
 import { type InvoiceWorkload, startInvoiceWorkload, toInvoiceEvent } from "./invoice-workload.ts";
 
 const timeoutMs = 3000;
@@ -12,15 +13,13 @@ const timeoutMs = 3000;
 export function startDryRuns(cluster: Cluster, realClock: Clock): () => void {
   const { timeline, time, nodes, proxy } = cluster;
   let workload: InvoiceWorkload | undefined;
-  /** Returns the serving node. In a split brain, returns the most recently elected node. */
-  const findLeader = () =>
-    nodes
-      .filter(({ state }) => state === "SERVER_ACTIVE")
-      .toSorted((a, b) => b.keyRevision - a.keyRevision)[0];
+  /** A paused leader is a target too, so that its calls time out as a client's would. */
+  const findTarget = () =>
+    findLeader({ nodes: nodes.filter(({ state }) => state === "SERVER_ACTIVE") });
   const start = () => {
     const newWorkload = startInvoiceWorkload({
       clock: realClock,
-      target: () => proxy ?? findLeader(),
+      target: () => proxy ?? findTarget(),
       timeoutMs,
       isDryRun: true,
       onResult(result, hungMs) {
@@ -41,7 +40,7 @@ export function startDryRuns(cluster: Cluster, realClock: Clock): () => void {
   };
   const syncWithCluster = () => {
     if (time.speed === 0) pause();
-    else if (workload === undefined && findLeader() !== undefined) start();
+    else if (workload === undefined && findTarget() !== undefined) start();
   };
   const unsubscribe = timeline.onEvent(syncWithCluster);
   syncWithCluster();

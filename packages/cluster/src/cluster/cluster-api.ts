@@ -31,7 +31,7 @@ export interface Cluster extends AsyncDisposable {
   readonly counterparty: Counterparty;
   readonly etcdEndpoints: readonly string[];
   readonly sessionTtlSeconds: number;
-  /** Returns the node with this name. Throws a NodeStateError if there is none. */
+  /** Returns the node or peer with this name, or for `lnd` the leader. Throws a NodeStateError if there is none. */
   node(name: string): ClusterNode;
   /**
    * Returns the node or etcd member with this name, or `etcd` or `postgres`. Throws a NodeStateError

@@ -6,9 +6,13 @@ import {
   createCounterparty,
   type LabNetwork,
 } from "@leaderlab/lnd-sim";
-import { awaitEvent } from "../timeline/await-event.ts";
+import { awaitCondition } from "./await-condition.ts";
 import type { Cluster } from "./cluster-api.ts";
 import type { ClusterNode } from "./cluster-node.ts";
+import { findLeader, isServing, toLabNode } from "./find-leader.ts";
+
+/** Waits until a condition holds. A lab on a virtual clock advances it meanwhile. */
+export type WaitUntil = (predicate: () => boolean, signal: AbortSignal) => Promise<void>;
 
 /**
  * Creates the counterparty of a cluster. It treats the cluster as one node named `lnd`, and sends
@@ -19,6 +23,7 @@ export function createClusterCounterparty(
   cluster: Cluster,
   chain?: LabNetwork,
   addPeer = (name: string): Promise<unknown> => cluster.finish(cluster.peers.start(name)),
+  waitUntil: WaitUntil = (predicate, signal) => awaitCondition(cluster, predicate, signal),
 ): Counterparty {
   const { nodes, peers, lightning, clock } = cluster;
   const isSimulated = cluster.time.mode === "virtual";
@@ -28,19 +33,19 @@ export function createClusterCounterparty(
     clock,
     timeoutClock: isSimulated ? clock : createRealClock(),
     signal: peers.signal,
-    chainHint: "start it with --peer, or pass { chain: true } to startCluster",
+    chainHint: "pass { chain: true } to startCluster, or leave out --lightning-network",
     network: () => nodes[0]?.network ?? "regtest",
     nodes: () => [
-      ...asOneNode(cluster),
+      ...asOneNode(cluster, waitUntil),
       ...peers.all.map((peer) => ({
         name: peer.name,
         key: peer,
         isPeer: true,
-        isServing: peer.state === "SERVER_ACTIVE",
+        isServing: isServing(peer),
         get adminMacaroon() {
           return peer.adminMacaroon;
         },
-        connect: () => peer.connect(),
+        connect: toLabNode(peer).connect,
         control: {
           stop: () => cluster.finish(peers.stopPeer(peer)),
           start: () => cluster.finish(peers.startPeer(peer)),
@@ -54,12 +59,10 @@ export function createClusterCounterparty(
 }
 
 const isRunning = ({ isUp, isPaused }: ClusterNode) => isUp && !isPaused;
-const isServing = ({ state, isPaused }: ClusterNode) => state === "SERVER_ACTIVE" && !isPaused;
 
 /** Returns the cluster as one node, or nothing if it has no nodes. */
-function asOneNode({ nodes, timeline }: Cluster): readonly CounterpartyNode[] {
-  // In a split brain, the node that was elected last holds the lease.
-  const [leader] = nodes.filter(isServing).sort((a, b) => b.keyRevision - a.keyRevision);
+function asOneNode({ nodes }: Cluster, waitUntil: WaitUntil): readonly CounterpartyNode[] {
+  const leader = findLeader({ nodes });
   const node = leader ?? nodes[0];
   if (node === undefined) return [];
   return [
@@ -67,17 +70,13 @@ function asOneNode({ nodes, timeline }: Cluster): readonly CounterpartyNode[] {
       name: clusterName,
       aliases: nodes.map(({ name }) => name),
       isPeer: false,
-      isServing: leader !== undefined,
+      isServing: isServing(leader),
       get adminMacaroon() {
         return node.adminMacaroon;
       },
-      connect: () => node.connect(),
-      async waitUntilStarted(signal) {
-        while (!nodes.some(isServing) && nodes.some(isRunning)) {
-          const afterSeq = timeline.events.at(-1)?.seq ?? 0;
-          await awaitEvent(timeline, () => true, { afterSeq, signal });
-        }
-      },
+      connect: toLabNode(node).connect,
+      waitUntilStarted: (signal) =>
+        waitUntil(() => isServing(findLeader({ nodes })) || !nodes.some(isRunning), signal),
     },
   ];
 }

@@ -326,6 +326,14 @@ export class ClusterNode extends ConnectableNode {
     return this.#deps.host.connect(this);
   }
 
+  /**
+   * Like `connect`, but bypasses the link where the runtime allows it.
+   * @internal
+   */
+  connectLocally(): RpcClient {
+    return this.#deps.host.connectLocally?.() ?? this.connect();
+  }
+
   /** Stops the process if it is running, then starts it again. */
   async restart(): Promise<void> {
     if (this.#status === "running") await this.stop();

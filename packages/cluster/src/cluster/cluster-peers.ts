@@ -1,4 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
+import type { HostOptions } from "../runtimes/cluster-runtime.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import { createTimeline, type Timeline } from "../timeline/timeline.ts";
 import type { ClusterNode } from "./cluster-node.ts";
@@ -6,7 +7,15 @@ import type { ClusterNode } from "./cluster-node.ts";
 export interface ClusterPeersDeps {
   readonly clock: Clock;
   /** Creates a node outside the cluster, which records its events on a separate timeline. */
-  readonly create: (name: string, timeline: Timeline) => ClusterNode;
+  readonly create: (name: string, timeline: Timeline, settings: PeerSettings) => ClusterNode;
+  /** Closes the links of a peer that has been removed. */
+  readonly removeHost: (name: string) => Promise<void> | undefined;
+}
+
+/** What sets a peer apart from the default one, whose wallet is in memory. */
+export interface PeerSettings {
+  readonly flags?: readonly string[];
+  readonly host?: HostOptions;
 }
 
 /** What a cluster needs to know about a peer, whether it started the peer or adopted it. */
@@ -27,6 +36,7 @@ export interface KnownPeer
     | "calls"
     | "connect"
   > {
+  readonly isPaused?: boolean;
   start(): Promise<unknown>;
   stop(): Promise<unknown>;
 }
@@ -62,13 +72,33 @@ export class ClusterPeers {
    * Starts a peer and waits until it is serving. Rejects with its exit message if it exits first.
    */
   async start(name: string): Promise<ClusterNode> {
-    const { clock, create } = this.#deps;
-    const timeline = createTimeline(clock);
-    const node = create(name, timeline);
-    this.#nodes.push(node);
-    this.#timelines.set(node, timeline);
+    const { node } = this.add(name, {});
     await this.startPeer(node);
     return node;
+  }
+
+  /**
+   * Creates a peer without starting it, and returns it with its own timeline.
+   * @internal
+   */
+  add(name: string, settings: PeerSettings): { node: ClusterNode; timeline: Timeline } {
+    const { clock, create } = this.#deps;
+    const timeline = createTimeline(clock);
+    const node = create(name, timeline, settings);
+    this.#nodes.push(node);
+    this.#timelines.set(node, timeline);
+    return { node, timeline };
+  }
+
+  /**
+   * Undoes `add`, and kills the peer if it is running.
+   * @internal
+   */
+  async remove(node: ClusterNode): Promise<void> {
+    this.#nodes.splice(this.#nodes.indexOf(node), 1);
+    this.#timelines.delete(node);
+    if (node.isUp) await node.kill();
+    await this.#deps.removeHost(node.name);
   }
 
   /**
@@ -95,8 +125,9 @@ export class ClusterPeers {
     const event = await awaitEvent(timeline, (event) => {
       if (event.seq <= afterSeq) return false;
       const isServing = event.kind === "state" && event.state === "SERVER_ACTIVE";
-      return isServing || event.kind === "exited";
+      return isServing || event.kind === "exited" || event.kind === "killed";
     });
+    if (event.kind === "killed") throw new Error(`${peer.name} was killed while it started`);
     if (event.kind === "exited")
       throw new Error(`${peer.name} exited: ${event.message ?? event.code}`);
   }

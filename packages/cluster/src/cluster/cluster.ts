@@ -1,7 +1,6 @@
-import { rmSync } from "node:fs";
 import { createScaledClock, createSeededRandom, createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { checkOptions } from "@leaderlab/options";
 import { startDatabase } from "../database/start-database.ts";
 import { SocketsRuntime } from "../runtimes/sockets/sockets-runtime.ts";
@@ -64,7 +63,7 @@ async function startSocketsCluster(options: AllClusterOptions): Promise<Cluster>
     random,
     folder,
     onClose: () => {
-      if (options.folder === undefined) rmSync(folder, { recursive: true, force: true });
+      if (options.folder === undefined) removeRunFolder(folder);
     },
   });
   try {

@@ -56,7 +56,8 @@ function isStarting({ nodes, proxy }: Cluster): boolean {
   return !isHeld(first);
 }
 
-function isHeld({ state, overrides, flags }: ClusterNode): boolean {
+/** Whether a node stays in its state on purpose, or is not running. */
+export function isHeld({ state, overrides, flags }: ClusterNode): boolean {
   const { holdIn, stateDelayMs, migrationMs } = overrides;
   if (state === undefined || holdIn === state || migrationMs > 0 || stateDelayMs[state])
     return true;

@@ -5,12 +5,13 @@ import { toBytes } from "@leaderlab/election";
 import { startDatabase } from "../database/start-database.ts";
 import type { ClusterRuntime } from "../runtimes/cluster-runtime.ts";
 import type { RuntimeProxyOptions } from "../runtimes/runtime-proxy.ts";
-import { findLeader, readNetworkPlan } from "../scenarios/lab-network.ts";
+import { readNetworkPlan } from "../scenarios/lab-network.ts";
 import { createTimeline } from "../timeline/timeline.ts";
 import type { Cluster } from "./cluster-api.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { MemoryClusterOptions } from "./cluster-options.ts";
 import { ClusterProxy } from "./cluster-proxy.ts";
+import { findLeader } from "./find-leader.ts";
 import { startMemoryCluster } from "./start-memory-cluster.ts";
 
 /** Two nodes, of which the first serves. */
@@ -253,7 +254,7 @@ test("only links that are used take a fault, and a refusal names the first three
 
 test("the cluster is one node of its network while a node serves; a peer serves outside of the election", async () => {
   await using cluster = await serving({ nodes: 1, startsNodes: false });
-  assert.deepEqual(findLeader(cluster), []);
+  assert.equal(findLeader(cluster), undefined);
   await cluster.node("lnd-1").start();
   const peer = await cluster.finish(cluster.peers.start("bob"));
   await cluster.time.advance(1000);
@@ -261,10 +262,29 @@ test("the cluster is one node of its network while a node serves; a peer serves 
     [peer.state, peer.isElected, peer.rpcAddress],
     ["SERVER_ACTIVE", false, "10.1.0.2:10009"],
   );
-  assert.deepEqual(
-    findLeader(cluster).map(({ name, adminMacaroon }) => [name, adminMacaroon]),
-    [["lnd", cluster.node("lnd-1").adminMacaroon]],
-  );
+  assert.equal(findLeader(cluster), cluster.node("lnd-1"));
+});
+
+test("lnd means the node that was elected last, also while a deposed one serves", async () => {
+  await using cluster = await serving({ nodes: 2 });
+  const names = () => [cluster.node("lnd").name, cluster.snapshot().leader];
+  await cluster.node("lnd").pause();
+  assert.deepEqual(names(), ["lnd-1", "lnd-1"]);
+  await cluster.advance(cluster.sessionTtlSeconds * 1000 + 2000);
+  assert.deepEqual(names(), ["lnd-2", "lnd-2"]);
+  await cluster.node("lnd-1").resume();
+  assert.equal(cluster.node("lnd-1").state, "SERVER_ACTIVE");
+  assert.deepEqual(names(), ["lnd-2", "lnd-2"]);
+  for (const node of cluster.nodes) await cluster.finish(node.kill());
+  assert.throws(names, /no node leads now/);
+});
+
+test("a peer has the cluster's version, and serves while the cluster's etcd is down", async () => {
+  await using cluster = await serving({ nodes: 1, version: "0.19" });
+  const alice = await cluster.finish(cluster.peers.start("alice"));
+  await cluster.process("etcd").kill();
+  const { payee } = await cluster.counterparty.createInvoice({ satoshis: 5 });
+  assert.deepEqual([payee, alice.version], ["alice", "0.19"]);
 });
 
 test("a network has at most 10 peers and 50 channels, and mines only if it is asked to", () => {

@@ -1,5 +1,6 @@
 import type { Clock, Duration } from "@leaderlab/clock";
 import type { Counterparty, LightningNetwork } from "@leaderlab/lnd-sim";
+import { clusterName } from "@leaderlab/lnd-sim";
 import { is, type WithDurations, wrongType } from "@leaderlab/options";
 import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import { createFaultBoard, type FaultBoard } from "../faults/fault-board.ts";
@@ -30,6 +31,7 @@ import type { ElectionQueue } from "./election-queue.ts";
 import { EtcdAdmin } from "./etcd-admin.ts";
 import { createEtcdProcess, type EtcdProcess } from "./etcd-process.ts";
 import { createFaultTargets } from "./fault-targets.ts";
+import { findLeader } from "./find-leader.ts";
 import { createMembersServer } from "./members-server.ts";
 import { createPostgresProcess } from "./postgres-process.ts";
 import { createRecordingTimeControl } from "./recorded-time-control.ts";
@@ -261,9 +263,18 @@ export class RunningCluster implements Cluster {
   }
 
   node(name: string): ClusterNode {
-    const found = this.nodes.find((node) => node.name === name);
+    const { nodes, peers } = this;
+    const found =
+      nodes.find((node) => node.name === name) ?? peers.nodes.find((peer) => peer.name === name);
     if (found !== undefined) return found;
-    const names = this.nodes.map((node) => node.name).join(", ");
+    const names = nodes.map((node) => node.name).join(", ");
+    if (name === clusterName && nodes.length > 0) {
+      const leader = nodes.length === 1 ? nodes[0] : findLeader(this);
+      if (leader !== undefined) return leader;
+      throw new NodeStateError(
+        `no node leads now; wait for the next leader, or name one of ${names}`,
+      );
+    }
     throw new NodeStateError(`unknown node ${name}; the nodes are ${names}`);
   }
 

@@ -10,6 +10,7 @@ import type { ClusterNode } from "./cluster-node.ts";
 import type { KnownPeer } from "./cluster-peers.ts";
 import type { ProxySnapshot } from "./cluster-proxy.ts";
 import type { ElectionKey } from "./election-queue.ts";
+import { findLeader } from "./find-leader.ts";
 
 /** The state of one node, as plain JSON. */
 export interface NodeSnapshot {
@@ -39,7 +40,7 @@ export interface NodeSnapshot {
 export type PeerSnapshot = Pick<
   NodeSnapshot,
   "name" | "status" | "state" | "rpcAddress" | "restAddress" | "tlsCertPath" | "macaroonPath"
->;
+> & { readonly isPaused?: boolean };
 
 /** A key in the election, as plain JSON. */
 export interface QueuedKey {
@@ -84,6 +85,7 @@ export interface ClusterSnapshot {
   /** The DSN of the nodes' Postgres, without the password. Null if their state is in etcd. */
   readonly postgres: string | null;
   readonly sessionTtlSeconds: number;
+  /** The elected node, or in a split brain the one that was elected last. */
   readonly leader: string | null;
   /** The active faults, oldest first. */
   readonly faults: readonly FaultSnapshot[];
@@ -143,6 +145,7 @@ export function describeCluster(
 ): ClusterSnapshot {
   const nodes = cluster.nodes.map((node) => describeNode(node, remainingMs));
   const remainingMsByLease = new Map(nodes.map((node) => [node.lease, node.leaseRemainingMs]));
+  const leader = findLeader(cluster);
   const hasEtcd = cluster.etcdEndpoints.length > 0;
   return {
     unixMs: cluster.unixMs,
@@ -155,7 +158,7 @@ export function describeCluster(
     etcdEndpoints: cluster.etcdEndpoints,
     postgres: cluster.postgres,
     sessionTtlSeconds: cluster.sessionTtlSeconds,
-    leader: nodes.find((node) => node.isLeader)?.name ?? null,
+    leader: leader?.isElected ? leader.name : null,
     faults: cluster.faults.map(describeActive),
     links: [
       ...nodes.flatMap(({ name }) => [...(hasEtcd ? [`${name}:etcd`] : []), `client:${name}`]),
@@ -227,7 +230,8 @@ function describeNode(node: ClusterNode, remainingMs: LeaseLookup): NodeSnapshot
 function describePeer(peer: KnownPeer): PeerSnapshot {
   const { name, state = null, rpcAddress, restAddress, tlsCertPath, macaroonPath } = peer;
   const status = state === null ? "stopped" : "running";
-  return { name, status, state, rpcAddress, restAddress, tlsCertPath, macaroonPath };
+  const { isPaused = false } = peer;
+  return { name, status, state, isPaused, rpcAddress, restAddress, tlsCertPath, macaroonPath };
 }
 
 function roundOrNull(ms: number | null | undefined): number | null {

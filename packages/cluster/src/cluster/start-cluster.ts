@@ -4,6 +4,7 @@ import type { Etcd } from "@leaderlab/etcd-core";
 import {
   createChainNetwork,
   createLightningNetwork,
+  createMemoryStore,
   type LightningNetwork,
 } from "@leaderlab/lnd-sim";
 import type { HistoryLimits } from "@leaderlab/rpc";
@@ -22,7 +23,7 @@ import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import { createTimeline, type Timeline } from "../timeline/timeline.ts";
 import type { Cluster } from "./cluster-api.ts";
 import { ClusterNode } from "./cluster-node.ts";
-import { ClusterPeers } from "./cluster-peers.ts";
+import { ClusterPeers, type PeerSettings } from "./cluster-peers.ts";
 import { getNodeFlags } from "./get-node-flags.ts";
 import { type ClusterDatabase, openClusterDatabase } from "./open-cluster-database.ts";
 import { RunningCluster } from "./running-cluster.ts";
@@ -189,13 +190,14 @@ function createPeers(
 ): ClusterPeers {
   const peers: ClusterPeers = new ClusterPeers({
     clock: runtime.clock,
-    create: (name, timeline) =>
-      createNode(runtime, peerOptions(options, name), {
+    removeHost: (name) => runtime.removeHost?.(name),
+    create: (name, timeline, settings) =>
+      createNode(runtime, peerOptions(options, settings), {
         ...context,
         timeline,
         name,
         index: context.index + peers.nodes.length,
-        database: { backend: "etcd", hasElection: false },
+        database: { backend: "bolt", hasElection: false },
       }),
   });
   return peers;
@@ -245,13 +247,18 @@ function createNetwork(
   return createLightning?.(clock) ?? (chain ? createChainNetwork(clock) : createLightningNetwork());
 }
 
-/**
- * Returns the options for a peer, which gets a separate etcd namespace and none of the cluster's
- * flags.
- */
-function peerOptions(options: CommonClusterOptions, name: string): CommonClusterOptions {
-  const { namespace = "", history = false } = options;
-  return { namespace: `${namespace}${name}`, history };
+/** Returns the options for a peer, which has its own database and none of the cluster's flags. */
+function peerOptions(
+  { history = false, version }: CommonClusterOptions,
+  { flags = [], host }: PeerSettings,
+): CommonClusterOptions {
+  const store = createMemoryStore();
+  return {
+    history,
+    flags,
+    ...(version && { version }),
+    hosts: () => ({ openDatabase: () => store, isPeer: true, ...host }),
+  };
 }
 
 interface NodeContext {

@@ -1,7 +1,7 @@
 import type { Clock, HostClock } from "@leaderlab/clock";
 import type { EtcdClient, WatchEvent } from "@leaderlab/election";
 import type { Etcd } from "@leaderlab/etcd-core";
-import type { LndConfig, NodeMonitor } from "@leaderlab/lnd-sim";
+import type { KeyValueStore, LndConfig, NodeMonitor } from "@leaderlab/lnd-sim";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { AppliedToxic, RpcFault, Undo } from "../faults/fault-kind.ts";
 import type { TimeControl } from "../time/time-control.ts";
@@ -42,6 +42,8 @@ export interface ClusterRuntime {
   connectAdmin?(endpoint: EtcdEndpoint): EtcdAdminClient;
   /** Creates the host for the node at `index`. Called once per node. */
   createHost(name: string, index: number, options: ResolvedHostOptions): Host;
+  /** Closes the links of a host whose node has exited for good. */
+  removeHost?(name: string): Promise<void>;
   /** Creates an etcd client for the lab's own use, which link faults do not affect. */
   connectObserver(endpoint: EtcdEndpoint): ClosableEtcdClient;
   /** Creates an etcd client for a program outside the cluster. It connects lazily. */
@@ -99,6 +101,14 @@ export interface HostOptions {
   readonly listen?: { readonly host: string; readonly rpcPort: number; readonly restPort: number };
   /** Receives the log and the calls of a simulated node. Default: the log is discarded. */
   readonly monitor?: NodeMonitor;
+  /** @internal Opens a database that only this host uses. */
+  readonly openDatabase?: () => KeyValueStore;
+  /** @internal Whether the node is outside the cluster. */
+  readonly isPeer?: boolean;
+  /** @internal Whether the node has another certificate than the cluster. Default: false. */
+  readonly hasOwnCertificate?: boolean;
+  /** @internal See `HostEnvironment.isSettingUp`. */
+  readonly isSettingUp?: () => boolean;
 }
 
 /** The machine that one node runs on. */
@@ -129,6 +139,8 @@ export interface Host {
   readFile(path: string): Buffer;
   /** Creates a gRPC client for the node, over the link `client:NAME`. It connects lazily. */
   connect(node: Pick<CreateWalletOptions, "rpcAddress" | "tlsCertPath">): RpcClient;
+  /** Creates a client that calls the node in this process, without a socket. */
+  connectLocally?(): RpcClient;
   /** Creates a wallet, like `lncli create`. Rejects if the node refuses or is down. */
   createWallet(node: CreateWalletOptions): Promise<void>;
 }

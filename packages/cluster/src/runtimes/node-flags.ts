@@ -12,7 +12,7 @@ export interface EtcdEndpoint {
 export type DatabaseChoice =
   | {
       readonly backend: "etcd";
-      /** Default: true. Peers outside the cluster have no election. */
+      /** Default: true. */
       readonly hasElection?: boolean;
     }
   | {

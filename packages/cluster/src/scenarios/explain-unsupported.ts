@@ -67,7 +67,7 @@ function explainLink({ inject }: ScenarioStep, scenario: Scenario): string | und
     ...(proxy ? ["proxy"] : []),
   ];
   const unknown = [link.from, link.to].find(
-    (end) => end !== "*" && !ends.includes(end) && !isClient(end, scenario),
+    (end) => end !== "*" && end !== "lnd" && !ends.includes(end) && !isClient(end, scenario),
   );
   return (
     unknown &&

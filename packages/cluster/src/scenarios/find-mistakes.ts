@@ -58,12 +58,14 @@ function findStepMistakes(
     // The other steps can also name etcd clients, so their names are checked when they run.
     return verb === "terminate" || verb === "wipe" ? checkProcess(name, scenario) : undefined;
   };
+  const checkNodeOrLeader = (name: string | undefined) =>
+    name === "lnd" ? undefined : checkNode(name, scenario);
   const owner = admin !== undefined && "node" in admin ? admin.node : undefined;
   return [
     ...processVerbs.flatMap((verb) => toMistakes([...path, verb], checkTarget(verb, step[verb]))),
-    ...toMistakes([...path, "unlock"], checkNode(unlock, scenario)),
-    ...toMistakes([...path, "call", "node"], checkNode(call?.node, scenario)),
-    ...toMistakes([...path, "admin", "node"], checkNode(owner, scenario)),
+    ...toMistakes([...path, "unlock"], checkNodeOrLeader(unlock)),
+    ...toMistakes([...path, "call", "node"], checkNodeOrLeader(call?.node)),
+    ...toMistakes([...path, "admin", "node"], checkNodeOrLeader(owner)),
     ...toMistakes(
       [...path, "inject"],
       inject?.kind === "tableLock" && lacksPostgres ? `tableLock ${needsPostgres}` : undefined,
@@ -79,7 +81,7 @@ function checkNode(name: string | undefined, { nodes }: ParsedScenario): string 
 function checkProcess(name: string | undefined, scenario: ParsedScenario): string | undefined {
   const { nodes, etcdMembers = 1, database } = scenario;
   const members = etcdMembers > 1 ? etcdMembers : 0;
-  if (name === undefined || name === "etcd") return undefined;
+  if (name === undefined || name === "etcd" || name === "lnd") return undefined;
   if (isOneOf(name, "lnd", nodes) || isOneOf(name, "etcd", members)) return undefined;
   const choices = [
     formatRange("lnd", nodes),

@@ -3,25 +3,18 @@ import type { Ledger } from "@leaderlab/ledger";
 import { type ChannelOrder, clusterName, LabNetwork, type LabNode } from "@leaderlab/lnd-sim";
 import * as z from "zod";
 import type { Cluster } from "../cluster/cluster-api.ts";
+import { findLeader, isServing, toLabNode } from "../cluster/find-leader.ts";
 import { periodSchema } from "../time/span-schema.ts";
 import { readYaml } from "./read-scenario.ts";
 import { channelSchema, peerNameSchema } from "./scenario.ts";
 
 /** Creates the Lightning network (chain and channels) of a cluster and its peers. */
 export function networkOf(ledger: Ledger, cluster: Cluster, peers: readonly LabNode[]): LabNetwork {
-  return new LabNetwork(ledger, () => [...findLeader(cluster), ...peers]);
-}
-
-/**
- * Returns a one-element array with the current leader, named `lnd`. The array is empty if no node
- * is serving.
- */
-export function findLeader({ nodes }: Pick<Cluster, "nodes">): readonly LabNode[] {
-  const leader = nodes.find(({ state, isElected }) => state === "SERVER_ACTIVE" && isElected);
-  const serving = leader ?? nodes.find(({ state }) => state === "SERVER_ACTIVE");
-  if (serving === undefined) return [];
-  const { adminMacaroon } = serving;
-  return [{ name: clusterName, adminMacaroon, connect: () => serving.connect() }];
+  return new LabNetwork(ledger, () => {
+    const leader = findLeader(cluster);
+    const own = leader && isServing(leader) ? [toLabNode(leader, clusterName)] : [];
+    return [...own, ...peers.map((peer) => toLabNode(peer))];
+  });
 }
 
 /** The schema of the file passed to `leaderlab up --network`. */

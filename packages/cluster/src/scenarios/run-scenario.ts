@@ -1,9 +1,11 @@
 import { formatSeconds, parseDuration } from "@leaderlab/clock";
-import { createChainNetwork } from "@leaderlab/lnd-sim";
+import { clusterName, createChainNetwork } from "@leaderlab/lnd-sim";
 import { EtcdPrograms } from "../clients/etcd-programs.ts";
 import { NodeCalls } from "../clients/node-calls.ts";
 import type { Cluster } from "../cluster/cluster-api.ts";
+import { findLeader } from "../cluster/find-leader.ts";
 import type { CommonClusterOptions } from "../cluster/start-cluster.ts";
+import { withLeaderName } from "../cluster/with-leader-name.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
 import type { FaultSpec } from "../faults/fault-table.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
@@ -159,7 +161,11 @@ export async function runSteps(
       if (reason !== undefined) log.skipped.push({ step: index + 1, reason });
       const actionStartMs = cluster.clock.now();
       log.actionTimesMs.push(actionStartMs);
-      const fault = await performActions(step, cluster, { faults, programs, calls });
+      const fault = await performActions(resolveLeader(step, steps, cluster), cluster, {
+        faults,
+        programs,
+        calls,
+      });
       if (isDisruptive(step) && reason === undefined) {
         log.disruptions.push({ step: index + 1, ...(fault && { fault }) });
         lastDisruptionMs = actionStartMs;
@@ -171,6 +177,23 @@ export async function runSteps(
       throw new Error(`step ${index + 1}: ${(error as Error).message}`);
     }
   }
+}
+
+/** Names the leader where a step says `lnd`. The process steps do that through `cluster.process`. */
+function resolveLeader(
+  step: ScenarioStep,
+  steps: readonly ScenarioStep[],
+  cluster: Cluster,
+): ScenarioStep {
+  if (steps.some(({ etcd }) => etcd?.by === clusterName)) return step;
+  const { unlock, call, admin, inject } = step;
+  return {
+    ...step,
+    ...(unlock && { unlock: cluster.node(unlock).name }),
+    ...(call && { call: withLeaderName(call, cluster) }),
+    ...(admin && { admin: withLeaderName(admin, cluster) }),
+    ...(inject && { inject: withLeaderName(inject, cluster) }),
+  };
 }
 
 /** Returns true if the step injects a fault or disturbs a process. */
@@ -194,7 +217,7 @@ async function performLightningActions(
 
 async function waitFor(
   pattern: EventPattern,
-  { timeline, clock }: Cluster,
+  { timeline, clock, nodes }: Cluster,
   { afterSeq, timeoutMs }: { readonly afterSeq: number; readonly timeoutMs: number },
 ): Promise<TimelineEvent> {
   const timeout = new AbortController();
@@ -203,7 +226,13 @@ async function waitFor(
       new Error(`${describePattern(pattern)} did not happen within ${formatSeconds(timeoutMs)}`),
     ),
   );
-  const predicate = (event: TimelineEvent) => matches(event, pattern);
+  const predicate = (event: TimelineEvent) => {
+    const leader = pattern["node"] === clusterName ? findLeader({ nodes }) : undefined;
+    return (
+      matches(event, pattern) ||
+      (leader !== undefined && matches(event, { ...pattern, node: leader.name }))
+    );
+  };
   try {
     return await awaitEvent(timeline, predicate, { afterSeq, signal: timeout.signal });
   } finally {

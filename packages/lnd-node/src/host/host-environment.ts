@@ -41,6 +41,12 @@ export interface HostEnvironment {
    * @internal
    */
   readonly etcdLink?: SimulatedLink | undefined;
+  /**
+   * Whether a lab is still being set up. No app sees that start, so it skips the delays that stand
+   * for lnd's work.
+   * @internal
+   */
+  readonly isSettingUp?: (() => boolean) | undefined;
   /** Is told of each step of the node's leader check, for a simulation's trace. */
   readonly onLeaderCheck?: ((event: LeaderCheckEvent) => void) | undefined;
   /**

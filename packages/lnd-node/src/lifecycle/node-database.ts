@@ -64,7 +64,7 @@ export class NodeDatabase {
     log("INF", "LTND", "Opening the main database, this might take a few minutes...");
     log("INF", "LTND", openingText(this.#config.db.backend));
     const step = startupSteps.openDatabases;
-    if (!this.isRemote) await clock.sleep(step.localMs, stopping);
+    if (!this.isRemote) await this.run(step, stopping);
     await migrate();
     const cancelOpening = () => this.#closing.abort(stopping.reason);
     if (!this.isRemote) stopping.addEventListener("abort", cancelOpening, { once: true });
@@ -93,7 +93,8 @@ export class NodeDatabase {
     const sleep = async (delayMs: number) => {
       if (delayMs > 0) await clock.sleep(delayMs, this.isRemote ? this.#closing.signal : signal);
     };
-    if (!this.isRemote) return sleep(step.localMs);
+    const localMs = machine.isSettingUp?.() ? 0 : step.localMs;
+    if (!this.isRemote) return sleep(localMs);
     if (kdfMs && !machine.abridgesStartup) return this.#transact(step);
     const link = (kdfMs && db.backend === "etcd" && machine.etcdLink) || nearbyLink;
     let hasSkipped = this.#skipsReads;
@@ -108,7 +109,7 @@ export class NodeDatabase {
         if (kdfMs) await sleep(link.timeRoundTrips(roundTrips));
       },
     });
-    if (hasSkipped && !kdfMs) await sleep(step.localMs);
+    if (hasSkipped && !kdfMs) await sleep(localMs);
   }
 
   /**

@@ -38,10 +38,15 @@ export function createRunFolder(purpose?: string): string {
   }
 }
 
+/** Removes a folder from `createRunFolder`. */
+export function removeRunFolder(path: string): void {
+  rmSync(path, { recursive: true, force: true });
+  createdFolders.delete(path);
+}
+
 /** Removes every folder that this process created. Use it when exiting without a normal cleanup. */
 export function removeRunFolders(): void {
-  for (const path of createdFolders) rmSync(path, { recursive: true, force: true });
-  createdFolders.clear();
+  for (const path of createdFolders) removeRunFolder(path);
 }
 
 /**

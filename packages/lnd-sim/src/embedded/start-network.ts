@@ -12,7 +12,6 @@ import {
   whileRunning,
 } from "./lab-clock.ts";
 import { type ChannelOrder, LabNetwork } from "./lab-network.ts";
-import { recordNetworkChain } from "./network-chain.ts";
 import { nodeOptionTable } from "./option-tables.ts";
 import { type Lnd, type LndOptions, peerOptions, startLabNode } from "./start-lnd.ts";
 
@@ -136,7 +135,6 @@ export async function startNetwork(given: StartNetworkOptions = {}): Promise<Net
     stop,
     [Symbol.asyncDispose]: stop,
   };
-  recordNetworkChain(network, { ledger: lightning.ledger, lab });
   return network;
 }
 

@@ -15,7 +15,7 @@ const maxBoxes = 3;
 /** Returns the leader of a cluster, and a box for each other instance. A single lnd has neither. */
 export function viewInstances({ instances }: NodeView, { standby }: GraphFrame) {
   const cluster = instances.length > 1 ? instances : [];
-  const leader = cluster.find(({ state }) => state === "SERVER_ACTIVE");
+  const leader = cluster.find(({ isLeader, state }) => isLeader && state === "SERVER_ACTIVE");
   const others = cluster.filter((instance) => instance !== leader);
   const standbys = others.slice(0, maxBoxes).map((instance, index): StandbyBox => {
     const box = { ...standby, y: standby.y + index * (standby.height + 5) };

@@ -1,5 +1,6 @@
 import { type Clock, createHostClock, type HostClock, type Random } from "@leaderlab/clock";
 import { DialBackoff } from "@leaderlab/election";
+import type { KeyValueStore } from "@leaderlab/lnd-sim";
 import {
   createFakeEnvironment,
   createMemoryFiles,
@@ -43,6 +44,7 @@ export interface MemoryHostOptions {
   /** See `HostEnvironment.abridgesStartup`. */
   readonly abridgesStartup?: boolean | undefined;
   readonly tracer?: Tracer | undefined;
+  readonly openDatabase?: (() => KeyValueStore) | undefined;
 }
 
 /** Parsed flags by host and command line. Simulations start the same nodes over and over. */
@@ -173,6 +175,7 @@ export class MemoryHost implements Host, NetworkHost {
           ),
         ),
       openLocalStore: async (config, deps) => {
+        if (this.#options.openDatabase) return this.#options.openDatabase();
         if (config.db.backend !== "postgres") {
           throw new Error(
             `--db.backend=${config.db.backend} is not available in memory. Use etcd or postgres.`,

@@ -150,14 +150,26 @@ export class MemoryRuntime implements ClusterRuntime {
     return new MemoryPostgres(this.#network, this.clock);
   }
 
-  createHost(name: string, index: number, { unlockPassword }: ResolvedHostOptions): MemoryHost {
+  createHost(
+    name: string,
+    index: number,
+    { unlockPassword, openDatabase }: ResolvedHostOptions,
+  ): MemoryHost {
     const { seed, abridgesStartup, wrapConnection = (connection) => connection } = this.#options;
     const { clock } = this;
     const { tracer } = this.#options;
     const networking = { network: this.#network, clientHost: this.#clientHost };
     const shared = { clock, seed, password: unlockPassword, wrapConnection, ...networking };
     const onProxied = () => this.#onProxied(name);
-    const host = new MemoryHost({ name, index, ...shared, onProxied, abridgesStartup, tracer });
+    const host = new MemoryHost({
+      name,
+      index,
+      ...shared,
+      onProxied,
+      abridgesStartup,
+      tracer,
+      openDatabase,
+    });
     this.#hosts.set(name, host);
     return host;
   }

@@ -14,6 +14,7 @@ export interface HostLinksOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly registry: LinkRegistry;
+  readonly isPeer?: boolean | undefined;
 }
 
 interface ProxyPort {
@@ -52,6 +53,9 @@ export class HostLinks {
     const link = { from: "client", to: name };
     this.#clientLink = new Link({ name: link, clock, random, readsGrpc: false });
     registry.add(this.#clientLink);
+    // A peer does not use etcd, but stored scenarios may inject faults into this link.
+    if (options.isPeer)
+      registry.add(new Link({ name: { from: name, to: "etcd" }, clock, random, readsGrpc: true }));
   }
 
   /** Creates the link to the etcd in the node's configuration. */

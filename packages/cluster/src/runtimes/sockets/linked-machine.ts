@@ -8,6 +8,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import { HostLinks, type HostLinksOptions } from "./host-links.ts";
 import type { LabCertificate } from "./lab-certificate.ts";
+import { LocalServer } from "./local-client.ts";
 import type { PendingWork } from "./pending-work.ts";
 
 export interface LinkedMachineOptions extends HostLinksOptions {
@@ -15,19 +16,23 @@ export interface LinkedMachineOptions extends HostLinksOptions {
   readonly certificate: LabCertificate;
   /** Opens the node's database instead of its own file. */
   readonly openDatabase?: (() => KeyValueStore) | undefined;
+  readonly isSettingUp?: HostEnvironment["isSettingUp"];
 }
 
 /** The environment of a node in this process, whose connections all go through its host's links. */
 export class LinkedMachine extends HostLinks {
   readonly environment: HostEnvironment;
+  /** The running process, while its ports are open. */
+  server: LocalServer | undefined;
   readonly #options: LinkedMachineOptions;
 
   constructor(options: LinkedMachineOptions) {
     super(options);
     this.#options = options;
-    const { work, openDatabase } = options;
+    const { work, openDatabase, isSettingUp } = options;
     this.environment = {
       ...thisMachine,
+      isSettingUp,
       ...(openDatabase && { openLocalStore: async () => openDatabase() }),
       deriveKey: (...secret) => work.track(thisMachine.deriveKey(...secret)),
       openPorts: (router, portOptions) => this.#openPorts(router, portOptions),
@@ -64,6 +69,13 @@ export class LinkedMachine extends HostLinks {
       config,
       createCertificate: (request) => certificate.create(request, clock.unixNow()),
     });
-    return this.expose(options.config, internalPorts);
+    const server = new LocalServer(router, options.clock);
+    this.server = server;
+    const stop = () => {
+      this.server = undefined;
+      server.close();
+      return internalPorts.stop();
+    };
+    return this.expose(options.config, { ...internalPorts, stop });
   }
 }

@@ -3,16 +3,21 @@ import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-sim";
 import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
 import { systemEnvironment } from "@leaderlab/lnd-sim/environment";
 import { protectRealFiles } from "@leaderlab/lnd-sim/real-files";
-import type { Host } from "../cluster-runtime.ts";
+import { reportingCounters } from "@leaderlab/lnd-sim/versions";
+import type { RpcClient } from "@leaderlab/rpc/client";
+import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";
+import { initWallet } from "../create-wallet.ts";
 import { type NodeProcess, type StartNodeOptions, startSimulatedNode } from "../node-process.ts";
 import { DiskHost } from "./disk-host.ts";
 import { LinkedMachine, type LinkedMachineOptions } from "./linked-machine.ts";
+import { createLocalClient } from "./local-client.ts";
 
 /** The paths and addresses of a host. */
 export type HostPaths = Pick<Host, "folder" | "passwordFile" | "rpcAddress" | "restAddress">;
 
 /** A host for a node that runs in this process, on real sockets. */
 export class SocketsHost extends DiskHost implements Host {
+  readonly name: string;
   readonly folder: string;
   readonly passwordFile: string;
   readonly rpcAddress: string;
@@ -24,6 +29,7 @@ export class SocketsHost extends DiskHost implements Host {
 
   constructor(options: LinkedMachineOptions, paths: HostPaths) {
     super();
+    this.name = options.name;
     this.folder = paths.folder;
     this.passwordFile = paths.passwordFile;
     this.rpcAddress = paths.rpcAddress;
@@ -40,7 +46,16 @@ export class SocketsHost extends DiskHost implements Host {
   async start(options: StartNodeOptions): Promise<NodeProcess> {
     const { clock, random, machine } = this.#boot();
     const protectedMachine = protectRealFiles(options.config, machine, clock.unixNow());
-    return startSimulatedNode({ clock, random, machine: protectedMachine }, options);
+    // Under `leaderlab upgrade`, a test's own nodes report the calls that they get.
+    const counters = [
+      ...(options.simulation.counters ?? []),
+      ...reportingCounters(options.config.release?.api),
+    ];
+    const simulation = { ...options.simulation, counters };
+    return startSimulatedNode(
+      { clock, random, machine: protectedMachine },
+      { ...options, simulation },
+    );
   }
 
   #boot() {
@@ -66,6 +81,14 @@ export class SocketsHost extends DiskHost implements Host {
       return isShared ? { ...result.config, isDatabaseShared: true } : result.config;
     }
     throw new Error(result.stderr.at(-1) ?? "the node's flags were refused");
+  }
+
+  connectLocally(): RpcClient {
+    return createLocalClient(() => this.machine.server);
+  }
+
+  override createWallet({ password }: CreateWalletOptions): Promise<void> {
+    return initWallet(this.connectLocally(), password);
   }
 
   pause(): void {

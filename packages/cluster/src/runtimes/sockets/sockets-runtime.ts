@@ -201,13 +201,21 @@ export class SocketsRuntime implements ClusterRuntime {
         random,
         registry: this.#registry,
         work: this.#work,
-        certificate: this.#certificate,
-        openDatabase: this.#options.openDatabase,
+        certificate: options.hasOwnCertificate ? new LabCertificate() : this.#certificate,
+        openDatabase: options.openDatabase ?? this.#options.openDatabase,
+        isSettingUp: options.isSettingUp,
+        isPeer: options.isPeer,
       },
       paths,
     );
     this.#hosts.push(host);
     return host;
+  }
+
+  async removeHost(name: string): Promise<void> {
+    const index = this.#hosts.findIndex((host) => host.name === name);
+    if (index >= 0) this.#hosts.splice(index, 1);
+    await this.#registry.removeEnd(name);
   }
 
   connectObserver(endpoint: EtcdEndpoint): ClosableEtcdClient {

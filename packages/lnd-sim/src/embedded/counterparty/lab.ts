@@ -114,7 +114,9 @@ export class Lab {
   }
 
   async findByIdentity(key: string, signal: AbortSignal): Promise<CounterpartyNode | undefined> {
-    for (const node of this.deps.nodes()) {
+    // Peers come first, because a cluster that has lost its database would not answer.
+    const nodes = this.deps.nodes().toSorted((a, b) => Number(b.isPeer) - Number(a.isPeer));
+    for (const node of nodes) {
       if ((await this.identify(node, signal)) === key) return node;
     }
     return undefined;

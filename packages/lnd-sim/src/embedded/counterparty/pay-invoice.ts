@@ -68,6 +68,7 @@ export async function pay(
 
 /** Whether the app's node serves, and the payee too if it is in this lab. */
 async function isReady({ payeeKey }: ParsedInvoice, lab: Lab, signal: AbortSignal) {
+  for (const node of lab.deps.nodes()) await node.waitUntilStarted?.(signal);
   if (lab.deps.nodes().some(({ isPeer, isServing }) => !isPeer && !isServing)) return false;
   const payee = await lab.findByIdentity(payeeKey, signal);
   // A node that is shutting down still reports SERVER_ACTIVE, but has left the network.

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { describeVariant, execVariants } from "./exec-probe.ts";
 import { lncliArgv } from "./lncli-argv.ts";
@@ -61,24 +62,23 @@ test("lncli's flags for the user's node are replaced, and all others stay", () =
   );
 });
 
-test(
-  "a command is run in each shell, and once more for the other build of lncli",
-  posixOnly,
-  () => {
-    const variants = (...command: string[]) =>
-      execVariants(command, ["bash", "bash"], true).map(describeVariant);
-    assert.deepEqual(variants("sh", "-c", "lncli state"), [
-      "bash",
-      "bash",
-      "bash, lncli with one space",
-    ]);
-    assert.deepEqual(variants("lncli", "state"), ["", "lncli with one space"]);
-    assert.deepEqual(variants("pidof", "lnd"), [""]);
-    assert.throws(
-      () => variants("sh", "/absent.sh"),
-      /runs the script \/absent.sh, which this machine does not have/,
-    );
-    assert.throws(() => variants("/absent"), /runs \/absent, which this machine does not have/);
-    assert.throws(() => variants("sh", "-c", "docker ps"), /calls docker/);
-  },
-);
+test("a command is run in each shell, and once more for the other build of lncli", {
+  skip:
+    posixOnly.skip || (spawnSync("bash", ["--version"]).status !== 0 && "bash is not installed"),
+}, () => {
+  const variants = (...command: string[]) =>
+    execVariants(command, ["bash", "bash"], true).map(describeVariant);
+  assert.deepEqual(variants("sh", "-c", "lncli state"), [
+    "bash",
+    "bash",
+    "bash, lncli with one space",
+  ]);
+  assert.deepEqual(variants("lncli", "state"), ["", "lncli with one space"]);
+  assert.deepEqual(variants("pidof", "lnd"), [""]);
+  assert.throws(
+    () => variants("sh", "/absent.sh"),
+    /runs the script \/absent.sh, which this machine does not have/,
+  );
+  assert.throws(() => variants("/absent"), /runs \/absent, which this machine does not have/);
+  assert.throws(() => variants("sh", "-c", "docker ps"), /calls docker/);
+});

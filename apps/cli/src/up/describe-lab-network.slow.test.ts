@@ -1,0 +1,233 @@
+/** Follows one stored lab through `GET /api/network`, as the Develop view does. */
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { isDeepStrictEqual } from "node:util";
+import { createRealClock } from "@leaderlab/clock/real";
+import type { LabCall, NetworkStatus } from "@leaderlab/cluster";
+import type { LabStatus } from "@leaderlab/lab";
+import { invoices, lightning, router } from "@leaderlab/proto/lnd";
+import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
+import { startAt } from "../testing/fake-terminal.ts";
+
+const dir = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
+let lab: ReturnType<typeof startAt>;
+let apiUrl: string;
+let app: RpcClient;
+let auth: { readonly metadata: { readonly macaroon: string } };
+
+async function up(...flags: readonly string[]): Promise<void> {
+  const ports = ["--port=0", "--rest-port=0", "--rpc-port=0", "--no-bitcoind"];
+  lab = startAt(["up", "--no-web", `--dir=${dir}`, ...ports, ...flags], {
+    clock: createRealClock(),
+  });
+  await lab.shows("Try next");
+  apiUrl = JSON.parse(readFileSync(join(dir, "lab.json"), "utf8")).apiUrl;
+  const [node = assert.fail()] = ((await api("GET lab")) as LabStatus).nodes;
+  app = createRpcClient(node.grpcHost, { ca: readFileSync(node.certPath) });
+  auth = { metadata: { macaroon: readFileSync(node.macaroonPath, "hex") } };
+}
+
+async function down(): Promise<void> {
+  app.close();
+  await lab.interrupt();
+}
+
+/** Sends a request such as `GET lab`, and checks the response's status. */
+async function api(line: string, body?: object, status = /^20/) {
+  const [method = "", path] = line.split(" ");
+  const response = await fetch(new URL(`/api/${path}`, apiUrl), {
+    method,
+    ...(body && { headers: { "content-type": "application/json" }, body: JSON.stringify(body) }),
+  });
+  const text = await response.text();
+  assert.match(String(response.status), status, text);
+  return JSON.parse(text);
+}
+
+const readNetwork = (query = ""): Promise<NetworkStatus> => api(`GET network${query}`);
+
+/** Polls until `find` returns something. The test's timeout ends the wait. */
+async function poll<T>(find: (network: NetworkStatus) => T | undefined): Promise<T> {
+  for (;;) {
+    const found = find(await readNetwork());
+    if (found !== undefined) return found;
+  }
+}
+
+const addInvoice = async (value: number, memo = "") =>
+  (await app.unary(lightning.methods.AddInvoice, { value, memo }, auth)).payment_request;
+
+/** Pays as the app, and resolves with the payment's final status. */
+async function pay(payment_request: string): Promise<unknown> {
+  const request = { payment_request, timeout_seconds: 60, fee_limit_sat: 100 };
+  let status: unknown;
+  for await (const update of app.serverStream(router.methods.SendPaymentV2, request, auth)) {
+    status = update.status;
+  }
+  return status;
+}
+
+/** Asserts the fields of `actual` that `expected` names. */
+function assertHas<T extends object>(actual: T | undefined, expected: Partial<T>): void {
+  assert.deepEqual(actual, { ...actual, ...expected });
+}
+
+before(() =>
+  up(
+    "--peers=bob,carol,dave,erin",
+    "--channel=lnd:bob=1000000,200000",
+    "--channel=bob:carol=500000,100000",
+    "--channel=dave:erin=5000000",
+  ),
+);
+after(async () => {
+  await down();
+  rmSync(dir, { recursive: true });
+});
+
+test("each node has its balances and peers, and a poll is not one of the app's calls", async () => {
+  await api("POST chain/fund", { to: "lnd", satoshis: 7000, confirmed: false });
+  const { nodes } = await readNetwork();
+  assert.deepEqual(await api("GET calls"), []);
+  assert.deepEqual(
+    nodes.map(({ name, peers }) => `${name}: ${peers.toSorted()}`),
+    ["lnd: bob", "bob: carol,lnd", "carol: bob", "dave: erin", "erin: dave"],
+  );
+  const wallet = await app.unary(lightning.methods.WalletBalance, {}, auth);
+  const onChain = { confirmed: Number(wallet.confirmed_balance), unconfirmed: 7000 };
+  assertHas(nodes[0], { isPeer: false, isOnline: true, onChain, canReceive: 190_000 });
+  assert.match((await api("GET network?node=zoe", undefined, /404/)).error, /no node zoe, only/);
+  await api("GET network?node=bob&node=carol", undefined, /400/);
+});
+
+test("an invoice is open, paid or expired, and a peer with a route pays it", async () => {
+  await api("POST invoices/pay", { invoice: await addInvoice(2100, "Order 1") });
+  await api("POST invoices/expire", { invoice: await addInvoice(5, "Order 2") });
+  await addInvoice(0, "Order 3");
+  const listed = (await readNetwork("?node=lnd-1")).invoices;
+  assert.deepEqual(
+    listed.map((each) => [each.memo, each.state, each.satoshis, each.payer]).toSorted(),
+    [
+      ["Order 1", "settled", 2100, "bob"],
+      ["Order 2", "expired", 5, null],
+      ["Order 3", "open", null, null],
+    ],
+  );
+  assertHas((await readNetwork("?node=bob")).payments[0], { to: "lnd", status: "settled" });
+  // Without carol, no peer has a channel to bob. dave has the most to spend, but no route.
+  await api("POST peers", { name: "frank" });
+  await api("POST channels", { from: "frank", to: "lnd", capacity: 100_000 });
+  const { invoice } = await api("POST invoices", { payee: "bob", satoshis: 1000 });
+  await api("POST peers/carol/stop", {});
+  assert.equal((await api("POST invoices/pay", { invoice })).from, "frank");
+  await api("POST peers/carol/start", {});
+});
+
+test("a failed payment has its reason, and its call is among the failed ones", async () => {
+  const { invoice } = await api("POST invoices", { payee: "erin", satoshis: 5000 });
+  assert.equal(await pay(invoice), "FAILED");
+  const code = "FAILURE_REASON_NO_ROUTE";
+  assertHas((await readNetwork()).payments[0], { status: "failed", code, to: "erin" });
+  const failed: readonly LabCall[] = await api("GET calls?failed=true");
+  assert.deepEqual(
+    failed.map(({ method, status, failure }) => [method, status, failure]),
+    [["Router.SendPaymentV2", "OK", code]],
+  );
+  await api("GET calls?failed=yes", undefined, /400/);
+});
+
+test("a stuck payment is held, and only the app can settle its own hold invoice", async () => {
+  await api("POST payments/fail-next", { reason: "stuck" });
+  assert.equal((await readNetwork()).nextFailure, "IN_FLIGHT");
+  const hash = createHash("sha256").update("the app's secret").digest();
+  const added = await app.unary(invoices.methods.AddHoldInvoice, { hash, value: 900 }, auth);
+  const invoice = added.payment_request;
+  await api("POST invoices/pay", { invoice });
+  const find = async () => (await readNetwork()).invoices.find((each) => each.invoice === invoice);
+  assertHas(await find(), { state: "held", canSettle: true, payer: "bob", paidSatoshis: 900 });
+  await api("POST invoices/settle", { invoice });
+  assertHas(await find(), { state: "held", canSettle: false, payer: "bob", paidSatoshis: 900 });
+  await api("POST invoices/cancel", { invoice });
+  assertHas(await find(), { state: "canceled", paidSatoshis: 0 });
+  assert.equal((await readNetwork()).nextFailure, null);
+});
+
+test("a held payment outlasts newer invoices and a restart, and is then settled", async () => {
+  const terms = { payee: "carol", satoshis: 40_000, outcome: "hold" };
+  const { invoice } = await api("POST invoices", terms);
+  pay(invoice).catch(() => {});
+  const findHeld = ({ payments }: NetworkStatus) => payments.find((p) => p.status === "held");
+  await poll(findHeld);
+  for (let count = 1; count <= 101; count++) await addInvoice(count);
+  for (let count = 1; count <= 21; count++) await api("POST invoices", { payee: "carol" });
+  const { invoices: before, channels } = await readNetwork();
+  assert.deepEqual(channels[1]?.htlcs, [{ from: "bob", count: 1, satoshis: 40_000 }]);
+  assert.equal(before.length, 100 + 20 + 1);
+  await down();
+  await up();
+  assertHas(await poll(findHeld), { invoice, to: "carol", via: ["bob"], feeMsat: null });
+  // The nodes read their invoices once they serve.
+  const byHash = (all: typeof before) => new Map(all.map((each) => [each.paymentHash, each]));
+  await poll(({ invoices: all }) => isDeepStrictEqual(byHash(all), byHash(before)) || undefined);
+  await api("POST invoices/settle", { invoice });
+  const settled = await poll(({ payments }) => payments.find((p) => p.status === "settled"));
+  assertHas(settled, { invoice, feeMsat: 1040 });
+  await app.unary(lightning.methods.DeleteAllPayments, { failed_payments_only: true }, auth);
+  assert.deepEqual((await readNetwork()).payments, [settled]);
+});
+
+test("a channel is listed from its funding until its force close has been swept", async () => {
+  const order = { from: "carol", to: "dave", capacity: 300_000, private: true, confirmed: false };
+  const { channelPoint } = await api("POST channels", order);
+  const find = async () =>
+    (await readNetwork()).channels.find((each) => each.channelPoint === channelPoint);
+  const mineRest = async () => api("POST chain/mine", { blocks: (await find())?.blocksLeft });
+  assertHas(await find(), { status: "pending", id: null, isPrivate: true, confirmations: 0 });
+  await mineRest();
+  assertHas(await find(), { status: "open", isActive: true, blocksLeft: 0 });
+  const refused = await api(`DELETE channels/${channelPoint}?by=bob`, undefined, /400/);
+  assert.equal(refused.error, "only carol or dave can close this channel");
+  const held = await api("POST invoices", { payee: "dave", satoshis: 50_000, outcome: "hold" });
+  await api("POST invoices/pay", { invoice: held.invoice, from: "carol" });
+  await api(`DELETE channels/${channelPoint}?force=always&confirmed=false&by=carol`);
+  assertHas(await find(), { status: "closing", isForceClosed: true, confirmations: 0 });
+  assertHas(await find(), { inFlight: 50_000 });
+  await mineRest();
+  assertHas(await find(), { inFlight: 50_000 });
+  for (let step = 0; step < 5 && (await find())?.inFlight; step++) await mineRest();
+  assertHas(await find(), { inFlight: 0, htlcs: [] });
+  assert.ok(((await find())?.blocksLeft ?? 0) > 10, "carol's funds are time-locked");
+  for (let step = 0; step < 5 && (await find()); step++) await mineRest();
+  assert.equal(await find(), undefined);
+});
+
+test("a stopped node keeps its invoices, and its channels are inactive", async () => {
+  await api("POST nodes/lnd-1/kill", {});
+  const { nodes, channels, invoices: listed } = await readNetwork();
+  assertHas(nodes[0], { isOnline: false, onChain: null, canSend: 0, peers: [] });
+  assertHas(channels[0], { status: "open", isActive: false });
+  assert.equal(listed.filter(({ payee }) => payee === "lnd").length, 100);
+});
+
+test("a cluster without a chain is one node, whose invoices outlast a failover", async () => {
+  await down();
+  const ports = ["--port=0", "--rest-port=0", "--rpc-port=0", "--etcd-port=0"];
+  // With the default of 3 s, the standby could lose its session on a busy machine.
+  const flags = ["--no-web", "--json", "--nodes=2", "--ttl=10m", ...ports];
+  lab = startAt(["up", ...flags], { clock: createRealClock() });
+  await lab.shows('"kind":"ready"');
+  apiUrl = /"apiUrl":"([^"]+)"/.exec(lab.terminal.stdout)?.[1] ?? assert.fail();
+  await api("POST invoices", { payee: "lnd", memo: "before" });
+  await api("POST nodes/lnd-1/stop", {});
+  await api("POST invoices", { payee: "lnd", memo: "after" });
+  const { nodes, channels, invoices: listed } = await readNetwork("?node=lnd-2");
+  assert.deepEqual([nodes.map(({ name }) => name), channels], [["lnd"], []]);
+  assert.deepEqual(
+    listed.map(({ payee, memo }) => `${payee} ${memo}`),
+    ["lnd after", "lnd before"],
+  );
+});

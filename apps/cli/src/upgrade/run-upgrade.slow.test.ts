@@ -1,0 +1,52 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { createRealClock } from "@leaderlab/clock/real";
+import { ProcessGroup } from "@leaderlab/cluster/processes";
+import { runAt } from "../testing/fake-terminal.ts";
+
+type Env = Readonly<Record<string, string | undefined>>;
+
+/** Does what the tests of an app do with the variables of a lab's `.env`. */
+async function useLab(env: Env): Promise<void> {
+  const run = async (...argv: string[]) => {
+    const { stdout, stderr, ending } = await runAt(argv, { env, clock: createRealClock() });
+    assert.deepEqual(ending, { code: 0 }, stderr);
+    return stdout.trim();
+  };
+  const lncli = async (...argv: string[]) => {
+    const node = [
+      `--network=${env["LND_NETWORK"]}`,
+      `--rpcserver=${env["LND_GRPC_HOST"]}`,
+      `--tlscertpath=${env["LND_CERT_PATH"]}`,
+      `--macaroonpath=${env["LND_MACAROON_PATH"]}`,
+    ];
+    return JSON.parse(await run("lncli", ...node, ...argv));
+  };
+  const { identity_pubkey: pubkey, block_height: height } = await lncli("getinfo");
+  assert.equal(pubkey, env["LND_PUBKEY"]);
+  const { payment_request: invoice } = await lncli("addinvoice", "--amt=21");
+  assert.match(await run("calls"), /^lnd-1 +grpc +Lightning\.AddInvoice +OK/m);
+  assert.match(await run("pay", invoice, "--from=alice"), /^alice paid lnd 21 sat/);
+  await run("mine", "2");
+  assert.equal(Number(await run("bitcoin-cli", "getblockcount")), height + 2);
+  assert.match(await run("add-peer", "bob"), /bob/);
+  assert.equal(await run("stop", "alice"), "alice is stopped");
+}
+
+test("an app written for a lab's .env runs under upgrade, even if another lab's is loaded", async (t) => {
+  const runs: Promise<void>[] = [];
+  const start: typeof ProcessGroup.start = async ({ env, onEnd }) => {
+    runs.push(useLab(env).finally(() => onEnd({ code: 0, signal: null })));
+    runs.at(-1)?.catch(() => {});
+    return { signal: () => {} } as unknown as ProcessGroup;
+  };
+  t.mock.method(ProcessGroup, "start", start);
+  const env = { LEADERLAB_API: "stale", BITCOIND_RPC_URL: "stale", LND_GRPC_HOST: "stale" };
+  const { stdout } = await runAt("upgrade --from 0.20 --to 0.21 --json app".split(" "), {
+    env,
+    clock: createRealClock(),
+  });
+  assert.equal((await Promise.all(runs)).length, 2);
+  const { status, verdict } = JSON.parse(stdout);
+  assert.deepEqual([status, verdict], ["pass", "works"]);
+});

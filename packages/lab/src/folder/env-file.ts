@@ -1,0 +1,64 @@
+import { replaceFile, tryReadText } from "@leaderlab/files";
+import { toPortablePath } from "@leaderlab/files/system";
+import { type BitcoindInfo, getDefaultNode, type LabInfo, type NodeInfo } from "./lab-info.ts";
+
+/** The first line of the text files that a lab writes. A file without it is never replaced. */
+export const generatedHeader = "# Written by leaderlab.";
+
+/** Returns the variables in `.env`. Values that are not available are empty. */
+export function toEnvironment(
+  info: Pick<LabInfo, "nodes" | "proxy" | "network" | "apiUrl" | "bitcoind">,
+): Readonly<Record<string, string>> {
+  return {
+    ...(info.nodes.length > 0 && toNodeVariables(getDefaultNode(info), info.network)),
+    LEADERLAB_API: info.apiUrl,
+    ...(info.bitcoind && toBitcoindVariables(info.bitcoind)),
+  };
+}
+
+function toNodeVariables(node: NodeInfo, network: string) {
+  const read = (path: string) => Buffer.from(tryReadText(path, "hex") ?? "", "hex");
+  const [cert, macaroon] = [read(node.certPath), read(node.macaroonPath)];
+  return {
+    LND_GRPC_HOST: node.grpcHost,
+    LND_REST_URL: node.restUrl,
+    // Dotenv libraries would read the `\n` of `\nodes` as a line break.
+    LND_CERT_PATH: toPortablePath(node.certPath),
+    LND_MACAROON_PATH: toPortablePath(node.macaroonPath),
+    LND_NETWORK: network,
+    LND_PUBKEY: node.pubkey ?? "",
+    LND_CERT_HEX: cert.toString("hex"),
+    LND_CERT_BASE64: cert.toString("base64"),
+    LND_MACAROON_HEX: macaroon.toString("hex"),
+    LND_MACAROON_BASE64: macaroon.toString("base64"),
+  };
+}
+
+function toBitcoindVariables({ url, user, password }: BitcoindInfo) {
+  const { hostname, port } = new URL(url);
+  return {
+    BITCOIND_RPC_URL: url,
+    BITCOIND_RPC_HOST: hostname,
+    BITCOIND_RPC_PORT: port,
+    BITCOIND_RPC_USER: user,
+    BITCOIND_RPC_PASSWORD: password,
+  };
+}
+
+/** Writes `.env`. An unchanged file is left alone, so that file watchers stay quiet. */
+export function writeEnvFile(path: string, info: LabInfo): void {
+  const text = formatEnvFile(toEnvironment(info));
+  if (tryReadText(path, "utf8") !== text) replaceFile(path, text, 0o600);
+}
+
+/** Formats variables so that shells, dotenv libraries, Node and Docker Compose read them alike. */
+export function formatEnvFile(variables: Readonly<Record<string, string>>): string {
+  const lines = Object.entries(variables).map(([name, value]) => `${name}=${quote(value)}`);
+  return [`${generatedHeader} Each start of the lab replaces this file.`, ...lines, ""].join("\n");
+}
+
+/** Quotes only where necessary, because `docker run --env-file` keeps the quotes. */
+export function quote(value: string): string {
+  if (/^[\w@%+=:,./-]*$/.test(value)) return value;
+  return value.includes("'") ? `"${value.replaceAll(/["$`\\]/g, "\\$&")}"` : `'${value}'`;
+}

@@ -1,0 +1,19 @@
+/**
+ * Finds and reads a lab's folder, without the code that runs a lab.
+ * @module
+ */
+export { formatEnvFile, quote } from "./env-file.ts";
+export { toFolderError } from "./folder-problem.ts";
+export {
+  type BitcoindInfo,
+  defaultBitcoind,
+  defaultBitcoindPort,
+  getDefaultNode,
+  infoFormat,
+  isLabRunning,
+  type LabInfo,
+  type NodeInfo,
+  readLabInfo,
+  readRunningLab,
+} from "./lab-info.ts";
+export { getLabPaths, LabFolderError, LabInUseError, readLabDir } from "./lab-paths.ts";

@@ -1,0 +1,56 @@
+import { join, resolve } from "node:path";
+import { CommandError, UsageError } from "@leaderlab/options";
+
+/** The files of a lab folder, as absolute paths. */
+export interface LabPaths {
+  readonly dir: string;
+  readonly env: string;
+  readonly info: string;
+  readonly gitignore: string;
+  /** Holds one lnd directory per node and peer. */
+  readonly nodes: string;
+  /** Holds one log file per node and peer. */
+  readonly logs: string;
+  readonly state: string;
+  /** Marks the folder as a lab. Its lock marks the lab as running. */
+  readonly manifest: string;
+  readonly database: string;
+}
+
+/** Returns the paths in the lab folder `dir`, which may be relative and need not exist. */
+export function getLabPaths(dir: string): LabPaths {
+  const root = resolve(dir);
+  return {
+    dir: root,
+    env: join(root, ".env"),
+    info: join(root, "lab.json"),
+    gitignore: join(root, ".gitignore"),
+    nodes: join(root, "nodes"),
+    logs: join(root, "logs"),
+    state: join(root, "state"),
+    manifest: join(root, "state", "leaderlab.json"),
+    database: join(root, "state", "lab.db"),
+  };
+}
+
+/** A lab folder that cannot be used. The message says what to do. */
+export class LabFolderError extends CommandError {
+  override readonly name = "LabFolderError";
+
+  constructor(message: string, options?: ErrorOptions) {
+    super(message);
+    this.cause = options?.cause;
+  }
+}
+
+/** Another process owns the lab folder. */
+export class LabInUseError extends LabFolderError {}
+
+/** Parses the value of `--dir`. */
+export function readLabDir(text: string): string {
+  // `.env` could not hold a path with a line break.
+  if (text !== "" && !/\p{Cc}/u.test(resolve(text))) return text;
+  throw new UsageError(
+    "--dir takes a folder, such as .lab, without control characters in its path",
+  );
+}

@@ -1,0 +1,35 @@
+import { CounterpartyError, isServing, type NetworkStatus } from "@leaderlab/cluster";
+import { clusterName, describeNetwork, type NamedNode } from "@leaderlab/lnd-sim";
+import type { LabNodes } from "./lab-nodes.ts";
+
+/**
+ * Describes a running lab's network, with the invoices and payments of the node `name`. That may be
+ * any node of the cluster, and defaults to the cluster or else the first peer.
+ */
+export function describeLabNetwork(lab: LabNodes, name: string | undefined): NetworkStatus {
+  const { cluster, deps } = lab;
+  const names = new Map(lab.names);
+  const nodes: NamedNode[] = lab.peers.map((peer) => ({
+    name: peer.name,
+    pubkey: lab.getPubkey(peer.name) ?? null,
+    isPeer: true,
+    isOnline: isServing(peer),
+  }));
+  if (cluster.nodes.length > 0) {
+    // A flag can keep the cluster from telling the lab its key.
+    const started = [...(deps.lightning.activity?.keys() ?? [])];
+    const pubkey = lab.getPubkey(clusterName) ?? started.find((key) => !names.has(key)) ?? null;
+    if (pubkey !== null) names.set(pubkey, clusterName);
+    const isOnline = cluster.nodes.some(isServing);
+    nodes.unshift({ name: clusterName, pubkey, isPeer: false, isOnline });
+  }
+  const isFirst = name === undefined || cluster.nodes.some((node) => node.name === name);
+  const chosen = isFirst ? nodes[0] : nodes.find((node) => node.name === name);
+  if (chosen === undefined && name !== undefined) {
+    const known = nodes.map((node) => node.name).join(", ") || "etcd";
+    throw new CounterpartyError("notFound", `there is no node ${name.slice(0, 80)}, only ${known}`);
+  }
+  const { lightning, clock } = deps;
+  const nowUnixMs = clock.unixNow();
+  return describeNetwork({ lightning, nodes, names, chosen: chosen?.pubkey ?? "", nowUnixMs });
+}

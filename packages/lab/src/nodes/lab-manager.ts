@@ -1,0 +1,225 @@
+import { CounterpartyError } from "@leaderlab/cluster";
+import type { Ledger } from "@leaderlab/ledger";
+import { InputError } from "@leaderlab/options";
+import type { NodeSettings } from "../folder/lab-manifest.ts";
+import { LabFolderError } from "../folder/lab-paths.ts";
+import { checkCloser, closeChannels, isLive } from "./close-channels.ts";
+import { conflict } from "./conflict.ts";
+import { findNode } from "./control-node.ts";
+import type { LabNodes } from "./lab-nodes.ts";
+import type {
+  ClosedChannel,
+  CloseOptions,
+  NodeChanges,
+  NodeDetails,
+  RemovedPeer,
+} from "./lab-status.ts";
+import { applyChanges, checkPeerName } from "./node-settings.ts";
+import { restartNode } from "./restart-node.ts";
+
+const maxPeers = 50;
+const maxWaitingChanges = 100;
+
+/**
+ * Adds, changes and removes the nodes of a running lab, one change at a time. A change is saved only
+ * once it has worked, so a crash leaves the lab with it or without it, and always able to start.
+ */
+export class LabManager {
+  /** Called after each change, before it is acknowledged. */
+  onChange: () => Promise<void> = async () => {};
+  readonly #nodes: LabNodes;
+  #queue: Promise<unknown> = Promise.resolve();
+  #waiting = 0;
+  #isClosed = false;
+
+  constructor(nodes: LabNodes) {
+    this.#nodes = nodes;
+  }
+
+  addPeer(name: string, changes: NodeChanges): Promise<NodeDetails> {
+    return this.#change(async () => {
+      const nodes = this.#nodes;
+      const { layout, stored } = nodes.deps;
+      const { funds } = nodes.deps.options.defaults;
+      checkPeerName(name, nodes.cluster.nodes.length > 0);
+      if (layout.peers.includes(name)) throw conflict(`the lab already has a peer named ${name}`);
+      if (layout.peers.length >= maxPeers) throw conflict(`a lab has at most ${maxPeers} peers`);
+      const slot = await layout.findFreeSlot();
+      if (slot === undefined) {
+        throw conflict(
+          "the ports after the lab's are in use. Move it with --rpc-port and --rest-port.",
+        );
+      }
+      const settings = this.#applyChanges({ name, slot }, changes);
+      // A crash may have left the wallet of an earlier peer of this name.
+      await stored?.discardPeer(name, { isReused: true }).catch((error) => {
+        throw error instanceof LabFolderError ? conflict(error.message) : error;
+      });
+      try {
+        await nodes.startPeer(settings);
+        // A lab that is still at height 0 is waiting for a script to mine and fund.
+        if (funds > 0 && nodes.network?.height) await nodes.network.fund(name, funds);
+      } catch (error) {
+        await nodes.dropPeer(name);
+        await nodes.discardPeer(name);
+        throw conflict(`${name} did not start: ${(error as Error).message}`);
+      }
+      await layout.saveSettings(settings);
+      return this.#describeNode(name);
+    });
+  }
+
+  removePeer(name: string, force: boolean): Promise<RemovedPeer> {
+    return this.#change(async () => {
+      const nodes = this.#nodes;
+      const { layout, logs, stored } = nodes.deps;
+      if (this.#describeNode(name).role === "node") {
+        throw new CounterpartyError("invalid", `${name} is your node; only a peer can be removed`);
+      }
+      if (stored !== undefined && nodes.describe().length === 1) {
+        throw conflict(`${name} is the lab's only node. Add another peer first.`);
+      }
+      const pubkey = nodes.getPubkey(name) ?? "";
+      const hash = findDependentPayment(nodes.deps.lightning.ledger, pubkey);
+      if (hash !== undefined) {
+        throw conflict(
+          `${name} is still sending the payment ${hash}, which could never end without it. Settle or cancel it first.`,
+        );
+      }
+      const closedChannels = await this.#closeChannelsOf(name, pubkey, force);
+      await nodes.dropPeer(name);
+      await layout.saveRemoval(name, pubkey);
+      await nodes.discardPeer(name);
+      logs.write(name, "LTND", `${name} was removed from the lab`);
+      logs.clearHints(name);
+      return { name, closedChannels };
+    });
+  }
+
+  setNode(givenName: string, changes: NodeChanges): Promise<NodeDetails> {
+    return this.#change(async () => {
+      const { layout, logs } = this.#nodes.deps;
+      const { name } = this.#describeNode(givenName);
+      const before = layout.getSettings(name);
+      const after = this.#applyChanges(before, changes);
+      try {
+        await this.#restart(after);
+      } catch (error) {
+        await this.#restart(before).catch(() => {});
+        const message = `${name} did not start, and keeps its earlier settings: ${(error as Error).message}`;
+        throw conflict(message);
+      }
+      await layout.saveSettings(after);
+      logs.clearHints(name);
+      return this.#describeNode(name);
+    });
+  }
+
+  closeChannel(point: string, options: CloseOptions): Promise<ClosedChannel> {
+    return this.#change(async () => {
+      const channel = this.#nodes.deps.lightning.ledger?.channelAt(point);
+      if (channel === undefined) {
+        const message = `there is no channel ${point.slice(0, 80)}; \`leaderlab status\` lists them`;
+        throw new CounterpartyError("notFound", message);
+      }
+      if (!isLive(channel)) throw conflict(`the channel ${point} is already ${channel.status}`);
+      if (options.by !== undefined) checkCloser(channel, options.by, this.#nodes);
+      const [closed] = await closeChannels([channel], this.#nodes, options);
+      return closed as ClosedChannel;
+    });
+  }
+
+  /** Refuses further changes, and waits for the current one. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#queue;
+  }
+
+  /** Has a peer close its channels, so that the other sides get their coins without a time lock. */
+  async #closeChannelsOf(name: string, pubkey: string, force: boolean) {
+    const { cluster, deps } = this.#nodes;
+    const listLive = () =>
+      deps.lightning.ledger?.channels.filter((each) => isLive(each) && each.has(pubkey)) ?? [];
+    const peer = this.#nodes.findPeer(name);
+    if (peer === undefined || listLive().length === 0) return [];
+    const wasStopped = peer.state === undefined;
+    if (peer.isPaused)
+      throw conflict(`${name} is paused, so it cannot close its channels. Resume it first.`);
+    await cluster.finish(cluster.peers.startPeer(peer));
+    try {
+      const closed = await closeChannels(listLive(), this.#nodes, { force, by: name });
+      if (listLive().length === 0) return closed;
+      throw conflict(`a new channel with ${name} was opened in the meantime. Try again.`);
+    } catch (error) {
+      if (wasStopped) await this.#nodes.stopPeer(name);
+      throw error;
+    }
+  }
+
+  async #restart(settings: NodeSettings): Promise<void> {
+    const nodes = this.#nodes;
+    const { cluster, network, deps } = nodes;
+    const node = cluster.nodes.find(({ name }) => name === settings.name);
+    if (node === undefined) {
+      await nodes.stopPeer(settings.name);
+      return nodes.startPeer(settings);
+    }
+    const flags = deps.layout.listFlags(settings, network !== undefined);
+    await cluster.finish(restartNode(cluster, node, flags));
+    await nodes.identifyCluster();
+  }
+
+  #applyChanges(settings: NodeSettings, changes: NodeChanges): NodeSettings {
+    const changed = applyChanges(settings, changes);
+    try {
+      this.#nodes.deps.layout.resolve(changed);
+    } catch (error) {
+      throw error instanceof InputError ? new CounterpartyError("invalid", error.message) : error;
+    }
+    return changed;
+  }
+
+  /** Describes a node or peer. `lnd` stands for the leader. */
+  #describeNode(name: string): NodeDetails {
+    const all = this.#nodes.describe();
+    const ownName = findNode(this.#nodes.cluster, name)?.name;
+    const node = all.find((each) => each.name === ownName);
+    if (node !== undefined) return node;
+    const names = all.map((each) => each.name).join(", ");
+    throw new CounterpartyError("notFound", `there is no node ${name.slice(0, 80)}, only ${names}`);
+  }
+
+  async #change<T>(work: () => Promise<T>): Promise<T> {
+    if (this.#waiting >= maxWaitingChanges) throw conflict("too many changes are waiting");
+    this.#waiting += 1;
+    const done = this.#queue.then(async () => {
+      this.#waiting -= 1;
+      if (this.#isClosed) throw conflict("the lab is stopping");
+      const result = await work();
+      await this.onChange();
+      return result;
+    });
+    this.#queue = done.catch(() => {});
+    return done.catch((error) => {
+      const problem = this.#nodes.deps.stored?.explainFailure(error);
+      throw problem === undefined ? error : conflict(problem);
+    });
+  }
+}
+
+/**
+ * Returns the hash of a payment that needs its payer, because the payer's process delivers its last
+ * HTLC: one that is stuck, or has been forwarded. Force closing the payer's channels does not end it.
+ */
+function findDependentPayment(ledger: Ledger | undefined, payer: string): string | undefined {
+  if (ledger === undefined) return undefined;
+  const stuck = [...ledger.payments.stuck.values()].find(({ from }) => from === payer);
+  const sent = ledger.channels
+    .flatMap(({ htlcs }) => htlcs)
+    .filter(({ from, origin }) => from === payer && origin === undefined);
+  const forwarded = ledger.channels
+    .filter(isLive)
+    .flatMap(({ htlcs }) => htlcs)
+    .find(({ hash, origin }) => origin !== undefined && sent.some((htlc) => htlc.hash === hash));
+  return (stuck ?? forwarded)?.hash;
+}

@@ -1,0 +1,226 @@
+import { rmSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { Clock, Random } from "@leaderlab/clock";
+import {
+  type Cluster,
+  type ClusterNode,
+  findLeader,
+  isServing,
+  type LabNetwork,
+  networkOf,
+  toLabNode,
+  watchLedger,
+  watchPayments,
+} from "@leaderlab/cluster";
+import {
+  allowsDirectPayments,
+  clusterName,
+  type LabNode,
+  type LightningNetwork,
+  setupCallKey,
+} from "@leaderlab/lnd-sim";
+import * as lnd from "@leaderlab/proto/lnd";
+import { toGrpcHost } from "@leaderlab/rpc";
+import { SecretMasker } from "@leaderlab/secrets";
+import type { NodeSettings } from "../folder/lab-manifest.ts";
+import type { LabPaths } from "../folder/lab-paths.ts";
+import type { LabSettings } from "../options/lab-settings.ts";
+import type { StoredLab } from "../storage/stored-lab.ts";
+import type { LabLayout } from "./lab-layout.ts";
+import type { NodeDetails } from "./lab-status.ts";
+import type { NodeLogs } from "./node-logs.ts";
+
+/** The grace period before a stopping peer is killed. */
+const stopTimeoutMs = 1000;
+
+/** The dependencies of `LabNodes`. */
+export interface LabNodesDeps {
+  readonly options: LabSettings;
+  readonly layout: LabLayout;
+  readonly logs: NodeLogs;
+  readonly lightning: LightningNetwork;
+  /** The lab's clock. */
+  readonly clock: Clock;
+  readonly random: Random;
+  /** A temporary folder, for the files that are not kept. */
+  readonly folder: string;
+  readonly paths: Pick<LabPaths, "nodes" | "logs" | "env">;
+  /** Undefined if the lab's state is in memory or in an external database. */
+  readonly stored: StoredLab | undefined;
+  /** Whether the lab is not ready yet. */
+  readonly isSettingUp: () => boolean;
+}
+
+/** Returns the folder, ports and log of the node or peer at `index`. */
+export function getHostOptions(deps: LabNodesDeps, name: string, index: number) {
+  const { options, layout, logs, paths, isSettingUp } = deps;
+  const ports = options.isTransient ? { rpcPort: 0, restPort: 0 } : layout.getPorts(index);
+  return {
+    folder: join(paths.nodes, name),
+    listen: { host: options.listen, ...ports },
+    monitor: logs.createMonitor(name),
+    isSettingUp,
+  };
+}
+
+/** The running nodes and peers of a lab. */
+export class LabNodes {
+  readonly deps: LabNodesDeps;
+  readonly cluster: Cluster;
+  /** The chain and its channels. Undefined if the lab has no chain. */
+  readonly network: LabNetwork | undefined;
+  /** The name of each public key, including those of removed peers. */
+  readonly #names = new Map<string, string>();
+  /** The public key of each peer, and of the cluster. */
+  readonly #pubkeys = new Map<string, string>();
+
+  constructor(cluster: Cluster, deps: LabNodesDeps) {
+    this.deps = deps;
+    this.cluster = cluster;
+    const { ledger } = deps.lightning;
+    this.network = ledger && networkOf(ledger, cluster, cluster.peers.nodes);
+    for (const { name, pubkey } of deps.layout.removedPeers) this.#names.set(pubkey, name);
+  }
+
+  get peers(): readonly ClusterNode[] {
+    return this.cluster.peers.nodes;
+  }
+
+  /** The name of each peer's public key, including those of removed peers. */
+  get names(): ReadonlyMap<string, string> {
+    return this.#names;
+  }
+
+  findPeer(name: string): ClusterNode | undefined {
+    return this.peers.find((peer) => peer.name === name);
+  }
+
+  getPubkey(name: string): string | undefined {
+    return this.#pubkeys.get(name);
+  }
+
+  /** Returns the name of the peer that has this key, or else the cluster's. */
+  getName(pubkey: string): string {
+    return this.#names.get(pubkey) ?? clusterName;
+  }
+
+  /** Begins to record the ledger on the timeline. Call it once the peers have started. */
+  async watchLedger(): Promise<void> {
+    const { ledger } = this.deps.lightning;
+    if (ledger !== undefined) await watchLedger(ledger, this.cluster, [], this.#names);
+  }
+
+  /** Starts a new peer, or a stopped one with other settings, and waits until it is serving. */
+  async startPeer(settings: NodeSettings): Promise<void> {
+    const { cluster } = this;
+    const { name } = settings;
+    const flags = [
+      `--alias=${name}`,
+      "--noseedbackup",
+      ...this.deps.layout.listFlags(settings, true),
+    ];
+    this.findPeer(name)?.reconfigure(flags);
+    const peer = this.findPeer(name) ?? this.#addPeer(settings, flags);
+    await cluster.finish(cluster.peers.startPeer(peer));
+    const pubkey = await readPubkey(toLabNode(peer));
+    this.#names.set(pubkey, name);
+    this.#pubkeys.set(name, pubkey);
+  }
+
+  /** Stops a peer if it is running, even a paused one. */
+  async stopPeer(name: string): Promise<void> {
+    const { cluster } = this;
+    const peer = this.findPeer(name);
+    if (peer !== undefined) await cluster.finish(peer.end(cluster.clock.sleep(stopTimeoutMs)));
+  }
+
+  /** Stops a peer, and forgets it. */
+  async dropPeer(name: string): Promise<void> {
+    const peer = this.findPeer(name);
+    if (peer === undefined) return;
+    await this.stopPeer(name);
+    const { activity, deliveries } = this.deps.lightning;
+    for (const records of [activity, deliveries?.logs])
+      records?.delete(this.#pubkeys.get(name) ?? "");
+    this.#pubkeys.delete(name);
+    await this.cluster.peers.remove(peer);
+  }
+
+  /** Deletes the wallet and the credentials of a peer that is gone. Its log stays. */
+  async discardPeer(name: string): Promise<void> {
+    const { stored, folder } = this.deps;
+    if (stored !== undefined) await stored.discardPeer(name, { isReused: false });
+    else rmSync(join(folder, name), { recursive: true, force: true });
+  }
+
+  /** Asks a serving node for the cluster's key, if there is one. Rejects if it does not tell. */
+  async identifyCluster(): Promise<void> {
+    const leader = findLeader(this.cluster);
+    if (leader && isServing(leader))
+      this.#pubkeys.set(clusterName, await readPubkey(toLabNode(leader)));
+  }
+
+  /** Describes the nodes, then the peers. */
+  describe(): readonly NodeDetails[] {
+    return [
+      ...this.cluster.nodes.map((node, index) => this.#describe(node, "node", index)),
+      ...this.peers.map((peer) => {
+        const { slot = 0 } = this.deps.layout.getSettings(peer.name);
+        return this.#describe(peer, "peer", this.cluster.nodes.length + slot);
+      }),
+    ];
+  }
+
+  #addPeer({ name, slot = 0 }: NodeSettings, flags: readonly string[]): ClusterNode {
+    const { cluster, deps } = this;
+    const { stored, options, lightning } = deps;
+    const host = {
+      ...getHostOptions(deps, name, options.nodes + slot),
+      ...(stored && { openDatabase: () => stored.store.openDatabase(name) }),
+      hasPasswordFile: false,
+      hasOwnCertificate: true,
+    };
+    const { node, timeline } = cluster.peers.add(name, { flags, host });
+    const isDirect = () => allowsDirectPayments(lightning);
+    timeline.onEvent((event) => {
+      const hasStarted = event.kind === "state" && event.state === "SERVER_ACTIVE";
+      if (hasStarted && isDirect())
+        void watchPayments(cluster.timeline, [toLabNode(node)], isDirect, this.#names);
+    });
+    return node;
+  }
+
+  #describe(node: ClusterNode, role: NodeDetails["role"], index: number): NodeDetails {
+    const { options, layout, logs } = this.deps;
+    const { name, state = null, tlsCertPath, macaroonPath } = node;
+    const settings = layout.getSettings(name);
+    const { rpcPort, restPort } = layout.getPorts(index);
+    const atPort = (address: string, port: number) =>
+      options.isTransient ? address.replace(/\d+$/, String(port)) : address;
+    return {
+      name,
+      role,
+      state,
+      isPaused: node.isPaused,
+      pubkey: this.getPubkey(role === "node" ? clusterName : name) ?? null,
+      ...layout.resolve(settings),
+      flags: new SecretMasker().maskCommand(settings.flags ?? []),
+      grpcHost: toGrpcHost(atPort(node.rpcAddress, rpcPort)),
+      restUrl: atPort(node.restUrl, restPort),
+      lndDir: dirname(tlsCertPath),
+      certPath: tlsCertPath,
+      macaroonPath,
+      logPath: logs.getPath(name),
+    };
+  }
+}
+
+async function readPubkey(node: LabNode): Promise<string> {
+  const client = node.connect();
+  try {
+    const metadata = { macaroon: node.adminMacaroon, [setupCallKey]: "true" };
+    return (await client.unary(lnd.lightning.methods.GetInfo, {}, { metadata })).identity_pubkey;
+  } finally {
+    client.close();
+  }
+}

@@ -1,0 +1,117 @@
+import { join } from "node:path";
+import type { Clock } from "@leaderlab/clock";
+import {
+  createTextLog,
+  type EndedCall,
+  keysendOffText,
+  type Log,
+  type NodeMonitor,
+} from "@leaderlab/lnd-sim";
+import { visibleText } from "@leaderlab/options";
+import { quote } from "../folder/env-file.ts";
+import { LogFile } from "./log-file.ts";
+
+const maxLineLength = 2000;
+
+/** Options of `NodeLogs`. */
+export interface NodeLogsOptions {
+  /** The folder of the log files. */
+  readonly folder: string;
+  /** The lab's folder as the user wrote it, for the commands in hints. */
+  readonly dir: string | undefined;
+  readonly clock: Pick<Clock, "unixNow">;
+  /** Tells the user a hint or a problem. */
+  readonly warn: (message: string) => void;
+}
+
+/** Writes a log file for each node, and tells the user once when a setting makes a call fail. */
+export class NodeLogs {
+  readonly folder: string;
+  readonly #options: NodeLogsOptions;
+  readonly #files = new Map<string, LogFile>();
+  /** The hints so far, by node. There is at most one for each method that lnd has removed. */
+  readonly #hints = new Map<string, Set<string>>();
+
+  constructor(options: NodeLogsOptions) {
+    this.folder = options.folder;
+    this.#options = options;
+  }
+
+  get hints(): readonly string[] {
+    return [...this.#hints.values()].flatMap((hints) => [...hints]);
+  }
+
+  /** Forgets the hints about a node whose settings have changed. */
+  clearHints(name: string): void {
+    this.#hints.delete(name);
+  }
+
+  getPath(name: string): string {
+    return join(this.folder, `${name}.log`);
+  }
+
+  createMonitor(name: string): NodeMonitor {
+    const write = this.#open(name);
+    return {
+      log: (level, subsystem, text) => {
+        write(level, subsystem, text);
+        if (text !== keysendOffText) return;
+        const fix = this.#describeFix(name, "--accept-keysend", "--lnd-flag=--accept-keysend");
+        this.#hint(
+          name,
+          `${name} refused a keysend payment, as lnd does by default. ${fix}`,
+          write,
+        );
+      },
+      onCall: (call) => {
+        write(isFailure(call) ? "ERR" : "INF", "RPCS", formatCall(call));
+        const { method, notice, olderVersion } = call;
+        if (notice === null || olderVersion === undefined) return;
+        const flag = `--lnd-version ${olderVersion}`;
+        const problem = `a client called ${method}, which ${name} does not have. ${notice.text}`;
+        this.#hint(name, `${problem} ${this.#describeFix(name, flag, flag)}`, write);
+      },
+    };
+  }
+
+  /** Whether a node of this name has been started. */
+  has(name: string): boolean {
+    return this.#files.has(name);
+  }
+
+  /** Writes a line to a node's log. */
+  write(name: string, subsystem: string, text: string): void {
+    this.#open(name)("INF", subsystem, text);
+  }
+
+  #open(name: string): Log {
+    const { clock, warn } = this.#options;
+    const file = this.#files.get(name) ?? new LogFile(this.getPath(name), warn);
+    this.#files.set(name, file);
+    const log = createTextLog((line) => file.write(line), clock);
+    return (level, subsystem, text) =>
+      log(level, subsystem, visibleText(text.slice(0, maxLineLength)));
+  }
+
+  #describeFix(name: string, upFlag: string, nodeFlag: string): string {
+    const { dir } = this.#options;
+    const dirFlag = dir === undefined ? "" : ` --dir ${quote(dir)}`;
+    return `To allow it, start the lab with ${upFlag}, or run \`leaderlab set-node ${name} ${nodeFlag}${dirFlag}\`.`;
+  }
+
+  #hint(name: string, text: string, log: Log): void {
+    const hints = this.#hints.get(name) ?? new Set();
+    if (hints.has(text)) return;
+    this.#hints.set(name, hints.add(text));
+    log("WRN", "LTND", text);
+    this.#options.warn(text);
+  }
+}
+
+/** A client ends a subscription by canceling it, which is no failure. */
+const isFailure = ({ status }: EndedCall) => status !== "OK" && status !== "CANCELLED";
+
+/** Leaves out requests and responses, which can contain preimages and keys. */
+function formatCall({ method, transport, status, error, durationMs }: EndedCall): string {
+  return `${method} (${transport}, ${durationMs} ms): ${status}${error === null ? "" : `: ${error}`}`;
+}

@@ -1,0 +1,53 @@
+import { type Cluster, findLeader, isServing } from "@leaderlab/cluster";
+import {
+  type ChannelOrder,
+  CounterpartyError,
+  clusterName,
+  isLabRefusal,
+  type LabNetwork,
+} from "@leaderlab/lnd-sim";
+import { conflict } from "./conflict.ts";
+
+/** How to open a channel. */
+export interface OpenChannelOptions {
+  /** Whether the channel stays unannounced. Default: false. */
+  readonly private?: boolean;
+  /** With false, the channel stays pending until someone mines. Default: true. */
+  readonly confirmed?: boolean;
+}
+
+/** Funds `order.from`, and has it open a channel. Rejects with a CounterpartyError. */
+export async function openChannel(
+  { cluster, network }: { readonly cluster: Cluster; readonly network: LabNetwork | undefined },
+  order: ChannelOrder,
+  { private: isPrivate, confirmed }: OpenChannelOptions,
+) {
+  const ends = { from: requireServing(cluster, order.from), to: requireServing(cluster, order.to) };
+  try {
+    const channel = await requireChain(network).openChannel(
+      { ...order, ...ends },
+      { isPrivate, confirmed },
+    );
+    const { txid, index } = channel.terms.point;
+    return { channelPoint: `${txid}:${index}`, id: channel.id };
+  } catch (error) {
+    throw isLabRefusal(error) ? new CounterpartyError("invalid", error.message) : error;
+  }
+}
+
+/** Throws a CounterpartyError if the lab has no chain. */
+export function requireChain(network: LabNetwork | undefined): LabNetwork {
+  if (network !== undefined) return network;
+  throw conflict(
+    "this lab has no chain; start it with `leaderlab up`, without --lightning-network",
+  );
+}
+
+/** Returns the network's name for a node, which is `lnd` for those of the cluster. Throws if it is offline. */
+function requireServing(cluster: Cluster, name: string): string {
+  const isCluster = cluster.nodes.some((node) => name === clusterName || name === node.name);
+  const peer = cluster.peers.all.find((candidate) => candidate.name === name);
+  const isOffline = isCluster ? !isServing(findLeader(cluster)) : peer && !isServing(peer);
+  if (isOffline) throw conflict(`${name} is offline; start it and try again`);
+  return isCluster ? clusterName : name;
+}

@@ -1,0 +1,15 @@
+/**
+ * A lab's options and their validation, without the code that runs a lab.
+ * @module
+ */
+export { parseEtcdEndpoint, parseEtcdUser } from "./etcd-endpoint.ts";
+export { defaultTtlSeconds, labDefaults, usualPorts } from "./lab-defaults.ts";
+export {
+  defaultWebPort,
+  type LabOptions,
+  labLimits,
+  loopback,
+  type ProxyPorts,
+  toOptionName,
+} from "./lab-options.ts";
+export { type LabSettings, resolveSettings } from "./lab-settings.ts";

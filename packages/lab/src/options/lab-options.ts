@@ -1,0 +1,207 @@
+import type { ChannelOrder } from "@leaderlab/lnd-sim";
+import { is, type OptionTable, type Rule } from "@leaderlab/options";
+
+/** The options of `startLab`. Each is the flag of `leaderlab up` with the same name. */
+export interface LabOptions {
+  /** How many instances of your node run. Two or more elect a leader through etcd. Default: 1. */
+  readonly nodes?: number;
+  /**
+   * The election's session TTL, in seconds or as a duration such as "90s". It is the longest wait
+   * for a killed leader's lease to expire. Default: 3.
+   */
+  readonly ttl?: number | string;
+  /** Whether a proxy connects clients to the leader. Default: true with two or more nodes. */
+  readonly proxy?: boolean;
+  /**
+   * With "virtual", time stands still once the lab serves, and nodes still answer calls. It passes
+   * in `advance`, and in the methods that wait for a node. Default: "real".
+   */
+  readonly clock?: "real" | "virtual";
+  /** The clock's speed as a multiple of real time, up to 1000. Default: 1. */
+  readonly speed?: number;
+
+  /**
+   * The nodes of other parties. With this or `channels`, the lab has only what you name. Default:
+   * alice, with half of a channel of 10,000,000 satoshis.
+   */
+  readonly peers?: readonly string[];
+  /**
+   * The channels to open, such as "lnd:bob=1000000", or "lnd:bob=1000000,400000" to push 400,000
+   * satoshis to bob. `lnd` is your node, and other names must be in `peers`.
+   */
+  readonly channels?: readonly (string | ChannelOrder)[];
+  /** The path of a YAML file with further peers and channels. */
+  readonly network?: string;
+  /** Starts at height 0, without funds or channels. Default: false. */
+  readonly empty?: boolean;
+  /** Lets nodes pay each other any amount until the lab has a channel. Default: false. */
+  readonly directPayments?: boolean;
+  /** Mines a block at this interval, in milliseconds or such as "10s". Default: only on request. */
+  readonly mineEvery?: number | string;
+  /** The fee estimate in sat/vbyte. Default: 1. */
+  readonly feeRate?: number;
+
+  /** A seed from 1 up makes balances, chain sync and gossip lag as on a real network. Default: 0. */
+  readonly lag?: number;
+  /** The version of every node and peer, such as "0.19". Default: $LEADERLAB_LND_VERSION, or "master". */
+  readonly lndVersion?: string;
+  /** lnd flags for every node and peer, such as "--requireinterceptor". */
+  readonly lndFlags?: readonly string[];
+  /** Whether every node and peer accepts keysend payments. Default: false. */
+  readonly acceptKeysend?: boolean;
+  /** Whether every node and peer accepts AMP payments without an invoice. Default: false. */
+  readonly acceptAmp?: boolean;
+
+  /** Keeps the lab in this folder, or reopens the one there. Default: a folder that `stop` deletes. */
+  readonly dir?: string;
+  /** Deletes the lab in `dir`, and creates a new one. Default: false. */
+  readonly fresh?: boolean;
+  /** Keeps your node's data in etcd or Postgres, where faults affect it. Default: in the folder. */
+  readonly db?: "etcd" | "postgres";
+  /** The DSN of an external Postgres for your node's data. */
+  readonly postgres?: string;
+  /** With false, all nodes write to Postgres at once. Default: true. */
+  readonly election?: boolean;
+  /** The URLs of an external etcd. Default: one in memory. */
+  readonly etcd?: readonly string[];
+  /** The user of the external etcd, as NAME:PASSWORD. */
+  readonly etcdUser?: string;
+  /** Whether to accept any TLS certificate from the external etcd. Default: false. */
+  readonly etcdInsecureSkipVerify?: boolean;
+  /** The number of members of the in-memory etcd, up to 7. Default: 1. */
+  readonly etcdMembers?: number;
+  /** lnd's `--db.etcd.namespace`. Default: none. */
+  readonly namespace?: string;
+
+  /** The IP address of the nodes, the peers, the proxy and bitcoind. Default: 127.0.0.1. */
+  readonly listen?: string;
+  /** The IP address of the page and the API, which reveal the macaroons. Default: 127.0.0.1. */
+  readonly apiListen?: string;
+  /** The IP address of the in-memory etcd. Default: 127.0.0.1. */
+  readonly etcdListen?: string;
+  /** The port of the page and the API. Like all ports, it defaults to a free one. */
+  readonly port?: number;
+  /** The first node's gRPC port. The other nodes and the peers use the next ones. */
+  readonly rpcPort?: number;
+  /** The first node's REST port. */
+  readonly restPort?: number;
+  /** The port of the in-memory etcd. */
+  readonly etcdPort?: number;
+  /** The proxy's ports. They imply `proxy`. */
+  readonly proxyPorts?: ProxyPorts;
+  /** Whether to serve bitcoind's JSON-RPC. Default: true. */
+  readonly bitcoind?: boolean;
+  /** The port of that JSON-RPC. */
+  readonly bitcoindPort?: number;
+  /** Its credentials, as USER:PASSWORD. Default: a random password, which is in `env`. */
+  readonly bitcoindAuth?: string;
+  /** Whether to serve the page at `apiUrl`. Default: true. */
+  readonly web?: boolean;
+
+  /** @internal Adds alice without a channel, and allows direct payments. */
+  readonly peer?: boolean;
+  /** @internal A folder through which the nodes of other processes are paid, in place of a chain. */
+  readonly lightningNetwork?: string;
+}
+
+/** The proxy's client ports and its admin port. */
+export interface ProxyPorts {
+  readonly grpcPort: number;
+  readonly restPort: number;
+  readonly adminPort: number;
+}
+
+/** The highest values of the numeric options. */
+export const labLimits = {
+  maxNodes: 50,
+  maxMembers: 7,
+  /** etcd's maximum lease TTL. */
+  maxTtlSeconds: 9_000_000_000,
+  maxPort: 65_535,
+  maxSpeed: 1000,
+  maxFeeRate: 10_000,
+  maxSeed: 2 ** 32 - 1,
+};
+/** The default port of the page and the API. */
+export const defaultWebPort = 5170;
+/** The address that everything listens on by default. */
+export const loopback = "127.0.0.1";
+/** What a peer can be named. The name is also that of its folder, on any file system. */
+export const peerNamePattern = /^[a-z][a-z0-9_-]{0,30}$/;
+
+/** Accepts a channel as text or as an object. */
+export const channelRule: Rule = is.matching('a channel such as "lnd:bob=1000000"', (value) => {
+  const { from, to, capacity, pushed = 0 } = Object(value);
+  const hasEnds = typeof from === "string" && typeof to === "string";
+  const hasAmounts = [capacity, pushed].every((sat) => Number.isSafeInteger(sat) && sat >= 0);
+  return typeof value === "string" || (hasEnds && hasAmounts);
+});
+
+/** Checks the type and range of each option, and converts durations to numbers. */
+export const labOptionTable: OptionTable<LabOptions> = {
+  nodes: is.integer(0, labLimits.maxNodes),
+  ttl: (value, name) => is.integer(1, labLimits.maxTtlSeconds)(is.seconds(value, name), name),
+  proxy: is.boolean,
+  clock: is.oneOf(["real", "virtual"]),
+  speed: is.between(0, labLimits.maxSpeed),
+  peers: is.list(is.string, '["bob"]'),
+  channels: is.list(channelRule, '["lnd:bob=1000000"]'),
+  network: is.string,
+  empty: is.boolean,
+  directPayments: is.boolean,
+  mineEvery: is.milliseconds,
+  feeRate: is.integer(1, labLimits.maxFeeRate),
+  lag: is.integer(0, labLimits.maxSeed),
+  lndVersion: is.string,
+  lndFlags: is.list(is.string, '["--requireinterceptor"]'),
+  acceptKeysend: is.boolean,
+  acceptAmp: is.boolean,
+  dir: is.string,
+  fresh: is.boolean,
+  db: is.oneOf(["etcd", "postgres"]),
+  postgres: is.string,
+  election: is.boolean,
+  etcd: is.list(is.string, '["http://127.0.0.1:2379"]'),
+  etcdUser: is.string,
+  etcdInsecureSkipVerify: is.boolean,
+  etcdMembers: is.integer(1, labLimits.maxMembers),
+  namespace: is.string,
+  listen: is.string,
+  apiListen: is.string,
+  etcdListen: is.string,
+  port: is.port,
+  rpcPort: is.port,
+  restPort: is.port,
+  etcdPort: is.port,
+  proxyPorts: {
+    grpcPort: is.required(is.port),
+    restPort: is.required(is.port),
+    adminPort: is.required(is.port),
+  },
+  bitcoind: is.boolean,
+  bitcoindPort: is.port,
+  bitcoindAuth: is.string,
+  web: is.boolean,
+  peer: is.boolean,
+  lightningNetwork: is.string,
+};
+
+const pluralNames: Readonly<Record<string, string>> = { channel: "channels", lndFlag: "lndFlags" };
+
+/** Returns the option for a flag of `up`, such as `rpcPort` for `rpc-port` and `web` for `no-web`. */
+export function toOptionName(flag: string): keyof LabOptions | undefined {
+  const camelCase = flag.replace(/^no-/, "").replace(/-(.)/g, (_, letter) => letter.toUpperCase());
+  const name = pluralNames[camelCase] ?? camelCase;
+  return Object.hasOwn(labOptionTable, name) ? (name as keyof LabOptions) : undefined;
+}
+
+/** Whether the option for this flag of `up` has a value. */
+export function isGiven(options: LabOptions, flag: string): boolean {
+  const name = toOptionName(flag);
+  return name !== undefined && options[name] !== undefined;
+}
+
+/** Adds the dashes that `--lnd-flag` lets users leave out. */
+export function toLndFlag(text: string): string {
+  return text.startsWith("-") ? text : `--${text}`;
+}

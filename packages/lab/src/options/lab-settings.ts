@@ -1,0 +1,279 @@
+import type { EtcdEndpoint, NetworkPlan, PostgresOptions } from "@leaderlab/cluster";
+import { clusterName } from "@leaderlab/lnd-sim";
+import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/release";
+import { UsageError } from "@leaderlab/options";
+import { defaultBitcoind } from "../folder/lab-info.ts";
+import { readLabDir } from "../folder/lab-paths.ts";
+import { parseEtcdEndpoint, parseEtcdUser } from "./etcd-endpoint.ts";
+import { defaultTtlSeconds, type LabDefaults } from "./lab-defaults.ts";
+import {
+  isGiven,
+  type LabOptions,
+  labLimits,
+  loopback,
+  type ProxyPorts,
+  toLndFlag,
+} from "./lab-options.ts";
+import {
+  readChannel,
+  readCredentials,
+  readFolder,
+  readListenAddress,
+  readPeers,
+} from "./read-values.ts";
+
+/** A lab's options, parsed and completed with their defaults. */
+export interface LabSettings {
+  /** The folder that stores the lab. Undefined for a lab that is discarded on exit. */
+  readonly dir: string | undefined;
+  readonly isFresh: boolean;
+  /** Whether a new chain starts at height 0, without funds or channels. */
+  readonly isEmpty: boolean;
+  /** Whether a stopped lab runs only to be changed: on free ports, without a proxy or mining. */
+  readonly isTransient: boolean;
+  /** Tells explicit options from defaults, which a stored lab overrides. */
+  readonly given: LabOptions;
+  readonly defaults: LabDefaults;
+  /** The IP address of the nodes, the peers and the proxy. */
+  readonly listen: string;
+  readonly apiListen: string;
+  readonly etcdListen: string;
+  readonly nodes: number;
+  readonly ttlSeconds: number;
+  /** The speed of the cluster's clock, as a multiple of real time. */
+  readonly speed: number;
+  /** External etcd endpoints. If there are none, an in-memory etcd is started. */
+  readonly etcd: readonly EtcdEndpoint[];
+  readonly namespace: string;
+  /** Undefined if the nodes store their state in etcd. */
+  readonly postgres: PostgresOptions | undefined;
+  /** The port of the page and the API. */
+  readonly webPort: number;
+  /** The port of the in-memory etcd. For every port option, 0 picks a free port. */
+  readonly etcdPort: number;
+  /** The number of members of the in-memory etcd. */
+  readonly etcdMembers: number;
+  readonly restPort: number;
+  readonly rpcPort: number;
+  /** The port of bitcoind's JSON-RPC. Undefined if it is not served. */
+  readonly bitcoindPort: number | undefined;
+  /** Undefined for a random password. */
+  readonly bitcoindAuth: { readonly user: string; readonly password: string } | undefined;
+  /** The fee estimate to set at the start, in sat/vbyte. */
+  readonly feeRate: number | undefined;
+  /** The ports of the proxy in front of the nodes. Undefined if there is no proxy. */
+  readonly proxy: ProxyPorts | undefined;
+  /** Peers outside the cluster, channels and mining. */
+  readonly network: PeersOptions;
+  /** What the flags ask of a stored lab that already exists, in addition to `network`. */
+  readonly requestedNetwork?: NetworkPlan;
+  /**
+   * A folder shared with other processes so that their nodes can pay each other. Empty if unused.
+   */
+  readonly lightningNetworkDir: string;
+  /** Whether a payment needs a channel even before the lab has one. */
+  readonly requiresChannels: boolean;
+  /** lnd flags for every node and peer. */
+  readonly lndFlags: readonly string[];
+  readonly hasWeb: boolean;
+}
+
+/** The peers and channels that the options name. */
+export interface PeersOptions extends NetworkPlan {
+  /** The `--network` file, which adds further peers and channels. */
+  readonly file: string | undefined;
+}
+
+/** The flags that describe the network. An existing lab gains what they name and it lacks. */
+const networkFlags = ["peer", "peers", "channel", "network"];
+
+/** Whether the options name any peers or channels. */
+export const hasNetworkOptions = (given: LabOptions) =>
+  networkFlags.some((flag) => isGiven(given, flag));
+
+/** Returns a flag that keeps part of the lab's state outside its folder, if there is one. */
+export function findExternalState(given: LabOptions): string | undefined {
+  if (given.election === false) return "no-election";
+  return ["etcd", "db", "postgres", "lightning-network"].find((flag) => isGiven(given, flag));
+}
+
+/**
+ * Completes options that have passed `labOptionTable`. Throws a UsageError, which names them by
+ * their flags, if they contradict each other.
+ */
+export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSettings {
+  const { ports } = defaults;
+  const { nodes = defaults.nodes, etcdInsecureSkipVerify: insecureSkipVerify = false } = given;
+  const listen = readListenAddress(given.listen ?? loopback, "listen");
+  const network = readNetworkOptions(given, nodes);
+  checkCombinations(given);
+  if (nodes === 0) checkWithoutNodes(given, network);
+  const user = parseEtcdUser(given.etcdUser);
+  const checkRoom = (flag: string, first: number) => {
+    const count = nodes + network.peers.length;
+    if (first === 0 || first + count - 1 <= labLimits.maxPort) return first;
+    throw new UsageError(`--${flag}=${first} leaves no room for ${count} ports`);
+  };
+  const hasProxy = given.proxy ?? (defaults.hasProxy && nodes > 1);
+  return {
+    given,
+    defaults,
+    dir: given.dir === undefined ? undefined : readLabDir(given.dir),
+    isFresh: given.fresh ?? false,
+    isEmpty: given.empty ?? false,
+    isTransient: false,
+    listen,
+    apiListen: readListenAddress(given.apiListen ?? loopback, "api-listen"),
+    etcdListen: readListenAddress(given.etcdListen ?? loopback, "etcd-listen"),
+    nodes,
+    speed: given.clock === "virtual" ? 0 : (given.speed ?? 1),
+    ttlSeconds: Number(given.ttl ?? defaultTtlSeconds),
+    etcd: (given.etcd ?? [])
+      .flatMap((text) => text.split(","))
+      .map((url) => ({ ...parseEtcdEndpoint(url), insecureSkipVerify, ...(user && { user }) })),
+    namespace: given.namespace ?? "",
+    postgres: readPostgresOptions(given),
+    webPort: given.port ?? ports.webPort,
+    etcdPort: given.etcdPort ?? ports.etcdPort,
+    etcdMembers: given.etcdMembers ?? 1,
+    restPort: checkRoom("rest-port", given.restPort ?? ports.restPort),
+    rpcPort: checkRoom("rpc-port", given.rpcPort ?? ports.rpcPort),
+    bitcoindPort: readBitcoindPort(given, defaults),
+    bitcoindAuth: readBitcoindAuth(given, defaults, listen),
+    feeRate: given.feeRate,
+    proxy: given.proxyPorts ?? (hasProxy ? ports.proxy : undefined),
+    network,
+    lightningNetworkDir: readFolder(given.lightningNetwork ?? ""),
+    requiresChannels: readRequiresChannels(given, defaults),
+    lndFlags: collectLndFlags(given),
+    hasWeb: given.web ?? true,
+  };
+}
+
+function checkCombinations(given: LabOptions): void {
+  const { dir, etcd = [], etcdMembers = 1, speed = 1 } = given;
+  if (given.fresh && dir === undefined) {
+    throw new UsageError("--fresh needs --dir; without it, every start is fresh");
+  }
+  const external = findExternalState(given);
+  if (dir !== undefined && external !== undefined) {
+    throw new UsageError(
+      `--${external} cannot be combined with --dir, which keeps the whole lab in its folder`,
+    );
+  }
+  const chainFlag = ["channel", "bitcoind-port", "fee-rate", "empty"].find((flag) =>
+    isGiven(given, flag),
+  );
+  if (chainFlag !== undefined && given.lightningNetwork) {
+    throw new UsageError(
+      `--${chainFlag} cannot be combined with --lightning-network: its nodes share no chain`,
+    );
+  }
+  if (given.clock === "virtual" && (speed !== 1 || etcd.length > 0)) {
+    throw new UsageError("a virtual clock cannot be combined with --speed or --etcd");
+  }
+  if (etcd.length === 0) return;
+  if (speed !== 1) {
+    throw new UsageError(
+      "--speed cannot be combined with --etcd: the leases of that etcd run in real time",
+    );
+  }
+  if (etcdMembers > 1) {
+    throw new UsageError(
+      "--etcd-members applies only to the in-memory etcd; with --etcd, list each member",
+    );
+  }
+  if (given.etcdListen !== undefined)
+    throw new UsageError("--etcd-listen applies only to the in-memory etcd");
+}
+
+/** Rejects flags that make no sense with `--nodes 0`. */
+function checkWithoutNodes(given: LabOptions, { peers, channels, file }: PeersOptions): void {
+  // A file or a stored lab may have further peers, and `buildNetworkPlan` checks those.
+  const mayBePeer = peers.includes(clusterName) || (file ?? given.dir) !== undefined;
+  const namesCluster = channels.some(({ from, to }) => [from, to].includes(clusterName));
+  const nodeFlags = [
+    ["--proxy", given.proxy || given.proxyPorts !== undefined],
+    ["--db postgres", given.db === "postgres" || given.postgres !== undefined],
+    ["--channel", namesCluster && !mayBePeer],
+  ] as const;
+  const invalid = nodeFlags.find(([, isUsed]) => isUsed);
+  if (invalid === undefined) return;
+  throw new UsageError(`${invalid[0]} needs nodes: leave it out, or use --nodes 1 or more`);
+}
+
+function collectLndFlags(given: LabOptions): readonly string[] {
+  const { lndVersion, lag, lndFlags = [] } = given;
+  if (lndVersion !== undefined && parseLndRelease(lndVersion) === undefined) {
+    throw new UsageError(`--lnd-version takes ${versionChoices}, not "${lndVersion}"`);
+  }
+  return [
+    ...(given.acceptKeysend ? ["accept-keysend"] : []),
+    ...(given.acceptAmp ? ["accept-amp"] : []),
+    ...(lndVersion ? [`sim.version=${lndVersion}`] : []),
+    ...(lag ? [`sim.lag=${lag}`] : []),
+    // An empty flag clears those that a stored lab remembers.
+    ...lndFlags.filter((text) => text !== ""),
+  ].map(toLndFlag);
+}
+
+function readNetworkOptions(given: LabOptions, nodes: number): PeersOptions {
+  const { dir, network: file } = given;
+  const peers = [...new Set([...(given.peer ? ["alice"] : []), ...readPeers(given.peers ?? [])])];
+  const channels = (given.channels ?? []).map((channel) => readChannel(channel, "--channel"));
+  // A stored lab has its own number of nodes, so `buildNetworkPlan` checks that case.
+  if (dir === undefined && nodes > 0 && peers.includes(clusterName)) {
+    throw new UsageError(`--peers takes names other than ${clusterName}, unless --nodes is 0`);
+  }
+  const nodeNames = [clusterName, ...peers];
+  const unknownName = channels
+    .flatMap(({ from, to }) => [from, to])
+    .find((item) => !nodeNames.includes(item));
+  // A file or a stored lab may have further peers.
+  if (unknownName !== undefined && (file ?? dir) === undefined) {
+    throw new UsageError(`--channel names ${unknownName}; add it to --peers`);
+  }
+  return { peers, channels, file, mineEveryMs: Number(given.mineEvery) || undefined };
+}
+
+function readRequiresChannels(given: LabOptions, defaults: LabDefaults): boolean {
+  // --peer promises that alice can pay, although it opens no channel.
+  const hasBarePeer = given.peer && !given.empty && given.channels === undefined;
+  if (given.directPayments || hasBarePeer) return false;
+  return defaults.requiresChannels || given.bitcoindPort !== undefined;
+}
+
+function readBitcoindPort(
+  { bitcoind = true, bitcoindPort, rpcPort }: LabOptions,
+  { ports }: LabDefaults,
+): number | undefined {
+  // A lab whose nodes are off their default ports probably runs beside another one.
+  if (bitcoind) return bitcoindPort ?? (rpcPort === undefined ? ports.bitcoindPort : 0);
+  if (bitcoindPort === undefined) return undefined;
+  throw new UsageError("--bitcoind-port cannot be combined with --no-bitcoind");
+}
+
+function readBitcoindAuth(
+  given: LabOptions,
+  defaults: LabDefaults,
+  listen: string,
+): LabSettings["bitcoindAuth"] {
+  if (given.bitcoindAuth !== undefined) return readCredentials(given.bitcoindAuth, "bitcoind-auth");
+  if (!defaults.hasPublicPassword || given.bitcoindPort === undefined) return undefined;
+  if (listen === loopback) return defaultBitcoind;
+  throw new UsageError(
+    "--bitcoind-port with --listen needs --bitcoind-auth, because the default password is public",
+  );
+}
+
+function readPostgresOptions(given: LabOptions): PostgresOptions | undefined {
+  const {
+    postgres: dsn,
+    db = dsn === undefined ? "etcd" : "postgres",
+    election: hasElection = true,
+  } = given;
+  if (db === "postgres") return { hasElection, ...(dsn !== undefined && { dsn }) };
+  if (dsn !== undefined) throw new UsageError("--postgres requires --db postgres");
+  if (!hasElection) throw new UsageError("--no-election requires --db postgres");
+  return undefined;
+}

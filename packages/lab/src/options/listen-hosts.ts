@@ -1,0 +1,49 @@
+import { isIP } from "node:net";
+import { networkInterfaces } from "node:os";
+import { InputError } from "@leaderlab/options";
+import { tryListen } from "@leaderlab/rpc/ports";
+import { loopback } from "./lab-options.ts";
+import type { LabSettings } from "./lab-settings.ts";
+
+/** The names under which Docker, Podman and the Android emulator reach their host. */
+const guestNames = ["host.docker.internal", "host.containers.internal", "10.0.2.2"];
+
+/** Rejects with an InputError if this machine cannot listen on one of the requested addresses. */
+export async function checkListenAddresses({
+  listen,
+  apiListen,
+  etcdListen,
+}: LabSettings): Promise<void> {
+  const addresses = { listen, "api-listen": apiListen, "etcd-listen": etcdListen };
+  for (const [flag, host] of Object.entries(addresses)) {
+    const code = host === loopback ? undefined : await tryListen(0, host);
+    if (code === undefined) continue;
+    throw new InputError(
+      `--${flag}: cannot listen on ${host} (${code}). Pass an address of this machine, or 0.0.0.0 for all of them.`,
+    );
+  }
+}
+
+/**
+ * Returns the names and addresses, besides loopback, that the nodes' certificates must contain. A
+ * stored lab always includes the names that containers use, so that they cause no renewal later.
+ */
+export function listCertificateHosts({ listen, dir }: LabSettings): readonly string[] {
+  if (listen === loopback) return dir === undefined ? [] : guestNames;
+  if (!isWildcard(listen)) return [listen, ...guestNames];
+  // IPv6 privacy addresses change daily, and would renew the certificate each time.
+  const addresses = Object.values(networkInterfaces())
+    .flatMap((entries) => entries ?? [])
+    .filter(({ family, internal }) => family === "IPv4" && !internal);
+  return [...addresses.map(({ address }) => address), ...guestNames];
+}
+
+/** Returns the lnd flags that add these hosts to a new certificate. */
+export function toCertificateFlags(hosts: readonly string[]): readonly string[] {
+  return hosts.map((host) => `--${isIP(host) ? "tlsextraip" : "tlsextradomain"}=${host}`);
+}
+
+/** Whether an address stands for every interface. */
+function isWildcard(host: string): boolean {
+  return host === "0.0.0.0" || host === "::";
+}

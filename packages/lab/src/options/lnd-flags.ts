@@ -1,0 +1,51 @@
+import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-sim";
+import { InputError } from "@leaderlab/options";
+import type { LabSettings } from "./lab-settings.ts";
+
+/** Flags that name one wallet's files. Wallets that shared them would overwrite each other's. */
+const pathFlags = /^(lnddir|datadir|b|tls(cert|key)path|.*macaroonpath|backupfilepath)$/;
+/** Further flags for what a lab folder determines. */
+const storedFlags =
+  /^(configfile|C|(rpc|rest)listen|norest|noseedbackup|wallet-unlock-.*|db\.backend|cluster\..*|bitcoin\.(mainnet|testnet4?|simnet|signet)|sim\.lightning-network)$/;
+
+/**
+ * Parses the lnd flags that every node and peer gets. Throws an InputError if lnd would reject them,
+ * or if they cannot apply to this lab.
+ */
+export function checkLndFlags({ lndFlags, dir, network }: LabSettings, folder: string): LndConfig {
+  for (const flag of lndFlags) {
+    const [, long, short] = /^--([^=]+)|^-(.)/.exec(flag) ?? [];
+    const name = long ?? short ?? "";
+    const text = long === undefined ? `-${name}` : `--${name}`;
+    if (dir !== undefined && (pathFlags.test(name) || storedFlags.test(name))) {
+      throw new InputError(
+        `--lnd-flag: ${text} cannot be combined with --dir, because the lab sets it for each node. Leave it out.`,
+      );
+    }
+    if (network.peers.length > 0 && pathFlags.test(name)) {
+      throw new InputError(
+        `--lnd-flag: ${text} would make the nodes and peers share their files. Leave it out; to keep the files, use --dir.`,
+      );
+    }
+  }
+  const parsed = parseLndConfig([`--lnddir=${folder}`, "--bitcoin.regtest", ...lndFlags]);
+  if (parsed.outcome === "config") return parsed.config;
+  throw new InputError(`--lnd-flag: ${parsed.stderr.at(-1) ?? "lnd exits at once with it"}`);
+}
+
+/** Whether a flag sets one of a node's files, ports or databases, which the lab determines. */
+export function isSetByLab(flag: string): boolean {
+  const [, long, short] = /^--([^=]+)|^-(.)/.exec(flag) ?? [];
+  const name = long ?? short ?? "";
+  return (
+    pathFlags.test(name) ||
+    storedFlags.test(name) ||
+    /^db\.(etcd\.(host|namespace)|postgres\.dsn)$/.test(name)
+  );
+}
+
+/** Adds `--externalip` unless the user has set an address, because apps often need a node's URI. */
+export function withExternalIp(flags: readonly string[], index: number): readonly string[] {
+  if (flags.some((flag) => flag.startsWith("--external"))) return flags;
+  return [...flags, `--externalip=127.0.0.1:${9735 + index}`];
+}

@@ -1,0 +1,123 @@
+import type { Duration } from "@leaderlab/clock";
+import type { Cluster, ClusterNode } from "@leaderlab/cluster";
+import type { ChannelOrder, Counterparty } from "@leaderlab/lnd-sim";
+import type { ClosedChannel, CloseOptions, LabStatus, RemovedPeer } from "../nodes/lab-status.ts";
+import type { OpenChannelOptions } from "../nodes/open-channel.ts";
+
+/** What a client needs to connect to a node. */
+export interface Connection {
+  /** The gRPC address, such as `localhost:10009`. */
+  readonly grpcHost: string;
+  /** The REST URL, such as `https://127.0.0.1:8080`. */
+  readonly restUrl: string;
+  /** The self-signed TLS certificate in PEM format. */
+  readonly cert: string;
+  readonly certPath: string;
+  /** The admin macaroon in hex. */
+  readonly macaroon: string;
+  readonly macaroonPath: string;
+}
+
+/** A process in a lab. Each method does what the command of its name does. */
+export interface LabProcess {
+  readonly name: string;
+  /** Kills it, like `kill -9`. A leader cannot resign, so its lease has to expire. */
+  kill(): Promise<void>;
+  /** Stops it gracefully, like SIGTERM, and waits for its exit. A leader resigns. The data stays. */
+  stop(): Promise<void>;
+  /** Starts it on the same ports. It resolves when a node serves, or waits as a standby. */
+  start(): Promise<void>;
+  /** Stops it if it is running, then starts it. */
+  restart(): Promise<void>;
+  /** Freezes it, like SIGSTOP. Calls to it hang, and the rest of the lab keeps running. */
+  pause(): Promise<void>;
+  /** Lets it continue, like SIGCONT. A leader that was replaced meanwhile does not know that yet. */
+  resume(): Promise<void>;
+}
+
+/** An instance of your node, or a peer. Its addresses bypass the proxy. */
+export interface LabNode
+  extends LabProcess,
+    Connection,
+    Pick<ClusterNode, "state" | "isPaused" | "history" | "override"> {
+  /** The public key in hex, which the instances of your node share. Empty until it has served. */
+  readonly pubkey: string;
+}
+
+/** What sets one node or peer apart. A missing field stays as it is, and an empty one is reset. */
+export interface NodeOptions {
+  readonly alias?: string | undefined;
+  /** The lnd version, such as "0.19". */
+  readonly lndVersion?: string | undefined;
+  /** lnd flags, which follow those that the lab gives to every node. */
+  readonly lndFlags?: readonly string[] | undefined;
+}
+
+/**
+ * A running lab. Its addresses and credentials are those of your node, and follow the leader. Its
+ * methods are named after the commands, and those that pay, mine or fund are on `counterparty`.
+ */
+export interface Lab
+  extends Connection,
+    AsyncDisposable,
+    Pick<Cluster, "faults" | "invariants" | "timeline"> {
+  /** The variables of the lab's `.env`, such as `LND_GRPC_HOST`, for an app in another process. */
+  readonly env: Readonly<Record<string, string>>;
+  /** The URL of the page and the HTTP API. Commands take it as `--api`. */
+  readonly apiUrl: string;
+  /** Acts as everyone but your app: it pays and creates invoices, mines, and funds wallets. */
+  readonly counterparty: Counterparty;
+
+  /** Returns a cluster's etcd, or one of its members. */
+  node(name: "etcd" | `etcd-${number}`): LabProcess;
+  /**
+   * Returns an instance of your node, such as `lnd-2`, or a peer, such as `alice`. `lnd` is the
+   * instance that leads at the time of this call. While none of several leads, that throws.
+   */
+  node(name: string): LabNode;
+  /**
+   * Waits until a leader serves and the proxy routes to it, and returns that node. After a kill or
+   * pause, that is the successor. A virtual clock advances meanwhile. Rejects 30 s after the TTL.
+   */
+  waitForLeader(): Promise<LabNode>;
+  /** Returns the nodes, the leader, the channels with their balances, and the block height. */
+  status(): LabStatus;
+
+  /** Starts a new peer with 1 BTC and no channel. */
+  addPeer(name: string, options?: NodeOptions): Promise<LabNode>;
+  /** Closes a peer's channels, and removes it. `force` allows force closes. */
+  removePeer(name: string, options?: { readonly force?: boolean }): Promise<RemovedPeer>;
+  /** Restarts a node or peer with other settings. */
+  setNode(name: string, options: NodeOptions): Promise<LabNode>;
+  /**
+   * Gives the funder enough coins, opens a channel, and mines the blocks that confirm it.
+   *
+   * @example
+   * await lab.openChannel("lnd:bob=1000000,400000"); // 400,000 satoshis start on bob's side.
+   */
+  openChannel(
+    channel: string | ChannelOrder,
+    options?: OpenChannelOptions,
+  ): Promise<{ readonly channelPoint: string }>;
+  /** Closes a channel, and mines the blocks that confirm that. `status` lists the channel points. */
+  closeChannel(channelPoint: string, options?: Partial<CloseOptions>): Promise<ClosedChannel>;
+
+  /**
+   * Injects a fault, which lasts until its `undo` or `heal`. Your app's link is `client:proxy`, or
+   * `client:lnd` in a lab without a proxy.
+   *
+   * @example
+   * await lab.fault({ kind: "partition", link: "lnd:etcd" });
+   */
+  fault(...args: Parameters<Cluster["inject"]>): ReturnType<Cluster["inject"]>;
+  /** Undoes all faults, newest first. */
+  heal(): Promise<void>;
+
+  /** Pauses, resumes, steps or speeds up the lab's clock. Your app's timers are not affected. */
+  readonly time: Cluster["time"];
+  /** Advances a virtual or paused clock by milliseconds, or by a duration such as "1h". */
+  advance(duration: Duration): Promise<void>;
+
+  /** Stops everything, and deletes the lab's files unless it has a `dir`. Later calls do nothing. */
+  stop(): Promise<void>;
+}

@@ -1,0 +1,204 @@
+import { join } from "node:path";
+import {
+  type Clock,
+  createHostClock,
+  createScaledClock,
+  createSystemRandom,
+  type Random,
+} from "@leaderlab/clock";
+import { createRealClock } from "@leaderlab/clock/real";
+import { MissingPackageError } from "@leaderlab/cluster";
+import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import { CommandError, checkOptions } from "@leaderlab/options";
+import { writeEnvFile } from "../folder/env-file.ts";
+import { readLabInfo } from "../folder/lab-info.ts";
+import { LabFolderError } from "../folder/lab-paths.ts";
+import { type LabDefaults, labDefaults } from "../options/lab-defaults.ts";
+import { type LabOptions, labOptionTable, toOptionName } from "../options/lab-options.ts";
+import {
+  findExternalState,
+  hasNetworkOptions,
+  type LabSettings,
+  resolveSettings,
+} from "../options/lab-settings.ts";
+import { checkListenAddresses } from "../options/listen-hosts.ts";
+import { checkLndFlags } from "../options/lnd-flags.ts";
+import { buildNetworkPlan, getDefaultNetwork } from "../options/network-plan.ts";
+import { checkEtcd } from "../start/check-etcd.ts";
+import { explainListenError } from "../start/listen-error.ts";
+import { serveBitcoind } from "../start/serve-bitcoind.ts";
+import { startNodes } from "../start/start-nodes.ts";
+import { openStoredLab, type StoredLab } from "../storage/stored-lab.ts";
+import { CleanupStack } from "./cleanup-stack.ts";
+import { RunningLab } from "./running-lab.ts";
+
+/** What a command gives a lab besides its options. A test gives none of this. */
+export interface CommandContext {
+  readonly defaults: LabDefaults;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly warn: (message: string) => void;
+  /** Whether nobody reads the warnings, so that a start without a leader has to fail. */
+  readonly isUnattended: boolean;
+  /** Runs a stopped lab only to change it: on free ports, without a proxy, bitcoind or mining. */
+  readonly isTransient?: boolean;
+  /** Ends the wait for a leader when it resolves. */
+  readonly interrupted?: Promise<unknown>;
+}
+
+/** Serves a lab's HTTP API. Rejects with Node's error if it cannot listen. */
+export type ServeApi = (
+  lab: RunningLab,
+) => Promise<{ readonly url: string; stop(): Promise<void> }>;
+
+/** Another program may take a port between its choice and its use. */
+const maxStartAttempts = 3;
+
+/** Implements `startLab`. If it rejects, it leaves nothing running. */
+export async function launchLab(
+  options: LabOptions | undefined,
+  serveApi: ServeApi,
+  context?: CommandContext,
+): Promise<RunningLab> {
+  const given = checkOptions("startLab", options, labOptionTable);
+  if (context !== undefined) return attemptStart(given, serveApi, context, 1);
+  const testContext = {
+    defaults: labDefaults.test,
+    clock: createRealClock(),
+    random: createSystemRandom(),
+    warn: (message: string) => process.emitWarning(nameOptions(message), "leaderlab"),
+    isUnattended: true,
+  };
+  try {
+    const lab = await attemptStart(given, serveApi, testContext, 1);
+    void lab.deps.stopping.then(
+      (error) => error instanceof Error && testContext.warn(error.message),
+    );
+    return lab;
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    throw new (error.exitCode === 2 ? TypeError : Error)(`startLab: ${nameOptions(error.message)}`);
+  }
+}
+
+/** Rewrites the flags in a message as options, except in a quoted command or value. */
+function nameOptions(message: string): string {
+  return message.replace(/`.*?`|".*?"|--([a-z-]+)(?![\w.])/g, (text, flag = "") => {
+    const name = toOptionName(flag);
+    if (name === undefined) return text;
+    return flag.startsWith("no-") ? `\`${name}: false\`` : `\`${name}\``;
+  });
+}
+
+async function attemptStart(
+  given: LabOptions,
+  serveApi: ServeApi,
+  context: CommandContext,
+  attempt: number,
+): Promise<RunningLab> {
+  const { defaults, isTransient = false } = context;
+  let settings = { ...resolveSettings(given, defaults), isTransient };
+  let stored: StoredLab | undefined;
+  const cleanup = new CleanupStack();
+  try {
+    // Every timer of the lab is on this clock, so none outlives it.
+    const realClock = createHostClock(context.clock);
+    cleanup.defer(() => realClock.end());
+    const folder = createRunFolder();
+    cleanup.defer(() => removeRunFolder(folder));
+    await checkListenAddresses(settings);
+    const etcdProblem = await checkEtcd(settings.etcd, realClock);
+    if (etcdProblem !== undefined) throw new CommandError(etcdProblem);
+
+    const deps = { ...context, realClock, clock: createScaledClock(realClock), folder };
+    const hasFolder = defaults.isStored && findExternalState(given) === undefined;
+    const dir = given.dir ?? (hasFolder ? join(folder, "lab") : undefined);
+    if (dir !== undefined) {
+      stored = await openStoredLab(dir, { ...settings, dir, given: { ...given, dir } }, deps);
+      cleanup.defer(stored.close);
+    }
+    if (isTransient && stored?.isNew) {
+      throw new LabFolderError(
+        `the first start of the lab in ${stored.paths.dir} did not finish. Run \`leaderlab up\` again.`,
+      );
+    }
+    settings = stored?.options ?? planNetwork(settings, folder);
+    const started = await startNodes(settings, { ...deps, stored });
+    cleanup.defer(started.stop);
+    const bitcoind = isTransient
+      ? undefined
+      : await serveBitcoind(settings, started.cluster.lightning, deps.random);
+    cleanup.defer(() => bitcoind?.stop());
+
+    const lab = new RunningLab(started, {
+      realClock,
+      bitcoind: bitcoind?.info ?? null,
+      stopping: cleanup.started,
+      stop: () => cleanup.run(),
+    });
+    const api = await serveApi(lab);
+    cleanup.defer(api.stop);
+    lab.apiUrl = api.url;
+    started.manager.onChange = () => publish(lab);
+    if (!isTransient) await publish(lab);
+    publishFirstMacaroon(lab);
+    stored
+      ?.waitForFailure()
+      .catch((error) => cleanup.run(explainError(error, settings, stored)))
+      .catch(() => {});
+    return lab;
+  } catch (error) {
+    const explained = explainError(error, settings, stored);
+    await cleanup.run().catch(() => {});
+    const isPortTaken = stored !== undefined && explainListenError(error, settings) !== undefined;
+    if (!isPortTaken || attempt === maxStartAttempts) throw explained;
+    return attemptStart(given, serveApi, context, attempt + 1);
+  }
+}
+
+/** Decides the peers and channels of a lab that has no folder, and checks its lnd flags. */
+function planNetwork(requested: LabSettings, folder: string): LabSettings {
+  const { network, nodes, isEmpty, given } = requested;
+  const plan = { ...network, ...(!hasNetworkOptions(given) && getDefaultNetwork(requested)) };
+  const settings = {
+    ...requested,
+    network: { ...buildNetworkPlan(plan, nodes, isEmpty), file: undefined },
+  };
+  checkLndFlags(settings, folder);
+  return settings;
+}
+
+/** Writes the files through which apps and commands find the lab. */
+async function publish({ info, settings, nodes }: RunningLab): Promise<void> {
+  const { stored, paths } = nodes.deps;
+  if (stored === undefined) return writeEnvFile(paths.env, info);
+  if (!settings.isTransient) return stored.publish(info);
+  // Apart from the nodes, the connection details stay those of the lab's last start.
+  const apiUrl = `http://${settings.apiListen}:${settings.webPort}/`;
+  return stored.publish({ ...info, apiUrl, ...readLabInfo(stored.paths), nodes: info.nodes });
+}
+
+/** Completes the files of a lab that was ready before any node served. */
+function publishFirstMacaroon(lab: RunningLab): void {
+  if (lab.nodes.getPubkey("lnd") !== undefined) return;
+  const unsubscribe = lab.timeline.onEvent((event) => {
+    if (event.kind !== "state" || event.state !== "SERVER_ACTIVE") return;
+    unsubscribe();
+    // This fails only if the node or the lab stops meanwhile.
+    lab.nodes
+      .identifyCluster()
+      .then(() => publish(lab))
+      .catch(() => {});
+  });
+}
+
+/** Turns a failure that the user can fix into a CommandError. */
+function explainError(
+  error: unknown,
+  settings: LabSettings,
+  stored: StoredLab | undefined,
+): unknown {
+  const problem = stored?.explainFailure(error) ?? explainListenError(error, settings);
+  if (problem !== undefined) return new LabFolderError(problem);
+  return error instanceof MissingPackageError ? new CommandError(error.message) : error;
+}

@@ -1,0 +1,255 @@
+import type { Clock, Duration } from "@leaderlab/clock";
+import {
+  type Cluster,
+  type ClusterNode,
+  createClusterCounterparty,
+  findLeader,
+  withLeaderName,
+} from "@leaderlab/cluster";
+import { nextState } from "@leaderlab/cluster/state";
+import {
+  type ChannelOrder,
+  type Counterparty,
+  CounterpartyError,
+  clusterName,
+  type NetworkStatus,
+} from "@leaderlab/lnd-sim";
+import { checkOptions, is, type OptionTable } from "@leaderlab/options";
+import { toEnvironment } from "../folder/env-file.ts";
+import type { BitcoindInfo, LabInfo } from "../folder/lab-info.ts";
+import { findNode } from "../nodes/control-node.ts";
+import { describeLabNetwork } from "../nodes/describe-lab-network.ts";
+import type { LabManager } from "../nodes/lab-manager.ts";
+import type { LabNodes } from "../nodes/lab-nodes.ts";
+import type { CloseOptions, LabStatus, NodeChanges } from "../nodes/lab-status.ts";
+import { type OpenChannelOptions, openChannel } from "../nodes/open-channel.ts";
+import { channelRule } from "../options/lab-options.ts";
+import type { LabSettings } from "../options/lab-settings.ts";
+import { readChannel } from "../options/read-values.ts";
+import { describeLab } from "../start/describe-lab.ts";
+import type { StartedLab } from "../start/start-nodes.ts";
+import type { Lab, LabNode, LabProcess, NodeOptions } from "./lab.ts";
+import { createLabNode, createLabProcess } from "./lab-node.ts";
+import { LabWaits } from "./lab-waits.ts";
+
+/** The dependencies of `RunningLab`. */
+export interface RunningLabDeps {
+  /** A clock that is never paused. */
+  readonly realClock: Clock;
+  readonly bitcoind: BitcoindInfo | null;
+  /** Resolves when the lab begins to stop, with the error if it has to. */
+  readonly stopping: Promise<unknown>;
+  stop(): Promise<void>;
+}
+
+/** Implements `Lab`. Its other members are for the HTTP API and the commands. */
+export class RunningLab implements Lab {
+  /** Set once the API listens. */
+  apiUrl = "";
+  readonly settings: LabSettings;
+  readonly cluster: Cluster;
+  readonly nodes: LabNodes;
+  readonly counterparty: Counterparty;
+  readonly deps: RunningLabDeps;
+  readonly #manager: LabManager;
+  readonly #waits: LabWaits;
+  readonly #handles = new WeakMap<ClusterNode, LabNode>();
+
+  constructor({ cluster, nodes, manager }: StartedLab, deps: RunningLabDeps) {
+    this.settings = nodes.deps.options;
+    this.cluster = cluster;
+    this.nodes = nodes;
+    this.deps = deps;
+    this.#manager = manager;
+    this.#waits = new LabWaits(cluster, deps.realClock, this.settings.given.clock === "virtual");
+    this.counterparty = createClusterCounterparty(
+      cluster,
+      nodes.network,
+      (name) => this.addPeer(name),
+      this.#waits.until,
+    );
+  }
+
+  /** The leader, or else the first node or peer. */
+  get #ownNode(): ClusterNode {
+    const serving = this.cluster.nodes.filter(({ state }) => state === "SERVER_ACTIVE");
+    const node = findLeader({ nodes: serving }) ?? this.cluster.nodes[0] ?? this.nodes.peers[0];
+    if (node === undefined) throw new CounterpartyError("notFound", "this lab has no nodes");
+    return node;
+  }
+
+  get grpcHost(): string {
+    return this.cluster.proxy?.grpcHost ?? this.#ownNode.grpcHost;
+  }
+
+  get restUrl(): string {
+    return this.cluster.proxy?.restUrl ?? this.#ownNode.restUrl;
+  }
+
+  get cert(): string {
+    return this.#ownNode.cert;
+  }
+
+  get certPath(): string {
+    return this.#ownNode.certPath;
+  }
+
+  get macaroon(): string {
+    return this.#ownNode.macaroon;
+  }
+
+  get macaroonPath(): string {
+    return this.#ownNode.macaroonPath;
+  }
+
+  /** The content of `lab.json`. */
+  get info(): LabInfo {
+    return describeLab(this, {
+      apiUrl: this.apiUrl,
+      listen: this.settings.listen,
+      bitcoind: this.deps.bitcoind,
+    });
+  }
+
+  get env(): Lab["env"] {
+    return toEnvironment(this.info);
+  }
+
+  get faults(): Lab["faults"] {
+    return this.cluster.faults;
+  }
+
+  get timeline(): Lab["timeline"] {
+    return this.cluster.timeline;
+  }
+
+  get time(): Lab["time"] {
+    return this.cluster.time;
+  }
+
+  node(name: "etcd" | `etcd-${number}`): LabProcess;
+  node(name: string): LabNode;
+  node(name: string): LabProcess {
+    const { cluster, nodes } = this;
+    const node = findNode(cluster, is.string(name, "node: the name"));
+    if (node !== undefined) {
+      const handle = this.#handles.get(node) ?? createLabNode(node, nodes, this.#waits);
+      this.#handles.set(node, handle);
+      return handle;
+    }
+    const servers =
+      cluster.etcdEndpoints.length === 0 ? [] : [{ name: "etcd" }, ...cluster.etcd.members];
+    const names = [...cluster.nodes, ...nodes.peers, ...servers].map((each) => each.name);
+    if (!names.includes(name)) {
+      throw new CounterpartyError(
+        "notFound",
+        `there is no node ${name.slice(0, 80)}, only ${names.join(", ")}`,
+      );
+    }
+    return createLabProcess(name, (action) =>
+      this.#waits.forAction(`${action} of ${name}`, cluster.process(name)[action]()),
+    );
+  }
+
+  async waitForLeader(): Promise<LabNode> {
+    if (this.cluster.nodes.length > 0) await this.#waits.forLeader();
+    return this.node(clusterName);
+  }
+
+  status(): LabStatus {
+    const { network, deps } = this.nodes;
+    const { events, before } = this.timeline;
+    const { missedEvents, eventCounts } = this.describeNetwork(undefined);
+    return {
+      pid: process.pid,
+      dir: deps.stored?.paths.dir ?? null,
+      height: network?.height ?? null,
+      leader: findLeader(this.cluster)?.name ?? null,
+      envPath: deps.paths.env,
+      nodes: this.nodes.describe(),
+      channels: events.reduce(nextState, before).channels,
+      hints: deps.logs.hints,
+      missedEvents,
+      eventCounts,
+    };
+  }
+
+  /** Describes the network, with the invoices and payments of one node. */
+  describeNetwork(node: string | undefined): NetworkStatus {
+    return describeLabNetwork(this.nodes, node);
+  }
+
+  async addPeer(name: string, options?: NodeOptions): Promise<LabNode> {
+    await this.#manager.addPeer(
+      is.string(name, "addPeer: the name"),
+      toChanges("addPeer", options),
+    );
+    return this.node(name);
+  }
+
+  async removePeer(name: string, options?: { readonly force?: boolean }) {
+    const { force = false } = checkOptions<{ force?: boolean }>("removePeer", options, {
+      force: is.boolean,
+    });
+    return this.#manager.removePeer(is.string(name, "removePeer: the name"), force);
+  }
+
+  async setNode(name: string, options: NodeOptions): Promise<LabNode> {
+    const changed = await this.#manager.setNode(
+      is.string(name, "setNode: the name"),
+      toChanges("setNode", options),
+    );
+    return this.node(changed.name);
+  }
+
+  async openChannel(channel: string | ChannelOrder, options?: OpenChannelOptions) {
+    channelRule(channel, "openChannel: the channel");
+    const table = { private: is.boolean, confirmed: is.boolean };
+    return openChannel(
+      this.nodes,
+      readChannel(channel, "openChannel"),
+      checkOptions<OpenChannelOptions>("openChannel", options, table),
+    );
+  }
+
+  async closeChannel(channelPoint: string, options?: Partial<CloseOptions>) {
+    const point = is.string(channelPoint, "closeChannel: the channel point");
+    const { force = false, ...rest } = checkOptions("closeChannel", options, closeOptionTable);
+    return this.#manager.closeChannel(point, { force, ...rest });
+  }
+
+  async fault(...[spec, options]: Parameters<Lab["fault"]>): ReturnType<Lab["fault"]> {
+    is.object(spec, "fault: the fault");
+    return this.cluster.inject(withLeaderName(spec, this.cluster), options);
+  }
+
+  async heal(): Promise<void> {
+    for (const fault of this.faults.toReversed()) await this.cluster.finish(fault.undo());
+  }
+
+  invariants(): ReturnType<Lab["invariants"]> {
+    return this.cluster.invariants();
+  }
+
+  advance(duration: Duration): Promise<void> {
+    return this.cluster.advance(duration);
+  }
+
+  readonly stop = (): Promise<void> => this.deps.stop();
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop();
+  }
+}
+
+const closeOptionTable: OptionTable<Partial<CloseOptions>> = {
+  force: (value, name) => (value === "always" ? value : is.boolean(value, name)),
+  by: is.string,
+  confirmed: is.boolean,
+};
+
+function toChanges(method: string, options: NodeOptions | undefined): NodeChanges {
+  const table = { alias: is.string, lndVersion: is.string, lndFlags: is.list(is.string) };
+  const { alias, lndVersion, lndFlags } = checkOptions<NodeOptions>(method, options, table);
+  return { alias, version: lndVersion, flags: lndFlags };
+}

@@ -1,0 +1,82 @@
+import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
+import { awaitCondition, awaitEvent, type Cluster, type TimelineEvent } from "@leaderlab/cluster";
+import { LabFolderError } from "../folder/lab-paths.ts";
+import type { LabSettings } from "../options/lab-settings.ts";
+
+const startTimeoutMs = 30_000;
+/** Keeps the wait for a leader below the time that `--detach` allows for a start. */
+const maxExtraWaitMs = 240_000;
+/** How long a lab that can do without a leader waits for one, so that `.env` is complete. */
+const briefWaitMs = 3000;
+
+/** The dependencies of `waitForFirstLeader`. */
+export interface FirstLeaderDeps {
+  readonly warn: (message: string) => void;
+  /** Whether nobody reads the warnings, so that a start without a leader has to fail. */
+  readonly isUnattended: boolean;
+  /** Ends the wait for a leader when it resolves. */
+  readonly interrupted?: Promise<unknown> | undefined;
+}
+
+/** Whether a flag keeps a node from starting on purpose. */
+const isHeld = ({ nodes }: Cluster) => nodes.some(({ overrides }) => overrides.holdIn);
+
+/** Returns how long flags delay a node's start on purpose. */
+const sumStartupDelays = ({ overrides }: Cluster["nodes"][number]) =>
+  Object.values(overrides.stateDelayMs).reduce((sum, ms) => sum + ms, overrides.migrationMs);
+
+/** Whether the user has asked for something that works only once a node serves. */
+function needsLeader({ defaults, given, network, isEmpty }: LabSettings): boolean {
+  const usesChain = (given.bitcoindPort ?? given.feeRate ?? network.mineEveryMs) !== undefined;
+  return defaults.needsLeader || network.peers.length > 0 || isEmpty || usesChain;
+}
+
+/**
+ * Waits until clients can reach a node in SERVER_ACTIVE, and returns whether they can.
+ *
+ * A lab that needs a leader rejects with a LabFolderError if every node exits, or any node of a stored
+ * lab. On timeout it warns, or rejects if it is unattended, unless a flag holds a node or another
+ * cluster may lead.
+ */
+export async function waitForFirstLeader(
+  cluster: Cluster,
+  options: LabSettings,
+  { warn, isUnattended, interrupted }: FirstLeaderDeps,
+): Promise<boolean> {
+  const { clock, timeline, nodes, proxy, sessionTtlSeconds } = cluster;
+  if (nodes.length === 0) return true;
+  const isNeeded = needsLeader(options) || (isUnattended && !isHeld(cluster));
+  const delayMs = Math.max(...nodes.map(sumStartupDelays));
+  if (!isNeeded && (isHeld(cluster) || delayMs > 0 || options.speed < 1)) return false;
+
+  const exited = new Set<string>();
+  const isFinal = (event: TimelineEvent) => {
+    if (event.kind === "state") return event.state === "SERVER_ACTIVE";
+    if (event.kind !== "exited") return false;
+    return options.dir !== undefined || exited.add(event.node).size === nodes.length;
+  };
+  // On an external etcd, the keys of an earlier run may have to expire first.
+  const isExternal = options.etcd.length > 0;
+  const extraMs = Math.min((isExternal ? sessionTtlSeconds * 1000 : 0) + delayMs, maxExtraWaitMs);
+  const limitMs = isNeeded ? extraMs + startTimeoutMs : briefWaitMs;
+  const waiting = withTimeout(clock, limitMs, async (signal) => {
+    const event = await awaitEvent(timeline, isFinal, { signal });
+    if (event.kind === "state") await awaitCondition(cluster, () => proxy?.leader !== null, signal);
+    return event;
+  }).catch(ignoreTimeout);
+  // A lab that is interrupted while it sets up its network finishes that first.
+  const interruptions = interrupted && !needsLeader(options) ? [interrupted.then(() => null)] : [];
+  const event = await Promise.race([waiting, ...interruptions]);
+  if (event?.kind === "state") return true;
+  if (event === null || !isNeeded) return false;
+  if (event?.kind === "exited") throw new LabFolderError(`${event.node} exited: ${event.message}`);
+  const states = nodes.map(({ name, state, status }) => `${name} is ${state ?? status}`).join(", ");
+  const problem = `no node became SERVER_ACTIVE within ${limitMs / 1000} s`;
+  if (isUnattended && !isExternal && !isHeld(cluster)) {
+    throw new LabFolderError(
+      `${problem}: ${states}. Run \`leaderlab up\` without --detach to see why.`,
+    );
+  }
+  warn(problem);
+  return false;
+}

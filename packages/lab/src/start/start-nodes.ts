@@ -1,0 +1,175 @@
+import { join } from "node:path";
+import type { Clock } from "@leaderlab/clock";
+import { type Cluster, startCluster } from "@leaderlab/cluster";
+import {
+  clusterName,
+  createChainNetwork,
+  createFolderNetwork,
+  isLabRefusal,
+  type LabNetwork,
+  type LightningNetwork,
+} from "@leaderlab/lnd-sim";
+import { InputError } from "@leaderlab/options";
+import { LabLayout } from "../nodes/lab-layout.ts";
+import { LabManager } from "../nodes/lab-manager.ts";
+import { getHostOptions, LabNodes, type LabNodesDeps } from "../nodes/lab-nodes.ts";
+import { logActivity } from "../nodes/log-activity.ts";
+import { NodeLogs } from "../nodes/node-logs.ts";
+import type { LabSettings } from "../options/lab-settings.ts";
+import { openPlannedChannels } from "../options/network-plan.ts";
+import { type FirstLeaderDeps, waitForFirstLeader } from "./first-leader.ts";
+import { growNetwork } from "./grow-network.ts";
+
+/** The prefix of the election's keys. */
+export const electionPrefix = "cluster-leader";
+const noLeaderText =
+  "no node became SERVER_ACTIVE, so no channel can be opened; start without channels to see why";
+
+/** The dependencies of `startNodes`. */
+export interface StartNodesDeps
+  extends Pick<LabNodesDeps, "clock" | "random" | "folder" | "stored">,
+    FirstLeaderDeps {
+  /** A clock that is never paused. */
+  readonly realClock: Clock;
+}
+
+/** A running cluster with its peers. */
+export interface StartedLab {
+  readonly cluster: Cluster;
+  readonly nodes: LabNodes;
+  readonly manager: LabManager;
+  stop(): Promise<void>;
+}
+
+/**
+ * Starts the cluster and its peers, and opens their channels. If anything fails, everything is
+ * stopped.
+ */
+export async function startNodes(options: LabSettings, deps: StartNodesDeps): Promise<StartedLab> {
+  const { stored, folder, clock, warn } = deps;
+  const lightning = await createNetwork(options, deps);
+  const layout = new LabLayout(options, stored, folder);
+  layout.checkSettings();
+  // No peer can have one of these names.
+  const paths = stored?.paths ?? {
+    nodes: folder,
+    logs: join(folder, "_logs"),
+    env: join(folder, ".env"),
+  };
+  const logs = new NodeLogs({ folder: paths.logs, dir: options.dir, clock, warn });
+  let isReady = false;
+  const nodeDeps = {
+    ...deps,
+    options,
+    layout,
+    logs,
+    paths,
+    lightning,
+    isSettingUp: () => !isReady,
+  };
+  const cluster = await startLabCluster(nodeDeps);
+  const nodes = new LabNodes(cluster, nodeDeps);
+  const manager = new LabManager(nodes);
+  const stop = () => manager.close().then(() => cluster.stop());
+  const started = { cluster, nodes, manager, stop };
+  try {
+    logActivity(cluster, logs);
+    const starts = layout.peers.map((name) => nodes.startPeer(layout.getSettings(name)));
+    for (const outcome of await Promise.allSettled(starts)) {
+      if (outcome.status === "rejected") throw outcome.reason;
+    }
+    await nodes.watchLedger();
+    await setUpNetwork(started, options, deps);
+    isReady = true;
+    if (options.speed !== 1) cluster.time.setSpeed(options.speed);
+    return started;
+  } catch (error) {
+    await stop().catch(() => {});
+    throw error;
+  }
+}
+
+async function createNetwork(
+  options: LabSettings,
+  { stored, clock, realClock }: StartNodesDeps,
+): Promise<LightningNetwork> {
+  const { lightningNetworkDir, isEmpty, requiresChannels, feeRate } = options;
+  const base =
+    lightningNetworkDir === ""
+      ? (stored?.store.lightning ?? (await createChainNetwork(clock, isEmpty ? { height: 0 } : {})))
+      : createFolderNetwork(lightningNetworkDir, clock);
+  base.deliveries?.start(realClock);
+  if (feeRate !== undefined) base.ledger?.fees.setRate(feeRate);
+  // Set-up scripts dial the ports of their own compose file, which the lab cannot know.
+  const ignoresPorts = stored ? stored.manifest.ignoresPeerPorts : isEmpty;
+  if (ignoresPorts && base.ledger) base.ledger.peers.ignoresPorts = true;
+  return { ...base, ...(requiresChannels && { requiresChannels }), activity: new Map() };
+}
+
+function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
+  const { options, layout, lightning, clock, random, folder, stored } = deps;
+  const { etcd, listen: host, postgres, proxy, isTransient } = options;
+  const toName = (index: number) => `lnd-${index + 1}`;
+  return startCluster({
+    clock,
+    random,
+    folder,
+    nodes: options.nodes,
+    sessionTtlSeconds: options.ttlSeconds,
+    ...(etcd.length > 0 && { etcd }),
+    etcdHost: options.etcdListen,
+    etcdPort: isTransient ? 0 : options.etcdPort,
+    etcdMembers: options.etcdMembers,
+    namespace: options.namespace,
+    ...(postgres && { postgres }),
+    ...(stored && { openDatabase: () => stored.store.openDatabase(clusterName) }),
+    hosts: (index) => getHostOptions(deps, toName(index), index),
+    electionPrefix,
+    flags: (index) =>
+      layout.listFlags(layout.getSettings(toName(index)), lightning.ledger !== undefined),
+    ...(proxy && !isTransient && { proxy: { ...proxy, host } }),
+    lightning,
+  });
+}
+
+/** Funds the wallets and opens the channels, unless a stored lab already has them. */
+async function setUpNetwork(
+  started: StartedLab,
+  options: LabSettings,
+  deps: StartNodesDeps,
+): Promise<void> {
+  const { cluster, nodes } = started;
+  const { network } = nodes;
+  const { stored } = deps;
+  const { network: plan, defaults } = options;
+  // Channels need the wallet, and scripts read the macaroon as soon as the lab is ready.
+  const isServing = await waitForFirstLeader(cluster, options, deps);
+  stored?.store.resumePayments();
+  // A flag can make a node refuse the call, and its key then stays unknown.
+  await nodes.identifyCluster().catch(() => {});
+  if (network === undefined) return;
+  if (stored?.isNew !== false) {
+    if (!isServing && plan.channels.length > 0) throw new InputError(noLeaderText);
+    if (defaults.funds > 0 && !options.isEmpty) {
+      for (const { name } of network.nodes) await network.fund(name, defaults.funds);
+    }
+    await openPlannedChannels(network, plan.channels);
+  }
+  if (options.requestedNetwork) await growNetwork(options.requestedNetwork, started, deps.warn);
+  if (plan.mineEveryMs !== undefined && !options.isTransient)
+    mineEvery(plan.mineEveryMs, network, deps);
+}
+
+function mineEvery(everyMs: number, network: LabNetwork, deps: StartNodesDeps): void {
+  deps.clock.setTimer(everyMs, () => {
+    try {
+      network.mine();
+    } catch (error) {
+      if (!isLabRefusal(error)) throw error;
+      return deps.warn(`--mine-every has stopped: ${error.message}`);
+    }
+    // The store reports its own failure.
+    deps.stored?.store.save()?.catch(() => {});
+    mineEvery(everyMs, network, deps);
+  });
+}

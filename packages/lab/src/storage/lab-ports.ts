@@ -1,0 +1,71 @@
+import type { Random } from "@leaderlab/clock";
+import { findFreePort, tryListen } from "@leaderlab/rpc/ports";
+import { LabFolderError } from "../folder/lab-paths.ts";
+
+/** Ports that a lab needs, and that move together. */
+export interface PortRange {
+  /** The key under which the first port is stored. */
+  readonly name: string;
+  /** The flag that sets the first port, without its dashes. */
+  readonly flag: string;
+  /** The flag's value or default. */
+  readonly first: number;
+  /** The distance of each port from `first`. */
+  readonly offsets: readonly number[];
+  readonly host: string;
+}
+
+/** The inputs of `choosePorts`. */
+export interface PortChoiceOptions {
+  /** The names of the flags on the command line. */
+  readonly givenFlags: { has(name: string): boolean };
+  /** The ports of the lab's last start. */
+  readonly stored: Readonly<Record<string, number>>;
+  readonly random: Pick<Random, "nextFloat">;
+}
+
+/**
+ * Chooses the first port of each range. A port in a flag wins, then the stored port, then the
+ * default. A free port replaces one that is in use only if it is a mere default, or if the flag
+ * is 0. Otherwise this rejects with a LabFolderError that lists every port in use.
+ */
+export async function choosePorts(
+  ranges: readonly PortRange[],
+  { givenFlags, stored, random }: PortChoiceOptions,
+): Promise<Readonly<Record<string, number>>> {
+  const chosen = { ...stored };
+  const taken = new Set<number>();
+  const problems: string[] = [];
+  for (const range of ranges) {
+    const { name, flag, offsets } = range;
+    const count = Math.max(0, ...offsets) + 1;
+    const isExplicit = givenFlags.has(flag) && range.first !== 0;
+    const mayMove = givenFlags.has(flag) ? !isExplicit : stored[name] === undefined;
+    const wanted = isExplicit ? range.first : (stored[name] ?? range.first);
+    const problem =
+      wanted === 0 ? undefined : await findProblem({ ...range, first: wanted }, taken);
+    const moves = wanted === 0 || (problem !== undefined && mayMove);
+    const first = moves
+      ? await findFreePort({ hosts: [range.host], count, excluded: taken, random })
+      : wanted;
+    if (problem !== undefined && !moves) problems.push(`${problem} (--${flag})`);
+    chosen[name] = first;
+    for (const offset of offsets) taken.add(first + offset);
+  }
+  if (problems.length === 0) return chosen;
+  throw new LabFolderError(
+    `${problems.join(", ")}. Stop the other program, or pass the flag to move the lab (0 picks a free port).`,
+  );
+}
+
+async function findProblem(
+  { first, offsets, host }: PortRange,
+  taken: ReadonlySet<number>,
+): Promise<string | undefined> {
+  for (const port of offsets.map((offset) => first + offset)) {
+    const code = taken.has(port) ? "EADDRINUSE" : await tryListen(port, host);
+    if (code === "EADDRINUSE") return `port ${port} is in use`;
+    if (code !== undefined) return `port ${port} is not available: ${code}`;
+  }
+  return undefined;
+}

@@ -1,0 +1,210 @@
+import { checkOptions, InputError } from "@leaderlab/options";
+import type { LabManifest } from "../folder/lab-manifest.ts";
+import {
+  isGiven,
+  type LabOptions,
+  labOptionTable,
+  loopback,
+  toOptionName,
+} from "../options/lab-options.ts";
+import { hasNetworkOptions, type LabSettings, resolveSettings } from "../options/lab-settings.ts";
+import { buildNetworkPlan, getDefaultNetwork } from "../options/network-plan.ts";
+import type { PortRange } from "./lab-ports.ts";
+
+/** The flags that later starts inherit. Passing any flag of a group replaces the whole group. */
+const inheritedFlags = [
+  ["lnd-flag", "accept-keysend", "accept-amp"],
+  ["lnd-version"],
+  ["lag"],
+  ["mine-every"],
+  ["ttl"],
+  ["etcd-members"],
+  ["proxy"],
+  ["bitcoind-auth"],
+];
+
+/** The options of a lab in a folder, and the part of them that is stored. */
+export interface StoredOptions {
+  readonly options: LabSettings;
+  readonly settings: Pick<
+    LabManifest,
+    "nodes" | "peers" | "channels" | "flags" | "requiresChannels" | "ignoresPeerPorts"
+  >;
+}
+
+/**
+ * Combines the options with the stored lab, or with the defaults for a new one. Throws an
+ * InputError if they contradict each other.
+ */
+export function mergeStoredOptions(
+  requested: LabSettings,
+  stored: LabManifest | undefined,
+): StoredOptions {
+  const { given, defaults, isEmpty } = requested;
+  const nodes = given.nodes ?? stored?.nodes ?? defaults.nodes;
+  if (stored !== undefined && nodes !== stored.nodes) {
+    throw new InputError(
+      `the lab in ${given.dir} was created with --nodes ${stored.nodes}, which cannot change. Leave the flag out, pass --fresh to delete the lab and start over, or choose another --dir.`,
+    );
+  }
+  const plan = hasNetworkOptions(given)
+    ? buildNetworkPlan(requested.network, nodes, isEmpty, stored?.peers)
+    : undefined;
+  const { peers, channels } = stored ?? plan ?? getDefaultNetwork(requested);
+  if (nodes === 0 && stored === undefined && (plan?.peers.length ?? 0) === 0) {
+    throw new InputError("--nodes 0 leaves the lab empty. Add peers, such as --peers alice,bob.");
+  }
+  const current = {
+    ...given,
+    ...(plan?.mineEveryMs !== undefined && { mineEvery: plan.mineEveryMs }),
+    ...(requested.proxy !== undefined && { proxy: true }),
+  };
+  const flags = mergeInheritedFlags(current, stored?.flags ?? {});
+  const options = resolveSettings({ ...current, ...parseInheritedFlags(flags), nodes }, defaults);
+  if (nodes < 2) rejectClusterFlags(options);
+  const network = { ...options.network, peers, channels };
+  // Only a lab that was created with --empty ignores peer ports, and --peer does not change its payments.
+  const isRequested = stored?.ignoresPeerPorts ? !given.directPayments : requested.requiresChannels;
+  const requiresChannels =
+    isRequested && (stored === undefined || stored.requiresChannels === true);
+  return {
+    options: {
+      ...options,
+      given,
+      network,
+      isTransient: requested.isTransient,
+      ...(stored && plan && { requestedNetwork: plan }),
+      requiresChannels,
+    },
+    settings: {
+      nodes,
+      peers,
+      channels,
+      flags,
+      // --peer changes the payments of an existing lab for one start, and --direct-payments for good.
+      requiresChannels: stored
+        ? stored.requiresChannels === true && !given.directPayments
+        : requiresChannels,
+      ...(stored === undefined && isEmpty && { ignoresPeerPorts: true }),
+    },
+  };
+}
+
+function mergeInheritedFlags(
+  given: LabOptions,
+  stored: LabManifest["flags"],
+): LabManifest["flags"] {
+  const entries = inheritedFlags.flatMap((group) => {
+    const isReplaced = group.some((flag) => isGiven(given, flag));
+    return group.map(
+      (flag) => [flag, isReplaced ? formatFlag(given, flag) : (stored[flag] ?? [])] as const,
+    );
+  });
+  return Object.fromEntries(entries.filter(([, values]) => values.length > 0));
+}
+
+/** Returns an option as the values of its flag, which is how the manifest stores it. */
+function formatFlag(given: LabOptions, flag: string): readonly string[] {
+  const name = toOptionName(flag);
+  const value = (name && given[name]) ?? false;
+  if (value === false) return [];
+  return name === "mineEvery" ? [`${value}ms`] : [value].flat().map(String);
+}
+
+function parseInheritedFlags(flags: LabManifest["flags"]): LabOptions {
+  const entries = Object.entries(flags).map(([flag, values]) => {
+    const last = values.at(-1);
+    return [toOptionName(flag), flag === "lnd-flag" ? values : last === "true" || last];
+  });
+  return checkOptions("the stored lab", Object.fromEntries(entries), labOptionTable);
+}
+
+function rejectClusterFlags({ proxy, etcdMembers, etcdListen }: LabSettings): void {
+  const flags = {
+    proxy: proxy !== undefined,
+    "etcd-members": etcdMembers > 1,
+    "etcd-listen": etcdListen !== loopback,
+  };
+  const [name] = Object.entries(flags).find(([, isUsed]) => isUsed) ?? [];
+  if (name === undefined) return;
+  throw new InputError(
+    `--${name} needs a cluster, and a lab with --dir has neither etcd nor an election unless it is created with --nodes 2 or more.`,
+  );
+}
+
+/** Lists the ports that a lab needs. `slots` are those of its peers. */
+export function listPortRanges(
+  options: LabSettings,
+  slots: readonly number[],
+): readonly PortRange[] {
+  const { nodes, proxy, listen: host } = options;
+  const offsets = [...countTo(nodes), ...slots.map((slot) => nodes + slot)];
+  const proxyRange = { flag: "proxy-ports", offsets: [0], host };
+  return [
+    { name: "rpc", flag: "rpc-port", first: options.rpcPort, offsets, host },
+    { name: "rest", flag: "rest-port", first: options.restPort, offsets, host },
+    {
+      name: "api",
+      flag: "port",
+      first: options.webPort,
+      offsets: [0],
+      host: options.apiListen,
+    },
+    ...listBitcoindPort(options),
+    ...(nodes < 2
+      ? []
+      : [
+          {
+            name: "etcd",
+            flag: "etcd-port",
+            first: options.etcdPort,
+            offsets: countTo(options.etcdMembers),
+            host: options.etcdListen,
+          },
+        ]),
+    ...(proxy === undefined
+      ? []
+      : [
+          { ...proxyRange, name: "proxyGrpc", first: proxy.grpcPort },
+          { ...proxyRange, name: "proxyRest", first: proxy.restPort },
+          { ...proxyRange, name: "proxyAdmin", first: proxy.adminPort, host: loopback },
+        ]),
+  ];
+}
+
+const countTo = (length: number) => Array.from({ length }, (_, index) => index);
+
+function listBitcoindPort({
+  bitcoindPort: first,
+  rpcPort,
+  given,
+  listen: host,
+}: LabSettings): readonly PortRange[] {
+  if (first === undefined) return [];
+  // If the nodes may move to free ports, so may bitcoind, unless it has its own flag.
+  const flag = rpcPort === 0 && given.bitcoindPort === undefined ? "rpc-port" : "bitcoind-port";
+  return [{ name: "bitcoind", flag, first, offsets: [0], host }];
+}
+
+/** Applies the ports that were chosen for the ranges of `listPortRanges`. */
+export function withPorts(options: LabSettings, ports: LabManifest["ports"]): LabSettings {
+  const {
+    rpc = 0,
+    rest = 0,
+    api = 0,
+    etcd = 0,
+    bitcoind = 0,
+    proxyGrpc = 0,
+    proxyRest = 0,
+    proxyAdmin = 0,
+  } = ports;
+  return {
+    ...options,
+    rpcPort: rpc,
+    restPort: rest,
+    webPort: api,
+    etcdPort: etcd,
+    bitcoindPort: options.bitcoindPort === undefined ? undefined : bitcoind,
+    proxy: options.proxy && { grpcPort: proxyGrpc, restPort: proxyRest, adminPort: proxyAdmin },
+  };
+}

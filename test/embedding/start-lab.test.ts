@@ -1,0 +1,174 @@
+import assert from "node:assert/strict";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { test } from "node:test";
+import { parseEnv } from "node:util";
+import type { LabOptions } from "@leaderlab/lab";
+import { startLab } from "@leaderlab/playground";
+import { runToEnd } from "../harness/child-process.ts";
+import { addInvoice, callRest, readBalance } from "../harness/lab-app.ts";
+import { leaderlab, leaderlabBin } from "../harness/leaderlab.ts";
+import { freePortFlags } from "../harness/running-lab.ts";
+import { temporaryFolder } from "../harness/temporary-folder.ts";
+
+/** No lease expires unless the test moves the clock. */
+const cluster = { nodes: 2, clock: "virtual", ttl: "90s" } as const;
+
+async function run(apiUrl: string, line: string): Promise<string> {
+  const command = [process.execPath, leaderlabBin, ...line.split(" ")] as const;
+  const { code, output } = await runToEnd(command, { env: { LEADERLAB_API: apiUrl } });
+  assert.equal(code, 0, output);
+  return output.trim();
+}
+
+for (const [action, db] of [["kill"], ["stop"], ["pause"], ["kill", "etcd"]] as const) {
+  test(`after ${action} of the leader, its successor is paid over the channel (${db ?? "stored"})`, async () => {
+    await using lab = await startLab({ ...cluster, ...(db && { db }) });
+    const info = await callRest(lab, "/v1/getinfo");
+    assert.deepEqual([info.synced_to_chain, info.num_active_channels], [true, 1]);
+    await assert.rejects(lab.counterparty.pay(await addInvoice(lab, 900_000_000)), {
+      reason: "insufficient_balance",
+    });
+    const before = await readBalance(lab);
+    const invoice = await addInvoice(lab, 1000);
+    await lab.node("lnd")[action]();
+    await lab.counterparty.pay(invoice, { wait: true });
+    assert.equal(await readBalance(lab), before + 1000);
+    assert.equal(lab.node("lnd"), lab.node("lnd-2"));
+  });
+}
+
+test("lnd is the successor in every method and command, while the old leader is paused", async () => {
+  await using lab = await startLab({ ...cluster, proxy: false });
+  await lab.node("lnd").pause();
+  const successor = await lab.waitForLeader();
+  assert.deepEqual([successor.name, lab.restUrl], ["lnd-2", successor.restUrl]);
+  await lab.counterparty.fund("lnd", 50_000);
+  await lab.openChannel("lnd:alice=100000");
+  const { spec } = await lab.fault({ kind: "partition", link: "lnd:etcd" });
+  assert.equal("link" in spec && spec.link, "lnd-2:etcd");
+  await lab.heal();
+  assert.deepEqual(lab.faults, []);
+  assert.match(await run(lab.apiUrl, "status"), /^leader +lnd-2$.*^lnd-1 +paused/ms);
+  for (const flags of ["--network regtest --node lnd", `--dir ${lab.status().dir}`]) {
+    assert.equal(
+      JSON.parse(await run(lab.apiUrl, `lncli ${flags} getinfo`)).num_active_channels,
+      2,
+    );
+  }
+  assert.match(await run(lab.apiUrl, "kill lnd"), /^lnd-2 is killed/);
+});
+
+test("a node and a peer have the same actions, and keep their wallets and ports", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  for (const node of [lab.node("lnd"), lab.node("alice")]) {
+    const readKey = async () => (await callRest(node, "/v1/getinfo")).identity_pubkey;
+    for (const end of [node.kill, node.stop]) {
+      await end();
+      await assert.rejects(readKey(), { code: "ECONNREFUSED" });
+      await node.start();
+      assert.equal(await readKey(), node.pubkey);
+    }
+    await node.restart();
+    await node.pause();
+    const answered = readKey().then(() => node.isPaused);
+    await lab.advance("1s");
+    await node.resume();
+    assert.equal(await answered, false);
+  }
+  assert.notEqual(lab.node("alice").cert, lab.cert);
+});
+
+test("peers and channels change as they do with the commands", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  const first = (await lab.addPeer("bob", { lndVersion: "0.19" })).pubkey;
+  const { channelPoint } = await lab.openChannel("bob:lnd=500000");
+  const bob = await lab.setNode("bob", { alias: "Bob" });
+  const { alias, version } = await callRest(bob, "/v1/getinfo");
+  assert.deepEqual([alias, version.slice(0, 4)], ["Bob", "0.19"]);
+  assert.equal(
+    (await lab.counterparty.pay(await addInvoice(lab, 9), { from: "bob" })).status,
+    "settled",
+  );
+  assert.equal((await lab.closeChannel(channelPoint)).isForced, false);
+  await lab.removePeer("bob");
+  assert.throws(() => lab.node("bob"), /there is no node bob, only lnd-1, alice/);
+  assert.notEqual((await lab.addPeer("bob")).pubkey, first);
+});
+
+test("a wait for a leader that cannot come says what each node is doing", async () => {
+  await using lab = await startLab(cluster);
+  await lab.node("etcd").kill();
+  await lab.node("lnd").kill();
+  assert.throws(() => lab.node("lnd"), /no node leads now/);
+  await assert.rejects(
+    lab.waitForLeader(),
+    /after 120 s: lnd-1 is killed, lnd-2 is WAITING_TO_START/,
+  );
+});
+
+test("a lab with a dir reopens with its settings, and env is its .env", async () => {
+  using folder = temporaryFolder();
+  const first = await startLab({
+    ...cluster,
+    dir: folder.path,
+    mineEvery: "1m",
+    lndVersion: "0.20",
+  });
+  const { env } = first;
+  assert.deepEqual({ ...parseEnv(readFileSync(first.status().envPath, "utf8")) }, env);
+  await first.stop();
+  await using lab = await startLab({ dir: folder.path, clock: "virtual" });
+  const { height, nodes } = lab.status();
+  assert.deepEqual(
+    [lab.macaroon, nodes.length, nodes[0]?.version.slice(0, 4)],
+    [env["LND_MACAROON_HEX"], 3, "0.20"],
+  );
+  await lab.advance("1m");
+  assert.equal(lab.status().height, Number(height) + 1);
+});
+
+test("an error names the option, not the flag", async () => {
+  for (const [options, message] of [
+    [{ node: 2 }, /there is no option node; did you mean nodes/],
+    [{ nodes: 51 }, /startLab: nodes must be a whole number from 0 to 50/],
+    [{ channels: ["lnd:bob=50000"] }, /startLab: `channels` names bob; add it to `peers`/],
+    [{ proxy: true }, /startLab: `proxy` needs a cluster/],
+    [{ lndVersion: "9" }, /startLab: `lndVersion` takes/],
+  ] as const) {
+    await assert.rejects(startLab(options as LabOptions), message);
+  }
+});
+
+test("a stopped lab, and one that failed to start, leave no file, port or timer", async () => {
+  using folder = temporaryFolder();
+  const script = `import { startLab } from "leaderlab";
+    await startLab({ peers: ["bob"], channels: ["lnd:bob=1"] }).catch(({ message }) => console.log(message));
+    const lab = await startLab({ nodes: 2, ttl: "1h", mineEvery: "1h" });
+    await lab.fault({ kind: "partition", link: "lnd:etcd" }, { forMs: "1h" });
+    await lab.node("alice").pause();
+    await lab.stop();`;
+  // A timer or a port would keep the process alive.
+  const { code, output } = await runToEnd(
+    [process.execPath, "--input-type=module", "--eval", script],
+    { env: { TMPDIR: folder.path } },
+  );
+  assert.match(output, /^startLab: a channel was refused.*$/);
+  assert.deepEqual([code, readdirSync(folder.path)], [0, []]);
+});
+
+test("plain up has a chain, a .env and every command", async () => {
+  await using up = leaderlab(["up", "--json", "--ttl=10m", ...freePortFlags]);
+  const { apiUrl, envPath } = JSON.parse(await up.line(/"kind":"ready"/));
+  await up.line(/"state":"SERVER_ACTIVE"/);
+  for (const line of ["mine 1", "add-peer bob", "open-channel lnd bob 500000"])
+    await run(apiUrl, line);
+  const info = JSON.parse(await run(apiUrl, "lncli --node lnd getinfo"));
+  assert.deepEqual([info.synced_to_chain, info.num_active_channels], [true, 1]);
+  assert.equal(Number(await run(apiUrl, "bitcoin-cli getblockcount")), info.block_height);
+  assert.match(
+    readFileSync(envPath, "utf8"),
+    new RegExp(`^LND_PUBKEY=${info.identity_pubkey}$`, "m"),
+  );
+  await up.kill();
+  assert.ok(!existsSync(envPath));
+});
