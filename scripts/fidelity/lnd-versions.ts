@@ -11,7 +11,7 @@ export function renderLndVersions(): string {
   const simulated = (changes: Readonly<Record<string, VersionChange>>) =>
     Object.values(changes).filter(({ isSimulated }) => isSimulated);
   const notSimulated = Object.values(versionChanges).filter(({ isSimulated }) => !isSimulated);
-  return `Choose a version from 0.17 to 0.21 with \`up --lnd-version\`, \`startLnd({ version })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
+  return `Choose a version from 0.17 to 0.21 with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
 Patch numbers count, and a version without one means 0.17.5, 0.18.5, 0.19.3, 0.20.1 or 0.21.0.
 The facts come from lnd's release notes and source; no old release was run. \`lncli\` and the database's format are those of master in every version.
 

@@ -18,7 +18,7 @@ type FindLink = (name: string) => string | undefined;
 
 /** Returns the name of an entry point's page, such as `api-cluster-memory`. */
 export function toPageName(module: string): string {
-  return module.replace("leaderlab", "api").replaceAll("/", "-");
+  return `api-${module.replace("leaderlab/", "").replaceAll("/", "-")}`;
 }
 
 /** Renders the API reference, by file name: an overview, and a page for each entry point. */

@@ -6,8 +6,10 @@
  * - `--etcd` measures only etcd.
  * - `--members` measures only the three-member cluster.
  * - `--simulation` measures only simulations.
+ * - `--lab` measures only the start of a lab, and `--baseline CHECKOUT` compares that with 0.3.0.
  * - `--everyday` measures only lnd, `check` and the page.
  */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { createRealClock } from "@leaderlab/clock/real";
@@ -21,12 +23,18 @@ import { type CostAt, notifyCosts, putCosts } from "./core-costs.ts";
 import { withCpuPerCall } from "./cpu-per-call.ts";
 import { measureEveryday } from "./everyday-speed.ts";
 import { figuresPage, writeSection } from "./figures-page.ts";
+import { measureLabs } from "./lab-speed.ts";
 import { buildLoad, doLoad, findCoreLoad } from "./load.ts";
 import { type Measured, type Row, renderPage, replaceRows } from "./performance-page.ts";
 import { drawRatios } from "./performance-picture.ts";
 import { measureSimulation } from "./simulation-speed.ts";
 
 const isQuick = process.argv.includes("--quick");
+const baseline = process.argv.find((_, index) => process.argv[index - 1] === "--baseline");
+if (process.argv.includes("--lab")) {
+  report(measureLabs(isQuick, baseline));
+  process.exit(0);
+}
 if (process.argv.includes("--simulation")) {
   report(measureSimulation(isQuick));
   process.exit(0);
@@ -154,6 +162,7 @@ if (!isQuick && isRealThere) {
   writeFileSync(picture, drawRatios([...rows.values()]));
 }
 if (!process.argv.includes("--etcd")) {
+  report(measureLabs(isQuick, baseline));
   report(measureSimulation(isQuick));
   report(await measureEveryday(isQuick));
 }

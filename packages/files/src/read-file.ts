@@ -34,12 +34,15 @@ export function readFile(path: string, maxBytes = mib): Buffer {
 
 /** Reads a file of any size in chunks of up to 1 MiB. */
 export function* readParts(path: string): Generator<Buffer> {
-  const isPipe = statSync(path).isFIFO();
+  const stats = statSync(path);
+  const isPipe = stats.isFIFO();
+  // Pipes, devices and the files in /proc report no size.
+  const chunkBytes = stats.isFile() && stats.size > 0 ? Math.min(stats.size + 1024, mib) : mib;
   // A blocking open of a pipe would wait forever if it has no writer.
   const file = openSync(path, constants.O_RDONLY | (isPipe ? constants.O_NONBLOCK : 0));
   try {
     for (let hasRead = false; ; hasRead = true) {
-      const chunk = Buffer.allocUnsafe(mib);
+      const chunk = Buffer.allocUnsafe(chunkBytes);
       const bytesRead = isPipe ? readPipe(file, chunk, hasRead) : readSync(file, chunk);
       if (bytesRead === 0) return;
       // Copy short reads, so that a pipe that delivers single bytes does not cost 1 MiB for each.

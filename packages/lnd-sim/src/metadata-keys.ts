@@ -1,1 +1,1 @@
-export { labClientKey } from "@leaderlab/lnd-node/metadata-keys";
+export { discardedSeedKey, labClientKey } from "@leaderlab/lnd-node/metadata-keys";

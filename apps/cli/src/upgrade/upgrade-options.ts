@@ -55,7 +55,7 @@ export const upgradeCommandLine: CommandLine<typeof flags, UpgradeOptions> = {
   forms: ["--from VERSION --to VERSION [flags] -- PROGRAM [ARGUMENT ...]"],
   about: [
     "Runs a program, usually its tests, against two versions of lnd, and lists the calls, routes and fields it used that are removed, changed, deprecated or new.",
-    "Each run gets a fresh node with coins and a channel to a peer, alice. The program finds it in the variables of a lab's .env, such as LND_GRPC_HOST, and the peer in LND_PEER_GRPC_HOST and so on. Nodes that the program starts with startLnd, startNetwork or leaderlab lnd use the run's version and are included in the report.",
+    "Each run gets a fresh node with coins and a channel to a peer, alice. The program finds it in the variables of a lab's .env, such as LND_GRPC_HOST, and the peer in LND_PEER_GRPC_HOST and so on. Nodes that the program starts with startLab, startLnd or leaderlab lnd use the run's version and are included in the report.",
   ].join("\n\n"),
   flags,
   allowPositionals: true,

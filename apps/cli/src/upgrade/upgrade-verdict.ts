@@ -49,7 +49,7 @@ const evidenceChecks = {
     );
     if (idleRun === undefined) return undefined;
     if (idleRun.otherVersionCalls > 0) {
-      return `The run on lnd ${idleRun.version} only called nodes of other versions. Remove the version option from startLnd, startNetwork or leaderlab lnd.`;
+      return `The run on lnd ${idleRun.version} only called nodes of other versions. Remove the version option from startLab, startLnd or leaderlab lnd.`;
     }
     return from.calls + to.calls === 0
       ? "The program never called a node. Point it at LND_GRPC_HOST, or set its own variables with --env."

@@ -1,4 +1,5 @@
 import { setupCallKey } from "@leaderlab/lnd-sim";
+import { discardedSeedKey } from "@leaderlab/lnd-sim/metadata-keys";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { RpcClient } from "@leaderlab/rpc/client";
 
@@ -8,7 +9,7 @@ import type { RpcClient } from "@leaderlab/rpc/client";
  */
 export async function initWallet(client: RpcClient, password: string): Promise<void> {
   const { GenSeed, InitWallet } = lnd.walletUnlocker.methods;
-  const settings = { metadata: { [setupCallKey]: "probe" } };
+  const settings = { metadata: { [setupCallKey]: "probe", [discardedSeedKey]: "true" } };
   try {
     const { cipher_seed_mnemonic } = await client.unary(GenSeed, {}, settings);
     await client.unary(

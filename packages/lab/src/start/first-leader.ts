@@ -1,5 +1,11 @@
 import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
-import { awaitCondition, awaitEvent, type Cluster, type TimelineEvent } from "@leaderlab/cluster";
+import {
+  awaitCondition,
+  awaitEvent,
+  type Cluster,
+  isServing,
+  type TimelineEvent,
+} from "@leaderlab/cluster";
 import { LabFolderError } from "../folder/lab-paths.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 
@@ -32,7 +38,7 @@ function needsLeader({ defaults, given, network, isEmpty }: LabSettings): boolea
 }
 
 /**
- * Waits until clients can reach a node in SERVER_ACTIVE, and returns whether they can.
+ * Waits for a node to reach SERVER_ACTIVE, and returns whether one has.
  *
  * A lab that needs a leader rejects with a LabFolderError if every node exits, or any node of a stored
  * lab. On timeout it warns, or rejects if it is unattended, unless a flag holds a node or another
@@ -43,7 +49,7 @@ export async function waitForFirstLeader(
   options: LabSettings,
   { warn, isUnattended, interrupted }: FirstLeaderDeps,
 ): Promise<boolean> {
-  const { clock, timeline, nodes, proxy, sessionTtlSeconds } = cluster;
+  const { clock, timeline, nodes, sessionTtlSeconds } = cluster;
   if (nodes.length === 0) return true;
   const isNeeded = needsLeader(options) || (isUnattended && !isHeld(cluster));
   const delayMs = Math.max(...nodes.map(sumStartupDelays));
@@ -59,11 +65,9 @@ export async function waitForFirstLeader(
   const isExternal = options.etcd.length > 0;
   const extraMs = Math.min((isExternal ? sessionTtlSeconds * 1000 : 0) + delayMs, maxExtraWaitMs);
   const limitMs = isNeeded ? extraMs + startTimeoutMs : briefWaitMs;
-  const waiting = withTimeout(clock, limitMs, async (signal) => {
-    const event = await awaitEvent(timeline, isFinal, { signal });
-    if (event.kind === "state") await awaitCondition(cluster, () => proxy?.leader !== null, signal);
-    return event;
-  }).catch(ignoreTimeout);
+  const waiting = withTimeout(clock, limitMs, (signal) =>
+    awaitEvent(timeline, isFinal, { signal }),
+  ).catch(ignoreTimeout);
   // A lab that is interrupted while it sets up its network finishes that first.
   const interruptions = interrupted && !needsLeader(options) ? [interrupted.then(() => null)] : [];
   const event = await Promise.race([waiting, ...interruptions]);
@@ -79,4 +83,12 @@ export async function waitForFirstLeader(
   }
   warn(problem);
   return false;
+}
+
+/** Waits until the proxy routes to a node that serves, because `.env` points at the proxy. */
+export async function waitForProxy(cluster: Cluster): Promise<void> {
+  const isSettled = () => cluster.proxy?.leader !== null || !cluster.nodes.some(isServing);
+  await withTimeout(cluster.clock, startTimeoutMs, (signal) =>
+    awaitCondition(cluster, isSettled, signal),
+  ).catch(ignoreTimeout);
 }

@@ -17,7 +17,7 @@ import { logActivity } from "../nodes/log-activity.ts";
 import { NodeLogs } from "../nodes/node-logs.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 import { openPlannedChannels } from "../options/network-plan.ts";
-import { type FirstLeaderDeps, waitForFirstLeader } from "./first-leader.ts";
+import { type FirstLeaderDeps, waitForFirstLeader, waitForProxy } from "./first-leader.ts";
 import { growNetwork } from "./grow-network.ts";
 
 /** The prefix of the election's keys. */
@@ -80,6 +80,7 @@ export async function startNodes(options: LabSettings, deps: StartNodesDeps): Pr
     }
     await nodes.watchLedger();
     await setUpNetwork(started, options, deps);
+    await waitForProxy(cluster);
     isReady = true;
     if (options.speed !== 1) cluster.time.setSpeed(options.speed);
     return started;

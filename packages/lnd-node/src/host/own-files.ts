@@ -1,4 +1,4 @@
-import { existsSync, rmSync } from "node:fs";
+import { appendFileSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { sha256 } from "#crypto";
 import { diskFiles } from "./disk-files.ts";
@@ -57,8 +57,14 @@ export class OwnFiles {
     if (this.#isForeign()) return;
     const lines = [...new Set(hashes)].slice(-maxEntries).map((hash) => `${hash}\n`);
     try {
+      const [before, after] = [tryRead(this.#listPath)?.toString(), lines.join("")];
+      // Replacing a file makes ext4 flush it, which costs far more than appending.
+      if (before !== undefined && after.startsWith(before)) {
+        appendFileSync(this.#listPath, after.slice(before.length));
+        return;
+      }
       diskFiles.makeFolder(this.#lndDir);
-      diskFiles.replace(this.#listPath, Buffer.from(lines.join("")), 0o600);
+      diskFiles.replace(this.#listPath, Buffer.from(after), 0o600);
     } catch {
       // The lnddir may be read-only. Files that are not listed are merely never replaced.
     }

@@ -91,8 +91,14 @@ export class NodeLifecycle {
       await this.#deriveKeys(1);
       return deps.machine.deriveKey(...args);
     };
-    const storesOneAddress = deps.machine.abridgesStartup;
-    this.loader = new WalletLoader({ ...deps, deriveKey, storesOneAddress }, this.#database.store);
+    const { abridgesStartup, isSettingUp: isPasswordPublic } = deps.machine;
+    // The size of a new wallet matters only to a remote database.
+    const storesOneAddress =
+      abridgesStartup || (deps.machine.isSettingUp?.() && !this.#database.isRemote);
+    this.loader = new WalletLoader(
+      { ...deps, deriveKey, storesOneAddress, isPasswordPublic },
+      this.#database.store,
+    );
     this.hub.onChange((state) => this.#report({ kind: "state", state }));
   }
 

@@ -6,3 +6,6 @@ export const setupCallKey = "leaderlab-setup";
 
 /** The metadata key of leaderlab's own clients, such as its lncli. They are recorded, but are not the app. */
 export const labClientKey = "leaderlab-client";
+
+/** Marks the GenSeed and InitWallet of a wallet whose seed nobody keeps, so that they skip scrypt. */
+export const discardedSeedKey = "leaderlab-discarded-seed";

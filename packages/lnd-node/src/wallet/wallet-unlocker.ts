@@ -1,11 +1,14 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import { goFileError } from "@leaderlab/golang";
 import * as lnd from "@leaderlab/proto/lnd";
+import type { Call } from "@leaderlab/rpc";
 import { type Implementation, implement } from "@leaderlab/rpc";
 import type { MacaroonPaths } from "../config/lnd-config.ts";
 import type { DeriveKey } from "../crypto/derive-key.ts";
+import { quickKey } from "../crypto/quick-key.ts";
 import { LndError } from "../errors/index.ts";
 import type { Files } from "../host/files.ts";
+import { discardedSeedKey } from "../overrides/metadata-keys.ts";
 import { type DecipheredSeed, decipherSeed, generateSeed } from "./seed.ts";
 import type { UnlockOptions, WalletLoader } from "./wallet-loader.ts";
 
@@ -28,8 +31,10 @@ export function createWalletUnlockerService(
   macaroonPaths: MacaroonPaths,
   { clock, random, files, deriveKey }: WalletUnlockerDeps,
 ): Implementation {
+  const chooseSeedKdf = (call: Call) =>
+    call.metadata(discardedSeedKey).length > 0 ? quickKey : deriveKey;
   return implement(lnd.walletUnlocker, {
-    async GenSeed(request) {
+    async GenSeed(request, call) {
       if (await loader.exists()) throw new LndError("walletExists");
       const entropy = request.seed_entropy;
       if (entropy.length !== 0 && entropy.length !== 16) {
@@ -39,12 +44,12 @@ export function createWalletUnlockerService(
         ...(entropy.length > 0 && { entropy }),
         passphrase: request.aezeed_passphrase,
         random,
-        deriveKey,
+        deriveKey: chooseSeedKdf(call),
         birthdayUnixMs: clock.unixNow(),
       });
       return { cipher_seed_mnemonic: seed.words, enciphered_seed: seed.encipheredSeed };
     },
-    async InitWallet(request) {
+    async InitWallet(request, call) {
       const password = request.wallet_password;
       if (password.length < minPasswordBytes) throw new LndError("passwordTooShort");
       if (request.recovery_window < 0) {
@@ -55,7 +60,7 @@ export function createWalletUnlockerService(
         throw new LndError("wrongRootKeyLength", rootKey.length);
       }
       if (await loader.exists()) throw new LndError("walletExists");
-      const seed = await readSeed(request, deriveKey);
+      const seed = await readSeed(request, chooseSeedKdf(call));
       const adminMacaroon = await loader.create(
         { password, entropy: seed.entropy, birthday: Math.floor(seed.birthdayUnixMs / 1000) },
         { ...readUnlockOptions(request), ...(rootKey.length > 0 && { rootKey }) },

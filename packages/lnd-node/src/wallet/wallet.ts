@@ -25,6 +25,11 @@ export interface WalletCryptoDeps {
    * round trips. Default: false.
    */
   readonly storesOneAddress?: boolean | undefined;
+  /**
+   * Whether the password is a lab's, which everyone knows. Such wallets share a salt, so that a
+   * process which starts many labs runs scrypt only once.
+   */
+  readonly isPasswordPublic?: (() => boolean) | undefined;
 }
 
 /** The data for a new wallet. */
@@ -143,7 +148,7 @@ async function wrapDataKey(
   deps: WalletCryptoDeps,
 ): Promise<Buffer> {
   const { random, deriveKey } = deps;
-  const salt = Buffer.from(random.nextBytes(32));
+  const salt = deps.isPasswordPublic?.() ? Buffer.alloc(32) : Buffer.from(random.nextBytes(32));
   const derivedKey = await deriveKey(password, salt, scryptCost);
   const ciphertext = encrypt(derivedKey.subarray(verifierBytes), dataKey, random);
   return Buffer.concat([salt, computeVerifier(derivedKey), ciphertext]);

@@ -19,6 +19,18 @@ export interface LinkedMachineOptions extends HostLinksOptions {
   readonly isSettingUp?: HostEnvironment["isSettingUp"];
 }
 
+const cachedKeys = new Map<string, Promise<Buffer>>();
+const maxCachedKeys = 8;
+
+/** Derives each key once for all the labs of this process. Their passwords are no secrets. */
+const deriveCachedKey: HostEnvironment["deriveKey"] = (...args) => {
+  const name = JSON.stringify(args);
+  const key = cachedKeys.get(name) ?? thisMachine.deriveKey(...args);
+  if (cachedKeys.size >= maxCachedKeys) cachedKeys.clear();
+  cachedKeys.set(name, key);
+  return key;
+};
+
 /** The environment of a node in this process, whose connections all go through its host's links. */
 export class LinkedMachine extends HostLinks {
   readonly environment: HostEnvironment;
@@ -34,7 +46,8 @@ export class LinkedMachine extends HostLinks {
       ...thisMachine,
       isSettingUp,
       ...(openDatabase && { openLocalStore: async () => openDatabase() }),
-      deriveKey: (...secret) => work.track(thisMachine.deriveKey(...secret)),
+      deriveKey: (...secret) =>
+        work.track((isSettingUp?.() ? deriveCachedKey : thisMachine.deriveKey)(...secret)),
       openPorts: (router, portOptions) => this.#openPorts(router, portOptions),
       connectEtcd: (config, endpoints, nodeClock) =>
         thisMachine.connectEtcd(

@@ -87,16 +87,16 @@ export interface CallFilter {
 }
 
 /**
- * Acts as everyone but your app: its customers, its suppliers and the miners. `startLnd`,
- * `startNetwork` and `startCluster` all have one, and the HTTP API, the command line and the Python
+ * Acts as everyone but your app: its customers, its suppliers and the miners. A lab and each
+ * of its parts has one, and the HTTP API, the command line and the Python
  * and Go clients offer the same operations with the same results.
  *
  * An invoice may be a `lightning:` or `bitcoin:` URI, in upper case, or surrounded by whitespace.
  * Methods reject with a `CounterpartyError` that says what to do.
  *
  * @example
- * await using lnd = await startLnd();
- * const { preimage } = await lnd.counterparty.pay(await shop.checkout());
+ * await using lab = await startLab();
+ * const { preimage } = await lab.counterparty.pay(await shop.checkout());
  */
 export interface Counterparty {
   /**
