@@ -1,5 +1,6 @@
 import { describeApi } from "../../apps/playground/src/openapi/describe-api.ts";
-import { generatedBy, table, toMarkdown } from "./markdown.ts";
+import { routes as routeTable } from "../../apps/playground/src/routes/api.ts";
+import { codeList, generatedBy, table, toMarkdown } from "./markdown.ts";
 import { formatField, type Schema } from "./schema-table.ts";
 
 type Schemas = Readonly<Record<string, Schema>>;
@@ -26,6 +27,9 @@ export function renderHttpApi(): string {
       describeRoute(operation as Operation, components.schemas as Schemas),
     ]),
   );
+  const tolerantPaths = routeTable
+    .filter(({ unknownFields }) => unknownFields === "warn")
+    .map(({ path }) => path);
   return `# HTTP API
 
 ${generatedBy("write-reference.ts")}
@@ -36,18 +40,33 @@ This page lists the routes. The running lab describes their parameters and respo
 \`\`\`
 curl http://127.0.0.1:5170/api/snapshot
 curl -X POST http://127.0.0.1:5170/api/nodes/lnd-1/kill
-curl -H Content-Type:application/json -d '{"kind":"partition","link":"lnd-2:etcd","forMs":10000}' http://127.0.0.1:5170/api/faults
+curl -d '{"kind":"partition","link":"lnd-2:etcd","forMs":10000}' http://127.0.0.1:5170/api/faults
 curl -N http://127.0.0.1:5170/api/events
 \`\`\`
 
 There is no authentication, and \`/api/connections\` returns the nodes' macaroons, so keep the API on loopback.
 
-An error is \`{"error": "…"}\`, usually with status 400 (invalid request, or etcd is down), 403 (the page or host name of another site), 404 (unknown name in the path),
+An error is \`{"error": "…"}\`, usually with status 400 (invalid request, or etcd is down), 403 (the page or host name of another site), 404 (unknown route or name),
 409 (not possible in the current state), 413 (body too large) or 503 (too many event streams).
+
+## Request bodies
+
+A body is a JSON object, whatever its \`Content-Type\`. Only \`PUT /api/etcd/dump\` takes JSON lines.
+
+| the request has | result |
+|---|---|
+| no body, \`{}\`, \`null\`, \`[]\` or \`""\` | It has no fields, which suits a route that takes no body too. |
+| any other body that is not a JSON object, such as \`blocks=6\` | 400 |
+| a field that the route does not take | 400, except as below |
+| a query parameter in its body | It applies, as in the query string. If the two differ, 400. |
+| a body field only in its query string | 400 |
+
+Some routes accept an unrelated field beside their own, and the lab prints a warning: ${codeList(tolerantPaths)}.
+They still refuse one that looks misspelled, such as \`push\` for \`pushed\`.
 
 ## Routes
 
-Bodies are JSON, and fields in bold are required.
+Fields in bold are required.
 
 ${table(["route", "purpose"], routes)}
 `;

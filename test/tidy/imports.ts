@@ -126,7 +126,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
     "rpc",
     "secrets",
   ],
-  playground: ["clock", "golang", "cluster", "lab", "ledger"],
+  playground: ["clock", "golang", "cluster", "lab", "options"],
   cli: [
     "lab",
     "clock",
@@ -187,7 +187,7 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
   "dockerfile-ast": /^packages\/check\/src\/formats\/manifests\/dockerfile\//,
   "@noble/ciphers":
     /^packages\/(lnd-lightning\/src\/backup\/channel-backup|lnd-node\/src\/crypto\/portable-crypto)\.ts$/,
-  zod: /^packages\/(cluster|check)\/|^apps\/playground-page\/|\/describe-api\.test\.ts$/,
+  zod: /^packages\/(cluster|check)\/|^apps\/playground(-page)?\//,
   uqr: /^apps\/playground-page\/web\/develop\/qr-code\.tsx$/,
   preact: /^apps\/playground-page\/web\//,
   "preact-render-to-string": /^apps\/playground-page\/web\/prerender\.tsx$/,

@@ -9,10 +9,11 @@ import { rejectRebinding } from "./http/reject-rebinding.ts";
 import { saveBeforeReply } from "./http/save-before-reply.ts";
 import { securityHeaders } from "./http/security-headers.ts";
 import { serveApp } from "./http/serve-app.ts";
+import { rejectUnknownRoute } from "./http/unknown-route.ts";
+import { describeApi } from "./openapi/describe-api.ts";
 import { servePage } from "./player-page.ts";
 import { createApi } from "./routes/api.ts";
-import type { ConnectionOptions } from "./routes/connection-routes.ts";
-import { serviceRoutes } from "./routes/service-routes.ts";
+import type { ConnectionOptions } from "./routes/describe-connections.ts";
 
 /** Options for `startPlayground`. */
 export interface PlaygroundOptions {
@@ -68,18 +69,13 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
       changes.track,
       saveBeforeReply(() => lightning.save?.()),
     );
-  const api = createApi(cluster, clock, options.network, options.connection, options.lab);
-  app.use("/api", api.router);
-  app.use(serviceRoutes(cluster));
+  const api = createApi({ ...options, describeApi });
+  app.use(api.router);
   if (hasPage) {
     app.use("/learn", servePage("../api/", "simulation"));
     app.use(servePage("api/", options.connection?.dir === undefined ? "live" : "develop"));
   }
-  app.use((_request, response) => {
-    // Express's default 404 page would override the security headers.
-    response.status(404).type("text").send("not found\n");
-  });
-  app.use(handleError);
+  app.use(rejectUnknownRoute, handleError);
   const server = await serveApp(app, host, port);
   const stop = async () => {
     await lightning.save?.()?.catch(() => changes.drain(clock));

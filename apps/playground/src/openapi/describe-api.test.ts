@@ -1,57 +1,36 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
-import { createRealClock } from "@leaderlab/clock/real";
-import { type Cluster, networkOf, startCluster } from "@leaderlab/cluster";
-import { Ledger } from "@leaderlab/ledger";
-import type { Router } from "express";
+import type { Lab } from "@leaderlab/lab";
 import * as z from "zod";
-import { type Playground, startPlayground } from "../playground.ts";
-import { createApi } from "../routes/api.ts";
-import { serviceRoutes } from "../routes/service-routes.ts";
+import { startLab } from "../start-lab.ts";
 import { describeApi } from "./describe-api.ts";
 
 const { paths, components } = describeApi();
 
-let cluster: Cluster;
-let playground: Playground;
+let lab: Lab;
 before(async () => {
-  cluster = await startCluster({ nodes: 2 });
-  await cluster.inject({ kind: "blackhole", link: "lnd-2:etcd" });
-  const clock = createRealClock();
-  const network = networkOf(new Ledger(() => clock.unixNow()), cluster, []);
-  playground = await startPlayground({ cluster, network, clock, port: 0 });
+  lab = await startLab({ nodes: 2 });
+  await lab.fault({ kind: "blackhole", link: "lnd-2:etcd" });
 });
-after(async () => {
-  await playground.stop();
-  await cluster.stop();
-});
+after(() => lab.stop());
 
-/** Each route as `get /api/faults/{id}`, those of routers within it too. */
-function routesOf(router: Router, prefix: string): readonly string[] {
-  return router.stack.flatMap((layer) => {
-    const { route, handle } = layer;
-    if (route === undefined) {
-      return "stack" in handle ? routesOf(handle as unknown as Router, prefix) : [];
+test("each route describes the parameters of its path", () => {
+  for (const [path, operations] of Object.entries(paths)) {
+    for (const { parameters = [] } of Object.values(operations)) {
+      const described = parameters.filter((parameter) => parameter.in === "path");
+      assert.deepEqual(
+        described.map(({ name }) => `{${name}}`),
+        path.match(/\{\w+\}/g) ?? [],
+        path,
+      );
     }
-    const path = `${prefix}${route.path}`.replaceAll(/:(\w+)/g, "{$1}");
-    return route.stack.map(({ method }) => `${method} ${path}`);
-  });
-}
-
-test("it names every route, and no other", () => {
-  const { router, close } = createApi(cluster, createRealClock());
-  const routes = new Set([...routesOf(router, "/api"), ...routesOf(serviceRoutes(cluster), "")]);
-  const described = Object.entries(paths).flatMap(([path, methods]) =>
-    Object.keys(methods).map((method) => `${method} ${path}`),
-  );
-  assert.deepEqual(described.toSorted(), [...routes].toSorted());
-  close();
+  }
 });
 
 describe("replies are as described", () => {
   before(async () => {
     const headers = { "content-type": "application/json" };
-    await fetch(new URL("/api/programs", playground.url), {
+    await fetch(new URL("/api/programs", lab.apiUrl), {
       method: "POST",
       headers,
       body: '{"name":"app"}',
@@ -60,11 +39,9 @@ describe("replies are as described", () => {
   for (const [path, { get }] of Object.entries(paths)) {
     const content = get?.responses["200"] as { readonly content: Record<string, object> };
     if (get === undefined || !("application/json" in content.content)) continue;
-    // Only `leaderlab up` serves these, and its tests check the replies.
-    if (path === "/api/lab" || path === "/api/network") continue;
     test(`GET ${path}`, async () => {
       const { schema } = content.content["application/json"] as { readonly schema: object };
-      const response = await fetch(new URL(path.replace("{name}", "app"), playground.url));
+      const response = await fetch(new URL(path.replace("{name}", "app"), lab.apiUrl));
       assert.equal(response.status, 200);
       z.fromJSONSchema(withDefinitions(schema)).parse(await response.json());
     });
@@ -78,9 +55,26 @@ function withDefinitions(schema: object) {
 }
 
 test("the health and the metrics of a running cluster can be read", async () => {
-  const health = await fetch(new URL("/health", playground.url));
+  const health = await fetch(new URL("/health", lab.apiUrl));
   assert.deepEqual([health.status, await health.json()], [200, { status: "ok" }]);
-  const metrics = await (await fetch(new URL("/metrics", playground.url))).text();
+  const metrics = await (await fetch(new URL("/metrics", lab.apiUrl))).text();
   assert.match(metrics, /^leaderlab_node_up\{node="lnd-1"\} 1$/m);
   assert.match(metrics, /^leaderlab_faults \d+$/m);
+});
+
+test("actions and knobs apply to peers and to the leader, as described", async () => {
+  const ask = (method: string, path: string, body = "") =>
+    fetch(new URL(`/api/nodes/${path}`, lab.apiUrl), { method, body });
+  const act = async (path: string) => JSON.parse(await (await ask("POST", path)).text());
+  const { Snapshot, Peer } = components.schemas;
+  const paused = await act("alice/pause");
+  assert.deepEqual([paused.node, paused.peers[0].isPaused], ["alice", true]);
+  assert.deepEqual(Object.keys(paused.peers[0]), Peer["required"]);
+  assert.deepEqual(Object.keys(paused).sort(), Object.keys(Snapshot["properties"] ?? {}).sort());
+  assert.equal((await act("alice/resume")).peers[0].isPaused, false);
+  assert.equal((await ask("PATCH", "alice/knobs", '{"holdIn":null}')).status, 200);
+  assert.equal((await act("alice/kill")).peers[0].status, "stopped");
+  assert.equal((await act("lnd/kill")).node, "lnd-1");
+  assert.equal((await ask("POST", "lnd/kill")).status, 409);
+  assert.equal((await ask("PATCH", "lnd/knobs", "{}")).status, 409);
 });

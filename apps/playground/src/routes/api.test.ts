@@ -26,7 +26,7 @@ test("lnd names a lab's only node", async (t) => {
 test("a name that a route does not take is refused with those that it does", async (t) => {
   const { ask } = await startLab(t, 2);
   for (const name of ["etcd-1", "nobody"]) {
-    const error = `${name} is not a node of the cluster; the nodes with knobs are lnd-1, lnd-2`;
+    const error = `${name} is not a node or peer; the nodes with knobs are lnd-1, lnd-2`;
     assert.deepEqual(await ask("PATCH", `${name}/knobs`), [404, error]);
   }
   const error = "unknown node lnd-9; there are lnd-1, lnd-2, etcd-1, etcd-2, etcd-3";

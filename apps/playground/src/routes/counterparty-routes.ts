@@ -1,84 +1,103 @@
-import type { Counterparty } from "@leaderlab/cluster";
-import express, { type Request, type Router } from "express";
-import { NotFoundError } from "../http/not-found-error.ts";
-import { type Fields, readFields, readFlag } from "../http/read-fields.ts";
+import { PaymentError } from "@leaderlab/cluster";
+import * as z from "zod";
+import { flag, fromDigits } from "../http/read-input.ts";
+import { listOf, object, text } from "../schemas/json-schema.ts";
+import { ref } from "../schemas/schemas.ts";
+import { route } from "./route.ts";
 
-const invoiceActions = ["lookup", "settle", "cancel", "expire"] as const;
+/** An invoice. Clients get the same `reason` for a missing one as for a malformed one. */
+const invoice = z.preprocess((value) => {
+  if (typeof value === "string") return value;
+  throw new PaymentError("invalid_invoice", "invoice must be a BOLT 11 payment request");
+}, z.string());
 
-/**
- * Routes for the counterparty. Each one calls the method of the same name and returns its result.
- *
- *     POST /invoices/pay         { invoice, from, satoshis, wait }; also served at /payments
- *     POST /payments/fail-next   { reason }
- *     POST /invoices             { satoshis, memo, outcome, payee, expirySeconds }
- *     POST /invoices/ACTION      { invoice }: lookup, settle, cancel or expire
- *     POST /chain/mine           { blocks, address }
- *     POST /chain/fund           { to, satoshis, confirmed }
- *     POST /chain/fee-rate       { satPerVbyte }
- *     POST /peers/NAME/ACTION    stop or start
- *     GET  /calls                ?method=, ?node=, ?failed= and ?limit=
- *     GET  /missed-events
- */
-export function counterpartyRoutes(counterparty: Counterparty): Router {
-  const router = express.Router();
-  // An invoice has up to 7,089 characters.
-  const json = express.json({ limit: "16kb" });
-  const post = (path: string, handle: (request: Request) => Promise<unknown>) =>
-    router.post(path, json, async (request, response) => {
-      response.json(await handle(request));
-    });
-  const pay = (request: Request) => {
-    const { invoice, ...options } = readFields(request, "invoice", "from", "satoshis", "wait");
-    return counterparty.pay(invoice, options);
-  };
-  post("/invoices/pay", pay);
-  router.post("/payments", json, async (request, response, next) => {
-    // With `to` instead of `invoice`, the chain routes create an invoice and pay it.
-    if (request.body?.to !== undefined && request.body.invoice === undefined) next();
-    else response.json(await pay(request));
-  });
-  post("/payments/fail-next", (request) =>
-    counterparty.failNextPayment(readFields(request, "reason").reason),
-  );
-  post("/invoices", (request) =>
-    counterparty.createInvoice(
-      readFields(request, "satoshis", "memo", "outcome", "payee", "expirySeconds"),
-    ),
-  );
-  for (const action of invoiceActions) {
-    post(`/invoices/${action}`, (request) =>
-      counterparty[`${action}Invoice`](readFields(request, "invoice").invoice),
-    );
-  }
-  // These two routes have always ignored unknown fields.
-  post("/chain/mine", ({ body }) => counterparty.mine(body?.blocks, { address: body?.address }));
-  post("/chain/fund", ({ body }) =>
-    counterparty.fund(body?.to, body?.satoshis, { confirmed: body?.confirmed }),
-  );
-  post("/chain/fee-rate", (request) =>
-    counterparty.setFeeRate(readFields(request, "satPerVbyte").satPerVbyte),
-  );
-  post("/peers/:name/:action", ({ params: { name, action } }) => {
-    if (action === "stop" || action === "start") return counterparty[`${action}Peer`](String(name));
-    throw new NotFoundError(`unknown action ${action}; a peer can stop and start`);
-  });
-  router.get("/calls", async (request, response) => {
-    const { method, node, limit } = request.query as Fields<"method" | "node" | "limit">;
-    const count = /^\d+$/.test(String(limit)) ? Number(limit) : limit;
-    const failed = readFlag("failed", request.query["failed"], false);
-    response.json(await counterparty.calls({ method, node, failed, limit: count }));
-  });
-  router.get("/missed-events", async (_request, response) => {
-    response.json(await counterparty.missedEvents());
-  });
-  return router;
-}
+export const payInvoiceRoute = route("POST /api/invoices/pay", {
+  summary: "Pays an invoice. If the payment fails, the error has a reason and a code.",
+  body: z.object({
+    invoice: invoice.describe("A BOLT 11 payment request, or a lightning: URI."),
+    from: z
+      .string()
+      .optional()
+      .describe("Default: the peer that is best placed to reach the payee."),
+    satoshis: z.number().optional().describe("Required if the invoice has no amount."),
+    wait: z.boolean().optional().describe("Waits until your node serves. Default false."),
+  }),
+  bodyName: "InvoicePayment",
+  reply: ref("Payment"),
+  errors: [404, 409],
+  handle: ({ counterparty }, { invoice, ...options }) => counterparty.pay(invoice, options),
+});
 
-/** Applies the action of `POST /nodes/NAME/ACTION` to a peer from the deprecated `startPeer`. */
-export async function runPeerAction(counterparty: Counterparty, name: string, action: string) {
-  if (!["kill", "stop", "start", "restart"].includes(action)) {
-    throw new NotFoundError(`${name} is a peer, which can only stop, start and restart`);
-  }
-  if (action !== "start") await counterparty.stopPeer(name);
-  if (action.endsWith("start")) await counterparty.startPeer(name);
-}
+const invoiceRoute = (action: "lookup" | "settle" | "cancel" | "expire", summary: string) =>
+  route(`POST /api/invoices/${action}`, {
+    summary,
+    body: z.object({ invoice }),
+    reply: ref("Invoice"),
+    errors: [404, 409],
+    handle: ({ counterparty }, { invoice }) => counterparty[`${action}Invoice`](invoice),
+  });
+
+/** The routes with which a user acts as the other party. The counterparty checks the ranges. */
+export const counterpartyRoutes = [
+  route("POST /api/payments/fail-next", {
+    summary:
+      "Makes the next payment fail, by default with no_route. With stuck, it stays in flight until its invoice or its hash is settled or canceled.",
+    body: z.object({ reason: z.string().optional() }),
+    reply: object({ code: text }),
+    handle: ({ counterparty }, { reason }) => counterparty.failNextPayment(reason),
+  }),
+  route("POST /api/invoices", {
+    summary: "Creates an invoice for your app to pay.",
+    body: z.object({
+      satoshis: z.number().optional().describe("Default: the payer chooses."),
+      memo: z.string().optional(),
+      outcome: z.enum(["settle", "hold", "fail"]).optional().describe("Default settle."),
+      payee: z.string().optional().describe("Default: the first running peer."),
+      expirySeconds: z
+        .union([z.number(), z.string()], 'a number, or a duration such as "1h"')
+        .meta({ type: "number" })
+        .optional(),
+    }),
+    bodyName: "InvoiceOptions",
+    reply: ref("Invoice"),
+    errors: [404, 409],
+    handle: ({ counterparty }, options) => counterparty.createInvoice(options),
+  }),
+  payInvoiceRoute,
+  invoiceRoute("lookup", "Decodes an invoice, and asks its payee for its state."),
+  invoiceRoute("settle", "Settles an invoice with the outcome hold, once it is paid."),
+  invoiceRoute("cancel", "Cancels an open or held invoice."),
+  invoiceRoute("expire", "Expires an open invoice now, without moving the clock."),
+  route("POST /api/peers/{name}/{action}", {
+    summary: "Stops or starts a peer.",
+    params: { name: "A peer, such as alice.", action: "stop or start." },
+    actions: ["stop", "start"],
+    reply: ref("PeerStatus"),
+    errors: [404, 409],
+    handle: ({ counterparty, params: { name, action } }) =>
+      action === "stop" ? counterparty.stopPeer(name) : counterparty.startPeer(name),
+  }),
+  route("GET /api/calls", {
+    summary: "Your app's latest RPC calls, oldest first, without secrets.",
+    query: z.object({
+      method: z.string().optional().describe("Only this method, such as AddInvoice."),
+      node: z.string().optional().describe("Only calls to this node."),
+      failed: flag
+        .optional()
+        .describe("With true, only failed calls and payments. The limit drops repeats first."),
+      limit: fromDigits(z.number("a whole number"))
+        .optional()
+        .describe("The maximum number of calls, up to 1000. Default 100."),
+    }),
+    reply: listOf(ref("Call")),
+    errors: [404],
+    handle: ({ counterparty }, filter) => counterparty.calls(filter),
+  }),
+  route("GET /api/missed-events", {
+    summary:
+      "The changes of your app's invoices and payments that were never sent to it. It waits for your app to catch up.",
+    reply: listOf(ref("MissedEvent")),
+    errors: [409],
+    handle: ({ counterparty }) => counterparty.missedEvents(),
+  }),
+];

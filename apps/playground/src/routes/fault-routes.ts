@@ -1,74 +1,81 @@
 import {
-  type Cluster,
   describeActive,
-  FaultError,
   faultKinds,
   faultNames,
   fieldsOfFault,
   parseFaultSpec,
   withLeaderName,
 } from "@leaderlab/cluster";
-import express, { type Router } from "express";
+import * as z from "zod";
 import { NotFoundError } from "../http/not-found-error.ts";
+import { listOf } from "../schemas/json-schema.ts";
+import { ref } from "../schemas/schemas.ts";
+import { route } from "./route.ts";
 
-/** The request body limit, in Express's notation. */
-const maxBodySize = "16kb";
-
-/**
- * Routes for fault injection:
- *
- *     GET    /faults              lists the active faults
- *     POST   /faults              injects a fault (a FaultSpec, optionally with `forMs`); returns 201
- *     DELETE /faults/ID           undoes one fault
- *     DELETE /faults              undoes all faults, newest first
- *     GET    /faults/kinds        lists the fault kinds and their fields
- *     POST   /etcd/stop, /start   stops or starts the lab's etcd
- */
-export function faultRoutes(cluster: Cluster): Router {
-  const router = express.Router();
-  router.get("/faults/kinds", (_request, response) => {
-    response.json(
+/** The routes for fault injection. */
+export const faultRoutes = [
+  route("GET /api/faults", {
+    summary: "The active faults.",
+    reply: listOf(ref("Fault")),
+    handle: ({ cluster }) => cluster.faults.map(describeActive),
+  }),
+  route("POST /api/faults", {
+    summary: "Injects a fault.",
+    body: z.looseObject({
+      forMs: z
+        .number("a number of milliseconds")
+        .optional()
+        .describe("Undo it after this much of the cluster's time."),
+    }),
+    bodyExtends: ref("FaultSpec"),
+    unknownFields: "pass",
+    refusesNull: true,
+    reply: ref("Fault"),
+    status: 201,
+    errors: [409],
+    async handle({ cluster }, { forMs, ...fields }) {
+      const spec = withLeaderName(parseFaultSpec(fields), cluster);
+      return describeActive(await cluster.inject(spec, forMs === undefined ? {} : { forMs }));
+    },
+  }),
+  route("DELETE /api/faults", {
+    summary: "Undoes every fault.",
+    reply: listOf(ref("Fault")),
+    async handle({ cluster }) {
+      for (const fault of cluster.faults.toReversed()) await fault.undo();
+      return cluster.faults.map(describeActive);
+    },
+  }),
+  route("DELETE /api/faults/{id}", {
+    summary: "Undoes a fault.",
+    params: { id: "Its id, such as fault-1." },
+    reply: listOf(ref("Fault")),
+    errors: [404],
+    async handle({ cluster, params: { id } }) {
+      const fault = cluster.faults.find((active) => active.id === id);
+      if (fault === undefined) throw new NotFoundError(`no active fault has the id ${id}`);
+      await fault.undo();
+      return cluster.faults.map(describeActive);
+    },
+  }),
+  route("GET /api/faults/kinds", {
+    summary: "The kinds of faults with their fields.",
+    reply: listOf(ref("FaultKind")),
+    handle: () =>
       faultNames.map((kind) => {
         const { on, summary, fabrics } = faultKinds[kind];
         return { kind, on, summary, fabrics, fields: fieldsOfFault(kind) };
       }),
-    );
-  });
-  router.get("/faults", (_request, response) => {
-    response.json(cluster.faults.map(describeActive));
-  });
-  router.post("/faults", express.json({ limit: maxBodySize }), async (request, response) => {
-    const { forMs, ...spec } = (request.body ?? {}) as { readonly forMs?: unknown };
-    const fault = await cluster.inject(
-      withLeaderName(parseFaultSpec(spec), cluster),
-      parseInjectOptions(forMs),
-    );
-    response.status(201).json(describeActive(fault));
-  });
-  router.delete("/faults/:id", async (request, response) => {
-    const { id } = request.params;
-    const fault = cluster.faults.find((active) => active.id === id);
-    if (fault === undefined) throw new NotFoundError(`no active fault has the id ${id}`);
-    await fault.undo();
-    response.json(cluster.faults.map(describeActive));
-  });
-  router.delete("/faults", async (_request, response) => {
-    for (const fault of [...cluster.faults].reverse()) await fault.undo();
-    response.json(cluster.faults.map(describeActive));
-  });
-  router.post("/etcd/:action", async (request, response) => {
-    const { action } = request.params;
-    if (action === "stop") await cluster.etcd.stop();
-    else if (action === "start") await cluster.etcd.start();
-    else
-      throw new NotFoundError(`unknown action ${action} of etcd; the actions are stop and start`);
-    response.json(cluster.snapshot());
-  });
-  return router;
-}
-
-function parseInjectOptions(forMs: unknown): { readonly forMs?: number } {
-  if (forMs === undefined) return {};
-  if (typeof forMs === "number") return { forMs };
-  throw new FaultError(`forMs is ${JSON.stringify(forMs)}; expected a number of milliseconds`);
-}
+  }),
+  route("POST /api/etcd/{action}", {
+    summary: "Stops or starts the cluster's own etcd.",
+    params: { action: "stop or start." },
+    actions: ["stop", "start"],
+    reply: ref("Snapshot"),
+    errors: [404, 409],
+    async handle({ cluster, params }) {
+      await (params.action === "stop" ? cluster.etcd.stop() : cluster.etcd.start());
+      return cluster.snapshot();
+    },
+  }),
+];

@@ -1,94 +1,129 @@
 import type { LabNode, NodeChanges, RunningLab } from "@leaderlab/lab";
-import express, { type Request, type Router } from "express";
+import * as z from "zod";
 import { BadRequestError } from "../http/bad-request-error.ts";
 import { ConflictError } from "../http/conflict-error.ts";
-import { readFields, readFlag } from "../http/read-fields.ts";
+import { flag } from "../http/read-input.ts";
+import { boolean, object } from "../schemas/json-schema.ts";
+import { ref } from "../schemas/schemas.ts";
+import { route } from "./route.ts";
 
-/**
- * Routes that describe, change and stop the lab. They return 409 unless `leaderlab up` runs it.
- *
- *     GET    /lab              the nodes with their settings and logs, the channels, and hints
- *     GET    /network          balances, channels, invoices and payments; ?node=
- *     POST   /lab/stop         shuts the lab down
- *     POST   /peers            { name, alias, version, flags }
- *     DELETE /peers/NAME       closes its channels first; ?force=true
- *     PATCH  /nodes/NAME       { alias, version, flags }: restarts a node or peer with them
- *     DELETE /channels/POINT   ?force=true or always, ?by= and ?confirmed=false
- */
-export function labRoutes(control: RunningLab | undefined): Router {
-  const router = express.Router();
-  const json = express.json({ limit: "16kb" });
-  const requireLab = (): RunningLab => {
-    if (control !== undefined) return control;
-    throw new ConflictError("this route needs a lab that was started with `leaderlab up`");
-  };
-  const describeNode = ({ name }: LabNode) =>
-    requireLab()
-      .nodes.describe()
-      .find((node) => node.name === name);
-  router.get("/lab", (_request, response) => {
-    response.setHeader("Cache-Control", "no-store");
-    response.json(requireLab().status());
-  });
-  router.get("/network", (request, response) => {
-    response.setHeader("Cache-Control", "no-store");
-    response.json(requireLab().describeNetwork(readName(request, "node")));
-  });
-  router.post("/lab/stop", (_request, response) => {
-    const lab = requireLab();
-    response.on("close", () => lab.stop().catch(() => {})).json({ isRunning: false });
-  });
-  router.post("/peers", json, async (request, response) => {
-    const { name, ...settings } = readFields(request, "name", "alias", "version", "flags");
-    if (typeof name !== "string") throw new BadRequestError('expected a name, such as "bob"');
-    response
-      .status(201)
-      .json(describeNode(await requireLab().addPeer(name, toNodeOptions(settings))));
-  });
-  router.delete("/peers/:name", async (request, response) => {
-    response.json(
-      await requireLab().removePeer(request.params.name, { force: readForce(request) }),
-    );
-  });
-  router.patch("/nodes/:name", json, async (request, response) => {
-    const changes = readFields(request, "alias", "version", "flags");
-    if (Object.keys(changes).length === 0) {
-      throw new BadRequestError("expected at least one of alias, version and flags");
-    }
-    response.json(
-      describeNode(await requireLab().setNode(request.params.name, toNodeOptions(changes))),
-    );
-  });
-  router.delete("/channels/:point", async (request, response) => {
-    const { force, confirmed } = request.query;
-    const options = {
-      force: force === "always" ? force : readForce(request),
-      by: readName(request, "by"),
-      confirmed: readFlag("confirmed", confirmed, true),
-    } as const;
-    response.json(await requireLab().closeChannel(request.params.point, options));
-  });
-  return router;
+const nodeSettings = {
+  alias: z.string().optional().describe("Empty for the default."),
+  version: z
+    .string()
+    .optional()
+    .describe("An lnd version, such as 0.19. Empty for the lab's version."),
+  flags: z
+    .array(z.string(), 'a list of strings, such as ["--accept-keysend"]')
+    .optional()
+    .describe("lnd flags, which replace the node's own earlier ones."),
+};
+const forceText =
+  "With true, force closes a channel that has payments in flight or a side that is offline.";
+
+/** The routes that describe, change and stop the lab. A server without a lab returns 409. */
+export const labRoutes = [
+  route("GET /api/lab", {
+    summary: "The nodes with their settings and logs, the channels, and hints.",
+    reply: ref("Lab"),
+    errors: [409],
+    handle({ lab, response }) {
+      response.setHeader("Cache-Control", "no-store");
+      return requireLab(lab).status();
+    },
+  }),
+  route("GET /api/network", {
+    summary:
+      "The nodes with their balances in satoshis, up to 500 channels that are not fully closed, and a node's latest invoices and payments.",
+    query: z.object({
+      node: z
+        .string()
+        .optional()
+        .describe("The node of your app. Default: the cluster, or the first peer."),
+    }),
+    reply: ref("Network"),
+    errors: [404, 409],
+    handle({ lab, response }, { node }) {
+      response.setHeader("Cache-Control", "no-store");
+      return requireLab(lab).describeNetwork(node);
+    },
+  }),
+  route("POST /api/lab/stop", {
+    summary: "Shuts the lab down after it has replied.",
+    reply: object({ isRunning: boolean }),
+    errors: [409],
+    handle({ lab, response }) {
+      const { stop } = requireLab(lab);
+      response.on("close", () => stop().catch(() => {}));
+      return { isRunning: false };
+    },
+  }),
+  route("POST /api/peers", {
+    summary: "Adds a peer with a new wallet. A stored lab keeps it, and funds it above height 0.",
+    body: z.object({
+      name: z.string('a name, such as "bob"').describe("Made of a-z, 0-9, _ and -."),
+      ...nodeSettings,
+    }),
+    bodyName: "NewPeer",
+    reply: ref("NodeDetails"),
+    status: 201,
+    errors: [409],
+    handle: async ({ lab }, { name, ...settings }) =>
+      describeNode(lab, await requireLab(lab).addPeer(name, toNodeOptions(settings))),
+  }),
+  route("DELETE /api/peers/{name}", {
+    summary: "Closes a peer's channels, and removes the peer with its credentials.",
+    params: { name: "A peer, such as alice." },
+    query: z.object({ force: flag.default(false).describe(forceText) }),
+    reply: ref("RemovedPeer"),
+    errors: [404, 409],
+    handle: ({ lab, params }, options) => requireLab(lab).removePeer(params.name, options),
+  }),
+  route("PATCH /api/nodes/{name}", {
+    summary: "Restarts a node or peer with new settings. A stored lab keeps them.",
+    params: { name: "A node or peer, such as lnd-1 or alice." },
+    body: z.object(nodeSettings),
+    bodyName: "NodeChanges",
+    reply: ref("NodeDetails"),
+    errors: [404, 409],
+    async handle({ lab, params }, changes) {
+      if (Object.keys(changes).length === 0) {
+        throw new BadRequestError("expected at least one of alias, version and flags");
+      }
+      return describeNode(lab, await requireLab(lab).setNode(params.name, toNodeOptions(changes)));
+    },
+  }),
+  route("DELETE /api/channels/{point}", {
+    summary: "Closes a channel, and mines the blocks that confirm the close.",
+    params: { point: "The channel point, TXID:INDEX." },
+    query: z.object({
+      force: z
+        .union([flag, z.literal("always")], "true, false or always")
+        .default(false)
+        .describe(`${forceText} With always, force closes any channel.`),
+      by: z
+        .string()
+        .optional()
+        .describe("The side that closes it. Default: the funder, if it is online."),
+      confirmed: flag
+        .default(true)
+        .describe("With false, the channel stays closing until someone mines."),
+    }),
+    reply: ref("ClosedChannel"),
+    errors: [404, 409],
+    handle: ({ lab, params }, options) => requireLab(lab).closeChannel(params.point, options),
+  }),
+];
+
+function requireLab(lab: RunningLab | undefined): RunningLab {
+  if (lab !== undefined) return lab;
+  throw new ConflictError("this route needs a lab that was started with `leaderlab up`");
 }
 
-function toNodeOptions(fields: { readonly [Name in keyof NodeChanges]: unknown }) {
-  const { alias = "", version = "", flags = [] } = fields;
-  for (const [name, value] of Object.entries({ alias, version })) {
-    if (typeof value !== "string") throw new BadRequestError(`${name} must be a string`);
-  }
-  if (!Array.isArray(flags) || flags.some((flag) => typeof flag !== "string")) {
-    throw new BadRequestError('flags must be a list of strings, such as ["--accept-keysend"]');
-  }
-  const changes = fields as NodeChanges;
-  return { alias: changes.alias, lndVersion: changes.version, lndFlags: changes.flags };
+function describeNode(lab: RunningLab | undefined, { name }: LabNode) {
+  return lab?.nodes.describe().find((node) => node.name === name);
 }
 
-function readForce({ query }: Request): boolean {
-  return readFlag("force", query["force"], false);
-}
-
-function readName({ query }: Request, parameter: string): string | undefined {
-  const name = query[parameter];
-  if (name === undefined || typeof name === "string") return name;
-  throw new BadRequestError(`${parameter} must be the name of one node`);
+function toNodeOptions({ alias, version, flags }: NodeChanges) {
+  return { alias, lndVersion: version, lndFlags: flags };
 }

@@ -1,44 +1,55 @@
-import type { Cluster, ProgramLink } from "@leaderlab/cluster";
-import express, { type Router } from "express";
-import { BadRequestError } from "../http/bad-request-error.ts";
+import * as z from "zod";
 import { NotFoundError } from "../http/not-found-error.ts";
+import { listOf } from "../schemas/json-schema.ts";
+import { ref } from "../schemas/schemas.ts";
+import { type ApiContext, route } from "./route.ts";
 
-/**
- * Routes that give an external program its own etcd endpoints, so that faults can target it alone:
- *
- *     GET    /programs            lists the registered programs: { name, endpoints }
- *     GET    /programs/NAME       returns the traffic counters of its link
- *     POST   /programs            { name }: returns 201 with the endpoints; the link is named `NAME:etcd`
- *     DELETE /programs/NAME       closes the program's endpoints
- */
-export function programRoutes(cluster: Cluster): Router {
-  const links = new Map<string, ProgramLink>();
-  const router = express.Router();
-  const listPrograms = () =>
-    [...links.values()].map(({ name, endpoints }) => ({ name, endpoints }));
-  const findLink = (name: string) => {
-    const link = links.get(name);
-    if (link === undefined) throw new NotFoundError(`there is no program named ${name}`);
-    return link;
-  };
-  router.get("/programs/:name", (request, response) => {
-    response.json(findLink(request.params.name).stats());
-  });
-  router.get("/programs", (_request, response) => {
-    response.json(listPrograms());
-  });
-  router.post("/programs", express.json({ limit: "1kb" }), async (request, response) => {
-    const { name } = (request.body ?? {}) as { readonly name?: unknown };
-    if (typeof name !== "string") throw new BadRequestError("name is missing; expected a string");
-    const link = await cluster.openProgramLink(name);
-    links.set(name, link);
-    response.status(201).json({ name, endpoints: link.endpoints });
-  });
-  router.delete("/programs/:name", async (request, response) => {
-    const link = findLink(request.params.name);
-    links.delete(link.name);
-    await link.close();
-    response.json(listPrograms());
-  });
-  return router;
+/** The routes that give a program its own etcd endpoints, so that faults can target it alone. */
+export const programRoutes = [
+  route("GET /api/programs", {
+    summary: "The programs that have their own etcd addresses.",
+    reply: listOf(ref("Program")),
+    handle: ({ programs }) => listPrograms(programs),
+  }),
+  route("POST /api/programs", {
+    summary: "Opens etcd addresses for a program, over the link NAME:etcd.",
+    body: z.object({ name: z.string() }),
+    unknownFields: "warn",
+    reply: ref("Program"),
+    status: 201,
+    async handle({ cluster, programs }, { name }) {
+      const link = await cluster.openProgramLink(name);
+      programs.set(name, link);
+      return { name, endpoints: link.endpoints };
+    },
+  }),
+  route("GET /api/programs/{name}", {
+    summary: "The traffic on a program's link, which shows whether the program uses it.",
+    params: { name: "The program's name." },
+    reply: ref("LinkTraffic"),
+    errors: [404],
+    handle: ({ programs, params }) => findLink(programs, params.name).stats(),
+  }),
+  route("DELETE /api/programs/{name}", {
+    summary: "Closes a program's etcd addresses.",
+    params: { name: "The program's name." },
+    reply: listOf(ref("Program")),
+    errors: [404],
+    async handle({ programs, params }) {
+      const link = findLink(programs, params.name);
+      programs.delete(link.name);
+      await link.close();
+      return listPrograms(programs);
+    },
+  }),
+];
+
+function listPrograms(programs: ApiContext["programs"]) {
+  return [...programs.values()].map(({ name, endpoints }) => ({ name, endpoints }));
+}
+
+function findLink(programs: ApiContext["programs"], name: string) {
+  const link = programs.get(name);
+  if (link === undefined) throw new NotFoundError(`there is no program named ${name}`);
+  return link;
 }

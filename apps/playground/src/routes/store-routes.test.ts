@@ -59,7 +59,7 @@ test("what cannot be done is refused with the reason, and changes nothing", asyn
   await put("kept", "3");
   const refusals: readonly (readonly [string, string, string | undefined, number, RegExp])[] = [
     ["PUT", "keys", "{}", 400, /key is missing; expected a string/],
-    ["PUT", "keys", '{"key":"","value":""}', 400, /key must not be empty/],
+    ["PUT", "keys", '{"key":"","value":""}', 400, /key is .*; expected at least one character/],
     ["PUT", "keys", '{"key":"a","value":1}', 400, /value is 1; expected a string/],
     ["GET", "keys?limit=2000", undefined, 400, /limit is .*2000.*; expected 0 to 1000/],
     ["DELETE", "leases/12", undefined, 404, /etcd has no lease 12/],

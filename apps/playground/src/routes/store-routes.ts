@@ -1,8 +1,12 @@
 import type { Cluster } from "@leaderlab/cluster";
-import express, { type RequestHandler, type Router } from "express";
-import { BadRequestError } from "../http/bad-request-error.ts";
+import * as z from "zod";
 import { ConflictError } from "../http/conflict-error.ts";
 import { NotFoundError } from "../http/not-found-error.ts";
+import { readText } from "../http/read-body.ts";
+import { fromDigits } from "../http/read-input.ts";
+import { listOf, object, text } from "../schemas/json-schema.ts";
+import { ref } from "../schemas/schemas.ts";
+import { route } from "./route.ts";
 
 /** The maximum number of keys in a response. */
 const maxKeys = 1000;
@@ -12,106 +16,98 @@ const maxDumpSize = "256mb";
 /** The limit on concurrent dump uploads, each of which is held in memory. */
 const maxPendingLoads = 8;
 
-/**
- * Routes that read and write the data in the lab's etcd:
- *
- *     GET    /etcd/keys           the keys with ?prefix=, ascending, at most ?limit=
- *     PUT    /etcd/keys           { key, value }: writes it
- *     DELETE /etcd/keys           deletes the key given in ?key=
- *     GET    /etcd/leases         the leases, in order of expiry
- *     DELETE /etcd/leases/ID      expires a lease; ID is hexadecimal, as etcdctl prints it
- *     GET    /etcd/dump           the whole state as JSON lines, including password hashes
- *     PUT    /etcd/dump           restarts etcd from a dump
- */
-export function storeRoutes({ etcd }: Cluster): Router {
-  const router = express.Router();
-  router.get("/etcd/keys", (request, response) => {
-    const { prefix = "", limit } = request.query;
-    const keys = etcd.store.list(requireString("prefix", prefix));
-    response.json(
-      keys.slice(0, parseLimit(limit)).map(({ keyBytes: _, valueBytes: __, lease, ...key }) => {
-        return { ...key, lease: lease === 0n ? null : lease.toString(16) };
-      }),
-    );
-  });
-  router.put("/etcd/keys", express.json({ limit: maxValueSize }), (request, response) => {
-    const { key, value } = (request.body ?? {}) as Readonly<Record<string, unknown>>;
-    const revision = etcd.store.put(requireKey(key), requireString("value", value));
-    response.json({ revision });
-  });
-  router.delete("/etcd/keys", (request, response) => {
-    const key = requireKey(request.query["key"]);
-    if (!etcd.store.delete(key)) throw new NotFoundError(`etcd has no key ${key}`);
-    response.json({ deleted: key });
-  });
-  router.get("/etcd/leases", (_request, response) => {
-    response.json(listLeases(etcd));
-  });
-  router.delete("/etcd/leases/:id", (request, response) => {
-    const { id } = request.params;
-    const lease = etcd.store
-      .leases()
-      .find((candidate) => candidate.id.toString(16) === id.toLowerCase());
-    if (lease === undefined) throw new NotFoundError(`etcd has no lease ${id}`);
-    etcd.store.expireLease(lease.id);
-    response.json(listLeases(etcd));
-  });
-  router.get("/etcd/dump", (_request, response) => {
-    response.type("application/jsonl").send(etcd.store.dump());
-  });
-  router.put("/etcd/dump", loadDump(etcd));
-  return router;
-}
+const key = z.string().min(1, "at least one character");
 
-/**
- * Loads uploaded dumps one at a time, so that each response reflects the dump from its own request.
- */
-function loadDump(etcd: Cluster["etcd"]): RequestHandler[] {
-  let pendingLoads = 0;
-  let lastLoad: Promise<unknown> = Promise.resolve();
-  return [
-    (_request, response, next) => {
-      if (pendingLoads >= maxPendingLoads)
-        throw new ConflictError(`${maxPendingLoads} dumps are already being loaded; retry later`);
-      pendingLoads += 1;
-      response.on("close", () => {
-        pendingLoads -= 1;
+/** The routes that read and write the data in the lab's etcd. */
+export const storeRoutes = [
+  route("GET /api/etcd/keys", {
+    summary: "etcd's keys, in ascending order: at most 1,000.",
+    query: z.object({
+      prefix: z.string().default("").describe("Only keys with this prefix."),
+      limit: fromDigits(z.int(`0 to ${maxKeys}`).min(0).max(maxKeys))
+        .default(maxKeys)
+        .describe(`The maximum number of keys, up to ${maxKeys} (the default).`),
+    }),
+    reply: listOf(ref("Key")),
+    handle({ cluster }, { prefix, limit }) {
+      const keys = cluster.etcd.store.list(prefix).slice(0, limit);
+      return keys.map(({ keyBytes: _, valueBytes: __, lease, ...key }) => {
+        return { ...key, lease: lease === 0n ? null : lease.toString(16) };
       });
-      next();
     },
-    express.text({ limit: maxDumpSize, type: () => true }),
-    async (request, response) => {
-      const loaded = lastLoad.then(async () => {
-        await etcd.load(typeof request.body === "string" ? request.body : "");
+  }),
+  route("PUT /api/etcd/keys", {
+    summary: "Writes a key.",
+    body: z.object({ key, value: z.string() }),
+    unknownFields: "warn",
+    maxBodySize: maxValueSize,
+    reply: object({ revision: { type: "integer" } }),
+    handle: ({ cluster }, { key, value }) => ({ revision: cluster.etcd.store.put(key, value) }),
+  }),
+  route("DELETE /api/etcd/keys", {
+    summary: "Deletes a key.",
+    query: z.object({ key: key.describe("The key.") }),
+    reply: object({ deleted: text }),
+    errors: [404],
+    handle({ cluster }, { key }) {
+      if (!cluster.etcd.store.delete(key)) throw new NotFoundError(`etcd has no key ${key}`);
+      return { deleted: key };
+    },
+  }),
+  route("GET /api/etcd/leases", {
+    summary: "etcd's leases, in order of expiry.",
+    reply: listOf(ref("Lease")),
+    handle: ({ cluster }) => listLeases(cluster.etcd),
+  }),
+  route("DELETE /api/etcd/leases/{id}", {
+    summary: "Expires a lease immediately.",
+    params: { id: "In hexadecimal, as etcdctl prints it." },
+    reply: listOf(ref("Lease")),
+    errors: [404],
+    handle({ cluster: { etcd }, params: { id } }) {
+      const lease = etcd.store
+        .leases()
+        .find((candidate) => candidate.id.toString(16) === id.toLowerCase());
+      if (lease === undefined) throw new NotFoundError(`etcd has no lease ${id}`);
+      etcd.store.expireLease(lease.id);
+      return listLeases(etcd);
+    },
+  }),
+  route("GET /api/etcd/dump", {
+    summary: "The whole state of etcd as JSON lines, including password hashes.",
+    replyType: "application/jsonl",
+    handle({ cluster, response }) {
+      const dump = cluster.etcd.store.dump();
+      response.type("application/jsonl").send(dump);
+    },
+  }),
+  route("PUT /api/etcd/dump", {
+    summary: "Restarts etcd from a dump; clients have to reconnect. The limit is 256 MiB.",
+    bodyType: "application/jsonl",
+    reply: listOf(ref("Lease")),
+    errors: [409],
+    async handle({ cluster: { etcd }, dumpLoads, request, response }) {
+      if (dumpLoads.pending >= maxPendingLoads)
+        throw new ConflictError(`${maxPendingLoads} dumps are already being loaded; retry later`);
+      dumpLoads.pending += 1;
+      response.on("close", () => {
+        dumpLoads.pending -= 1;
+      });
+      const dump = await readText(request, response, maxDumpSize);
+      // Dumps load one at a time, so that each response reflects the dump from its own request.
+      const loaded = dumpLoads.last.then(async () => {
+        await etcd.load(dump);
         // Another request may have stopped etcd right after the load.
         return etcd.isRunning ? listLeases(etcd) : [];
       });
-      lastLoad = loaded.catch(() => {});
-      response.json(await loaded);
+      dumpLoads.last = loaded.catch(() => {});
+      return loaded;
     },
-  ];
-}
+  }),
+];
 
 function listLeases({ store }: Cluster["etcd"]) {
   return store.leases().map(({ id, remainingMs, ...lease }) => {
     return { id: id.toString(16), ...lease, remainingMs: Math.round(remainingMs) };
   });
-}
-
-function requireString(name: string, value: unknown): string {
-  if (typeof value === "string") return value;
-  throw new BadRequestError(`${name} is ${JSON.stringify(value) ?? "missing"}; expected a string`);
-}
-
-function requireKey(value: unknown): string {
-  const key = requireString("key", value);
-  if (key === "") throw new BadRequestError("key must not be empty");
-  return key;
-}
-
-function parseLimit(value: unknown): number {
-  if (value === undefined) return maxKeys;
-  const limit = Number(value);
-  if (typeof value === "string" && /^\d+$/.test(value) && limit <= maxKeys) return limit;
-  throw new BadRequestError(`limit is ${JSON.stringify(value)}; expected 0 to ${maxKeys}`);
 }

@@ -1,58 +1,50 @@
-import type { Cluster, TimeControl } from "@leaderlab/cluster";
-import express, { type Router } from "express";
+import type { TimeControl } from "@leaderlab/cluster";
+import * as z from "zod";
 import { BadRequestError } from "../http/bad-request-error.ts";
+import { ref } from "../schemas/schemas.ts";
+import { route } from "./route.ts";
 
 /** The maximum that one request can advance the clock: one day. */
 const maxAdvanceMs = 86_400_000;
 const maxSpeed = 1000;
 
-/** The clock actions, keyed by the request's `action`. */
-const actions: {
-  readonly [action: string]: (time: TimeControl, body: TimeBody) => void | Promise<void>;
-} = {
-  pause: (time) => time.pause(),
-  resume: (time) => time.resume(),
-  step: (time) => time.step(),
-  advance: (time, { ms }) => time.advance(requireInRange("ms", ms, maxAdvanceMs)),
-  speed: (time, { speed }) => time.setSpeed(requireInRange("speed", speed, maxSpeed)),
-};
+/** A number that is validated only by the action that uses it. */
+const argument = z.unknown().optional().meta({ type: "number" });
 
-interface TimeBody {
-  readonly action?: unknown;
-  readonly ms?: unknown;
-  readonly speed?: unknown;
-}
+/** The routes that control the cluster's clock. */
+export const timeRoutes = [
+  route("GET /api/time", {
+    summary: "The mode and speed of the cluster's clock.",
+    reply: ref("Time"),
+    handle: ({ cluster }) => describeTime(cluster.time),
+  }),
+  route("POST /api/time", {
+    summary: "Pauses, resumes, advances or speeds up time.",
+    body: z.object({
+      action: z.enum(["pause", "resume", "step", "advance", "speed"]),
+      ms: argument.describe("With advance."),
+      speed: argument.describe(`With speed: from 0 to ${maxSpeed}.`),
+    }),
+    bodyName: "TimeAction",
+    unknownFields: "warn",
+    reply: ref("Time"),
+    errors: [409],
+    async handle({ cluster: { time } }, { action, ms, speed }) {
+      if (action === "advance") await time.advance(requireInRange("ms", ms, maxAdvanceMs));
+      else if (action === "speed") time.setSpeed(requireInRange("speed", speed, maxSpeed));
+      else await time[action]();
+      return describeTime(time);
+    },
+  }),
+];
 
-/**
- * Routes that control the cluster's clock:
- *
- *     GET  /time    { mode, speed }
- *     POST /time    { action: "pause" | "resume" | "step" }, { action: "advance", ms }, { action: "speed", speed }
- */
-export function timeRoutes(cluster: Cluster): Router {
-  const router = express.Router();
-  const getStatus = () => ({ mode: cluster.time.mode, speed: cluster.time.speed });
-  router.get("/time", (_request, response) => {
-    response.json(getStatus());
-  });
-  router.post("/time", express.json({ limit: "1kb" }), async (request, response) => {
-    const body = (request.body ?? {}) as TimeBody;
-    const { action } = body;
-    const handler =
-      typeof action === "string" && Object.hasOwn(actions, action) ? actions[action] : undefined;
-    if (handler === undefined) {
-      const actionNames = Object.keys(actions).join(", ");
-      throw new BadRequestError(
-        `action is ${JSON.stringify(action)}; expected one of ${actionNames}`,
-      );
-    }
-    await handler(cluster.time, body);
-    response.json(getStatus());
-  });
-  return router;
+function describeTime({ mode, speed }: TimeControl) {
+  return { mode, speed };
 }
 
 function requireInRange(name: string, value: unknown, max: number): number {
   if (typeof value === "number" && value >= 0 && value <= max) return value;
-  throw new BadRequestError(`${name} is ${JSON.stringify(value)}; expected 0 to ${max}`);
+  throw new BadRequestError(
+    `${name} is ${JSON.stringify(value) ?? "missing"}; expected 0 to ${max}`,
+  );
 }

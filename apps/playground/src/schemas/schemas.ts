@@ -1,5 +1,4 @@
 import { type InvariantReport, invariantNames } from "@leaderlab/cluster";
-import { faultJsonSchema } from "@leaderlab/cluster/faults";
 import { counterpartySchemas } from "./counterparty-schemas.ts";
 import {
   boolean,
@@ -14,10 +13,8 @@ import {
 import { labSchemas } from "./lab-schemas.ts";
 import { networkSchemas } from "./network-schemas.ts";
 
-export type { JsonSchema };
-
-/** Returns a reference to one of the schemas below. */
-export const ref = (name: keyof typeof schemas): JsonSchema => ({
+/** Returns a reference to one of the schemas below, or to that of a fault. */
+export const ref = (name: keyof typeof schemas | "FaultSpec"): JsonSchema => ({
   $ref: `#/components/schemas/${name}`,
 });
 
@@ -42,7 +39,7 @@ const windowSummary = object({
   closed: listOf(closedWindow),
 } satisfies Record<keyof InvariantReport["windows"][number], JsonSchema>);
 
-/** The API's request and response schemas, by name. */
+/** The API's response schemas, by name. */
 export const schemas = {
   Snapshot: object(
     {
@@ -72,15 +69,21 @@ export const schemas = {
       time: { $ref: "#/components/schemas/Time" },
       proxy: orNull({ type: "object" }),
     },
-    { peers: listOf({ $ref: "#/components/schemas/Peer" }) },
+    {
+      peers: listOf({ $ref: "#/components/schemas/Peer" }),
+      node: {
+        ...text,
+        description: "Only in the reply to an action on a node: the target's name.",
+      },
+    },
   ),
   Peer: object({
     name: text,
     status: oneOf("running", "stopped"),
     state: orNull(text),
+    isPaused: boolean,
     rpcAddress: text,
     restAddress: text,
-    restUrl: text,
     tlsCertPath: text,
     macaroonPath: text,
   }),
@@ -129,7 +132,6 @@ export const schemas = {
     windows: listOf(windowSummary),
   }),
   Fault: object({ id: text, spec: { type: "object" }, words: text, remainingMs: orNull(number) }),
-  FaultSpec: faultJsonSchema(),
   FaultKind: object({
     kind: text,
     on: text,
@@ -138,15 +140,6 @@ export const schemas = {
     fields: listOf(object({ name: text, type: text, isRequired: boolean, meaning: text })),
   }),
   Time: object({ mode: text, speed: number }),
-  TimeAction: {
-    type: "object",
-    properties: {
-      action: oneOf("pause", "resume", "step", "advance", "speed"),
-      ms: { ...number, description: "With advance." },
-      speed: { ...number, description: "With speed: from 0 to 1000." },
-    },
-    required: ["action"],
-  },
   Block: object({ height: number, hash: text }),
   Channel: object({
     channelPoint: text,
@@ -158,27 +151,10 @@ export const schemas = {
     toBalance: number,
     inFlight: number,
   }),
-  PaymentOrder: object({
-    from: { ...text, description: "A peer, a node, or lnd for whichever node leads." },
-    to: text,
-    satoshis: number,
-  }),
   PaymentResult: object({
     payment: { ...text, description: "The payment hash." },
     isSettled: boolean,
   }),
-  ChannelOrder: {
-    type: "object",
-    properties: {
-      from: { ...text, description: "A peer, or lnd for the cluster." },
-      to: text,
-      capacity: { ...number, description: "In satoshis, from 20000 to 16777215." },
-      pushed: { ...number, description: "The other side's initial balance; default 0." },
-      private: { type: "boolean", description: "Whether it stays unannounced; default false." },
-      confirmed: { type: "boolean", description: "With false, it stays pending, and its id is 0." },
-    },
-    required: ["from", "to", "capacity"],
-  },
   Health: object({ status: { const: "ok" } }),
   ...counterpartySchemas,
   ...labSchemas,

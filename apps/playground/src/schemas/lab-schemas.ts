@@ -1,12 +1,6 @@
 import { boolean, listOf, number, object, oneOf, orNull, text } from "./json-schema.ts";
 import { deliveryFields } from "./network-schemas.ts";
 
-const settings = {
-  alias: { ...text, description: "Empty for the default." },
-  version: { ...text, description: "An lnd version, such as 0.19. Empty for the lab's version." },
-  flags: { ...listOf(text), description: "lnd flags, which replace the node's own earlier ones." },
-};
-
 const nodeDetails = object({
   name: text,
   role: oneOf("node", "peer"),
@@ -49,8 +43,6 @@ export const labSchemas = {
     ...deliveryFields,
   }),
   NodeDetails: nodeDetails,
-  NodeChanges: object({}, settings),
-  NewPeer: object({ name: { ...text, description: "Made of a-z, 0-9, _ and -." } }, settings),
   RemovedPeer: object({ name: text, closedChannels: listOf(closedChannel) }),
   ClosedChannel: closedChannel,
 };

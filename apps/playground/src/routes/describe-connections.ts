@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type Cluster, findLeader, toGrpcHost } from "@leaderlab/cluster";
 import type { BitcoindInfo } from "@leaderlab/lab/folder";
-import express, { type Router } from "express";
 
 /** How a lab was started, as far as that affects the way apps connect to it. */
 export interface ConnectionOptions {
@@ -29,47 +28,34 @@ type Node = Pick<
   | "network"
 >;
 
-/** `GET /connections` returns the addresses and credentials of each node, peer and proxy. */
-export function connectionRoutes(cluster: Cluster, options: ConnectionOptions = {}): Router {
-  const router = express.Router();
-  router.get("/connections", (_request, response) => {
-    const { dir = null, listen = "127.0.0.1", hosts = [], bitcoind = null } = options;
-    const nodes = cluster.nodes.map((node) => ({
-      ...describeNode(node, "node"),
-      isLeader: node === findLeader(cluster),
-    }));
-    const peers = cluster.peers.all.map((peer) => describeNode(peer, "peer"));
-    const { proxy } = cluster;
-    // The nodes behind a proxy share one certificate and one wallet.
-    const leader = nodes.find(({ name }) => name === proxy?.leader) ?? nodes[0];
-    const proxies =
-      proxy && leader
-        ? [
-            {
-              ...leader,
-              name: "proxy",
-              kind: "proxy",
-              grpcHost: proxy.snapshot.grpcAddress && toGrpcHost(proxy.snapshot.grpcAddress),
-              rpcAddress: proxy.snapshot.grpcAddress,
-              restAddress: proxy.snapshot.restAddress,
-              restUrl: proxy.restUrl,
-            },
-          ]
-        : [];
-    response.setHeader("Cache-Control", "no-store");
-    const height = cluster.lightning.ledger?.chain.tip.height ?? null;
-    const unixMs = cluster.clock.unixNow();
-    response.json({
-      dir,
-      listen,
-      hosts,
-      height,
-      unixMs,
-      bitcoind,
-      nodes: [...proxies, ...nodes, ...peers],
-    });
-  });
-  return router;
+/** Returns the addresses and credentials of each node, peer and proxy. */
+export function describeConnections(cluster: Cluster, options: ConnectionOptions = {}) {
+  const { dir = null, listen = "127.0.0.1", hosts = [], bitcoind = null } = options;
+  const nodes = cluster.nodes.map((node) => ({
+    ...describeNode(node, "node"),
+    isLeader: node === findLeader(cluster),
+  }));
+  const peers = cluster.peers.all.map((peer) => describeNode(peer, "peer"));
+  const { proxy } = cluster;
+  // The nodes behind a proxy share one certificate and one wallet.
+  const leader = nodes.find(({ name }) => name === proxy?.leader) ?? nodes[0];
+  const proxies =
+    proxy && leader
+      ? [
+          {
+            ...leader,
+            name: "proxy",
+            kind: "proxy",
+            grpcHost: proxy.snapshot.grpcAddress && toGrpcHost(proxy.snapshot.grpcAddress),
+            rpcAddress: proxy.snapshot.grpcAddress,
+            restAddress: proxy.snapshot.restAddress,
+            restUrl: proxy.restUrl,
+          },
+        ]
+      : [];
+  const height = cluster.lightning.ledger?.chain.tip.height ?? null;
+  const unixMs = cluster.clock.unixNow();
+  return { dir, listen, hosts, height, unixMs, bitcoind, nodes: [...proxies, ...nodes, ...peers] };
 }
 
 function describeNode(node: Node, kind: "node" | "peer") {

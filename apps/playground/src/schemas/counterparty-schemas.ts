@@ -5,14 +5,6 @@ const macaroon = object({ path: text, hex: orNull(text) });
 
 /** The schemas of the counterparty's routes and of the connection details, by name. */
 export const counterpartySchemas = {
-  InvoicePayment: object(
-    { invoice: described(text, "A BOLT 11 payment request, or a lightning: URI.") },
-    {
-      from: described(text, "Default: the peer that is best placed to reach the payee."),
-      satoshis: described(number, "Required if the invoice has no amount."),
-      wait: described(boolean, "Waits until your node serves. Default false."),
-    },
-  ),
   Payment: object({
     status: oneOf("settled", "held"),
     paymentHash: text,
@@ -23,16 +15,6 @@ export const counterpartySchemas = {
     from: orNull(text),
     to: orNull(text),
   }),
-  InvoiceOptions: object(
-    {},
-    {
-      satoshis: described(number, "Default: the payer chooses."),
-      memo: text,
-      outcome: described(oneOf("settle", "hold", "fail"), "Default settle."),
-      payee: described(text, "Default: the first running peer."),
-      expirySeconds: number,
-    },
-  ),
   Invoice: object({
     invoice: text,
     paymentHash: text,

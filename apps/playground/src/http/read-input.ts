@@ -1,0 +1,93 @@
+import { checkOptions, visibleText } from "@leaderlab/options";
+import type { Request } from "express";
+import * as z from "zod";
+import { BadRequestError } from "./bad-request-error.ts";
+import type { Fields } from "./read-body.ts";
+
+/** The fields that a route takes. It has a body or a query, or neither. */
+export interface InputSpec<Schema extends z.ZodObject = z.ZodObject> {
+  /** The JSON body. A field's `error` completes "expected …". */
+  readonly body?: Schema;
+  /** The query parameters, which a client may also send in a JSON body. */
+  readonly query?: Schema;
+  /**
+   * What to do with unknown fields in the body, instead of refusing them. `warn` is for the routes
+   * that accepted them in an earlier release. With `pass`, the handler validates them.
+   */
+  readonly unknownFields?: "warn" | "pass";
+  /** Whether null is invalid. By default, a field that is null counts as missing. */
+  readonly refusesNull?: boolean;
+}
+
+/** A boolean, which may be spelled as in a query string. */
+export const flag = z.preprocess(
+  (value) => (value === "true" || value === "false" ? value === "true" : value),
+  z.boolean("true or false"),
+);
+
+/** Makes a number's schema accept the digits of a query string too. */
+export function fromDigits(schema: z.ZodNumber) {
+  return z.preprocess(
+    (value) => (typeof value === "string" && /^\d+$/.test(value) ? Number(value) : value),
+    schema,
+  );
+}
+
+const noFields = z.object({});
+
+/** Returns a request's validated fields. Throws a BadRequestError rather than ignore its body. */
+export function readInput(spec: InputSpec, request: Request, body: Fields): Fields {
+  const schema = spec.body ?? spec.query ?? noFields;
+  const names = Object.keys(schema.shape);
+  if (spec.unknownFields !== "pass") checkFieldNames(spec, names, request, body);
+  const fields = { ...body };
+  const { query } = request;
+  for (const name of names) {
+    if (fields[name] === null && !spec.refusesNull) delete fields[name];
+    if (query[name] === undefined) continue;
+    if (fields[name] === undefined && spec.body !== undefined) {
+      throw new BadRequestError(`${name} belongs in the JSON body, not in the query string`);
+    }
+    if (
+      fields[name] !== undefined &&
+      ![fields[name], JSON.stringify(fields[name])].includes(query[name])
+    ) {
+      throw new BadRequestError(
+        `${name} differs between the query string and the body; pass it once`,
+      );
+    }
+    fields[name] ??= query[name];
+  }
+  const result = schema.safeParse(fields, { error: describeExpected, reportInput: true });
+  if (result.success) return result.data;
+  throw new BadRequestError(result.error.issues.map(formatIssue)[0]);
+}
+
+function checkFieldNames(spec: InputSpec, names: string[], request: Request, body: Fields): void {
+  // A field that repeats a parameter of the path is not lost.
+  const given = Object.keys(body).filter((name) => body[name] !== request.params[name]);
+  const unknown = given.filter((name) => !names.includes(name));
+  if (unknown.length === 0) return;
+  if (spec.unknownFields !== "warn" || unknown.length === given.length) {
+    const hint = names.length === 0 ? "this route takes no body" : `expected ${names.join(", ")}`;
+    throw new BadRequestError(`unknown field ${unknown[0]}; ${hint}`);
+  }
+  // As in the library, a misspelled name throws, and an unrelated one prints a warning.
+  const toTable = (keys: string[]) =>
+    Object.fromEntries(keys.map((key) => [visibleText(key), true]));
+  try {
+    checkOptions<object>(`${request.method} ${request.path}`, toTable(given), toTable(names));
+  } catch (error) {
+    throw new BadRequestError((error as Error).message);
+  }
+}
+
+function describeExpected(issue: z.core.$ZodRawIssue): string | undefined {
+  if (issue.code === "invalid_value") return `one of ${issue.values.join(", ")}`;
+  if (issue.code !== "invalid_type") return undefined;
+  return `a ${issue.expected === "int" ? "whole number" : issue.expected}`;
+}
+
+function formatIssue({ path, input, message }: z.core.$ZodIssue): string {
+  return `${path.join(".")} is ${JSON.stringify(input)?.slice(0, 80) ?? "missing"}; expected ${message}`;
+}
