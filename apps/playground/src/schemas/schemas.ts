@@ -97,6 +97,7 @@ export const schemas = {
     leaseRemainingMs: orNull(number),
     rpcAddress: text,
     restAddress: text,
+    restUrl: text,
     tlsCertPath: text,
     macaroonPath: text,
     member: orNull(text),
