@@ -42,12 +42,12 @@ export async function bundle() {
     conditions: ["source"],
     mainFields: ["module", "main"],
     external: externals.flatMap((name) => [name, `${name}/*`]),
-    // Identifiers are not minified, so that stack traces stay readable.
-    minifyWhitespace: true,
-    minifySyntax: true,
+    // Nothing is minified, because Node prints the line that threw an uncaught error. This limit
+    // also wraps the dependencies that are published minified.
+    lineLimit: 160,
     legalComments: "none",
     banner: {
-      js: 'import{createRequire as $createRequire}from"node:module";const require=$createRequire(import.meta.url);',
+      js: 'import { createRequire as $createRequire } from "node:module";\nconst require = $createRequire(import.meta.url);',
     },
     plugins: [preserveImportMetaUrl],
     logLevel: "warning",

@@ -122,6 +122,17 @@ test("every link and picture in the package's pages leads to a file in the packa
   assert.deepEqual(dead, []);
 });
 
+test("the bundle has no long lines, because Node prints the line that threw an uncaught error", () => {
+  const files = packedFiles.filter((path) => /^dist\/[^/]+\.js$/.test(path));
+  assert.ok(files.includes("dist/index.js"));
+  // esbuild cannot wrap a regular expression, and counts an escape sequence as one character.
+  const isLong = (line: string) => line.length > 1000;
+  assert.deepEqual(
+    files.filter((path) => readFileSync(join(root, path), "utf8").split("\n").some(isLong)),
+    [],
+  );
+});
+
 test("the build writes the files that each workspace exports", () => {
   const folders = ["packages", "apps", "compat"]
     .flatMap((parent) => readdirSync(join(root, parent)).map((name) => `${parent}/${name}`))
