@@ -46,3 +46,12 @@ for (const { home, use, sign, exempt = [] } of helpers) {
     assert.deepEqual(paths, [home], `Use ${use}.`);
   });
 }
+
+test("no code calls AbortSignal.any, which leaks on a long-lived signal in Node 20", () => {
+  const callers = shippedFiles().filter(({ text }) => /(?<!`)AbortSignal\.any\(/.test(text));
+  assert.deepEqual(
+    callers.map(({ path }) => path),
+    [],
+    "Use LinkedAbortController from @leaderlab/clock.",
+  );
+});

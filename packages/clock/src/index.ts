@@ -17,6 +17,7 @@ export {
   type HostClockOptions,
   untilResumed,
 } from "./host-clock.ts";
+export { LinkedAbortController } from "./linked-abort-controller.ts";
 export { type Duration, parseDuration, toMilliseconds } from "./parse-duration.ts";
 export { createSeededRandom, createSystemRandom, type Random } from "./random.ts";
 export { createRealClock } from "./real-clock.ts";

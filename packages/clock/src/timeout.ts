@@ -1,4 +1,5 @@
 import type { Clock } from "./clock.ts";
+import { LinkedAbortController } from "./linked-abort-controller.ts";
 
 /** What `withTimeout` rejects with by default. */
 export class TimeoutError extends Error {
@@ -26,21 +27,17 @@ export async function withTimeout<T>(
   work: Promise<T> | ((signal: AbortSignal) => Promise<T>),
   { signal, createError }: TimeoutOptions = {},
 ): Promise<T> {
-  const controller = new AbortController();
+  const controller = new LinkedAbortController(signal);
   const timer = clock.setTimer(timeoutMs, () => {
     controller.abort(createError?.() ?? new TimeoutError(`timed out after ${timeoutMs} ms`));
   });
-  // AbortSignal.any would do the same, at several times the cost.
-  const onAbort = () => controller.abort(signal?.reason);
-  if (signal?.aborted) onAbort();
-  else signal?.addEventListener("abort", onAbort, { once: true });
   try {
     return await (typeof work === "function"
       ? work(controller.signal)
       : abortable(work, controller.signal));
   } finally {
     timer.cancel();
-    signal?.removeEventListener("abort", onAbort);
+    controller.unlink();
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Clock } from "@leaderlab/clock";
+import { type Clock, LinkedAbortController } from "@leaderlab/clock";
 import type { WalletState } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
@@ -20,12 +20,12 @@ export async function probeState(
   node: ClusterNode,
   { clock, accepts, timeoutMs, stopping }: ProbeStateOptions,
 ): Promise<boolean> {
-  const timeout = new AbortController();
+  const timeout = new LinkedAbortController(stopping.signal);
   const timer = clock.setTimer(timeoutMs, () => timeout.abort());
   let client: RpcClient | undefined;
   try {
     client = node.connect();
-    const signal = AbortSignal.any([timeout.signal, stopping.signal]);
+    const { signal } = timeout;
     const { state } = await client.unary(lnd.state.methods.GetState, {}, { signal });
     return accepts(state as WalletState);
   } catch (error) {
@@ -34,6 +34,7 @@ export async function probeState(
     return false;
   } finally {
     timer.cancel();
+    timeout.unlink();
     client?.close();
   }
 }

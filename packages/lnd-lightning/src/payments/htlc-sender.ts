@@ -1,4 +1,4 @@
-import type { Clock } from "@leaderlab/clock";
+import { type Clock, LinkedAbortController } from "@leaderlab/clock";
 import type {
   ArrivedHtlc,
   FailedHtlc,
@@ -80,12 +80,13 @@ export class HtlcSender {
     const isDirect =
       !network.requiresChannels &&
       route.hops[0]?.chanId === directChannel(identity, getLastHop(route).pubKey);
-    if (ledger === undefined || isDirect) return this.#sendDirectly(delivery);
+    if (ledger === undefined || isDirect)
+      return this.#withAttemptSignal((signal) => this.#sendDirectly(delivery, signal));
     this.#deps.connect();
     const sent = toSentPayment(identity, delivery);
     return (
       this.#toResult(ledger.payments.send(sent), delivery) ??
-      this.#awaitResult(ledger, sent, delivery)
+      this.#withAttemptSignal((signal) => this.#awaitResult(ledger, sent, delivery, signal))
     );
   }
 
@@ -97,9 +98,9 @@ export class HtlcSender {
     ledger: Ledger,
     sent: SentPayment,
     delivery: Delivery,
+    signal: AbortSignal,
   ): Promise<AttemptResult> {
     const { clock } = this.#deps;
-    const signal = this.#attemptSignal();
     for (;;) {
       const receive = await this.#findPayee(delivery);
       signal.throwIfAborted();
@@ -110,11 +111,12 @@ export class HtlcSender {
         await waitForProgress(ledger, progress, signal);
       if (progress.status !== "arrived") continue;
       if (receive === "stuck") {
-        const moved = new AbortController();
+        const moved = new LinkedAbortController(signal);
         const unwatch = ledger.payments.watch(progress, () => moved.abort());
-        await this.#waitForRelease(delivery, AbortSignal.any([signal, moved.signal])).finally(
-          unwatch,
-        );
+        await this.#waitForRelease(delivery, moved.signal).finally(() => {
+          unwatch();
+          moved.unlink();
+        });
         continue;
       }
       const reply = await receive?.(this.#toIncomingPayment(delivery, progress), signal);
@@ -128,9 +130,8 @@ export class HtlcSender {
     }
   }
 
-  async #sendDirectly(delivery: Delivery): Promise<AttemptResult> {
+  async #sendDirectly(delivery: Delivery, signal: AbortSignal): Promise<AttemptResult> {
     const { identity, network, clock, onHtlc } = this.#deps;
-    const signal = this.#attemptSignal();
     const { payment, attempt, route } = delivery;
     const { chanId: channelId, pubKey, forwardMsat, expiry } = getLastHop(route);
     // Only a client-supplied route can name a different channel.
@@ -193,11 +194,14 @@ export class HtlcSender {
   }
 
   /**
-   * Returns a separate signal per attempt, because Node warns when a signal has more than ten
+   * Gives an attempt its own signal, because Node warns when a signal has more than ten
    * listeners.
    */
-  #attemptSignal(): AbortSignal {
-    return AbortSignal.any([this.#deps.signal]);
+  #withAttemptSignal(
+    attempt: (signal: AbortSignal) => Promise<AttemptResult>,
+  ): Promise<AttemptResult> {
+    const controller = new LinkedAbortController(this.#deps.signal);
+    return attempt(controller.signal).finally(() => controller.unlink());
   }
 
   #toIncomingPayment(

@@ -1,4 +1,4 @@
-import type { Clock, Random, Timer } from "@leaderlab/clock";
+import { type Clock, LinkedAbortController, type Random, type Timer } from "@leaderlab/clock";
 import { createBroadcast, KeyedQueue, LndError } from "@leaderlab/lnd-node";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import {
@@ -196,8 +196,8 @@ export class PaymentRegistry {
    * may still be held.
    */
   async waitUntilFinal(hash: string, signal: AbortSignal): Promise<void> {
-    const stopWaiting = new AbortController();
-    const states = this.track(hash, AbortSignal.any([signal, stopWaiting.signal]));
+    const stopWaiting = new LinkedAbortController(signal);
+    const states = this.track(hash, stopWaiting.signal);
     let timer: Timer | undefined;
     await new Promise<void>((resolve) => {
       timer = this.#deps.clock.setTimer(finalStateTimeoutMs, resolve);

@@ -1,4 +1,4 @@
-import type { Clock } from "@leaderlab/clock";
+import { type Clock, LinkedAbortController } from "@leaderlab/clock";
 import type { HtlcKey, HtlcNotice, Ledger } from "@leaderlab/ledger";
 import { LndError, type Log } from "@leaderlab/lnd-node";
 import { keysendType } from "../htlc/custom-records.ts";
@@ -41,7 +41,7 @@ export interface ReceiveDeps extends SpontaneousSettings {
 export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps): ReceivePayment {
   return async (incoming, signal) => {
     const payment = { ...incoming, rejectDelta: deps.rejectDelta };
-    const combinedSignal = AbortSignal.any([signal, stopping]);
+    const combined = new LinkedAbortController(signal, stopping);
     const { chanId: channelId, htlcIndex } = payment.htlc;
     const key: HtlcKey = { node: deps.identity, channelId, htlcIndex };
     const payments = deps.ledger?.payments.has(key) ? deps.ledger.payments : undefined;
@@ -52,8 +52,10 @@ export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps):
     });
     try {
       const wasRemoved = () => payments?.has(key) === false;
-      const outcome = await processHtlc(payment, deps, combinedSignal, wasRemoved).finally(unwatch);
-      if (combinedSignal.aborted) return { outcome: "lost" };
+      const outcome = await processHtlc(payment, deps, combined.signal, wasRemoved).finally(
+        unwatch,
+      );
+      if (combined.signal.aborted) return { outcome: "lost" };
       const isUnknown = outcome.outcome === "refused" && outcome.detail === "UNKNOWN_INVOICE";
       if (isUnknown && !deps.acceptsKeysend && payment.records?.[keysendType] !== undefined) {
         deps.log("WRN", "INVC", keysendOffText);
@@ -63,8 +65,10 @@ export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps):
       else payments.fail(key, toPayeeFailure(outcome.detail));
       return outcome;
     } catch (error) {
-      if (!combinedSignal.aborted) deps.onFault(error);
+      if (!combined.signal.aborted) deps.onFault(error);
       return { outcome: "lost" };
+    } finally {
+      combined.unlink();
     }
   };
 }

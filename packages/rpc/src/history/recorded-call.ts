@@ -9,9 +9,10 @@ interface StoredMessage {
   readonly message: object;
 }
 
-/** A call that is being recorded. */
+/** A call that is being recorded. It does not keep the `Call`, which holds on to its socket. */
 export class RecordedCall {
-  readonly call: Call;
+  readonly method: Call["method"];
+  readonly #transport: Call["transport"];
   readonly #seq: number;
   readonly #time: number;
   readonly #peer: string;
@@ -23,8 +24,9 @@ export class RecordedCall {
   constructor(seq: number, call: Call, time: number) {
     this.#seq = seq;
     this.#time = time;
-    this.call = call;
-    this.#peer = call.peer; // The address is unavailable once the connection closes.
+    this.method = call.method;
+    this.#transport = call.transport;
+    this.#peer = call.peer;
   }
 
   get isFinished(): boolean {
@@ -53,7 +55,7 @@ export class RecordedCall {
 
   /** Returns a snapshot of the call. */
   record<T extends MethodTypes>(): CallRecord<T> {
-    const { method, transport } = this.call;
+    const { method } = this;
     const messages = this.#messages.map((recorded) => this.#decodeMessage<T>(recorded));
     const first = (direction: "request" | "response") =>
       messages.find((message) => message.direction === direction)?.message;
@@ -63,7 +65,7 @@ export class RecordedCall {
       endTime: this.#endTime,
       method: method.name,
       path: method.path,
-      transport,
+      transport: this.#transport,
       peer: this.#peer,
       request: this.#droppedMessages === 0 ? first("request") : undefined,
       response: this.#droppedMessages === 0 ? first("response") : undefined,
@@ -82,7 +84,7 @@ export class RecordedCall {
     message,
   }: StoredMessage): RecordedMessage<T> {
     if (direction === "request") return { direction, time, message };
-    const { encodeResponse, decodeResponse } = this.call.method;
+    const { encodeResponse, decodeResponse } = this.method;
     return { direction, time, message: decodeResponse(encodeResponse(message)) };
   }
 }

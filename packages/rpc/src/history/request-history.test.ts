@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { queryObjects } from "node:v8";
 import { createVirtualClock } from "@leaderlab/clock";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { kv } from "@leaderlab/proto/etcd";
 import { RpcError } from "../routing/status.ts";
+import { RecordedCall } from "./recorded-call.ts";
 import { redactSecrets } from "./redact-secrets.ts";
 import { createRequestHistory, type HistoryLimits } from "./request-history.ts";
 
@@ -56,6 +58,16 @@ test("a call whose messages were all dropped stays while it is open, and is drop
   assert.deepEqual(kept(), ["bc", 1]);
   history.clear();
   assert.deepEqual(kept(), ["c", 1]);
+});
+
+test("an evicted call is released at once", () => {
+  const countCalls = () => queryObjects(RecordedCall, { format: "count" });
+  const { add, kept } = record({ maxMessages: 10 });
+  for (let count = 0; count < 10; count++) add({});
+  const whenFull = countCalls();
+  for (let count = 0; count < 9; count++) add({});
+  assert.ok(countCalls() <= whenFull);
+  assert.equal(kept().length, 10);
 });
 
 test("a record has a call's times, its messages as the client decodes them, and its error", async () => {

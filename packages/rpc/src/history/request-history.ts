@@ -72,7 +72,7 @@ class BoundedHistory implements HistoryRecorder {
   readonly #limits: Required<HistoryLimits>;
   readonly #calls = new Set<RecordedCall>();
   /** A queue with one entry per retained message. The oldest is at index `#headIndex`. */
-  #entries: Entry[] = [];
+  #entries: (Entry | undefined)[] = [];
   #headIndex = 0;
   #bytes = 0;
   #seq = 0;
@@ -96,14 +96,14 @@ class BoundedHistory implements HistoryRecorder {
     const nameOrPath = typeof method === "string" ? method : method?.path;
     return [...this.#calls]
       .filter(
-        ({ call }) =>
+        (call) =>
           nameOrPath === undefined || [call.method.name, call.method.path].includes(nameOrPath),
       )
       .map((recordedCall) => recordedCall.record<T>());
   }
 
   clear(): void {
-    for (const { call } of this.#entries.slice(this.#headIndex)) call.evictOldest();
+    for (const entry of this.#entries) entry?.call.evictOldest();
     for (const call of this.#calls) if (call.isFinished) this.#calls.delete(call);
     this.#entries = [];
     this.#headIndex = 0;
@@ -136,6 +136,7 @@ class BoundedHistory implements HistoryRecorder {
     while (this.#entries.length - this.#headIndex > maxMessages || this.#bytes > maxBytes) {
       const oldest = this.#entries[this.#headIndex];
       if (oldest === undefined) break;
+      this.#entries[this.#headIndex] = undefined;
       this.#headIndex += 1;
       this.#bytes -= oldest.bytes;
       oldest.call.evictOldest();

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from "@leaderlab/clock";
+import { type Clock, LinkedAbortController, type Timer } from "@leaderlab/clock";
 import { EtcdError } from "@leaderlab/etcd-core";
 import * as etcd from "@leaderlab/proto/etcd";
 import type { Bidi, Call, Endpoint, Implementation, Unary } from "@leaderlab/rpc";
@@ -70,10 +70,8 @@ async function* untilLeaderLost(
   callSignal: AbortSignal,
   monitorLeader: (onLost: () => void) => Timer,
 ): AsyncGenerator<object> {
-  const streamController = new AbortController();
-  const responses = open(AbortSignal.any([callSignal, streamController.signal]))[
-    Symbol.asyncIterator
-  ]();
+  const streamController = new LinkedAbortController(callSignal);
+  const responses = open(streamController.signal)[Symbol.asyncIterator]();
   let isLeaderLost = false;
   let interrupt: (error: Error) => void = () => {};
   const monitor = monitorLeader(() => {

@@ -1,4 +1,4 @@
-import { AsyncQueue } from "@leaderlab/clock";
+import { AsyncQueue, LinkedAbortController } from "@leaderlab/clock";
 import {
   type EtcdClient,
   EtcdClientError,
@@ -148,15 +148,14 @@ class LocalServices {
   ): AsyncGenerator<Response> {
     signal.throwIfAborted();
     const { codec, handler } = this.#endpoint<Bidi<unknown, unknown>>(method);
-    const closeController = new AbortController();
-    const combinedSignal = AbortSignal.any([signal, closeController.signal]);
+    const closeController = new LinkedAbortController(signal);
     async function* decodeRequests() {
       for await (const request of requests) yield codec.decodeRequest(codec.encodeRequest(request));
     }
     try {
       for await (const response of handler(
         decodeRequests(),
-        withSignal(this.#call, combinedSignal),
+        withSignal(this.#call, closeController.signal),
       )) {
         yield codec.decodeResponse(codec.encodeResponse(response)) as Response;
       }

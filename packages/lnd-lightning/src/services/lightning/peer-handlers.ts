@@ -1,3 +1,4 @@
+import { LinkedAbortController } from "@leaderlab/clock";
 import type { Ledger } from "@leaderlab/ledger";
 import {
   describeFeatures,
@@ -130,10 +131,14 @@ function scheduleRedial(
   peer: string,
   { identity, clock, stopping }: NodeServices,
 ): void {
-  clock.sleep(redialMs, AbortSignal.any([stopping])).then(
-    () =>
-      ledger.isOnline(peer) && ledger.isOnline(identity) && ledger.connect(peer, identity, false),
-    // The node has stopped. Peers with a channel reconnect when it starts again.
-    () => {},
-  );
+  const redial = new LinkedAbortController(stopping);
+  clock
+    .sleep(redialMs, redial.signal)
+    .then(
+      () =>
+        ledger.isOnline(peer) && ledger.isOnline(identity) && ledger.connect(peer, identity, false),
+      // The node has stopped. Peers with a channel reconnect when it starts again.
+      () => {},
+    )
+    .finally(() => redial.unlink());
 }

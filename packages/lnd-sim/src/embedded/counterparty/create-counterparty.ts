@@ -1,4 +1,4 @@
-import { parseDuration } from "@leaderlab/clock";
+import { LinkedAbortController, parseDuration, type Timer } from "@leaderlab/clock";
 import { maxGraceMs } from "@leaderlab/lnd-lightning";
 import { checkOptions, type WithDurations } from "@leaderlab/options";
 import { dropRepeats } from "../call-failures.ts";
@@ -108,21 +108,22 @@ async function runOperation<T>(
   work: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   if (deps.signal.aborted) throw new CounterpartyError("conflict", `${name}: the lab was stopped`);
-  const done = new AbortController();
+  const done = new LinkedAbortController(deps.signal);
+  let timer: Timer | undefined;
   const result = new Promise<T>((resolve, reject) => {
     const limitMs = longTimeoutsMs[name] ?? timeoutMs;
-    const timer = deps.timeoutClock.setTimer(limitMs, () => {
+    timer = deps.timeoutClock.setTimer(limitMs, () => {
       const hint = timeoutHints[name] ?? timeoutHints["default"];
       reject(new CounterpartyError("conflict", `no result within ${limitMs / 1000} s; ${hint}`));
     });
-    done.signal.addEventListener("abort", () => timer.cancel());
-    work(AbortSignal.any([done.signal, deps.signal])).then(resolve, reject);
+    work(done.signal).then(resolve, reject);
   });
   try {
     return await (deps.finish?.(result) ?? result);
   } catch (error) {
     throw isLabRefusal(error) ? new CounterpartyError("invalid", error.message) : error;
   } finally {
+    timer?.cancel();
     done.abort();
   }
 }
