@@ -246,6 +246,7 @@ func (lab *LightningLab) onInvoice(action, invoice string) Invoice {
 }
 
 func request[Reply any](lab *LightningLab, path string, body any) (reply Reply) {
+	lab.t.Helper()
 	if failure := lab.try(path, body, &reply); failure != nil {
 		lab.t.Fatalf("leaderlab: %s: %v", path, failure)
 	}

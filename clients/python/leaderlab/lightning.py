@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import collections
+import dataclasses
 import json
 import os
 import shlex
-import shutil
 import signal
 import ssl
 import tempfile
@@ -15,12 +15,16 @@ import urllib.parse
 import urllib.request
 from typing import Any
 
-from . import LabError, _opener, _wait_until
+from . import LabError, _leaderlab_command, _opener, _wait_until
 from ._process import ProcessGroup
 
-__all__ = ["LightningLab", "PaymentError"]
+__all__ = ["LabNode", "LightningLab", "PaymentError"]
 
 _PORT_FLAGS = ["--port=0", "--rpc-port=0", "--rest-port=0", "--bitcoind-port=0"]
+_CLUSTER_FLAGS = ["--etcd-port=0", "--proxy-ports=0,0,0"]
+
+# How long a node may take to serve once the last leader's lease has expired.
+_START_TIMEOUT_SECONDS = 30
 
 
 class PaymentError(LabError):
@@ -32,6 +36,41 @@ class PaymentError(LabError):
         self.code = code
 
 
+@dataclasses.dataclass(frozen=True)
+class LabNode:
+    """An instance of your node, or a peer. Get one from `LightningLab.node` or `LightningLab.wait_for_leader`."""
+
+    name: str
+    _lab: LightningLab = dataclasses.field(repr=False)
+
+    def kill(self) -> None:
+        """Kill it, like `kill -9`. A leader cannot resign, so its lease has to expire."""
+        self._control("kill")
+
+    def stop(self) -> None:
+        """Stop it gracefully, like SIGTERM, and wait for its exit. A leader resigns."""
+        self._control("stop")
+
+    def start(self) -> None:
+        """Start it on the same ports. If it is going to lead, `wait_for_leader` waits until it serves."""
+        self._control("start")
+
+    def restart(self) -> None:
+        """Stop it if it is running, then start it."""
+        self._control("restart")
+
+    def pause(self) -> None:
+        """Freeze it, like SIGSTOP. Calls to it hang, and the rest of the lab keeps running."""
+        self._control("pause")
+
+    def resume(self) -> None:
+        """Let it continue, like SIGCONT. A leader that was replaced meanwhile does not know that yet."""
+        self._control("resume")
+
+    def _control(self, action: str) -> None:
+        self._lab._request(f"nodes/{urllib.parse.quote(self.name, safe='')}/{action}", {})
+
+
 class LightningLab:
     """A funded node with a channel to its peer alice. Use it as a context manager, or call `close`.
 
@@ -39,11 +78,17 @@ class LightningLab:
     as environment variables. Methods return the HTTP API's JSON, and raise LabError if the lab rejects a request.
     """
 
-    def __init__(self, *flags: str) -> None:
-        """Start the lab in a temporary folder. The flags are passed to `leaderlab up`."""
+    def __init__(self, *flags: str, nodes: int = 1) -> None:
+        """Start the lab in a temporary folder. The flags are passed to `leaderlab up`.
+
+        With several `nodes`, it is a cluster behind a proxy, so the lab's addresses follow the leader.
+        """
+        if nodes < 1:
+            raise ValueError(f"nodes must be at least 1, not {nodes}")
+        if nodes > 1:
+            flags = (f"--nodes={nodes}", *_CLUSTER_FLAGS, *flags)
         self._folder = tempfile.TemporaryDirectory(prefix="leaderlab-")
-        program = ["leaderlab"] if shutil.which("leaderlab") else ["npx", "--no", "leaderlab"]
-        command = [*program, "up", f"--dir={self._folder.name}", "--no-web", *_PORT_FLAGS, *flags]
+        command = [*_leaderlab_command(), "up", f"--dir={self._folder.name}", "--no-web", *_PORT_FLAGS, *flags]
         failure = "leaderlab up did not start. Is leaderlab on PATH, or installed for this directory?"
         output: collections.deque[str] = collections.deque(maxlen=10)
         try:
@@ -75,6 +120,43 @@ class LightningLab:
         """Stop the lab and delete its folder."""
         self._server.stop(signal.SIGTERM)
         self._folder.cleanup()
+
+    def node(self, name: str) -> LabNode:
+        """Return an instance of your node, such as "lnd-2", or a peer, such as "alice".
+
+        "lnd" is the instance that leads at the time of this call. While none of several leads, that raises LabError.
+        """
+        snapshot = self._snapshot()
+        if name == "lnd":
+            name = snapshot["nodes"][0]["name"] if len(snapshot["nodes"]) == 1 else snapshot["leader"]
+            if name is None:
+                raise LabError("no node leads now; call wait_for_leader first")
+        names = [node["name"] for node in snapshot["nodes"] + snapshot.get("peers", [])]
+        if name not in names:
+            raise LabError(f"there is no node {name}, only {', '.join(names)}")
+        return LabNode(name, self)
+
+    def wait_for_leader(self) -> LabNode:
+        """Wait until a leader serves and the proxy routes to it, and return that node.
+
+        After a kill or pause, that is the successor. Raise LabError 30 seconds after the TTL.
+        """
+        snapshot = self._snapshot()
+        timeout = snapshot["sessionTtlSeconds"] + _START_TIMEOUT_SECONDS
+
+        def poll() -> bool:
+            nonlocal snapshot
+            snapshot = self._snapshot()
+            return _is_leader_reachable(snapshot)
+
+        _wait_until(timeout, poll)
+        if _is_leader_reachable(snapshot):
+            return LabNode(snapshot["leader"], self)
+        states = ", ".join(f"{node['name']} is {_describe_state(node)}" for node in snapshot["nodes"])
+        raise LabError(
+            f"gave up waiting for a leader after {timeout} s: {states}. "
+            "Check that a node, etcd and the clock are running, and that no fault is in the way."
+        )
 
     def pay(self, invoice: str, *, from_: str | None = None, satoshis: int | None = None, wait: bool = False) -> Any:
         """Pay an invoice as your app's customer, and return when it is settled or held. Raise PaymentError if it fails.
@@ -160,6 +242,10 @@ class LightningLab:
         except urllib.error.HTTPError as error:
             raise LabError(error.read().decode(errors="replace")) from None
 
+    def _snapshot(self) -> Any:
+        # The snapshot names only an elected leader, and a single node leads without an election.
+        return {**self._request("snapshot"), "leader": self._request("lab")["leader"]}
+
     def _request(self, path: str, body: dict[str, Any] | None = None) -> Any:
         data = None if body is None else json.dumps(_without_none(body)).encode()
         request = urllib.request.Request(f"{self.control}/api/{path}", data, {"Content-Type": "application/json"})
@@ -171,6 +257,16 @@ class LightningLab:
         if "reason" in reply:
             raise PaymentError(reply["error"], reply["reason"], reply["code"])
         raise LabError(reply["error"])
+
+
+def _is_leader_reachable(snapshot: Any) -> bool:
+    leader, proxy = snapshot["leader"], snapshot["proxy"]
+    is_serving = any(node["name"] == leader and _describe_state(node) == "SERVER_ACTIVE" for node in snapshot["nodes"])
+    return is_serving and (proxy is None or proxy["leader"] == leader)
+
+
+def _describe_state(node: Any) -> str:
+    return "paused" if node["isPaused"] else node["state"] or node["status"]
 
 
 def _without_none(fields: dict[str, Any]) -> dict[str, Any]:

@@ -1,0 +1,55 @@
+import pytest
+
+from leaderlab import LabError, lightning
+from leaderlab.lightning import LightningLab
+
+
+def read_balance(lab):
+    return int(lab.rest("/v1/balance/channels")["local_balance"]["sat"])
+
+
+@pytest.mark.parametrize("action, recovery", [("kill", ["start"]), ("stop", ["start"]), ("pause", ["resume", "restart"])])
+def test_the_successor_is_paid_and_the_old_leader_comes_back(action, recovery):
+    with LightningLab(nodes=2) as lab:
+        before = read_balance(lab)
+        invoice = lab.rest("/v1/invoices", {"value": 2100})["payment_request"]
+        first = lab.node("lnd")
+        getattr(first, action)()
+        second = lab.wait_for_leader()
+        assert second != first
+        assert lab.node("lnd") == second
+        lab.pay(invoice)
+
+        for step in recovery:
+            getattr(first, step)()
+        second.stop()
+        assert lab.wait_for_leader() == first
+        assert read_balance(lab) == before + 2100
+
+
+def test_a_single_node_and_a_peer_have_the_same_actions(lightning_lab):
+    lightning_lab.node("lnd").kill()
+    lightning_lab.node("lnd").start()
+    assert lightning_lab.wait_for_leader().name == "lnd-1"
+    assert read_balance(lightning_lab) > 0
+    lightning_lab.node("alice").kill()
+    with pytest.raises(LabError, match="alice is offline"):
+        lightning_lab.create_invoice(1)
+    with pytest.raises(LabError, match="there is no node bob, only lnd-1, alice"):
+        lightning_lab.node("bob")
+
+
+def test_a_wait_for_a_leader_that_cannot_come_says_what_each_node_is_doing(monkeypatch):
+    monkeypatch.setattr(lightning, "_START_TIMEOUT_SECONDS", 0)
+    with LightningLab("--ttl=2s", nodes=2) as lab:
+        lab.node("lnd-2").pause()
+        lab.node("lnd-1").kill()
+        with pytest.raises(LabError, match="no node leads now"):
+            lab.node("lnd")
+        with pytest.raises(LabError, match="after 2 s: lnd-1 is killed, lnd-2 is paused"):
+            lab.wait_for_leader()
+
+
+def test_a_lab_needs_a_node():
+    with pytest.raises(ValueError, match="at least 1"):
+        LightningLab(nodes=0)
