@@ -45,7 +45,7 @@ function readLoadedCode(entry: string): string {
   let code = "";
   for (const file of files) {
     const text = readFileSync(join(root, "dist", file), "utf8");
-    for (const [, chunk = ""] of text.matchAll(/(?:from|import)"\.\/([^"]+)"/g)) files.add(chunk);
+    for (const [, chunk = ""] of text.matchAll(/(?:from|import) "\.\/([^"]+)"/g)) files.add(chunk);
     code += text;
   }
   return code;
