@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { queryObjects } from "node:v8";
 import fc from "fast-check";
 import { type PendingTimer, TimerQueue } from "./timer-queue.ts";
 
@@ -44,6 +45,17 @@ test("a timer that is set while others are being fired still comes out in its pl
       }
     }),
   );
+});
+
+test("a cancelled timeout leaves nothing in the queue, long before it would be due", () => {
+  const queue = new TimerQueue(() => 0);
+  const keepAlive = queue.add(1000, () => {});
+  const countObjects = () => queryObjects(Object, { format: "count" });
+  const before = countObjects();
+  const calls = 10_000;
+  for (let call = 0; call < calls; call++) queue.add(600_000 + call * 100, () => {}).cancel();
+  assert.ok(countObjects() - before < calls / 2);
+  assert.equal(queue.first, keepAlive);
 });
 
 /** Also where both are at the end of time. */

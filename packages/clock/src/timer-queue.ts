@@ -69,7 +69,7 @@ export class TimerQueue {
   remove(timer: PendingTimer): void {
     const entry = timer as Entry;
     const { slot } = entry;
-    if (slot !== undefined) slot.remove(entry);
+    if (slot !== undefined) this.#removeFromSlot(slot, entry);
     else if (this.#nearHeap[entry.index] === entry) removeFromHeap(this.#nearHeap, entry);
     else return;
     this.#size -= 1;
@@ -91,11 +91,21 @@ export class TimerQueue {
     return slot;
   }
 
+  /** An empty slot is deleted, or each call's cancelled timeout would hold memory until it was due. */
+  #removeFromSlot(slot: Slot, entry: Entry): void {
+    slot.remove(entry);
+    if (slot.entries.length === 0) this.#deleteSlot(slot);
+  }
+
+  #deleteSlot(slot: Slot): void {
+    removeFromHeap(this.#farHeap, slot);
+    this.#slots.delete(slot.dueMs);
+  }
+
   /** Moves the timers of the earliest slot into the near heap. */
   #promoteSlot(): void {
     const slot = this.#farHeap[0] as Slot;
-    removeFromHeap(this.#farHeap, slot);
-    this.#slots.delete(slot.dueMs);
+    this.#deleteSlot(slot);
     this.#lastNearSlot = slot.dueMs;
     for (const entry of slot.entries) {
       entry.slot = undefined;
