@@ -49,7 +49,7 @@ test("the package depends on the versions that the workspace is tested with", ()
 
 test("TypeScript finds the same types when it ignores exports, as it does for CommonJS", () => {
   const types = Object.entries(manifest.exports).flatMap(([subpath, target]) =>
-    typeof target === "string" ? [] : [[subpath.slice(2), [target.types]]],
+    typeof target === "string" || subpath === "." ? [] : [[subpath.slice(2), [target.types]]],
   );
   assert.deepEqual(manifest.typesVersions["*"], Object.fromEntries(types));
 });

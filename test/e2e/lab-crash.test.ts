@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createSeededRandom, type Random } from "@leaderlab/clock";
 import { getSeeds } from "@leaderlab/clock/testing";
-import { lightning } from "@leaderlab/proto/lnd";
+import { lightning, router } from "@leaderlab/proto/lnd";
 import { TestProcess } from "../harness/child-process.ts";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 import { PeerWorkload } from "../harness/peer-workload.ts";
@@ -61,7 +61,22 @@ class Workload {
       const transfer: Transfer = { payer, payee, hash: invoice.r_hash };
       this.#transfers.push(transfer);
       onAcknowledged();
-      for await (const { status } of lab.node(payer).send(invoice.payment_request)) {
+      const { client, options } = lab.node(payer);
+      const request = {
+        dest: Buffer.from(lab.info.nodes.find(({ name }) => name === payee)?.pubkey ?? "", "hex"),
+        amt: value,
+        payment_hash: invoice.r_hash,
+        payment_addr: invoice.payment_addr,
+        fee_limit_sat: 1000,
+        timeout_seconds: 600,
+        // With the invoice's own delta, four blocks during the flight would make the payee refuse.
+        final_cltv_delta: 500,
+      };
+      for await (const { status } of client.serverStream(
+        router.methods.SendPaymentV2,
+        request,
+        options,
+      )) {
         transfer.status = status;
         onAcknowledged();
       }

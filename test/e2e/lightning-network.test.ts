@@ -107,12 +107,20 @@ describe("leaderlab up with a Lightning network", { timeout, concurrency: 2 }, (
     assert.match(await ask(bob, "/v1/channels"), /"channels": ?\[\]/);
   });
 
-  test("a lab without peers has no chain, and says how to get one", async () => {
-    await using up = leaderlab(["up", "--json", "--nodes", "1", ...freePorts]);
+  test("a lab that pays through a folder has no chain, and says how to get one", async () => {
+    using folder = temporaryFolder();
+    await using up = leaderlab([
+      "up",
+      "--json",
+      "--nodes",
+      "1",
+      `--lightning-network=${folder.path}`,
+      ...freePorts,
+    ]);
     const { webUrl: api } = JSON.parse(await up.line(/"kind":"ready"/));
     const { code, output } = await run("mine", "--api", api);
     assert.equal(code, 1);
-    assert.match(output, /this lab has no chain; start it with --peer/);
+    assert.match(output, /this lab has no chain; .*leave out --lightning-network/);
   });
 
   test("a mistake in a flag or in the file is reported, and nothing starts", async () => {

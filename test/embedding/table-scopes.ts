@@ -1,10 +1,11 @@
 /** The variables with which the snippets in the docs' tables run. */
+
 import { createRealClock } from "@leaderlab/clock/real";
-import { startCluster } from "@leaderlab/cluster";
 import { Election, Mutex, observeLeader, openSession } from "@leaderlab/election";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { startLnd } from "@leaderlab/lnd-sim";
+import { startLab } from "@leaderlab/playground";
 
 /** What the snippets of one row can use. */
 export interface Scope {
@@ -24,9 +25,9 @@ type CreateScope = (
 export const createScopes: Readonly<Record<string, CreateScope>> = {
   async "docs/reference/test-library.md#Cluster failures"(defer) {
     return async () => {
-      const cluster = await startCluster({ nodes: 2, clock: "virtual" });
-      defer(() => cluster.stop());
-      return { variables: { cluster } };
+      const lab = await startLab({ nodes: 2, clock: "virtual" });
+      defer(() => lab.stop());
+      return { variables: { lab } };
     };
   },
   async "docs/guides/etcd.md#Make requests fail"(defer) {

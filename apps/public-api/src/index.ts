@@ -4,7 +4,7 @@
  * @module
  */
 
-export { startLab } from "@leaderlab/playground";
+export { startLab } from "@leaderlab/playground/start-lab";
 
 // The types of its argument and result.
 

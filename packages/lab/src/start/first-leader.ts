@@ -12,8 +12,6 @@ import type { LabSettings } from "../options/lab-settings.ts";
 const startTimeoutMs = 30_000;
 /** Keeps the wait for a leader below the time that `--detach` allows for a start. */
 const maxExtraWaitMs = 240_000;
-/** How long a lab that can do without a leader waits for one, so that `.env` is complete. */
-const briefWaitMs = 3000;
 
 /** The dependencies of `waitForFirstLeader`. */
 export interface FirstLeaderDeps {
@@ -38,9 +36,9 @@ function needsLeader({ defaults, given, network, isEmpty }: LabSettings): boolea
 }
 
 /**
- * Waits for a node to reach SERVER_ACTIVE, and returns whether one has.
+ * Waits for a node to reach SERVER_ACTIVE if the lab needs one, and returns whether one has.
  *
- * A lab that needs a leader rejects with a LabFolderError if every node exits, or any node of a stored
+ * It rejects with a LabFolderError if every node exits, or any node of a stored
  * lab. On timeout it warns, or rejects if it is unattended, unless a flag holds a node or another
  * cluster may lead.
  */
@@ -52,8 +50,7 @@ export async function waitForFirstLeader(
   const { clock, timeline, nodes, sessionTtlSeconds } = cluster;
   if (nodes.length === 0) return true;
   const isNeeded = needsLeader(options) || (isUnattended && !isHeld(cluster));
-  const delayMs = Math.max(...nodes.map(sumStartupDelays));
-  if (!isNeeded && (isHeld(cluster) || delayMs > 0 || options.speed < 1)) return false;
+  if (!isNeeded) return false;
 
   const exited = new Set<string>();
   const isFinal = (event: TimelineEvent) => {
@@ -63,8 +60,9 @@ export async function waitForFirstLeader(
   };
   // On an external etcd, the keys of an earlier run may have to expire first.
   const isExternal = options.etcd.length > 0;
+  const delayMs = Math.max(...nodes.map(sumStartupDelays));
   const extraMs = Math.min((isExternal ? sessionTtlSeconds * 1000 : 0) + delayMs, maxExtraWaitMs);
-  const limitMs = isNeeded ? extraMs + startTimeoutMs : briefWaitMs;
+  const limitMs = extraMs + startTimeoutMs;
   const waiting = withTimeout(clock, limitMs, (signal) =>
     awaitEvent(timeline, isFinal, { signal }),
   ).catch(ignoreTimeout);
@@ -72,7 +70,7 @@ export async function waitForFirstLeader(
   const interruptions = interrupted && !needsLeader(options) ? [interrupted.then(() => null)] : [];
   const event = await Promise.race([waiting, ...interruptions]);
   if (event?.kind === "state") return true;
-  if (event === null || !isNeeded) return false;
+  if (event === null) return false;
   if (event?.kind === "exited") throw new LabFolderError(`${event.node} exited: ${event.message}`);
   const states = nodes.map(({ name, state, status }) => `${name} is ${state ?? status}`).join(", ");
   const problem = `no node became SERVER_ACTIVE within ${limitMs / 1000} s`;
