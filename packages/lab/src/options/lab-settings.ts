@@ -1,5 +1,5 @@
 import type { EtcdEndpoint, NetworkPlan, PostgresOptions } from "@leaderlab/cluster";
-import { clusterName } from "@leaderlab/lnd-sim";
+import { clusterName } from "@leaderlab/lnd-sim/network-options";
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/release";
 import { UsageError } from "@leaderlab/options";
 import { defaultBitcoind } from "../folder/lab-info.ts";

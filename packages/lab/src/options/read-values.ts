@@ -1,6 +1,10 @@
 /** Parses the options that are text in a notation of their own. Each function throws a UsageError. */
 import { isIP } from "node:net";
-import { type ChannelOrder, maxFolderBytes, parseChannelOrder } from "@leaderlab/lnd-sim";
+import {
+  type ChannelOrder,
+  maxFolderBytes,
+  parseChannelOrder,
+} from "@leaderlab/lnd-sim/network-options";
 import { UsageError } from "@leaderlab/options";
 import { loopback, peerNamePattern } from "./lab-options.ts";
 
