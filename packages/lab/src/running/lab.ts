@@ -61,7 +61,10 @@ export interface Lab
   extends Connection,
     AsyncDisposable,
     Pick<Cluster, "faults" | "invariants" | "timeline"> {
-  /** The variables of the lab's `.env`, such as `LND_GRPC_HOST`, for an app in another process. */
+  /**
+   * The variables of the lab's `.env`, for an app in another process: `LND_GRPC_HOST`,
+   * `LND_REST_URL`, `LND_CERT_PATH`, `LND_MACAROON_PATH`, `LEADERLAB_API` and more.
+   */
   readonly env: Readonly<Record<string, string>>;
   /** The URL of the page and the HTTP API. Commands take it as `--api`. */
   readonly apiUrl: string;
@@ -77,7 +80,11 @@ export interface Lab
   node(name: string): LabNode;
   /**
    * Waits until a leader serves and the proxy routes to it, and returns that node. After a kill or
-   * pause, that is the successor. A virtual clock advances meanwhile. Rejects 30 s after the TTL.
+   * pause, that is the successor, but a partitioned leader counts until its lease expires. A virtual
+   * clock advances meanwhile. Rejects 30 s after the TTL.
+   *
+   * A gRPC client that called during the outage backs off, so its calls keep failing for a second or
+   * two, with UNAVAILABLE and the proxy's TLS alert 80.
    */
   waitForLeader(): Promise<LabNode>;
   /** Returns the nodes, the leader, the channels with their balances, and the block height. */
@@ -115,7 +122,10 @@ export interface Lab
 
   /** Pauses, resumes, steps or speeds up the lab's clock. Your app's timers are not affected. */
   readonly time: Cluster["time"];
-  /** Advances a virtual or paused clock by milliseconds, or by a duration such as "1h". */
+  /**
+   * Advances a virtual or paused clock by milliseconds, or by a duration such as "1h". A cluster
+   * plays every keep-alive and proxy check on the way, so an hour takes it seconds.
+   */
   advance(duration: Duration): Promise<void>;
 
   /** Stops everything, and deletes the lab's files unless it has a `dir`. Later calls do nothing. */

@@ -123,7 +123,8 @@ export interface Counterparty {
   /**
    * Makes the lab's next payment fail, whichever node sends it.
    *
-   * @param reason One of lnd's failure reasons, with or without its prefix. Default `no_route`.
+   * @param reason One of lnd's failure reasons, with or without its prefix, such as `timeout` or
+   * `insufficient_balance`. Default `no_route`.
    * With `stuck`, the payment stays in flight until `settleInvoice` or `cancelInvoice` releases it,
    * and the returned code is `IN_FLIGHT`.
    */
