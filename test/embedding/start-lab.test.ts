@@ -172,3 +172,17 @@ test("plain up has a chain, a .env and every command", async () => {
   await up.kill();
   assert.ok(!existsSync(envPath));
 });
+
+test("a peer's name does not affect the links of others", async () => {
+  await using lab = await startLab({ ...cluster, peers: ["client", "etcd", "bob"] });
+  await lab.removePeer("client");
+  await lab.removePeer("etcd");
+  assert.ok(await addInvoice(lab, 1));
+  await lab.fault({ kind: "partition", link: "lnd:etcd" });
+  await assert.rejects(lab.fault({ kind: "partition", link: "client:client" }), /unknown link/);
+  const program = await fetch(`${lab.apiUrl}api/programs`, {
+    method: "POST",
+    body: '{"name":"bob"}',
+  });
+  assert.equal(program.status, 201);
+});

@@ -257,7 +257,7 @@ function peerOptions(
     history,
     flags,
     ...(version && { version }),
-    hosts: () => ({ openDatabase: () => store, isPeer: true, ...host }),
+    hosts: () => ({ openDatabase: () => store, hasIdleEtcdLink: true, ...host }),
   };
 }
 

@@ -25,13 +25,6 @@ export class LinkRegistry {
     if (index >= 0) this.#links.splice(index, 1);
   }
 
-  /** Stops and removes the links from and to `end`. */
-  async removeEnd(end: string): Promise<void> {
-    const links = this.#links.filter(({ name }) => name.from === end || name.to === end);
-    for (const link of links) this.remove(link);
-    await Promise.all(links.map((link) => link.stop()));
-  }
-
   /**
    * Adds a toxic to every matching link. If none matches, it throws a FaultError that lists the
    * links, followed by `otherLinks`.

@@ -104,7 +104,7 @@ export interface HostOptions {
   /** @internal Opens a database that only this host uses. */
   readonly openDatabase?: () => KeyValueStore;
   /** @internal Whether the node is outside the cluster. */
-  readonly isPeer?: boolean;
+  readonly hasIdleEtcdLink?: boolean;
   /** @internal Whether the node has another certificate than the cluster. Default: false. */
   readonly hasOwnCertificate?: boolean;
   /** @internal See `HostEnvironment.isSettingUp`. */

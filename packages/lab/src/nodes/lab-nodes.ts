@@ -179,6 +179,7 @@ export class LabNodes {
       ...(stored && { openDatabase: () => stored.store.openDatabase(name) }),
       hasPasswordFile: false,
       hasOwnCertificate: true,
+      hasIdleEtcdLink: false,
     };
     const { node, timeline } = cluster.peers.add(name, { flags, host });
     const isDirect = () => allowsDirectPayments(lightning);

@@ -14,7 +14,7 @@ export interface HostLinksOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly registry: LinkRegistry;
-  readonly isPeer?: boolean | undefined;
+  readonly hasIdleEtcdLink?: boolean | undefined;
 }
 
 interface ProxyPort {
@@ -36,6 +36,7 @@ type Flag = ListenError["place"]["flag"];
 export class HostLinks {
   readonly #options: HostLinksOptions;
   readonly #clientLink: Link;
+  readonly #idleLink: Link | undefined;
   #etcdLink: Link | undefined;
   #etcdRelay: Relay | undefined;
   #isEtcdDown = false;
@@ -54,8 +55,18 @@ export class HostLinks {
     this.#clientLink = new Link({ name: link, clock, random, readsGrpc: false });
     registry.add(this.#clientLink);
     // A peer does not use etcd, but stored scenarios may inject faults into this link.
-    if (options.isPeer)
-      registry.add(new Link({ name: { from: name, to: "etcd" }, clock, random, readsGrpc: true }));
+    if (!options.hasIdleEtcdLink) return;
+    this.#idleLink = new Link({ name: { from: name, to: "etcd" }, clock, random, readsGrpc: true });
+    registry.add(this.#idleLink);
+  }
+
+  /** Stops this node's links, and removes them from the registry. */
+  async removeLinks(): Promise<void> {
+    for (const link of [this.#clientLink, this.#etcdLink, this.#idleLink, this.#proxyPort?.link]) {
+      if (link === undefined) continue;
+      this.#options.registry.remove(link);
+      await link.stop();
+    }
   }
 
   /** Creates the link to the etcd in the node's configuration. */

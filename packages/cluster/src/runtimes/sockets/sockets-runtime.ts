@@ -204,7 +204,7 @@ export class SocketsRuntime implements ClusterRuntime {
         certificate: options.hasOwnCertificate ? new LabCertificate() : this.#certificate,
         openDatabase: options.openDatabase ?? this.#options.openDatabase,
         isSettingUp: options.isSettingUp,
-        isPeer: options.isPeer,
+        hasIdleEtcdLink: options.hasIdleEtcdLink,
       },
       paths,
     );
@@ -214,8 +214,7 @@ export class SocketsRuntime implements ClusterRuntime {
 
   async removeHost(name: string): Promise<void> {
     const index = this.#hosts.findIndex((host) => host.name === name);
-    if (index >= 0) this.#hosts.splice(index, 1);
-    await this.#registry.removeEnd(name);
+    if (index >= 0) await this.#hosts.splice(index, 1)[0]?.machine.removeLinks();
   }
 
   connectObserver(endpoint: EtcdEndpoint): ClosableEtcdClient {
