@@ -186,3 +186,18 @@ test("a peer's name does not affect the links of others", async () => {
   });
   assert.equal(program.status, 201);
 });
+
+test("a paused node counts as offline when its channel is closed", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  for (const [paused, other] of [
+    ["lnd", "alice"],
+    ["alice", "lnd"],
+  ] as const) {
+    const { channelPoint } = await lab.openChannel(`${paused}:${other}=100000`);
+    await lab.node(paused).pause();
+    await assert.rejects(lab.closeChannel(channelPoint), new RegExp(`while ${paused} is offline`));
+    await assert.rejects(lab.closeChannel(channelPoint, { by: paused, force: true }), /is offline/);
+    assert.equal((await lab.closeChannel(channelPoint, { force: true })).isForced, true);
+    await lab.node(paused).resume();
+  }
+});

@@ -1,4 +1,4 @@
-import { CounterpartyError, isLabRefusal } from "@leaderlab/cluster";
+import { CounterpartyError, findLeader, isLabRefusal } from "@leaderlab/cluster";
 import { type Channel, pointText } from "@leaderlab/ledger";
 import { conflict } from "./conflict.ts";
 import type { LabNodes } from "./lab-nodes.ts";
@@ -43,16 +43,21 @@ export function checkCloser({ terms }: Channel, name: string, nodes: LabNodes): 
     const names = sides.map((pubkey) => nodes.getName(pubkey)).join(" or ");
     throw new CounterpartyError("invalid", `only ${names} can close this channel`);
   }
-  if (!nodes.deps.lightning.ledger?.isOnline(side)) {
+  if (!isOnline(side, nodes)) {
     throw conflict(`${name} is offline. Start it, or let the other side force close the channel.`);
   }
+}
+
+/** Whether a side can take part in a close. The ledger does not know that a process is paused. */
+function isOnline(pubkey: string, nodes: LabNodes): boolean {
+  const node = nodes.findPeer(nodes.getName(pubkey)) ?? findLeader(nodes.cluster);
+  return nodes.deps.lightning.ledger?.isOnline(pubkey) === true && !node?.isPaused;
 }
 
 function planClose(channel: Channel, nodes: LabNodes, { force, by }: CloseOptions) {
   const sides = [channel.terms.funder, channel.terms.fundee];
   const names = sides.map((side) => nodes.getName(side));
-  const { ledger } = nodes.deps.lightning;
-  const online = sides.filter((side) => ledger?.isOnline(side) && !channel.lostBy.has(side));
+  const online = sides.filter((side) => isOnline(side, nodes) && !channel.lostBy.has(side));
   const closers = online.map((side) => nodes.getName(side));
   const closer = closers.find((name) => name === by) ?? closers[0];
   const subject = `the channel between ${names.join(" and ")}`;
