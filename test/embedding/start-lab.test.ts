@@ -201,3 +201,12 @@ test("a paused node counts as offline when its channel is closed", async () => {
     await lab.node(paused).resume();
   }
 });
+
+test("a node cannot be started after its removal, or after its lab has stopped", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  const bob = await lab.addPeer("bob");
+  await lab.removePeer("bob");
+  await assert.rejects(bob.start(), /bob was removed/);
+  await lab.stop();
+  for (const name of ["lnd", "alice"]) await assert.rejects(lab.node(name).start(), /was stopped/);
+});

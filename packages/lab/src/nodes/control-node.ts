@@ -1,5 +1,6 @@
 import type { Cluster, ClusterNode } from "@leaderlab/cluster";
 import { clusterName } from "@leaderlab/lnd-sim";
+import { conflict } from "./conflict.ts";
 
 /** What can be done to the process of a node or peer. Each is a command, a route and a method. */
 export const nodeActions = ["kill", "stop", "start", "restart", "pause", "resume"] as const;
@@ -19,6 +20,9 @@ export async function controlNode(
   action: NodeAction,
 ): Promise<void> {
   const { peers } = cluster;
+  if (peers.signal.aborted) throw conflict(`cannot ${action} ${node.name}: the lab was stopped`);
+  if (findNode(cluster, node.name) !== node)
+    throw conflict(`${node.name} was removed from the lab`);
   if (!peers.nodes.includes(node) || action === "pause" || action === "resume") {
     await node[action]();
     return;
