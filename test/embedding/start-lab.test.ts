@@ -210,3 +210,8 @@ test("a node cannot be started after its removal, or after its lab has stopped",
   await lab.stop();
   for (const name of ["lnd", "alice"]) await assert.rejects(lab.node(name).start(), /was stopped/);
 });
+
+test("a command stops the leader on a virtual clock, as the method does", async () => {
+  await using lab = await startLab(cluster);
+  assert.match(await run(lab.apiUrl, "stop lnd"), /^lnd-1 is stopped/);
+});

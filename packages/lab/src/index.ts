@@ -22,6 +22,7 @@ export type { LabOptions } from "./options/lab-options.ts";
 export { listCertificateHosts } from "./options/listen-hosts.ts";
 export { buildNetworkPlan } from "./options/network-plan.ts";
 export type { Connection, Lab, LabNode } from "./running/lab.ts";
+export { LabWaits } from "./running/lab-waits.ts";
 export { type CommandContext, launchLab } from "./running/launch-lab.ts";
 export type { RunningLab } from "./running/running-lab.ts";
 export { explainListenError } from "./start/listen-error.ts";

@@ -1,4 +1,3 @@
-import { type Clock, withTimeout } from "@leaderlab/clock";
 import {
   type Cluster,
   type ClusterNode,
@@ -6,7 +5,7 @@ import {
   parseOverrides,
   writeTimeline,
 } from "@leaderlab/cluster";
-import { controlNode, findNode, nodeActions } from "@leaderlab/lab";
+import { controlNode, findNode, LabWaits, nodeActions } from "@leaderlab/lab";
 import * as z from "zod";
 import { ConflictError } from "../http/conflict-error.ts";
 import { NotFoundError } from "../http/not-found-error.ts";
@@ -14,9 +13,6 @@ import { listOf } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
 import { describeConnections } from "./describe-connections.ts";
 import { route } from "./route.ts";
-
-/** How long a request waits for a node action. A partitioned leader takes 35 s to stop. */
-const actionTimeoutMs = 60_000;
 
 type EtcdMember = Cluster["etcd"]["members"][number];
 
@@ -90,12 +86,13 @@ export const clusterRoutes = [
     actions: [...new Set([...nodeActions, ...Object.keys(memberActions)])],
     reply: ref("Snapshot"),
     errors: [404, 409],
-    async handle({ cluster, clock, counterparty, params: { name, action } }) {
+    async handle({ cluster, clock, counterparty, lab, params: { name, action } }) {
+      const waits = lab?.waits ?? new LabWaits(cluster, clock, false);
       const node = findNode(cluster, name);
       const isAdopted = node === undefined && cluster.peers.all.some((peer) => peer.name === name);
       await (isAdopted
         ? runPeerAction(counterparty, name, action)
-        : runNodeAction(cluster, clock, node ?? name, action));
+        : runNodeAction(cluster, waits, node ?? name, action));
       return { ...cluster.snapshot(), node: node?.name ?? name };
     },
   }),
@@ -125,7 +122,7 @@ async function runPeerAction(counterparty: Counterparty, name: string, action: s
 /** Applies an action to a node or peer, or to the etcd member with this name. */
 async function runNodeAction(
   cluster: Cluster,
-  clock: Clock,
+  waits: LabWaits,
   target: ClusterNode | string,
   verb: string,
 ) {
@@ -135,10 +132,7 @@ async function runNodeAction(
   const action = nodeActions.find((candidate) => candidate === verb);
   if (action === undefined) throw new NotFoundError(`only a member of etcd can ${verb}`);
   const work = isMember ? cluster.process(target)[action]() : controlNode(cluster, target, action);
-  const message = `${action} of ${isMember ? target : target.name} is still in progress; check that the node and the clock are not paused`;
-  await withTimeout(clock, actionTimeoutMs, work, {
-    createError: () => new ConflictError(message),
-  });
+  await waits.forAction(`${action} of ${isMember ? target : target.name}`, work);
 }
 
 async function runMemberAction(member: EtcdMember, action: string): Promise<void> {

@@ -52,7 +52,7 @@ export class RunningLab implements Lab {
   readonly counterparty: Counterparty;
   readonly deps: RunningLabDeps;
   readonly #manager: LabManager;
-  readonly #waits: LabWaits;
+  readonly waits: LabWaits;
   readonly #handles = new WeakMap<ClusterNode, LabNode>();
 
   constructor({ cluster, nodes, manager }: StartedLab, deps: RunningLabDeps) {
@@ -61,12 +61,12 @@ export class RunningLab implements Lab {
     this.nodes = nodes;
     this.deps = deps;
     this.#manager = manager;
-    this.#waits = new LabWaits(cluster, deps.realClock, this.settings.given.clock === "virtual");
+    this.waits = new LabWaits(cluster, deps.realClock, this.settings.given.clock === "virtual");
     this.counterparty = createClusterCounterparty(
       cluster,
       nodes.network,
       (name) => this.addPeer(name),
-      this.#waits.until,
+      this.waits.until,
     );
   }
 
@@ -133,7 +133,7 @@ export class RunningLab implements Lab {
     const { cluster, nodes } = this;
     const node = findNode(cluster, is.string(name, "node: the name"));
     if (node !== undefined) {
-      const handle = this.#handles.get(node) ?? createLabNode(node, nodes, this.#waits);
+      const handle = this.#handles.get(node) ?? createLabNode(node, nodes, this.waits);
       this.#handles.set(node, handle);
       return handle;
     }
@@ -147,12 +147,12 @@ export class RunningLab implements Lab {
       );
     }
     return createLabProcess(name, (action) =>
-      this.#waits.forAction(`${action} of ${name}`, cluster.process(name)[action]()),
+      this.waits.forAction(`${action} of ${name}`, cluster.process(name)[action]()),
     );
   }
 
   async waitForLeader(): Promise<LabNode> {
-    if (this.cluster.nodes.length > 0) await this.#waits.forLeader();
+    if (this.cluster.nodes.length > 0) await this.waits.forLeader();
     return this.node(clusterName);
   }
 
