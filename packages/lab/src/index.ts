@@ -20,6 +20,7 @@ export { LogFile } from "./nodes/log-file.ts";
 export { openChannel, requireChain } from "./nodes/open-channel.ts";
 export type { LabOptions } from "./options/lab-options.ts";
 export { listCertificateHosts } from "./options/listen-hosts.ts";
+export { isSetByLab } from "./options/lnd-flags.ts";
 export { buildNetworkPlan } from "./options/network-plan.ts";
 export type { Connection, Lab, LabNode } from "./running/lab.ts";
 export { LabWaits } from "./running/lab-waits.ts";

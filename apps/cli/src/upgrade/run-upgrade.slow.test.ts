@@ -50,3 +50,15 @@ test("an app written for a lab's .env runs under upgrade, even if another lab's 
   const { status, verdict } = JSON.parse(stdout);
   assert.deepEqual([status, verdict], ["pass", "works"]);
 });
+
+test("upgrade accepts an lnd flag that the lab sets itself, and says that it ignores it", async () => {
+  const flags =
+    "upgrade --from 0.20 --to 0.21 --lnd-flag=--noseedbackup --lnd-flag=db.backend=bolt --".split(
+      " ",
+    );
+  const { stdout, stderr } = await runAt([...flags, process.execPath, "--version"], {
+    clock: createRealClock(),
+  });
+  assert.match(stderr, /ignoring --noseedbackup.*ignoring --db\.backend,/s);
+  assert.match(stdout, /lnd 0\.21: passed/);
+});

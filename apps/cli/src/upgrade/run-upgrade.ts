@@ -1,5 +1,6 @@
 import { rm } from "node:fs/promises";
 import { killAllGroups, ProcessGroup, SpawnError } from "@leaderlab/cluster/processes";
+import { isSetByLab } from "@leaderlab/lab";
 import { labDefaults } from "@leaderlab/lab/options";
 import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import { readUsage, usageVariable, versionVariable } from "@leaderlab/lnd-sim/versions";
@@ -33,6 +34,10 @@ export async function testUpgrade(
   options: UpgradeOptions,
   terminal: Terminal,
 ): Promise<ExitStatus> {
+  for (const flag of options.lndFlags.filter(isSetByLab)) {
+    const [name] = flag.split("=");
+    terminal.err(`leaderlab upgrade: ignoring ${name}, because the lab sets it for each node\n`);
+  }
   terminal.onExit(killAllGroups);
   terminal.onExit(removeRunFolders);
   let signal: ShutdownSignal | undefined;
@@ -69,7 +74,10 @@ async function runOnVersion(
   const { clock, random } = terminal;
   // The report explains the calls that fail, so the lab's own hints would only repeat it.
   const labContext = { defaults: labDefaults.test, clock, random, warn() {}, isUnattended: true };
-  const labOptions = { lndVersion: version, lndFlags: options.lndFlags };
+  const labOptions = {
+    lndVersion: version,
+    lndFlags: options.lndFlags.filter((flag) => !isSetByLab(flag)),
+  };
   const lab = await startLab(labOptions, labContext).catch(({ message }: Error) => {
     const [reason] = /failed to load config.*/s.exec(message) ?? [];
     if (reason !== undefined) return reason;
