@@ -104,3 +104,8 @@ test("of the built-in scenarios, only the one that pays is refused", () => {
   const isRefused = (name: string) => listRefused(namedScenario(name) as Scenario).length > 0;
   assert.deepEqual(scenarioNames().filter(isRefused), ["woken-leader-pays"]);
 });
+
+test("a link may name the leader", () => {
+  const steps = ["lnd:etcd", "client:lnd"].map((link) => ({ inject: { kind: "partition", link } }));
+  assert.deepEqual(listRefused(toScenario({ steps })), []);
+});

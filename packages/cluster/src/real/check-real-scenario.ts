@@ -111,7 +111,7 @@ function hasLink(text: string, { nodes, proxy, database, etcdMembers = 1 }: Scen
   const link = parseLinkName(text);
   if (link === undefined) return false;
   if (isPeerLink(link)) return etcdMembers > 1;
-  const names = Array.from({ length: nodes }, (_value, index) => `lnd-${index + 1}`);
+  const names = ["lnd", ...Array.from({ length: nodes }, (_value, index) => `lnd-${index + 1}`)];
   const proxies = proxy ? ["proxy"] : [];
   const clientsByServer = new Map([
     ["etcd", [...names, ...proxies]],

@@ -174,3 +174,25 @@ test("what a runtime cannot do is named before the start", () => {
     assert.match(explainUnsupported(buildScenario(fields), environment) ?? "", reason);
   }
 });
+
+test("lnd is the successor in every step, while the old leader is paused", async () => {
+  const run = await runUntil(60_000, {
+    ttl: "5s",
+    peers: ["bob"],
+    channels: [{ from: "lnd", to: "bob", capacity: 100_000 }],
+    steps: [
+      { await: { ...serving.await, node: "lnd" }, pause: "lnd" },
+      { await: { ...serving.await, node: "lnd" }, call: { node: "lnd", method: "GetInfo" } },
+      { after: "1s", pay: { from: "lnd", to: "bob", satoshis: 5 } },
+      { inject: { kind: "partition", link: "lnd:etcd" } },
+      { await: { kind: "leaseExpired", node: "lnd-2" }, kill: "lnd" },
+    ],
+  });
+  assert.deepEqual(run.problems, []);
+  const kinds = ["paused", "callEnded", "killed"] as const;
+  assert.deepEqual(
+    kinds.map((kind) => filterEvents(run, kind)[0]?.node),
+    ["lnd-1", "lnd-2", "lnd-2"],
+  );
+  assert.equal(filterEvents(run, "paymentEnded")[0]?.isSettled, true);
+});

@@ -1,5 +1,6 @@
 import { parseDuration } from "@leaderlab/clock";
 import { parseLinkName } from "../faults/link-name.ts";
+import { isClient } from "../scenarios/find-mistakes.ts";
 import type { ScenarioOutcome } from "../scenarios/judge-scenario.ts";
 import { ScenarioError } from "../scenarios/read-scenario.ts";
 import { isDisruptive } from "../scenarios/run-scenario.ts";
@@ -41,22 +42,24 @@ export function findIncident({ steps }: Scenario): Incident {
     before: [...steps.slice(0, index), ...waits],
     fault,
     after: steps.slice(index + 1),
-    ...findTarget(fault),
+    ...findTarget(fault, !isClient("lnd", { steps })),
   };
 }
 
-function findTarget(fault: ScenarioStep): Pick<Incident, "node" | "effect"> {
+function findTarget(fault: ScenarioStep, isLndLeader: boolean): Pick<Incident, "node" | "effect"> {
   const isNode = (name = "") => /^lnd-\d+$/.test(name);
+  const findNode = (names: readonly (string | undefined)[]) =>
+    names.map((name) => (isLndLeader && name === "lnd" ? firstLeader : name)).find(isNode);
   const { kill, stop, terminate, restart, wipe, pause, inject, admin } = fault;
   const spec: { kind?: string; action?: string; node?: string; link?: string } = {
     ...admin,
     ...inject,
   };
-  const ended = [kill, stop, terminate, restart, wipe].find(isNode);
+  const ended = findNode([kill, stop, terminate, restart, wipe]);
   if (ended !== undefined) return { node: ended, effect: "ends" };
-  const paused = [pause, spec.kind === "pause" ? spec.node : undefined].find(isNode);
+  const paused = findNode([pause, spec.kind === "pause" ? spec.node : undefined]);
   if (paused !== undefined) return { node: paused, effect: "pauses" };
-  const node = [spec.node, parseLinkName(spec.link ?? "")?.from].find(isNode);
+  const node = findNode([spec.node, parseLinkName(spec.link ?? "")?.from]);
   return { node: node ?? firstLeader, effect: "keepsRunning" };
 }
 
