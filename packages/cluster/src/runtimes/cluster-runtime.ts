@@ -103,7 +103,7 @@ export interface HostOptions {
   readonly monitor?: NodeMonitor;
   /** @internal Opens a database that only this host uses. */
   readonly openDatabase?: () => KeyValueStore;
-  /** @internal Whether the node is outside the cluster. */
+  /** @internal Whether the link `NAME:etcd` exists although the node does not use etcd. */
   readonly hasIdleEtcdLink?: boolean;
   /** @internal Whether the node has another certificate than the cluster. Default: false. */
   readonly hasOwnCertificate?: boolean;
