@@ -172,3 +172,46 @@ test("plain up has a chain, a .env and every command", async () => {
   await up.kill();
   assert.ok(!existsSync(envPath));
 });
+
+test("a peer's name does not affect the links of others", async () => {
+  await using lab = await startLab({ ...cluster, peers: ["client", "etcd", "bob"] });
+  await lab.removePeer("client");
+  await lab.removePeer("etcd");
+  assert.ok(await addInvoice(lab, 1));
+  await lab.fault({ kind: "partition", link: "lnd:etcd" });
+  await assert.rejects(lab.fault({ kind: "partition", link: "client:client" }), /unknown link/);
+  const program = await fetch(`${lab.apiUrl}api/programs`, {
+    method: "POST",
+    body: '{"name":"bob"}',
+  });
+  assert.equal(program.status, 201);
+});
+
+test("a paused node counts as offline when its channel is closed", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  for (const [paused, other] of [
+    ["lnd", "alice"],
+    ["alice", "lnd"],
+  ] as const) {
+    const { channelPoint } = await lab.openChannel(`${paused}:${other}=100000`);
+    await lab.node(paused).pause();
+    await assert.rejects(lab.closeChannel(channelPoint), new RegExp(`while ${paused} is offline`));
+    await assert.rejects(lab.closeChannel(channelPoint, { by: paused, force: true }), /is offline/);
+    assert.equal((await lab.closeChannel(channelPoint, { force: true })).isForced, true);
+    await lab.node(paused).resume();
+  }
+});
+
+test("a node cannot be started after its removal, or after its lab has stopped", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  const bob = await lab.addPeer("bob");
+  await lab.removePeer("bob");
+  await assert.rejects(bob.start(), /bob was removed/);
+  await lab.stop();
+  for (const name of ["lnd", "alice"]) await assert.rejects(lab.node(name).start(), /was stopped/);
+});
+
+test("a command stops the leader on a virtual clock, as the method does", async () => {
+  await using lab = await startLab(cluster);
+  assert.match(await run(lab.apiUrl, "stop lnd"), /^lnd-1 is stopped/);
+});
