@@ -61,7 +61,7 @@ A body is a JSON object, whatever its \`Content-Type\`. Only \`PUT /api/etcd/dum
 | a query parameter in its body | It applies, as in the query string. If the two differ, 400. |
 | a body field only in its query string | 400 |
 
-Some routes accept an unrelated field beside their own, and the lab prints a warning: ${codeList(tolerantPaths)}.
+Routes that take no body accept unknown fields, but print a warning and send a \`Warning\` header. So do these, for a field beside their own: ${codeList(tolerantPaths)}.
 They still refuse one that looks misspelled, such as \`push\` for \`pushed\`.
 
 ## Routes

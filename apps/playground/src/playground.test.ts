@@ -30,7 +30,7 @@ async function send(url: string, route: string, body = "", headers: object = enc
 
 let lab: Lab;
 before(async () => {
-  lab = await startLab({ nodes: 2 });
+  lab = await startLab({ nodes: 2, ttl: "10m" });
 });
 after(() => lab.stop());
 
@@ -46,7 +46,6 @@ for (const template of routes) {
         ["blocks=6", /^400 .*not valid JSON/],
         ["[6]", /^400 .*must be a JSON object/],
         ["6", /^400 .*must be a JSON object/],
-        ['{"kind":"zebra"}', /^400 .*(unknown \w+ kind|zebra)/],
       ] as const) {
         const expected = route === "PUT /api/etcd/dump" ? /^400 .*line 1/ : refusal;
         assert.match(await send(lab.apiUrl, route, body, headers), expected);
@@ -89,7 +88,6 @@ describe("a lab's API", () => {
       ["POST /api/invoices", { memo: "tea", note: 1 }, /unknown field note/],
       ["POST /api/invoices/pay", {}, /"reason":"invalid_invoice"/],
       ["POST /api/payments", { invoice: 5 }, /"reason":"invalid_invoice"/],
-      ["POST /api/peers/alice/start", { name: "bob" }, /takes no body/],
       ["DELETE /api/peers/alice?force=false", { force: true }, /force differs/],
     ] as const) {
       const reply = await ask(route, body);
@@ -102,6 +100,8 @@ describe("a lab's API", () => {
   test("only warns of an unrelated field where earlier releases accepted one", async (t) => {
     const { mock } = t.mock.method(process, "emitWarning", () => {});
     for (const [route, body] of [
+      ["POST /api/peers/alice/start", {}],
+      ["DELETE /api/faults", {}],
       ["POST /api/chain/mine", { blocks: 1 }],
       ["POST /api/chain/fund", { to: "alice", satoshis: 1000 }],
       ["POST /api/channels", { ...order, pushed: null, private: "true" }],

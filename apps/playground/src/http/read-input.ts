@@ -68,10 +68,13 @@ function checkFieldNames(spec: InputSpec, names: string[], request: Request, bod
   const given = Object.keys(body).filter((name) => body[name] !== request.params[name]);
   const unknown = given.filter((name) => !names.includes(name));
   if (unknown.length === 0) return;
-  if (spec.unknownFields !== "warn" || unknown.length === given.length) {
-    const hint = names.length === 0 ? "this route takes no body" : `expected ${names.join(", ")}`;
-    throw new BadRequestError(`unknown field ${unknown[0]}; ${hint}`);
-  }
+  // Earlier releases accepted any body on a route that takes none. Elsewhere, a body without a
+  // known field would run with the defaults, which cannot be what its sender meant.
+  const isTolerated =
+    spec.body === undefined || (spec.unknownFields === "warn" && unknown.length < given.length);
+  if (!isTolerated)
+    throw new BadRequestError(`unknown field ${unknown[0]}; expected ${names.join(", ")}`);
+  request.res?.setHeader("Warning", '299 - "the body has unknown fields, which had no effect"');
   // As in the library, a misspelled name throws, and an unrelated one prints a warning.
   const toTable = (keys: string[]) =>
     Object.fromEntries(keys.map((key) => [visibleText(key), true]));
