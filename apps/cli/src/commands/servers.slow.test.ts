@@ -210,6 +210,11 @@ test("etcd --control writes its addresses to the ready file, and ends by the sig
 
 test("upgrade runs a program on a fresh node of each version, kills it at its timeout, and stops on Ctrl-C", async (t) => {
   const virtual = createVirtualClock();
+  // The labs need time to stop, so only the program's timeout is virtual.
+  const mixed: Clock = {
+    ...clock,
+    setTimer: (ms, callback) => (ms === 30 * 60_000 ? virtual : clock).setTimer(ms, callback),
+  };
   const signals: string[] = [];
   const envs: NodeJS.ProcessEnv[] = [];
   const programs: ((end: (code: number) => void) => unknown)[] = [
@@ -228,7 +233,7 @@ test("upgrade runs a program on a fresh node of each version, kills it at its ti
   };
   t.mock.method(ProcessGroup, "start", start);
   const argv = "upgrade --from 0.20 --to 0.21 --env PEER={peer-host}:{peer-port} try".split(" ");
-  const { ending, stdout, stderr } = await runAt(argv, { clock: virtual });
+  const { ending, stdout, stderr } = await runAt(argv, { clock: mixed });
   const run = (version: string) => `Running try against lnd ${version} …\n  lnd has files: true\n`;
   assert.equal(stderr, run("0.20") + run("0.21"));
   assert.match(stdout, /0\.20: passed, 0 calls\nlnd 0\.21: failed \(killed after --timeout\), 0/);
@@ -237,7 +242,7 @@ test("upgrade runs a program on a fresh node of each version, kills it at its ti
   assert.equal(env["PEER"], env["LND_PEER_ADDRESS"]);
   assert.notEqual(env["LND_ADDRESS"], env["LND_PEER_ADDRESS"]);
   assert.equal(existsSync(env["LND_MACAROON_PATH"] ?? ""), false);
-  const interrupted = startAt([...argv, "--quiet"]);
+  const interrupted = startAt([...argv, "--quiet"], { clock });
   assert.deepEqual(await interrupted.ended, { signal: "SIGINT" });
   assert.equal(interrupted.terminal.seen, "Running try against lnd 0.20 …\n");
   assert.deepEqual(signals, ["SIGKILL", "SIGINT"]);

@@ -150,11 +150,8 @@ export class MemoryRuntime implements ClusterRuntime {
     return new MemoryPostgres(this.#network, this.clock);
   }
 
-  createHost(
-    name: string,
-    index: number,
-    { unlockPassword, openDatabase }: ResolvedHostOptions,
-  ): MemoryHost {
+  createHost(name: string, index: number, options: ResolvedHostOptions): MemoryHost {
+    const { unlockPassword, openDatabase } = options;
     const { seed, abridgesStartup, wrapConnection = (connection) => connection } = this.#options;
     const { clock } = this;
     const { tracer } = this.#options;
