@@ -3,7 +3,11 @@ import type { Differences } from "./differences.ts";
 /** Where our lnd differs from lnd master of August 2026 (0.21.99-beta). */
 export const lndDifferences: Differences = {
   Peers:
-    "There is no peer protocol, so nodes reach only other simulated nodes. Gossip is instant, unless a node has `--sim.lag`. ConnectPeer checks the port but not the host, and neither in a lab that was created with `--empty`. Of two leaders with one wallet, the one that last started or sent a payment receives the payments, although both list the peers as connected; real nodes can keep taking the connections from each other.",
+    "There is no peer protocol, so nodes reach only other simulated nodes. Gossip is instant, unless a node has `--sim.lag`. ConnectPeer checks the port but not the host, and neither in a lab that was created with `--empty`.",
+  "Peers after a failover":
+    "A successor gets all peers at once, or within 2 s with `--lag`. A real peer that accepts no connections keeps dialling the dead leader (3 of 3 runs). One that made the connection stayed with a frozen leader until a ping failed (three minutes on loopback, 2 of 2; by the source, 30 to 90 s on a network), and with a running one throughout (3 of 3), so that the successor's streams missed its payments.",
+  "Split brain":
+    "Of two leaders with one wallet, the one that last started or paid has the peers; real nodes keep taking them from each other, with a backoff. A [late write](reference/payments.md#split-brain) ends in an immediate force close; lnd can also panic, fail to restart, or show no harm until its next restart. Only payments write late, and peers have no links: a partition of `NODE:etcd` also keeps the node from noticing that they hung up.",
   "Chain backend":
     "A lab's nodes share its chain. A standalone node behaves as with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino, it stays in RPC_ACTIVE.",
   Databases:

@@ -82,7 +82,7 @@ function listGate() {
       "",
       named(
         "test",
-        "package.slow embedding/embedding embedding/start-contract embedding/start-lab",
+        "package.slow embedding/embedding embedding/start-contract embedding/start-lab embedding/channel-failover",
       ),
     ),
     kills(3, labCrashes),

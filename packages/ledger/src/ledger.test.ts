@@ -100,7 +100,7 @@ test("a node forwards over another channel to the same peer when the requested o
   assert.equal((sendFromCarol(route) as ArrivedHtlc).channelId, parallel.id);
 });
 
-test("of two processes with one key, the one whose copy of a channel is old loses the channel", () => {
+test("of two processes with one key, one that reconnects keeps the channel, and a late write loses it", () => {
   const { ledger, alice, bob, first } = threeNodes();
   const one = alice.join();
   const other = alice.join();
@@ -113,6 +113,8 @@ test("of two processes with one key, the one whose copy of a channel is old lose
   const arrived = ledger.payments.send({ id, from: alice.identity, hash, route }) as ArrivedHtlc;
   ledger.payments.settle(arrived, preimage);
   ledger.join(one);
+  assert.equal(first.status, "open");
+  ledger.closeOutdated(first, alice.identity);
   assert.equal(first.closing?.by, bob.identity);
   assert.equal(first.closing?.isForced, true);
 });

@@ -16,12 +16,13 @@ import { type CloseRequest, Closings } from "./network/closings.ts";
 import type { LedgerEvent } from "./network/events.ts";
 import { Gossip, nextTimestamp } from "./network/gossip.ts";
 import type { LedgerNode } from "./network/ledger-node.ts";
-import { activateLink, deactivateLink } from "./network/links.ts";
+import { deactivateLink } from "./network/links.ts";
 import { nodeTable } from "./network/node-table.ts";
 import { Openings, type OpenOrder } from "./network/openings.ts";
-import { OutdatedChannels } from "./network/outdated-channels.ts";
+import { findOutdatedChannels } from "./network/outdated-channels.ts";
 import { Payments } from "./network/payments.ts";
 import { Peers } from "./network/peers.ts";
+import { Processes } from "./network/processes.ts";
 import { type BuildRouteRequest, buildRoute } from "./routes/build-route.ts";
 import { type FoundRoute, findRoute, type RouteOrder } from "./routes/find-route.ts";
 import { type RecordChange, type SavedRecord, StateRecords } from "./state/state-records.ts";
@@ -47,12 +48,11 @@ export class Ledger extends LedgerFunctions {
   readonly #faucet: Faucet;
   readonly #openings: Openings;
   readonly #closings: Closings;
-  readonly #online = new Map<string, LedgerNode>();
+  readonly #processes: Processes;
   readonly #nodes = new Map<string, LedgerNode>();
   readonly #channels = new ChannelIndex();
   readonly #watched = new Map<string, Set<string>>();
   readonly #labels = new TrackedMap<string>();
-  readonly #outdated = new OutdatedChannels();
   readonly #records: StateRecords;
 
   /** Called when a channel starts to close. */
@@ -72,7 +72,13 @@ export class Ledger extends LedgerFunctions {
     this.chain = new Chain(unixNow);
     this.leases = new Leases(unixNow);
     this.#faucet = new Faucet(this.chain, (count) => this.mine(count));
-    const getOnline = (identity: string) => this.#online.get(identity);
+    this.#processes = new Processes({
+      peers: this.peers,
+      channelsOf: (identity) => this.channelsOf(identity),
+      emit: this.#emit,
+      syncGossip: (a, b) => this.gossip.sync(a, b),
+    });
+    const { getOnline, getRunning, isFrozen } = this.#processes;
     this.gossip = new Gossip({ channels: this, peers: this.peers, unixNow, getOnline });
     const deps = {
       unixNow,
@@ -81,20 +87,21 @@ export class Ledger extends LedgerFunctions {
       emit: this.#emit,
       emitAll: (event: LedgerEvent) => this.#emitAll(event),
       broadcast: (transaction: Transaction) => this.broadcast(transaction),
-      getOnlineNode: getOnline,
+      getOnlineNode: getRunning,
     };
     this.payments = new Payments({
       ...deps,
       channels: this,
       height: () => this.chain.tip.height,
-      getForwarder: (identity) => this.#online.get(identity)?.forwarder,
+      isFrozen,
+      getForwarder: (identity) => getOnline(identity)?.forwarder,
       onDecided: (channel) => this.#closings.resolve(channel),
     });
     this.#openings = new Openings({
       ...deps,
       channels: this.#channels,
       peers: this.peers,
-      activate: (channel) => activateLink(channel, this.#emit),
+      activate: (channel) => this.#processes.activate(channel),
     });
     this.sweeper = new Sweeper({ ...deps, setLabel: (...args) => this.setLabel(...args) });
     this.#closings = new Closings({
@@ -141,7 +148,7 @@ export class Ledger extends LedgerFunctions {
   }
 
   isOnline(identity: string): boolean {
-    return this.#online.has(identity);
+    return this.#processes.getOnline(identity) !== undefined;
   }
 
   get channels(): readonly Channel[] {
@@ -188,39 +195,39 @@ export class Ledger extends LedgerFunctions {
 
   /** Whether `node` is the process currently online under its key, and has not been replaced. */
   isConnected(node: LedgerNode): boolean {
-    return this.#online.get(node.identity) === node;
+    return this.#processes.getOnline(node.identity) === node;
   }
 
   /**
    * Brings a node online, replacing any process with the same key. Returns a function that takes it
    * offline.
    *
-   * As with lnd's data loss protection, peers force close channels for which the node has a stale
-   * state. That happens if another process used them meanwhile, or if its database was rolled back.
+   * As with lnd's data loss protection, peers force close the channels for which the node's database
+   * was rolled back. A replaced process can join again safely, because lnd reloads its channels from
+   * the database for each connection.
    */
   join(node: LedgerNode): () => void {
     const { identity } = node;
-    const replaced = this.#online.get(identity);
-    if (replaced !== undefined) {
-      this.#outdated.recordReplaced(replaced, this.channelsOf(identity));
-      this.#leave(identity);
-    }
-    this.#online.set(identity, node);
+    const isStarting = !this.#processes.all.has(node);
+    this.#processes.add(node);
     this.#nodes.set(identity, node);
     this.announce(identity);
-    const channelPeers = this.channelsOf(identity)
-      .filter(({ status }) => status !== "closed")
-      .map((channel) => channel.peerOf(identity));
-    for (const peer of this.peers.comeBack(identity, (id) => this.#online.has(id), channelPeers)) {
-      this.#onConnected(identity, peer);
-    }
-    for (const channel of this.#outdated.find(node, this.channelsOf(identity))) {
-      this.#closings.recover(channel, identity);
-    }
+    if (!(isStarting && node.dialsLater)) this.#processes.reconnect(identity);
+    const outdated = isStarting ? findOutdatedChannels(node, this.channelsOf(identity)) : [];
+    for (const channel of outdated) this.closeOutdated(channel, identity);
     this.payments.resumeBlocked();
-    return () => {
-      if (this.#online.get(identity) === node) this.#leave(identity);
-    };
+    return () => this.#processes.remove(node);
+  }
+
+  /** @internal Restores a node's missing connections, and passes on the results that were waiting. */
+  reconnect(identity: string): void {
+    this.#processes.reconnect(identity);
+    this.payments.resumeBlocked();
+  }
+
+  /** @internal Makes the peer force close a channel for which `side` has stored an outdated state. */
+  closeOutdated(channel: Channel, side: string): void {
+    this.#closings.recover(channel, side);
   }
 
   /**
@@ -230,17 +237,17 @@ export class Ledger extends LedgerFunctions {
   connect(from: string, to: string, isPersistent = true): boolean {
     if (from === to) throw new LedgerError("samePeers");
     for (const id of [from, to]) {
-      if (!this.#online.has(id)) throw new LedgerError("unknownNode", id);
+      if (!this.isOnline(id)) throw new LedgerError("unknownNode", id);
     }
     if (!this.peers.connect(from, to, isPersistent)) return false;
-    this.#onConnected(from, to);
+    this.#processes.onConnected(from, to);
     this.payments.resumeBlocked();
     return true;
   }
 
   disconnect(from: string, to: string): void {
     this.peers.disconnect(from, to);
-    this.#onDisconnected(from, to);
+    this.#processes.onDisconnected(from, to);
     this.#emit(from, { kind: "peer", identity: to, isOnline: false });
   }
 
@@ -306,7 +313,7 @@ export class Ledger extends LedgerFunctions {
     channel.lostBy.add(by);
     channel.abandonedAt.set(by, this.chain.tip.height);
     this.#channels.removeFromNode(channel, by);
-    this.#online.get(by)?.onEvent({ kind: "channel", change: "CLOSED_CHANNEL", channel });
+    this.#processes.getOnline(by)?.onEvent({ kind: "channel", change: "CLOSED_CHANNEL", channel });
     this.#emit(by, { kind: "backup" });
   }
 
@@ -344,28 +351,6 @@ export class Ledger extends LedgerFunctions {
     return buildRoute(this.gossip.viewOf(order.from), order);
   }
 
-  #leave(identity: string): void {
-    for (const peer of this.peers.leave(identity)) this.#onDisconnected(identity, peer);
-    this.#online.delete(identity);
-  }
-
-  /** Notifies two newly connected peers and activates their channels. */
-  #onConnected(from: string, to: string): void {
-    this.#emit(to, { kind: "peer", identity: from, isOnline: true });
-    this.#emit(from, { kind: "peer", identity: to, isOnline: true });
-    for (const channel of this.channelsOf(from)) {
-      if (channel.has(to) && channel.status === "open") activateLink(channel, this.#emit);
-    }
-    this.gossip.sync(from, to);
-  }
-
-  #onDisconnected(disconnected: string, peer: string): void {
-    this.#emit(peer, { kind: "peer", identity: disconnected, isOnline: false });
-    for (const channel of this.channelsOf(disconnected)) {
-      if (channel.has(peer)) deactivateLink(channel, disconnected, this.#emit);
-    }
-  }
-
   /** Applies a new block. */
   #confirm(block: ChainBlock): void {
     this.#emitAll({ kind: "block", block });
@@ -386,12 +371,12 @@ export class Ledger extends LedgerFunctions {
     if (event.kind === "channel" && event.channel.abandonedAt.has(to)) return;
     this.onEvent(event);
     if (event.kind === "graph") this.gossip.publish(event.change);
-    else this.#online.get(to)?.onEvent(event);
+    else this.#processes.getOnline(to)?.onEvent(event);
   };
 
   #emitAll(event: LedgerEvent): void {
     this.onEvent(event);
     if (event.kind === "graph") this.gossip.publish(event.change);
-    else for (const node of this.#online.values()) node.onEvent(event);
+    else for (const node of this.#processes.all) node.onEvent(event);
   }
 }

@@ -14,7 +14,8 @@ const statelessFields = [
   "chain.#alwaysMature",
   "#faucet.#key",
   "#faucet.script",
-  "#online",
+  "#processes.#online",
+  "#processes.all",
   "peers.#connected",
   "peers.#redialed",
   // The lab sets it on each start, from its manifest.

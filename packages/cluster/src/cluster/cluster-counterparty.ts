@@ -24,6 +24,7 @@ export function createClusterCounterparty(
   chain?: LabNetwork,
   addPeer = (name: string): Promise<unknown> => cluster.finish(cluster.peers.start(name)),
   waitUntil: WaitUntil = (predicate, signal) => awaitCondition(cluster, predicate, signal),
+  passTime?: () => Promise<void>,
 ): Counterparty {
   const { nodes, peers, lightning, clock } = cluster;
   const isSimulated = cluster.time.mode === "virtual";
@@ -53,6 +54,7 @@ export function createClusterCounterparty(
       })),
     ],
     addPeer,
+    passTime,
     calls: () => [...nodes, ...peers.all].flatMap(({ calls }) => calls),
     ...(isSimulated && { finish: (work) => cluster.finish(work) }),
   });

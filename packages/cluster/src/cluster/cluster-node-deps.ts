@@ -11,6 +11,8 @@ export interface ClusterNodeDeps {
   /** The cluster's clock, which does not drift or pause with the node. */
   readonly clock: Clock;
   readonly lightning: LightningNetwork;
+  /** @internal Whether a partition separates the node from etcd. */
+  readonly isPartitioned?: () => boolean;
   readonly password: string;
   /** Returns whether to create a wallet when the node finds none. Default: always. */
   readonly createsWallet?: () => boolean;

@@ -173,6 +173,7 @@ export class ClusterNode extends ConnectableNode {
         simulation: {
           ...(this.#deps.history !== false && this.recorder.nodeOptions),
           lightning: this.#deps.lightning,
+          isPartitioned: this.#deps.isPartitioned,
         },
         log: this.#deps.monitor?.log,
         onEvent: (event) => this.#report(event),

@@ -324,6 +324,7 @@ export class RunningCluster implements Cluster {
     this.#stopController.abort();
     this.peers.close();
     this.#stopPromise ??= stopCluster({
+      hasChannels: Boolean(this.lightning.ledger?.channels.length),
       runtime: this.#runtime,
       nodes: [...this.nodes, ...this.peers.nodes],
       process: this.etcd,

@@ -118,9 +118,8 @@ export async function startClusterOn(
 ): Promise<Cluster> {
   const { etcd: externalEndpoints, openDatabase, watchesElection = true } = settings;
   const { canCreateNode = () => true } = settings;
-  const { database: backend = "etcd" } = options;
   const timeline = createTimeline(runtime.clock);
-  const { sessionTtlSeconds = defaultSessionTtlSeconds } = options;
+  const { database: backend = "etcd", sessionTtlSeconds = defaultSessionTtlSeconds } = options;
   const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
   const nodes: ClusterNode[] = [];
   const checks: InvariantChecks = {};
@@ -146,7 +145,8 @@ export async function startClusterOn(
     if (options.history) lightning.deliveries?.start(getAppClock(runtime));
     const createsWallet = createWalletPolicy(timeline, backend);
     const members = etcd?.members ?? [];
-    const sharedContext = { endpoints, members, timeline, lightning, createsWallet };
+    const getFaults = () => cluster?.faults ?? [];
+    const sharedContext = { getFaults, endpoints, members, timeline, lightning, createsWallet };
     for (let index = 0; index < (options.nodes ?? 3) && canCreateNode(index); index++) {
       const context = { ...sharedContext, name: `lnd-${index + 1}`, index, database };
       nodes.push(createNode(runtime, options, context));
@@ -272,12 +272,23 @@ interface NodeContext {
   readonly timeline: Timeline;
   readonly lightning: LightningNetwork;
   readonly createsWallet: () => boolean;
+  readonly getFaults: () => Cluster["faults"];
 }
 
 function createNode(
   runtime: ClusterRuntime,
   options: CommonClusterOptions,
-  { name, index, endpoints, members, database, timeline, lightning, createsWallet }: NodeContext,
+  {
+    name,
+    index,
+    endpoints,
+    members,
+    database,
+    timeline,
+    lightning,
+    createsWallet,
+    getFaults,
+  }: NodeContext,
 ): ClusterNode {
   const etcd = endpoints[index % endpoints.length];
   const { unlockPassword = walletPassword, ...hostOptions } = options.hosts?.(index) ?? {};
@@ -303,6 +314,8 @@ function createNode(
     clock: runtime.clock,
     password: walletPassword,
     createsWallet,
+    isPartitioned: () =>
+      getFaults().some(({ spec }) => spec.kind === "blackhole" && spec.link === `${name}:etcd`),
     ...(runtime.autoFinish && { finish: (work) => runtime.finish(work) }),
     history: options.history ?? false,
     monitor: hostOptions.monitor,

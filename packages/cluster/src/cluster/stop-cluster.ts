@@ -6,6 +6,7 @@ import type { EtcdProcess } from "./etcd-process.ts";
 
 /** The parts of a cluster that have to be stopped. */
 export interface StopClusterDeps {
+  readonly hasChannels: boolean;
   readonly runtime: ClusterRuntime;
   /** The nodes and the peers. */
   readonly nodes: readonly ClusterNode[];
@@ -36,6 +37,10 @@ export async function stopCluster(deps: StopClusterDeps): Promise<void> {
     }
   };
   runtime.prepareShutdown?.();
+  // A leader that wakes up could corrupt the channels of a stored lab.
+  for (const node of nodes) {
+    if (node.isPaused && deps.hasChannels) await attempt(() => node.kill());
+  }
   await deps.undoFaults().catch(ignore);
   const watchEnded = deps.stopWatching();
   if (proxy !== undefined) await attempt(() => runtime.finish(proxy.stop()));

@@ -100,9 +100,9 @@ test("lndVersion must be that of the binary", () => {
   assert.throws(() => check({ "lnd-1": "0.20", "*": "0.19" }), /has lndVersion 0\.19/);
 });
 
-test("of the built-in scenarios, only the one that pays is refused", () => {
+test("of the built-in scenarios, only those that pay are refused", () => {
   const isRefused = (name: string) => listRefused(namedScenario(name) as Scenario).length > 0;
-  assert.deepEqual(scenarioNames().filter(isRefused), ["woken-leader-pays"]);
+  assert.deepEqual(scenarioNames().filter(isRefused), ["cut-off-leader-pays", "woken-leader-pays"]);
 });
 
 test("a link may name the leader", () => {

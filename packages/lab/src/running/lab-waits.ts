@@ -50,6 +50,15 @@ export class LabWaits {
     }
   };
 
+  /** Advances a virtual clock a little, for a wait whose end is no event on the timeline. */
+  readonly passTime = async (): Promise<void> => {
+    if (!this.#isVirtual || this.#cluster.time.speed !== 0) return;
+    this.#step ??= this.#cluster.advance(250).finally(() => {
+      this.#step = undefined;
+    });
+    await this.#step;
+  };
+
   /** Waits until clients reach a leader that serves. */
   async forLeader(): Promise<void> {
     await this.#withTimeout(() => this.#isReachable(findLeader(this.#cluster)));

@@ -67,6 +67,7 @@ export class RunningLab implements Lab {
       nodes.network,
       (name) => this.addPeer(name),
       this.waits.until,
+      this.waits.passTime,
     );
   }
 

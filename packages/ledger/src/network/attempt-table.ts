@@ -1,5 +1,5 @@
 import type { Channel, Htlc } from "../channels/channel.ts";
-import type { SentPayment } from "../htlcs/htlc-progress.ts";
+import type { HtlcProgress, SentPayment } from "../htlcs/htlc-progress.ts";
 import type { ChannelLookup } from "../routes/route-graph.ts";
 import { comparedTable, type StateTable } from "../state/state-table.ts";
 
@@ -39,4 +39,13 @@ export function attemptTable(attempts: Map<string, Attempt>, channels: ChannelLo
       attempts.set(key, { ...saved, legs, watchers: new Set() });
     },
   });
+}
+
+/** Evicts the oldest finished attempt. */
+export function evictOldest(progress: Map<string, HtlcProgress>): void {
+  for (const [id, { status }] of progress) {
+    if (status !== "settled" && status !== "failed") continue;
+    progress.delete(id);
+    return;
+  }
 }

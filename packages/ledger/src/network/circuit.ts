@@ -58,9 +58,12 @@ export function toHtlcEvent(
   return { kind: "htlc", htlc: { ...circuitAt(attempt, position), type, change } };
 }
 
-/** Whether a result cannot travel back over a leg's channel now. */
-export function isBlocked(leg: Leg): boolean {
-  return isOnChain(leg) || !leg.channel.isActive;
+/** Whether nothing can travel over a leg's channel now. */
+export function isBlocked(leg: Leg, isFrozen?: (identity: string) => boolean): boolean {
+  const { isActive, terms } = leg.channel;
+  return (
+    isOnChain(leg) || !isActive || Boolean(isFrozen?.(terms.funder) || isFrozen?.(terms.fundee))
+  );
 }
 
 /** Notes on a blocked HTLC how its receiver has decided, in case it must be resolved on chain. */

@@ -290,12 +290,13 @@ test("an outdated channel whose funding was never broadcast cannot be closed", (
   assert.equal(channel.status, "open");
 });
 
-test("a replaced process is judged by its own copy of a channel once, then by its database", () => {
+test("a replaced process that joins again keeps a channel that its successor has used", () => {
   const { network, ledger, channel } = opened();
   const stored = new Map<string, number>();
   const first = network.join("alice", { stored });
   ledger.noteSaved("alice", channel, 0);
   network.join("alice");
+  channel.updates += 2;
   const leave = ledger.join(first);
   assert.deepEqual([channel.status, channel.lostBy.size], ["open", 0]);
   channel.updates += 1;

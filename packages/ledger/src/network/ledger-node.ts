@@ -35,6 +35,12 @@ export interface LedgerNode {
   readonly delayGossip?: ((deliver: () => void) => void) | undefined;
   /** Makes a lagging node apply all that it has postponed. Returns whether there was anything. */
   readonly catchUp?: (() => boolean) | undefined;
+  /** @internal Set while the process is paused. Resolves when it has resumed or exited. */
+  readonly frozen?: Promise<void> | undefined;
+  /** @internal Whether the node starts without its peers, and calls `Ledger.reconnect` itself. */
+  readonly dialsLater?: boolean;
+  /** @internal Called just before another process with the same key takes over its peers. */
+  onReplaced?(): void;
   /** Called synchronously in the middle of ledger updates, so it must not throw. */
   onEvent(event: LedgerEvent): void;
 }

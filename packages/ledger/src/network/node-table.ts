@@ -18,6 +18,9 @@ const isSaved: Readonly<Record<keyof LedgerNode, boolean>> = {
   forwarder: false,
   delayGossip: false,
   catchUp: false,
+  frozen: false,
+  dialsLater: false,
+  onReplaced: false,
   onEvent: false,
 };
 const savedFields = (Object.keys(isSaved) as (keyof LedgerNode)[]).filter((name) => isSaved[name]);

@@ -14,7 +14,7 @@ import { type HtlcRefusal, refusalFromCode, type WireFailure } from "../htlcs/ht
 import type { CustomRecords, RouteHop } from "../routes/route.ts";
 import type { ChannelLookup } from "../routes/route-graph.ts";
 import { listTable, type StateTables, TrackedMap } from "../state/state-table.ts";
-import { type Attempt, attemptTable, type Leg } from "./attempt-table.ts";
+import { type Attempt, attemptTable, evictOldest, type Leg } from "./attempt-table.ts";
 import {
   circuitAt,
   failureAt,
@@ -40,6 +40,8 @@ const maxHistory = 100_000;
 export interface PaymentsDeps {
   readonly channels: ChannelLookup;
   readonly getForwarder: (identity: string) => Forwarder | undefined;
+  /** @internal */
+  readonly isFrozen?: (identity: string) => boolean;
   readonly height: () => number;
   readonly emit: (to: string, event: LedgerEvent) => void;
   readonly unixNow: () => number;
@@ -75,10 +77,15 @@ export class Payments {
   send(sent: SentPayment): HtlcProgress {
     const existing = this.#progress.get(sent.id);
     if (existing !== undefined) return existing;
-    if (this.#progress.size >= maxHistory) this.#evictOldest();
+    if (this.#progress.size >= maxHistory) evictOldest(this.#progress);
     this.onChange({ ...sent, status: "sent" });
     const attempt = { ...sent, legs: [], watchers: new Set<() => void>() };
     return this.#offer(attempt, { wireRecords: sent.wireRecords ?? {} });
+  }
+
+  /** @internal */
+  hasSent(id: string): boolean {
+    return this.#progress.has(id);
   }
 
   /** Whether an HTLC is still pending at its node. */
@@ -108,7 +115,7 @@ export class Payments {
     return [...this.#waiting.values()].flatMap(({ legs, from, whole }) => {
       const isIgnored = this.stuck.get(`${from} ${whole?.hash}`)?.state === "waiting";
       const unanswered = legs.filter(
-        (leg) => !leg.channel.isActive || (isIgnored && leg === legs.at(-1)),
+        (leg) => isBlocked(leg, this.#deps.isFrozen) || (isIgnored && leg === legs.at(-1)),
       );
       return unanswered.filter(({ htlc }) => htlc.expiry <= height);
     });
@@ -136,8 +143,8 @@ export class Payments {
   resumeBlocked(): void {
     for (const [key, { id, legs, route }] of [...this.#waiting]) {
       const progress = this.#progress.get(id);
-      if (progress?.status !== "onChain" || !progress.outcome || isBlocked(legs.at(-1) as Leg))
-        continue;
+      if (progress?.status !== "onChain" || !progress.outcome) continue;
+      if (isBlocked(legs.at(-1) as Leg, this.#deps.isFrozen)) continue;
       const { outcome } = progress;
       const change = legs.length < route.hops.length ? "reported" : undefined;
       this.#advance(key, (attempt) => this.#finish(attempt, outcome, change));
@@ -322,7 +329,7 @@ export class Payments {
     const isSettled = preimage !== undefined;
     const change: Change = isSettled ? { kind: "settle", preimage } : { kind: "forwardFail" };
     // The result travels back until it meets the blocked leg `stop`, which is -1 if there is none.
-    const stop = legs.slice(0, from).findLastIndex(isBlocked);
+    const stop = legs.slice(0, from).findLastIndex((leg) => isBlocked(leg, this.#deps.isFrozen));
     if (stop < 0) this.#progress.set(sent.id, outcome);
     const isOwnLegBlocked = stop >= 0 && stop >= from - 1;
     // A node that has not noticed its peer's force close still takes the channel to be active.
@@ -383,14 +390,5 @@ export class Payments {
   #recordForward(attempt: Attempt, position: number): void {
     this.forwardings.push(describeForwarding(attempt, position, this.#deps.unixNow()));
     if (this.forwardings.length > maxHistory) this.forwardings.shift();
-  }
-
-  /** Evicts the oldest finished attempt. */
-  #evictOldest(): void {
-    for (const [id, { status }] of this.#progress) {
-      if (status !== "settled" && status !== "failed") continue;
-      this.#progress.delete(id);
-      return;
-    }
   }
 }

@@ -316,7 +316,7 @@ export class InvoiceRegistry {
 
   /**
    * Yields invoices as they are added and settled. If an index is non-zero, later entries are
-   * replayed first: additions, then settlements.
+   * replayed first: additions, then settlements. As in lnd, held and canceled invoices are left out.
    */
   async *subscribeAll(after: Indexes, signal: AbortSignal): AsyncIterable<InvoiceUpdate> {
     const events = this.#events.subscribe(signal);
@@ -325,7 +325,7 @@ export class InvoiceRegistry {
       if (addIndex > 0) {
         for await (const invoice of this.list({ offset: addIndex, isReversed: false })) {
           addIndex = invoice.addIndex;
-          yield { invoice };
+          if (invoice.state === "OPEN" || invoice.state === "SETTLED") yield { invoice };
         }
       }
       if (settleIndex > 0) {

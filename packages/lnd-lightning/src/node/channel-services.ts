@@ -9,6 +9,7 @@ import { PsbtFundings } from "../opening/psbt-fundings.ts";
 import { Reservations } from "../opening/reservations.ts";
 import { createUpfrontScriptSource, type UpfrontScriptSource } from "../opening/upfront-script.ts";
 import { Lag } from "../streams/lag.ts";
+import type { PeerConnections } from "./peer-connections.ts";
 
 /** A node's services for channels and coins. */
 export interface ChannelServices {
@@ -64,8 +65,13 @@ export function listReportedChannels({
   ledger,
   identity,
   lag,
+  connections,
 }: Pick<ChannelServicesDeps, "ledger" | "identity"> &
-  Pick<ChannelServices, "lag">): readonly Channel[] {
+  Pick<ChannelServices, "lag"> & {
+    readonly connections: PeerConnections | undefined;
+  }): readonly Channel[] {
   const channels = ledger?.channelsOf(identity) ?? [];
+  if (connections?.areLost)
+    return channels.map((channel) => Object.assign(channel.snapshot(), { isActive: false }));
   return lag === undefined ? channels : channels.map((channel) => lag.view(channel));
 }

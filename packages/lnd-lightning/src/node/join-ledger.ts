@@ -3,6 +3,7 @@ import type {
   Channel,
   ChannelChange,
   Forwarder,
+  HeldForward,
   HtlcNotice,
   Ledger,
   LedgerEvent,
@@ -24,6 +25,8 @@ import { describeTransaction, isWalletTransaction } from "../onchain/describe-tr
 import { acceptChannel } from "../opening/accept-channel.ts";
 import type { NodeStreams } from "../streams/node-streams.ts";
 import type { ChannelServices } from "./channel-services.ts";
+import { Inbox } from "./inbox.ts";
+import type { PeerConnections } from "./peer-connections.ts";
 
 /** The dependencies of `joinLedger`. */
 export interface JoinLedgerDeps extends ChannelServices {
@@ -34,7 +37,10 @@ export interface JoinLedgerDeps extends ChannelServices {
   readonly peerPorts: readonly number[];
   readonly network: NetworkParams;
   readonly streams: NodeStreams;
-  readonly clock: Pick<Clock, "unixNow">;
+  readonly clock: Clock;
+  readonly connections: PeerConnections;
+  /** A node that starts with its lab has its peers at once, even with lag. */
+  readonly isSettingUp: boolean;
   readonly store: KeyValueStore;
   /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
@@ -46,21 +52,13 @@ export interface JoinLedgerDeps extends ChannelServices {
   readonly onBlock: (height: number) => void;
 }
 
-/** A node's connection to the ledger. */
-export interface LedgerConnection {
-  leave(): void;
-  /**
-   * Reconnects to the peers if another process with the same wallet has taken over the connections.
-   */
-  reconnect(): void;
-}
-
 /**
- * Registers a node with the ledger, and publishes the ledger's events to the node's streams. Resolves
- * with undefined if the node is already shutting down.
+ * Registers a node with the ledger, unless it is already shutting down, and publishes the ledger's
+ * events to the node's streams. Whatever the ledger asks of the node passes through its inbox.
  */
-export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection | undefined> {
-  const { ledger, identity, announcement, coins } = deps;
+export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
+  const { ledger, identity, announcement, coins, connections, forwarder, lag } = deps;
+  const inbox = new Inbox(deps.clock, deps.signal, () => connections.onResumed());
   await coins.refresh();
   const store = createChannelStore(deps.store, identity);
   const persister = new ChannelPersister({
@@ -91,33 +89,57 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection
     wallet: coins.forSweeper,
     closeConfirmations: deps.channelSettings.closeConfirmations,
     negotiate: (proposal) => acceptChannel(proposal, deps),
-    forwarder: deps.forwarder,
-    delayGossip: deps.lag?.delayGossip,
-    catchUp: deps.lag?.catchUp,
+    forwarder: {
+      rejectsForwards: forwarder.rejectsForwards,
+      allowsCircularRoutes: forwarder.allowsCircularRoutes,
+      intercept(forward) {
+        if (inbox.frozen === undefined) return forwarder.intercept(forward);
+        inbox.run(() => ledger.isConnected(node) && decideForward(forward, deps));
+        return "hold";
+      },
+    },
+    get delayGossip() {
+      return lag?.delayGossip ?? (inbox.frozen && inbox.run);
+    },
+    catchUp: lag && (() => inbox.frozen === undefined && lag.catchUp()),
+    get frozen() {
+      return inbox.frozen;
+    },
+    dialsLater:
+      lag !== undefined &&
+      !deps.isSettingUp &&
+      ledger.channelsOf(identity).some(({ status }) => status !== "closed"),
     stored: await store.read(),
+    onReplaced: () => connections.onReplaced(),
     onEvent(event) {
-      if (event.kind === "channel") {
-        persister.markChanged(event.channel);
-        // Set on each event, so that a channel follows its funder to another version of lnd.
-        if (event.channel.terms.funder === identity)
-          event.channel.hasFeeBuffer = deps.channelSettings.hasFeeBuffer ?? true;
-      }
-      if (event.kind === "htlc") deps.onHtlc(event.htlc);
-      if (event.kind === "block") deps.onBlock(event.block.height);
-      if (event.kind === "peer") countFlap(event.identity, deps);
-      publish(event, deps);
-      if (event.kind === "peer" && !event.isOnline) deps.psbtFundings?.dropPeer(event.identity);
+      inbox.run(() => applyEvent(event, persister, deps));
+      publish(event, inbox, deps);
     },
   };
-  if (deps.signal.aborted) return undefined;
-  deps.lag?.track(ledger.channelsOf(identity));
-  const leave = ledger.join(node);
-  return {
-    leave,
-    reconnect() {
-      if (!ledger.isConnected(node)) ledger.join(node);
-    },
-  };
+  if (deps.signal.aborted) return;
+  lag?.track(ledger.channelsOf(identity));
+  connections.join(node);
+}
+
+/** Processes a forward that arrived while the node was paused. */
+function decideForward(forward: HeldForward, { ledger, forwarder }: JoinLedgerDeps): void {
+  if (!ledger.payments.has(forward)) return;
+  const verdict = forwarder.intercept(forward);
+  if (verdict === "resume") ledger.payments.resume(forward);
+  else if (verdict !== "hold") ledger.payments.fail(forward, verdict);
+}
+
+function applyEvent(event: LedgerEvent, persister: ChannelPersister, deps: JoinLedgerDeps): void {
+  if (event.kind === "channel") {
+    persister.markChanged(event.channel);
+    // Set on each event, so that a channel follows its funder to another version of lnd.
+    if (event.channel.terms.funder === deps.identity)
+      event.channel.hasFeeBuffer = deps.channelSettings.hasFeeBuffer ?? true;
+  }
+  if (event.kind === "htlc") deps.onHtlc(event.htlc);
+  if (event.kind === "block") deps.onBlock(event.block.height);
+  if (event.kind === "peer") countFlap(event.identity, deps);
+  if (event.kind === "peer" && !event.isOnline) deps.psbtFundings?.dropPeer(event.identity);
 }
 
 function countFlap(peer: string, { flaps, clock }: JoinLedgerDeps): void {
@@ -128,19 +150,21 @@ function countFlap(peer: string, { flaps, clock }: JoinLedgerDeps): void {
  * Publishes a ledger event to the node's streams. The event is converted immediately, because the
  * next event may change the objects that it refers to.
  */
-function publish(event: LedgerEvent, deps: JoinLedgerDeps): void {
+function publish(event: LedgerEvent, inbox: Inbox, deps: JoinLedgerDeps): void {
   const { ledger, identity, streams, lag } = deps;
+  const send = <T>(stream: { publish(message: T): void }, message: T) =>
+    inbox.run(() => stream.publish(message));
   const publishLagging = <T>(stream: { publish(message: T): void }, message: T) =>
-    lag ? lag.apply(event, () => stream.publish(message)) : stream.publish(message);
+    lag ? lag.apply(event, () => send(stream, message)) : send(stream, message);
   if (event.kind === "block") publishLagging(streams.blocks, event.block);
-  else if (event.kind === "htlc") streams.htlcs.publish(event.htlc);
-  else if (event.kind === "backup") streams.backups.publish();
+  else if (event.kind === "htlc") send(streams.htlcs, event.htlc);
+  else if (event.kind === "backup") send(streams.backups, undefined);
   else if (event.kind === "message") {
     const { from, type, data } = event;
-    streams.messages.publish({ peer: Buffer.from(from, "hex"), type, data });
+    send(streams.messages, { peer: Buffer.from(from, "hex"), type, data });
   } else if (event.kind === "peer") {
     const type = event.isOnline ? "PEER_ONLINE" : "PEER_OFFLINE";
-    streams.peers.publish({ pub_key: event.identity, type });
+    send(streams.peers, { pub_key: event.identity, type });
   } else if (event.kind === "channel") {
     if (!streams.channels.hasSubscribers && lag === undefined) return;
     publishLagging(streams.channels, describeChange(event.change, event.channel, deps));
@@ -148,7 +172,7 @@ function publish(event: LedgerEvent, deps: JoinLedgerDeps): void {
     if (isWalletTransaction(event.transaction, deps)) {
       publishLagging(streams.transactions, describeTransaction(event.transaction, deps));
     }
-  } else streams.graph.publish(describeGraphChange(ledger.gossip.viewOf(identity), event.change));
+  } else send(streams.graph, describeGraphChange(ledger.gossip.viewOf(identity), event.change));
 }
 
 /** Converts a channel change to a SubscribeChannelEvents message. */

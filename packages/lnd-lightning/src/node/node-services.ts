@@ -23,6 +23,7 @@ import { type ChannelServices, createChannelServices } from "./channel-services.
 import { resumeDeferredCloses } from "./close-when-drained.ts";
 import { joinLedger } from "./join-ledger.ts";
 import { createPaymentServices, type PaymentServices } from "./payment-services.ts";
+import { PeerConnections } from "./peer-connections.ts";
 import { openActivity, sumBalance } from "./track-activity.ts";
 
 /** The services that exist once a node's wallet is unlocked. */
@@ -35,6 +36,8 @@ export interface NodeServices extends PaymentServices, ChannelServices {
   readonly clock: Clock;
   readonly addresses: AddressBook;
   readonly reads: ChannelReads;
+  /** Undefined if the node has no ledger. */
+  readonly connections: PeerConnections | undefined;
   /** The lab's chain and channels, if the node has any. */
   readonly ledger: Ledger | undefined;
   /** Looks up `Hop.chan_capacity` in the node's graph, which lnd did until 0.21. */
@@ -70,6 +73,8 @@ export interface NodeServicesDeps {
   readonly entropy: Uint8Array;
   readonly macaroons: MacaroonService;
   readonly lightning: LightningNetwork;
+  readonly isPartitioned?: (() => boolean) | undefined;
+  readonly isSettingUp?: boolean | undefined;
   readonly blockHeight: () => number;
   readonly clock: Clock;
   readonly random: Random;
@@ -93,12 +98,13 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   if (config.payments.invoiceGc?.runsOnStartup) await collectInvoices(deps);
   const streams = createNodeStreams();
   const activity = openActivity(lightning, identity);
-  const paymentServices = createPaymentServices({
+  const paymentServices: PaymentServices = createPaymentServices({
     ...deps,
     activity,
     identity,
     network: lightning,
-    connect: () => connection?.reconnect(),
+    canSend: () => connections?.canSend !== false,
+    prepareToSend: (channel) => connections?.prepareToSend(channel),
     onHtlc: (htlc) => streams.htlcs.publish(htlc),
   });
   const addresses = createAddressBook(store, keys, network);
@@ -107,13 +113,17 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   const { release, channelSettings } = config;
   const defaultCltvDelta = channelSettings.policy.timeLockDelta;
   const invoiceDeps = { keys, network, clock, random, ledger, release, defaultCltvDelta };
-  // A node that is already shutting down must not displace a successor with the same wallet.
-  const leave = signal.aborted
-    ? undefined
-    : await lightning.join(identity, paymentServices.receive);
+  let accepting: Promise<void> | undefined;
+  const onConnected = (connected: AbortSignal) => {
+    accepting = acceptPayments(lightning, identity, paymentServices, connected);
+    accepting.catch((error) => deps.log("ERR", "SRVR", `Unable to accept payments: ${error}`));
+  };
+  const connections =
+    ledger && new PeerConnections({ ...deps, ledger, identity, lag: channels.lag, onConnected });
   const ledgerDeps = {
     ...channels,
     identity,
+    isSettingUp: deps.isSettingUp === true,
     peerPorts: config.peerPorts ?? [],
     store,
     signal,
@@ -124,20 +134,17 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     onHtlc: (htlc: HtlcNotice) => paymentServices.finalHtlcs?.record(htlc),
     forwarder: paymentServices.htlcInterceptor,
   };
-  const connection = ledger && (await joinLedger({ ...ledgerDeps, ledger, network, streams }));
-  if (ledger && connection) resumeDeferredCloses({ ledger, identity, streams, stopping: signal });
-  paymentServices.htlcInterceptor.release();
-  const leaveAll = () => {
-    leave?.();
-    connection?.leave();
-  };
-  if (signal.aborted) leaveAll();
-  else signal.addEventListener("abort", leaveAll, { once: true });
+  if (ledger && connections) {
+    await joinLedger({ ...ledgerDeps, ledger, connections, network, streams });
+    if (!signal.aborted) resumeDeferredCloses({ ledger, identity, streams, stopping: signal });
+  } else onConnected(signal);
+  await accepting;
   return {
     keys,
     identity,
     network,
     addresses,
+    connections,
     reads: createChannelReads(store, config.db),
     ledger,
     getHopCapacity: hasChange(release, "hopCapacity")
@@ -151,6 +158,21 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     ...channels,
     macaroons: deps.macaroons,
   };
+}
+
+/** Receives and forwards payments until `connected` aborts. */
+async function acceptPayments(
+  lightning: LightningNetwork,
+  identity: string,
+  { createReceiver, htlcInterceptor }: PaymentServices,
+  connected: AbortSignal,
+): Promise<void> {
+  // A node that is already shutting down must not displace a successor with the same wallet.
+  if (connected.aborted) return;
+  const leave = await lightning.join(identity, createReceiver(connected));
+  if (connected.aborted) return leave();
+  connected.addEventListener("abort", leave, { once: true });
+  htlcInterceptor.release();
 }
 
 function collectInvoices({ store, config, clock }: NodeServicesDeps): Promise<void> {

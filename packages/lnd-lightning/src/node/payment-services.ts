@@ -1,4 +1,5 @@
 import type { Clock, Random } from "@leaderlab/clock";
+import { untilResumed } from "@leaderlab/clock";
 import {
   finalCltvRejectDelta,
   KeyedQueue,
@@ -22,7 +23,7 @@ import { PaymentRegistry } from "../payments/payment-registry.ts";
 import { createPaymentStore } from "../payments/payment-store.ts";
 import { createPaymentReceiver } from "../payments/receive-payments.ts";
 import { MissionControl } from "../routing/mission-control.ts";
-import { Pathfinder } from "../routing/pathfinder.ts";
+import { Pathfinder, type PathfinderDeps } from "../routing/pathfinder.ts";
 import { resumeAndLoad, trackInvoices, trackPayments } from "./track-activity.ts";
 
 /** A node's services for sending, forwarding and receiving payments. */
@@ -37,7 +38,8 @@ export interface PaymentServices {
   readonly finalHtlcs: FinalHtlcs | undefined;
   /** `--routerrpc.usestatusinitiated` */
   readonly usesInitiatedStatus: boolean;
-  readonly receive: ReceivePayment;
+  /** Returns a handler that accepts HTLCs until the signal aborts. */
+  readonly createReceiver: (connected: AbortSignal) => ReceivePayment;
   /** What the wallet's nodes have sent to the app, if a lab records that. */
   readonly deliveries: DeliveryLog | undefined;
   /** Resumes the payments that the last process left in flight. */
@@ -47,7 +49,7 @@ export interface PaymentServices {
 }
 
 /** The dependencies of `createPaymentServices`. */
-export interface PaymentServicesDeps extends HtlcSenderDeps {
+export interface PaymentServicesDeps extends HtlcSenderDeps, PathfinderDeps {
   readonly config: Pick<
     ResolvedLndConfig,
     "network" | "acceptsKeysend" | "holdExpiryDelta" | "payments" | "release" | "db" | "cluster"
@@ -127,17 +129,19 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     deliveries,
     resumePayments: () =>
       activity ? resumeAndLoad(payments, invoiceStore, activity) : payments.resume(),
-    receive: createPaymentReceiver(signal, {
-      ...deps,
-      invoices,
-      ledger,
-      modifier: htlcModifier,
-      rejectDelta,
-      acceptsKeysend: config.acceptsKeysend,
-      acceptsAmp: config.payments.acceptsAmp,
-      log,
-      onFault,
-    }),
+    createReceiver: (connected) =>
+      createPaymentReceiver(connected, {
+        ...deps,
+        invoices,
+        ledger,
+        modifier: htlcModifier,
+        untilResumed: (signal) => untilResumed(clock, signal),
+        rejectDelta,
+        acceptsKeysend: config.acceptsKeysend,
+        acceptsAmp: config.payments.acceptsAmp,
+        log,
+        onFault,
+      }),
     expireHtlcs(height) {
       htlcInterceptor.failExpiring(height);
       invoices.cancelHeld(height + config.holdExpiryDelta).catch(onFault);

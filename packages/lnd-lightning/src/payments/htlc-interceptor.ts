@@ -92,7 +92,7 @@ export class HtlcInterceptor implements Forwarder {
    */
   release(): void {
     const { config, ledger, signal } = this.#deps;
-    if (config.requiresInterceptor || signal.aborted) return;
+    if (config.requiresInterceptor || this.#client.isConnected || signal.aborted) return;
     for (const forward of this.#heldForwards) ledger?.payments.resume(forward);
   }
 

@@ -1,6 +1,7 @@
 import { type Clock, LinkedAbortController } from "@leaderlab/clock";
 import type {
   ArrivedHtlc,
+  Channel,
   FailedHtlc,
   HtlcKey,
   HtlcNotice,
@@ -31,8 +32,8 @@ export interface HtlcSenderDeps {
   readonly clock: Pick<Clock, "sleep">;
   /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
-  /** Called before a payment is sent over the node's channels, to reconnect to its peers. */
-  readonly connect: () => void;
+  /** See `PeerConnections.prepareToSend`. */
+  readonly prepareToSend: (channel: Channel | undefined) => Promise<void> | undefined;
   /**
    * Reports the HTLC events of direct payments. For payments over channels, the ledger reports
    * them.
@@ -82,8 +83,11 @@ export class HtlcSender {
       route.hops[0]?.chanId === directChannel(identity, getLastHop(route).pubKey);
     if (ledger === undefined || isDirect)
       return this.#withAttemptSignal((signal) => this.#sendDirectly(delivery, signal));
-    this.#deps.connect();
     const sent = toSentPayment(identity, delivery);
+    if (!ledger.payments.hasSent(sent.id)) {
+      const ready = this.#deps.prepareToSend(ledger.channelOf(route.hops[0]?.chanId ?? ""));
+      if (ready) return ready.then(() => this.send(payment, attempt));
+    }
     return (
       this.#toResult(ledger.payments.send(sent), delivery) ??
       this.#withAttemptSignal((signal) => this.#awaitResult(ledger, sent, delivery, signal))

@@ -32,7 +32,12 @@ function createLab() {
       store,
       ...payer,
       paths: new Pathfinder(payer),
-      sender: new HtlcSender({ ...payer, signal, connect: () => {}, onHtlc: () => {} }),
+      sender: new HtlcSender({
+        ...payer,
+        signal,
+        prepareToSend: () => undefined,
+        onHtlc: () => {},
+      }),
       missionControl: new MissionControl("payer", clock),
       random: createSeededRandom(1),
       signal,

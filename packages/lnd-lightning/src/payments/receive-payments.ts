@@ -1,4 +1,4 @@
-import { type Clock, LinkedAbortController } from "@leaderlab/clock";
+import { abortable, type Clock, LinkedAbortController } from "@leaderlab/clock";
 import type { HtlcKey, HtlcNotice, Ledger } from "@leaderlab/ledger";
 import { LndError, type Log } from "@leaderlab/lnd-node";
 import { keysendType } from "../htlc/custom-records.ts";
@@ -30,6 +30,8 @@ export interface ReceiveDeps extends SpontaneousSettings {
    * them.
    */
   readonly onHtlc: (htlc: HtlcNotice) => void;
+  /** Returns a promise while the node is paused. */
+  readonly untilResumed?: (signal: AbortSignal) => Promise<void> | undefined;
   readonly onFault: (error: unknown) => void;
   readonly log: Log;
 }
@@ -52,9 +54,16 @@ export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps):
     });
     try {
       const wasRemoved = () => payments?.has(key) === false;
-      const outcome = await processHtlc(payment, deps, combined.signal, wasRemoved).finally(
-        unwatch,
-      );
+      const resumed = deps.untilResumed?.(combined.signal);
+      if (resumed) {
+        await Promise.race([resumed, new Promise<void>((moved) => payments?.watch(key, moved))]);
+        if (wasRemoved()) return { outcome: "refused" };
+        const acceptHeight = deps.ledger?.chain.tip.height ?? payment.htlc.acceptHeight;
+        payment.htlc = { ...payment.htlc, acceptHeight };
+      }
+      // The database may hang, and then the payer must be able to turn to the successor.
+      const processing = processHtlc(payment, deps, combined.signal, wasRemoved);
+      const outcome = await abortable(processing, combined.signal).finally(unwatch);
       if (combined.signal.aborted) return { outcome: "lost" };
       const isUnknown = outcome.outcome === "refused" && outcome.detail === "UNKNOWN_INVOICE";
       if (isUnknown && !deps.acceptsKeysend && payment.records?.[keysendType] !== undefined) {
@@ -68,6 +77,7 @@ export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps):
       if (!combined.signal.aborted) deps.onFault(error);
       return { outcome: "lost" };
     } finally {
+      unwatch?.();
       combined.unlink();
     }
   };

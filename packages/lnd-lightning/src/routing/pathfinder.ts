@@ -36,6 +36,8 @@ export interface PathfinderDeps {
   readonly identity: string;
   readonly network: LightningNetwork;
   readonly blockHeight: () => number;
+  /** Whether this process can use its channels. Default: true. */
+  readonly canSend?: () => boolean;
 }
 
 /** The size of an onion, and the approximate size of a hop without custom records. */
@@ -129,6 +131,8 @@ export class Pathfinder {
     const ledger = getRoutingLedger(network);
     if (ledger === undefined)
       return maxHops > 0 ? this.#findDirect(query) : "FAILURE_REASON_NO_ROUTE";
+    if ((query.from ?? identity) === identity && this.#deps.canSend?.() === false)
+      return "FAILURE_REASON_INSUFFICIENT_BALANCE";
     const height = blockHeight();
     const found = ledger.findRoute({
       ...query,

@@ -41,6 +41,8 @@ export interface LightningServerOptions {
   readonly lightning?: LightningNetwork;
   /** Counters that record which parts of lnd's API clients use. Default: none. */
   readonly counters?: readonly Pick<UsageCounter, "interceptor" | "onUnknown">[];
+  /** @internal Whether the node is cut off, and so cannot notice that its peers have hung up. */
+  readonly isPartitioned?: (() => boolean) | undefined;
 }
 
 /**
@@ -51,8 +53,9 @@ export interface LightningServerOptions {
  */
 export function createLightningServer(
   node: NodeContext,
-  { lightning, counters = [] }: LightningServerOptions = {},
+  options: LightningServerOptions = {},
 ): Server {
+  const { lightning, counters = [], isPartitioned } = options;
   const { config, clock, random, log } = node;
   const { release = masterRelease } = config;
   let services: NodeServices | undefined;
@@ -101,6 +104,8 @@ export function createLightningServer(
         clock,
         random,
         log,
+        isPartitioned,
+        isSettingUp: node.isSettingUp?.(),
         lightning: lightning ?? createLightningNetwork(),
         blockHeight: () => getNodeInfo().tip.height,
       });
@@ -134,6 +139,7 @@ function createHooks(
       void keepBackupFileUpdated(streams.backups.subscribe(signal), refresh, log);
     },
     onServing() {
+      services.connections?.onServing();
       services.deliveries?.noteServing(signal);
       if (config.db.backend === "postgres") {
         const { channelSampleIntervalMs = 60_000 } = config.db.postgres;

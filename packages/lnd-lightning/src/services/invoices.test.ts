@@ -122,13 +122,15 @@ test("an invoice subscription first repeats what came after its indexes", async 
     subscribe({ add_index: largestIndex, settle_index: largestIndex }),
   ];
   assertHas(await subscribe({ add_index: 1, settle_index: 1 }).take(), [
-    ...["2", "3", "4"].map((add_index) => ({ add_index })),
+    // Invoice 2 is canceled.
+    ...["3", "4"].map((add_index) => ({ add_index })),
     { add_index: "3", settle_index: "2" },
   ]);
   assert.deepEqual([await fresh.take(), await beyond.take(), beyond.end], [[], [], undefined]);
   const { hash, preimage, request } = await hold(5);
   const single = payee.stream(invoices.SubscribeSingleInvoice, { r_hash: hash });
   await pay(payer, request);
+  assert.deepEqual(await subscribe({ add_index: 4 }).take(), [], "a held invoice is left out");
   await payee.call(invoices.SettleInvoice, { preimage });
   assertHas(await fresh.take(), [
     { state: "OPEN", settle_index: "0" },

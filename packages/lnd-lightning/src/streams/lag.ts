@@ -10,6 +10,8 @@ const delays = {
   incomingHtlc: [50, 150],
   outgoingHtlc: [5, 50],
   block: [20, 200],
+  /** From SERVER_ACTIVE to active channels. lnd took 0.2 s, and 1.9 s with etcd 20 ms away. */
+  dialing: [500, 1900],
 } as const;
 
 /** The dependencies of a `Lag`. */
@@ -32,6 +34,7 @@ export class Lag {
   readonly #random: Random;
   readonly #events: DelayQueue;
   readonly #gossip: DelayQueue;
+  readonly #dials: DelayQueue;
   readonly #tricklePhaseMs: number;
   /** Each channel as of its latest event. */
   readonly #latest = new WeakMap<Channel, Channel>();
@@ -46,11 +49,12 @@ export class Lag {
     this.#random = createSeededRandom(sha256(`${config.seed} ${alias}`).readUIntBE(0, 6));
     this.#events = new DelayQueue(clock);
     this.#gossip = new DelayQueue(clock);
+    this.#dials = new DelayQueue(clock);
     this.#tricklePhaseMs = this.#random.nextFloat() * config.trickleMs - clock.now();
     signal.addEventListener(
       "abort",
       () => {
-        for (const queue of [this.#events, this.#gossip]) queue.clear();
+        for (const queue of [this.#dials, this.#events, this.#gossip]) queue.clear();
       },
       { once: true },
     );
@@ -78,6 +82,11 @@ export class Lag {
     else this.#events.add(0, publish);
   }
 
+  /** Postpones the connections to the peers, which lnd dials in the background. */
+  delayDialing(dial: () => void): void {
+    this.#dials.add(this.#draw(delays.dialing), dial);
+  }
+
   /** Holds gossip until the next batch. lnd releases one every `--trickledelay`. */
   readonly delayGossip = (deliver: () => void): void => {
     const { clock, config } = this.#deps;
@@ -86,7 +95,8 @@ export class Lag {
   };
 
   /** Applies everything that is delayed, and returns whether there was anything. */
-  readonly catchUp = (): boolean => [this.#events.flush(), this.#gossip.flush()].includes(true);
+  readonly catchUp = (): boolean =>
+    [this.#dials.flush(), this.#events.flush(), this.#gossip.flush()].includes(true);
 
   #applyBlock(height: number, publish: () => void): void {
     this.#tipHeight = height;

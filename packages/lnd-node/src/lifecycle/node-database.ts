@@ -3,6 +3,7 @@ import { type DatabaseBackend, isRemoteBackend, type LndConfig } from "../config
 import { EtcdReadError } from "../db/etcd-store.ts";
 import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
 import { observeCommits } from "../db/observe-commits.ts";
+import { createPausableStore } from "../db/pausable-store.ts";
 import { type ReadSkipper, runTransactions } from "../db/transaction-plan.ts";
 import { GoPanic } from "../errors/go-panic.ts";
 import { startupTexts } from "../errors/index.ts";
@@ -70,7 +71,8 @@ export class NodeDatabase {
     if (!this.isRemote) stopping.addEventListener("abort", cancelOpening, { once: true });
     try {
       const store = await openStore(this.#config, this.#deps, this.#closing.signal);
-      this.#opened.resolve(observeCommits(store, onCommit));
+      const pausable = createPausableStore(store, clock, this.#closing.signal);
+      this.#opened.resolve(observeCommits(pausable, onCommit));
     } finally {
       stopping.removeEventListener("abort", cancelOpening);
     }

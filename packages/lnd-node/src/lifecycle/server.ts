@@ -40,6 +40,8 @@ export interface NodeContext {
   /** Returns the last lines of the node's log, oldest first. */
   readonly readLog?: () => readonly string[];
   readonly files: Files;
+  /** @internal See `HostEnvironment.isSettingUp`. */
+  readonly isSettingUp?: (() => boolean) | undefined;
   readonly middleware: MiddlewareChain;
   readonly hub: Pick<StateHub, "state">;
   readonly overrides: SimulationOverrides;

@@ -84,6 +84,7 @@ export async function startNode(
     logLevels,
     readLog: () => logTail.lines,
     files: machine.files,
+    isSettingUp: machine.isSettingUp,
     middleware,
     hub: lifecycle.hub,
     overrides: lifecycle.overrides,

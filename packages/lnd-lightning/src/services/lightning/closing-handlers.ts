@@ -13,6 +13,7 @@ import { addressToScript } from "../../chain/script.ts";
 import { getChannelPoint } from "../../channels/describe-channel.ts";
 import { closeWhenDrained } from "../../node/close-when-drained.ts";
 import { type OnChainServices, requireLedger } from "../../node/on-chain.ts";
+import { waitForPeer } from "../../node/wait-for-peer.ts";
 import { oneSatPerVbyte, readFeeRate } from "../../onchain/read-spending.ts";
 import { bothSupport } from "../../opening/channel-type.ts";
 import { type HandlerDeps, type LightningHandlers, requireStarted } from "../handler-deps.ts";
@@ -28,6 +29,7 @@ export function closingHandlers(deps: HandlerDeps): LightningHandlers {
         throw new LndError("forceCloseFee");
       const channel = requireChannel(ledger, identity, formatChannelPoint(channel_point));
       const services = requireLedger(deps.getServices(), "CloseChannel");
+      if (!force && channel.isActive) await waitForPeer(channel.peerOf(identity), services);
       const num_pending_htlcs = channel.htlcs.length;
       const balances = readBalances(channel);
       const closing = force
@@ -101,7 +103,8 @@ function cooperativeClose(
   const peer = channel.peerOf(identity);
   const isReplaceable = bothSupport(ledger, [identity, peer], "rbfClose");
   const isBump = channel.closing?.replaceable !== undefined && ledger.peers.has(identity, peer);
-  if (!channel.isActive && !isBump) throw new LndError("peerOfflineClose");
+  if (services.connections?.areLost || (!channel.isActive && !isBump))
+    throw new LndError("peerOfflineClose");
   const rate = readFeeRate(request, ledger);
   const { htlcs } = channel;
   if (htlcs.length > 0 && !request.no_wait) throw new LndError("closeWithHtlcs", htlcs.length);

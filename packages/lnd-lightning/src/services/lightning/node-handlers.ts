@@ -44,7 +44,7 @@ export function nodeHandlers(deps: HandlerDeps): LightningHandlers {
 
 /** Returns GetInfo's channel and peer counts. A node without a ledger has none. */
 function countChannels({ getServices, getNodeInfo }: HandlerDeps): lnd.GetInfoResponseInput {
-  const { ledger, identity } = getServices();
+  const { ledger, identity, connections } = getServices();
   if (ledger === undefined) return {};
   const channels = listReportedChannels(getServices());
   const count = (predicate: (channel: Channel) => boolean) => channels.filter(predicate).length;
@@ -54,7 +54,7 @@ function countChannels({ getServices, getNodeInfo }: HandlerDeps): lnd.GetInfoRe
     num_inactive_channels: count(
       (channel) => channel.statusFor(identity) === "open" && !channel.isActiveFor(identity),
     ),
-    num_peers: ledger.peers.of(identity).length,
+    num_peers: connections?.areLost ? 0 : ledger.peers.of(identity).length,
     synced_to_graph: getNodeInfo().isServing && ledger.peers.hasHadPeer(identity),
   };
 }

@@ -1,6 +1,7 @@
 import type { Channel, Outpoint } from "@leaderlab/ledger";
 import { channelSizes, LndError, rethrowAs, toChannelLimits } from "@leaderlab/lnd-node";
 import type { OnChainServices } from "../../node/on-chain.ts";
+import { waitForPeer } from "../../node/wait-for-peer.ts";
 import {
   type CoinSelectionOptions,
   formatOutpoint,
@@ -138,6 +139,7 @@ async function negotiate(services: OnChainServices, requested: ChannelRequest): 
     commitment: type.commitment,
     feePerKw,
   };
+  await waitForPeer(fundee, services);
   const response = await ledger
     .nodeOf(fundee)
     ?.negotiate?.({

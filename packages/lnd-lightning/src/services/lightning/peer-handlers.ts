@@ -13,6 +13,7 @@ import { acceptsPeersAt, parsePeerAddress } from "../../channels/peer-address.ts
 import { parsePublicKey } from "../../encoding/parse-public-key.ts";
 import { readVertex } from "../../htlc/check-limits.ts";
 import type { NodeServices } from "../../node/node-services.ts";
+import { waitForPeer } from "../../node/wait-for-peer.ts";
 import { type HandlerDeps, type LightningHandlers, requireStarted } from "../handler-deps.ts";
 
 /** Message types below this are reserved for the protocol. */
@@ -25,11 +26,11 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
   const { getServices } = deps;
   return {
     ListPeers() {
-      const { ledger, identity } = getServices();
-      const peers = ledger?.peers.of(identity) ?? [];
+      const { ledger, identity, connections } = getServices();
+      const peers = connections?.areLost ? [] : (ledger?.peers.of(identity) ?? []);
       return { peers: peers.map((peer) => describePeer(ledger as Ledger, peer, getServices())) };
     },
-    ConnectPeer({ addr, perm }) {
+    async ConnectPeer({ addr, perm }) {
       requireStarted(deps);
       if (addr === null) throw new LndError("noPeerAddress");
       const peer = parsePublicKey(readHex(addr.pubkey)).toString("hex");
@@ -38,15 +39,20 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
       if (peer === identity) throw new LndError("selfConnection");
       const address = parsePeerAddress(addr.host);
       const { text } = address;
+      if (!perm && !ledger.peers.has(identity, peer)) await waitForPeer(peer, getServices());
+      const { connections } = getServices();
+      const wasLost = connections?.areLost;
+      if (wasLost) await connections.takeBack();
       const target = ledger.nodeOf(peer);
-      if (ledger.peers.has(identity, peer))
+      if (!wasLost && ledger.peers.has(identity, peer))
         throw new LndError("peerAlreadyConnected", `${peer}@${target?.address}`);
       const listeners = ledger.nodes.filter(
         (node) =>
           ledger.isOnline(node.identity) &&
           (ledger.peers.ignoresPorts ? node === target : acceptsPeersAt(node, address)),
       );
-      if (target && listeners.includes(target)) ledger.connect(identity, peer, false);
+      if (target && !target.frozen && listeners.includes(target))
+        ledger.connect(identity, peer, false);
       else if (!perm) {
         // Nodes that all use the default port would have to be on different hosts.
         const isOtherNode = listeners.length === 1 && !(target && acceptsPeersAt(target, address));
@@ -134,6 +140,7 @@ function scheduleRedial(
   const redial = new LinkedAbortController(stopping);
   clock
     .sleep(redialMs, redial.signal)
+    .then(() => waitForPeer(peer, { ledger, clock, stopping }))
     .then(
       () =>
         ledger.isOnline(peer) && ledger.isOnline(identity) && ledger.connect(peer, identity, false),

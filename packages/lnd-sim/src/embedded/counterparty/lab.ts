@@ -42,6 +42,8 @@ export interface CounterpartyDeps {
   addPeer(name: string): Promise<unknown>;
   /** Returns the recorded calls of all nodes. */
   calls(): readonly LabCall[];
+  /** @internal Advances a virtual clock a little, for an operation that waits for the nodes. */
+  readonly passTime?: (() => Promise<void>) | undefined;
   /** Awaits an operation. A simulated lab advances its clock until the operation settles. */
   finish?<T>(work: Promise<T>): Promise<T>;
 }

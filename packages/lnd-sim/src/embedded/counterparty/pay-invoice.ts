@@ -71,8 +71,15 @@ async function isReady({ payeeKey }: ParsedInvoice, lab: Lab, signal: AbortSigna
   for (const node of lab.deps.nodes()) await node.waitUntilStarted?.(signal);
   if (lab.deps.nodes().some(({ isPeer, isServing }) => !isPeer && !isServing)) return false;
   const payee = await lab.findByIdentity(payeeKey, signal);
-  // A node that is shutting down still reports SERVER_ACTIVE, but has left the network.
-  return !payee || (payee.isServing && (await lab.deps.lightning.find(payeeKey)) !== undefined);
+  if (payee?.isServing === false) return false;
+  for (const node of lab.deps.nodes()) {
+    if (!node.isServing) continue;
+    // SERVER_ACTIVE begins before a node has joined the network, and ends after it has left.
+    if (await lab.deps.lightning.find((await lab.identify(node, signal)) ?? "")) continue;
+    await lab.deps.passTime?.();
+    return false;
+  }
+  return true;
 }
 
 /**

@@ -1,0 +1,45 @@
+import { type Clock, untilResumed } from "@leaderlab/clock";
+
+/** A paused node drops the events beyond this many. */
+const maxActions = 100_000;
+
+/** Holds what the network sends to a paused process, as its socket buffers would. */
+export class Inbox {
+  readonly #clock: Clock;
+  readonly #signal: AbortSignal;
+  readonly #onDrained: () => void;
+  #actions: (() => void)[] = [];
+  #drained: Promise<void> | undefined;
+
+  /** `signal` aborts when the node shuts down. */
+  constructor(clock: Clock, signal: AbortSignal, onDrained: () => void) {
+    this.#clock = clock;
+    this.#signal = signal;
+    this.#onDrained = onDrained;
+  }
+
+  /** Set while the process is paused. Resolves when it has caught up or exited. */
+  get frozen(): Promise<void> | undefined {
+    if (this.#signal.aborted) return undefined;
+    this.#drained ??= untilResumed(this.#clock, this.#signal)?.then(
+      () => this.#drain(),
+      () => {
+        this.#actions = [];
+      },
+    );
+    return this.#drained;
+  }
+
+  /** Runs an action now, or in order when the process resumes. */
+  readonly run = (action: () => void): void => {
+    if (this.frozen === undefined) action();
+    else if (this.#actions.length < maxActions) this.#actions.push(action);
+  };
+
+  #drain(): void {
+    for (const action of this.#actions) action();
+    this.#actions = [];
+    this.#drained = undefined;
+    this.#onDrained();
+  }
+}

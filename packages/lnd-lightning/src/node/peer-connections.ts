@@ -1,0 +1,176 @@
+import { type Clock, LinkedAbortController, untilResumed } from "@leaderlab/clock";
+import type { Channel, Ledger, LedgerNode } from "@leaderlab/ledger";
+import type { Log } from "@leaderlab/lnd-node";
+import type { Lag } from "../streams/lag.ts";
+
+/** How long a running node takes to notice that its peers have hung up. */
+const noticeMs = 100;
+/** The same after a partition has healed, when the news has to wait for a TCP retransmission. */
+const retransmitMs = 5000;
+/** lnd's `--minbackoff`. */
+const redialMs = 1000;
+
+/** The dependencies of `PeerConnections`. */
+export interface PeerConnectionsDeps {
+  readonly ledger: Ledger;
+  readonly identity: string;
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly lag: Lag | undefined;
+  readonly isPartitioned?: (() => boolean) | undefined;
+  /** Aborts when the node shuts down. */
+  readonly signal: AbortSignal;
+  /** Called whenever the process gets its peers. The signal aborts when it loses them. */
+  readonly onConnected: (signal: AbortSignal) => void;
+}
+
+/**
+ * One process's connections to its peers, which another process with the same wallet can take.
+ *
+ *     dialing ──► connected ──► halfOpen ──► closed ──► idle
+ *                     ▲───────────────────────────────────┘
+ *
+ * While they are half-open, the process still has its own copy of each channel, and a write of that
+ * copy corrupts a channel that has moved on. An idle process reconnects when it pays or dials, or when no
+ * other has the peers. That is safe, because each connection reloads its channels.
+ */
+export class PeerConnections {
+  readonly #deps: PeerConnectionsDeps;
+  #state: "dialing" | "connected" | "halfOpen" | "closed" | "idle" = "dialing";
+  #node: LedgerNode | undefined;
+  /** Aborts when the process gets or loses its peers. */
+  #phase: LinkedAbortController | undefined;
+  /** The update count of each active channel when the peers hung up. */
+  #copies: ReadonlyMap<Channel, number> = new Map();
+  #idle: Promise<void> | undefined;
+
+  constructor(deps: PeerConnectionsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Whether the process knows that another has taken its peers. */
+  get areLost(): boolean {
+    return this.#state === "closed" || this.#state === "idle";
+  }
+
+  /** Whether a payment would find the node's channels usable. */
+  get canSend(): boolean {
+    return this.#state !== "closed";
+  }
+
+  /** Joins the ledger until the node shuts down. */
+  join(node: LedgerNode): void {
+    const { ledger, signal } = this.#deps;
+    this.#node = node;
+    signal.addEventListener("abort", ledger.join(node), { once: true });
+    if (!node.dialsLater) this.#onConnected();
+  }
+
+  /** Dials the peers of a node that joined without them. */
+  onServing(): void {
+    const { ledger, identity, lag } = this.#deps;
+    if (this.#state !== "dialing") return;
+    lag?.delayDialing(() => {
+      if (this.#state !== "dialing") return;
+      ledger.reconnect(identity);
+      this.#onConnected();
+    });
+  }
+
+  /** Completes the connections and payments that were waiting for a paused process. */
+  onResumed(): void {
+    if (this.#state === "connected") this.#deps.ledger.reconnect(this.#deps.identity);
+  }
+
+  /** Called when the peers hang up, because another process has connected to them. */
+  onReplaced(): void {
+    const { ledger, identity } = this.#deps;
+    const channels = ledger.channelsOf(identity).filter(({ isActive }) => isActive);
+    const unfinished = channels.filter((channel) => this.#isMidUpdate(channel));
+    this.#copies = new Map(channels.map((channel) => [channel, channel.updates]));
+    this.#state = "halfOpen";
+    const signal = this.#startPhase();
+    this.#idle = this.#noticeHangUp(unfinished, signal);
+    this.#idle
+      .then(() => this.#reconnectWhenVacant(signal))
+      .catch((error) => {
+        if (!signal.aborted) throw error;
+      });
+  }
+
+  /**
+   * Called before a new HTLC is offered. Returns a promise if the HTLC cannot reach the peer yet.
+   * Call it again once that has resolved.
+   */
+  prepareToSend(channel: Channel | undefined): Promise<void> | undefined {
+    if (this.#state === "idle") this.#reconnect();
+    if (this.#state === "halfOpen" && channel) this.#writeCopy(channel);
+    return this.#state === "halfOpen" || this.#state === "closed" ? this.#idle : undefined;
+  }
+
+  /** Reconnects a process that has lost its peers, once its backoff has passed. */
+  async takeBack(): Promise<void> {
+    await this.#idle;
+    if (this.#state === "idle") this.#reconnect();
+  }
+
+  /** Whether the process has yet to store an update of a channel. */
+  #isMidUpdate(channel: Channel): boolean {
+    const { identity, lag } = this.#deps;
+    return (
+      (channel.saved.get(identity) ?? 0) < channel.updates ||
+      (lag?.view(channel) ?? channel).updates < channel.updates ||
+      channel.htlcs.some(({ preimage, isCanceled }) => preimage !== undefined || isCanceled)
+    );
+  }
+
+  async #noticeHangUp(unfinished: readonly Channel[], signal: AbortSignal): Promise<void> {
+    const { clock, isPartitioned } = this.#deps;
+    await (untilResumed(clock, signal) ?? clock.sleep(noticeMs, signal));
+    while (isPartitioned?.()) {
+      while (isPartitioned()) await clock.sleep(redialMs, signal);
+      await clock.sleep(retransmitMs, signal);
+    }
+    for (const channel of unfinished) this.#writeCopy(channel);
+    this.#state = "closed";
+    await clock.sleep(redialMs, signal);
+    this.#state = "idle";
+  }
+
+  async #reconnectWhenVacant(signal: AbortSignal): Promise<void> {
+    const { ledger, identity, clock } = this.#deps;
+    while (ledger.isOnline(identity) && ledger.nodeOf(identity)?.frozen === undefined) {
+      await clock.sleep(redialMs, signal);
+    }
+    this.#reconnect();
+  }
+
+  /** On real lnd this can also end in a panic, in stuck payments or without harm. */
+  #writeCopy(channel: Channel): void {
+    const { ledger, identity, log } = this.#deps;
+    const updates = this.#copies.get(channel) ?? channel.updates;
+    if (updates === channel.updates || channel.status !== "open") return;
+    const cause = `Overwrote update ${channel.updates} of channel ${channel.id} with a copy from update ${updates}`;
+    log("ERR", "SRVR", `${cause}, before noticing that the peer had hung up. It force closes.`);
+    ledger.closeOutdated(channel, identity);
+  }
+
+  #reconnect(): void {
+    const { ledger, identity, lag, signal } = this.#deps;
+    if (this.#node === undefined || signal.aborted) return;
+    lag?.track(ledger.channelsOf(identity));
+    ledger.join(this.#node);
+    this.#onConnected();
+  }
+
+  #onConnected(): void {
+    this.#state = "connected";
+    this.#deps.onConnected(this.#startPhase());
+  }
+
+  #startPhase(): AbortSignal {
+    this.#phase?.abort();
+    this.#phase = new LinkedAbortController(this.#deps.signal);
+    return this.#phase.signal;
+  }
+}
