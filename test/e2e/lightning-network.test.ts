@@ -15,6 +15,7 @@ interface Place {
 }
 
 interface Places {
+  readonly apiUrl: string;
   readonly nodes: readonly Place[];
   readonly peers: readonly Place[];
 }
@@ -79,11 +80,11 @@ describe("leaderlab up with a Lightning network", { timeout, concurrency: 2 }, (
     }
   });
 
-  test("with two leaders on one database, the one that returns with stale state loses the channel", async () => {
+  test("with two leaders on one database, one that pays before it notices the other loses the channel", async () => {
     const shape = ["--db", "postgres", "--no-election", "--nodes", "2"];
     const network = ["--peers", "bob", "--channel", "lnd:bob=1000000"];
     await using up = leaderlab(["up", "--json", ...shape, ...network, ...freePorts]);
-    const { nodes, peers } = JSON.parse(await up.line(/"kind":"ready"/)) as Places;
+    const { nodes, peers, apiUrl } = JSON.parse(await up.line(/"kind":"ready"/)) as Places;
     await up.line(/"node":"lnd-2".*"state":"SERVER_ACTIVE"/);
     const [bob] = peers;
     const macaroonPath = nodes[0]?.macaroonPath ?? "";
@@ -99,9 +100,15 @@ describe("leaderlab up with a Lightning network", { timeout, concurrency: 2 }, (
       const order = { payment_request, timeout_seconds: 5, fee_limit_sat: "100" };
       return ask(node, "/v2/router/send", order);
     };
-    assert.match(await payFrom(nodes[0]), /SUCCEEDED/);
-    assert.match(await payFrom(nodes[1]), /SUCCEEDED|FAILED/);
-    await payFrom(nodes[0]);
+    await run("time", "pause", "--api", apiUrl);
+    for (const node of nodes) {
+      await run("time", "advance", "3s", "--api", apiUrl);
+      assert.match(await payFrom(node), /SUCCEEDED/);
+    }
+    const late = payFrom(nodes[0]);
+    await up.line(/"kind":"channelClosed"/);
+    await run("time", "resume", "--api", apiUrl);
+    assert.match(await late, /FAILED/);
     const pending = await ask(bob, "/v1/channels/pending");
     assert.match(pending, /"closing_txid":"[0-9a-f]{64}"/);
     assert.match(await ask(bob, "/v1/channels"), /"channels": ?\[\]/);
