@@ -50,7 +50,7 @@ export class LabWaits {
     }
   };
 
-  /** Advances a virtual clock a little, for a wait whose end is no event on the timeline. */
+  /** Advances a virtual clock between polls of a condition that emits no timeline event. */
   readonly passTime = async (): Promise<void> => {
     if (!this.#isVirtual || this.#cluster.time.speed !== 0) return;
     this.#step ??= this.#cluster.advance(250).finally(() => {

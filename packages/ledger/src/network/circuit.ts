@@ -58,7 +58,7 @@ export function toHtlcEvent(
   return { kind: "htlc", htlc: { ...circuitAt(attempt, position), type, change } };
 }
 
-/** Whether nothing can travel over a leg's channel now. */
+/** Whether a leg's channel is closing, is inactive or has a paused side. */
 export function isBlocked(leg: Leg, isFrozen?: (identity: string) => boolean): boolean {
   const { isActive, terms } = leg.channel;
   return (

@@ -14,7 +14,7 @@ export interface ProcessesDeps {
 
 /**
  * The nodes' processes and their connections. In a split brain several share a key. All of them
- * follow the chain, but only one is online, which means that it has the key's peers.
+ * follow the chain, but only one is online, which means that it holds the peer connections.
  */
 export class Processes {
   readonly all: Set<LedgerNode> = new Set();
@@ -33,7 +33,7 @@ export class Processes {
   readonly getRunning = (identity: string): LedgerNode | undefined =>
     this.isFrozen(identity) ? undefined : this.getOnline(identity);
 
-  /** Brings a process online. The peers hang up on the one that it replaces. */
+  /** Brings a process online. Disconnects any other process with the same key. */
   add(node: LedgerNode): void {
     this.getOnline(node.identity)?.onReplaced?.();
     this.#takeOffline(node.identity);

@@ -1,9 +1,9 @@
 import { type Clock, untilResumed } from "@leaderlab/clock";
 
-/** A paused node drops the events beyond this many. */
+/** The maximum number of buffered actions. Further ones are dropped. */
 const maxActions = 100_000;
 
-/** Holds what the network sends to a paused process, as its socket buffers would. */
+/** Buffers network events while a process is paused, and replays them when it resumes. */
 export class Inbox {
   readonly #clock: Clock;
   readonly #signal: AbortSignal;

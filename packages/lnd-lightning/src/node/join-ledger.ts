@@ -39,7 +39,7 @@ export interface JoinLedgerDeps extends ChannelServices {
   readonly streams: NodeStreams;
   readonly clock: Clock;
   readonly connections: PeerConnections;
-  /** A node that starts with its lab has its peers at once, even with lag. */
+  /** Whether the lab is still starting. If so, the node skips the dial delay of `--sim.lag`. */
   readonly isSettingUp: boolean;
   readonly store: KeyValueStore;
   /** Aborts when the node shuts down. */
@@ -54,7 +54,7 @@ export interface JoinLedgerDeps extends ChannelServices {
 
 /**
  * Registers a node with the ledger, unless it is already shutting down, and publishes the ledger's
- * events to the node's streams. Whatever the ledger asks of the node passes through its inbox.
+ * events to the node's streams. Events and forwards are buffered while the node is paused.
  */
 export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
   const { ledger, identity, announcement, coins, connections, forwarder, lag } = deps;

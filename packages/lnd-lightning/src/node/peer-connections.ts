@@ -3,9 +3,9 @@ import type { Channel, Ledger, LedgerNode } from "@leaderlab/ledger";
 import type { Log } from "@leaderlab/lnd-node";
 import type { Lag } from "../streams/lag.ts";
 
-/** How long a running node takes to notice that its peers have hung up. */
+/** How long a running node takes to detect that its peers have disconnected. */
 const noticeMs = 100;
-/** The same after a partition has healed, when the news has to wait for a TCP retransmission. */
+/** The detection delay after a partition heals, which models the TCP retransmission timeout. */
 const retransmitMs = 5000;
 /** lnd's `--minbackoff`. */
 const redialMs = 1000;
@@ -20,7 +20,7 @@ export interface PeerConnectionsDeps {
   readonly isPartitioned?: (() => boolean) | undefined;
   /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
-  /** Called whenever the process gets its peers. The signal aborts when it loses them. */
+  /** Called on each connect and reconnect. The signal aborts on disconnect. */
   readonly onConnected: (signal: AbortSignal) => void;
 }
 
@@ -31,16 +31,16 @@ export interface PeerConnectionsDeps {
  *                     ▲───────────────────────────────────┘
  *
  * While they are half-open, the process still has its own copy of each channel, and a write of that
- * copy corrupts a channel that has moved on. An idle process reconnects when it pays or dials, or when no
- * other has the peers. That is safe, because each connection reloads its channels.
+ * copy corrupts a channel that has changed since. An idle process reconnects when it pays or dials,
+ * or when no other process is connected. That is safe, because each connection reloads its channels.
  */
 export class PeerConnections {
   readonly #deps: PeerConnectionsDeps;
   #state: "dialing" | "connected" | "halfOpen" | "closed" | "idle" = "dialing";
   #node: LedgerNode | undefined;
-  /** Aborts when the process gets or loses its peers. */
+  /** Aborts on the next connect or disconnect. */
   #phase: LinkedAbortController | undefined;
-  /** The update count of each active channel when the peers hung up. */
+  /** The update count of each active channel at the time of the disconnect. */
   #copies: ReadonlyMap<Channel, number> = new Map();
   #idle: Promise<void> | undefined;
 
@@ -48,7 +48,7 @@ export class PeerConnections {
     this.#deps = deps;
   }
 
-  /** Whether the process knows that another has taken its peers. */
+  /** Whether the process has detected that another process took over its connections. */
   get areLost(): boolean {
     return this.#state === "closed" || this.#state === "idle";
   }
@@ -82,7 +82,7 @@ export class PeerConnections {
     if (this.#state === "connected") this.#deps.ledger.reconnect(this.#deps.identity);
   }
 
-  /** Called when the peers hang up, because another process has connected to them. */
+  /** Called when the peers disconnect, because another process has connected to them. */
   onReplaced(): void {
     const { ledger, identity } = this.#deps;
     const channels = ledger.channelsOf(identity).filter(({ isActive }) => isActive);
@@ -108,7 +108,7 @@ export class PeerConnections {
     return this.#state === "halfOpen" || this.#state === "closed" ? this.#idle : undefined;
   }
 
-  /** Reconnects a process that has lost its peers, once its backoff has passed. */
+  /** Reconnects a disconnected process once its backoff has passed. */
   async takeBack(): Promise<void> {
     await this.#idle;
     if (this.#state === "idle") this.#reconnect();
@@ -145,7 +145,7 @@ export class PeerConnections {
     this.#reconnect();
   }
 
-  /** On real lnd this can also end in a panic, in stuck payments or without harm. */
+  /** Simulates a stale write as a force close, which is one of several outcomes on real lnd. */
   #writeCopy(channel: Channel): void {
     const { ledger, identity, log } = this.#deps;
     const updates = this.#copies.get(channel) ?? channel.updates;

@@ -61,7 +61,7 @@ export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps):
         const acceptHeight = deps.ledger?.chain.tip.height ?? payment.htlc.acceptHeight;
         payment.htlc = { ...payment.htlc, acceptHeight };
       }
-      // The database may hang, and then the payer must be able to turn to the successor.
+      // Return on abort even if the database hangs, so that the payer retries with the successor.
       const processing = processHtlc(payment, deps, combined.signal, wasRemoved);
       const outcome = await abortable(processing, combined.signal).finally(unwatch);
       if (combined.signal.aborted) return { outcome: "lost" };

@@ -41,7 +41,7 @@ export interface LightningServerOptions {
   readonly lightning?: LightningNetwork;
   /** Counters that record which parts of lnd's API clients use. Default: none. */
   readonly counters?: readonly Pick<UsageCounter, "interceptor" | "onUnknown">[];
-  /** @internal Whether the node is cut off, and so cannot notice that its peers have hung up. */
+  /** @internal Whether the node is partitioned, and so cannot detect a disconnect. */
   readonly isPartitioned?: (() => boolean) | undefined;
 }
 
