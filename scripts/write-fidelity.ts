@@ -15,7 +15,7 @@ import {
   lndDifferences,
   paymentDifferences,
 } from "./fidelity/lnd-differences.ts";
-import { renderLndIncidents } from "./fidelity/lnd-incidents.ts";
+import { renderChannelIncidents, renderLndIncidents } from "./fidelity/lnd-incidents.ts";
 import { renderLndMethods } from "./fidelity/lnd-methods.ts";
 import { renderLndStories } from "./fidelity/lnd-stories.ts";
 import { renderLndVersions } from "./fidelity/lnd-versions.ts";
@@ -50,7 +50,7 @@ ${renderDifferences(lndDifferences)}
 ### Startup costs
 
 A proxy counted the calls between etcd and lnd 0.21.99 without channels. With lnd's costs, a simulated node on etcd or Postgres makes as many, whatever its version, but
-leaves out lnd's background work. A real node with channels loads more, which was not measured.
+leaves out lnd's background work. It also leaves out what a real node reads for its [channels and history](guides/timing.md#a-takeover-grows-with-history).
 
 | | calls in a row | key derivation |
 |---|---|---|
@@ -122,6 +122,8 @@ ${renderDifferences(kubernetesModel)}
 ## Recorded incidents
 
 ${renderLndIncidents()}
+
+${renderChannelIncidents()}
 
 ## Recorded stories
 

@@ -1,3 +1,7 @@
+import {
+  differingFacts,
+  readAgreedFacts,
+} from "../../test/conformance/channel-incidents/recordings.ts";
 import { tolerance } from "../../test/conformance/incidents/find-differences.ts";
 import { knownDifferences } from "../../test/conformance/incidents/known-differences.ts";
 import { readRecordings } from "../../test/conformance/incidents/recordings.ts";
@@ -15,4 +19,14 @@ ${bulletList(causes)}
 
 The simulation was developed with these recordings, so they are not a blind test. Ten more incidents, written by a language model that had read
 only the manual and lnd's source, all agreed in their first run of \`--real --compare\`, on lnd 0.21.99 and two cores.`;
+}
+
+/** Renders how many facts about a real cluster with a channel hold here. A test checks each. */
+export function renderChannelIncidents(): string {
+  const incidents = [...readAgreedFacts().values()].map(Object.keys).filter(({ length }) => length);
+  const total = incidents.flat().length;
+  const differing = Object.values(differingFacts).flatMap(({ labels }) => labels).length;
+  return `${incidents.length} further incidents were recorded on two real nodes with a channel to a peer. Of the ${total} facts on which an incident's runs agree, such as a
+payment's outcome, **${total - differing} also hold here with \`--lag\`.** The other ${differing} follow from "Peers after a failover" and "Split brain" under [lnd](#lnd). This is
+not a blind test either.`;
 }

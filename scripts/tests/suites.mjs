@@ -82,7 +82,7 @@ function listGate() {
       "",
       named(
         "test",
-        "package.slow embedding/embedding embedding/start-contract embedding/start-lab embedding/channel-failover",
+        "package.slow embedding/embedding embedding/start-contract embedding/start-lab embedding/channel-failover embedding/paused-node",
       ),
     ),
     kills(3, labCrashes),

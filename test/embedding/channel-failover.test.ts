@@ -1,7 +1,7 @@
 /** A cluster with a channel, through pauses, failovers and split brain. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Connection, Lab, LabOptions } from "@leaderlab/lab";
+import type { Connection, Lab, LabNode, LabOptions } from "@leaderlab/lab";
 import { startLab } from "@leaderlab/playground";
 import { addInvoice, callRest, readBalance } from "../harness/lab-app.ts";
 
@@ -27,6 +27,14 @@ const pay = async (payer: Connection, payee: Connection) =>
 
 const countActive = async (node: Connection): Promise<number> =>
   (await callRest(node, "/v1/getinfo")).num_active_channels;
+
+async function countHints(node: Connection): Promise<number> {
+  const { payment_request } = await callRest(node, "/v1/invoices", { value: 1, private: true });
+  return (await callRest(node, `/v1/payreq/${payment_request}`)).route_hints.length;
+}
+
+const openChannel = (funder: Connection, { pubkey }: LabNode) =>
+  callRest(funder, "/v1/channels", { node_pubkey_string: pubkey, local_funding_amount: 100_000 });
 
 const countEvents = (lab: Lab, kind: string) =>
   lab.timeline.events.filter((event) => event.kind === kind).length;
@@ -108,6 +116,52 @@ test("a leader that wakes on a quiet channel fails at first, then takes the peer
   assert.equal(countEvents(lab, "channelClosed"), 0);
 });
 
+test("a leader that has lost its peers can use them again only after it has dialed", async () => {
+  await using lab = await startCluster({
+    peers: ["alice", "bob"],
+    channels: ["alice:bob=1000000"],
+  });
+  const [old, , alice] = getNodes(lab);
+  await lab.openChannel("alice:lnd=1000000", { private: true });
+  await lab.counterparty.fund("lnd", 1_000_000);
+  await old.pause();
+  await lab.waitForLeader();
+  await old.resume();
+  await lab.advance("3s");
+  const peer = Buffer.from(alice.pubkey, "hex").toString("base64");
+  const usePeer = async () => [
+    await countHints(old),
+    (await openChannel(old, alice)).code,
+    (await callRest(old, "/v1/custommessage", { peer, type: 40_000 })).code,
+  ];
+  assert.deepEqual(await usePeer(), [0, 2, 5]);
+  const [pubkey, host] = (await callRest(alice, "/v1/getinfo")).uris[0].split("@");
+  assert.match((await callRest(old, "/v1/peers", { addr: { pubkey, host } })).status, /initiated/);
+  assert.deepEqual(await usePeer(), [1, undefined, undefined]);
+});
+
+test("opening a channel to a paused node waits until it resumes", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  const [node, alice] = [lab.node("lnd"), lab.node("alice")];
+  await node.pause();
+  const opening = openChannel(alice, node);
+  await callRest(alice, "/v1/getinfo");
+  assert.equal(await Promise.race([opening, lab.advance("5s")]), undefined);
+  await node.resume();
+  assert.ok((await opening).funding_txid_bytes);
+});
+
+test("a partition of *:etcd also keeps a deposed leader from noticing that its peers hung up", async () => {
+  await using lab = await startCluster();
+  const [old] = getNodes(lab);
+  await old.pause();
+  await lab.waitForLeader();
+  await lab.fault({ kind: "partition", link: "*:etcd" });
+  await old.resume();
+  await lab.advance("3s");
+  assert.equal(await countActive(old), 1);
+});
+
 for (const [wait, closes] of [
   ["1s", 1],
   ["10s", 0],
@@ -132,16 +186,12 @@ test("with lag, a successor serves before its channels are active, and `wait` ou
   await using lab = await startCluster({ lag: 1 });
   const [old, successor, alice] = getNodes(lab);
   await lab.openChannel("alice:lnd=1000000", { private: true });
-  const countHints = async () => {
-    const { payment_request } = await callRest(lab, "/v1/invoices", { value: 1, private: true });
-    return (await callRest(lab, `/v1/payreq/${payment_request}`)).route_hints.length;
-  };
   await old.kill();
   await lab.waitForLeader();
-  assert.deepEqual([await countActive(successor), await countHints()], [0, 0]);
+  assert.deepEqual([await countActive(successor), await countHints(lab)], [0, 0]);
   assert.equal(await pay(successor, alice), "FAILURE_REASON_INSUFFICIENT_BALANCE");
   await lab.counterparty.pay(await addInvoice(successor, 1000), { wait: true });
-  assert.deepEqual([await countActive(successor), await countHints()], [2, 1]);
+  assert.deepEqual([await countActive(successor), await countHints(lab)], [2, 1]);
 });
 
 test("a node that resumes after its payer was refunded on chain does not settle the invoice", async () => {

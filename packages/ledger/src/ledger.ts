@@ -100,7 +100,6 @@ export class Ledger extends LedgerFunctions {
     this.#openings = new Openings({
       ...deps,
       channels: this.#channels,
-      peers: this.peers,
       activate: (channel) => this.#processes.activate(channel),
     });
     this.sweeper = new Sweeper({ ...deps, setLabel: (...args) => this.setLabel(...args) });

@@ -10,7 +10,6 @@ import { channelKeys } from "../channels/channel-transactions.ts";
 import { type ChannelPolicy, defaultPolicy } from "../channels/policy.ts";
 import { shortChannelId } from "../channels/short-channel-id.ts";
 import type { LedgerEvent } from "./events.ts";
-import type { Peers } from "./peers.ts";
 
 /** A request to open a channel. */
 export interface OpenOrder extends Omit<ChannelTerms, "point"> {
@@ -28,7 +27,6 @@ const announceConfirmations = 6;
 export interface OpeningsDeps {
   readonly chain: Chain;
   readonly channels: ChannelIndex;
-  readonly peers: Peers;
   readonly fees: FeeEstimator;
   readonly unixNow: () => number;
   readonly emit: (to: string, event: LedgerEvent) => void;
@@ -99,7 +97,7 @@ export class Openings {
       this.#deps.emit(side, { kind: "channel", change: "OPEN_CHANNEL", channel });
       this.#deps.emit(side, { kind: "backup" });
     }
-    if (this.#deps.peers.has(funder, fundee)) this.#deps.activate(channel);
+    this.#deps.activate(channel);
     for (const side of [funder, fundee]) {
       this.#deps.emit(side, { kind: "graph", change: { kind: "policy", channel, from: side } });
     }

@@ -73,9 +73,7 @@ export class Processes {
     const { emit, channelsOf, syncGossip } = this.#deps;
     emit(to, { kind: "peer", identity: from, isOnline: true });
     emit(from, { kind: "peer", identity: to, isOnline: true });
-    for (const channel of channelsOf(from)) {
-      if (channel.has(to) && channel.status === "open") activateLink(channel, emit);
-    }
+    for (const channel of channelsOf(from)) if (channel.has(to)) this.activate(channel);
     syncGossip(from, to);
   }
 

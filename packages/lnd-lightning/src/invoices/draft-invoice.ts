@@ -41,6 +41,8 @@ export interface InvoiceDependencies {
   readonly random: Pick<Random, "nextBytes">;
   /** Needed for route hints and blinded paths. */
   readonly ledger?: Ledger | undefined;
+  /** @internal A process without peers adds no route hints. */
+  readonly connections?: { readonly peers: readonly string[] } | undefined;
   /** Default: master. */
   readonly release?: LndRelease | undefined;
   /** `--bitcoin.timelockdelta`. Default: 80. */
@@ -147,7 +149,7 @@ export function draftInvoice(
 function buildRoutingFields(
   options: InvoiceOptions,
   invoice: { routeHints: HopHint[][]; paymentAddr: Buffer; valueMsat: bigint; cltvDelta: number },
-  { keys, ledger, random, release }: InvoiceDependencies,
+  { keys, ledger, random, release, connections }: InvoiceDependencies,
 ): Pick<PaymentRequest, "routeHints" | "features"> & Partial<PaymentRequest> {
   const { routeHints, paymentAddr, valueMsat: amountMsat, cltvDelta } = invoice;
   const identity = keys.identity.toString("hex");
@@ -163,7 +165,9 @@ function buildRoutingFields(
     };
   }
   const generatedHints =
-    options.private && ledger ? privateHints(ledger, identity, amountMsat) : [];
+    options.private && ledger && connections?.peers.length !== 0
+      ? privateHints(ledger, identity, amountMsat)
+      : [];
   const newHints = generatedHints.filter(
     ([hop]) => !routeHints.flat().some((hint) => hint.channelId === hop?.channelId),
   );

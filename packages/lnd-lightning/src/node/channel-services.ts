@@ -70,8 +70,9 @@ export function listReportedChannels({
   Pick<ChannelServices, "lag"> & {
     readonly connections: PeerConnections | undefined;
   }): readonly Channel[] {
-  const channels = ledger?.channelsOf(identity) ?? [];
-  if (connections?.areLost)
-    return channels.map((channel) => Object.assign(channel.snapshot(), { isActive: false }));
-  return lag === undefined ? channels : channels.map((channel) => lag.view(channel));
+  return (ledger?.channelsOf(identity) ?? []).map((channel) =>
+    channel.isActive && !connections?.has(channel.peerOf(identity))
+      ? Object.assign(channel.snapshot(), { isActive: false })
+      : (lag?.view(channel) ?? channel),
+  );
 }

@@ -116,9 +116,7 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
       publish(event, inbox, deps);
     },
   };
-  if (deps.signal.aborted) return;
-  lag?.track(ledger.channelsOf(identity));
-  connections.join(node);
+  if (!deps.signal.aborted) connections.join(node);
 }
 
 /** Processes a forward that arrived while the node was paused. */

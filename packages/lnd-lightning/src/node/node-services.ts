@@ -152,7 +152,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
       : (id) => ledger?.gossip.viewOf(identity).channelOf(id)?.terms.capacity,
     streams,
     ...paymentServices,
-    invoiceDeps,
+    invoiceDeps: { ...invoiceDeps, connections },
     clock,
     stopping: signal,
     ...channels,

@@ -1,5 +1,4 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import { untilResumed } from "@leaderlab/clock";
 import {
   finalCltvRejectDelta,
   KeyedQueue,
@@ -135,7 +134,6 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
         invoices,
         ledger,
         modifier: htlcModifier,
-        untilResumed: (signal) => untilResumed(clock, signal),
         rejectDelta,
         acceptsKeysend: config.acceptsKeysend,
         acceptsAmp: config.payments.acceptsAmp,

@@ -48,9 +48,15 @@ export class PeerConnections {
     this.#deps = deps;
   }
 
-  /** Whether the process has detected that another process took over its connections. */
-  get areLost(): boolean {
-    return this.#state === "closed" || this.#state === "idle";
+  /** The peers that this process considers connected. */
+  get peers(): readonly string[] {
+    return this.#deps.ledger.peers.of(this.#deps.identity).filter((peer) => this.has(peer));
+  }
+
+  /** Whether this process considers a peer connected. The ledger only knows that for its key. */
+  has(peer: string): boolean {
+    const { ledger, identity } = this.#deps;
+    return this.#state !== "closed" && this.#state !== "idle" && ledger.peers.has(identity, peer);
   }
 
   /** Whether a payment would find the node's channels usable. */
@@ -60,9 +66,8 @@ export class PeerConnections {
 
   /** Joins the ledger until the node shuts down. */
   join(node: LedgerNode): void {
-    const { ledger, signal } = this.#deps;
     this.#node = node;
-    signal.addEventListener("abort", ledger.join(node), { once: true });
+    this.#deps.signal.addEventListener("abort", this.#goOnline(node), { once: true });
     if (!node.dialsLater) this.#onConnected();
   }
 
@@ -156,11 +161,16 @@ export class PeerConnections {
   }
 
   #reconnect(): void {
-    const { ledger, identity, lag, signal } = this.#deps;
-    if (this.#node === undefined || signal.aborted) return;
-    lag?.track(ledger.channelsOf(identity));
-    ledger.join(this.#node);
+    if (this.#node === undefined || this.#deps.signal.aborted) return;
+    this.#goOnline(this.#node);
     this.#onConnected();
+  }
+
+  /** Reloads the channels and takes the peers. Returns a function that leaves the ledger. */
+  #goOnline(node: LedgerNode): () => void {
+    const { ledger, identity, lag } = this.#deps;
+    lag?.track(ledger.channelsOf(identity));
+    return ledger.join(node);
   }
 
   #onConnected(): void {

@@ -57,12 +57,14 @@ export function createAddressBook(
 ): AddressBook {
   const deriveAddress = createDeriver(keys, network);
   const lastIndexes = new Map<string, number>();
+  /** Each counter as this process first read it, which is when it started. */
+  const loadedIndexes = new Map<string, number>();
   let queue: Promise<unknown> = Promise.resolve();
   /** Advances a counter by `step`, but to at least `min`, and returns the new index. */
   const advance = (counter: string, step: 0 | 1, min = 0): Promise<number> => {
     const newIndex = queue.then(async () => {
       const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${counter}`];
-      const cached = lastIndexes.get(counter);
+      const cached = lastIndexes.get(counter) ?? loadedIndexes.get(counter);
       const index = await updateBuckets(store, async (tx) => {
         const last = cached ?? (await tx.get(path, "index"))?.readUInt32BE() ?? -1;
         const next = Math.max(min, last + step);
@@ -83,10 +85,12 @@ export function createAddressBook(
     const cached = lastIndexes.get(counter);
     if (cached !== undefined) return cached;
     const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${counter}`];
-    return viewBuckets(
+    const index = await viewBuckets(
       store,
       async (view) => (await view.get(path, "index"))?.readUInt32BE() ?? -1,
     );
+    if (!loadedIndexes.has(counter)) loadedIndexes.set(counter, index);
+    return index;
   };
   return {
     issued: createIssuedList(getLastIndex, deriveAddress, getAddressCache(keys, network)),

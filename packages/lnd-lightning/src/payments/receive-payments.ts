@@ -1,4 +1,4 @@
-import { abortable, type Clock, LinkedAbortController } from "@leaderlab/clock";
+import { abortable, type Clock, LinkedAbortController, untilResumed } from "@leaderlab/clock";
 import type { HtlcKey, HtlcNotice, Ledger } from "@leaderlab/ledger";
 import { LndError, type Log } from "@leaderlab/lnd-node";
 import { keysendType } from "../htlc/custom-records.ts";
@@ -24,14 +24,12 @@ export interface ReceiveDeps extends SpontaneousSettings {
   /** How many blocks an HTLC must have left. */
   readonly rejectDelta?: number;
   readonly ledger: Ledger | undefined;
-  readonly clock: Pick<Clock, "unixNow">;
+  readonly clock: Clock;
   /**
    * Reports the HTLC events of direct payments. For payments over channels, the ledger reports
    * them.
    */
   readonly onHtlc: (htlc: HtlcNotice) => void;
-  /** Returns a promise while the node is paused. */
-  readonly untilResumed?: (signal: AbortSignal) => Promise<void> | undefined;
   readonly onFault: (error: unknown) => void;
   readonly log: Log;
 }
@@ -54,7 +52,7 @@ export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps):
     });
     try {
       const wasRemoved = () => payments?.has(key) === false;
-      const resumed = deps.untilResumed?.(combined.signal);
+      const resumed = untilResumed(deps.clock, combined.signal);
       if (resumed) {
         await Promise.race([resumed, new Promise<void>((moved) => payments?.watch(key, moved))]);
         if (wasRemoved()) return { outcome: "refused" };

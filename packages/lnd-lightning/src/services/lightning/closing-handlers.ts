@@ -102,8 +102,8 @@ function cooperativeClose(
   const { ledger, identity, network } = services;
   const peer = channel.peerOf(identity);
   const isReplaceable = bothSupport(ledger, [identity, peer], "rbfClose");
-  const isBump = channel.closing?.replaceable !== undefined && ledger.peers.has(identity, peer);
-  if (services.connections?.areLost || (!channel.isActive && !isBump))
+  const isBump = channel.closing?.replaceable !== undefined;
+  if (!services.connections?.has(peer) || (!channel.isActive && !isBump))
     throw new LndError("peerOfflineClose");
   const rate = readFeeRate(request, ledger);
   const { htlcs } = channel;

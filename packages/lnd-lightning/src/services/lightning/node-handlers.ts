@@ -54,7 +54,7 @@ function countChannels({ getServices, getNodeInfo }: HandlerDeps): lnd.GetInfoRe
     num_inactive_channels: count(
       (channel) => channel.statusFor(identity) === "open" && !channel.isActiveFor(identity),
     ),
-    num_peers: connections?.areLost ? 0 : ledger.peers.of(identity).length,
+    num_peers: connections?.peers.length ?? 0,
     synced_to_graph: getNodeInfo().isServing && ledger.peers.hasHadPeer(identity),
   };
 }

@@ -192,10 +192,10 @@ export function negotiateForPsbt(
 }
 
 function chooseType(
-  { ledger, identity }: OnChainServices,
+  { ledger, identity, connections }: OnChainServices,
   { fundee, type: requested, isPrivate }: ChannelRequest,
 ) {
-  checkPeerOnline(ledger, { funder: identity, fundee });
+  if (!connections?.has(fundee)) throw new LndError("peerNotOnline", fundee);
   const type = negotiateChannelType(ledger, [identity, fundee], requested);
   if (type.wantsAlias && !isPrivate) throw new LndError("publicAlias");
   return {

@@ -26,8 +26,8 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
   const { getServices } = deps;
   return {
     ListPeers() {
-      const { ledger, identity, connections } = getServices();
-      const peers = connections?.areLost ? [] : (ledger?.peers.of(identity) ?? []);
+      const { ledger, connections } = getServices();
+      const peers = connections?.peers ?? [];
       return { peers: peers.map((peer) => describePeer(ledger as Ledger, peer, getServices())) };
     },
     async ConnectPeer({ addr, perm }) {
@@ -39,13 +39,12 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
       if (peer === identity) throw new LndError("selfConnection");
       const address = parsePeerAddress(addr.host);
       const { text } = address;
-      if (!perm && !ledger.peers.has(identity, peer)) await waitForPeer(peer, getServices());
       const { connections } = getServices();
-      const wasLost = connections?.areLost;
-      if (wasLost) await connections.takeBack();
+      if (connections?.has(peer))
+        throw new LndError("peerAlreadyConnected", `${peer}@${ledger.nodeOf(peer)?.address}`);
+      if (!perm) await waitForPeer(peer, getServices());
+      await connections?.takeBack();
       const target = ledger.nodeOf(peer);
-      if (!wasLost && ledger.peers.has(identity, peer))
-        throw new LndError("peerAlreadyConnected", `${peer}@${target?.address}`);
       const listeners = ledger.nodes.filter(
         (node) =>
           ledger.isOnline(node.identity) &&
@@ -68,7 +67,7 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
       const bytes = wrapError("undecodablePeer", () => readHex(pub_key));
       const peer = wrapError("unparsablePeer", () => parsePublicKey(bytes)).toString("hex");
       const { ledger, identity } = getServices();
-      if (ledger?.peers.has(identity, peer) !== true) {
+      if (!ledger || !getServices().connections?.has(peer)) {
         throw new LndError("peerNotConnected", peer);
       }
       const willRedial = redials(ledger, peer, identity);
@@ -79,7 +78,7 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
     SendCustomMessage({ peer, type: wideType, data }) {
       const [to, type] = [readVertex(peer), wideType & 0xffff];
       const { ledger, identity } = getServices();
-      if (!ledger?.peers.has(identity, to)) throw new LndError("peerUnknown");
+      if (!ledger || !getServices().connections?.has(to)) throw new LndError("peerUnknown");
       if (type < minCustomType) throw new LndError("customMessageType", type);
       ledger.sendMessage(identity, to, type, data);
       return { status: "message sent successfully" };
