@@ -69,7 +69,7 @@ function renderWorstCase({ settings }: TimedNode, style: Style): string[] {
 function describeTakeover({ takeover }: TimingSettings): string {
   const assumption = `This assumes a takeover of up to ${seconds(takeover.maxMs)}`;
   return takeover.maxMs === defaultTakeover.maxMs
-    ? `${assumption}, as for a node without channels. Large nodes have taken 3 to 45 minutes: measure yours with leaderlab drill, and pass it as --takeover.`
+    ? `${assumption}, as for a node without channels. It grows with history: lnd made 637 etcd calls when empty, and 8,756 with 10 channels, 300 invoices and 200 payments. Large nodes have taken 3 to 45 minutes: measure yours with leaderlab drill, and pass it as --takeover.`
     : `${assumption}.`;
 }
 
