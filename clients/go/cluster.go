@@ -1,6 +1,7 @@
 package leaderlab
 
 import (
+	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -110,6 +111,20 @@ func (node LabNode) Pause() {
 func (node LabNode) Resume() {
 	node.lab.t.Helper()
 	node.control("resume")
+}
+
+// WithholdReplies makes the node carry out new calls of a method, such as "SendPaymentV2", but never reply. An empty
+// method turns that off.
+func (node LabNode) WithholdReplies(method string) {
+	node.lab.t.Helper()
+	body := map[string]any{"withholdReplies": nil}
+	if method != "" {
+		body["withholdReplies"] = method
+	}
+	address := node.lab.Control + "/api/nodes/" + url.PathEscape(node.Name) + "/knobs"
+	if content, ok := node.lab.send(httpClient, http.MethodPatch, address, body); !ok {
+		node.lab.t.Fatalf("leaderlab: %s", content)
+	}
 }
 
 func (node LabNode) control(action string) {

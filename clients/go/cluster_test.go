@@ -72,15 +72,22 @@ func TestAMissingNodeOrLeaderIsExplained(t *testing.T) {
 		"no node leads now":                          func() { lab.Node("lnd") },
 		"after 2s: lnd-1 is killed, lnd-2 is paused": func() { lab.WaitForLeader() },
 	} {
-		recorder, done := &fatalRecorder{TB: t}, make(chan struct{})
-		lab.t = recorder
-		go func() {
-			defer close(done)
-			call()
-		}()
-		<-done
-		if !strings.Contains(recorder.message, want) {
-			t.Errorf("got %q, want %q", recorder.message, want)
-		}
+		expectFatal(t, lab, want, call)
+	}
+}
+
+// expectFatal checks that a call would fail the lab's test with a message that contains want.
+func expectFatal(t *testing.T, lab *LightningLab, want string, call func()) {
+	t.Helper()
+	recorder, done := &fatalRecorder{TB: t}, make(chan struct{})
+	lab.t = recorder
+	go func() {
+		defer close(done)
+		call()
+	}()
+	<-done
+	lab.t = t
+	if !strings.Contains(recorder.message, want) {
+		t.Errorf("got %q, want %q", recorder.message, want)
 	}
 }

@@ -222,6 +222,17 @@ func (lab *LightningLab) MissedEvents() []MissedEvent {
 	return request[[]MissedEvent](lab, "missed-events", nil)
 }
 
+// AssertNoMissedEvents waits for your app to catch up, like `status --strict`, and logs what was judged. It fails the
+// test if your app missed a change, or if there was none to judge.
+func (lab *LightningLab) AssertNoMissedEvents() {
+	lab.t.Helper()
+	verdict := request[struct{ Status, Message string }](lab, "missed-events/verdict", nil)
+	if verdict.Status != "pass" {
+		lab.t.Fatalf("leaderlab: %s", verdict.Message)
+	}
+	lab.t.Logf("leaderlab: %s", verdict.Message)
+}
+
 // maxCalls is the most calls that the lab returns.
 const maxCalls = 1000
 
@@ -233,7 +244,7 @@ func (lab *LightningLab) REST(path string, body any) (reply map[string]any) {
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(cert)
 	transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, DisableKeepAlives: true}
-	content, ok := lab.send(&http.Client{Transport: transport, Timeout: 2 * time.Minute}, lab.RESTURL+path, body)
+	content, ok := lab.send(&http.Client{Transport: transport, Timeout: 2 * time.Minute}, getOrPost(body), lab.RESTURL+path, body)
 	lines := bytes.Split(bytes.TrimSpace(content), []byte("\n"))
 	if !ok || json.Unmarshal(lines[len(lines)-1], &reply) != nil {
 		lab.t.Fatalf("leaderlab: %s: %s", path, content)
@@ -256,7 +267,7 @@ func request[Reply any](lab *LightningLab, path string, body any) (reply Reply) 
 // try sends a request to the control API. It returns a failed payment, and fails the test on any other error.
 func (lab *LightningLab) try(path string, body, reply any) (failure *PaymentError) {
 	lab.t.Helper()
-	content, ok := lab.send(httpClient, lab.Control+"/api/"+path, body)
+	content, ok := lab.send(httpClient, getOrPost(body), lab.Control+"/api/"+path, body)
 	if !ok {
 		reply = &failure
 	}
@@ -266,17 +277,23 @@ func (lab *LightningLab) try(path string, body, reply any) (failure *PaymentErro
 	return failure
 }
 
-func (lab *LightningLab) send(client *http.Client, address string, body any) (content []byte, ok bool) {
+func getOrPost(body any) string {
+	if body == nil {
+		return http.MethodGet
+	}
+	return http.MethodPost
+}
+
+func (lab *LightningLab) send(client *http.Client, method, address string, body any) (content []byte, ok bool) {
 	lab.t.Helper()
 	check := func(err error) {
 		if err != nil {
 			lab.t.Fatalf("leaderlab: %v", err)
 		}
 	}
-	method, data := "GET", []byte(nil)
+	var data []byte
 	var err error
 	if body != nil {
-		method = "POST"
 		data, err = json.Marshal(body)
 		check(err)
 	}

@@ -24,12 +24,20 @@ func TestLightningLab(t *testing.T) {
 		return failure.Reason
 	}
 
+	node := lab.Node("lnd")
+	expectFatal(t, lab, "such as SendPaymentV2", func() { node.WithholdReplies("Pay") })
+	node.WithholdReplies("AddInvoice")
+	node.WithholdReplies("")
+
 	invoice := addInvoice()
+	expectFatal(t, lab, "Inconclusive", lab.AssertNoMissedEvents)
 	payment, err := lab.Pay(invoice, PayOptions{Wait: true})
 	expect("the error", err, nil)
+	expectFatal(t, lab, "never told", lab.AssertNoMissedEvents)
 	expect("the missed event", lab.MissedEvents()[0].PaymentHash, payment.PaymentHash)
 	expect("the invoice at the node", lab.REST("/v1/invoice/"+payment.PaymentHash, nil)["state"], "SETTLED")
 	expect("missed events after the lookup", len(lab.MissedEvents()), 0)
+	lab.AssertNoMissedEvents()
 	expect("a second payment", reasonOf(lab.Pay(invoice)), "already_paid")
 	expect("an expired invoice", reasonOf(lab.Pay(lab.ExpireInvoice(addInvoice()).Invoice)), "expired")
 	expect("a canceled invoice", reasonOf(lab.Pay(lab.CancelInvoice(addInvoice()).Invoice)), "canceled")

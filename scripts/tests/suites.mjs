@@ -86,6 +86,7 @@ function listGate() {
       ),
     ),
     kills(3, labCrashes),
+    suite("", named("test/embedding", "lost-replies")),
     suite("etcd 3.4", named("test/e2e", "external-etcd"), on34),
     suite("", named("test", "interop/etcdctl interop/postgres proxies/haproxy")),
     seeds(100, memberSweep),

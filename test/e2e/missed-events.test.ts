@@ -12,14 +12,15 @@ const { AddInvoice, LookupInvoice } = lnd.lightning.methods;
 
 test("status names the invoice that an app missed in a failover, and no other", {
   timeout: 240_000,
-}, async () => {
+}, async (t) => {
   using folder = temporaryFolder();
   const dir = `--dir=${folder.path}`;
-  const run = async (...args: string[]) => {
+  const expectExit = async (code: number, ...args: string[]) => {
     await using command = leaderlab([...args, dir]);
-    assert.equal((await command.ended).code, 0, command.output);
+    assert.equal((await command.ended).code, code, command.output);
     return command.output.trim();
   };
+  const run = (...args: string[]) => expectExit(0, ...args);
   const flags = ["--nodes=3", "--ttl=2", "--proxy-ports=0,0,0", ...freePortFlags];
   await using up = leaderlab(["up", "--json", dir, ...flags]);
   const { apiUrl } = JSON.parse(await up.line(/"kind":"ready"/));
@@ -33,6 +34,8 @@ test("status names the invoice that an app missed in a failover, and no other", 
     macaroon: readFileSync(nodes[0].macaroonPath, "hex"),
   };
   assert.equal(await run("calls"), "no calls yet", "the proxy is not an app");
+  assert.match(await expectExit(2, "status", "--strict"), /^Inconclusive: there was no change/m);
+  assert.match(await expectExit(2, "withhold-replies", "lnd", "Pay"), /such as SendPaymentV2/);
 
   const order = await call(app, AddInvoice, { value: 18_000, memo: "Order\u001b 1043" });
   await run("pay", JSON.parse(await run("lncli", "addinvoice", "--amt=5")).payment_request);
@@ -40,8 +43,9 @@ test("status names the invoice that an app missed in a failover, and no other", 
   await run("kill", "lnd-1");
   await run("pay", order.payment_request, "--wait");
   await run("lncli", "--node=lnd-2", "listinvoices");
+  const verdict = JSON.parse(await expectExit(1, "status", "--strict", "--json"));
   const missed = await readMissed();
-  assert.deepEqual(JSON.parse(await run("status", "--json")).missedEvents, missed);
+  assert.deepEqual([verdict.status, verdict.missedEvents], ["fail", missed]);
   assert.deepEqual(
     (await run("status"))
       .replace(/\d\d:\d\d:\d\d/, "T")
@@ -54,7 +58,22 @@ test("status names the invoice that an app missed in a failover, and no other", 
     ],
   );
 
+  await run("withhold-replies", "lnd", "LookupInvoice");
+  const withheld = assert.rejects(call(app, LookupInvoice, { r_hash: order.r_hash }));
+  while (!/OPEN/.test(await run("calls", "LookupInvoice"))) t.signal.throwIfAborted();
+  await run("withhold-replies", "lnd", "none");
+  assert.deepEqual(await readMissed(), missed);
+
   await call(app, LookupInvoice, { r_hash: order.r_hash });
   assert.deepEqual(await readMissed(), []);
-  assert.match(await run("status"), /^✓ Your app was sent 1 update .* and missed none\.$/m);
+  assert.match(
+    await run("status", "--strict"),
+    /^✓ Judged 1 change .* missed none\.\n.*own books/m,
+  );
+
+  await run("down");
+  await withheld;
+  assert.match(await expectExit(2, "status", "--strict"), /is stopped/);
+  await using unreachable = leaderlab(["status", "--strict", `--api=${apiUrl}`]);
+  assert.equal((await unreachable.ended).code, 2);
 });

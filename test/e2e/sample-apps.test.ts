@@ -68,6 +68,9 @@ describe("the sample apps", { ...needs(parts.lndClients), timeout: 300_000 }, ()
     process.kill(shop.pid, "SIGCONT");
     assertShown("failover.md", await shop.line(/^Shipped/));
     assert.match(shop.output, /The stream ended.*\nShipped/);
-    assert.match(await run("status"), /missed none/);
+    assertShown(
+      "failover.md",
+      (await run("status", "--strict")).match(/ of your app.*\n.*/)?.[0] ?? "",
+    );
   });
 });

@@ -84,7 +84,9 @@ describe("examples", { concurrency: 2 }, () => {
 /** Returns the programs and packages that an example needs besides its runner. */
 function findParts(code: string): readonly Part[] {
   return [
-    ...(/"(lightning|ln-service|@lightningpolar\/.*)"/.test(code) ? [parts.lndClients] : []),
+    ...(/"(lightning|ln-service|@lightningpolar\/.*|\.\/wallet\.mjs)"/.test(code)
+      ? [parts.lndClients]
+      : []),
     ...(/\/contract\b/.test(code) ? [parts.dash, parts.curl, parts.jq] : []),
   ];
 }

@@ -48,6 +48,8 @@ export interface CommandEntry {
   readonly summary?: string;
   /** Whether the command gives a verdict. Exit code 1 then means `fail` and nothing else. */
   readonly hasVerdict?: boolean;
+  /** The flag that gives the command a verdict, if it has none without it. */
+  readonly verdictFlag?: string;
   readonly load: () => Promise<Command>;
 }
 
@@ -186,6 +188,7 @@ export const commands = {
   fault: labCommand("fault", "faults"),
   faults: labCommand("faults", "faults"),
   heal: labCommand("heal", "faults"),
+  "withhold-replies": labCommand("withhold-replies", "faults"),
   invariants: { ...labCommand("invariants", "observe"), hasVerdict: true },
   time: labCommand("time", "observe"),
   mine: labCommand("mine", "chain"),
@@ -200,7 +203,7 @@ export const commands = {
   "fail-next-payment": labCommand("fail-next-payment", "payments"),
   "stop-peer": { replacedBy: "stop PEER", load: loadLabCommand("stop-peer") },
   "start-peer": { replacedBy: "start PEER", load: loadLabCommand("start-peer") },
-  status: labCommand("status", "lab"),
+  status: { ...labCommand("status", "lab"), verdictFlag: "--strict" },
   down: labCommand("down", "lab"),
   calls: labCommand("calls", "lab"),
   "add-peer": labCommand("add-peer", "peers"),

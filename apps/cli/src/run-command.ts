@@ -27,7 +27,8 @@ export function parseInvocation(argv: readonly string[]): Invocation {
   const entry = findCommand(name);
   const ownArgs = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;
   const isJson = entry?.topic !== "dropIn" && ownArgs.includes("--json");
-  return { name, args, isJson, failureCode: entry?.hasVerdict ? 2 : 1 };
+  const hasVerdict = entry?.hasVerdict || ownArgs.some((arg) => arg === entry?.verdictFlag);
+  return { name, args, isJson, failureCode: hasVerdict ? 2 : 1 };
 }
 
 /** Runs the command that `argv` names, and prints the error if it throws one. */

@@ -15,7 +15,7 @@ import urllib.parse
 import urllib.request
 from typing import Any
 
-from . import LabError, _leaderlab_command, _opener, _wait_until
+from . import InconclusiveError, LabError, _leaderlab_command, _opener, _wait_until
 from ._process import ProcessGroup
 
 __all__ = ["LabNode", "LightningLab", "PaymentError"]
@@ -67,8 +67,15 @@ class LabNode:
         """Let it continue, like SIGCONT. A leader that was replaced meanwhile does not know that yet."""
         self._control("resume")
 
+    def withhold_replies(self, method: str | None) -> None:
+        """Make it carry out new calls of a method, such as "SendPaymentV2", but never reply. None turns that off."""
+        self._lab._send("PATCH", self._path("knobs"), {"withholdReplies": method})
+
     def _control(self, action: str) -> None:
-        self._lab._request(f"nodes/{urllib.parse.quote(self.name, safe='')}/{action}", {})
+        self._lab._request(self._path(action), {})
+
+    def _path(self, suffix: str) -> str:
+        return f"nodes/{urllib.parse.quote(self.name, safe='')}/{suffix}"
 
 
 class LightningLab:
@@ -230,6 +237,17 @@ class LightningLab:
         """Return the changes of your app's invoices and payments that were never sent to it, once it has had time to catch up."""
         return self._request("missed-events")
 
+    def assert_no_missed_events(self) -> str:
+        """Wait for your app to catch up, like `status --strict`, and return a summary of what was judged.
+
+        Raise AssertionError if it missed a change, and InconclusiveError if there was none to judge.
+        """
+        verdict = self._request("missed-events/verdict")
+        message: str = verdict["message"]
+        if verdict["status"] == "pass":
+            return message
+        raise AssertionError(message) if verdict["status"] == "fail" else InconclusiveError(message)
+
     def rest(self, path: str, body: dict[str, Any] | None = None) -> Any:
         """Call your node's REST API as the app would: GET, or POST if there is a body. For a stream, return its last message."""
         tls = urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=self.cert_path))
@@ -247,8 +265,11 @@ class LightningLab:
         return {**self._request("snapshot"), "leader": self._request("lab")["leader"]}
 
     def _request(self, path: str, body: dict[str, Any] | None = None) -> Any:
-        data = None if body is None else json.dumps(_without_none(body)).encode()
-        request = urllib.request.Request(f"{self.control}/api/{path}", data, {"Content-Type": "application/json"})
+        return self._send("GET", path, None) if body is None else self._send("POST", path, _without_none(body))
+
+    def _send(self, method: str, path: str, body: dict[str, Any] | None) -> Any:
+        data = None if body is None else json.dumps(body).encode()
+        request = urllib.request.Request(f"{self.control}/api/{path}", data, {"Content-Type": "application/json"}, method=method)
         try:
             with _opener.open(request, timeout=180) as response:
                 return json.load(response)

@@ -2,16 +2,34 @@ import concurrent.futures
 
 import pytest
 
-from leaderlab import LabError
+from leaderlab import InconclusiveError, LabError
 from leaderlab.lightning import LightningLab, PaymentError
 
 
 def test_an_invoice_is_paid(lightning_lab):
     invoice = lightning_lab.rest("/v1/invoices", {"value": 2100})["payment_request"]
+    with pytest.raises(InconclusiveError, match="no change"):
+        lightning_lab.assert_no_missed_events()
     payment = lightning_lab.pay(invoice, wait=True)
+    with pytest.raises(AssertionError, match="never told"):
+        lightning_lab.assert_no_missed_events()
     assert [event["paymentHash"] for event in lightning_lab.missed_events()] == [payment["paymentHash"]]
     assert lightning_lab.rest(f"/v1/invoice/{payment['paymentHash']}")["state"] == "SETTLED"
     assert lightning_lab.missed_events() == []
+    assert "Judged 1 change" in lightning_lab.assert_no_missed_events()
+
+
+def test_a_reply_is_withheld(lightning_lab):
+    node = lightning_lab.node("lnd")
+    invoice = lightning_lab.create_invoice(500, outcome="hold")
+    node.withhold_replies("SendPaymentV2")
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        withheld = pool.submit(app_pays, lightning_lab, invoice)
+        lightning_lab.settle_invoice(invoice["invoice"])
+        node.withhold_replies(None)
+        app_pays(lightning_lab, lightning_lab.create_invoice(500))
+        node.kill()
+        assert isinstance(withheld.exception(), OSError)
 
 
 @pytest.fixture(scope="module")

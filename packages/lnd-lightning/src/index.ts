@@ -2,6 +2,7 @@
 export { isBackupOfWallet } from "./backup/channel-backup.ts";
 export { networkParams } from "./chain/network-params.ts";
 export { addressToScript } from "./chain/script.ts";
+export type { DeliveryReport } from "./deliveries/delivery-log.ts";
 export { baseGraceMs, maxGraceMs } from "./deliveries/grace-period.ts";
 export type { MissedEvent } from "./deliveries/tracked-item.ts";
 export {

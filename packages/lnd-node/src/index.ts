@@ -122,6 +122,7 @@ export { readDefaultRootKey } from "./macaroon/root-keys.ts";
 export { MiddlewareChain } from "./middleware/middleware-chain.ts";
 export { checkOverrides, type OverrideChanges } from "./overrides/check-overrides.ts";
 export {
+  isAppCall,
   labClientKey,
   setupCallKey,
 } from "./overrides/metadata-keys.ts";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { getLabPaths, LabFolderError, LabInUseError, readLabDir } from "@leaderlab/lab/folder";
 import { type Command, defineCommand } from "../command-line/command-line.ts";
-import { anyString, type Flags, flag, toggle } from "../command-line/flag.ts";
+import { anyString, type Flags, type FlagValues, flag, toggle } from "../command-line/flag.ts";
 import { CommandError, UsageError } from "../command-line/usage-error.ts";
 import { findLab, requireRunningLab } from "../lab/find-lab.ts";
 import { defaultApi, getApiUrl, LabApi } from "../lab/lab-api.ts";
@@ -55,7 +55,7 @@ export async function labCommand(name: LabCommandName): Promise<Command> {
       text,
       code = 0,
     } = await (typeof flags.dir === "string"
-      ? runInFolder(flags.dir, { whenStopped: command.whenStopped, args, run }, terminal)
+      ? runInFolder(flags.dir, { whenStopped: command.whenStopped, args, flags, run }, terminal)
       : run(flags.api ?? getApiUrl(terminal.env)));
     terminal.out(`${isJson ? JSON.stringify(json) : text}\n`);
     return { code };
@@ -63,15 +63,16 @@ export async function labCommand(name: LabCommandName): Promise<Command> {
 }
 
 interface Invocation {
-  readonly whenStopped: LabCommand["whenStopped"];
+  readonly whenStopped: LabCommand<Flags>["whenStopped"];
   readonly args: readonly string[];
+  readonly flags: FlagValues<Flags>;
   run(apiUrl: string): Promise<LabCommandResult>;
 }
 
 /** Runs a command on the lab in `dir`. A folder without a lab is bad input, but a stopped lab is not. */
 async function runInFolder(
   dir: string,
-  { whenStopped, args, run }: Invocation,
+  { whenStopped, args, flags, run }: Invocation,
   terminal: Terminal,
 ): Promise<LabCommandResult> {
   try {
@@ -79,7 +80,7 @@ async function runInFolder(
     for (let attempt = 1; ; attempt++) {
       const apiUrl = await findLab(dir, terminal.clock);
       if (apiUrl !== undefined) return await run(apiUrl);
-      if (whenStopped !== "start") return whenStopped(dir, args);
+      if (whenStopped !== "start") return whenStopped(dir, args, flags);
       const { withTransientLab } = await import("../up/transient-lab.ts");
       try {
         return await withTransientLab(dir, terminal, run);

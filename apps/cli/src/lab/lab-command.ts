@@ -31,7 +31,9 @@ export interface LabCommand<FlagSet extends Flags = Record<never, never>> {
    * What to do if the lab in `--dir` is stopped: start it for the length of the command, or answer
    * from its folder. Default: fail.
    */
-  readonly whenStopped?: "start" | ((dir: string, args: readonly string[]) => LabCommandResult);
+  readonly whenStopped?:
+    | "start"
+    | ((dir: string, args: readonly string[], flags: FlagValues<FlagSet>) => LabCommandResult);
   /** Runs the command. Rejects with a UsageError or a LabError. */
   run(input: LabCommandInput<FlagSet>): Promise<LabCommandResult>;
 }

@@ -20,6 +20,7 @@ import {
 } from "./payment-commands.ts";
 import { downCommand, statusCommand } from "./status-commands.ts";
 import { timeCommand } from "./time-command.ts";
+import { withholdRepliesCommand } from "./withhold-replies-command.ts";
 
 /** The commands that control a running playground, by name. */
 export const labCommands = {
@@ -42,6 +43,7 @@ export const labCommands = {
   fault: async () => (await import("./inject-command.ts")).faultCommand,
   faults: faultsCommand,
   heal: healCommand,
+  "withhold-replies": withholdRepliesCommand,
   invariants: invariantsCommand,
   time: timeCommand,
   mine: mineCommand,

@@ -8,11 +8,14 @@ import {
   quote,
   readLabInfo,
 } from "@leaderlab/lab/folder";
+import { judgeEvents } from "@leaderlab/lnd-sim/judge-events";
 import { pluralize } from "@leaderlab/options";
+import { toggle } from "../command-line/flag.ts";
 import { CommandError, UsageError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
+import { verdictCodes } from "../terminal/verdict-text.ts";
 import { pollUntil, tryReadStatus } from "./find-lab.ts";
-import type { LabCommand } from "./lab-command.ts";
+import type { LabCommand, LabCommandResult } from "./lab-command.ts";
 
 const formatFolder = (dir: string | null) => (dir === null ? "" : ` in ${dir}`);
 
@@ -21,15 +24,24 @@ function rejectArguments(args: readonly string[]): void {
     throw new UsageError("expected no arguments; name a lab's folder with --dir");
 }
 
+const statusFlags = {
+  strict: toggle(
+    "Waits for your app to catch up, and exits with 0 if it missed nothing, 1 if it missed a change, or 2 if there was nothing to judge or no node is running.",
+  ),
+};
+
 /** Implements `leaderlab status`. */
-export const statusCommand: LabCommand = {
+export const statusCommand: LabCommand<typeof statusFlags> = {
   about:
-    "Shows whether the lab is running, its nodes and channels, where their logs are, what your app was never told, and hints about its calls that failed. It exits with 1 if the lab is not running.",
-  flags: {},
-  examples: ["--dir .lab"],
-  async run({ api, args }) {
+    "Shows whether the lab is running, its nodes and channels, where their logs are, what your app was never told, and hints about its calls that failed. Without --strict, it exits with 1 only if the lab is not running.",
+  flags: statusFlags,
+  examples: ["--dir .lab", "--strict --dir .lab"],
+  async run({ api, args, flags: { strict } }) {
     rejectArguments(args);
+    // This route responds once the app has caught up, or has run out of time.
+    if (strict) await api.get("missed-events");
     const status = await api.get<LabStatus>("lab");
+    const events = describeEvents(status, strict);
     const { pid, dir, height, nodes, channels, hints, leader, envPath } = status;
     const isCluster = nodes.filter(({ role }) => role === "node").length > 1;
     const logPath = nodes[0]?.logPath;
@@ -44,12 +56,14 @@ export const statusCommand: LabCommand = {
       ],
       formatNodes(nodes),
       formatChannels(channels),
-      formatDeliveries(status),
+      events.lines,
       hints.map((hint) => `hint: ${hint}`),
     ];
-    return { json: { isRunning: true, apiUrl: api.url, ...status }, text: joinSections(sections) };
+    const json = { isRunning: true, apiUrl: api.url, ...status };
+    const result = { json, text: joinSections(sections) };
+    return strict ? withVerdict(result, events.status) : result;
   },
-  whenStopped(dir, args) {
+  whenStopped(dir, args, { strict }) {
     rejectArguments(args);
     const paths = getLabPaths(dir);
     const nodes = (readLabInfo(paths)?.nodes ?? []).map((node) => ({ ...node, state: null }));
@@ -58,7 +72,8 @@ export const statusCommand: LabCommand = {
       ...(existsSync(paths.logs) ? [`logs    ${paths.logs}`] : []),
     ];
     const text = joinSections([summary, formatNodes(escapeStrings(nodes))]);
-    return { json: { isRunning: false, dir: paths.dir, nodes }, text, code: 1 };
+    const result = { json: { isRunning: false, dir: paths.dir, nodes }, text, code: 1 };
+    return strict ? withVerdict(result, "inconclusive") : result;
   },
 };
 
@@ -115,25 +130,28 @@ function formatChannels(channels: LabStatus["channels"]): string[] {
   return formatTable(["channel", "state", "capacity", "balances", "in flight", "point"], rows);
 }
 
-const maxMissesShown = 10;
+function withVerdict(
+  { json, text }: { readonly json: object; readonly text: string },
+  status: keyof typeof verdictCodes,
+): LabCommandResult {
+  return { json: { version: 1, status, ...json }, text, code: verdictCodes[status] };
+}
 
-/** A lab of an earlier version has neither field. */
-function formatDeliveries({ missedEvents = [], eventCounts }: Partial<LabStatus>): string[] {
+/** Returns the verdict on the app, and its lines. A lab of an earlier version has neither field. */
+function describeEvents(
+  { missedEvents = [], eventCounts }: Partial<LabStatus>,
+  hasWaited: boolean,
+) {
   const { sent = 0, pending = 0 } = eventCounts ?? {};
-  const lines = missedEvents
-    .slice(0, maxMissesShown)
-    .flatMap(({ message, cause }) => [`✗ ${message}`, `  ${cause}`]);
-  if (missedEvents.length > maxMissesShown)
-    lines.push(`✗ And ${missedEvents.length - maxMissesShown} more. Add --json to list them all.`);
+  const { status, message } = judgeEvents(missedEvents, sent);
+  const isDecided = hasWaited || status === "fail" || (status === "pass" && pending === 0);
+  const lines = isDecided ? [message] : [];
   if (pending > 0) {
     lines.push(
-      `… Your app has not been sent ${pluralize(pending, "update")} yet, and still has time to catch up. Run status again in a few seconds.`,
+      `… Your app has not been sent ${pluralize(pending, "recent change")} yet, and still has time to catch up. Run status again in a few seconds.`,
     );
   }
-  if (lines.length > 0 || sent === 0) return lines;
-  return [
-    `✓ Your app was sent ${pluralize(sent, "update")} of its invoices and payments, and missed none.`,
-  ];
+  return { status, lines };
 }
 
 /** Aligns the columns, and leaves out those that are empty. */

@@ -1,7 +1,7 @@
 import { PaymentError } from "@leaderlab/cluster";
 import * as z from "zod";
 import { flag, fromDigits } from "../http/read-input.ts";
-import { listOf, object, text } from "../schemas/json-schema.ts";
+import { listOf, object, oneOf, text } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
 import { route } from "./route.ts";
 
@@ -99,5 +99,11 @@ export const counterpartyRoutes = [
     reply: listOf(ref("MissedEvent")),
     errors: [409],
     handle: ({ counterparty }) => counterparty.missedEvents(),
+  }),
+  route("GET /api/missed-events/verdict", {
+    summary: "The verdict of `status --strict`. It waits for your app to catch up.",
+    reply: object({ status: oneOf("pass", "fail", "inconclusive"), message: text }),
+    errors: [409],
+    handle: ({ counterparty }) => counterparty.eventVerdict(),
   }),
 ];

@@ -21,6 +21,8 @@ export interface FlowOptions {
 /** A queued item: data, the source's FIN, or its RST. */
 interface Entry {
   readonly payload: Buffer | "end" | "reset";
+  /** The callbacks of `trackNextChunk` that wait for this item. */
+  readonly callbacks: readonly (() => void)[];
   /** When to forward the item. Undefined until the toxics have decided. */
   dueMs: number | undefined;
   /**
@@ -39,6 +41,7 @@ const maxQueuedBytes = 256 * 1024;
 export class Flow {
   readonly #options: FlowOptions;
   readonly #queue: Entry[] = [];
+  readonly #nextChunkCallbacks: (() => void)[] = [];
   #queuedBytes = 0;
   #lastDueMs = 0;
   #timer: Timer | undefined;
@@ -69,8 +72,13 @@ export class Flow {
   send(bytes: Buffer): void {
     if (bytes.length === 0) return;
     const { connectionToxics, direction } = this.#options;
-    this.#push(connectionToxics.change(direction, bytes));
+    this.#push(connectionToxics.change(direction, bytes), this.#nextChunkCallbacks.splice(0));
     if (this.#queuedBytes > maxQueuedBytes) this.#options.source.pause();
+  }
+
+  /** Calls `onForwarded` when the source's next chunk is forwarded, unless the receiver has hung up. */
+  trackNextChunk(onForwarded: () => void): void {
+    if (!this.#isClosed) this.#nextChunkCallbacks.push(onForwarded);
   }
 
   /** Re-evaluates all queued items after the toxics have changed. */
@@ -90,19 +98,25 @@ export class Flow {
     this.#clearQueue();
   }
 
-  #push(payload: Entry["payload"]): void {
+  #push(payload: Entry["payload"], callbacks: Entry["callbacks"] = []): void {
     if (this.#isClosed) return;
     if (this.#queue.length === 0 && !this.#isBlocked && this.#options.toxics.isEmpty) {
-      this.#forward(payload);
+      this.#forward(payload, callbacks);
       return;
     }
-    this.#queue.push({ payload, dueMs: undefined, previousDueMs: Number.POSITIVE_INFINITY });
+    this.#queue.push({
+      payload,
+      callbacks,
+      dueMs: undefined,
+      previousDueMs: Number.POSITIVE_INFINITY,
+    });
     if (typeof payload !== "string") this.#queuedBytes += payload.length;
     this.#flush();
   }
 
-  #forward(payload: Entry["payload"]): void {
+  #forward(payload: Entry["payload"], callbacks: Entry["callbacks"]): void {
     const { sink } = this.#options;
+    if (sink.readable) for (const callback of callbacks) callback();
     if (payload === "end") sink.end();
     else if (payload === "reset") resetSocket(sink);
     else if (!sink.write(payload)) this.#block();
@@ -127,7 +141,7 @@ export class Flow {
       }
       this.#queue.shift();
       if (typeof next.payload !== "string") this.#queuedBytes -= next.payload.length;
-      this.#forward(next.payload);
+      this.#forward(next.payload, next.callbacks);
     }
     if (!this.#isBlocked && this.#queuedBytes <= maxQueuedBytes / 2) source.resume();
   }

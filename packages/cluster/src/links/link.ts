@@ -57,6 +57,11 @@ export class Link {
     return this.#toxics.add(applied);
   }
 
+  /** Tracks the next reply on the connection that the server sees as `peer`, if this link has it. */
+  trackReply(peer: string, onSent: (client: string) => void): void {
+    for (const relay of this.#relays) relay.findConnection?.(peer)?.trackReply(onSent);
+  }
+
   /** The number of bytes that the relays have received. */
   get traffic(): number {
     let bytes = 0;

@@ -41,6 +41,8 @@ export interface Relay extends AsyncDisposable {
    * (`host:port`).
    */
   isUpstreamPeer?(peer: string): boolean;
+  /** @internal Returns the connection that the server sees as `peer`. */
+  findConnection?(peer: string): RelayedConnection | undefined;
   /**
    * Adds a toxic to new and open connections. Throws a FaultError if it needs to read messages and
    * the relay cannot.
@@ -114,9 +116,13 @@ class SocketRelay implements Relay {
   }
 
   isUpstreamPeer(peer: string): boolean {
+    return this.findConnection(peer) !== undefined;
+  }
+
+  findConnection(peer: string): RelayedConnection | undefined {
     // A dual-stack server sees IPv4 clients as IPv4-mapped addresses.
     const address = peer.replace(/^::ffff:/, "");
-    return [...this.#connections].some(({ upstreamAddress }) => upstreamAddress === address);
+    return [...this.#connections].find(({ upstreamAddress }) => upstreamAddress === address);
   }
 
   addToxic(applied: DirectedToxic): Undo {

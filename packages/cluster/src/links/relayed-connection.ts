@@ -73,6 +73,14 @@ export class RelayedConnection {
     return this.#server && `${this.#server.localAddress}:${this.#server.localPort}`;
   }
 
+  /** Calls `onSent` with the client's `host:port` when the server's next chunk is forwarded to it. */
+  trackReply(onSent: (client: string) => void): void {
+    const { client } = this.#options;
+    this.#flows?.toClient.trackNextChunk(() =>
+      onSent(`${client.remoteAddress}:${client.remotePort}`),
+    );
+  }
+
   /** Resets both sides. */
   reset(): void {
     resetSocket(this.#options.client);

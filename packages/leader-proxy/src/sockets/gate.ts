@@ -30,6 +30,8 @@ export interface Gate {
   readonly counters: Readonly<GateCounters>;
   /** The current number of connections. */
   readonly connections: number;
+  /** @internal Returns the `host:port` of the client whose connection the leader sees as `peer`. */
+  findClient?(peer: string): string | undefined;
   /** Closes the port and all connections. */
   stop(): Promise<void>;
 }
@@ -77,6 +79,11 @@ class LeaderGate implements Gate {
 
   get connections(): number {
     return this.#connections.size;
+  }
+
+  findClient(peer: string): string | undefined {
+    return [...this.#connections].find(({ upstreamAddress }) => upstreamAddress === peer)
+      ?.clientAddress;
   }
 
   open(): Promise<void> {

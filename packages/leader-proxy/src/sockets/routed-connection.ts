@@ -68,6 +68,17 @@ export class RoutedConnection {
     return this.#isForwarding;
   }
 
+  /** The client's `host:port`. */
+  get clientAddress(): string {
+    const { client } = this.#options;
+    return `${client.remoteAddress}:${client.remotePort}`;
+  }
+
+  /** The local `host:port` of the connection to the leader, or undefined before it is dialed. */
+  get upstreamAddress(): string | undefined {
+    return this.#upstream && `${this.#upstream.localAddress}:${this.#upstream.localPort}`;
+  }
+
   /**
    * Connects to the leader. Returns false if that fails or times out, or if the client has
    * disconnected.

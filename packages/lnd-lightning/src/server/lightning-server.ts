@@ -85,7 +85,7 @@ export function createLightningServer(
         .map((endpoint) => shutdown.wrap(adaptToVersion(release, endpoint))),
     routerOptions: () => ({
       interceptors: [
-        (call) => services?.deliveries && observeCall(call, services.deliveries, config.cluster.id),
+        (call) => services?.deliveries && observeCall(call, services.deliveries, node),
         ...counters.map((counter) => counter.interceptor),
         ...saveBeforeReplies(lightning),
       ],

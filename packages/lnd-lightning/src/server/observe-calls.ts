@@ -1,5 +1,5 @@
 /** Reads from the app's calls which invoices and payments are its own, and what it is sent. */
-import { LndError, labClientKey, setupCallKey } from "@leaderlab/lnd-node";
+import { isAppCall, LndError, type NodeContext } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Call, Interceptor } from "@leaderlab/rpc";
 import type { DeliveryLog } from "../deliveries/delivery-log.ts";
@@ -33,8 +33,10 @@ interface MethodRule {
   readonly role: "create" | "send" | "read" | "follow" | "other";
   /** Returns the hash that a request is about. */
   readonly getHash?: (request: Message) => string;
+  /** Returns the hash of the item that a response makes the app's own, even if it never arrives. */
+  readonly getClaim?: (response: Message, hash: string) => string;
   /** Records the states in a response. `hash` is that of the request. */
-  readonly onResponse: (log: DeliveryLog, response: never, hash: string) => void;
+  readonly onResponse?: (log: DeliveryLog, response: never, hash: string) => void;
 }
 
 const toHex = (bytes: Uint8Array | string = "") =>
@@ -89,13 +91,13 @@ const rules: Readonly<Record<string, MethodRule>> = {
   AddInvoice: {
     kind: "invoice",
     role: "create",
-    onResponse: (log, { r_hash }: Message) => log.claim("invoice", toHex(r_hash)),
+    getClaim: ({ r_hash }) => toHex(r_hash),
   },
   AddHoldInvoice: {
     kind: "invoice",
     role: "create",
     getHash: ({ hash }) => toHex(hash),
-    onResponse: (log, _response, hash) => log.claim("invoice", hash),
+    getClaim: (_response, hash) => hash,
   },
   LookupInvoice: {
     ...readInvoice,
@@ -118,11 +120,9 @@ const rules: Readonly<Record<string, MethodRule>> = {
   CancelInvoice: resolveInvoice(({ payment_hash }) => toHex(payment_hash)),
   SendPaymentV2: {
     ...sendAndWait,
-    onResponse(log, payment: lnd.PaymentInput) {
-      // An AMP payment gets its hash only when it starts.
-      log.claim("payment", toHex(payment.payment_hash));
-      onPayment(log, payment);
-    },
+    // An AMP payment gets its hash only when it starts.
+    getClaim: ({ payment_hash }) => toHex(payment_hash),
+    onResponse: onPayment,
   },
   SendPayment: sendAndWait,
   SendPaymentSync: sendAndWait,
@@ -158,13 +158,23 @@ const finalStateErrors = new Set(
   ),
 );
 
-/** Returns the interceptor for a call to `node`, or undefined if the call tells the app nothing. */
-export function observeCall(call: Call, log: DeliveryLog, node: string): Interceptor | undefined {
+/** Returns the interceptor for a call to a node, or undefined if the call tells the app nothing. */
+export function observeCall(
+  call: Call,
+  log: DeliveryLog,
+  context: NodeContext,
+): Interceptor | undefined {
   const { name: method, kind: callKind } = call.method;
   const rule = rules[method];
-  if (rule === undefined) return undefined;
-  if (call.metadata(setupCallKey).length + call.metadata(labClientKey).length > 0) return undefined;
-  const { kind, role, getHash, onResponse } = rule;
+  if (rule === undefined || !isAppCall(call)) return undefined;
+  const { kind, role, getHash, getClaim, onResponse } = rule;
+  const { config, trackReply = (_peer, onSent) => onSent() } = context;
+  const node = config.cluster.id;
+  /** Runs `record` with the current request's hash, once the next reply has left the lab. */
+  const whenSent = (record: (hash: string) => void) => {
+    const requestHash = hash ?? "";
+    if (!call.signal.aborted) trackReply(call.peer, () => record(requestHash));
+  };
   let hash: string | undefined;
   let noteEnd: ReturnType<DeliveryLog["noteStream"]> | undefined;
   return {
@@ -180,12 +190,13 @@ export function observeCall(call: Call, log: DeliveryLog, node: string): Interce
       return "pass";
     },
     response(message) {
-      if (!call.signal.aborted) onResponse(log, message as never, hash ?? "");
+      if (getClaim) log.claim(kind, getClaim(message as Message, hash ?? ""));
+      if (onResponse) whenSent((hash) => onResponse(log, message as never, hash));
       return "pass";
     },
     end(error) {
       if (hash && error && finalStateErrors.has(error.message))
-        log.noteSent(kind, hash, finalProgress);
+        whenSent((hash) => log.noteSent(kind, hash, finalProgress));
       if (role === "send" && hash && error && isRefusal(error.code, error.message))
         log.release(hash);
       noteEnd?.(error?.code ?? "OK", error?.message ?? "");

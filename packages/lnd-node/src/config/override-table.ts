@@ -1,4 +1,5 @@
 import { parseGoDuration, toMs } from "@leaderlab/golang";
+import { allMethodPermissions } from "../macaroon/method-permissions.ts";
 import { type WalletState, walletStates } from "../state/wallet-state.ts";
 import { type FlagRow, type FlagType, type FlagValueByType, used } from "./flag-row.ts";
 
@@ -26,7 +27,11 @@ const isDuration = (value: unknown) =>
   typeof value === "number" && Number.isFinite(value) && value >= 0 && value <= maxMs;
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
+const isMethod = (value: unknown) =>
+  typeof value === "string" &&
+  [...allMethodPermissions().keys()].some((path) => listMethodNames(path).includes(value));
 
+const methodName = "the name of an lnd method that needs a macaroon, such as SendPaymentV2";
 const durationRange = "milliseconds from 0 to 86400000";
 
 /** Defines an override whose value is a wallet state or null. */
@@ -99,7 +104,29 @@ export const overrideTable = {
       fromFlag: (texts) => Object.fromEntries(texts.map(readCallDelay)),
     },
   ),
+  /**
+   * The method, such as `SendPaymentV2`, whose calls take effect but get no response, error or
+   * status, or null for none. Calls in progress are not affected.
+   */
+  withholdReplies: defineOverride(
+    used("sim.withhold-replies", "string", "Carry out the calls of this method, but never reply"),
+    {
+      defaultValue: null as string | null,
+      expected: `null or ${methodName}`,
+      isValid: (json) => json === null || isMethod(json),
+      fromFlag(method) {
+        if (isMethod(method)) return method;
+        throw new Error(`expected ${methodName}`);
+      },
+    },
+  ),
 } as const;
+
+/** Returns the names by which an override selects a path: `Lightning.GetInfo`, then `GetInfo`. */
+export function listMethodNames(path: string): readonly string[] {
+  const [, service = "", method = ""] = /^\/(?:\w+\.)*(\w+)\/(\w+)$/.exec(path) ?? [];
+  return [`${service}.${method}`, method];
+}
 
 function defineOverride<Value, Name extends string, Type extends FlagType>(
   flag: FlagRow<Name, Type>,

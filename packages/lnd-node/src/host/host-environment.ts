@@ -47,6 +47,12 @@ export interface HostEnvironment {
    * @internal
    */
   readonly isSettingUp?: (() => boolean) | undefined;
+  /**
+   * Calls `onSent` when the node's next reply to `peer` has passed the lab's links and proxy, and
+   * never if they drop it. Default: a reply is sent at once.
+   * @internal
+   */
+  readonly trackReply?: ((peer: string, onSent: () => void) => void) | undefined;
   /** Is told of each step of the node's leader check, for a simulation's trace. */
   readonly onLeaderCheck?: ((event: LeaderCheckEvent) => void) | undefined;
   /**

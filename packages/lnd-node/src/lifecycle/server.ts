@@ -42,6 +42,8 @@ export interface NodeContext {
   readonly files: Files;
   /** @internal See `HostEnvironment.isSettingUp`. */
   readonly isSettingUp?: (() => boolean) | undefined;
+  /** @internal See `HostEnvironment.trackReply`. */
+  readonly trackReply?: ((peer: string, onSent: () => void) => void) | undefined;
   readonly middleware: MiddlewareChain;
   readonly hub: Pick<StateHub, "state">;
   readonly overrides: SimulationOverrides;

@@ -11,6 +11,7 @@ import { LogLevels } from "../log/log-levels.ts";
 import { LogTail } from "../log/log-tail.ts";
 import { MiddlewareChain } from "../middleware/middleware-chain.ts";
 import type { SimulationOverrides } from "../overrides/simulation-overrides.ts";
+import { withholdReplies } from "../overrides/withhold-replies.ts";
 import { checkRpcAllowed, needsMacaroon, type WalletState } from "../state/wallet-state.ts";
 import { createBuiltInEndpoints } from "./built-in-endpoints.ts";
 import { createLazyRouter } from "./lazy-router.ts";
@@ -85,6 +86,7 @@ export async function startNode(
     readLog: () => logTail.lines,
     files: machine.files,
     isSettingUp: machine.isSettingUp,
+    trackReply: machine.trackReply,
     middleware,
     hub: lifecycle.hub,
     overrides: lifecycle.overrides,
@@ -129,7 +131,7 @@ function createNodeRouter(
   });
   const endpoints = server
     .createEndpoints(builtIn)
-    .map((endpoint) => middleware.intercept(endpoint));
+    .map((endpoint) => withholdReplies(middleware.intercept(endpoint), lifecycle.overrides));
   const serverOptions = server.routerOptions?.();
   return createRouter({
     ...serverOptions,

@@ -98,6 +98,7 @@ test("the flags set the initial values", () => {
     "--sim.block-height=7",
     "--sim.rpc-delay=GetInfo:250ms",
     "--sim.rpc-delay=*:hang",
+    "--sim.withhold-replies=Router.SendPaymentV2",
   ]);
   assert.ok(outcome.outcome === "config");
   assert.deepEqual(outcome.config.knobs, {
@@ -108,6 +109,7 @@ test("the flags set the initial values", () => {
     syncedToChain: true,
     blockHeight: 7,
     callDelayMs: { GetInfo: 250, "*": null },
+    withholdReplies: "Router.SendPaymentV2",
   });
 });
 
@@ -118,6 +120,7 @@ test("an invalid flag is refused with the allowed values", () => {
       /invalid value "SLEEPING:2s" for --sim.delay: STATE must be one of/,
     ],
     ["--sim.delay=LOCKED", /invalid value "LOCKED" for --sim.delay: time: invalid duration ""/],
+    ["--sim.withhold-replies=SendPaymentV3", /expected the name of an lnd method/],
     ["--sim.migration-time=-1s", /the duration must not be negative/],
     ["--sim.rpc-delay=/x:1s", /METHOD must be a name such as GetInfo or Lightning.GetInfo, or \*/],
   ] as const;

@@ -2,6 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import { checkOptions } from "@leaderlab/options";
 import type { Call } from "@leaderlab/rpc";
 import { type OverrideSettings, overrideNames } from "../config/override-settings.ts";
+import { listMethodNames } from "../config/override-table.ts";
 import { startupTexts } from "../errors/index.ts";
 import type { WalletState } from "../state/wallet-state.ts";
 import { setupCallKey } from "./metadata-keys.ts";
@@ -87,8 +88,7 @@ function findDelay(
   delays: OverrideSettings["callDelayMs"],
   path: string,
 ): number | null | undefined {
-  const [, service = "", method = ""] = /^\/(?:\w+\.)*(\w+)\/(\w+)$/.exec(path) ?? [];
-  for (const name of [`${service}.${method}`, method, "*"]) {
+  for (const name of [...listMethodNames(path), "*"]) {
     if (Object.hasOwn(delays, name)) return delays[name];
   }
   return undefined;

@@ -21,6 +21,8 @@ interface ProxyPort {
   readonly link: Link;
   readonly to: { grpc: Address; rest: Address };
   readonly relays: readonly Relay[];
+  /** Tracks a reply for the rest of its way, from the proxy to the client. */
+  readonly trackReply: HostLinks["trackReply"];
 }
 
 /** An address on which nothing listens. */
@@ -101,17 +103,24 @@ export class HostLinks {
   }
 
   /** Opens the relays of the link `proxy:NAME`. Must be called before the node first starts. */
-  async openProxyRelays(): Promise<Backend> {
+  async openProxyRelays(trackReply: ProxyPort["trackReply"]): Promise<Backend> {
     const { name, clock, random, registry } = this.#options;
     const link = new Link({ name: { from: "proxy", to: name }, clock, random, readsGrpc: false });
     registry.add(link);
     const to = { grpc: closedAddress, rest: closedAddress };
     const grpc = await link.startRelay({ to: () => to.grpc });
     const rest = await link.startRelay({ to: () => to.rest });
-    this.#proxyPort = { link, to, relays: [grpc, rest] };
+    this.#proxyPort = { link, to, relays: [grpc, rest], trackReply };
     for (const relay of this.#proxyPort.relays) relay.shut();
     const formatAddress = ({ address: { host, port } }: Relay) => `${host}:${port}`;
     return { name, grpcAddress: formatAddress(grpc), restAddress: formatAddress(rest) };
+  }
+
+  /** Implements `HostEnvironment.trackReply` for clients that connect directly or through the proxy. */
+  trackReply(peer: string, onSent: () => void): void {
+    const proxy = this.#proxyPort;
+    this.#clientLink.trackReply(peer, onSent);
+    proxy?.link.trackReply(peer, (proxyAddress) => proxy.trackReply(proxyAddress, onSent));
   }
 
   /** Returns true if the node connects to the etcd at `address`. */

@@ -45,6 +45,7 @@ export class LinkedMachine extends HostLinks {
     this.environment = {
       ...thisMachine,
       isSettingUp,
+      trackReply: (peer, onSent) => this.trackReply(peer, onSent),
       ...(openDatabase && { openLocalStore: async () => openDatabase() }),
       deriveKey: (...secret) =>
         work.track((isSettingUp?.() ? deriveCachedKey : thisMachine.deriveKey)(...secret)),

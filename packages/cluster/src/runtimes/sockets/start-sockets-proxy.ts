@@ -38,7 +38,13 @@ export async function startSocketsProxy(deps: SocketsProxyDeps): Promise<Sockets
     registry.add(link);
     return link;
   };
-  const backends = await Promise.all(hosts.map((host) => host.machine.openProxyRelays()));
+  const trackReply = (peer: string, onSent: () => void): void => {
+    for (const gate of proxy.gates) {
+      const client = gate.findClient?.(peer);
+      if (client !== undefined) clientLink.trackReply(client, onSent);
+    }
+  };
+  const backends = await Promise.all(hosts.map((host) => host.machine.openProxyRelays(trackReply)));
   const etcdRelay = etcd && (await relayEtcd(etcd, addLink));
   const client = etcd && connectEtcd(etcd, etcdRelay, clock);
   const anyPort = { host: loopback, port: 0 };

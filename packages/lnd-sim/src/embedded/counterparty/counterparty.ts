@@ -1,6 +1,7 @@
 import type { MissedEvent } from "@leaderlab/lnd-lightning";
 import type { WithDurations } from "@leaderlab/options";
 import type { LabCall } from "../call-log.ts";
+import type { EventVerdict } from "../status/judge-events.ts";
 
 /** Options of `Counterparty.pay`. */
 export interface PayOptions {
@@ -155,9 +156,18 @@ export interface Counterparty {
    * Returns the changes of your app's invoices and payments that no stream, lookup or list has sent
    * to it, oldest first. It waits for a leader, and gives your app at least five seconds to catch up.
    * It checks your node (the first one of a network), and not its peers.
-   *
-   * @example
-   * assert.deepEqual(await counterparty.missedEvents(), []);
+   * The list is also empty if no app ever connected, so end a test with `assertNoMissedEvents`.
    */
   missedEvents(): Promise<readonly MissedEvent[]>;
+  /**
+   * Waits like `missedEvents`, and rejects if your app missed a change, or if there was none to
+   * judge. Resolves with a summary of what it judged. It cannot see your app's own books.
+   *
+   * @example
+   * await counterparty.pay(await shop.checkout());
+   * await counterparty.assertNoMissedEvents();
+   */
+  assertNoMissedEvents(): Promise<string>;
+  /** @internal Returns the verdict behind `assertNoMissedEvents`, for the HTTP API. */
+  eventVerdict(): Promise<EventVerdict>;
 }

@@ -4,13 +4,14 @@ import { checkOptions, type WithDurations } from "@leaderlab/options";
 import { dropRepeats } from "../call-failures.ts";
 import { maxLoggedCalls } from "../call-log.ts";
 import { isLabRefusal } from "../lab-network.ts";
+import { judgeEvents } from "../status/judge-events.ts";
 import { invalidArgument, parseFailure, requireInteger, requireString } from "./arguments.ts";
 import type { CallFilter, Counterparty, InvoiceOptions, PeerStatus } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
 import { type CounterpartyDeps, Lab, timeoutMs } from "./lab.ts";
 import { createChainOperations } from "./lab-chain.ts";
 import { LabInvoices } from "./lab-invoices.ts";
-import { findMissedEvents } from "./missed-events.ts";
+import { waitForDeliveries } from "./missed-events.ts";
 import { pay } from "./pay-invoice.ts";
 
 /** The option names of each method that has options. */
@@ -49,6 +50,11 @@ export function createCounterparty(depsOrLab: CounterpartyDeps | Lab): Counterpa
       }
       return work(signal);
     });
+  const readDeliveries = () => run("missedEvents", (signal) => waitForDeliveries(lab, signal));
+  const eventVerdict = async () => {
+    const { missed, sentCount } = await readDeliveries();
+    return judgeEvents(missed, sentCount);
+  };
   return {
     async pay(invoice, options = {}) {
       checkOptions("pay", options, optionNames.pay);
@@ -76,7 +82,13 @@ export function createCounterparty(depsOrLab: CounterpartyDeps | Lab): Counterpa
       checkOptions("calls", filter, optionNames.calls);
       return listCalls(filter, lab);
     },
-    missedEvents: () => run("missedEvents", (signal) => findMissedEvents(lab, signal)),
+    missedEvents: async () => (await readDeliveries()).missed,
+    eventVerdict,
+    async assertNoMissedEvents() {
+      const { status, message } = await eventVerdict();
+      if (status !== "pass") throw new CounterpartyError("conflict", message);
+      return message;
+    },
   };
 }
 

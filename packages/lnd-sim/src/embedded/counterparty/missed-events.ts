@@ -1,15 +1,12 @@
-import { baseGraceMs, type MissedEvent } from "@leaderlab/lnd-lightning";
+import { baseGraceMs, type DeliveryReport } from "@leaderlab/lnd-lightning";
 import { CounterpartyError } from "./errors.ts";
 import type { Lab } from "./lab.ts";
 
-/** Implements `Counterparty.missedEvents`. */
-export async function findMissedEvents(
-  lab: Lab,
-  signal: AbortSignal,
-): Promise<readonly MissedEvent[]> {
+/** Gives the app time to catch up, and then reports what it has and has not been sent. */
+export async function waitForDeliveries(lab: Lab, signal: AbortSignal): Promise<DeliveryReport> {
   const nodes = lab.deps.nodes();
   const appNode = nodes.find(({ isPeer }) => !isPeer) ?? nodes[0];
-  if (appNode === undefined) return [];
+  if (appNode === undefined) return { missed: [], pendingCount: 0, sentCount: 0 };
   const identity = await lab.identify(await lab.requireServing(appNode, signal), signal);
   const log = lab.deps.lightning.deliveries?.logs.get(identity ?? "");
   if (log === undefined) {
@@ -21,5 +18,5 @@ export async function findMissedEvents(
   // Later changes are not waited for, because a busy app always has some.
   const changes = new Set(log.pending);
   await lab.waitUntil(() => !log.pending.some((change) => changes.has(change)), signal);
-  return log.report().missed;
+  return log.report();
 }

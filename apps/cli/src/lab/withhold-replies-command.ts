@@ -1,0 +1,24 @@
+import { UsageError } from "../command-line/usage-error.ts";
+import type { LabCommand } from "./lab-command.ts";
+
+/** Implements `leaderlab withhold-replies`. */
+export const withholdRepliesCommand: LabCommand = {
+  form: "NODE METHOD",
+  about: `Makes a node carry out your app's new calls of one method, but never reply to them. Kill the node next, and lnd has paid but died before it replied.
+
+The name lnd means the leader. METHOD is a gRPC name, and covers its REST route too. The setting survives a restart of the node; the METHOD none turns it off.`,
+  flags: {},
+  examples: ["lnd SendPaymentV2", "lnd-1 none"],
+  async run({ api, args }) {
+    const [node, method, ...extraArgs] = args;
+    if (node === undefined || method === undefined || extraArgs.length > 0)
+      throw new UsageError("expected a node and a method, such as lnd SendPaymentV2");
+    const withholdReplies = method === "none" ? null : method;
+    await api.patch(`nodes/${encodeURIComponent(node)}/knobs`, { withholdReplies });
+    const effect =
+      withholdReplies === null
+        ? "reply to all new calls"
+        : `carry out new ${method} calls, but not reply`;
+    return { json: { node, withholdReplies }, text: `${node} will ${effect}` };
+  },
+};

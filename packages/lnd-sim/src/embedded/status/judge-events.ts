@@ -1,0 +1,40 @@
+import { pluralize } from "@leaderlab/options";
+import type { NetworkStatus } from "./network-status.ts";
+
+/** Whether an app was sent every change of its invoices and payments. */
+export interface EventVerdict {
+  readonly status: "pass" | "fail" | "inconclusive";
+  /** What was judged or missed, in one or more lines. */
+  readonly message: string;
+}
+
+const maxMissesShown = 10;
+
+/** Decides the verdict of `status --strict` and of the assertion in the library and the clients. */
+export function judgeEvents(
+  missed: NetworkStatus["missedEvents"],
+  sentCount: number,
+): EventVerdict {
+  if (missed.length > 0) {
+    const lines = missed
+      .slice(0, maxMissesShown)
+      .map(({ message, cause }) => `✗ ${message}\n  ${cause}`);
+    if (missed.length > maxMissesShown)
+      lines.push(`✗ And ${missed.length - maxMissesShown} more. \`status --json\` lists them all.`);
+    return { status: "fail", message: lines.join("\n") };
+  }
+  if (sentCount === 0) {
+    return {
+      status: "inconclusive",
+      message:
+        "Inconclusive: there was no change of your app's invoices or payments to judge.\n" +
+        "  Pay an invoice that your app created, or let it finish a payment.",
+    };
+  }
+  return {
+    status: "pass",
+    message:
+      `✓ Judged ${pluralize(sentCount, "change")} of your app's invoices and payments, and it missed none.\n` +
+      "  The lab sees what was sent, but not your app's own books. Compare its balance with the node's.",
+  };
+}
