@@ -16,7 +16,7 @@ async function start() {
   return { lab, counterparty: lab.counterparty, wallet, checkBooks };
 }
 
-describe("the wallet's books are right after", { concurrency: true, timeout: 100_000 }, () => {
+describe("the wallet's books are right after", { timeout: 100_000 }, () => {
   test("being paid in the gap", async (t) => {
     const { lab, counterparty, wallet, checkBooks } = await start();
     t.after(lab.stop);

@@ -115,8 +115,6 @@ export { DebugLevelError, simulatedSubsystems } from "./log/debug-level.ts";
 export { createTextLog, type Log, type LogLevel, silentLog } from "./log/log.ts";
 export { LogLevels } from "./log/log-levels.ts";
 export { defaultRootKeyId } from "./macaroon/bake.ts";
-export { allMethodPermissions, getRequiredPermissions } from "./macaroon/method-permissions.ts";
-export type { Permission } from "./macaroon/permission.ts";
 export { isDefaultMacaroon } from "./macaroon/recognize-macaroon.ts";
 export { readDefaultRootKey } from "./macaroon/root-keys.ts";
 export { MiddlewareChain } from "./middleware/middleware-chain.ts";
@@ -127,6 +125,8 @@ export {
   setupCallKey,
 } from "./overrides/metadata-keys.ts";
 export { SimulationOverrides } from "./overrides/simulation-overrides.ts";
+export { allMethodPermissions, getRequiredPermissions } from "./permissions/method-permissions.ts";
+export type { Permission } from "./permissions/permission.ts";
 export { deriveAccountKey } from "./seed/node-key.ts";
 export { type WalletState, walletStates } from "./state/wallet-state.ts";
 export {

@@ -1,5 +1,5 @@
 import { parseGoDuration, toMs } from "@leaderlab/golang";
-import { allMethodPermissions } from "../macaroon/method-permissions.ts";
+import { allMethodPermissions } from "../permissions/method-permissions.ts";
 import { type WalletState, walletStates } from "../state/wallet-state.ts";
 import { type FlagRow, type FlagType, type FlagValueByType, used } from "./flag-row.ts";
 

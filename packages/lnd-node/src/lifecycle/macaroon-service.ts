@@ -9,9 +9,9 @@ import type { Files } from "../host/files.ts";
 import { authorizeCall, authorizeMacaroon } from "../macaroon/authorize.ts";
 import { bakeMacaroon, defaultRootKeyId } from "../macaroon/bake.ts";
 import { type MacaroonFileName, macaroonFiles } from "../macaroon/macaroon-files.ts";
-import type { Permission } from "../macaroon/permission.ts";
 import { openRootKeys, type RootKeys } from "../macaroon/root-keys.ts";
 import type { MiddlewareChain } from "../middleware/middleware-chain.ts";
+import type { Permission } from "../permissions/permission.ts";
 import type { UnlockResult } from "../wallet/wallet-loader.ts";
 
 /** Bakes and checks the node's macaroons. Mirrors: lnd macaroons.Service. */

@@ -1,11 +1,11 @@
 import { isSameSecret } from "#crypto";
 import { readHex } from "../encoding/read-hex.ts";
 import { LndError } from "../errors/index.ts";
+import { getRequiredPermissions } from "../permissions/method-permissions.ts";
+import { formatPermission, type Permission } from "../permissions/permission.ts";
 import { type CaveatContext, checkCaveat } from "./check-caveat.ts";
 import { type Macaroon, parseMacaroon } from "./macaroon.ts";
 import { decodeMacaroonId } from "./macaroon-id.ts";
-import { getRequiredPermissions } from "./method-permissions.ts";
-import { formatPermission, type Permission } from "./permission.ts";
 import { verifySignature } from "./signature.ts";
 
 /** A call that needs authorization. */

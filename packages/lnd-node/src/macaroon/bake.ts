@@ -1,7 +1,7 @@
 import type { Random } from "@leaderlab/clock";
+import type { Permission } from "../permissions/permission.ts";
 import { serialiseMacaroon } from "./macaroon.ts";
 import { encodeMacaroonId } from "./macaroon-id.ts";
-import type { Permission } from "./permission.ts";
 import { addCaveat, signMacaroon } from "./signature.ts";
 
 /** The length of a root key in bytes. */

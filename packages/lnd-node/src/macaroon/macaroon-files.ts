@@ -1,4 +1,4 @@
-import { type Permission, parsePermissions } from "./permission.ts";
+import { type Permission, parsePermissions } from "../permissions/permission.ts";
 
 /** A macaroon file that lnd creates if it is missing. */
 export interface MacaroonFile {

@@ -1,6 +1,6 @@
 import { LndError } from "../errors/index.ts";
+import { canonical, type Permission } from "../permissions/permission.ts";
 import { readVarint, varint } from "./macaroon.ts";
-import { canonical, type Permission } from "./permission.ts";
 
 /** The content of a macaroon's identifier. */
 export interface MacaroonId {

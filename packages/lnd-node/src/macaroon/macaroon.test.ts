@@ -4,13 +4,13 @@ import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
 import fc from "fast-check";
 import { LndError } from "../errors/index.ts";
+import { getRequiredPermissions } from "../permissions/method-permissions.ts";
+import { canonical, formatPermission, parsePermissions } from "../permissions/permission.ts";
 import { authorizeCall, type MacaroonCall } from "./authorize.ts";
 import { bakeMacaroon } from "./bake.ts";
 import { parseMacaroon, serialiseMacaroon } from "./macaroon.ts";
 import { macaroonFiles } from "./macaroon-files.ts";
 import { decodeMacaroonId, encodeMacaroonId } from "./macaroon-id.ts";
-import { getRequiredPermissions } from "./method-permissions.ts";
-import { canonical, formatPermission, parsePermissions } from "./permission.ts";
 import { verifySignature } from "./signature.ts";
 
 /** The admin macaroon of a real lnd (master). */

@@ -1,7 +1,7 @@
+import { formatPermission, type Permission } from "../permissions/permission.ts";
 import { parseMacaroon } from "./macaroon.ts";
 import { macaroonFiles } from "./macaroon-files.ts";
 import { decodeMacaroonId } from "./macaroon-id.ts";
-import { formatPermission, type Permission } from "./permission.ts";
 import { verifySignature } from "./signature.ts";
 
 /**

@@ -1,5 +1,5 @@
+import type { MissedEvent } from "@leaderlab/lnd-lightning";
 import { pluralize } from "@leaderlab/options";
-import type { NetworkStatus } from "./network-status.ts";
 
 /** Whether an app was sent every change of its invoices and payments. */
 export interface EventVerdict {
@@ -11,10 +11,7 @@ export interface EventVerdict {
 const maxMissesShown = 10;
 
 /** Decides the verdict of `status --strict` and of the assertion in the library and the clients. */
-export function judgeEvents(
-  missed: NetworkStatus["missedEvents"],
-  sentCount: number,
-): EventVerdict {
+export function judgeEvents(missed: readonly MissedEvent[], sentCount: number): EventVerdict {
   if (missed.length > 0) {
     const lines = missed
       .slice(0, maxMissesShown)
