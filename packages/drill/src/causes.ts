@@ -1,5 +1,6 @@
 /** The likely cause of each observation that ends a drill, and the step that repairs it. */
-import type { Monitor } from "./monitor.ts";
+import { grantedTtlMs, parseElectionOptions } from "@leaderlab/lnd-timing";
+import type { Monitor, Sample } from "./monitor.ts";
 
 export const causes = {
   twoLeaders: {
@@ -22,23 +23,33 @@ export const causes = {
     likelyCause: "The leader is a node that no --node names, or no node reaches etcd.",
     repair: "Name every node, and check etcd.",
   },
-  noElection: {
+  unknownLeader: {
+    likelyCause: "The leader is a node that no --node names, or only the drill cannot reach it.",
+    repair: "Name every node with --node, at an address that --stop leaves working.",
+  },
+  notStopped: {
+    likelyCause: "The command stopped nothing, or stopping the node takes longer than --timeout.",
+    repair:
+      "Make --stop act on $LEADER, which is a NAME of --node, and put it in single quotes. If the stop is only slow, raise --timeout.",
+  },
+  shortTimeout: {
+    likelyCause: "The earlier steps of the failover left little of --timeout for this one.",
+    repair: "Raise --timeout.",
+  },
+  unsteady: {
     likelyCause:
-      "etcd is unavailable, no standby is in the election, the old leader's lease outlasts --timeout, or the successor hangs while it opens its database.",
-    repair: "Read each standby's log. Check its route to etcd and to its database, and the TTL.",
+      "It has just started or stopped, keeps restarting, or the link to it is unreliable.",
+    repair: "Read its log, and check that its --node address leads to this node alone.",
   },
   standbyStopped: {
     likelyCause:
       "It was elected and could not open its database, --stop acts on it too, or the link to it failed.",
     repair: "Read its log, and make --stop act on $LEADER alone.",
   },
-  locked: {
-    likelyCause: "It has no wallet-unlock-password-file. It holds the leadership meanwhile.",
-    repair: "Run `lncli unlock` on it or stop it, and give every node the password file.",
-  },
-  slowTakeover: {
-    likelyCause: "It is still starting, or waits for its database or its chain backend.",
-    repair: "Read its log. If it is only slow, raise --timeout.",
+  exited: {
+    likelyCause:
+      "It crashed, failed one of its health checks or was stopped, for example by a liveness probe.",
+    repair: "Read its log, and make sure that another node runs.",
   },
   crashed: {
     likelyCause: "It cannot start with its settings, wallet password, database or chain backend.",
@@ -83,9 +94,22 @@ export const causes = {
   },
   stillLeading: {
     likelyCause:
-      "Its leader check runs less often than --timeout, or is off (lnd before 0.18.3 has none), or it has the same cluster.id as its successor.",
+      "Its leader check and shutdown take longer than --timeout, it has no such check (before lnd 0.18.3), or it has its successor's cluster.id.",
+    repair: "Kill it now. Then check cluster.id and healthcheck.leader.interval.",
+  },
+  resumed: {
+    repair: "Kill and restart a frozen leader. One that resumes can corrupt its channels.",
+  },
+  inactiveChannel: {
+    likelyCause:
+      "The peer is offline, still dials the old leader, or keeps its connection to a frozen one. A peer can take over three minutes to reconnect.",
     repair:
-      "Stop it now. Then check cluster.id, and that --timeout exceeds healthcheck.leader.interval.",
+      "Route the peer port (9735) to the leader, and announce that address. If it is only slow, raise --timeout.",
+  },
+  closedChannel: {
+    likelyCause:
+      "A channel was closed during the drill, which split brain can cause, or this node has an outdated database.",
+    repair: "Run `lncli pendingchannels` and `lncli closedchannels` on it, and read its log.",
   },
 } as const;
 
@@ -108,16 +132,22 @@ export function explainRouting(client: Monitor, sample = client.latest) {
 }
 
 /** Explains why a node does not answer. */
-export function explainAbsence(node: Monitor, sample = node.latest) {
-  if (sample?.error === "ENOTFOUND") {
+export function explainAbsence(node: Monitor, sample: Sample) {
+  if (sample.error === "ENOTFOUND") {
     return {
       likelyCause: `${node.endpoint.host} does not resolve. On Kubernetes, a pod that is not ready has no DNS name by default.`,
       repair: "Correct --node, or set publishNotReadyAddresses on the headless Service.",
     };
   }
+  if (sample.error === "timeout") {
+    return {
+      likelyCause: `It is frozen, its host is down, or ${node.endpoint.address} drops connections.`,
+      repair: `Kill and restart ${node.name}, but never resume it. In a drill, --restore must do that.`,
+    };
+  }
   return {
     likelyCause: withHint(
-      `Nothing has started it, or it is not at ${node.endpoint.address}.`,
+      `Nothing has started it, it exits at once, or it is not at ${node.endpoint.address}.`,
       node,
     ),
     repair: `Start ${node.name}. A drill needs a supervisor that restarts a node, or --restore.`,
@@ -129,5 +159,39 @@ export function explainPassedOver(names: string) {
   return {
     likelyCause: `The election does not include ${names}. A node that cannot reach etcd, or has lost its lease, says WAITING_TO_START too.`,
     repair: `On ${names}, check the db.etcd settings and the route to etcd, and restart lnd.`,
+  };
+}
+
+/** Explains why an elected node does not serve yet. */
+export function explainStartup({ state }: Sample) {
+  if (state === "LOCKED") {
+    return {
+      likelyCause: "It has no wallet-unlock-password-file. It holds the leadership meanwhile.",
+      repair: "Run `lncli unlock` on it or stop it, and give every node the password file.",
+    };
+  }
+  return {
+    likelyCause: "It is still starting, or waits for its database or its chain backend.",
+    repair: "Read its log. If it is only slow, raise --timeout.",
+  };
+}
+
+/** Explains why no election was seen in time, given the old leader's settings. */
+export function explainNoElection(
+  config: Readonly<Record<string, string>> | undefined,
+  timeoutMs: number,
+) {
+  const settings = config && parseElectionOptions(config);
+  if (settings !== undefined && grantedTtlMs(settings) >= timeoutMs) {
+    return {
+      likelyCause: "The old leader's lease outlasts --timeout.",
+      repair: "Raise --timeout well above cluster.leader-session-ttl.",
+    };
+  }
+  return {
+    likelyCause:
+      "A node that no --node names was elected, no standby reaches etcd, or the successor hangs while it opens its database.",
+    repair:
+      "Name every node. Read each standby's log, and check its route to etcd and to its database.",
   };
 }

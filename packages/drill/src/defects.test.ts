@@ -4,6 +4,8 @@ import type { DrillReport } from "./model.ts";
 import { FakeDeployment, FakeNode } from "./testing/fake-deployment.ts";
 import { listMessages, type Plant, set, useFreeze } from "./testing/plant.ts";
 
+const checkOff = { config: { "db.backend": "etcd", "healthcheck.leader.attempts": "0" } };
+
 /** Each defect, the verdict, how many nodes are stopped before it, and what was observed. */
 const defects: Record<string, readonly [Plant, DrillReport["status"], number, RegExp]> = {
   mainnet: [set(1, { network: "mainnet" }), "inconclusive", 0, /only on a test network/],
@@ -68,7 +70,7 @@ const defects: Record<string, readonly [Plant, DrillReport["status"], number, Re
     set(2, { finalState: "down" }),
     "fail",
     1,
-    /lnd-2 was elected, but no longer answers/,
+    /lnd-2 was elected, but stopped answering .* after it reached LOCKED/,
   ],
   "another key": [set(2, { publicKey: "other" }), "fail", 1, /different public key/],
   "another root key": [set(2, { acceptsMacaroon: false }), "fail", 1, /rejects the macaroon/],
@@ -105,7 +107,7 @@ const defects: Record<string, readonly [Plant, DrillReport["status"], number, Re
     (lab) => lab.clock.setTimer(5500, () => set(2, { state: "down" })(lab)),
     "fail",
     0,
-    /lnd-2 does not answer/,
+    /lnd-2 is not steady: WAITING_TO_START, no answer/,
   ],
   "a backend that swallows a third of the requests": [
     (lab) => {
@@ -197,11 +199,13 @@ const defects: Record<string, readonly [Plant, DrillReport["status"], number, Re
     1,
     /lnd-2, a standby, stopped answering/,
   ],
-  "no leader check": [
+  "a leader check that is off": [set(1, checkOff), "fail", 0, /^lnd-1 has its leader check off/],
+  "the same on the standby": [set(2, checkOff), "fail", 1, /^lnd-2 has its leader check off/],
+  "a leader that never exits": [
     (lab) => useFreeze(lab, () => {}),
     "fail",
     1,
-    /lnd-1 is SERVER_ACTIVE 60 s after/,
+    /lnd-1 still serves beside lnd-2 after 60 s/,
   ],
 };
 

@@ -1,99 +1,99 @@
-/** Reads from the samples of one round who has been elected, and whether that went wrong. */
+/** Judges the terms of one round: after the stop, one node must be elected, in its turn, and stay up. */
 import { causes, explainPassedOver } from "./causes.ts";
+import {
+  listOutages,
+  listPairs,
+  measureOverlapMs,
+  measureSpanMs,
+  type Span,
+  type Term,
+} from "./history.ts";
 import { DrillEnd, fail } from "./model.ts";
-import { isServing, isStandby, listNames, type Monitor, type Sample } from "./monitor.ts";
+import { listNames, type Monitor } from "./monitor.ts";
 
-/** One lost probe does not mean that a node is down, but this many in a row do. */
-const failureThreshold = 3;
-/** A successor that is silent for less than this may only be behind a bad link. */
-const maxSilenceMs = 5000;
-
-/** Whether a node's latest probes have all failed, over at least `minMs`. */
-export function isDown({ samples }: Monitor, minMs = 0): boolean {
-  const failed = samples.slice(samples.findLastIndex(({ state }) => state !== undefined) + 1);
-  const spanMs = (failed.at(-1)?.sentMs ?? 0) - (failed[0]?.sentMs ?? 0);
-  return failed.length >= failureThreshold && spanMs >= minMs;
-}
-
-/**
- * Returns the first sample that shows a node elected. The old leader counts only after a restart,
- * because a frozen one still says SERVER_ACTIVE when it resumes.
- */
-export function findElection(node: Monitor, isOldLeader = false): Sample | undefined {
-  const isElected = (sample: Sample) => sample.state !== undefined && !isStandby(sample);
-  if (!isOldLeader) return node.samples.find(isElected);
-  const restart = node.samples.find((sample) => sample.state !== undefined && !isServing(sample));
-  return restart && (isElected(restart) ? restart : node.since(restart.receivedMs).find(isElected));
-}
+/** lnd resigns before it closes its ports, so it may answer for this long after the next election. */
+const handoverMs = 1000;
 
 export interface Election {
   readonly nodes: readonly Monitor[];
+  /** The node that was stopped. */
   readonly leader: Monitor;
+  /** The terms that have begun since. */
+  readonly terms: readonly Term[];
   /** The standbys that have waited longest. The election is a queue, so one of them is next. */
   readonly candidates: readonly Monitor[];
-  /** When the stop command exited. */
-  readonly stopExitedMs: number | undefined;
-}
-
-/** Returns the node that has been elected. Throws a DrillEnd if it is the wrong one, or a node has failed. */
-export function findSuccessor(election: Election): Monitor | undefined {
-  const { nodes, leader, candidates } = election;
-  const elected: Monitor[] = [];
-  for (const node of nodes) {
-    const sample = findElection(node, node === leader);
-    if (node !== leader) checkStandby(node, sample, election);
-    if (sample === undefined) continue;
-    elected.push(node);
-    const failure = (text: string) => `${node.name} was elected, but ${text}`;
-    if (node.latest?.state === "NON_EXISTING")
-      throw fail("takeover", failure("has no wallet"), causes.ownDatabase);
-    if (isDown(node, maxSilenceMs))
-      throw fail("takeover", failure(`no longer answers (${node.latest?.error})`), causes.crashed);
-    if (node.since(sample.receivedMs).some(isStandby))
-      throw fail("takeover", failure("has restarted"), causes.crashed);
-  }
-  // A successor that has just exited is not a second leader, and is reported above in a moment.
-  if (elected.some((node) => node.latest?.state === undefined)) return elected[0];
-  if (elected.length > 1)
-    throw fail(
-      "election",
-      `${listNames(elected)} were elected at the same time`,
-      causes.twoElected,
-    );
-  const [successor] = elected;
-  if (successor === undefined || candidates.includes(successor)) return successor;
-  const names = listNames(candidates);
-  throw fail(
-    "election",
-    `${successor.name} was elected again, ahead of ${names}`,
-    explainPassedOver(names),
-  );
+  /** When the stop command started. */
+  readonly startMs: number;
+  /** When it exited, or infinity. */
+  readonly exitedMs: number;
+  /** The time up to which every probe has completed. */
+  readonly knownMs: number;
+  /** How long to watch an outage or an unexpected election before judging it. */
+  readonly graceMs: number;
 }
 
 /**
- * Throws a DrillEnd if a standby has stopped answering before it was elected. lnd opens its database
- * before it leaves WAITING_TO_START, so a crash there looks like a stop, and a brief one like a bad link.
+ * Returns the successor's term, or undefined while that is undecided. Throws a DrillEnd for the
+ * first thing that went wrong, because whatever follows it is a consequence.
  */
-function checkStandby(standby: Monitor, elected: Sample | undefined, election: Election): void {
-  const { leader, stopExitedMs = Number.POSITIVE_INFINITY } = election;
-  const silenceMs = findSilenceMs(standby);
-  if (silenceMs >= (elected?.sentMs ?? Number.POSITIVE_INFINITY)) return;
-  const wasCommand = silenceMs < Math.max(findSilenceMs(leader), stopExitedMs);
-  const hasCrashed = !wasCommand && isDown(standby, maxSilenceMs);
-  if (!wasCommand && !hasCrashed && isDown(standby)) return;
-  throw new DrillEnd(hasCrashed ? "fail" : "inconclusive", {
-    check: hasCrashed ? "takeover" : "stop",
+export function findSuccessor(election: Election): Term | undefined {
+  const { nodes, leader, terms, candidates, knownMs, graceMs } = election;
+  const rivals = listPairs(terms).find(([a, b]) => measureOverlapMs(a, b) > handoverMs);
+  if (rivals !== undefined) {
+    const names = listNames(nodes.filter((node) => rivals.some((term) => term.node === node)));
+    throw fail("election", `${names} were elected at the same time`, causes.twoElected);
+  }
+  for (const node of nodes) if (node !== leader) checkStandby(node, election);
+  for (const term of terms) checkTerm(term, graceMs);
+  const [term] = terms;
+  if (term === undefined || candidates.includes(term.node)) return term;
+  if (graceMs > 0 && knownMs < term.first.receivedMs + graceMs) return undefined;
+  const names = listNames(candidates);
+  const message = `${term.node.name} was elected again, ahead of ${names}`;
+  throw fail("election", message, explainPassedOver(names));
+}
+
+/** One brief outage may be a bad link. A long one is a crash, and several are a crash loop. */
+const isCrash = (outages: readonly Span[], graceMs: number) =>
+  outages.length > 1 || outages.some((outage) => measureSpanMs(outage) >= graceMs);
+
+/** Throws a DrillEnd if an elected node has no wallet, or has not stayed up. */
+function checkTerm({ node, first, last, served, hasRestarted }: Term, graceMs: number): void {
+  if (last.state === "NON_EXISTING")
+    throw fail("takeover", `${node.name} was elected, but has no wallet`, causes.ownDatabase);
+  const hasServed = served.length > 0;
+  // A node that is still SERVER_ACTIVE after an outage is the same process, so that outage is harmless.
+  const outages = listOutages(node.since((hasServed ? last : first).sentMs));
+  if (!hasRestarted && !isCrash(outages, graceMs)) return;
+  const end = hasRestarted ? "restarted" : `stopped answering (${outages[0]?.last.error})`;
+  const message = `${node.name} was elected, but ${end} after it reached ${last.state}`;
+  throw fail("takeover", message, hasServed ? causes.exited : causes.crashed);
+}
+
+/**
+ * Throws a DrillEnd if a standby stopped answering before the election. lnd opens its database before
+ * it leaves WAITING_TO_START, so a node that crashes there is never seen to have a term.
+ */
+function checkStandby(standby: Monitor, election: Election): void {
+  const { leader, terms, candidates, startMs, exitedMs, graceMs } = election;
+  const [next] = terms;
+  const never = Number.POSITIVE_INFINITY;
+  const untilMs = Math.min(
+    (next?.first.receivedMs ?? never) + handoverMs,
+    terms.find(({ node }) => node === standby)?.first.sentMs ?? never,
+  );
+  const outages = listOutages(standby.since(startMs)).filter(({ first }) => first.sentMs < untilMs);
+  const [outage] = outages;
+  if (outage === undefined) return;
+  const stoppedMs = listOutages(leader.since(startMs))[0]?.first.sentMs ?? never;
+  const mayBeCommand = outage.first.sentMs < Math.max(stoppedMs, exitedMs);
+  const hasLostTurn = next !== undefined && !candidates.includes(next.node);
+  const hasFailed = !mayBeCommand && (hasLostTurn || isCrash(outages, graceMs));
+  const isOver = next !== undefined && outage.last !== standby.latest;
+  if (!mayBeCommand && !hasFailed && !isOver) return;
+  throw new DrillEnd(hasFailed ? "fail" : "inconclusive", {
+    check: hasFailed ? "takeover" : "stop",
     message: `${standby.name}, a standby, stopped answering after the command; ${leader.describe()}`,
     ...causes.standbyStopped,
   });
-}
-
-/** Returns when a node first failed several probes in a row, or infinity. */
-function findSilenceMs({ samples }: Monitor): number {
-  let count = 0;
-  for (const [index, { state }] of samples.entries()) {
-    count = state === undefined ? count + 1 : 0;
-    if (count === failureThreshold) return samples[index + 1 - count]?.sentMs ?? 0;
-  }
-  return Number.POSITIVE_INFINITY;
 }

@@ -1,10 +1,11 @@
 /** Checks a deployment at rest: before the first failover, and after each. */
 import { causes } from "./causes.ts";
+import { type Channels, readChannels } from "./channels.ts";
 import { CallError, type Endpoint } from "./endpoints/endpoint.ts";
 import { DrillEnd, fail } from "./model.ts";
 import { describeError, Monitor } from "./monitor.ts";
 import type { Observer } from "./observer.ts";
-import { checkClients, findLeader, watch } from "./steady-state.ts";
+import type { Steadiness } from "./steady-state.ts";
 import { findLostData, readWalletData, type WalletData } from "./wallet-data.ts";
 
 /** What a leader says about itself. */
@@ -20,51 +21,56 @@ export interface Inspection extends Identity {
   readonly leader: Monitor;
   readonly fingerprint: string | undefined;
   readonly data: WalletData;
+  readonly channels: Channels;
 }
 
 /** Throws a DrillEnd unless one node serves, the others wait, and clients reach only that one. */
 export async function inspect(
   observer: Observer,
+  { leader, problem }: Steadiness,
   earlier: readonly Inspection[] = [],
 ): Promise<Inspection> {
-  observer.options.onProgress("Checking the nodes and the route to them");
-  await watch(observer);
-  const leader = findLeader(observer);
+  if (leader === undefined) throw problem;
+  // A wrong port or certificate explains why clients fail, so these come first.
   await checkRestPorts(observer);
   checkCertificates(observer, leader);
-  checkClients(observer, leader);
-  const fingerprint = leader.samples.find(({ certificate }) => certificate)?.certificate
-    ?.fingerprint;
-  const { identity, data } = await readLeader(observer, leader, earlier.at(-1));
+  if (problem !== undefined) throw problem;
+  const fingerprint = getCertificate(leader)?.fingerprint;
+  const { identity, ...stored } = await readLeader(observer, leader, earlier.at(-1));
   checkConfig(leader, identity);
   for (const other of earlier) if (other.leader !== leader) compareConfigs(leader, identity, other);
   if (observer.nodes.length > 0) await checkClientsReach(observer, leader, identity);
-  return { leader, fingerprint, data, ...identity };
+  return { leader, fingerprint, ...stored, ...identity };
 }
 
 async function checkRestPorts({ deployment, options }: Observer): Promise<void> {
   for (const { name, rest } of deployment.nodes) {
-    const { error } =
-      (await (rest && new Monitor(rest, options.clock, name).probe(options.signal))) ?? {};
+    if (rest === undefined) continue;
+    const probe = () => new Monitor(rest, options.clock, name).probe(options.signal);
+    // One lost probe is tolerated, as in a steady deployment.
+    const error = (await probe()).error && (await probe()).error;
     if (error === undefined) continue;
-    throw fail("nodes", `${name} answers gRPC, but not REST at ${rest?.address} (${error})`, {
+    throw fail("nodes", `${name} answers gRPC, but not REST at ${rest.address} (${error})`, {
       likelyCause: "Its restlisten is another address. By default, lnd listens on localhost only.",
       repair: "Correct restlisten. If the node has no REST over TLS, write --node NAME=HOST:GRPC.",
     });
   }
 }
 
+const getCertificate = ({ samples }: Monitor) =>
+  samples.findLast(({ certificate }) => certificate)?.certificate;
+
 /** Where TLS passes through the proxy, clients will be shown each node's certificate in turn. */
 function checkCertificates({ nodes, clients }: Observer, leader: Monitor): void {
-  const getCertificate = ({ samples }: Monitor) =>
-    samples.findLast(({ certificate }) => certificate)?.certificate;
   const hosts = clients.map(({ endpoint }) => endpoint.host);
   const isTrusted = (node: Monitor) =>
     [node.endpoint.host, ...hosts].some((host) => getCertificate(node)?.verify(host) === undefined);
   const passedThrough = clients.filter(
     (client) => getCertificate(client)?.fingerprint === getCertificate(leader)?.fingerprint,
   );
-  for (const node of new Set([leader, ...nodes])) {
+  // A standby with a temporary certificate is checked once it leads.
+  const permanent = nodes.filter((node) => !getCertificate(node)?.isTemporary);
+  for (const node of new Set([leader, ...permanent])) {
     const verify = ({ endpoint }: Monitor) => getCertificate(node)?.verify(endpoint.host);
     const rejecting = node === leader ? undefined : passedThrough.find(verify);
     if (rejecting !== undefined) {
@@ -98,7 +104,8 @@ async function readLeader(observer: Observer, { name, endpoint }: Monitor, previ
       throw differs(`has a different public key from ${previous.leader.name}`);
     const lost = previous && (await findLostData(observer, endpoint, previous.data));
     if (lost) throw differs(`lacks what ${previous.leader.name} had stored: ${lost}`);
-    return { identity, data: await readWalletData(observer, endpoint, identity.config) };
+    const data = await readWalletData(observer, endpoint, identity.config);
+    return { identity, data, channels: await readChannels(observer, endpoint) };
   } catch (error) {
     observer.options.signal.throwIfAborted();
     if (error instanceof DrillEnd) throw error;

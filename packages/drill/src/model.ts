@@ -30,7 +30,7 @@ export interface DrillOptions {
   /** Ends the drill early. It still restores the node that it has stopped. */
   readonly signal: AbortSignal;
   /** Asks before the first stop. Without it, nobody is asked. */
-  readonly confirm?: ((leader: string) => Promise<boolean>) | undefined;
+  readonly confirm?: ((leader: string, channelCount: number) => Promise<boolean>) | undefined;
   readonly onFinding: (finding: Finding) => void;
   /** Says what the drill is waiting for. */
   readonly onProgress: (text: string) => void;
@@ -59,6 +59,8 @@ export interface Failover {
   readonly takeoverMs: number;
   /** The third phase, which ends when clients reach the successor. */
   readonly routingMs: number;
+  /** The time from the start of the downtime until all active channels were active again. Absent without any. */
+  readonly channelDowntimeMs?: number;
 }
 
 export interface DrillReport {
@@ -81,9 +83,13 @@ export class DrillEnd extends Error {
   }
 }
 
+type Advice = Pick<Finding, "likelyCause" | "repair">;
+
 /** Returns the error for a failure that was observed. */
-export const fail = (
-  check: string,
-  message: string,
-  advice: Pick<Finding, "likelyCause" | "repair">,
-) => new DrillEnd("fail", { check, message, ...advice });
+export const fail = (check: string, message: string, advice: Advice) =>
+  new DrillEnd("fail", { check, message, ...advice });
+
+/** Returns a finding that does not end the drill. */
+export function warn(check: string, message: string, advice: Advice = {}): Finding {
+  return { check, status: "warning", message, ...advice };
+}

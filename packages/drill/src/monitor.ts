@@ -56,15 +56,10 @@ export class Monitor {
     return this.samples.slice(this.samples.findLastIndex(({ sentMs }) => sentMs < fromMs) + 1);
   }
 
-  /** Forgets all samples, and those still under way. This bounds memory by the length of a round. */
-  clear(): void {
-    this.samples = [];
-    this.#pending.clear();
-  }
-
-  /** Whether every probe that was sent before `untilMs` has been answered or has failed. */
-  hasCompleted(untilMs: number): boolean {
-    return [...this.#pending].every(({ sentMs }) => sentMs >= untilMs);
+  /** The time up to which every probe has been answered or has failed. */
+  get knownMs(): number {
+    const [oldest] = this.#pending;
+    return oldest?.sentMs ?? this.#clock.now();
   }
 
   /** Describes a sample, such as `lnd-2 is LOCKED` or `REST clients fail (ECONNRESET)`. */
@@ -79,8 +74,8 @@ export class Monitor {
       const entry = { sentMs: this.#clock.now() };
       this.#pending.add(entry);
       void this.probe(signal).then((sample) => {
-        const wasCleared = !this.#pending.delete(entry);
-        if (wasCleared || signal.aborted) return;
+        this.#pending.delete(entry);
+        if (signal.aborted) return;
         const index = this.samples.findLastIndex(({ sentMs }) => sentMs <= sample.sentMs);
         this.samples.splice(index + 1, 0, sample);
       });
@@ -99,7 +94,10 @@ export class Monitor {
       { signal },
     ).then(
       ({ state, certificate }) => {
-        const error = this.#isClient ? certificate.verify(this.endpoint.host) : undefined;
+        // A client that is shown a temporary certificate has reached the wrong node, so the state says more.
+        const isFinal = !certificate.isTemporary || state === "SERVER_ACTIVE";
+        const error =
+          this.#isClient && isFinal ? certificate.verify(this.endpoint.host) : undefined;
         return error === undefined ? { state, certificate } : { error, certificate };
       },
       (error) => ({ error: describeError(error) }),

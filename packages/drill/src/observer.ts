@@ -2,9 +2,12 @@ import { setMaxListeners } from "node:events";
 import { withTimeout } from "@leaderlab/clock";
 import type { Endpoint, Reads } from "./endpoints/endpoint.ts";
 import type { Deployment, DrillOptions } from "./model.ts";
-import { Monitor, probeIntervalMs } from "./monitor.ts";
+import { Monitor, probeIntervalMs, type Sample } from "./monitor.ts";
 
 const readTimeoutMs = 30_000;
+/** The recent samples cover at least this long, and are at least this many for each address. */
+const recent = { durationMs: 5000, count: 15 };
+const catchUpTimeoutMs = 60_000;
 
 /** Watches every node and client address of a deployment for the length of a drill. */
 export class Observer {
@@ -16,17 +19,43 @@ export class Observer {
   /** What a pass does not cover. */
   readonly notTested = new Set<string>();
   readonly #stopped = new AbortController();
+  readonly #startMs: number;
 
   constructor(deployment: Deployment, options: DrillOptions) {
     const { clock, random } = options;
     this.deployment = deployment;
     this.options = options;
+    this.#startMs = clock.now();
     this.nodes = deployment.nodes.map(({ name, grpc }) => new Monitor(grpc, clock, name));
     this.clients = deployment.clients.map((endpoint) => new Monitor(endpoint, clock));
     this.all = [...this.nodes, ...this.clients];
     // Every probe under way listens to this signal.
     setMaxListeners(0, this.#stopped.signal);
     for (const monitor of this.all) void monitor.run(random, this.#stopped.signal);
+  }
+
+  /** The time up to which every probe has been answered or has failed. */
+  get knownMs(): number {
+    return Math.min(...this.all.map(({ knownMs }) => knownMs));
+  }
+
+  /** Returns the samples of the last five seconds in which no probe still hangs, and any later ones. */
+  listRecent(monitor: Monitor): Sample[] {
+    const { length } = monitor.since(this.knownMs - recent.durationMs);
+    return monitor.samples.slice(-Math.max(length, recent.count));
+  }
+
+  /** Keeps only the recent samples. This bounds memory by the length of a round. */
+  forgetOld(): void {
+    for (const monitor of this.all) monitor.samples = this.listRecent(monitor);
+  }
+
+  /** Waits until there are enough recent samples, and every probe sent so far has completed. */
+  async catchUp(signal: AbortSignal | undefined): Promise<void> {
+    const untilMs = Math.max(this.options.clock.now(), this.#startMs + recent.durationMs);
+    const isComplete = ({ knownMs, samples }: Monitor) =>
+      knownMs >= untilMs && samples.length >= recent.count;
+    await this.waitFor(() => this.all.every(isComplete), catchUpTimeoutMs, signal);
   }
 
   /** Describes the latest answer of each node and client address. */
@@ -53,7 +82,8 @@ export class Observer {
     method: Name,
     request: Reads[Name][0],
   ): Promise<Reads[Name][1]> {
-    const { clock, signal } = this.options;
+    const { clock } = this.options;
+    const signal = AbortSignal.any([this.options.signal, this.#stopped.signal]);
     const read = (readSignal: AbortSignal) => endpoint.read(method, request, readSignal);
     return withTimeout(clock, readTimeoutMs, read, { signal });
   }

@@ -1,5 +1,6 @@
 import { withTimeout } from "@leaderlab/clock";
-import type { Command } from "./model.ts";
+import { listOutages, listTerms } from "./history.ts";
+import { type Command, warn } from "./model.ts";
 import type { Observer } from "./observer.ts";
 
 /** How long a stop command may go on after its round has ended. It may be about to undo its fault. */
@@ -9,6 +10,8 @@ const stopGraceMs = 60_000;
 export class RoundCommands {
   /** Undefined until the stop command has exited. */
   stopResult: { readonly exitedMs: number; readonly failure: string | undefined } | undefined;
+  /** When the stop command started. */
+  startMs = 0;
   readonly #observer: Observer;
   readonly #node: string;
   readonly #stopController = new AbortController();
@@ -24,9 +27,16 @@ export class RoundCommands {
     return this.#stopping !== undefined;
   }
 
+  /** What is left of the timeout, which begins with the stop command. */
+  get remainingMs(): number {
+    const { clock, timeoutMs } = this.#observer.options;
+    return Math.max(0, this.startMs + timeoutMs - clock.now());
+  }
+
   stop(): void {
     const { deployment, options } = this.#observer;
     options.onProgress(`Stopping ${this.#node}`);
+    this.startMs = options.clock.now();
     const command = deployment.stop as Command;
     this.#stopping = command(this.#node, this.#stopController.signal).then((failure) => {
       this.stopResult = { exitedMs: options.clock.now(), failure };
@@ -46,7 +56,8 @@ export class RoundCommands {
     if (this.stopResult !== undefined) return;
     const { clock, onProgress } = this.#observer.options;
     onProgress("Waiting for --stop to exit");
-    await withTimeout(clock, stopGraceMs, stopping).catch(() => {
+    const graceMs = this.#hasEffect() ? stopGraceMs : Math.min(stopGraceMs, this.remainingMs);
+    await withTimeout(clock, graceMs, stopping).catch(() => {
       this.#stopController.abort();
       this.#warn("--stop did not exit, and was killed");
     });
@@ -54,16 +65,24 @@ export class RoundCommands {
 
   /** A command that only sends a signal returns before lnd exits, and a restore would then do nothing. */
   async #awaitShutdown(): Promise<void> {
-    const { nodes, options } = this.#observer;
-    const hasEffect = () =>
-      nodes.some((node) => new Set(node.samples.map(({ state }) => state)).size > 1);
+    const { clock, onProgress } = this.#observer.options;
+    const hasEffect = () => this.#hasEffect();
     if (this.stopResult === undefined || this.stopResult.failure !== undefined || hasEffect())
       return;
-    const remainingMs = this.stopResult.exitedMs + stopGraceMs - options.clock.now();
-    if (remainingMs <= 0) return;
-    options.onProgress(`Waiting for ${this.#node} to exit`);
-    if (!(await this.#observer.waitFor(hasEffect, remainingMs, undefined)))
+    const graceMs = this.stopResult.exitedMs + stopGraceMs - clock.now();
+    if (graceMs <= 0) return;
+    if (this.remainingMs > 0) onProgress(`Waiting for ${this.#node} to exit`);
+    if (!(await this.#observer.waitFor(hasEffect, Math.min(graceMs, this.remainingMs), undefined)))
       this.#warn("--stop has had no effect yet, so check that it stays up");
+  }
+
+  /** Whether any node has changed its state or had an outage. */
+  #hasEffect(): boolean {
+    const { nodes } = this.#observer;
+    return (
+      listTerms(nodes).some(({ hasRestarted }, index) => hasRestarted || index > 0) ||
+      nodes.some((node) => listOutages(node.since(this.startMs)).length > 0)
+    );
   }
 
   async #runRestore(): Promise<void> {
@@ -80,7 +99,6 @@ export class RoundCommands {
   }
 
   #warn(text: string): void {
-    const message = `for ${this.#node}, ${text}`;
-    this.#observer.options.onFinding({ check: "restore", status: "warning", message });
+    this.#observer.options.onFinding(warn("restore", `for ${this.#node}, ${text}`));
   }
 }

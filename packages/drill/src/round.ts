@@ -1,215 +1,276 @@
-import { formatSeconds, TimeoutError, withTimeout } from "@leaderlab/clock";
-import { causes, explainAbsence, explainRouting } from "./causes.ts";
-import { findSuccessor, isDown } from "./election.ts";
-import { DrillEnd, type Failover, fail } from "./model.ts";
+import { formatSeconds } from "@leaderlab/clock";
+import { causes, explainNoElection, explainRouting, explainStartup } from "./causes.ts";
+import { ChannelMonitor } from "./channels.ts";
+import { findSuccessor } from "./election.ts";
 import {
-  describeError,
-  isServing,
-  isStandby,
-  listNames,
-  type Monitor,
-  type Sample,
-} from "./monitor.ts";
+  checkRouting,
+  type Downtime,
+  describeFailover,
+  listRoutingWarnings,
+  maxMisroutingMs,
+  measureDowntime,
+} from "./failover.ts";
+import { isInterrupted, listTerms, measureSpanMs, type Term } from "./history.ts";
+import { type Inspection, inspect } from "./inspect.ts";
+import { DrillEnd, type Failover, fail } from "./model.ts";
+import { isServing, listNames, type Monitor } from "./monitor.ts";
 import type { Observer } from "./observer.ts";
-import { checkMisrouting, listWarnings, measureFailover } from "./read-samples.ts";
 import { RoundCommands } from "./round-commands.ts";
-import { checkClients, findLeader } from "./steady-state.ts";
+import { awaitSteady, findUnknownLeader } from "./steady-state.ts";
+import { checkStreamsOpen, openStreams } from "./streams.ts";
 
 /** How long the leader is watched after the stop command has failed. */
 const failedStopMs = 10_000;
-/** How long a stream must have been open before the stop, so that its end means something. */
-const streamAgeMs = 1000;
 /** How long a stream may stay open after clients have reached the new leader. */
 const streamGraceMs = 15_000;
-/** How long clients must get only the leader's answers before a round is over. */
-const settleMs = 3000;
+/** A node that is silent for less than this may only be behind a bad link. */
+const outageGraceMs = 5000;
 
-/** Stops the leader, and follows the deployment until that node is a standby again. */
-export class Round {
-  readonly commands: RoundCommands;
-  readonly #observer: Observer;
-  readonly #leader: Monitor;
-  readonly #candidates: readonly Monitor[];
-  readonly #streams = new AbortController();
-
-  /** `candidates` are the standbys whose turn it is. */
-  constructor(observer: Observer, leader: Monitor, candidates: readonly Monitor[]) {
-    this.commands = new RoundCommands(observer, leader.name);
-    this.#observer = observer;
-    this.#leader = leader;
-    this.#candidates = candidates;
-  }
-
-  /** Throws a DrillEnd if the failover does not work. The caller must then call `commands.restore`. */
-  async run(): Promise<Failover> {
-    try {
-      return await this.#failOver(await this.#openStreams());
-    } finally {
-      this.#streams.abort();
-    }
-  }
-
-  async #failOver(openStreams: ReadonlySet<Monitor>): Promise<Failover> {
-    const { options, clients, all, notTested } = this.#observer;
-    const { clock, timeoutMs, onProgress, onFinding } = options;
-    // Something may have broken since the inspection.
-    checkClients(this.#observer, findLeader(this.#observer));
-    options.signal.throwIfAborted();
-    const startMs = clock.now();
-    for (const monitor of all) monitor.samples = monitor.samples.slice(-1);
-    this.commands.stop();
-    await this.#awaitStop();
-    const remainingMs = () => startMs + timeoutMs - clock.now();
-    const successor = await this.#awaitTakeover(remainingMs);
-    onProgress(`Waiting for clients to reach ${successor.name}`);
-    const measure = () => measureFailover(this.#leader, successor, clients);
-    const failover = await this.#waitFor(measure, remainingMs());
-    if (failover === undefined)
-      throw this.#explainOutage(successor, successor.samples.find(isServing)?.sentMs);
-    onFinding({ check: "failover", status: "pass", message: describeFailover(failover) });
-    if (openStreams.size > 0) onProgress(`Waiting for the streams to ${this.#leader.name} to end`);
-    if (!(await this.#waitFor(() => openStreams.size === 0, streamGraceMs))) {
-      const message = `${listNames([...openStreams])} still have a silent stream to ${this.#leader.name}, ${formatSeconds(streamGraceMs)} after the failover`;
-      throw fail("streams", message, causes.hangingStream);
-    }
-    await this.#awaitReturn(successor);
-    // A process that exits closes its own streams, whatever the proxy does.
-    if (!this.#leader.samples.some(({ error }) => error === "timeout"))
-      notTested.add("a frozen leader");
-    for (const warning of listWarnings(this.#leader, successor, clients)) onFinding(warning);
-    return failover;
-  }
-
-  /** Opens a stream at each client address. Returns a set that each leaves when its stream ends. */
-  async #openStreams(): Promise<ReadonlySet<Monitor>> {
-    const { clients, options } = this.#observer;
-    const open = new Set(clients);
-    const refuse = (names: string, reason: string, advice: { readonly repair: string }) =>
-      fail("streams", `${names} cannot keep a stream open: ${reason}`, advice);
-    for (const client of clients) {
-      const opening = client.endpoint.openStream(this.#streams.signal);
-      const { ended } = await withTimeout(options.clock, streamGraceMs, opening, options).catch(
-        (error) => {
-          options.signal.throwIfAborted();
-          const advice =
-            error instanceof TimeoutError ? causes.bufferedStream : causes.refusedStream;
-          throw refuse(client.name, describeError(error), advice);
-        },
-      );
-      void ended.then(() => open.delete(client));
-    }
-    await options.clock.sleep(streamAgeMs, options.signal);
-    const closed = clients.filter((client) => !open.has(client));
-    if (closed.length > 0)
-      throw refuse(listNames(closed), "it ended at once", causes.refusedStream);
-    return open;
-  }
-
-  /** Waits for evidence that the leader has stopped. lnd says SERVER_ACTIVE until the end of its shutdown. */
-  async #awaitStop(): Promise<void> {
-    const { clock, timeoutMs } = this.#observer.options;
-    const leader = this.#leader;
-    const startMs = clock.now();
-    const hasStopped = () =>
-      isDown(leader) || leader.samples.some(isStandby) || this.#findSuccessor() !== undefined;
-    const hasFailed = () => {
-      const { exitedMs = 0, failure } = this.commands.stopResult ?? {};
-      return failure !== undefined && clock.now() - exitedMs >= failedStopMs;
-    };
-    await this.#waitFor(() => hasStopped() || hasFailed(), timeoutMs);
-    if (hasStopped()) return;
-    const { failure = "exited with code 0" } = this.commands.stopResult ?? {
-      failure: "has not exited",
-    };
-    throw new DrillEnd("inconclusive", {
-      check: "stop",
-      message: `${leader.name} was not seen to stop within ${formatSeconds(clock.now() - startMs, 0)}, and the command ${failure}`,
-      likelyCause: "The command stopped nothing, or stopping the node takes longer than --timeout.",
-      repair:
-        "Make --stop act on $LEADER, which is a NAME of --node, and put it in single quotes. If the stop is only slow, raise --timeout.",
-    });
-  }
-
-  async #awaitTakeover(remainingMs: () => number): Promise<Monitor> {
-    const { onProgress, timeoutMs } = this.#observer.options;
-    const limit = formatSeconds(timeoutMs);
-    onProgress("Waiting for the election");
-    const successor = await this.#waitFor(() => this.#findSuccessor(), remainingMs());
-    if (successor === undefined) {
-      if (this.#leader.latest && isServing(this.#leader.latest)) {
-        const message = `${this.#leader.name} serves again, and was not seen to restart`;
-        const repair = "Stop it for longer than the session TTL.";
-        throw new DrillEnd("inconclusive", { check: "stop", message, repair });
-      }
-      throw fail("election", `no standby left WAITING_TO_START within ${limit}`, causes.noElection);
-    }
-    onProgress(`Waiting for ${successor.name} to take over`);
-    if (await this.#waitFor(() => successor.samples.some(isServing), remainingMs()))
-      return successor;
-    const advice = successor.latest?.state === "LOCKED" ? causes.locked : causes.slowTakeover;
-    throw fail("takeover", `${successor.describe()} ${limit} after the stop`, advice);
-  }
-
-  /** Restores the old leader, and waits until it is a standby and clients reach only its successor. */
-  async #awaitReturn(successor: Monitor): Promise<void> {
-    const { clients, options } = this.#observer;
-    const { clock, timeoutMs } = options;
-    const leader = this.#leader;
-    const limit = formatSeconds(timeoutMs);
-    options.onProgress(`Waiting for ${leader.name} to come back`);
-    await this.#waitFor(() => this.commands.stopResult, timeoutMs);
-    void this.commands.restore();
-    const isSteady = (monitor: Monitor, isExpected: (sample: Sample) => boolean) => {
-      const samples = monitor.since(clock.now() - settleMs);
-      return samples.length > 0 && samples.every(isExpected);
-    };
-    const isBack = () => isSteady(leader, isStandby);
-    if (!(await this.#waitFor(isBack, timeoutMs))) {
-      const advice =
-        leader.latest?.state === "SERVER_ACTIVE" ? causes.stillLeading : explainAbsence(leader);
-      throw fail("return", `${leader.describe()} ${limit} after the failover`, advice);
-    }
-    const isSettled = () => isBack() && clients.every((client) => isSteady(client, isServing));
-    if (await this.#waitFor(isSettled, timeoutMs)) return;
-    throw this.#explainOutage(successor, clock.now() - settleMs);
-  }
-
-  #explainOutage(successor: Monitor, sinceMs = 0): DrillEnd {
-    const { clients, options } = this.#observer;
-    const findWrong = (client: Monitor) =>
-      client.since(sinceMs).findLast((sample) => !isServing(sample));
-    const client =
-      clients.find(({ latest }) => !latest || !isServing(latest)) ?? clients.find(findWrong);
-    if (client === undefined)
-      return fail("return", `${this.#leader.name} does not stay up`, explainAbsence(this.#leader));
-    const message = `${successor.name} serves, but ${client.describe(findWrong(client))} after ${formatSeconds(options.timeoutMs)}`;
-    return fail("routing", message, explainRouting(client, findWrong(client)));
-  }
-
-  /** Waits like `Observer.waitFor`, but ends the drill as soon as the election or the routing goes wrong. */
-  #waitFor<T>(find: () => T | undefined | false, timeoutMs: number): Promise<T | undefined> {
-    const findChecked = () => {
-      const successor = this.#findSuccessor();
-      if (successor !== undefined) checkMisrouting(successor, this.#observer.clients);
-      return find();
-    };
-    return this.#observer.waitFor(findChecked, timeoutMs, this.#observer.options.signal);
-  }
-
-  #findSuccessor(): Monitor | undefined {
-    return findSuccessor({
-      nodes: this.#observer.nodes,
-      leader: this.#leader,
-      candidates: this.#candidates,
-      stopExitedMs: this.commands.stopResult?.exitedMs,
-    });
-  }
+/** The term of the leader that is stopped, and that of its successor. */
+interface Succession {
+  readonly old: Term;
+  readonly successor: Term | undefined;
 }
 
-function describeFailover(failover: Failover): string {
-  const { from, to, downtimeMs, electionMs, takeoverMs, routingMs } = failover;
-  const [election, takeover, routing] = [electionMs, takeoverMs, routingMs].map((ms) =>
-    (ms / 1000).toFixed(1),
-  );
-  return `${from} → ${to}  down ${formatSeconds(downtimeMs, 1)}: election ${election}, takeover ${takeover}, routing ${routing}`;
+/** Stops the leader, and follows the deployment until it is steady again. */
+export class Round {
+  readonly commands: RoundCommands;
+  /** Undefined until the old leader has come back. */
+  failover: Failover | undefined;
+  readonly #observer: Observer;
+  readonly #inspections: readonly Inspection[];
+  readonly #before: Inspection;
+  readonly #candidates: readonly Monitor[];
+  readonly #ended = new AbortController();
+  #downtime: Downtime | undefined;
+
+  /** `inspections` are those of all leaders so far, of which the last is stopped. */
+  constructor(observer: Observer, inspections: readonly Inspection[]) {
+    this.#observer = observer;
+    this.#inspections = inspections;
+    this.#before = inspections.at(-1) as Inspection;
+    this.commands = new RoundCommands(observer, this.#before.leader.name);
+    const leaders = inspections.map(({ leader }) => leader);
+    const waiting = observer.nodes.filter((node) => !leaders.includes(node));
+    this.#candidates = waiting.length > 0 ? waiting : leaders.slice(0, 1);
+  }
+
+  /**
+   * Returns the inspection of the new leader. Throws a DrillEnd if the failover does not work. The
+   * caller must then call `commands.restore`.
+   */
+  async run(): Promise<Inspection> {
+    try {
+      return await this.#failOver();
+    } finally {
+      this.#ended.abort();
+    }
+  }
+
+  async #failOver(): Promise<Inspection> {
+    const observer = this.#observer;
+    const { onFinding } = observer.options;
+    const streams = await openStreams(observer, this.#before.leader, this.#ended.signal);
+    await this.#checkUnchanged();
+    checkStreamsOpen(observer, streams);
+    await this.#stop();
+    const leader = await this.#awaitTakeover();
+    const channels = this.#monitorChannels(leader);
+    const downtime = await this.#awaitClients(leader);
+    const { failover } = downtime;
+    this.#downtime = downtime;
+    onFinding({ check: "failover", status: "pass", message: describeFailover(failover) });
+    await this.#awaitStreams(streams, downtime);
+    // This precedes the restore, because killing a frozen leader frees its peers, and nobody does that in an outage.
+    await this.#awaitChannels(channels);
+    await this.#awaitReturn();
+    this.failover = failover;
+    const inspection = await inspect(observer, { leader }, this.#inspections);
+    // A leader that was resumed can take a peer back, or damage a channel.
+    await this.#awaitChannels(channels);
+    const problem = channels?.findProblem();
+    if (problem !== undefined) throw problem;
+    if (channels?.activeSinceMs !== undefined) {
+      const channelDowntimeMs = Math.round(channels.activeSinceMs - downtime.startMs);
+      this.failover = { ...failover, channelDowntimeMs };
+    }
+    for (const client of observer.clients)
+      for (const warning of listRoutingWarnings(downtime, client)) onFinding(warning);
+    return inspection;
+  }
+
+  /** Throws a DrillEnd if something has broken since the inspection. */
+  async #checkUnchanged(): Promise<void> {
+    const { nodes, options } = this.#observer;
+    // Only a deployment that the drill has disturbed gets time to settle.
+    const timeoutMs = this.#inspections.length > 1 ? options.timeoutMs : 0;
+    const { problem } = await awaitSteady(this.#observer, timeoutMs, options.signal);
+    if (problem !== undefined) throw problem;
+    const { leader } = this.#before;
+    const other = listTerms(nodes).find(({ node }, index) => index > 0 || node !== leader);
+    if (other === undefined) return;
+    const message = `${other.node.name} was elected, although ${leader.name} was not stopped`;
+    throw fail("election", message, { repair: `Read the log of ${leader.name}.` });
+  }
+
+  /** Runs the command, and waits for its effect. lnd says SERVER_ACTIVE until the end of its shutdown. */
+  async #stop(): Promise<void> {
+    const { clock, signal } = this.#observer.options;
+    const { commands } = this;
+    signal.throwIfAborted();
+    commands.stop();
+    const hasStopped = ({ old, successor }: Succession) => isInterrupted(old) || successor;
+    const hasFailed = () => {
+      const { exitedMs = 0, failure } = commands.stopResult ?? {};
+      return failure !== undefined && clock.now() - exitedMs >= failedStopMs;
+    };
+    await this.#waitFor((terms) => hasStopped(terms) || hasFailed(), commands.remainingMs);
+    if (hasStopped(this.#judge())) return;
+    const { failure = "exited with code 0" } = commands.stopResult ?? { failure: "has not exited" };
+    const message = `${this.#before.leader.name} was not seen to stop within ${formatSeconds(clock.now() - commands.startMs, 0)}, and the command ${failure}`;
+    throw new DrillEnd("inconclusive", { check: "stop", message, ...causes.notStopped });
+  }
+
+  async #awaitTakeover(): Promise<Monitor> {
+    const { onProgress } = this.#observer.options;
+    onProgress("Waiting for the election");
+    const { node } = await this.#awaitPhase(({ successor }) => successor);
+    onProgress(`Waiting for ${node.name} to take over`);
+    await this.#awaitPhase(({ successor }) => successor?.served[0]);
+    return node;
+  }
+
+  #awaitClients(leader: Monitor): Promise<Downtime> {
+    const { clients, options } = this.#observer;
+    options.onProgress(`Waiting for clients to reach ${leader.name}`);
+    return this.#awaitPhase(
+      ({ old, successor }) => successor && measureDowntime(old, successor, clients),
+    );
+  }
+
+  /** Waits for a phase of the failover. All phases share one timeout. */
+  async #awaitPhase<T>(find: (terms: Succession) => T | undefined): Promise<T> {
+    const found = await this.#waitFor(find, this.commands.remainingMs);
+    if (found === undefined) throw this.#explainTimeout();
+    return found;
+  }
+
+  /** Names the first step of a failover that the terms do not show. */
+  #explainTimeout(): DrillEnd {
+    const { clients, options } = this.#observer;
+    const { old, successor } = this.#judge();
+    const limit = formatSeconds(options.timeoutMs);
+    if (successor === undefined && !isInterrupted(old)) {
+      const message = `${old.node.name} serves again, and was not seen to restart`;
+      const repair = "Make --stop leave it down, and bring it back with --restore.";
+      return new DrillEnd("inconclusive", { check: "stop", message, repair });
+    }
+    if (successor === undefined) {
+      const advice = explainNoElection(this.#before.config, options.timeoutMs);
+      return fail("election", `no standby left WAITING_TO_START within ${limit}`, advice);
+    }
+    const { node, last, served } = successor;
+    // A step that began just before the timeout is no evidence of a defect in that step.
+    const isLate = measureSpanMs({ first: (served[0] ?? successor).first, last }) < maxMisroutingMs;
+    if (served.length === 0) {
+      const advice = isLate ? causes.shortTimeout : explainStartup(last);
+      return fail("takeover", `${node.describe(last)} ${limit} after the stop`, advice);
+    }
+    if (!isInterrupted(old)) {
+      const message = `${old.node.name} still serves beside ${node.name} after ${limit}`;
+      return fail("return", message, causes.stillLeading);
+    }
+    const client = clients.find(({ latest }) => latest && !isServing(latest));
+    if (client === undefined)
+      return fail("failover", `the failover was not over within ${limit}`, causes.shortTimeout);
+    const message = `${node.name} serves, but ${client.describe()} after ${limit}`;
+    return fail("routing", message, isLate ? causes.shortTimeout : explainRouting(client));
+  }
+
+  async #awaitStreams(streams: ReadonlySet<Monitor>, { endMs }: Downtime): Promise<void> {
+    const { clients, options, notTested } = this.#observer;
+    const { leader } = this.#before;
+    const listOpen = () => clients.filter((client) => streams.has(client));
+    if (listOpen().length > 0)
+      options.onProgress(`Waiting for the streams to ${leader.name} to end`);
+    // A stream may stay open for as long as its node answers.
+    const isOver = ({ old }: Succession) =>
+      listOpen().length === 0 ||
+      options.clock.now() >= Math.max(endMs, old.last.receivedMs) + streamGraceMs;
+    if (!(await this.#waitFor(isOver, options.timeoutMs + streamGraceMs)))
+      throw this.#explainTimeout();
+    if (listOpen().length > 0) {
+      const message = `${listNames(listOpen())} still have a silent stream to ${leader.name}, ${formatSeconds(streamGraceMs)} after the failover`;
+      throw fail("streams", message, causes.hangingStream);
+    }
+    // The address of a dead node can time out too, but only a frozen one keeps its connections.
+    if (!streams.has(leader) || leader.latest?.error !== "timeout")
+      notTested.add("a frozen leader");
+  }
+
+  #monitorChannels(leader: Monitor): ChannelMonitor | undefined {
+    const { channels } = this.#before;
+    if (channels.active.size === 0) return undefined;
+    if (channels.isCounted)
+      this.#observer.notTested.add("which channels are active (ListChannels failed)");
+    const monitor = new ChannelMonitor(this.#observer, leader, channels);
+    void monitor.run(this.#ended.signal);
+    return monitor;
+  }
+
+  async #awaitChannels(channels: ChannelMonitor | undefined): Promise<void> {
+    if (!channels?.isPending) return;
+    const { onProgress, timeoutMs } = this.#observer.options;
+    onProgress("Waiting for the channels to become active");
+    await this.#waitFor(() => !channels.isPending, timeoutMs);
+    if (channels.isPending) throw channels.findProblem();
+  }
+
+  /** Restores the old leader, and waits until the deployment is steady. */
+  async #awaitReturn(): Promise<void> {
+    const { onProgress, timeoutMs, signal } = this.#observer.options;
+    const { leader } = this.#before;
+    await this.#waitFor(() => this.commands.stopResult, timeoutMs);
+    await this.commands.restore();
+    onProgress(`Waiting for ${leader.name} to come back`);
+    const judge = () => this.#judge();
+    const { problem, node } = await awaitSteady(this.#observer, timeoutMs, signal, judge);
+    if (!isInterrupted(this.#judge(0).old)) throw this.#explainTimeout();
+    if (problem === undefined) return;
+    const { finding } = problem;
+    throw new DrillEnd("fail", {
+      ...finding,
+      check: node === leader ? "return" : finding.check,
+      message: `${finding.message}, ${formatSeconds(timeoutMs)} after the failover`,
+    });
+  }
+
+  /** Waits like `Observer.waitFor`, but ends the drill as soon as the terms show a defect. */
+  async #waitFor<T>(find: (terms: Succession) => T | undefined | false, timeoutMs: number) {
+    const { signal } = this.#observer.options;
+    const found = await this.#observer.waitFor(() => find(this.#judge()), timeoutMs, signal);
+    if (found === undefined) this.#judge(0);
+    return found;
+  }
+
+  /** Reads the terms. Throws a DrillEnd for a defect in the election, or else in the routing. */
+  #judge(graceMs = outageGraceMs): Succession {
+    const { nodes, clients, knownMs } = this.#observer;
+    const [old, ...terms] = listTerms(nodes) as [Term, ...Term[]];
+    const successor = findSuccessor({
+      nodes,
+      leader: old.node,
+      terms,
+      candidates: this.#candidates,
+      startMs: this.commands.startMs,
+      exitedMs: this.commands.stopResult?.exitedMs ?? Number.POSITIVE_INFINITY,
+      knownMs,
+      graceMs,
+    });
+    const unknownLeader = findUnknownLeader(this.#observer);
+    if (terms.length === 0 && unknownLeader !== undefined) throw unknownLeader;
+    if (successor !== undefined && this.#downtime !== undefined)
+      for (const client of clients) checkRouting(this.#downtime, successor, client);
+    return { old, successor };
+  }
 }

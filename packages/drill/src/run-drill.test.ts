@@ -121,6 +121,14 @@ const harmless: Record<string, Plant> = {
     lab.clock.setTimer(21_500, () => set(2, { state: "down" })(lab));
     lab.clock.setTimer(22_500, () => set(2, { state: "SERVER_ACTIVE" })(lab));
   },
+  "a standby's temporary certificate": (lab) => {
+    for (const node of lab.nodes) node.encryptsTlsKey = true;
+  },
+  "a returned node whose address drops every other connection for a while": (lab) => {
+    let count = 0;
+    lab.node(1).dropsConnection = () =>
+      lab.clock.now() > 18_000 && lab.clock.now() < 40_000 && count++ % 2 === 0;
+  },
   "one lost probe": (lab) => {
     const { route } = lab;
     let count = 0;
@@ -186,7 +194,8 @@ test("a restore that leaves two leaders is reported", async () => {
 test("a resumed leader that outlasts --timeout is not blamed on a standby", async () => {
   const lab = new FakeDeployment();
   useFreeze(lab, () => {});
-  const [failure, warning] = (await lab.drill()).findings.slice(-2);
+  const [failure, splitBrain, warning] = (await lab.drill()).findings.slice(-3);
+  assert.match(splitBrain?.repair ?? "", /^Kill and restart a frozen leader/);
   assert.match(failure?.likelyCause ?? "", /--timeout/);
   assert.equal(warning?.message, "lnd-1 and lnd-2 are both elected now");
   assert.equal(warning?.likelyCause, undefined);
@@ -220,4 +229,30 @@ test("a cluster.id is compared with every other, and a macaroon that no node che
   const open = new FakeDeployment();
   for (const node of open.nodes) node.config = { "db.backend": "etcd", "no-macaroons": "true" };
   assert.match(listMessages(await open.drill(), "pass").join(), /same key, certificate and data/);
+});
+
+test("a late leader check is reported once, before the operator is asked", async () => {
+  const lab = new FakeDeployment();
+  for (const node of lab.nodes)
+    node.config = { "db.backend": "etcd", "healthcheck.leader.interval": "1m0s" };
+  for (const isConfirmed of [false, true]) {
+    const report = await lab.drill({ confirm: async () => isConfirmed });
+    assert.equal(report.status, isConfirmed ? "pass" : "inconclusive");
+    assert.deepEqual(listMessages(report, "warning"), [
+      "the lease expires after 10 s, but a leader may need 65 s (interval 60 s + timeout 5 s × 1) to notice that it no longer leads (TIME001)",
+    ]);
+  }
+});
+
+test("a command that stops nothing ends the drill at the timeout, whether or not it exits", async () => {
+  for (const result of [undefined, new Promise(() => {})]) {
+    const lab = new FakeDeployment();
+    let startMs = 0;
+    lab.stop = () => {
+      startMs = lab.clock.now();
+      return result;
+    };
+    assert.equal((await lab.drill({ timeoutMs: 10_000 })).status, "inconclusive");
+    assert.ok(lab.clock.now() - startMs <= 11_000, `${lab.clock.now() - startMs} ms`);
+  }
 });

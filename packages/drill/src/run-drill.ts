@@ -1,4 +1,9 @@
+import { formatSeconds } from "@leaderlab/clock";
+import { pluralize } from "@leaderlab/options";
+import { listSplitBrains } from "./failover.ts";
+import { isInterrupted, listTerms } from "./history.ts";
 import { type Inspection, inspect } from "./inspect.ts";
+import { judgeLeaderCheck } from "./leader-check.ts";
 import {
   type Deployment,
   DrillEnd,
@@ -6,11 +11,12 @@ import {
   type DrillReport,
   type Failover,
   type Finding,
-  fail,
+  warn,
 } from "./model.ts";
-import { isServing, isStandby, listNames } from "./monitor.ts";
+import { listNames } from "./monitor.ts";
 import { Observer } from "./observer.ts";
 import { Round } from "./round.ts";
+import { awaitSteady } from "./steady-state.ts";
 
 const testNetworks = new Set(["regtest", "simnet", "signet", "testnet", "testnet3", "testnet4"]);
 /** Paths, addresses and names, which may differ between the nodes of a sound cluster. */
@@ -25,7 +31,6 @@ export async function runDrill(
   options: DrillOptions,
 ): Promise<DrillReport> {
   const findings: Finding[] = [];
-  const failovers: Failover[] = [];
   const onFinding = (finding: Finding) => {
     findings.push(finding);
     options.onFinding(finding);
@@ -34,7 +39,7 @@ export async function runDrill(
   const rounds: Round[] = [];
   let status: DrillReport["status"] = "pass";
   try {
-    await failOverEveryNode(observer, rounds, failovers);
+    await failOverEveryNode(observer, rounds);
   } catch (error) {
     const finding = toFinding(error, options.signal);
     status = finding?.status === "fail" ? "fail" : "inconclusive";
@@ -48,7 +53,8 @@ export async function runDrill(
   }
   const finalState = observer.describe();
   observer.stop();
-  return { status, findings, failovers, notTested: listNotTested(observer), finalState };
+  const failovers = rounds.flatMap(({ failover }) => failover ?? []);
+  return { status, findings, failovers, notTested: listNotTested(observer, failovers), finalState };
 }
 
 /** Returns undefined for an error that is a bug. */
@@ -58,49 +64,72 @@ function toFinding(error: unknown, signal: AbortSignal): Finding | undefined {
   return error instanceof DrillEnd ? error.finding : undefined;
 }
 
-async function failOverEveryNode(observer: Observer, rounds: Round[], failovers: Failover[]) {
+async function failOverEveryNode(observer: Observer, rounds: Round[]): Promise<void> {
   const { nodes, options } = observer;
-  let inspection = await inspect(observer);
-  options.onFinding({
-    check: "nodes",
-    status: "pass",
-    message: describeStart(observer, inspection),
-  });
-  checkMayStop(observer, inspection);
-  if (options.confirm !== undefined) {
-    if (!(await options.confirm(inspection.leader.name)))
-      throw new DrillEnd("inconclusive", { check: "stop", message: "nothing was stopped" });
-    // The answer may have taken any time.
-    const { leader } = inspection;
-    inspection = await inspect(observer);
-    if (inspection.leader !== leader) {
-      const message = `${inspection.leader.name} has replaced ${leader.name} meanwhile, so nothing was stopped`;
-      throw new DrillEnd("inconclusive", {
-        check: "stop",
-        message,
-        repair: `Read the log of ${leader.name}.`,
-      });
-    }
-  }
+  const first = await inspectUndisturbed(observer);
+  options.onFinding({ check: "nodes", status: "pass", message: describeStart(observer, first) });
+  reportInactiveChannels(observer, first);
+  reportLeaderCheck(observer, first, []);
+  checkMayStop(observer, first);
+  let inspection = await confirm(observer, first);
   const inspections = [inspection];
-  while (failovers.length < nodes.length) {
+  observer.forgetOld();
+  while (rounds.length < nodes.length) {
     checkMayStop(observer, inspection);
-    const { leader } = inspection;
-    const leaders = inspections.map((item) => item.leader);
-    const waiting = nodes.filter((node) => !leaders.includes(node));
-    const round = new Round(observer, leader, waiting.length > 0 ? waiting : leaders.slice(0, 1));
+    const round = new Round(observer, inspections);
     rounds.push(round);
-    const failover = await round.run();
-    failovers.push(failover);
-    await round.commands.restore();
-    inspection = await inspect(observer, inspections);
-    if (inspection.leader.name !== failover.to) {
-      const message = `${inspection.leader.name} has replaced ${failover.to}, which was not stopped`;
-      throw fail("election", message, { repair: `Read the log of ${failover.to}.` });
-    }
+    inspection = await round.run();
+    reportSplitBrains(observer);
+    observer.forgetOld();
+    reportLeaderCheck(observer, inspection, inspections);
     inspections.push(inspection);
   }
-  reportSameness(observer, inspections);
+  reportSameness(observer, inspections, rounds);
+}
+
+/** Inspects a deployment before the first stop, when it gets no time to settle. */
+async function inspectUndisturbed(observer: Observer): Promise<Inspection> {
+  const { onProgress, signal } = observer.options;
+  onProgress("Checking the nodes and the route to them");
+  return inspect(observer, await awaitSteady(observer, 0, signal));
+}
+
+/** Asks the operator. The answer may take any time, so this returns a new inspection. */
+async function confirm(observer: Observer, before: Inspection): Promise<Inspection> {
+  const { options } = observer;
+  const { leader, channels } = before;
+  if (options.confirm === undefined) return before;
+  if (!(await options.confirm(leader.name, channels.open.size)))
+    throw new DrillEnd("inconclusive", { check: "stop", message: "nothing was stopped" });
+  const inspection = await inspectUndisturbed(observer);
+  if (inspection.leader === leader) return inspection;
+  throw new DrillEnd("inconclusive", {
+    check: "stop",
+    message: `${inspection.leader.name} has replaced ${leader.name} meanwhile, so nothing was stopped`,
+    repair: `Read the log of ${leader.name}.`,
+  });
+}
+
+function reportInactiveChannels({ options }: Observer, { channels }: Inspection): void {
+  const count = channels.open.size - channels.active.size;
+  if (count === 0) return;
+  const message = `already inactive, and so not tested: ${count} of ${pluralize(channels.open.size, "channel")}`;
+  options.onFinding(warn("channels", message));
+}
+
+/** A standby does not show its settings, so each node is judged when it leads. */
+function reportLeaderCheck(
+  { options }: Observer,
+  inspection: Inspection,
+  earlier: readonly Inspection[],
+): void {
+  const finding = judgeLeaderCheck(inspection);
+  if (finding && !earlier.some((other) => judgeLeaderCheck(other)?.message === finding.message))
+    options.onFinding(finding);
+}
+
+function reportSplitBrains({ nodes, options }: Observer): void {
+  for (const warning of listSplitBrains(listTerms(nodes))) options.onFinding(warning);
 }
 
 function describeStart({ nodes }: Observer, { leader, network }: Inspection): string {
@@ -137,13 +166,14 @@ function checkMayStop({ deployment, nodes }: Observer, inspection: Inspection): 
 function reportSameness(
   { options, notTested }: Observer,
   inspections: readonly Inspection[],
+  rounds: readonly Round[],
 ): void {
   const hasOneCertificate = new Set(inspections.map(({ fingerprint }) => fingerprint)).size === 1;
   const hasData = inspections.slice(0, -1).every(({ data }) => data.size > 0);
   if (!hasData) notTested.add("the data (the macaroon shows no invoice or payment)");
   if (!hasOneCertificate) {
     const message = "the nodes have different certificates, so every client must trust them all";
-    options.onFinding({ check: "certificate", status: "warning", message });
+    options.onFinding(warn("certificate", message));
   }
   const keys = new Set(inspections.flatMap(({ config = {} }) => Object.keys(config)));
   const differs = (key: string) => new Set(inspections.map(({ config }) => config?.[key])).size > 1;
@@ -151,7 +181,7 @@ function reportSameness(
   if (different.length > 0) {
     const more = different.length > maxSettingsShown ? " and more" : "";
     const message = `the nodes differ in ${different.slice(0, maxSettingsShown).join(", ")}${more}`;
-    options.onFinding({ check: "settings", status: "warning", message });
+    options.onFinding(warn("settings", message));
   }
   const same = [
     "key",
@@ -159,40 +189,39 @@ function reportSameness(
     ...(inspections[0]?.config?.["no-macaroons"] === "true" ? [] : ["macaroon"]),
     ...(hasData ? ["data"] : []),
   ];
-  const message = `same ${new Intl.ListFormat("en-GB").format(same)}; streams ended; every node came back`;
+  const list = new Intl.ListFormat("en-GB");
+  const times = rounds
+    .flatMap(({ failover }) => failover?.channelDowntimeMs ?? [])
+    .map((ms) => formatSeconds(ms, 1));
+  const channels = times.length > 0 ? `; channels active again after ${list.format(times)}` : "";
+  const message = `same ${list.format(same)}; streams ended; every node came back${channels}`;
   options.onFinding({ check: "data", status: "pass", message });
 }
 
 /** Waits a little for the deployment to recover, so that the final state is not a transient one. */
 async function awaitRecovery(observer: Observer): Promise<void> {
-  const { nodes, clients, options } = observer;
+  const { nodes, options } = observer;
   options.onProgress("Checking the state that the deployment is left in");
-  const startMs = options.clock.now();
-  const hasRecovered = () => {
-    const [nodeSamples, clientSamples] = [nodes, clients].map((monitors) =>
-      monitors.flatMap((monitor) => monitor.since(startMs).slice(-1)),
-    );
-    return (
-      nodeSamples?.filter(isServing).length === 1 &&
-      nodeSamples.filter(isStandby).length === nodes.length - 1 &&
-      clientSamples?.filter(isServing).length === clients.length
-    );
-  };
-  await observer.waitFor(hasRecovered, recoveryMs, undefined);
-  const elected = nodes.filter(({ latest }) => latest?.state !== undefined && !isStandby(latest));
+  await awaitSteady(observer, recoveryMs, undefined);
+  reportSplitBrains(observer);
+  const terms = listTerms(nodes).filter((term) => !isInterrupted(term));
+  const elected = nodes.filter((node) => terms.some((term) => term.node === node));
   if (elected.length < 2) return;
   const message = `${listNames(elected)} are ${elected.length === 2 ? "both" : "all"} elected now`;
   // This state has many causes, so the warning names none.
   const repair = "Stop all but one of them now.";
-  options.onFinding({ check: "election", status: "warning", message, repair });
+  options.onFinding(warn("election", message, { repair }));
 }
 
-function listNotTested({ clients, notTested }: Observer): string[] {
+function listNotTested({ clients, notTested }: Observer, failovers: readonly Failover[]): string[] {
+  const hasChannels =
+    failovers.length > 0 &&
+    failovers.every(({ channelDowntimeMs }) => channelDowntimeMs !== undefined);
   const protocols = clients.map(({ endpoint }) => endpoint.protocol);
   const missing = (["REST", "gRPC"] as const).filter((protocol) => !protocols.includes(protocol));
   const always = [
     "a partitioned leader",
-    "connections to peers",
+    hasChannels ? "payments" : "connections to peers",
     "a successor beyond its first seconds",
   ];
   return [...missing.map((protocol) => `${protocol} clients`), ...always, ...notTested];

@@ -1,4 +1,6 @@
+import { parseDuration } from "@leaderlab/clock";
 import { failedCheckDurations, grantedTtlMs, seconds } from "./compute-timings.ts";
+import { sessionTtlSeconds } from "./leader-defaults.ts";
 import type { TimingSettings } from "./timing-settings.ts";
 
 /** The lnd settings that determine whether a deposed leader notices in time. */
@@ -52,6 +54,14 @@ export function explainLateNotice(settings: ElectionSettings): string {
   );
 }
 
+/** Explains why a leader could not stay up, or would notice a partition too late. Returns undefined if neither. */
+export function explainTimingProblem(
+  settings: ElectionSettings & Pick<TimingSettings, "etcdLatencyMs">,
+): string | undefined {
+  const lateNotice = noticesInTime(settings) ? undefined : explainLateNotice(settings);
+  return explainBadCheck(settings) ?? lateNotice;
+}
+
 /** Converts election settings to lnd's option names and values. */
 export function electionOptions({ ttlSeconds, leaderCheck }: ElectionSettings) {
   const duration = (ms: number) => `${ms / 1000}s`;
@@ -62,4 +72,21 @@ export function electionOptions({ ttlSeconds, leaderCheck }: ElectionSettings) {
     "healthcheck.leader.timeout": duration(leaderCheck.timeoutMs),
     "healthcheck.leader.backoff": duration(leaderCheck.backoffMs),
   };
+}
+
+/** Reverses `electionOptions`, as for GetDebugInfo's config. Returns undefined if an option is missing or invalid. */
+export function parseElectionOptions(
+  options: Readonly<Record<string, string>>,
+): ElectionSettings | undefined {
+  const readMs = (name: string) =>
+    parseDuration(options[`healthcheck.leader.${name}`] ?? "") ?? Number.NaN;
+  const ttl = Number(options["cluster.leader-session-ttl"]);
+  const leaderCheck = {
+    intervalMs: readMs("interval"),
+    attempts: Number(options["healthcheck.leader.attempts"]),
+    timeoutMs: readMs("timeout"),
+    backoffMs: readMs("backoff"),
+  };
+  if ([ttl, ...Object.values(leaderCheck)].some(Number.isNaN)) return undefined;
+  return { ttlSeconds: sessionTtlSeconds(ttl), leaderCheck };
 }

@@ -35,8 +35,10 @@ export {
   electionOptions,
   explainBadCheck,
   explainLateNotice,
+  explainTimingProblem,
   noticeMs,
   noticesInTime,
+  parseElectionOptions,
 } from "./election-settings.ts";
 export { leaderDefaults, sessionTtlSeconds } from "./leader-defaults.ts";
 export { lndCosts, predictionFlags } from "./lnd-costs.ts";

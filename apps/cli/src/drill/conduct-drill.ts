@@ -12,7 +12,7 @@ import {
 } from "../terminal/terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
 import type { DrillCommandOptions } from "./drill-options.ts";
-import { renderFinding, renderReport, renderVerdict } from "./drill-report.ts";
+import { renderConfirmation, renderFinding, renderReport, renderVerdict } from "./drill-report.ts";
 import { readCertificates, readMacaroon } from "./read-credentials.ts";
 import { toShellCommand } from "./shell-command.ts";
 
@@ -58,9 +58,10 @@ export async function conductDrill(
     timeoutMs,
     signal,
     confirm: needsAnswer
-      ? (leader) => {
+      ? async (leader, channelCount) => {
           progress.stop();
-          return askToStop(options, leader, terminal, signal);
+          terminal.err(renderConfirmation(options, leader, channelCount));
+          return /^y(es)?$/i.test(String(await terminal.input.readLine(signal)).trim());
         }
       : undefined,
     onFinding: (finding) => terminal[printsText ? "out" : "err"](renderFinding(finding, style)),
@@ -103,19 +104,6 @@ function createDeployment(
     stop: stop === undefined ? undefined : toShellCommand(stop, terminal, signal),
     restore: restore === undefined ? undefined : toShellCommand(restore, terminal, signal),
   };
-}
-
-async function askToStop(
-  { stop, nodes }: DrillCommandOptions,
-  leader: string,
-  terminal: Terminal,
-  signal: AbortSignal,
-): Promise<boolean> {
-  terminal.err(
-    `\nThe drill will run this command ${nodes.length} times, first with LEADER=${leader}:\n\n  ${stop}\n\n` +
-      "Each time causes an outage, and a defect can leave the cluster down. Continue? [y/N] ",
-  );
-  return /^y(es)?$/i.test(String(await terminal.input.readLine(signal)).trim());
 }
 
 /** Prints each step to standard error as it begins, and again while it lasts. */

@@ -64,12 +64,12 @@ const flags = {
   }),
   restore: flag({
     placeholder: "COMMAND",
-    help: "A shell command that brings $LEADER back, if nothing else does. It also runs after a failure and after Ctrl-C.",
+    help: "A shell command that brings $LEADER back, if nothing else does. It must kill and restart a frozen node, because resuming one can corrupt its channels. It also runs after a failure and after Ctrl-C.",
     read: readCommand,
   }),
   timeout: flag({
     placeholder: "DURATION",
-    help: "The longest acceptable outage. A stopped node has as long again to come back.",
+    help: "The longest acceptable outage. The channels, and then the stopped node, each have as long again to come back.",
     initial: "5m",
     read: secondsBetween(1, 7200),
   }),
@@ -93,7 +93,7 @@ export const drillCommandLine: CommandLine<typeof flags, DrillCommandOptions> = 
   name: "drill",
   forms: ["--url URL --node NODE ... --macaroon FILE [--stop COMMAND] [flags]"],
   about:
-    "Proves that your running lnd cluster fails over. It stops the leader with your command until every node has taken over once, and checks what clients see. It only reads from lnd, and stops nothing on mainnet, on bolt or sqlite, or if something is already wrong.",
+    "Proves that your running lnd cluster fails over. It stops the leader with your command until every node has taken over once, and checks what clients see and that the channels come back. It only reads from lnd, and stops nothing on mainnet, on bolt or sqlite, or if something is already wrong.",
   flags,
   examples: [
     "--url https://lnd:8080 --cert tls.cert --macaroon readonly.macaroon",

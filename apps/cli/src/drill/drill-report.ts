@@ -1,8 +1,10 @@
 import { formatJunitSuites } from "@leaderlab/check/junit";
 import type { DrillReport, Finding } from "@leaderlab/drill";
+import { pluralize } from "@leaderlab/options";
 import { formatCommand } from "../terminal/format-command.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import type { Style } from "../terminal/style.ts";
+import type { DrillCommandOptions } from "./drill-options.ts";
 
 const listAdvice = ({ likelyCause, repair }: Finding) => [
   ...(likelyCause === undefined ? [] : [`Likely cause: ${likelyCause}`]),
@@ -15,6 +17,24 @@ export function renderFinding(finding: Finding, style: Style): string {
   const marks = { pass: style.good("✓"), warning: "!", fail: style.bad("✗"), inconclusive: "?" };
   const advice = listAdvice(finding).map((line) => `  ${line}\n`);
   return `${marks[finding.status]} ${finding.message}\n${advice.join("")}`;
+}
+
+/** Renders the question that precedes the first stop. */
+export function renderConfirmation(
+  { stop, restore, nodes }: Pick<DrillCommandOptions, "stop" | "restore" | "nodes">,
+  leader: string,
+  channelCount: number,
+): string {
+  const paragraphs = [
+    `The drill will run this command ${nodes.length} times, first with LEADER=${leader}:\n\n  ${stop}`,
+    restore !== undefined && `After each failover, it will run:\n\n  ${restore}`,
+    channelCount > 0 &&
+      `${leader} has ${pluralize(channelCount, "channel")}. If you freeze it, --restore must kill and restart it.\n` +
+        "A leader that resumes can overwrite its successor's channel state, which can\n" +
+        "force close a channel or keep lnd from starting.",
+    "Each stop causes an outage, and a defect can leave the cluster down. Continue? [y/N] ",
+  ];
+  return `\n${paragraphs.filter(Boolean).join("\n\n")}`;
 }
 
 /** Renders what follows the findings. */

@@ -5,6 +5,7 @@ import type * as lnd from "@leaderlab/proto/lnd";
 export interface Reads {
   GetInfo: [Record<string, never>, lnd.GetInfoResponseInput];
   GetDebugInfo: [Record<string, never>, lnd.GetDebugInfoResponseInput];
+  ListChannels: [Record<string, never>, lnd.ListChannelsResponseInput];
   ListInvoices: [lnd.ListInvoiceRequestInput, lnd.ListInvoiceResponseInput];
   ListPayments: [lnd.ListPaymentsRequestInput, lnd.ListPaymentsResponseInput];
 }
@@ -12,6 +13,8 @@ export interface Reads {
 /** A server's certificate, as `--cert` judges it. */
 export interface Certificate {
   readonly fingerprint: string;
+  /** With `tlsencryptkey`, lnd shows a temporary certificate until its wallet is unlocked. */
+  readonly isTemporary: boolean;
   /** Returns why a client that dials `host` would reject it, or undefined if it would not. */
   verify(host: string): string | undefined;
 }

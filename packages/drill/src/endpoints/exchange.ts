@@ -18,6 +18,7 @@ const restPaths = {
   SubscribeState: "/v1/state/subscribe",
   GetInfo: "/v1/getinfo",
   GetDebugInfo: "/v1/getdebuginfo",
+  ListChannels: "/v1/channels",
   ListInvoices: "/v1/invoices",
   ListPayments: "/v1/payments",
 } as const;

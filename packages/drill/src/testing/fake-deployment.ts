@@ -1,5 +1,5 @@
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
-import type { LndState } from "@leaderlab/lnd-timing";
+import { electionOptions, type LndState } from "@leaderlab/lnd-timing";
 import { CallError, type Endpoint } from "../endpoints/endpoint.ts";
 import type { Command, DrillOptions, DrillReport } from "../model.ts";
 import { runDrill } from "../run-drill.ts";
@@ -7,6 +7,10 @@ import { runDrill } from "../run-drill.ts";
 const timeoutMs = 60_000;
 const ttlMs = 10_000;
 const takeoverMs = 4000;
+const soundTimings = electionOptions({
+  ttlSeconds: ttlMs / 1000,
+  leaderCheck: { intervalMs: 3000, attempts: 1, timeoutMs: 5000, backoffMs: 5000 },
+});
 
 /** A node whose fields a test changes to plant a defect. */
 export class FakeNode {
@@ -22,7 +26,14 @@ export class FakeNode {
   /** The indexes of the payments that have succeeded. */
   payments: number[] = [];
   acceptsMacaroon = true;
+  /** Whether each channel is active, by its channel point. */
+  channels: Record<string, boolean> = {};
+  encryptsTlsKey = false;
+  /** Whether a new connection to its own address hangs. */
+  dropsConnection = () => false;
+  /** The streams through the proxy, and those to its own address. */
   readonly streams: (() => void)[] = [];
+  readonly directStreams: (() => void)[] = [];
   readonly name: string;
 
   constructor(name: string) {
@@ -38,6 +49,8 @@ export class FakeDeployment {
   /** The commands that have run, such as `stop lnd-1`. */
   readonly commands: string[] = [];
   restarts = true;
+  /** The methods that the macaroon does not permit. */
+  denied: string[] = [];
   trusted = ["shared"];
   route = (_protocol: string) => this.nodes.find(({ state }) => state === "SERVER_ACTIVE");
   stop: ((node: FakeNode) => unknown) | undefined = (node) => this.kill(node);
@@ -59,6 +72,7 @@ export class FakeDeployment {
     this.freeze(node);
     node.state = "down";
     this.endStreams(node);
+    for (const end of node.directStreams.splice(0)) end();
     if (this.restarts) this.clock.setTimer(1000, () => this.start(node));
   }
 
@@ -128,6 +142,7 @@ export class FakeDeployment {
   ): Endpoint {
     const connect = async (signal: AbortSignal) => {
       const node = find();
+      if (host === node?.name && node.dropsConnection()) await this.clock.sleep(timeoutMs, signal);
       do await this.clock.sleep(node?.state === "frozen" ? 500 : 1, signal);
       while (node?.state === "frozen");
       if (node === undefined || node.state === "down") throw new Error("ECONNREFUSED");
@@ -138,26 +153,39 @@ export class FakeDeployment {
       host,
       address: `${host}:1`,
       getState: async (signal) => {
-        const { state, certificate: fingerprint } = await connect(signal);
+        const { state, certificate, encryptsTlsKey } = await connect(signal);
+        const isTemporary = encryptsTlsKey && state !== "SERVER_ACTIVE";
+        const fingerprint = isTemporary ? "temporary" : certificate;
         const verify = () => (this.trusted.includes(fingerprint) ? undefined : "not trusted");
-        return { state: state as LndState, certificate: { fingerprint, verify } };
+        return { state: state as LndState, certificate: { fingerprint, isTemporary, verify } };
       },
       async openStream(signal) {
-        const { streams } = await connect(signal);
+        const node = await connect(signal);
+        const streams = host === node.name ? node.directStreams : node.streams;
         return { ended: new Promise((resolve) => streams.push(resolve)) };
       },
-      async read(method, request, signal) {
+      read: async (method, request, signal) => {
         const node = await connect(signal);
         const { name, publicKey, network, config, invoices } = node;
         if (!node.acceptsMacaroon) throw new CallError("verification failed: signature mismatch");
+        if (this.denied.includes(method)) throw new CallError("permission denied");
         if (method === "GetDebugInfo" && config === undefined)
           throw new CallError("unknown method");
         const { reversed, index_offset = 0, max_payments } = request as Record<string, number>;
         const above = node.payments.filter((index) => index > index_offset);
         const page = reversed ? above.slice(-Number(max_payments)) : above.slice(0, max_payments);
         const payments = page.map((index) => ({ payment_index: index, payment_hash: `${index}` }));
-        const info = { identity_pubkey: publicKey, chains: [{ network }] };
-        return { ...info, config: { "cluster.id": name, ...config }, invoices, payments } as never;
+        const channels = Object.entries(node.channels);
+        return {
+          identity_pubkey: publicKey,
+          chains: [{ network }],
+          num_active_channels: channels.filter(([, active]) => active).length,
+          num_inactive_channels: channels.filter(([, active]) => !active).length,
+          channels: channels.map(([channel_point, active]) => ({ channel_point, active })),
+          config: { "cluster.id": name, ...soundTimings, ...config },
+          invoices,
+          payments,
+        } as never;
       },
     };
   }

@@ -4,8 +4,7 @@ import {
   computeTimings,
   defaultProbe,
   defaultTakeover,
-  explainBadCheck,
-  noticesInTime,
+  explainTimingProblem,
   type TimingSettings,
   timingOf,
 } from "@leaderlab/lnd-timing";
@@ -86,7 +85,7 @@ export function listSoundTimings(nodes: readonly NodeFacts[]): readonly SoundTim
     const ttl = findLastEntry(node.entries, "cluster.leader-session-ttl");
     // Otherwise the TTL may be set in a part of the configuration that could not be read.
     const isKnown = ttl !== undefined || node.effective?.gaps.length === 0;
-    const isSound = explainBadCheck(timings) === undefined && noticesInTime(timings);
+    const isSound = explainTimingProblem(timings) === undefined;
     return isKnown && isSound ? [{ node, timings, option: ttl ?? enabled }] : [];
   });
 }

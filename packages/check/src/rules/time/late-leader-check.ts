@@ -1,9 +1,8 @@
 import {
   electionOptions,
   explainBadCheck,
-  explainLateNotice,
+  explainTimingProblem,
   listCosts,
-  noticesInTime,
   suggestSettings,
   type TimingSettings,
   worstCaseOf,
@@ -63,17 +62,12 @@ function* checkTimings(
       ? "healthcheck.leader.attempts"
       : "cluster.leader-session-ttl";
   const anchor = findLastEntry(options, suspect) ?? checks.at(-1) ?? enabled;
-  const badCheck = explainBadCheck(timings);
-  if (badCheck !== undefined) {
-    const culprit = checks.find(({ name }) => badCheck.startsWith(name)) ?? anchor;
-    yield { message: badCheck, ...atOption(culprit) };
-  } else if (!noticesInTime(timings)) {
-    yield {
-      message: explainLateNotice(timings),
-      ...atOption(anchor),
-      ...suggestFix(timings, node, anchor),
-    };
-  }
+  const message = explainTimingProblem(timings);
+  if (message === undefined) return;
+  if (explainBadCheck(timings) !== undefined) {
+    const culprit = checks.find(({ name }) => message.startsWith(name)) ?? anchor;
+    yield { message, ...atOption(culprit) };
+  } else yield { message, ...atOption(anchor), ...suggestFix(timings, node, anchor) };
 }
 
 /**
