@@ -93,7 +93,10 @@ test(
       output,
       /^✓ lnd-2 → lnd-1 {2}down [\d.]+ s: election [\d.]+, takeover [\d.]+, routing [\d.]+$/m,
     );
-    assert.match(output, /^✓ same key, certificate, macaroon and data;/m);
+    assert.match(
+      output,
+      /^✓ same key, certificate, macaroon and data;.* channels active again after/m,
+    );
     assert.match(output, /leaderlab timing --takeover [\d.]+s lnd\.conf$/);
     const { version, status, failovers } = JSON.parse(readFileSync(path, "utf8"));
     assert.deepEqual([version, status, failovers.length], [1, "pass", 2]);

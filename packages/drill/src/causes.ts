@@ -5,8 +5,8 @@ import type { Monitor, Sample } from "./monitor.ts";
 export const causes = {
   twoLeaders: {
     likelyCause:
-      "The nodes are not in one election: their etcd, db.etcd.namespace or cluster.etcd-election-prefix differs, or election is off.",
-    repair: "Stop all but one of them now, and give them the same election settings.",
+      "One has lost its lease and not noticed yet, or they are not in one election: their etcd, db.etcd.namespace or cluster.etcd-election-prefix differs, or election is off.",
+    repair: "Stop all but one of them now, and compare their election settings.",
   },
   twoElected: {
     likelyCause:

@@ -200,7 +200,12 @@ const defects: Record<string, readonly [Plant, DrillReport["status"], number, Re
     /lnd-2, a standby, stopped answering/,
   ],
   "a leader check that is off": [set(1, checkOff), "fail", 0, /^lnd-1 has its leader check off/],
-  "the same on the standby": [set(2, checkOff), "fail", 1, /^lnd-2 has its leader check off/],
+  "a standby's leader check that is off": [
+    set(2, checkOff),
+    "fail",
+    1,
+    /^lnd-2 has its leader check off/,
+  ],
   "a leader that never exits": [
     (lab) => useFreeze(lab, () => {}),
     "fail",

@@ -63,7 +63,9 @@ export function describeFailover(failover: Failover): string {
 
 /** Throws a DrillEnd if clients fail or get a standby for long, after they have reached the successor. */
 export function checkRouting({ endMs }: Downtime, successor: Term, client: Monitor): void {
-  const samples = client.since(endMs).filter(({ sentMs }) => sentMs <= successor.last.sentMs);
+  const samples = client
+    .since(Math.max(endMs, successor.served.at(-1)?.first.receivedMs ?? 0))
+    .filter(({ sentMs }) => sentMs <= successor.last.sentMs);
   const suffix = `for ${formatSeconds(maxMisroutingMs)}, while ${successor.node.name} serves`;
   const failed = listOutages(samples).find((span) => measureSpanMs(span) >= maxMisroutingMs)?.last;
   if (failed !== undefined)

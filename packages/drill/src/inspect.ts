@@ -81,7 +81,9 @@ function checkCertificates({ nodes, clients }: Observer, leader: Monitor): void 
     throw new DrillEnd("inconclusive", {
       check: "certificate",
       message: `the macaroon was not sent to ${node.endpoint.address}: ${verify(node)}`,
-      repair: "Pass lnd's tls.cert as --cert. If there are several certificates, concatenate them.",
+      repair: getCertificate(node)?.isTemporary
+        ? "Use a host name. With tlsencryptkey, lnd shows a temporary certificate at its IP address."
+        : "Pass lnd's tls.cert as --cert. If there are several certificates, concatenate them.",
     });
   }
 }

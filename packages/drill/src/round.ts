@@ -85,13 +85,14 @@ export class Round {
     await this.#awaitChannels(channels);
     await this.#awaitReturn();
     this.failover = failover;
-    const inspection = await inspect(observer, { leader }, this.#inspections);
     // A leader that was resumed can take a peer back, or damage a channel.
     await this.#awaitChannels(channels);
     const problem = channels?.findProblem();
+    // Another wallet explains missing channels, so the inspection reports first.
+    const inspection = await inspect(observer, { leader }, this.#inspections);
     if (problem !== undefined) throw problem;
     if (channels?.activeSinceMs !== undefined) {
-      const channelDowntimeMs = Math.round(channels.activeSinceMs - downtime.startMs);
+      const channelDowntimeMs = Math.max(0, Math.round(channels.activeSinceMs - downtime.startMs));
       this.failover = { ...failover, channelDowntimeMs };
     }
     for (const client of observer.clients)

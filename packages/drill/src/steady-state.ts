@@ -70,7 +70,8 @@ function findNodeProblem(node: Monitor, samples: readonly Sample[], leader: Moni
   const wrong = listWrong(samples, node === leader ? isServing : isStandby).at(-1);
   if (wrong === undefined) return undefined;
   const text = node.describe(wrong);
-  if (wrong !== samples.at(-1) || listWrong(samples, ({ state }) => state === wrong.state)[0]) {
+  const hasChanged = listWrong(samples, ({ state }) => state === wrong.state).length > 0;
+  if (hasChanged) {
     const seen = new Set(samples.map(({ state, error }) => state ?? `no answer (${error})`));
     return fail("nodes", `${node.name} is not steady: ${[...seen].join(", ")}`, causes.unsteady);
   }

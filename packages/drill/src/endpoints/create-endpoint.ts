@@ -71,7 +71,9 @@ export function createEndpoint(options: EndpointOptions): Endpoint {
 }
 
 /** Returns a function that opens a TLS connection, which closes when its signal aborts. */
-function createDialer({ protocol, host, port, ca }: EndpointOptions) {
+function createDialer({ protocol, host, port, ca, aliases = [] }: EndpointOptions) {
+  // With `tlsencryptkey`, lnd shows its permanent certificate only to a client that sends a server name.
+  const servername = [host, ...aliases].find((name) => isIP(name) === 0);
   const secureContext = createSecureContext(ca === undefined ? {} : { ca });
   const bundle = ca === undefined ? [] : parseBundle(ca);
   const sharedLookup = shareLookups();
@@ -82,7 +84,7 @@ function createDialer({ protocol, host, port, ca }: EndpointOptions) {
       port,
       secureContext,
       lookup: sharedLookup,
-      ...(isIP(host) === 0 && { servername: host }),
+      ...(servername !== undefined && { servername }),
       ALPNProtocols: [protocol === "gRPC" ? "h2" : "http/1.1"],
       // `Certificate.verify` decides instead, so that a node's state is known even if it is not trusted.
       rejectUnauthorized: false,
