@@ -1,5 +1,5 @@
 import { setMaxListeners } from "node:events";
-import { withTimeout } from "@leaderlab/clock";
+import { LinkedAbortController, withTimeout } from "@leaderlab/clock";
 import type { Endpoint, Reads } from "./endpoints/endpoint.ts";
 import type { Deployment, DrillOptions } from "./model.ts";
 import { Monitor, probeIntervalMs, type Sample } from "./monitor.ts";
@@ -19,12 +19,15 @@ export class Observer {
   /** What a pass does not cover. */
   readonly notTested = new Set<string>();
   readonly #stopped = new AbortController();
+  /** An interruption ends the reads at once, but the probes go on until the drill has ended. */
+  readonly #reads: LinkedAbortController;
   readonly #startMs: number;
 
   constructor(deployment: Deployment, options: DrillOptions) {
     const { clock, random } = options;
     this.deployment = deployment;
     this.options = options;
+    this.#reads = new LinkedAbortController(options.signal, this.#stopped.signal);
     this.#startMs = clock.now();
     this.nodes = deployment.nodes.map(({ name, grpc }) => new Monitor(grpc, clock, name));
     this.clients = deployment.clients.map((endpoint) => new Monitor(endpoint, clock));
@@ -83,7 +86,7 @@ export class Observer {
     request: Reads[Name][0],
   ): Promise<Reads[Name][1]> {
     const { clock } = this.options;
-    const signal = AbortSignal.any([this.options.signal, this.#stopped.signal]);
+    const { signal } = this.#reads;
     const read = (readSignal: AbortSignal) => endpoint.read(method, request, readSignal);
     return withTimeout(clock, readTimeoutMs, read, { signal });
   }
