@@ -3,6 +3,7 @@
 #   curl -sk https://localhost:8080/v1/state
 #   docker compose kill lnd-1      another node takes over within 13.5 s
 #   docker compose start lnd-1
+# Simulated nodes have no peer port. The peers of a real lnd must reach the leader too: see `leaderlab generate haproxy`.
 name: leaderlab
 
 x-lnd: &lnd

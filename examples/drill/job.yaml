@@ -8,7 +8,7 @@ metadata: {name: drill}
 rules:
   - apiGroups: [""]
     resources: [pods]
-    resourceNames: [lnd-0, lnd-1]
+    resourceNames: [lnd-0, lnd-1, lnd-2]
     verbs: [get, delete]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -33,9 +33,11 @@ spec:
           args:
             - --url=https://lnd:8080
             - --grpc=lnd:10009
+            # Name every pod, here and in the Role: any of them may lead.
             # lnd-nodes is a headless Service with publishNotReadyAddresses, so standbys have names too.
             - --node=lnd-0=lnd-0.lnd-nodes:10009:8080
             - --node=lnd-1=lnd-1.lnd-nodes:10009:8080
+            - --node=lnd-2=lnd-2.lnd-nodes:10009:8080
             - --cert=/lnd/tls.cert
             - --macaroon=/lnd/readonly.macaroon
             - --stop=kubectl delete pod "$LEADER" --wait=false

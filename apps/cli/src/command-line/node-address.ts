@@ -16,13 +16,17 @@ export interface NodeAddress {
 
 const hostPattern = /^((?!\d+$)\w[\w.-]*|\[[\da-f:.]+\]|[\da-f]*:[\da-f:]*:[\da-f.]+)$/i;
 
-/** Parses `[NAME=]HOST[:GRPC[:REST]]`. Throws a UsageError that mentions the flag. */
-export function parseNodeAddress(text: string, flagName: string): NodeAddress {
+/** Parses `[NAME=]HOST[:GRPC[:REST]]`. Throws a UsageError that mentions the flag and its `form`. */
+export function parseNodeAddress(
+  text: string,
+  flagName: string,
+  form = nodeAddressForm,
+): NodeAddress {
   const [, name, host = "", grpc, rest] =
     /^(?:([^=]+)=)?(.+?)(?::(\d+)(?::(\d+))?)?$/.exec(text) ?? [];
   if (!hostPattern.test(host)) {
     throw new UsageError(
-      `--${flagName} takes ${nodeAddressForm}, such as lnd-1=127.0.0.1:10009:8080, not "${text}"`,
+      `--${flagName} takes ${form}, such as lnd-1=127.0.0.1:10009:8080, not "${text}"`,
     );
   }
   const parsePort = (digits: string) => {

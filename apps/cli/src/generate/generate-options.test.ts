@@ -5,6 +5,14 @@ import { readCommandLine } from "../command-line/command-line.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import { generateCommandLine } from "./generate-options.ts";
 
+function generate(...argv: string[]) {
+  const request = readCommandLine(generateCommandLine, argv);
+  assert.ok(request !== "help");
+  const text = generators[request.target](request.options);
+  // A comment that only admits to ignoring a flag does not count as using it.
+  return { text: text.replace(/^# Envoy matches.*\n/m, ""), warnings: request.warnings };
+}
+
 test("nodes, addresses and ports are parsed", () => {
   const argv =
     "haproxy --node a=10.0.0.1 --node b=lnd-b:10010:8081 --listen 127.0.0.1:9 --proxy p.local:1:2";
@@ -22,18 +30,12 @@ test("nodes, addresses and ports are parsed", () => {
 });
 
 test("each flag either changes a target's configuration or gets a warning", () => {
-  const generate = (...argv: string[]) => {
-    const request = readCommandLine(generateCommandLine, argv);
-    assert.ok(request !== "help");
-    const text = generators[request.target](request.options);
-    // A comment that only admits to ignoring a flag does not count as using it.
-    return { text: text.replace(/^# Envoy matches.*\n/m, ""), warnings: request.warnings ?? [] };
-  };
   const samples: { readonly [flag: string]: readonly string[] } = {
     node: ["--node=a=one", "--node=b=two", "--node=c=three"],
-    listen: ["--listen=1:2"],
+    listen: ["--listen=10009:2"],
     "proxy-address": ["--proxy=other:1:2"],
     "proxy-admin": ["--proxy-admin=1"],
+    network: ["--network=signet"],
     contract: ["--contract=leader"],
   };
   assert.deepEqual([...Object.keys(samples), "json"], Object.keys(generateCommandLine.flags));
@@ -59,6 +61,13 @@ test("an invalid request is refused with the valid values", () => {
     ["haproxy --listen 10.0.0.1", /\[HOST:\]GRPC/],
     ["haproxy --proxy-admin 0", /is not a valid port/],
     ["haproxy --contract maybe", /serving or leader/],
+    ["haproxy --node x:1:2:0", /0 is not a valid port/],
+    ["haproxy --node x:1:2:3:4", /REST\[:PEER/],
+    ["haproxy --listen 1:2:2", /the proxy, 2, is also used by the proxy/],
+    ["haproxy --node x:1:2 --node x:3:4 --listen 5:6:7", /lnd-1, 9735, is also used by lnd-2/],
+    ["envoy --node localhost:1:2 --node localhost:3:4:5", /the proxy, 9735, is also used by lnd-1/],
+    ["nginx --proxy x:1:2:3", /takes no peer port/],
+    ["kubernetes --network main", /takes mainnet, testnet/],
     ["haproxy --frob", /frob/],
   ] as const;
   for (const [argv, message] of wrong) {
@@ -73,4 +82,44 @@ test("an invalid request is refused with the valid values", () => {
       argv,
     );
   }
+});
+
+test("the peer ports can be chosen, and every target says what to announce", () => {
+  const flags = ["--node=a=127.0.0.1:1:2:3", "--node=b=127.0.0.1:4:5:6", "--listen=7:8:9"];
+  const unrouted = /externalip=<public address of a>:3\n.*of b>:6\n/;
+  const expected = {
+    haproxy: /externalip=<[^>]+>:9\n.*bind :9\n.*server b 127.0.0.1:6 track lnd_grpc\/b/s,
+    envoy:
+      /externalip=<[^>]+>:9\n.*port_value: 9 .*port_value: 6 }\s+health_check_config: { port_value: 5 /s,
+    kubernetes:
+      /port: 3, targetPort: peer.*--listen=:3\n.*externalip=<[^>]+>:3\n.*peer, containerPort: 3 /s,
+    nginx: unrouted,
+    caddy: unrouted,
+    traefik: unrouted,
+  };
+  for (const target of generatorNames) {
+    const { text, warnings } = generate(target, ...flags);
+    assert.match(text, expected[target]);
+    assert.equal(/peer port in --listen/.test(warnings.join()), expected[target] === unrouted);
+  }
+});
+
+test("a proxy that may run next to a node does not take port 9735 unasked", () => {
+  for (const flags of [
+    "--listen=11009:8090",
+    "--listen=10.0.0.9:10009",
+    "--node=x:1:2 --node=x:3:4",
+  ]) {
+    for (const target of ["haproxy", "envoy"]) {
+      const { text, warnings } = generate(target, ...flags.split(" "));
+      assert.doesNotMatch(text, /lnd_peer/);
+      assert.match(warnings.join(), /the peer port is not routed/);
+    }
+  }
+});
+
+test("a manifest is for the chosen network, and says when to stop allowing a new wallet", () => {
+  const { text } = generate("kubernetes", "--network=signet");
+  assert.match(text, /- --bitcoin\.signet\n.*\n.*bitcoind:38332\n/);
+  assert.match(text, /# Remove this flag.*\n.*\n +- --wallet-unlock-allow-create/);
 });

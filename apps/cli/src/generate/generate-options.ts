@@ -1,4 +1,5 @@
 import {
+  bitcoinNetworks,
   type GenerateOptions,
   type GeneratorName,
   generateDefaults,
@@ -6,14 +7,11 @@ import {
 } from "@leaderlab/check/generate";
 import { contractFlag } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";
-import { flag, repeatedFlag, toggle } from "../command-line/flag.ts";
-import {
-  defaultNodePorts,
-  nodeAddressForm,
-  parseNodeAddress,
-} from "../command-line/node-address.ts";
+import { choice, flag, repeatedFlag, toggle } from "../command-line/flag.ts";
+import { defaultNodePorts, parseNodeAddress } from "../command-line/node-address.ts";
 import { didYouMean } from "../command-line/suggestion.ts";
 import { UsageError } from "../command-line/usage-error.ts";
+import { checkPeerPorts } from "./peer-ports.ts";
 import { describeUnusedFlags } from "./unused-flags.ts";
 
 /** The options of `leaderlab generate`. */
@@ -21,34 +19,47 @@ export interface GenerateRequest {
   readonly target: GeneratorName;
   readonly options: GenerateOptions;
   readonly isJson: boolean;
-  /** One message for each given flag that the target ignores. */
+  /** One message for each given flag that the target ignores, and for a peer port that is left out. */
   readonly warnings: readonly string[];
 }
 
+const nodeForm = "[NAME=]HOST[:GRPC[:REST[:PEER]]]";
+const listenForm = "[HOST:]GRPC[:REST[:PEER]]";
+
 const flags = {
   node: repeatedFlag({
-    placeholder: nodeAddressForm,
-    help: "A node. Repeat the flag for each of at least two nodes. Default: lnd-1=10.0.0.1:10009:8080 and two more.",
+    placeholder: nodeForm,
+    help: "A node. Repeat the flag for each of at least two nodes. Default: lnd-1=10.0.0.1:10009:8080:9735 and two more.",
     read: readNode,
   }),
   listen: flag({
-    placeholder: "[HOST:]GRPC[:REST]",
-    help: "The address that clients connect to. Not for kubernetes.",
+    placeholder: listenForm,
+    help: "The address that clients and peers connect to. Not for kubernetes. PEER is for haproxy and envoy, and defaults to 9735 unless the proxy may share a machine with a node.",
     initial: ":10009:8080",
-    read: readAddress,
+    read: (text, name) => readAddress(text, name, listenForm),
   }),
   "proxy-address": flag({
     aliases: ["proxy"],
     placeholder: "HOST:GRPC:REST",
     help: "The address of `leaderlab proxy`, for nginx, caddy and traefik.",
     initial: "127.0.0.1:11009:8090",
-    read: readAddress,
+    read(text, name) {
+      const address = readAddress(text, name, "[HOST:]GRPC[:REST]");
+      if (address.peerPort === undefined) return address;
+      throw new UsageError(`--${name} takes no peer port, because \`leaderlab proxy\` has none`);
+    },
   }),
   "proxy-admin": flag({
     placeholder: "PORT",
     help: "The admin port of `leaderlab proxy`, for nginx, caddy and traefik.",
     initial: "9110",
-    read: (text, name) => parsePort(name, text, 0),
+    read: (text, name) => parsePort(name, text),
+  }),
+  network: choice({
+    placeholder: "NETWORK",
+    help: `The Bitcoin network, for kubernetes: ${bitcoinNetworks.join(", ")}.`,
+    names: bitcoinNetworks,
+    initial: "mainnet",
   }),
   contract: contractFlag,
   json: toggle("Print one JSON object, with the configuration as its text."),
@@ -59,11 +70,11 @@ export const generateCommandLine: CommandLine<typeof flags, GenerateRequest> = {
   name: "generate",
   forms: [`${generatorNames.join("|")} [flags]`],
   about:
-    "Writes a reference configuration for a leader-elected lnd cluster: gRPC and REST reach only the leader, and the proxies close streams to a former leader. HAProxy and Envoy check the nodes themselves; nginx, Caddy and Traefik forward to `leaderlab proxy`, because they cannot match lnd's state or do not close streams. Comments in the output explain each setting.",
+    "Writes a reference configuration for a leader-elected lnd cluster: gRPC and REST reach only the leader, and the proxies close streams to a former leader. HAProxy and Envoy check the nodes themselves; nginx, Caddy and Traefik forward to `leaderlab proxy`, because they cannot match lnd's state or do not close streams. HAProxy, Envoy and Kubernetes route the peer port too. Comments in the output explain each setting, and say which address lnd must announce.",
   flags,
   examples: [
     "haproxy --node lnd-1=10.0.0.1 --node lnd-2=10.0.0.2 > haproxy.cfg",
-    "kubernetes > lnd.yaml",
+    "kubernetes --network signet > lnd.yaml",
   ],
   notes: "A flag that the target ignores gets a warning on stderr. Exit code 0; 2 for bad input.",
   allowPositionals: true,
@@ -82,14 +93,28 @@ export const generateCommandLine: CommandLine<typeof flags, GenerateRequest> = {
     if (new Set(nodes.map((entry) => entry.name)).size < nodes.length) {
       throw new UsageError("two --node flags have the same name");
     }
-    const options = { nodes, contract, listen, leaderProxy: { ...proxy, adminPort } };
-    const warnings = describeUnusedFlags(target, options, given);
+    const options = {
+      nodes,
+      contract,
+      listen,
+      leaderProxy: { ...proxy, adminPort },
+      network: values.network,
+    };
+    const warnings = [
+      ...describeUnusedFlags(target, options, given),
+      ...checkPeerPorts(target, options),
+    ];
     return { target, options, isJson: values.json, warnings };
   },
 };
 
 function readNode(text: string) {
-  const node = { ...defaultNodePorts, ...parseNodeAddress(text, "node") };
+  const [, address = text, peer] = /^([^:]+:\d+:\d+):(\d+)$/.exec(text) ?? [];
+  const node = {
+    ...defaultNodePorts,
+    ...parseNodeAddress(address, "node", nodeForm),
+    ...readPeerPort("node", peer),
+  };
   // Both are written into configuration files without quotes.
   const isPlain = (word: string) => /^[A-Za-z0-9][\w.-]*$/.test(word);
   if (isPlain(node.host) && isPlain(node.name ?? "lnd")) return node;
@@ -98,20 +123,25 @@ function readNode(text: string) {
   );
 }
 
-/** Parses `[HOST:]GRPC[:REST]`. */
-function readAddress(text: string, name: string) {
-  const match = /^(?:([\w.*-]*[.*a-zA-Z-][\w.*-]*)?:)?(\d+)(?::(\d+))?$/.exec(text);
-  if (match === null) throw new UsageError(`--${name} takes [HOST:]GRPC[:REST], not "${text}"`);
-  const [, host = "", grpc, rest] = match;
+/** Parses `[HOST:]GRPC[:REST[:PEER]]`. An error message shows `form`. */
+function readAddress(text: string, name: string, form: string) {
+  const match = /^(?:([\w.*-]*[.*a-zA-Z-][\w.*-]*)?:)?(\d+)(?::(\d+)(?::(\d+))?)?$/.exec(text);
+  if (match === null) throw new UsageError(`--${name} takes ${form}, not "${text}"`);
+  const [, host = "", grpc = "", rest = "8080", peer] = match;
   return {
     host: host === "*" ? "" : host,
-    grpcPort: parsePort(name, grpc, 10_009),
-    restPort: parsePort(name, rest, 8080),
+    grpcPort: parsePort(name, grpc),
+    restPort: parsePort(name, rest),
+    ...readPeerPort(name, peer),
   };
 }
 
-function parsePort(name: string, text: string | undefined, fallback: number): number {
-  const port = text === undefined ? fallback : Number(text);
+function readPeerPort(name: string, text: string | undefined): { peerPort?: number } {
+  return text === undefined ? {} : { peerPort: parsePort(name, text) };
+}
+
+function parsePort(name: string, text: string): number {
+  const port = Number(text);
   if (Number.isInteger(port) && port > 0 && port < 65_536) return port;
   throw new UsageError(`--${name}: ${text} is not a valid port`);
 }

@@ -18,7 +18,7 @@ export function describeUnusedFlags(
     );
   if (isKubernetes && given.has("listen"))
     warnings.push(
-      "--listen is ignored for kubernetes, where clients connect to the Service lnd on the nodes' ports. Set those with --node HOST:GRPC:REST, or edit the Service.",
+      "--listen is ignored for kubernetes, where clients connect to the Service lnd on the nodes' ports. Set those with --node HOST:GRPC:REST:PEER, or edit the Service.",
     );
   if (isKubernetes || target === "haproxy" || target === "envoy") {
     for (const name of ["proxy-address", "proxy-admin"].filter((flag) => given.has(flag)))
@@ -26,6 +26,10 @@ export function describeUnusedFlags(
         `--${name} is ignored for ${target}, which finds the leader without \`leaderlab proxy\`. Leave it out.`,
       );
   }
+  if (!isKubernetes && given.has("network"))
+    warnings.push(
+      `--network is ignored for ${target}, which does not configure lnd. Leave it out.`,
+    );
   if (target === "envoy" && contract !== "serving")
     warnings.push(
       `--contract ${contract} is ignored for envoy, which can match only one state, so a locked leader gets no traffic. Generate haproxy instead if it must.`,

@@ -7,6 +7,8 @@ export interface NamedNode {
   readonly host: string;
   readonly grpcPort: number;
   readonly restPort: number;
+  /** The port on which it accepts Lightning peers. Default: 9735. */
+  readonly peerPort?: number;
 }
 
 /** The address of a `leaderlab proxy`. */
@@ -17,14 +19,19 @@ export interface LeaderProxyAddress {
   readonly adminPort: number;
 }
 
+/** Bitcoin networks, as lnd's flags name them. */
+export const bitcoinNetworks = ["mainnet", "testnet", "testnet4", "signet", "regtest"] as const;
+
 /** Options for generating a reference configuration. */
 export interface GenerateOptions {
   /** The cluster's nodes. There must be at least two. */
   readonly nodes: readonly NamedNode[];
-  /** The address that clients connect to. An empty host means all interfaces. */
-  readonly listen: { readonly host: string; readonly grpcPort: number; readonly restPort: number };
+  /** The address that clients and peers connect to. An empty host means all interfaces. */
+  readonly listen: Omit<NamedNode, "name">;
   readonly contract: TrafficContract;
   readonly leaderProxy: LeaderProxyAddress;
+  /** The network of the nodes in a Kubernetes manifest. Default: `mainnet`. */
+  readonly network?: (typeof bitcoinNetworks)[number];
 }
 
 /** Defaults for options that are not given. */

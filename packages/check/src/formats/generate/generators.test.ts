@@ -75,7 +75,7 @@ test("a configuration listens on the given host, and names the command that find
 
 test("by default HAProxy listens on lnd's ports, and checks one REST port for all nodes", () => {
   const text = generators.haproxy(generateDefaults);
-  assert.deepEqual(text.match(/bind .*/g), ["bind :10009", "bind :8080"]);
+  assert.deepEqual(text.match(/bind .*/g), ["bind :10009", "bind :8080", "bind :9735"]);
   assert.match(text, /default-server check-ssl verify none port 8080 /);
   assert.match(text, /server lnd-3 10\.0\.0\.3:10009 check\n/);
 });

@@ -1,7 +1,9 @@
 export {
+  bitcoinNetworks,
   type GenerateOptions,
   generateDefaults,
   type LeaderProxyAddress,
   type NamedNode,
 } from "./generate-options.ts";
 export { type GeneratorName, generatorNames, generators } from "./generators.ts";
+export { choosePeerListenPort, getPeerPort } from "./peer-port.ts";

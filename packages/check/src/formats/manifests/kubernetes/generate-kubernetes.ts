@@ -1,21 +1,32 @@
 import { statesWithTraffic } from "@leaderlab/lnd-timing";
 import type { GenerateOptions } from "../../generate/generate-options.ts";
+import { getPeerPort } from "../../generate/peer-port.ts";
+
+const bitcoindRpcPorts = {
+  mainnet: 8332,
+  testnet: 18_332,
+  testnet4: 48_332,
+  signet: 38_332,
+  regtest: 18_443,
+};
+
+/** The ports on which every pod listens. */
+interface Ports {
+  readonly grpcPort: number;
+  readonly restPort: number;
+  readonly peerPort: number;
+}
 
 /** Generates a StatefulSet of lnd nodes with standby-safe probes, and its Services. */
-export function generateKubernetes({ nodes, contract }: GenerateOptions): string {
+export function generateKubernetes({
+  nodes,
+  contract,
+  network = "mainnet",
+}: GenerateOptions): string {
   const [first] = nodes;
   const { grpcPort = 10_009, restPort = 8080 } = first ?? {};
-  const service = (name: string, extra: string) => `apiVersion: v1
-kind: Service
-metadata:
-  name: ${name}
-spec:
-${extra}  selector: { app: lnd }
-  ports:
-  - { name: grpc, port: ${grpcPort}, targetPort: grpc }
-  - { name: rest, port: ${restPort}, targetPort: rest }
-`;
-  return `# A leader-elected lnd cluster. It needs an etcd and a bitcoind, at the addresses below, and two Secrets:
+  const ports = { grpcPort, restPort, peerPort: getPeerPort(first ?? {}) };
+  return `# A leader-elected lnd cluster on ${network}. It needs an etcd and a bitcoind, at the addresses below, and two Secrets:
 #   kubectl create secret generic lnd --from-literal=wallet-password=… --from-literal=bitcoind-user=… \\
 #     --from-literal=bitcoind-password=…
 # All pods share one TLS certificate, so that clients keep trusting lnd after a failover or a restart:
@@ -23,16 +34,13 @@ ${extra}  selector: { app: lnd }
 #     -addext subjectAltName=DNS:lnd,DNS:localhost,IP:127.0.0.1 -keyout tls.key -out tls.cert
 #   kubectl create secret generic lnd-tls --from-file=tls.cert --from-file=tls.key
 # At the first start there is no wallet. Create it once, in the pod that says NON_EXISTING, with the same password:
-#   kubectl exec -it lnd-0 -- lncli --rpcserver=localhost:${grpcPort} create
+#   kubectl exec -it lnd-0 -- lncli --network=${network} --rpcserver=localhost:${grpcPort} create
+# Then remove --wallet-unlock-allow-create below, and apply this file again.
 # After a change, delete the standbys' pods, and 3 minutes later the leader's: until then the old standbys' keys in
 # the election queue would delay the next leader.
+# \`leaderlab drill\` refuses mainnet, so rehearse on a cluster from \`leaderlab generate kubernetes --network signet\`.
 #
-# The Service \`lnd\` points to the pod that is ready, which is the leader.
-# A Service does not close connections to a pod that is no longer ready, and two pods may be ready after a partition.
-# \`leaderlab proxy\` as a sidecar of clients closes them, and uses only one pod.
-${service("lnd", "")}---
-# Gives each pod a DNS name, standbys included.
-${service("lnd-nodes", "  clusterIP: None\n  publishNotReadyAddresses: true\n")}---
+${buildServices(ports)}---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -58,7 +66,7 @@ spec:
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
         labelSelector: { matchLabels: { app: lnd } }
-${buildContainer(grpcPort, restPort)}${buildProbes(grpcPort, contract)}      volumes:
+${buildContainer(ports, network)}${buildProbes(grpcPort, contract)}      volumes:
       - name: wallet-password
         secret: { secretName: lnd, items: [{ key: wallet-password, path: wallet-password }] }
       - name: tls
@@ -66,21 +74,53 @@ ${buildContainer(grpcPort, restPort)}${buildProbes(grpcPort, contract)}      vol
 `;
 }
 
+/** Generates the Services for clients, for the pods' names, and for peers. */
+function buildServices({ grpcPort, restPort, peerPort }: Ports): string {
+  const apiPorts = `  - { name: grpc, port: ${grpcPort}, targetPort: grpc }
+  - { name: rest, port: ${restPort}, targetPort: rest }`;
+  const service = (name: string, extra: string, ports: string) => `apiVersion: v1
+kind: Service
+metadata:
+  name: ${name}
+spec:
+${extra}  selector: { app: lnd }
+  ports:
+${ports}
+`;
+  return `# The Service \`lnd\` points to the pod that is ready, which is the leader.
+# A Service does not close connections to a pod that is no longer ready, and two pods may be ready after a partition.
+# \`leaderlab proxy\` as a sidecar of clients closes them, and uses only one pod.
+${service("lnd", "", apiPorts)}---
+# Gives each pod a DNS name, standbys included.
+${service("lnd-nodes", "  clusterIP: None\n  publishNotReadyAddresses: true\n", apiPorts)}---
+# The leader's public address for peers. It is a separate Service, so that gRPC and REST stay private.
+# Connections to a former leader close when it exits, or when the liveness probe kills it. If its whole machine
+# hangs, peers notice only when their pings time out.
+${service("lnd-peer", "  type: LoadBalancer\n", `  - { name: peer, port: ${peerPort}, targetPort: peer }`)}`;
+}
+
 /** Generates the lnd container, without its probes. */
-function buildContainer(grpcPort: number, restPort: number): string {
+function buildContainer(
+  { grpcPort, restPort, peerPort }: Ports,
+  network: keyof typeof bitcoindRpcPorts,
+): string {
   return `      containers:
       - name: lnd
         image: lightninglabs/lnd:v0.21.0-beta
         args:
-        - --bitcoin.mainnet
+        - --bitcoin.${network}
         - --bitcoin.node=bitcoind
-        - --bitcoind.rpchost=bitcoind:8332
+        - --bitcoind.rpchost=bitcoind:${bitcoindRpcPorts[network]}
         - --bitcoind.rpcuser=$(BITCOIND_USER)
         - --bitcoind.rpcpass=$(BITCOIND_PASSWORD)
         - --bitcoind.zmqpubrawblock=tcp://bitcoind:28332
         - --bitcoind.zmqpubrawtx=tcp://bitcoind:28333
         - --rpclisten=0.0.0.0:${grpcPort}
         - --restlisten=0.0.0.0:${restPort}
+        - --listen=:${peerPort}
+        # Announce the Service lnd-peer (with --externalhosts if it has a DNS name). Otherwise a channel to a peer that
+        # accepts no connections can stay inactive after a failover.
+        # - --externalip=<external address of lnd-peer>:${peerPort}
         - --tlsextradomain=lnd
         # etcd needs --max-txn-ops=16384 and --max-request-bytes=104857600. Remove disabletls if it uses TLS.
         - --db.backend=etcd
@@ -97,6 +137,8 @@ function buildContainer(grpcPort: number, restPort: number): string {
         # Two nodes with the same id would both believe that they lead; a pod's name is unique.
         - --cluster.id=$(POD_NAME)
         - --wallet-unlock-password-file=/secrets/wallet-password
+        # Remove this flag as soon as the wallet exists. Whenever lnd finds no wallet, it lets anyone who reaches gRPC
+        # or REST create one from their own seed.
         - --wallet-unlock-allow-create
         env:
         - name: POD_NAME
@@ -108,6 +150,7 @@ function buildContainer(grpcPort: number, restPort: number): string {
         ports:
         - { name: grpc, containerPort: ${grpcPort} }
         - { name: rest, containerPort: ${restPort} }
+        - { name: peer, containerPort: ${peerPort} }
         volumeMounts:
         - { name: wallet-password, mountPath: /secrets, readOnly: true }
         # lnd and lncli look for the certificate here by default.
@@ -148,5 +191,7 @@ function buildProbes(grpcPort: number, contract: GenerateOptions["contract"]): s
           periodSeconds: 10
           timeoutSeconds: 10
           failureThreshold: 6
+          # A frozen leader ignores SIGTERM. Kill it, and with it its connections, before its lease expires.
+          terminationGracePeriodSeconds: 30
 `;
 }

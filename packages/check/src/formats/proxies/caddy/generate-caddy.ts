@@ -1,4 +1,5 @@
 import { type GenerateOptions, leaderProxyCommand } from "../../generate/generate-options.ts";
+import { describeAnnouncement } from "../../generate/peer-port.ts";
 
 /** Generates a Caddyfile that forwards to `leaderlab proxy`. */
 export function generateCaddy(options: GenerateOptions): string {
@@ -8,6 +9,8 @@ export function generateCaddy(options: GenerateOptions): string {
 # Caddy can match lnd's state itself (health_body), but does not close open connections to a failed node: streams to a
 # paused leader would hang. The following command finds the leader and closes streams:
 #   ${leaderProxyCommand(options).join(" \\\n#     ")}
+#
+${describeAnnouncement(options.nodes)}
 ${site}:${listen.grpcPort} {
 	reverse_proxy https://${leaderProxy.host}:${leaderProxy.grpcPort} {
 		# leaderlab proxy passes on TLS: the other end is lnd, with a self-signed certificate. gRPC needs HTTP/2.

@@ -1,10 +1,17 @@
 import type { GenerateOptions, NamedNode } from "../../generate/generate-options.ts";
+import {
+  choosePeerListenPort,
+  describeAnnouncement,
+  getPeerPort,
+} from "../../generate/peer-port.ts";
 
 /**
  * Generates an Envoy configuration that health-checks the nodes directly. `receive` takes the
  * expected body in hexadecimal.
  */
-export function generateEnvoy({ nodes, listen, contract }: GenerateOptions): string {
+export function generateEnvoy(options: GenerateOptions): string {
+  const { nodes, listen, contract } = options;
+  const peerPort = choosePeerListenPort(options);
   const host = listen.host === "" ? "0.0.0.0" : listen.host;
   // Envoy can only match one literal string, so the check uses the leader's final state.
   const state = "SERVER_ACTIVE";
@@ -12,11 +19,17 @@ export function generateEnvoy({ nodes, listen, contract }: GenerateOptions): str
     contract === "serving"
       ? ""
       : "# Envoy matches a single text: a leader with a locked wallet gets no traffic here, whatever the contract says.\n";
-  return `# Envoy in front of a leader-elected lnd cluster: gRPC and REST only to the leader.
+  const routes = [
+    { name: "grpc", port: listen.grpcPort, portOf: (node: NamedNode) => node.grpcPort },
+    { name: "rest", port: listen.restPort, portOf: (node: NamedNode) => node.restPort },
+    ...(peerPort === undefined ? [] : [{ name: "peer", port: peerPort, portOf: getPeerPort }]),
+  ];
+  return `# Envoy in front of a leader-elected lnd cluster: only the leader gets traffic.
+${describeAnnouncement(nodes, peerPort)}
 ${note}static_resources:
   listeners:
-${listenerText("grpc", host, listen.grpcPort)}${listenerText("rest", host, listen.restPort)}  clusters:
-${clusterText("grpc", nodes, { state, portOf: ({ grpcPort }) => grpcPort })}${clusterText("rest", nodes, { state, portOf: ({ restPort }) => restPort })}`;
+${routes.map(({ name, port }) => listenerText(name, host, port)).join("")}  clusters:
+${routes.map(({ name, portOf }) => clusterText(name, nodes, { state, portOf })).join("")}`;
 }
 
 function listenerText(name: string, host: string, port: number): string {
@@ -35,7 +48,7 @@ function listenerText(name: string, host: string, port: number): string {
 `;
 }
 
-/** Generates a cluster. Its health checks always use the REST port, even for gRPC traffic. */
+/** Generates a cluster. Its health checks always use the REST port, whatever its traffic. */
 function clusterText(
   name: string,
   nodes: readonly NamedNode[],
@@ -49,7 +62,7 @@ function clusterText(
     common_lb_config:
       # By default Envoy uses all nodes when fewer than half are healthy, and only one of ${nodes.length} leads.
       healthy_panic_threshold: { value: 0 }
-    # Closes streams to a failed node.
+    # Closes connections to a failed node.
     close_connections_on_host_health_failure: true
     health_checks:
     - timeout: 2s

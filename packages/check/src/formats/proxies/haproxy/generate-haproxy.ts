@@ -1,7 +1,18 @@
-import { bodyPattern, type GenerateOptions } from "../../generate/generate-options.ts";
+import {
+  bodyPattern,
+  type GenerateOptions,
+  type NamedNode,
+} from "../../generate/generate-options.ts";
+import {
+  choosePeerListenPort,
+  describeAnnouncement,
+  getPeerPort,
+} from "../../generate/peer-port.ts";
 
 /** Generates an HAProxy configuration that health-checks the nodes directly. */
-export function generateHaproxy({ nodes, listen, contract }: GenerateOptions): string {
+export function generateHaproxy(options: GenerateOptions): string {
+  const { nodes, listen, contract } = options;
+  const peerPort = choosePeerListenPort(options);
   const { text, isRegex } = bodyPattern(contract);
   const restPorts = new Set(nodes.map(({ restPort }) => restPort));
   const commonPort = restPorts.size === 1 ? ` port ${nodes[0]?.restPort}` : "";
@@ -9,10 +20,8 @@ export function generateHaproxy({ nodes, listen, contract }: GenerateOptions): s
     const port = commonPort === "" ? ` port ${restPort}` : "";
     return `    server ${name} ${host}:${grpcPort} check${port}`;
   });
-  const rest = nodes.map(
-    ({ name, host, restPort }) => `    server ${name} ${host}:${restPort} track lnd_grpc/${name}`,
-  );
-  return `# HAProxy in front of a leader-elected lnd cluster: gRPC and REST only to the leader.
+  return `# HAProxy in front of a leader-elected lnd cluster: only the leader gets traffic.
+${describeAnnouncement(nodes, peerPort)}
 global
     maxconn 4096
     # After its start HAProxy treats every server as up until the first check: see the frontends.
@@ -45,7 +54,7 @@ defaults
     default-server on-marked-down shutdown-sessions observe layer4 error-limit 1 on-error mark-down
 
 # After a partition two nodes may report SERVER_ACTIVE for a while. This table has one entry: all clients use the same
-# node, over gRPC and REST, until it is down, and none goes back to a replaced leader.
+# node, on every port, until it is down, and none goes back to a replaced leader.
 backend lnd_leader
     stick-table type integer size 1
 
@@ -66,6 +75,34 @@ frontend lnd_rest_in
 # The same servers in the same order; each is up when its gRPC is.
 backend lnd_rest
     stick on int(1) table lnd_leader
-${rest.join("\n")}
+${trackingServers(nodes, ({ restPort }) => restPort)}
+${peerPort === undefined ? "" : peerSections(options, peerPort)}`;
+}
+
+function peerSections({ nodes, listen }: GenerateOptions, port: number): string {
+  return `
+frontend lnd_peer_in
+    bind ${listen.host}:${port}
+    # This port is public, so leave half of the connections to clients.
+    maxconn 2048
+    tcp-request connection reject if { date(),sub(proc.started) lt 3 }
+    default_backend lnd_peer
+
+# Connections to a former leader are closed here too: a peer that keeps one turns the successor away.
+backend lnd_peer
+    stick on int(1) table lnd_leader
+${trackingServers(nodes, getPeerPort)}
 `;
+}
+
+/** Generates servers that share the health checks of the gRPC backend. */
+function trackingServers(
+  nodes: readonly NamedNode[],
+  getPort: (node: NamedNode) => number,
+): string {
+  return nodes
+    .map(
+      (node) => `    server ${node.name} ${node.host}:${getPort(node)} track lnd_grpc/${node.name}`,
+    )
+    .join("\n");
 }

@@ -1,4 +1,5 @@
 import { type GenerateOptions, leaderProxyCommand } from "../../generate/generate-options.ts";
+import { describeAnnouncement } from "../../generate/peer-port.ts";
 
 /** Generates an nginx configuration that forwards to `leaderlab proxy`. */
 export function generateNginx(options: GenerateOptions): string {
@@ -8,6 +9,8 @@ export function generateNginx(options: GenerateOptions): string {
 # Open-source nginx cannot check the state of servers, and does not close streams to a server
 # that has failed. The following command finds the leader:
 #   ${leaderProxyCommand(options).join(" \\\n#     ")}
+#
+${describeAnnouncement(options.nodes)}
 worker_processes auto;
 
 events {

@@ -1,4 +1,5 @@
 import { type GenerateOptions, leaderProxyCommand } from "../../generate/generate-options.ts";
+import { describeAnnouncement } from "../../generate/peer-port.ts";
 
 /** Generates a dynamic configuration for Traefik that forwards to `leaderlab proxy`. */
 export function generateTraefik(options: GenerateOptions): string {
@@ -11,6 +12,8 @@ export function generateTraefik(options: GenerateOptions): string {
 #   entryPoints:
 #     lnd-grpc: { address: "${listen.host}:${listen.grpcPort}" }
 #     lnd-rest: { address: "${listen.host}:${listen.restPort}" }
+#
+${describeAnnouncement(options.nodes)}
 tcp:
   routers:
     lnd-grpc:
