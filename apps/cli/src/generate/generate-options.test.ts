@@ -35,7 +35,7 @@ test("each flag either changes a target's configuration or gets a warning", () =
     listen: ["--listen=10009:2"],
     "proxy-address": ["--proxy=other:1:2"],
     "proxy-admin": ["--proxy-admin=1"],
-    network: ["--network=signet"],
+    "bitcoin-network": ["--bitcoin-network=signet"],
     contract: ["--contract=leader"],
   };
   assert.deepEqual([...Object.keys(samples), "json"], Object.keys(generateCommandLine.flags));
@@ -67,7 +67,7 @@ test("an invalid request is refused with the valid values", () => {
     ["haproxy --node x:1:2 --node x:3:4 --listen 5:6:7", /lnd-1, 9735, is also used by lnd-2/],
     ["envoy --node localhost:1:2 --node localhost:3:4:5", /the proxy, 9735, is also used by lnd-1/],
     ["nginx --proxy x:1:2:3", /takes no peer port/],
-    ["kubernetes --network main", /takes mainnet, testnet/],
+    ["kubernetes --bitcoin-network main", /takes mainnet, testnet/],
     ["haproxy --frob", /frob/],
   ] as const;
   for (const [argv, message] of wrong) {
@@ -119,7 +119,7 @@ test("a proxy that may run next to a node does not take port 9735 unasked", () =
 });
 
 test("a manifest is for the chosen network, and says when to stop allowing a new wallet", () => {
-  const { text } = generate("kubernetes", "--network=signet");
+  const { text } = generate("kubernetes", "--bitcoin-network=signet");
   assert.match(text, /- --bitcoin\.signet\n.*\n.*bitcoind:38332\n/);
   assert.match(text, /# Remove this flag.*\n.*\n +- --wallet-unlock-allow-create/);
 });

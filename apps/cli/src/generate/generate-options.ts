@@ -55,7 +55,7 @@ const flags = {
     initial: "9110",
     read: (text, name) => parsePort(name, text),
   }),
-  network: choice({
+  "bitcoin-network": choice({
     placeholder: "NETWORK",
     help: `The Bitcoin network, for kubernetes: ${bitcoinNetworks.join(", ")}.`,
     names: bitcoinNetworks,
@@ -74,7 +74,7 @@ export const generateCommandLine: CommandLine<typeof flags, GenerateRequest> = {
   flags,
   examples: [
     "haproxy --node lnd-1=10.0.0.1 --node lnd-2=10.0.0.2 > haproxy.cfg",
-    "kubernetes --network signet > lnd.yaml",
+    "kubernetes --bitcoin-network signet > lnd.yaml",
   ],
   notes: "A flag that the target ignores gets a warning on stderr. Exit code 0; 2 for bad input.",
   allowPositionals: true,
@@ -98,7 +98,7 @@ export const generateCommandLine: CommandLine<typeof flags, GenerateRequest> = {
       contract,
       listen,
       leaderProxy: { ...proxy, adminPort },
-      network: values.network,
+      network: values["bitcoin-network"],
     };
     const warnings = [
       ...describeUnusedFlags(target, options, given),

@@ -26,9 +26,9 @@ export function describeUnusedFlags(
         `--${name} is ignored for ${target}, which finds the leader without \`leaderlab proxy\`. Leave it out.`,
       );
   }
-  if (!isKubernetes && given.has("network"))
+  if (!isKubernetes && given.has("bitcoin-network"))
     warnings.push(
-      `--network is ignored for ${target}, which does not configure lnd. Leave it out.`,
+      `--bitcoin-network is ignored for ${target}, which does not configure lnd. Leave it out.`,
     );
   if (target === "envoy" && contract !== "serving")
     warnings.push(

@@ -1,6 +1,6 @@
 import type { Facts } from "../facts/establish-facts.ts";
 import { listUnevaluated, noticeUnknownCheck } from "../facts/pools/unknown-checks.ts";
-import { leadsToLeaderProxy } from "../model/deployment/lnd-pools.ts";
+import { isPeerPool, leadsToLeaderProxy } from "../model/deployment/lnd-pools.ts";
 import type { ProxiedPool } from "../model/deployment/proxied-pool.ts";
 import type { Notice } from "../model/finding.ts";
 
@@ -27,9 +27,11 @@ export function describePools({ deployment, pools }: Facts) {
   };
 }
 
-function noticeSkipped({ subject, position }: ProxiedPool): Notice {
-  const message = `${subject} is not checked: it does not appear to point at lnd's gRPC or REST port`;
-  return { message, position };
+function noticeSkipped(pool: ProxiedPool): Notice {
+  const message = isPeerPool(pool)
+    ? `${pool.subject} leads to the peer port, which simulated nodes do not have: leaderlab drill tests whether channels come back`
+    : `${pool.subject} is not checked: it does not appear to point at lnd's gRPC or REST port`;
+  return { message, position: pool.position };
 }
 
 function noticeSingleNode({ subject, position }: ProxiedPool): Notice {

@@ -19,7 +19,7 @@ test("what is generated breaks no rule, and is recognised as what it is", async 
       );
       assert.equal(kind, name);
       assert.deepEqual(findings, [], name);
-      assert.deepEqual(notices, [], name);
+      for (const { message } of notices) assert.match(message, /lnd_peer leads to the peer port/);
     }
   }
 });

@@ -23,6 +23,10 @@ const lndTerms = /\blnrpc\b|\bSERVER_ACTIVE\b|\bWAITING_TO_START\b|\/v1\/state\b
 const isAboutLnd = (text: string) =>
   lndName.test(text.replace(companionApps, "")) || lndTerms.test(text);
 
+/** Returns whether a pool forwards to lnd's default peer port. */
+export const isPeerPool = ({ servers }: ProxiedPool) =>
+  servers.every(({ port }) => port === peerPort);
+
 /**
  * Returns the pools whose backends are lnd nodes. Neither a port nor a `/v1/` path is proof, since
  * other programs use them too. lnd's ports count only on a host known to run lnd, or if the file is
@@ -30,9 +34,7 @@ const isAboutLnd = (text: string) =>
  */
 export function lndPools<Pool extends ProxiedPool>(pools: readonly Pool[]): readonly Pool[] {
   // Clients use the gRPC and REST ports. Pools for the peer port are out of scope.
-  const clientPools = pools.filter(
-    ({ servers }) => !servers.every(({ port }) => port === peerPort),
-  );
+  const clientPools = pools.filter((pool) => !isPeerPool(pool));
   const confirmedPools = clientPools.filter(isCertainlyLnd);
   const hosts = new Set(confirmedPools.flatMap(({ servers }) => servers.map(({ host }) => host)));
   // Anything can run next to lnd on localhost.

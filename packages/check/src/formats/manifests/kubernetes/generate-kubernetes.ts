@@ -38,7 +38,7 @@ export function generateKubernetes({
 # Then remove --wallet-unlock-allow-create below, and apply this file again.
 # After a change, delete the standbys' pods, and 3 minutes later the leader's: until then the old standbys' keys in
 # the election queue would delay the next leader.
-# \`leaderlab drill\` refuses mainnet, so rehearse on a cluster from \`leaderlab generate kubernetes --network signet\`.
+# \`leaderlab drill\` refuses mainnet, so rehearse with \`leaderlab generate kubernetes --bitcoin-network signet\`.
 #
 ${buildServices(ports)}---
 apiVersion: apps/v1
