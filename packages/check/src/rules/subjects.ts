@@ -84,6 +84,6 @@ function listProbeSubjects(facts: ProbeFacts, { deployment, settings }: Facts): 
       kind: declared.isHook === true ? "hook" : "probe",
       name: declared.probe.name,
       commands: adviseCommands(settings.contract, node, probe),
-      picksLeader: probe.gatesOnLeader && standbys !== "ready",
+      picksLeader: probe.isGate && standbys !== "ready",
     }));
 }

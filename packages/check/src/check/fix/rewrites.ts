@@ -2,7 +2,7 @@ import { findQueriedNode } from "../../facts/probes/advised-commands.ts";
 import type { CalledCommand } from "../../facts/probes/called-command.ts";
 import { buildCorrectCheck } from "../../facts/probes/correct-check.ts";
 import { findListeningPorts, withListeningPorts } from "../../facts/probes/find-listening-ports.ts";
-import { ProbeResults } from "../../facts/probes/probe-results.ts";
+import { ProbeResults, precedesUnlock } from "../../facts/probes/probe-results.ts";
 import { resolveDeployment } from "../../harness/launch/resolve-deployment.ts";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import { isLocalHost } from "../../harness/scripts/target-host.ts";
@@ -108,6 +108,8 @@ function conditionEdits(probe: ProbeResults, check: string): readonly (Edit | un
   if (probe.role !== "waiter" || script === undefined || probe.hosts.length > 1) return [];
   return (probe.block?.items ?? []).flatMap((item) => {
     if (item.kind !== "loop" || !queriesLnd(probe, item.condition)) return [];
+    // The wallet is still locked there, so a wait for a serving node would never end.
+    if (precedesUnlock(script.text.text, item.range)) return [];
     const range = getRange(item.condition);
     return range === undefined
       ? []

@@ -4,14 +4,13 @@ import type { CheckContract } from "../../model/check-report.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import { buildTimeout, capTimeout } from "./command-timeout.ts";
-import { buildQuery, contractFilters } from "./correct-check.ts";
+import { buildQuery, chooseCondition } from "./correct-check.ts";
 import type { LncliVerb } from "./lncli-flags.ts";
 import { listLncliFlags } from "./lncli-flags.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
 /** The commands that advice recommends. They reach the node, meet the contract and end within the probe's timeout. */
 export interface AdvisedCommands {
-  readonly state: string;
   readonly getinfo: string;
   /** Passes on the nodes that should get traffic. */
   readonly ready: string;
@@ -27,8 +26,12 @@ export function adviseCommands(
 ): AdvisedCommands {
   const state = buildAdvisedQuery(probe, node, "state");
   const getinfo = buildAdvisedQuery(probe, node, "getinfo");
-  const ready = `${contract === "synced" ? getinfo : state}${contractFilters[contract]}`;
-  return { state, getinfo, ready, responds: `${state} >/dev/null` };
+  const { verb, filter } = chooseCondition(contract, probe);
+  return {
+    getinfo,
+    ready: `${verb === "state" ? state : getinfo}${filter}`,
+    responds: `${state} >/dev/null`,
+  };
 }
 
 /** Returns the node whose options a container's probes have to match. Helm values have only some options. */

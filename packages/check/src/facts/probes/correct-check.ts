@@ -11,17 +11,37 @@ import { buildTimeout, capTimeout } from "./command-timeout.ts";
 import { hasBlank, isOptionOn, type LncliVerb, listLncliFlags } from "./lncli-flags.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
-const leaderStates = statesWithTraffic("leader")
-  .map((state) => `-e ${state}`)
-  .join(" ");
+const leaderStates = statesWithTraffic("leader");
+const acceptStates = (states: readonly string[]) => ` | grep -qw -e ${states.join(" -e ")}`;
 
-/** What follows a query, so that it passes on the nodes that each contract sends traffic to. */
-export const contractFilters: { readonly [Contract in CheckContract]: string } = {
-  leader: ` | grep -qw ${leaderStates}`,
-  serving: " | grep -q SERVER_ACTIVE",
+/** What to ask lnd, and the rest of the pipeline, which tests the answer. */
+interface Condition {
+  readonly verb: LncliVerb;
+  readonly filter: string;
+}
+
+/** The conditions that hold on the nodes that each contract sends traffic to. */
+const contractConditions: { readonly [Contract in CheckContract]: Condition } = {
+  leader: { verb: "state", filter: acceptStates(leaderStates) },
+  serving: { verb: "state", filter: " | grep -q SERVER_ACTIVE" },
   // The pattern needs no quotes: the value is a bare `true`, and no other field contains this name.
-  synced: " | grep -q synced_to_chain.*true",
+  synced: { verb: "getinfo", filter: " | grep -q synced_to_chain.*true" },
 };
+
+/** Returns the condition that should replace a wait or a readiness probe. It keeps waiting wherever the original rightly did. */
+export function chooseCondition(contract: CheckContract, probe?: ProbeResults): Condition {
+  if (probe === undefined) return contractConditions[contract];
+  const accepted = leaderStates.filter(
+    (state) => state === "SERVER_ACTIVE" || probe.verdict(state) === "yes",
+  );
+  // Waiting for a wallet that the script has yet to open would never end.
+  if (probe.precedesUnlock && (accepted.includes("LOCKED") || accepted.includes("NON_EXISTING")))
+    return { verb: "state", filter: acceptStates(accepted) };
+  if (probe.script?.text.includes("synced_to_chain") && probe.verdict("syncing") !== "yes")
+    return contractConditions.synced;
+  // The contract is about traffic. A script that starts lnd waits in order to use it.
+  return contractConditions[probe.startsLnd && contract === "leader" ? "serving" : contract];
+}
 
 /**
  * Builds the correct command for a probe, as a portable pipeline without quotes. It queries lnd the
@@ -32,8 +52,9 @@ export function buildCorrectCheck(
   probe: ProbeResults,
   node: DeclaredNode | undefined,
 ): string | undefined {
-  const { contract } = probe.settings;
-  const verb = probe.gatesOnLeader && contract === "synced" ? "getinfo" : "state";
+  const { verb, filter }: Condition = probe.isGate
+    ? chooseCondition(probe.settings.contract, probe)
+    : { verb: "state", filter: " >/dev/null" };
   const bare = buildQuery(probe, node, verb);
   if (bare === undefined || hasBlank(bare)) return undefined;
   // PROBE017 asks for a timeout. A query behind a wrapper or an assignment stays as the user wrote it.
@@ -44,7 +65,7 @@ export function buildCorrectCheck(
   const query = needsTimeout
     ? `${buildTimeout(probe.limitMs)} ${bare}`
     : capTimeout(bare, probe.limitMs);
-  return `${query}${probe.gatesOnLeader ? contractFilters[contract] : " >/dev/null"}`;
+  return `${query}${filter}`;
 }
 
 /** Builds a command that asks a probe's node for its state or info. Returns undefined if the target is unclear. */

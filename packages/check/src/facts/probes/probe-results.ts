@@ -18,9 +18,10 @@ import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
 import { explainUnreachable, type ParsedProbe } from "../../model/deployment/read-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import type { Position } from "../../model/finding.ts";
-import type { Block } from "../../model/scripts/syntax.ts";
+import type { Block, Range } from "../../model/scripts/syntax.ts";
 import { type CalledCommand, listCalledCommands, queries } from "./called-command.ts";
 import { findMissingPrograms, type MissingProgram } from "./missing-programs.ts";
+import { findOldJqStates } from "./old-jq.ts";
 
 /** Returns a probe's variables. If anything may configure its clients' trust, they get a CA directory. */
 function getScriptEnv({ env, mayHaveTrust, script, installs = "" }: ParsedProbe) {
@@ -48,6 +49,10 @@ export class ProbeResults {
   readonly wait: EvaluatedWait | undefined;
   /** The programs that the probe needs and its image lacks. */
   missingPrograms: readonly MissingProgram[] = [];
+  /** The states without an answer in which the probe passes only with jq 1.6. */
+  oldJqStates: readonly HeldState[] = [];
+  /** Whether it is a wait after which the script unlocks or creates the wallet. */
+  readonly precedesUnlock: boolean;
   /** The whole script without its comments, or the command. */
   readonly #source: string;
   readonly #outcomes: ReadonlyMap<HeldState, NetworkOutcome>;
@@ -69,7 +74,8 @@ export class ProbeResults {
             script: { ...script, text: wait.text },
           };
     const command = probe.action.kind === "exec" ? probe.action.command.join(" ") : "";
-    this.#source = (script?.text.text ?? command).replace(/^[ \t]*#.*/gm, "");
+    this.#source = stripComments(script?.text.text ?? command);
+    this.precedesUnlock = wait !== undefined && precedesUnlock(script?.text.text ?? "", wait.range);
     this.wait = wait;
     this.parsed = parsed;
     this.isSingleNode = isSingleNode;
@@ -128,6 +134,7 @@ export class ProbeResults {
     }
     const results = new ProbeResults(parsed, settings, script, isSingleNode);
     results.missingPrograms = await findMissingPrograms(parsed, script, options);
+    results.oldJqStates = await findOldJqStates(parsed, script);
     return results;
   }
 
@@ -156,6 +163,7 @@ export class ProbeResults {
           ...options,
           text: own.text,
         });
+        part.oldJqStates = await findOldJqStates(parsed, own);
       }
       if (parts.length > 0 || (scope === "waits" && whole.syntaxError === undefined)) return parts;
     }
@@ -262,12 +270,14 @@ export class ProbeResults {
     return this.parsed.probe.role;
   }
 
-  /**
-   * Whether a pass is taken to mean that the node leads, so that it gets traffic or a script
-   * continues.
-   */
+  /** Whether traffic or the rest of a script waits for it to pass. */
+  get isGate(): boolean {
+    return this.role === "readiness" || this.role === "waiter";
+  }
+
+  /** Whether a pass is taken to mean that the node leads. A script that starts lnd may go on without that. */
   get gatesOnLeader(): boolean {
-    return (this.role === "readiness" || this.role === "waiter") && !this.startsLnd;
+    return this.isGate && !this.startsLnd;
   }
 
   get block(): Block | undefined {
@@ -301,6 +311,14 @@ const lndDaemon =
   /(?:^|[;&|(]|\bthen )[ \t]*(?:(?:exec|nohup|sudo|gosu|su-exec)(?: +[-\w:$"]+){0,2} +)?(?:[\w./-]*\/)?lnd(?: +(?!--version|-V|--help|-h\b)[-&"$>\\]|[ \t]*$)/m;
 const walletCommand =
   /(?:cli\S*|\$\S+) +(?:[^\n|;&]{0,200} )?(?:unlock|create|createwatchonly|changepassword)(?![\w-])(?<!echo [^\n|;]*)|\binit-wallet\b|\b(?:unlock|init)wallet\b/i;
+
+const stripComments = (text: string) => text.replace(/^[ \t]*#.*/gm, "");
+
+/** Returns whether a script first unlocks or creates the wallet after this part of it. */
+export function precedesUnlock(script: string, [, end]: Range): boolean {
+  const unlocks = (text: string) => walletCommand.test(stripComments(text));
+  return !unlocks(script.slice(0, end)) && unlocks(script.slice(end));
+}
 
 function findPortMissedByKubelet({
   probe: { action },

@@ -13,6 +13,8 @@ export interface ScriptRunOptions {
   readonly unknownSucceeds?: boolean;
   /** The ports that are open on localhost, if they are known. */
   readonly listening?: ListeningPorts | undefined;
+  /** Whether jq is 1.6, which exits with 0 on empty input even with `-e`. Default: false. */
+  readonly hasOldJq?: boolean | undefined;
   readonly startup?: StartupOptions;
 }
 

@@ -36,6 +36,7 @@ export interface ScriptEvaluationOptions {
 interface ParseOptions extends ScriptEvaluationOptions {
   /** The options that the shell's flags set. */
   readonly shellOptions: readonly string[];
+  readonly hasOldJq?: boolean;
 }
 
 interface RunOutcome {
@@ -128,6 +129,11 @@ export class ScriptEvaluation {
     return new ScriptEvaluation(text, script, inner, options);
   }
 
+  /** Returns a new evaluation of the same script, on a machine with jq 1.6. */
+  withOldJq(): Promise<ScriptEvaluation> {
+    return ScriptEvaluation.#parse(this.text, { ...this.#options, hasOldJq: true });
+  }
+
   get block(): Block {
     return this.#script?.block ?? emptyBlock;
   }
@@ -208,7 +214,7 @@ export class ScriptEvaluation {
   async #run(state: HeldState, spaces: 1 | 2): Promise<RunOutcome> {
     const script = this.#script;
     if (script === undefined) throw new Error("a script with a syntax error cannot be run");
-    const { nodes, isWaiter, listening } = this.#options;
+    const { nodes, isWaiter, listening, hasOldJq } = this.#options;
     const comparisonNode = await RecordingNode.in(state, nodes, spaces);
     const files = describeFiles(comparisonNode, this.text);
     for (const recording of this.#recordings) {
@@ -216,7 +222,7 @@ export class ScriptEvaluation {
       if (await comparisonNode.matchesExchanges(recording.exchanges)) return recording.outcome;
     }
     const node = await RecordingNode.in(state, nodes, spaces);
-    const run = await script.run({ node, spaces, listening });
+    const run = await script.run({ node, spaces, listening, hasOldJq });
     const passes = hasPassed(script.block, run, isWaiter);
     const outcome: RunOutcome = { run, judgement: passes ? "yes" : "no" };
     if (!node.isModified) this.#recordings.push({ exchanges: node.exchanges, outcome, files });
@@ -225,6 +231,7 @@ export class ScriptEvaluation {
       node: await RecordingNode.in(state, nodes, spaces),
       spaces,
       listening,
+      hasOldJq,
       unknownSucceeds: false,
     });
     if (hasPassed(script.block, failingRun, isWaiter) === passes) return outcome;

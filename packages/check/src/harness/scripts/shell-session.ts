@@ -20,7 +20,7 @@ import { machineFiles } from "./machine-files.ts";
 import { observeLine } from "./observe-line.ts";
 import type { PreparedScript, ScriptRunOptions, StartedCommand } from "./prepared-script.ts";
 import { toProgramCall } from "./program-call.ts";
-import { builtInTools, rejectsOption } from "./programs/built-in-tools.ts";
+import { builtInTools, hasNoJqInput, rejectsOption } from "./programs/built-in-tools.ts";
 import {
   notModelled,
   programResult,
@@ -100,7 +100,7 @@ export class ShellSession {
         ...[...programs].flatMap(([name, program]) =>
           isReferenced(name) ? [session.#createCommand(name, program)] : [],
         ),
-        ...builtInTools.filter(isReferenced).map((name) => session.#guardBuiltIn(name)),
+        ...builtInTools.filter(isReferenced).map((name) => session.#guardBuiltIn(name, options)),
         { name: internalPrograms.job, execute: (args, context) => session.#runJob(args, context) },
       ],
       prepare: (parsed) => session.#prepare(parsed),
@@ -195,9 +195,10 @@ export class ShellSession {
   }
 
   /** Runs one of the shell's own tools. A call with an option that it lacks counts as unknown. */
-  #guardBuiltIn(name: string): Command {
+  #guardBuiltIn(name: string, { hasOldJq }: ScriptRunOptions): Command {
     const execute: Command["execute"] = async (args, context) => {
       const result = (await context.origCommand?.(args)) ?? programResult(127);
+      if (hasOldJq && name === "jq" && (await hasNoJqInput(args, context))) return programResult(0);
       const option = rejectsOption(result);
       if (option === undefined) return result;
       return this.#call(name, (call) => notModelled(call, option), args, context);

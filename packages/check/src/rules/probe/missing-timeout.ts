@@ -1,5 +1,9 @@
+import { buildTimeout } from "../../facts/probes/command-timeout.ts";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import type { CheckRule } from "../rule.ts";
+
+const advise = (program: string, limitMs?: number) =>
+  `Put \`${buildTimeout(limitMs)}\` in front of ${program}.`;
 
 /** PROBE017: when a probe times out, its child processes are not killed. */
 export const missingTimeout: CheckRule = {
@@ -9,7 +13,7 @@ export const missingTimeout: CheckRule = {
   title: "a command without its own timeout",
   reason:
     "When a probe times out, the container runtime kills the shell but not its child processes. If lnd hangs, for example on a stalled disk, every probe leaves another lncli behind until the pod runs out of memory.",
-  advice: ({ commands }) => `Give the command a timeout: ${commands.state}.`,
+  advice: advise("the command"),
   example: {
     wrong: "lncli state | grep -q SERVER_ACTIVE",
     right: "timeout 4 lncli state | grep -q SERVER_ACTIVE",
@@ -26,6 +30,7 @@ export const missingTimeout: CheckRule = {
       if (hangingCommand?.text === undefined) return;
       yield {
         message: `${hangingCommand.name} keeps running if it hangs: only its shell is killed, and the next probe starts another one`,
+        advice: advise(hangingCommand.name, probe.limitMs),
         position: probe.positionOf(hangingCommand),
       };
     },

@@ -1,5 +1,6 @@
 import { lndStates } from "@leaderlab/lnd-timing";
 import type { HeldState } from "../../model/check-report.ts";
+import { formatList } from "../../model/format.ts";
 import { pickCommand } from "../advice.ts";
 import type { CheckRule } from "../rule.ts";
 import { shouldPass } from "./wrong-states.ts";
@@ -8,8 +9,8 @@ import { shouldPass } from "./wrong-states.ts";
 const responsiveStates: readonly HeldState[] = [...lndStates, "migrating", "syncing"];
 
 /**
- * PROBE021: a script continues although lnd has not answered. Either its test only excludes one
- * state, or it waits in the background.
+ * PROBE021: a script continues although lnd has not answered. Its test only excludes one
+ * state, relies on `jq -e`, or runs in the background.
  */
 export const passesWithoutLnd: CheckRule = {
   id: "PROBE021",
@@ -17,7 +18,7 @@ export const passesWithoutLnd: CheckRule = {
   severity: "error",
   title: "a check that passes when lnd does not answer",
   reason:
-    "A check that only excludes a state also passes when there is no output at all, because lnd has ended or has not started yet. A loop that waits while the state is WAITING_TO_START continues as soon as lnd does not answer.",
+    "A check that only excludes a state also passes when there is no output at all, because lnd has ended or has not started yet. A loop that waits while the state is WAITING_TO_START continues as soon as lnd does not answer. So does a check that relies on `jq -e` with jq 1.6, as in Debian 12, which exits with 0 on empty input. That is a warning, because jq 1.7 fails there.",
   advice: (probe) =>
     `Check for the state that you want instead of excluding another one: ${pickCommand(probe)}.`,
   example: {
@@ -26,7 +27,8 @@ export const passesWithoutLnd: CheckRule = {
   },
   explainsState: (row) => !shouldPass(row) && !responsiveStates.includes(row.state),
   check: {
-    *probe({ probe }) {
+    *probe(subject) {
+      const { probe, commands } = subject;
       // A wait in the background delays nothing, so the script continues whether or not lnd answers.
       if (probe.wait?.isDetached) {
         yield {
@@ -35,6 +37,19 @@ export const passesWithoutLnd: CheckRule = {
           position: probe.position,
         };
         return;
+      }
+      if (
+        probe.isGate &&
+        probe.oldJqStates.length > 0 &&
+        probe.verdict("SERVER_ACTIVE") === "yes"
+      ) {
+        const acceptsStandbys = probe.verdict("WAITING_TO_START") === "yes";
+        yield {
+          message: `with jq 1.6, as in Debian 12, it also passes in ${formatList(probe.oldJqStates)}: that jq -e exits with 0 on empty input`,
+          advice: `Use jq 1.7 or later, or do without it: ${acceptsStandbys ? pickCommand(subject) : commands.ready}.`,
+          severity: "warning",
+          position: probe.positionOf(probe.commands.findLast(({ name }) => name === "jq")),
+        };
       }
       const passesWithoutAnswer =
         probe.gatesOnLeader && probe.verdict("nothing-listening") === "yes";

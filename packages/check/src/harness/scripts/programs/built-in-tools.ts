@@ -1,4 +1,5 @@
 import type { ProgramResult } from "../../lab/simulated-node.ts";
+import type { CommandContext } from "../just-bash.ts";
 
 /** The shell's own text tools that probes use. They have fewer options than the real programs. */
 export const builtInTools: readonly string[] =
@@ -12,4 +13,18 @@ export function rejectsOption({ exitCode, stderr }: ProgramResult): string | und
   const [found, option, name] = (exitCode !== 0 && rejection.exec(stderr)) || [];
   if (found === undefined) return undefined;
   return name ?? (option?.length === 1 ? `-${option}` : option);
+}
+
+/** Returns whether jq never runs its filter, because its files, or else its standard input, are blank. */
+export async function hasNoJqInput(
+  args: readonly string[],
+  { fs, cwd, stdin }: CommandContext,
+): Promise<boolean> {
+  if (args.some((arg) => /^-[a-zA-Z]*[ns]|^--(?:null-input|slurp)$/.test(arg))) return false;
+  const isOptionValue = (index: number) =>
+    args.slice(Math.max(0, index - 2), index).some((arg) => /^--arg(?:json)?$/.test(arg));
+  const [, ...files] = args.filter((arg, index) => !arg.startsWith("-") && !isOptionValue(index));
+  const read = (file: string) => fs.readFile(fs.resolvePath(cwd, file)).catch(() => undefined);
+  const inputs = files.length === 0 ? [String(stdin)] : await Promise.all(files.map(read));
+  return inputs.every((input) => input?.trim() === "");
 }

@@ -1,0 +1,29 @@
+import type { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
+import type { HeldState } from "../../model/check-report.ts";
+import { officialVersion } from "../../model/deployment/image-programs.ts";
+import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
+
+/** lnd's images are built on the latest Alpine, which had jq 1.7 by lnd 0.18. */
+const firstVersionWithNewJq = 18;
+
+/** States in which a query can fail without any output. */
+const unansweredStates: readonly HeldState[] = [
+  "nothing-listening",
+  "hanging",
+  "WAITING_TO_START",
+  "LOCKED",
+];
+
+/** Lists the states in which a script fails with jq 1.7, but passes with jq 1.6 if it may have that. */
+export async function findOldJqStates(
+  { image = "" }: ParsedProbe,
+  script: ScriptEvaluation,
+): Promise<readonly HeldState[]> {
+  if (!/\bjq\b/.test(script.text) || (officialVersion(image) ?? 0) >= firstVersionWithNewJq)
+    return [];
+  const withOldJq = await script.withOldJq();
+  await withOldJq.runInStates([...unansweredStates, "SERVER_ACTIVE"]);
+  return unansweredStates.filter(
+    (state) => script.judgement(state) === "no" && withOldJq.judgement(state) === "yes",
+  );
+}
