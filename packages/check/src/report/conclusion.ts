@@ -8,9 +8,11 @@ import {
   isSkipped,
   outcomeOf,
 } from "../model/check-report.ts";
+import type { Finding } from "../model/finding.ts";
 import { formatList } from "../model/format.ts";
 import type { LinkStatus } from "../model/route/route.ts";
 import { listSilenced } from "./silenced.ts";
+import type { Style } from "./style.ts";
 import { shortText, visibleText } from "./visible-text.ts";
 
 /** The exit code for each outcome. */
@@ -36,7 +38,7 @@ const maxProblemLength = 10_000;
 /** Returns one line with a report's verdict, and either its evidence or the next step. */
 export function conclusionOf(report: CheckReport): string {
   const outcome = outcomeOf(report);
-  const { problems, findings } = report;
+  const { problems } = report;
   if (report.isUnrelated === true) return "Unrelated to lnd.";
   if (isSkipped(report)) return "Nothing to judge.";
   const silenced = listSilenced([report]).length;
@@ -47,20 +49,48 @@ export function conclusionOf(report: CheckReport): string {
   }
   if (outcome === "broken")
     return `Broken: ${listFailures(report).join(", ")}${silencedNote}. ${nextStep(report)}`;
-  const warnings = findings.filter(({ severity }) => severity === "warning").length;
-  const warningNote =
-    warnings === 0
-      ? ""
-      : ` ${pluralize(warnings, "warning")} above ${warnings === 1 ? "is" : "are"} worth a look.`;
-  return `${describePass([report])}: ${describeEvidence(report)}.${warningNote}${describeUnverified([report])}`;
+  return `${describePass([report])}: ${describeEvidence(report)}.${describeUnverified([report])}`;
 }
 
-/** Words a pass. It names a contract other than the default, and claims nothing about silenced findings. */
-export function describePass(reports: readonly CheckReport[]): string {
+/** Lists what is wrong in reports that pass: warnings, and disruptions that a cluster does not survive. */
+function listConcerns(
+  reports: readonly CheckReport[],
+  findings: readonly Finding[] = reports.flatMap((report) => report.findings),
+): readonly string[] {
+  const warnings = findings.filter(({ severity }) => severity === "warning").length;
+  const failed = reports
+    .flatMap(({ survivals = [] }) => survivals.flatMap(({ answers }) => answers))
+    .find(({ holds, isUnknown }) => !holds && !isUnknown);
+  return [
+    ...(warnings === 0 ? [] : [pluralize(warnings, "warning")]),
+    ...(failed === undefined ? [] : [`a failed ${failed.question}`]),
+  ];
+}
+
+/** Returns whether reports that pass still show something wrong, and so get no check mark. */
+export const hasConcerns = (reports: readonly CheckReport[]) => listConcerns(reports).length > 0;
+
+/** Marks and colors the last line of reports that pass. */
+export function markPass(line: string, reports: readonly CheckReport[], style: Style): string {
+  return hasConcerns(reports) ? style.warn(`! ${line}`) : style.good(`✓ ${line}`);
+}
+
+/**
+ * Words a pass. It names a contract other than the default, and claims nothing about silenced
+ * findings. `findings` are those that were shown. Default: all.
+ */
+export function describePass(
+  reports: readonly CheckReport[],
+  findings?: readonly Finding[],
+): string {
   const { length } = listSilenced(reports);
   const { contract = "serving" } = reports[0] ?? {};
   const flag = contract === "serving" ? "" : ` with --contract ${contract}`;
-  return `No known mistake found${flag}${length === 0 ? "" : ` except for ${pluralize(length, "silenced finding")}`}`;
+  const scope = `${flag}${length === 0 ? "" : ` except for ${pluralize(length, "silenced finding")}`}`;
+  const concerns = listConcerns(reports, findings);
+  return concerns.length === 0
+    ? `No known mistake found${scope}`
+    : `No errors${scope}, but ${formatList(concerns)}`;
 }
 
 /** Returns the sentences that follow every pass, with a leading space: what it leaves open, and how to find out. */
@@ -130,7 +160,8 @@ function nextStep(report: CheckReport): string {
   return `Next: see the scenario ${shortText(scenario, 80)}${cause}; --format html draws it`;
 }
 
-function describeEvidence({ probes, tables, scenarios, evidence, silenced }: CheckReport): string {
+function describeEvidence(report: CheckReport): string {
+  const { probes, tables, scenarios, evidence, silenced } = report;
   const rows = tables.reduce((sum, table) => sum + table.rows.length, 0);
   const parts = [
     ...(probes.length > 0 ? [pluralize(probes.length, "probe")] : []),
@@ -138,7 +169,10 @@ function describeEvidence({ probes, tables, scenarios, evidence, silenced }: Che
     ...(scenarios.length > 0 ? [pluralize(scenarios.length, "scenario")] : []),
   ];
   if (parts.length > 0) return parts.join(", ");
-  const claim = silenced === undefined ? "no rule is broken" : "no other rule is broken";
+  const claim =
+    silenced === undefined && !hasConcerns([report])
+      ? "no rule is broken"
+      : "no other rule is broken";
   if (evidence === undefined) return claim;
   const unit = evidence.kind in proxyFormats ? "backend" : "configuration";
   return `${claim} in ${pluralize(evidence.linted, unit)}`;

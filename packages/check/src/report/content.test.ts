@@ -24,10 +24,7 @@ const reportWith = (parts: Partial<CheckReport>): CheckReport => ({
 test("the conclusion sums up a report, and names the most useful next step", () => {
   const conclusions: readonly (readonly [Partial<CheckReport>, RegExp])[] = [
     [{}, /No known mistake found with --contract leader: no rule is broken\. Not verified/],
-    [
-      { probes, findings: warning },
-      /No known mistake found with --contract leader: 1 probe\. 1 warning above is /,
-    ],
+    [{ probes, findings: warning }, /No errors with --contract leader, but 1 warning: 1 probe\./],
     [{ findings: fixable }, /^Broken: PROBE001\. Next: leaderlab fix deploy\/lnd\.yaml$/],
     [{ findings: fixable, target: "a command" }, /Next: leaderlab explain PROBE001$/],
     [
@@ -66,6 +63,10 @@ test("the formats for people show each part of a report, and no heading without 
 test("the table's last line counts several targets, and is always a verdict", () => {
   const lastLine = (...reports: readonly CheckReport[]) =>
     formatReports(reports, "table").trimEnd().split("\n").at(-1);
+  const answers = [{ question: "failover", holds: false, detail: "no node served" }] as const;
+  const unsurvived = { ...goodReport, survivals: [{ subject: "lnd", answers }] };
+  for (const line of [lastLine(unsurvived), lastLine(goodReport, unsurvived)])
+    assert.match(line ?? "", /^! No errors .*, but a failed failover:/);
   assert.equal(lastLine(goodReport), `✓ ${conclusionOf(goodReport)}`);
   assert.equal(
     lastLine(goodReport, goodReport),

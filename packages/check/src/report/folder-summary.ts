@@ -2,7 +2,7 @@ import { pluralize, quoteForShell } from "@leaderlab/options";
 import type { CheckReport } from "../model/check-report.ts";
 import { isSkipped, outcomeOf } from "../model/check-report.ts";
 import type { Finding } from "../model/finding.ts";
-import { describePass, describeUnverified, overallOutcome } from "./conclusion.ts";
+import { describePass, describeUnverified, markPass, overallOutcome } from "./conclusion.ts";
 import type { ReportContext } from "./report-format.ts";
 import { listSilenced } from "./silenced.ts";
 import type { Style } from "./style.ts";
@@ -41,7 +41,7 @@ export function summarizeFolder(
   const details = [
     ...counts([
       [withSeverity("error"), "error"],
-      [withSeverity("warning"), "warning"],
+      [outcome === "holds" ? 0 : withSeverity("warning"), "warning"],
       [outcome === "holds" ? 0 : listSilenced(reports).length, "silenced finding"],
     ]),
     ...(judged > 0
@@ -54,14 +54,16 @@ export function summarizeFolder(
     ...(skipped > 0 ? [`${pluralize(skipped, judged > 0 ? "other file" : "file")} skipped`] : []),
   ].join(", ");
   const verdict = {
-    holds: `✓ ${describePass(reports)}`,
+    holds: describePass(reports, findings),
     broken: reports.some(({ isStrict }) => isStrict) ? "✗ Broken with --strict" : "✗ Broken",
     "could-not-run": "✗ Inconclusive",
   }[outcome];
   const line = `${verdict}${details === "" ? "" : `: ${details}`}.`;
   return [
     ...(judged > 0 ? [style.dim(suggestDetails(judged === 1 ? charts[0] : undefined))] : []),
-    outcome === "holds" ? style.good(line) + describeUnverified(reports) : style.bad(line),
+    outcome === "holds"
+      ? markPass(line, reports, style) + describeUnverified(reports)
+      : style.bad(line),
   ].join("\n");
 }
 

@@ -6,7 +6,7 @@ import {
 } from "../model/check-report.ts";
 import type { Finding } from "../model/finding.ts";
 import { formatAction, formatPosition } from "../model/format.ts";
-import { conclusionOf } from "./conclusion.ts";
+import { conclusionOf, hasConcerns } from "./conclusion.ts";
 import { html, lines, type Markup } from "./markup.ts";
 import { pageStyle } from "./page-style.ts";
 import { formatMeasure, isWithinLimit } from "./report-case.ts";
@@ -44,10 +44,11 @@ ${reports.map((report) => renderReport(report, context))}
 
 function renderReport(report: CheckReport, context: ReportContext): Markup {
   const outcome = outcomeOf(report);
+  const tone = outcome === "holds" && hasConcerns([report]) ? "holds warned" : outcome;
   const { target, probes, findings, tables, scenarios, notices, problems } = report;
   return html`<article>
 <h1>${target}</h1>
-<p class="${`verdict ${outcome}`}">${conclusionOf(report)}</p>
+<p class="${`verdict ${tone}`}">${conclusionOf(report)}</p>
 ${(report.routes ?? []).map((route) => renderList(`Route to ${route.subject}`, [formatRoute(route), ...listMissingParts(route)]))}${findings.length > 0 ? html`<h2>Rules</h2>` : html``}
 ${findings.map((finding) => renderFinding(finding, context))}
 ${renderList("Silenced", describeSilencing([report]))}${tables.map((table) => renderTable(table, report))}

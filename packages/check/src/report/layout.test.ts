@@ -359,7 +359,7 @@ test("texts for people are cut, quoted and escaped where they need to be", async
       [{ isEmpty: true, problems: ["x".repeat(10_001)] }, `Could not run: ${"x".repeat(9999)}…`],
       [
         { findings: [warning, warning] },
-        "No known mistake found: no rule is broken. 2 warnings above are worth a look. Not verified: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill.",
+        "No errors, but 2 warnings: no other rule is broken. Not verified: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill.",
       ],
       [
         { target: "-", findings: [{ ...finding, edits, position: onLine(1, 1, 1, "-") }] },

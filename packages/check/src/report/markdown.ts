@@ -1,6 +1,6 @@
 import { type CheckReport, isSkipped, outcomeOf, type TruthTable } from "../model/check-report.ts";
 import { formatPosition } from "../model/format.ts";
-import { conclusionOf } from "./conclusion.ts";
+import { conclusionOf, hasConcerns } from "./conclusion.ts";
 import { formatMeasure, isWithinLimit } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
 import { formatRoute, listMissingParts } from "./route-text.ts";
@@ -14,7 +14,8 @@ export const formatMarkdown: ReportFormat = (reports) =>
 
 function renderReport(report: CheckReport): readonly string[] {
   const { target, findings, tables, scenarios, notices, problems } = report;
-  const mark = isSkipped(report) ? "➖" : outcomeOf(report) === "holds" ? "✅" : "❌";
+  const passMark = hasConcerns([report]) ? "⚠️" : "✅";
+  const mark = isSkipped(report) ? "➖" : outcomeOf(report) === "holds" ? passMark : "❌";
   const silencing = describeSilencing([report]).map((line) => `- ${escapeMarkdown(line)}`);
   return [
     `## ${mark} ${code(target)}`,

@@ -17,7 +17,7 @@ h2, h3, p, li, dd { overflow-wrap: anywhere; }
 code, pre, .said { font: 13px/1.45 ui-monospace, monospace; }
 pre { background: var(--code); padding: 8px 12px; overflow-x: auto; }
 .verdict { padding: 10px 14px; border-left: 4px solid; background: var(--code); }
-.verdict.holds { border-color: var(--good); } .verdict.broken, .verdict.could-not-run { border-color: var(--bad); }
+.verdict.holds { border-color: var(--good); } .verdict.warned { border-color: var(--warn); } .verdict.broken, .verdict.could-not-run { border-color: var(--bad); }
 .finding, .scenario { border: 1px solid var(--line); border-radius: 6px; padding: 10px 14px; margin: 12px 0; }
 .finding p { margin: 4px 0; } .place, .gutter, footer { color: var(--soft); font-size: 13px; }
 .badge { font-size: 12px; border: 1px solid; border-radius: 9px; padding: 0 7px; color: var(--soft); }

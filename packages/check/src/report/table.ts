@@ -11,7 +11,13 @@ import type { Finding } from "../model/finding.ts";
 import { isSameFinding } from "../model/finding.ts";
 import { formatPosition } from "../model/format.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
-import { conclusionOf, describePass, describeUnverified, overallOutcome } from "./conclusion.ts";
+import {
+  conclusionOf,
+  describePass,
+  describeUnverified,
+  markPass,
+  overallOutcome,
+} from "./conclusion.ts";
 import { summarizeFolder } from "./folder-summary.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { routeLines } from "./route-text.ts";
@@ -82,7 +88,7 @@ function conclusionLine(report: CheckReport, style: Style): string {
   const conclusion = conclusionOf(report);
   if (isSkipped(report)) return style.dim(`– ${conclusion}`);
   return outcomeOf(report) === "holds"
-    ? style.good(`✓ ${conclusion}`)
+    ? markPass(conclusion, [report], style)
     : style.bad(`✗ ${conclusion}`);
 }
 
@@ -104,8 +110,10 @@ function silencingLines(reports: readonly CheckReport[], style: Style): readonly
 function renderSummary(reports: readonly CheckReport[], style: Style): string {
   const failedCount = reports.filter((report) => outcomeOf(report) !== "holds").length;
   if (overallOutcome(reports) === "holds")
-    return style.good(
-      `✓ ${describePass(reports)}: ${pluralize(reports.length, "target")} checked.${describeUnverified(reports)}`,
+    return markPass(
+      `${describePass(reports)}: ${pluralize(reports.length, "target")} checked.${describeUnverified(reports)}`,
+      reports,
+      style,
     );
   return style.bad(`✗ ${failedCount} of ${pluralize(reports.length, "target")} failed.`);
 }

@@ -1,4 +1,5 @@
 import { isComposeNeeded } from "../../formats/manifests/compose/compose-keys.ts";
+import { mainNames, overrideNames } from "../../formats/manifests/compose/project-files.ts";
 import { readCompose } from "../../formats/manifests/compose/read-compose.ts";
 import { mentionsLnd } from "../../model/files/mentions-lnd.ts";
 import { deploysLnd, mayConcernLnd } from "../../model/files/relevance.ts";
@@ -12,8 +13,6 @@ import { findRoot, refuseOutwardLinks } from "./outward-links.ts";
 import type { RenderJob, RenderPlan } from "./render-job.ts";
 import { toLocalPath } from "./render-job.ts";
 import { createSiblingReader, readLocalFile } from "./sibling-reader.ts";
-
-const mainName = /^(?:docker-)?compose\.ya?ml$/;
 
 /**
  * Finds the compose projects that the built-in loader cannot read: those of several files, and those
@@ -37,17 +36,12 @@ export function planComposeProjects(
     const siblings = files.filter(
       (other) => other !== source && dirname(other.file) === dirname(source.file),
     );
-    const overrideFile = isMain(source)
-      ? source.file.replace(/\.ya?ml$/, ".override$&")
-      : undefined;
+    const overrideFile = isMain(source) ? findOverrideFile(source) : undefined;
     const project = listProjectFiles(source, siblings);
     if (!project.some((item) => mayConcernLnd(item) || /^include:/m.test(item.text))) continue;
-    const override = siblings.find(({ file }) => file === overrideFile);
+    const override = siblings.find(({ file }) => file === overrideFile?.file);
     if (override !== undefined) consumed.add(override);
-    const implicit =
-      project.length === 1 && overrideFile !== undefined
-        ? [readLocalFile(overrideFile) ?? []].flat()
-        : [];
+    const implicit = project.length === 1 && overrideFile !== undefined ? [overrideFile] : [];
     const loaded = [...project, ...implicit];
     const { files: references, paths } = findComposeReferences(loaded);
     if (![...project, ...references].some(mayConcernLnd)) continue;
@@ -83,7 +77,11 @@ export function planComposeProjects(
   return { jobs, consumed: [...consumed] };
 }
 
-const isMain = ({ file }: SourceText) => mainName.test(basename(file));
+const isMain = ({ file }: SourceText) => mainNames.includes(basename(file));
+
+function findOverrideFile({ file }: SourceText): SourceText | undefined {
+  return overrideNames.map((name) => readLocalFile(file.replace(/[^/]*$/, name))).find(Boolean);
+}
 
 /** Returns the files of the project that a file stands for, in the order in which compose merges them. */
 function listProjectFiles(

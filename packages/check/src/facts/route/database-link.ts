@@ -117,8 +117,11 @@ export function identifyDatabase(database: Database | undefined): string | undef
   return database?.dialed && `${database.option} ${database.dialed.key} ${database.name}`;
 }
 
+/** Returns whether a value of `db.backend` keeps the data in local files. */
+export const isLocalBackend = (backend: string) => backend === "bolt" || backend === "sqlite";
+
 function checkLocalBackend(member: Member, members: readonly Member[]): Defect | undefined {
-  const isLocal = (item: Member) => /^(?:bolt|sqlite)$/.test(getBackend(item) ?? "");
+  const isLocal = (item: Member) => isLocalBackend(getBackend(item) ?? "");
   if (!isLocal(member)) return undefined;
   const backend = getBackend(member);
   const isSet = getValue(member, "db.backend") !== undefined;

@@ -1,3 +1,5 @@
+import { isLocalBackend } from "../../facts/route/database-link.ts";
+import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import type { CheckRule } from "../rule.ts";
 import { checkLink } from "./check-link.ts";
 
@@ -14,7 +16,26 @@ export const separateDatabases: CheckRule = {
     wrong: "db.backend=bolt",
     right: "db.backend=postgres\ndb.postgres.dsn=postgres://lnd@postgres:5432/lnd",
   },
+  consequence: "a new leader does not have the old one's wallet and channels",
   check: {
     link: checkLink("database"),
+    // A cluster that is only assumed has no route, so its database is checked on the node.
+    *node({ node, election }, { facts: { settings, outer } }) {
+      const { entries, effective, launch, isFile } = node;
+      const isAssumed = isFile ? election === undefined : effective?.replicas.length === 0;
+      // A node next to an embedded lnd.conf has that file's options too.
+      if (settings.asCluster === undefined || !isAssumed || outer?.nodes?.length) return;
+      const backend = findLastEntry(entries, "db.backend");
+      const isLocal =
+        backend === undefined ? !effective?.gaps.length : isLocalBackend(backend.value);
+      if (!isLocal) return;
+      yield {
+        message: `db.backend ${backend ? `is ${backend.value}` : "is not set here and defaults to bolt"}, a local file that a cluster's nodes cannot share`,
+        advice:
+          "Migrate the data to a shared database first, from bolt with lndinit migrate-db. Then set db.backend on every node: by itself, that starts an empty database.",
+        severity: backend === undefined ? "warning" : "error",
+        position: backend?.position ?? launch?.position,
+      };
+    },
   },
 };

@@ -7,9 +7,20 @@ import { needsCompose } from "./compose-keys.ts";
 import type { ComposeInterpolator } from "./compose-texts.ts";
 import { findMixedForms, mergeParts } from "./merge-services.ts";
 
-/** Compose merges these files with the override file in the same folder. */
-const mainFile = /^((?:docker-)?compose)(\.ya?ml)$/;
-const overrideFile = /^((?:docker-)?compose)\.override(\.ya?ml)$/;
+/** The files that Compose looks for, in its order of preference. */
+export const mainNames = [
+  "compose.yaml",
+  "compose.yml",
+  "docker-compose.yml",
+  "docker-compose.yaml",
+];
+/** Compose merges the first of these that exists into the main file, whatever that is called. */
+export const overrideNames = [
+  "compose.override.yml",
+  "compose.override.yaml",
+  "docker-compose.override.yml",
+  "docker-compose.override.yaml",
+];
 
 /** Loads the files of one compose project, skipping those that cannot be read. */
 export class ProjectFiles {
@@ -36,12 +47,8 @@ export class ProjectFiles {
   readMerged(): YamlNode | undefined {
     const checkedRoot = this.#parseRoot(this.#source);
     const name = this.#source.file.replace(/^.*\//, "");
-    const main = overrideFile.test(name)
-      ? this.read(name.replace(overrideFile, "$1$2"))
-      : undefined;
-    const override = mainFile.test(name)
-      ? this.read(name.replace(mainFile, "$1.override$2"))
-      : undefined;
+    const main = overrideNames.includes(name) ? this.#readFirst(mainNames) : undefined;
+    const override = mainNames.includes(name) ? this.#readFirst(overrideNames) : undefined;
     const included = itemsAt(checkedRoot, "include").map((item) => {
       const path = textAt(item) ?? textAt(item, "path") ?? "";
       const root = this.read(path);
@@ -60,6 +67,10 @@ export class ProjectFiles {
     const text = path === "" ? undefined : this.#readFile(path);
     const file = this.#source.file.replace(/[^/]*$/, () => path.replace(/^\.\//, ""));
     return text === undefined ? undefined : this.#parseRoot({ file, text });
+  }
+
+  #readFirst(names: readonly string[]): YamlNode | undefined {
+    return this.read(names.find((name) => this.#readFile(name) !== undefined) ?? "");
   }
 
   #parseRoot(source: SourceText): YamlNode | undefined {

@@ -137,3 +137,19 @@ test("the files of a project are read together, and services that extend others 
     ["bitcoin.regtest"],
   );
 });
+
+test("the first override file that exists is merged, whatever the main file is called", () => {
+  const source = { file: "docker-compose.yml", text: "services: {lnd: {image: lnd}}" };
+  for (const names of [
+    ["docker-compose.override.yaml"],
+    ["compose.override.yaml", "docker-compose.override.yml"],
+  ]) {
+    const readFile = (path: string) =>
+      names.includes(path) ? `services: {${path}: {image: app}}` : undefined;
+    const { project } = readCompose(source, { readFile });
+    assert.deepEqual(
+      project?.services.map(({ name }) => name),
+      ["lnd", names[0]],
+    );
+  }
+});
