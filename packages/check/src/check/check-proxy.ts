@@ -4,6 +4,7 @@ import { createRunFolder } from "@leaderlab/cluster/run-folder";
 import { requirePosix } from "@leaderlab/files/system";
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
 import { evaluateScenario } from "../harness/proxies/evaluate-scenario.ts";
+import { measureStalls } from "../harness/proxies/lab-health.ts";
 import {
   type LabScenario,
   type LabScenarioName,
@@ -147,6 +148,7 @@ async function runScenario(
     );
     const layout = places === undefined ? { nodes, sharesPorts } : { places };
     await using lab = await startSequentially({ clock, random, folder, ...layout });
+    const stopMeasuring = measureStalls(clock);
     try {
       // Start supervising first: on a busy machine, a leader may lose its lease while the proxies
       // start.
@@ -157,10 +159,16 @@ async function runScenario(
       }
       await Promise.all(endpoints.map((item) => waitForLeaderRouting(item, clock)));
       const observations = await observe(scenario, lab, endpoints, signal);
+      const stalls = stopMeasuring();
       return observations.map((item, index) =>
-        evaluateScenario(scenario, { lab, observation: item }, proxies[index]?.subject ?? ""),
+        evaluateScenario(
+          scenario,
+          { lab, observation: item, stalls },
+          proxies[index]?.subject ?? "",
+        ),
       );
     } finally {
+      stopMeasuring();
       for (const item of started.toReversed()) await item.stop();
     }
   } finally {

@@ -3,13 +3,13 @@ import { fileKindOf } from "../formats/file-kinds.ts";
 import { composeKind } from "../formats/manifests/compose/read-compose.ts";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { resolveDeployment } from "../harness/launch/resolve-deployment.ts";
-import { singleLeaderRequirement } from "../harness/proxies/proxy-limits.ts";
-import type { CheckReport, ScenarioVerdict } from "../model/check-report.ts";
+import type { CheckReport } from "../model/check-report.ts";
 import { type ExpandedConfig, locateWhole } from "../model/files/expanded-config.ts";
 import { mayConcernLnd } from "../model/files/relevance.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Notice } from "../model/finding.ts";
+import type { Requirement } from "../model/requirement.ts";
 import { cleanPath } from "../model/route/file-mount.ts";
 import { checkText } from "./check-file.ts";
 import type { CheckSettings } from "./check-settings.ts";
@@ -102,8 +102,7 @@ export async function runMountedSource(
  * deployment's proxy that does the same gets a notice. By itself it must keep to one node.
  */
 export function acceptSplitTraffic(report: CheckReport): CheckReport {
-  const isSplit = ({ name, holds }: ScenarioVerdict["demands"][number]) =>
-    name === singleLeaderRequirement && !holds;
+  const isSplit = ({ id, holds }: Requirement) => id === "single-leader" && !holds;
   if (!report.scenarios.some(({ demands }) => demands.some(isSplit))) return report;
   const scenarios = report.scenarios.map((scenario) => {
     if (!scenario.demands.some(isSplit)) return scenario;

@@ -1,6 +1,7 @@
 import { UnsupportedPlatformError } from "@leaderlab/files/system";
 import { NoFreePortError } from "@leaderlab/rpc/ports";
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
+import { findLabFailure } from "../harness/proxies/lab-health.ts";
 import { detectTls, type ProxyEndpoint } from "../harness/proxies/proxy-endpoints.ts";
 import { ProxyError } from "../harness/proxies/proxy-error.ts";
 import type { NodeAddresses } from "../harness/proxies/proxy-lab.ts";
@@ -13,7 +14,6 @@ import { checkProxy, type ProxyUnderTest } from "./check-proxy.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import { toRunnableSource } from "./included-sources.ts";
 import type { LintedFile } from "./linted-file.ts";
-import { discountStalls, measureStalls } from "./machine-stalls.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
 
 /**
@@ -77,6 +77,11 @@ const defaultAddresses: readonly NodeAddresses[] = [0, 1, 2].map((index) => ({
   restPort: 8080 + index,
 }));
 
+const lockedLeaderNotice: Notice = {
+  message:
+    "whether the proxy routes to a leader that is LOCKED or still starting, because the lab's nodes unlock at once; check the proxy's configuration file for that",
+};
+
 const tlsDetectionTimeoutMs = 2000;
 
 /**
@@ -101,7 +106,13 @@ export async function checkRunningProxy(url: URL, settings: CheckSettings): Prom
     target,
     settings,
   );
-  return { target, contract, ...run, evidence: collectEvidence(run, 0, "url") };
+  return {
+    target,
+    contract,
+    ...run,
+    notices: [lockedLeaderNotice],
+    evidence: collectEvidence(run, 0, "url"),
+  };
 }
 
 async function runScenarios(
@@ -110,15 +121,16 @@ async function runScenarios(
   { clock, random, signal }: CheckSettings,
   nodes?: number,
 ): Promise<RunResults> {
-  const stopMeasuring = measureStalls(clock);
   try {
     const scenarios = await checkProxy({ clock, random, proxy, subject, signal, nodes });
-    return discountStalls(scenarios, stopMeasuring());
+    const causes = scenarios.flatMap((scenario) => findLabFailure(scenario) ?? []);
+    if (causes.length === 0) return { ...emptyResult, scenarios };
+    const problem = `${subject}: the lab itself failed in ${causes.length} of ${scenarios.length} scenarios: ${causes[0]}. Check again on an idle machine.`;
+    const judged = scenarios.filter((scenario) => findLabFailure(scenario) === undefined);
+    return { ...emptyResult, scenarios: judged, problems: [problem] };
   } catch (error) {
     const expected = [ProxyError, NoFreePortError, UnsupportedPlatformError];
     if (!expected.some((type) => error instanceof type)) throw error;
     return { ...emptyResult, problems: [(error as Error).message] };
-  } finally {
-    stopMeasuring();
   }
 }

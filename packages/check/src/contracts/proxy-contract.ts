@@ -4,6 +4,7 @@ import { checkOptions, is, type OptionTable } from "@leaderlab/options";
 import { checkProxy, type ProxyUnderTest } from "../check/check-proxy.ts";
 import { fileKindOf } from "../formats/file-kinds.ts";
 import { proxyEngines } from "../formats/proxies/proxy-formats.ts";
+import { findLabFailure } from "../harness/proxies/lab-health.ts";
 import {
   type LabScenarioName,
   labScenarioNames,
@@ -64,6 +65,8 @@ export function proxyContract(options: ProxyContractOptions = {}): Contract<Prox
           signal,
         });
         if (verdict === undefined) throw inconclusive(`the scenario ${name} was not run`);
+        const labFailure = findLabFailure(verdict);
+        if (labFailure !== undefined) throw inconclusive(`the lab itself failed: ${labFailure}`);
         assertPassed(verdict);
       },
     })),

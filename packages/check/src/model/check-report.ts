@@ -1,6 +1,7 @@
 import { lndStates, type TrafficContract } from "@leaderlab/lnd-timing";
 import type { Probe, ProbeRole } from "./deployment/probe.ts";
 import type { Finding, Notice, Position, SilencedFinding } from "./finding.ts";
+import type { Requirement } from "./requirement.ts";
 import type { Route } from "./route/route.ts";
 
 export { lndStates, type TrafficContract } from "@leaderlab/lnd-timing";
@@ -102,11 +103,7 @@ export interface ScenarioVerdict {
   /** Whether it fails because of a silenced finding, and so does not fail the check. */
   readonly isSilenced?: boolean;
   /** The requirements that were checked, each with whether it was met. */
-  readonly demands: readonly {
-    readonly name: string;
-    readonly holds: boolean;
-    readonly detail: string;
-  }[];
+  readonly demands: readonly Requirement[];
   readonly measures: readonly Measure[];
   readonly lanes: readonly Lane[];
 }

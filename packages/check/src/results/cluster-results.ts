@@ -8,22 +8,37 @@ import { detectWorkloadElection } from "../model/deployment/election.ts";
 import type { Workload } from "../model/deployment/workload.ts";
 import type { Notice } from "../model/finding.ts";
 import { formatDuration } from "../model/format.ts";
+import type { Requirement } from "../model/requirement.ts";
 import type { Severity } from "../model/rule.ts";
 import type { Violation } from "../rules/rule.ts";
 
-/** The name of the scenario in which the leader is killed. */
-export const failoverScenario = "kill of the leader's pod";
-
-/** Each scenario's display name and requirement. */
+/** Each scenario's display name, and the id and text of its requirement. */
 const scenarios = {
   start: {
     name: "first start on Kubernetes",
+    id: "pods-start",
     requirement: "every pod is created, and one is ready",
   },
-  update: { name: "new version on Kubernetes", requirement: "every pod gets it" },
-  standbyDrain: { name: "drain of a standby's machine", requirement: "its pod is evicted" },
-  leaderDrain: { name: "drain of the leader's machine", requirement: "its pod is evicted" },
-  failover: { name: failoverScenario, requirement: "another pod serves and is ready" },
+  update: {
+    name: "new version on Kubernetes",
+    id: "pods-update",
+    requirement: "every pod gets it",
+  },
+  standbyDrain: {
+    name: "drain of a standby's machine",
+    id: "pod-eviction",
+    requirement: "its pod is evicted",
+  },
+  leaderDrain: {
+    name: "drain of the leader's machine",
+    id: "pod-eviction",
+    requirement: "its pod is evicted",
+  },
+  failover: {
+    name: "kill of the leader's pod",
+    id: "pod-failover",
+    requirement: "another pod serves and is ready",
+  },
 } as const;
 
 /** Returns the scenarios of the file's Kubernetes clusters, and what each would survive on a sound route. */
@@ -93,13 +108,13 @@ export function buildVerdicts(
   return scenarioResults.flatMap(([key, scenarioResult]) => {
     if (scenarioResult === undefined || (key === "update" && !hasUpdates(cluster))) return [];
     const problem = findProblem(key, result, violations);
-    const { name, requirement } = scenarios[key];
+    const { name, id, requirement } = scenarios[key];
     return [
       {
         scenario: name,
         subject: describeCluster(cluster),
         holds: problem === undefined,
-        demands: [{ name: requirement, holds: problem === undefined, detail: problem ?? "" }],
+        demands: [{ id, name: requirement, holds: problem === undefined, detail: "", ...problem }],
         measures: [
           { name: "no node for clients", value: scenarioResult.outageMs, unit: "ms" as const },
         ],
@@ -121,10 +136,12 @@ export function summarizeSurvival(
     ...keys: readonly (keyof typeof scenarios)[]
   ): SurvivalAnswer => {
     const problem = keys.flatMap((key) => findProblem(key, result, violations) ?? [])[0];
-    if (problem !== undefined) return { question, holds: false, detail: problem };
+    if (problem !== undefined) return { question, holds: false, detail: problem.detail };
     if (scenarioResult === undefined)
       return { question, holds: false, detail: "there is only one node" };
-    const warning = keys.flatMap((key) => findMessage(key, "warning", violations) ?? [])[0];
+    const warning = keys.flatMap(
+      (key) => findViolation(key, "warning", violations)?.message ?? [],
+    )[0];
     const detail = warning ?? `clients have no node for ${formatDuration(scenarioResult.outageMs)}`;
     return { question, holds: true, detail };
   };
@@ -150,23 +167,24 @@ function findProblem(
   key: keyof typeof scenarios,
   { start, failover }: ClusterResult,
   violations: readonly Violation[],
-): string | undefined {
-  if (start.ready === 0) return "no pod ever became ready";
+): Pick<Requirement, "detail" | "rule"> | undefined {
+  if (start.ready === 0) return { detail: "no pod ever became ready" };
   if (key === "failover") {
-    return failover?.hasRecovered === false ? "no other pod became ready" : undefined;
+    return failover?.hasRecovered === false ? { detail: "no other pod became ready" } : undefined;
   }
-  return findMessage(key, "error", violations);
+  const error = findViolation(key, "error", violations);
+  return error && { detail: error.message, rule: error.rule.id };
 }
 
-function findMessage(
+function findViolation(
   key: keyof typeof scenarios,
   severity: Severity,
   violations: readonly Violation[],
-): string | undefined {
+): Violation | undefined {
   return violations.find(
     (violation) =>
       violation.severity === severity && violation.scenarios?.some((name) => name === key),
-  )?.message;
+  );
 }
 
 /**

@@ -1,6 +1,7 @@
 import { playWiring } from "../facts/cached-simulations.ts";
 import { listMembers } from "../facts/route/members.ts";
 import type { ScenarioVerdict, Survival, SurvivalAnswer } from "../model/check-report.ts";
+import type { Requirement } from "../model/requirement.ts";
 import type { ResolvedLink, ResolvedRoute } from "../model/route/resolved-route.ts";
 import type { Violation } from "../rules/rule.ts";
 import { isError } from "../rules/rule.ts";
@@ -48,10 +49,12 @@ export async function findConsequence({
   const { problem, lanes } = await playWiring([leader, standby]);
   if (problem === undefined) return { detail: message };
   if (error === undefined) return { detail: problem };
-  const demand = {
+  const demand: Requirement = {
+    id: "one-node-serves",
     name: "one node serves, before and after",
     holds: false,
     detail: `${problem}, because ${message}`,
+    rule: error.rule.id,
   };
   return {
     detail: problem,

@@ -7,7 +7,6 @@ import type { RouteLink } from "../model/route/route.ts";
 import { isError } from "../rules/rule.ts";
 import { runRules } from "../rules/run-rules.ts";
 import { listLinkSubjects } from "../rules/subjects.ts";
-import { failoverScenario } from "./cluster-results.ts";
 import type { JudgedLink, JudgedRoute } from "./consequences.ts";
 import { findConsequence, limitSurvival } from "./consequences.ts";
 
@@ -81,7 +80,12 @@ async function limitClaims(
     ],
     scenarios: [
       ...scenarios.filter(
-        (item) => !(isAboutRoute(item) && item.holds && item.scenario === failoverScenario),
+        (item) =>
+          !(
+            isAboutRoute(item) &&
+            item.holds &&
+            item.demands.some(({ id }) => id === "pod-failover")
+          ),
       ),
       ...(isReportedHere && consequence.scenario ? [consequence.scenario] : []),
     ],

@@ -9,6 +9,7 @@ export function describeStarts({ compose, unit }: Facts, violations: readonly Vi
     .filter(isError)
     .find(({ subject: { kind } }) => kind === "compose" || kind === "unit");
   const holds = error === undefined;
+  const cause = error && { rule: error.rule.id };
   const scenarios: ScenarioVerdict[] = [];
   if (compose?.run !== undefined) {
     const detail = holds ? "" : `${error.name}: ${error.message}`;
@@ -16,7 +17,7 @@ export function describeStarts({ compose, unit }: Facts, violations: readonly Vi
       scenario: "docker compose up",
       subject: "the services of this file",
       holds,
-      demands: [{ name: "every service starts", holds, detail }],
+      demands: [{ id: "services-start", name: "every service starts", holds, detail, ...cause }],
       measures: [],
       lanes: compose.run.lanes,
     });
@@ -27,7 +28,7 @@ export function describeStarts({ compose, unit }: Facts, violations: readonly Vi
       scenario: "systemctl start lnd",
       subject: "two nodes with this unit",
       holds,
-      demands: [{ name, holds, detail: error?.message ?? "" }],
+      demands: [{ id: "unit-waits", name, holds, detail: error?.message ?? "", ...cause }],
       measures: [],
       lanes: unit.run.lanes,
     });

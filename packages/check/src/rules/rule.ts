@@ -3,6 +3,7 @@ import type { StateVerdict, TruthTable } from "../model/check-report.ts";
 import type { ScenarioName } from "../model/cluster/evaluated-cluster.ts";
 import type { ConfEntry } from "../model/deployment/lnd-settings.ts";
 import type { Edit, Position } from "../model/finding.ts";
+import type { RequirementId } from "../model/requirement.ts";
 import type { Rule, Severity } from "../model/rule.ts";
 import type { RuleId } from "../model/rule-id.ts";
 import type { AdviceContext } from "./advice.ts";
@@ -67,7 +68,7 @@ export interface CheckRule extends Omit<Rule, "advice"> {
   /** Whether it is about a probe's timing, which can fail a scenario although every state is right. */
   readonly explainsTiming?: boolean;
   /** The requirements of a proxy's run that it can make fail. Silencing it excuses them. Default: all, for a proxy rule. */
-  readonly explainsRequirements?: RegExp;
+  readonly explainsRequirements?: readonly RequirementId[];
   /** Returns whether it accounts for a probe's wrong result in a state. Silencing it excuses that state. */
   explainsState?(row: StateVerdict, table: TruthTable, severity: Severity): boolean;
 }

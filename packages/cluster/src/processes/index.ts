@@ -1,6 +1,6 @@
 export { SpawnError } from "./explain-spawn-error.ts";
 export { allocatePort, findFreePort } from "./ports.ts";
-export { type ExitStatus, killAllGroups, ProcessGroup } from "./process-group.ts";
+export { type ExitStatus, killAllGroups, ProcessGroup, startWatchdog } from "./process-group.ts";
 export {
   findDetachedDescendants,
   type ProcessInfo,

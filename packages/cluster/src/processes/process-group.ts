@@ -47,13 +47,14 @@ export function killAllGroups(): void {
 
 /**
  * Waits for its input to close. Then it kills the group `$0`, the processes on the last line of its input, and each
- * process that has the variable `$1`.
+ * process that has the variable `$1`, if one is given.
  */
 const watchdogScript = `while read -r line; do paused=$line; done; kill -KILL "-$0" $paused
+[ -n "$1" ] || exit
 for file in $(grep -lz "^$1=" /proc/[0-9]*/environ); do pid=\${file#/proc/}; kill -KILL "\${pid%/*}"; done`;
 
 /** Starts a watchdog that kills the group when this process dies without cleaning up, such as from SIGKILL. */
-function startWatchdog(groupId: number, variable: string): ChildProcess {
+export function startWatchdog(groupId: number, variable = ""): ChildProcess {
   const watchdog = spawn("/bin/sh", ["-c", watchdogScript, String(groupId), variable], {
     detached: true,
     stdio: ["pipe", "ignore", "ignore"],

@@ -7,6 +7,11 @@ import {
   type TruthTable,
 } from "../../model/check-report.ts";
 import type { Finding } from "../../model/finding.ts";
+import {
+  podRequirementIds,
+  type Requirement,
+  type RequirementId,
+} from "../../model/requirement.ts";
 import { rulesById } from "../../rules/rules-by-id.ts";
 
 type Results = Pick<CheckReport, "findings" | "silenced" | "tables" | "scenarios">;
@@ -25,12 +30,12 @@ export function silenceFailures(
     const unmet = scenario.demands.filter(({ holds }) => !holds);
     // A scenario that only exceeded a limit has no unmet demand. A blank one stands in for it, since
     // `every` would accept an empty list.
-    return (unmet.length > 0 ? unmet : [{ name: "", detail: "" }]).every(({ name, detail }) =>
+    return (unmet.length > 0 ? unmet : [{}]).every(({ id, rule }: Partial<Requirement>) =>
       isSilenced(
         (finding) =>
-          detail.includes(finding.message) ||
+          finding.rule === rule ||
           (kind in proxyFormats
-            ? explainsProxyDemand(finding, name)
+            ? explainsProxyDemand(finding, id)
             : explainsProbeScenario(finding, scenario, tables)),
       ),
     );
@@ -68,9 +73,9 @@ function explainsState({ rule, severity }: Finding, row: StateVerdict, table: Tr
   return rulesById[rule].explainsState?.(row, table, severity) === true;
 }
 
-function explainsProxyDemand({ rule }: Finding, demand: string): boolean {
+function explainsProxyDemand({ rule }: Finding, id: RequirementId | undefined): boolean {
   const { explainsRequirements, family } = rulesById[rule];
-  return explainsRequirements?.test(demand) ?? family === "proxy";
+  return explainsRequirements?.some((explained) => explained === id) ?? family === "proxy";
 }
 
 /** Returns whether a finding is about a probe of the scenario, and can make it fail. */
@@ -84,7 +89,10 @@ function explainsProbeScenario(
   const owners = subject.includes(", container ") ? [subject] : subject.split(", ");
   const isInScenario = (name: string) =>
     name === subject || owners.some((owner) => isPartOf(name, owner));
-  const isNeverReady = demands.some(({ detail }) => detail.endsWith("became ready"));
+  // On Kubernetes, a scenario fails either by a rule's error, or because no pod became ready.
+  const isNeverReady = demands.some(
+    ({ id, rule }) => rule === undefined && podRequirementIds.some((podId) => podId === id),
+  );
   if (rulesById[finding.rule].explainsTiming === true) return isInScenario(finding.subject);
   // If no pod became ready, only a state in which the probe wrongly fails can be the cause.
   const mayBeCause = (row: TruthTable["rows"][number]) =>

@@ -25,6 +25,8 @@ export interface Dialed {
 interface Problem {
   readonly message: string;
   readonly advice: string;
+  /** Whether the connection works, but leads to a server that the nodes do not share. */
+  readonly isUnshared?: boolean;
   readonly isRepairable?: boolean;
 }
 
@@ -63,7 +65,9 @@ function dialLocalhost({ member, kind, host, surroundings }: Dial): Result {
   const own = neighbours.find((other) => detectServer(other) === kind);
   const advice = `Use the address of one ${kind} that all nodes share.`;
   if (own !== undefined && hasIndependentReplicas(own))
-    return { problem: { message: `each pod dials the ${kind} in its own pod`, advice } };
+    return {
+      problem: { message: `each pod dials the ${kind} in its own pod`, advice, isUnshared: true },
+    };
   const forwards = ({ image, text }: Program) =>
     kind === "etcd"
       ? /etcd|2379/.test(image + text)
@@ -211,5 +215,5 @@ function connect(
   const isPlainEtcd =
     /(?:coreos|etcd-development|k8s\.io)\/etcd\b/.test(server.image) && !server.text.includes("$");
   const isRepairable = !isPlainEtcd || programs.some(({ runs }) => runs === "init");
-  return { server, problem: { message, advice, isRepairable } };
+  return { server, problem: { message, advice, isRepairable, isUnshared: true } };
 }

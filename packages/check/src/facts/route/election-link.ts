@@ -191,6 +191,7 @@ function checkConnection(
   surroundings: Surroundings | undefined,
 ): Failure | undefined {
   const entry = getEntry(member, hostOption);
+  const isEmbedded = isEnabled(member, "db.etcd.embedded");
   const fail = (
     message: string,
     advice: string,
@@ -203,10 +204,10 @@ function checkConnection(
     advice,
     position: locateOption(member, option, hostOption),
     isRepairable,
-    isCutOff: !/embedded|own pod$|separate servers/.test(message),
+    isCutOff: !isEmbedded && dialed?.problem?.isUnshared !== true,
   });
   const shareEtcd = `Set ${hostOption} to one etcd that all nodes share.`;
-  if (isEnabled(member, "db.etcd.embedded"))
+  if (isEmbedded)
     return fail(
       "with db.etcd.embedded, each node has an etcd of its own",
       shareEtcd,

@@ -2,6 +2,7 @@ import type { Measure, ScenarioVerdict } from "../../model/check-report.ts";
 import { expectedOf } from "../../model/deployment/expectations.ts";
 import type { Probe, ProbedContainer, ProbeRole } from "../../model/deployment/probe.ts";
 import { formatDuration } from "../../model/format.ts";
+import type { Requirement } from "../../model/requirement.ts";
 import type { ControlPlane, ProbeRestart } from "../kubernetes/control-plane.ts";
 import type { NodeStateChange, RunRecord } from "../kubernetes/run-record.ts";
 import type { TimeScenario } from "./time-scenarios.ts";
@@ -19,8 +20,6 @@ export interface FinishedRun {
   readonly fromMs: number;
   readonly toMs: number;
 }
-
-type Requirement = ScenarioVerdict["demands"][number];
 
 /** How much time the lanes show before the first event. */
 const leadInMs = 30_000;
@@ -100,6 +99,7 @@ function evaluateTraffic(run: FinishedRun, readiness: Probe) {
   ];
   const demands: Requirement[] = [
     {
+      id: "leader-ready",
       name: "the leader is ready before anything happens",
       holds: wasReady,
       detail: wasReady ? "" : `${firstLeader} was not ready minutes after it began to serve`,
@@ -126,11 +126,15 @@ function findNextReady({ controlPlane: { record }, firstLeader, fromMs, toMs }: 
 }
 
 function requireNewLeaderReady(nextLeader: ReturnType<typeof findNextReady>): Requirement {
-  const name = "the new leader turns ready";
+  const requirement = { id: "new-leader-ready", name: "the new leader turns ready" } as const;
   if (nextLeader === undefined)
-    return { name, holds: false, detail: "no other node became leader" };
+    return { ...requirement, holds: false, detail: "no other node became leader" };
   const { node, isReady } = nextLeader;
-  return { name, holds: isReady, detail: isReady ? node : `${node} led but was never ready` };
+  return {
+    ...requirement,
+    holds: isReady,
+    detail: isReady ? node : `${node} led but was never ready`,
+  };
 }
 
 /**
@@ -173,6 +177,7 @@ function describeNeedlessRestarts(
       ? "before anything happened"
       : `${formatDuration(afterMs)} after the scenario began`;
   return {
+    id: "no-needless-restarts",
     name: `no ${first.role} probe restarts a healthy node`,
     holds: false,
     detail: `${first.pod} was restarted in ${first.state}, ${when}; ${needlessRestarts.length} in all`,

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import type { ScenarioVerdict } from "../../model/check-report.ts";
 import { evaluateScenario } from "./evaluate-scenario.ts";
 import { isSuccessReply, passesWith, summarizeReply } from "./health-check.ts";
+import { findLabFailure } from "./lab-health.ts";
 import type { LabScenario } from "./lab-scenarios.ts";
 import type { Observation } from "./observation.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
@@ -14,6 +15,7 @@ interface Seen {
   /** `FROM-TO NODE-OR-KIND`, separated by commas; all over gRPC. */
   readonly responses: string;
   readonly streams?: readonly Partial<Observation["streams"][number]>[];
+  readonly stallMs?: number;
   readonly protocols?: readonly string[];
 }
 
@@ -22,7 +24,11 @@ const rowsOf = (text: string) => text.split(", ").map((row) => row.split(/[ -]/)
 
 /** Judges what clients saw from time 0 on. The timeline's wall clock is 5000 ahead. */
 function judged(scenario: Partial<LabScenario>, seen: Seen): ScenarioVerdict {
-  const { events = failover, streams = [], protocols = ["grpc"] } = seen;
+  const {
+    events = scenario.isSteady ? "0 a SERVER_ACTIVE" : failover,
+    streams = [],
+    protocols = ["grpc"],
+  } = seen;
   const timeline = {
     events: rowsOf(events).map(([ms, node, what = ""]) => ({
       unixMs: Number(ms) + 5000,
@@ -46,7 +52,12 @@ function judged(scenario: Partial<LabScenario>, seen: Seen): ScenarioVerdict {
     streams: streams.map((one) => ({ ...open, ...one })),
   };
   const whole = { title: "T", closesStreams: true, run: async () => {}, ...scenario };
-  return evaluateScenario(whole, { lab, observation: observed as unknown as Observation }, "S");
+  const stalls = { longestMs: seen.stallMs ?? 0, lateRatio: 0 };
+  return evaluateScenario(
+    whole,
+    { lab, stalls, observation: observed as unknown as Observation },
+    "S",
+  );
 }
 
 /** The details of the demands that do not hold. */
@@ -198,4 +209,16 @@ test("a leader that restarts as a standby may respond until a health check can h
   assert.equal(after("9001-9002 follower"), violation);
   assert.equal(after("2900-2901 follower"), violation);
   assert.equal(after("3000-3001 follower", restart.replace("3000 a", "3000 c")), violation);
+});
+
+test("a scenario that fails while the lab does is not blamed on the proxy", () => {
+  const blamesLab = (seen: Partial<Seen>, isSteady = false) =>
+    findLabFailure(judged({ isSteady }, { responses: "0-1 a, 1-2 error", ...seen })) !== undefined;
+  assert.ok(blamesLab({ events: "0 a SERVER_ACTIVE, 1000 a killed" }));
+  assert.ok(blamesLab({ events: `${failover}, 3000 b leadershipLost` }));
+  assert.ok(blamesLab({ events: `${failover}, 3000 c SERVER_ACTIVE` }));
+  assert.ok(blamesLab({ events: "0 a SERVER_ACTIVE, 1 a leadershipLost" }, true));
+  assert.ok(blamesLab({ stallMs: 5000 }));
+  assert.ok(!blamesLab({ events: `${failover}, 3000 a leadershipLost` }));
+  assert.ok(!blamesLab({ stallMs: 5000, responses: "0-1 a, 3000-3001 b" }));
 });

@@ -1,5 +1,7 @@
 import type { TimelineEvent } from "@leaderlab/cluster";
 import type { Measure, ScenarioVerdict } from "../../model/check-report.ts";
+import type { Requirement, RequirementId } from "../../model/requirement.ts";
+import { explainLabFailure, type Stalls } from "./lab-health.ts";
 import type { LabScenario } from "./lab-scenarios.ts";
 import { buildLanes } from "./lanes.ts";
 import {
@@ -12,16 +14,16 @@ import {
 } from "./leader-terms.ts";
 import type { Observation } from "./observation.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
-import { proxyLimits, singleLeaderRequirement } from "./proxy-limits.ts";
+import { proxyLimits } from "./proxy-limits.ts";
 import type { RequestResult } from "./requests.ts";
 
-type Requirement = ScenarioVerdict["demands"][number];
 type Stream = Observation["streams"][number];
 
 /** A cluster, and what the clients of one proxy in front of it observed. */
 interface ObservedCluster {
   readonly lab: ProxyLab;
   readonly observation: Observation;
+  readonly stalls: Stalls;
 }
 
 interface EvaluationContext extends ObservedCluster {
@@ -36,7 +38,7 @@ export function evaluateScenario(
   observed: ObservedCluster,
   subject: string,
 ): ScenarioVerdict {
-  const { lab, observation } = observed;
+  const { lab, observation, stalls } = observed;
   const getEventTime = eventClock(lab.clock);
   const allTerms = listLeaderTerms(lab.cluster, getEventTime);
   // Ignore leaders from before the first request.
@@ -49,11 +51,15 @@ export function evaluateScenario(
       ? steadyStateRequirements(context)
       : failoverRequirements(context)),
   ];
+  const holds = demands.every((demand) => demand.holds);
+  const cause = holds
+    ? undefined
+    : explainLabFailure(scenario, lab.cluster.timeline.events, stalls);
   return {
     scenario: scenario.title,
     subject,
-    holds: demands.every(({ holds }) => holds),
-    demands,
+    holds,
+    demands: cause === undefined ? demands : [labFailure(cause)],
     measures: collectMeasures(context),
     lanes: buildLanes(lab.cluster, observation, { getEventTime, terms }),
   };
@@ -61,13 +67,17 @@ export function evaluateScenario(
 
 /** Creates a requirement that holds if there are no violations. */
 function requirement(
+  id: RequirementId,
   name: string,
   violations: readonly string[],
   successDetail: string,
 ): Requirement {
   const holds = violations.length === 0;
-  return { name, holds, detail: holds ? successDetail : violations.join(", ") };
+  return { id, name, holds, detail: holds ? successDetail : violations.join(", ") };
 }
+
+const labFailure = (cause: string) =>
+  requirement("lab-health", "the lab's cluster follows the scenario", [cause], "");
 
 /** Describes unexpected responses by their number and the first example. */
 function describeViolations(
@@ -91,6 +101,7 @@ function requireNoFollowerResponses(context: EvaluationContext): Requirement {
       ? ""
       : `; ${unavoidable.length} reached a standby just after the old leader restarted as one`;
   return requirement(
+    "no-standby-traffic",
     "no follower responds to a request",
     describeViolations(avoidable, responses),
     `${responses.length} requests${tolerated}`,
@@ -135,11 +146,17 @@ function steadyStateRequirements({
   return [
     ...(scenario.idleScale === undefined ? [requireLeaderResponses(observation)] : []),
     requirement(
+      "streams-start",
       "streams deliver their first message at once",
       silentStreams.map((stream) => `nothing arrived on ${describeStream(stream)}`),
       streamSummary,
     ),
-    requirement("idle streams stay open", closedStreams.map(describeStream), streamSummary),
+    requirement(
+      "idle-streams",
+      "idle streams stay open",
+      closedStreams.map(describeStream),
+      streamSummary,
+    ),
   ];
 }
 
@@ -150,6 +167,7 @@ function requireLeaderResponses({ responses, protocols }: Observation): Requirem
   );
   const violations = describeViolations(failed, responses);
   return requirement(
+    "leader-responds",
     "the leader responds to every request",
     violations.length > 0
       ? violations
@@ -172,9 +190,8 @@ function describeStream({ name, closeReason }: Stream): string {
 function failoverRequirements(context: EvaluationContext): readonly Requirement[] {
   const { observation, scenario, terms } = context;
   const [first, next] = terms;
-  if (first === undefined || next === undefined) {
-    return [requirement("the lab's cluster fails over", ["no other node served within 30 s"], "")];
-  }
+  if (first === undefined || next === undefined)
+    return [labFailure("no other node served within 30 s")];
   const waitMs = longestDuration(failedRequests(observation));
   const counts = observation.protocols.map((protocol) =>
     countSwitches(inOrder(observation.responses, protocol)),
@@ -183,13 +200,20 @@ function failoverRequirements(context: EvaluationContext): readonly Requirement[
   const switchSummary = `the responding node changed ${counts.join(" and ")} times, at most ${allowedSwitches} allowed`;
   const errorSummary = `${failedRequests(observation).length} errors, the longest after ${Math.round(waitMs)} ms`;
   return [
-    requirement("clients reach the new leader", findLateProtocols(context), `${next.node} leads`),
     requirement(
-      singleLeaderRequirement,
+      "reaches-new-leader",
+      "clients reach the new leader",
+      findLateProtocols(context),
+      `${next.node} leads`,
+    ),
+    requirement(
+      "single-leader",
+      "requests are not spread over two leaders",
       counts.some((count) => count > allowedSwitches) ? [switchSummary] : [],
       switchSummary,
     ),
     requirement(
+      "fails-fast",
       "without a leader, requests fail instead of hanging",
       waitMs > proxyLimits.errorMs ? [errorSummary] : [],
       errorSummary,
@@ -273,6 +297,7 @@ function requireStreamsClosed(
     return endedMs === undefined || endedMs > deadlineMs;
   });
   return requirement(
+    "closes-streams",
     "streams to the old leader are cut",
     lingeringStreams.map(({ name }) => `${name} stays open`),
     `${streams.length} streams`,

@@ -1,5 +1,7 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { existsSync } from "node:fs";
+import { delimiter, join } from "node:path";
 import { type Clock, formatSeconds } from "@leaderlab/clock";
+import { ProcessGroup } from "@leaderlab/cluster/processes";
 import { getInstallHint } from "@leaderlab/files/system";
 import { ProxyError } from "./proxy-error.ts";
 
@@ -19,44 +21,47 @@ export interface ProgramOptions {
  * Adds the sbin directories, where Debian installs servers and which are not on every user's PATH.
  */
 const searchPath = () => `${process.env["PATH"] ?? ""}:/usr/local/sbin:/usr/sbin:/sbin`;
+const isInstalled = (name: string) =>
+  searchPath()
+    .split(delimiter)
+    .some((folder) => existsSync(join(folder, name)));
 const maxOutputChars = 20_000;
 /** A configuration check can hang, for example on a DNS lookup or on including a pipe. */
 const validateTimeoutMs = 60_000;
 
-/** A running program, with the tail of its output. */
+/** A running program, with the tail of its output. It ends with this process, even after SIGKILL. */
 export class RunningProgram {
-  readonly #child: ChildProcess;
+  readonly #group: Promise<ProcessGroup>;
   readonly #exited: Promise<number | null>;
   #output = "";
   #hasExited = false;
 
   constructor({ name }: Program, { args, folder, env = {} }: ProgramOptions) {
-    const childEnv = { ...process.env, ...env, PATH: searchPath(), HOME: folder };
-    this.#child = spawn(name, args, {
+    let onEnd: (code: number | null) => void;
+    const ended = new Promise<number | null>((resolve) => {
+      onEnd = resolve;
+    });
+    this.#group = ProcessGroup.start({
+      command: [name, ...args],
       cwd: folder,
-      env: childEnv,
-      stdio: ["ignore", "pipe", "pipe"],
+      env: { ...process.env, ...env, PATH: searchPath(), HOME: folder },
+      onLine: (line) => {
+        this.#output = `${this.#output}${line}\n`.slice(-maxOutputChars);
+      },
+      onEnd: ({ code }) => onEnd(code),
     });
-    for (const stream of [this.#child.stdout, this.#child.stderr]) {
-      stream?.on("error", () => {});
-      stream?.on("data", (chunk: Buffer) => {
-        this.#output = `${this.#output}${chunk.toString()}`.slice(-maxOutputChars);
-      });
-    }
-    this.#exited = new Promise((resolve, reject) => {
-      this.#child.on("error", (error: NodeJS.ErrnoException) => {
+    this.#exited = this.#group
+      .then(
+        () => ended,
+        ({ message }: Error) => {
+          throw new ProxyError(
+            isInstalled(name) ? message : `${name} is not installed: ${getInstallHint(name)}`,
+          );
+        },
+      )
+      .finally(() => {
         this.#hasExited = true;
-        reject(
-          error.code === "ENOENT"
-            ? new ProxyError(`${name} is not installed: ${getInstallHint(name)}`)
-            : new ProxyError(`${name} cannot be started: ${error.message}`),
-        );
       });
-      this.#child.once("close", (code) => {
-        this.#hasExited = true;
-        resolve(code);
-      });
-    });
     this.#exited.catch(() => {});
   }
 
@@ -75,14 +80,9 @@ export class RunningProgram {
 
   /** Sends SIGTERM, and SIGKILL three seconds later if it is still running. */
   async stop(clock: Clock): Promise<void> {
-    if (this.#hasExited) return;
-    this.#child.kill("SIGTERM");
-    const timer = clock.setTimer(3000, () => {
-      this.#child.kill("SIGKILL");
-      // A child of the program may still hold the pipes open.
-      this.#child.stdout?.destroy();
-      this.#child.stderr?.destroy();
-    });
+    const group = await this.#group.catch(() => undefined);
+    group?.signal("SIGTERM");
+    const timer = clock.setTimer(3000, () => group?.signal("SIGKILL"));
     await this.#exited.catch(() => {});
     timer.cancel();
   }

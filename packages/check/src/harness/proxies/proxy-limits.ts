@@ -9,6 +9,3 @@ export const proxyLimits = {
    */
   closeStreamsMs: 15_000,
 } as const;
-
-/** The name of the requirement that a proxy keeps to one node during a split brain. */
-export const singleLeaderRequirement = "requests are not spread over two leaders";

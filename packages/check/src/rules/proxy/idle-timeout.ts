@@ -15,7 +15,7 @@ export const idleTimeout: CheckRule = {
     wrong: "timeout server 50s",
     right: "timeout tunnel 24h",
   },
-  explainsRequirements: /idle streams/,
+  explainsRequirements: ["idle-streams"],
   check: {
     *pool({ pool }) {
       for (const { name, ms, position, passesPings } of pool.idleLimits.filter(isTooShort)) {

@@ -14,7 +14,7 @@ export const openSessions: CheckRule = {
     wrong: "server lnd-1 10.0.0.1:10009 check port 8080",
     right: "server lnd-1 10.0.0.1:10009 check port 8080 on-marked-down shutdown-sessions",
   },
-  explainsRequirements: /instead of hanging|old leader/,
+  explainsRequirements: ["fails-fast", "closes-streams"],
   check: {
     *pool({ pool: { cutsSessions, servers, check }, isLoadBalanced }) {
       if (!isLoadBalanced || cutsSessions) return;

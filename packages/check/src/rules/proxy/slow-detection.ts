@@ -15,7 +15,7 @@ export const slowDetection: CheckRule = {
     wrong: "default-server check inter 30s fall 3",
     right: "default-server check inter 1s fastinter 500ms fall 2",
   },
-  explainsRequirements: /new leader|instead of hanging|old leader/,
+  explainsRequirements: ["reaches-new-leader", "fails-fast", "closes-streams"],
   check: {
     *pool({ pool, isLoadBalanced }) {
       if (!isLoadBalanced) return;

@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import type { Clock } from "@leaderlab/clock";
+import { startWatchdog } from "@leaderlab/cluster/processes";
 import type { ProbeRun } from "../../../model/check-report.ts";
 
 /** A command with its environment and limits. */
@@ -25,7 +26,7 @@ const drainTimeoutMs = 200;
 
 /**
  * Runs a command in its own process group, and kills the whole group when it exits, times out or is
- * aborted.
+ * aborted, or when this process is killed.
  */
 export function runCommand(command: BoundedCommand): Promise<Omit<ProbeRun, "variant">> {
   const { clock, argv, cwd, env, limitMs, signal } = command;
@@ -38,6 +39,7 @@ export function runCommand(command: BoundedCommand): Promise<Omit<ProbeRun, "var
       detached: true,
       stdio: ["ignore", "pipe", "pipe"],
     });
+    const watchdog = child.pid === undefined ? undefined : startWatchdog(child.pid);
     const output = collectOutput(child);
     let hasTimedOut = false;
     const abort = () => killGroup(child);
@@ -63,6 +65,7 @@ export function runCommand(command: BoundedCommand): Promise<Omit<ProbeRun, "var
     child.once("exit", (code) => {
       timer.cancel();
       killGroup(child);
+      watchdog?.kill("SIGKILL");
       const drainTimer = clock.setTimer(drainTimeoutMs, () => {
         child.stdout?.destroy();
         child.stderr?.destroy();

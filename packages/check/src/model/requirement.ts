@@ -1,0 +1,44 @@
+import type { RuleId } from "./rule-id.ts";
+
+/** The requirements of a proxy's scenarios. */
+export const proxyRequirementIds = [
+  "no-standby-traffic",
+  "leader-responds",
+  "streams-start",
+  "idle-streams",
+  "reaches-new-leader",
+  "single-leader",
+  "fails-fast",
+  "closes-streams",
+] as const;
+
+/** The requirements of the scenarios on Kubernetes. */
+export const podRequirementIds = [
+  "pods-start",
+  "pods-update",
+  "pod-eviction",
+  "pod-failover",
+] as const;
+
+/** Identifies a requirement, however it is worded. `lab-health` is about the lab rather than the files. */
+export type RequirementId =
+  | (typeof proxyRequirementIds)[number]
+  | (typeof podRequirementIds)[number]
+  | "leader-ready"
+  | "new-leader-ready"
+  | "no-needless-restarts"
+  | "services-start"
+  | "unit-waits"
+  | "one-node-serves"
+  | "lab-health";
+
+/** Something that a scenario requires, and whether it was met. */
+export interface Requirement {
+  /** Absent in the reports of 0.3.0 and earlier. */
+  readonly id?: RequirementId;
+  readonly name: string;
+  readonly holds: boolean;
+  readonly detail: string;
+  /** The rule whose error is the reason that it was not met, if that is known. */
+  readonly rule?: RuleId;
+}
