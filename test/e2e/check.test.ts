@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { existsSync, mkdirSync, readdirSync, readFileSync, watch, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
+import { generateDefaults, generators } from "@leaderlab/check/generate";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -97,4 +100,30 @@ test("Ctrl-C kills running probes and leaves no file behind", needed, async () =
   const { signal } = await child.kill("SIGINT");
   assert.equal(signal, "SIGINT", child.output);
   assert.deepEqual(readdirSync(temporary), []);
+});
+
+test("SIGKILL of a check also ends the proxy or the probe that it runs", needed, async () => {
+  using folder = temporaryFolder();
+  await using server = createServer((socket) => socket.resume().on("error", () => {}));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  // This stands in for both, and holds a connection for as long as it runs.
+  const program = join(folder.path, "haproxy");
+  const { port } = server.address() as AddressInfo;
+  writeFileSync(program, `#!${process.execPath}\nrequire("net").connect(${port}, "127.0.0.1");`, {
+    mode: 0o755,
+  });
+  const config = join(folder.path, "haproxy.cfg");
+  writeFileSync(config, generators.haproxy(generateDefaults));
+  const env = { TMPDIR: folder.path, PATH: `${folder.path}:${process.env["PATH"]}` };
+  const probe = [
+    "--shell=dash",
+    "--run-anything",
+    "--timeout=60s",
+    `--command=${program}; lncli state`,
+  ];
+  for (const args of [[config], probe]) {
+    await using child = leaderlab(["check", ...args], { env });
+    const [socket] = (await once(server, "connection")) as [Socket];
+    await Promise.all([once(socket, "close"), child.kill("SIGKILL")]);
+  }
 });

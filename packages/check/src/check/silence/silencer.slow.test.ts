@@ -183,14 +183,12 @@ test("silencing a finding excuses no failure that it does not account for", () =
   assert.equal(outcomeOf(withWarning), "broken");
 });
 
-test("a silenced error excuses the scenario that quotes it, and no other", () => {
+test("a silenced error excuses the scenario that it made fail, and no other", () => {
   for (const rule of ["ROUTE001", "ROUTE004", "TIME002", "ROLLOUT003", "PROBE004"] as const) {
-    const scenarios = ["two leaders, because it is miswired", "no pod ever became ready"].map(
-      (detail) => {
-        const demands = [{ name: "d", holds: false, detail }];
-        return { scenario: "s", subject: "a", holds: false, demands, measures: [], lanes: [] };
-      },
-    );
+    const scenarios = [{ rule }, {}].map((cause) => {
+      const demands = [{ name: "d", holds: false, detail: "it is miswired", ...cause }];
+      return { scenario: "s", subject: "a", holds: false, demands, measures: [], lanes: [] };
+    });
     const findings = [{ ...finding, rule, message: "it is miswired" }];
     const report = new Silencer([], { ignore: [rule] }).applyToOne({
       ...failing,

@@ -1,6 +1,6 @@
 import type { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
 import type { HeldState } from "../../model/check-report.ts";
-import { officialVersion } from "../../model/deployment/image-programs.ts";
+import { describeAbsence, officialVersion } from "../../model/deployment/image-programs.ts";
 import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
 
 /** lnd's images are built on the latest Alpine, which had jq 1.7 by lnd 0.18. */
@@ -19,8 +19,10 @@ export async function findOldJqStates(
   { image = "" }: ParsedProbe,
   script: ScriptEvaluation,
 ): Promise<readonly HeldState[]> {
-  if (!/\bjq\b/.test(script.text) || (officialVersion(image) ?? 0) >= firstVersionWithNewJq)
-    return [];
+  const mayHaveOldJq =
+    (officialVersion(image) ?? 0) < firstVersionWithNewJq &&
+    describeAbsence(image, "jq") === undefined;
+  if (!mayHaveOldJq || !/\bjq\b/.test(script.text)) return [];
   const withOldJq = await script.withOldJq();
   await withOldJq.runInStates([...unansweredStates, "SERVER_ACTIVE"]);
   return unansweredStates.filter(

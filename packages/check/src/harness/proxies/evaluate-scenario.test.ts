@@ -218,7 +218,16 @@ test("a scenario that fails while the lab does is not blamed on the proxy", () =
   assert.ok(blamesLab({ events: `${failover}, 3000 b leadershipLost` }));
   assert.ok(blamesLab({ events: `${failover}, 3000 c SERVER_ACTIVE` }));
   assert.ok(blamesLab({ events: "0 a SERVER_ACTIVE, 1 a leadershipLost" }, true));
+  assert.ok(blamesLab({ events: "0 a SERVER_ACTIVE, 1000 b elected, 40000 b SERVER_ACTIVE" }));
   assert.ok(blamesLab({ stallMs: 5000 }));
   assert.ok(!blamesLab({ events: `${failover}, 3000 a leadershipLost` }));
   assert.ok(!blamesLab({ stallMs: 5000, responses: "0-1 a, 3000-3001 b" }));
+});
+
+test("requests that a partitioned leader holds count against the proxy only after the partition", () => {
+  const events = "0 a SERVER_ACTIVE, 20000 b SERVER_ACTIVE, 22000 a faultUndone";
+  const after = (hang: string) =>
+    offences({ closesStreams: false }, { events, responses: `${hang} hang, 23000-23001 b` });
+  assert.equal(after("1000-21000"), "");
+  assert.equal(after("21000-41000"), "1 errors, the longest after 19000 ms");
 });

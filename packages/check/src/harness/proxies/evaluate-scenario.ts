@@ -1,7 +1,7 @@
 import type { TimelineEvent } from "@leaderlab/cluster";
 import type { Measure, ScenarioVerdict } from "../../model/check-report.ts";
 import type { Requirement, RequirementId } from "../../model/requirement.ts";
-import { explainLabFailure, type Stalls } from "./lab-health.ts";
+import { explainLabFailure, findLabFailure, type Stalls } from "./lab-health.ts";
 import type { LabScenario } from "./lab-scenarios.ts";
 import { buildLanes } from "./lanes.ts";
 import {
@@ -52,14 +52,15 @@ export function evaluateScenario(
       : failoverRequirements(context)),
   ];
   const holds = demands.every((demand) => demand.holds);
-  const cause = holds
-    ? undefined
-    : explainLabFailure(scenario, lab.cluster.timeline.events, stalls);
+  const cause =
+    holds || findLabFailure({ demands }) !== undefined
+      ? undefined
+      : explainLabFailure(scenario, lab.cluster.timeline.events, stalls);
   return {
     scenario: scenario.title,
     subject,
     holds,
-    demands: cause === undefined ? demands : [labFailure(cause)],
+    demands: cause === undefined ? demands : [...demands, labFailure(cause)],
     measures: collectMeasures(context),
     lanes: buildLanes(lab.cluster, observation, { getEventTime, terms }),
   };
@@ -192,7 +193,7 @@ function failoverRequirements(context: EvaluationContext): readonly Requirement[
   const [first, next] = terms;
   if (first === undefined || next === undefined)
     return [labFailure("no other node served within 30 s")];
-  const waitMs = longestDuration(failedRequests(observation));
+  const waitMs = longestErrorWaitMs(context);
   const counts = observation.protocols.map((protocol) =>
     countSwitches(inOrder(observation.responses, protocol)),
   );
@@ -271,8 +272,17 @@ function maxSwitches({ responses }: Observation): number {
 const failedRequests = ({ responses }: Observation) =>
   responses.filter(({ kind }) => kind === "error" || kind === "hang");
 
-function longestDuration(responses: readonly RequestResult[]): number {
-  return responses.reduce((longest, { fromMs, toMs }) => Math.max(longest, toMs - fromMs), 0);
+/**
+ * Returns the longest wait for an error. A leader that is partitioned from its database passes health
+ * checks and holds requests itself, so there a wait counts only from the end of the partition.
+ */
+function longestErrorWaitMs({ observation, lab, getEventTime }: EvaluationContext): number {
+  const healed = lab.cluster.timeline.events.find(({ kind }) => kind === "faultUndone");
+  const sinceMs = healed === undefined ? observation.startMs : getEventTime(healed);
+  return Math.max(
+    0,
+    ...failedRequests(observation).map(({ fromMs, toMs }) => toMs - Math.max(fromMs, sinceMs)),
+  );
 }
 
 /**
@@ -325,7 +335,7 @@ function collectMeasures(context: EvaluationContext): readonly Measure[] {
     },
     count("errors", unanswered.length),
     {
-      ...time("longest wait for an error", longestDuration(unanswered)),
+      ...time("longest wait for an error", longestErrorWaitMs(context)),
       limit: proxyLimits.errorMs,
     },
     count("responses from a replaced leader", staleResponses.length),

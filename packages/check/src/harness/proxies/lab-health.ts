@@ -8,6 +8,8 @@ const sampleMs = 100;
 const maxStallMs = 2000;
 /** A process that runs late for this share of the time cannot keep up with its nodes' work. */
 const maxLateRatio = 0.4;
+/** A takeover needs about a second. After one this slow, a scenario may have moved on without the successor. */
+const maxTakeoverMs = 15_000;
 
 /** How late this process ran its timers. */
 export interface Stalls {
@@ -52,6 +54,10 @@ export function explainLabFailure(
   // A scenario replaces the leader at most once, and leaves the last one alone.
   const [last, unplanned] = terms.slice(isSteady === true ? 0 : 1);
   if (last === undefined) return undefined;
+  const elected = events.findLast((event) => event.kind === "elected" && event.node === last.node);
+  const takeoverMs = last.unixMs - (elected ?? last).unixMs;
+  if (isSteady !== true && takeoverMs >= maxTakeoverMs)
+    return `${last.node} needed ${formatSeconds(takeoverMs, 1)} to take over`;
   const wasDeposed = events
     .slice(events.indexOf(last))
     .some((event) => event.kind === "leadershipLost" && event.node === last.node);
@@ -61,6 +67,6 @@ export function explainLabFailure(
 }
 
 /** Returns why a scenario says nothing about its proxy, or undefined if its verdict stands. */
-export function findLabFailure({ demands }: ScenarioVerdict): string | undefined {
+export function findLabFailure({ demands }: Pick<ScenarioVerdict, "demands">): string | undefined {
   return demands.find(({ id }) => id === "lab-health")?.detail;
 }

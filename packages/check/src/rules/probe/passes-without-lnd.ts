@@ -45,7 +45,7 @@ export const passesWithoutLnd: CheckRule = {
       ) {
         const acceptsStandbys = probe.verdict("WAITING_TO_START") === "yes";
         yield {
-          message: `with jq 1.6, as in Debian 12, it also passes in ${formatList(probe.oldJqStates)}: that jq -e exits with 0 on empty input`,
+          message: `jq 1.6 (Debian 12's) exits with 0 on empty input despite -e, so with it this also passes in ${formatList(probe.oldJqStates)}`,
           advice: `Use jq 1.7 or later, or do without it: ${acceptsStandbys ? pickCommand(subject) : commands.ready}.`,
           severity: "warning",
           position: probe.positionOf(probe.commands.findLast(({ name }) => name === "jq")),
