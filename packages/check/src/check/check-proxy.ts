@@ -4,7 +4,7 @@ import { createRunFolder } from "@leaderlab/cluster/run-folder";
 import { requirePosix } from "@leaderlab/files/system";
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
 import { evaluateScenario } from "../harness/proxies/evaluate-scenario.ts";
-import { measureStalls } from "../harness/proxies/lab-health.ts";
+import { measureLab } from "../harness/proxies/lab-health.ts";
 import {
   type LabScenario,
   type LabScenarioName,
@@ -148,7 +148,7 @@ async function runScenario(
     );
     const layout = places === undefined ? { nodes, sharesPorts } : { places };
     await using lab = await startSequentially({ clock, random, folder, ...layout });
-    const stopMeasuring = measureStalls(clock);
+    const stopMeasuring = measureLab(lab, scenario);
     try {
       // Start supervising first: on a busy machine, a leader may lose its lease while the proxies
       // start.
@@ -159,7 +159,7 @@ async function runScenario(
       }
       await Promise.all(endpoints.map((item) => waitForLeaderRouting(item, clock)));
       const observations = await observe(scenario, lab, endpoints, signal);
-      const stalls = stopMeasuring();
+      const stalls = await stopMeasuring();
       return observations.map((item, index) =>
         evaluateScenario(
           scenario,
@@ -168,7 +168,7 @@ async function runScenario(
         ),
       );
     } finally {
-      stopMeasuring();
+      await stopMeasuring();
       for (const item of started.toReversed()) await item.stop();
     }
   } finally {

@@ -24,11 +24,7 @@ const rowsOf = (text: string) => text.split(", ").map((row) => row.split(/[ -]/)
 
 /** Judges what clients saw from time 0 on. The timeline's wall clock is 5000 ahead. */
 function judged(scenario: Partial<LabScenario>, seen: Seen): ScenarioVerdict {
-  const {
-    events = scenario.isSteady ? "0 a SERVER_ACTIVE" : failover,
-    streams = [],
-    protocols = ["grpc"],
-  } = seen;
+  const { events = failover, streams = [], protocols = ["grpc"] } = seen;
   const timeline = {
     events: rowsOf(events).map(([ms, node, what = ""]) => ({
       unixMs: Number(ms) + 5000,
@@ -214,13 +210,19 @@ test("a leader that restarts as a standby may respond until a health check can h
 test("a scenario that fails while the lab does is not blamed on the proxy", () => {
   const blamesLab = (seen: Partial<Seen>, isSteady = false) =>
     findLabFailure(judged({ isSteady }, { responses: "0-1 a, 1-2 error", ...seen })) !== undefined;
-  assert.ok(blamesLab({ events: "0 a SERVER_ACTIVE, 1000 a killed" }));
-  assert.ok(blamesLab({ events: `${failover}, 3000 b leadershipLost` }));
-  assert.ok(blamesLab({ events: `${failover}, 3000 c SERVER_ACTIVE` }));
-  assert.ok(blamesLab({ events: "0 a SERVER_ACTIVE, 1 a leadershipLost" }, true));
-  assert.ok(blamesLab({ events: "0 a SERVER_ACTIVE, 1000 b elected, 40000 b SERVER_ACTIVE" }));
+  const first = "0 a elected, 0 a SERVER_ACTIVE";
+  const planned = `${first}, 1000 b elected, 2000 b SERVER_ACTIVE`;
+  for (const events of [
+    first,
+    `${planned}, 3000 b leadershipLost`,
+    `${planned}, 3000 c elected`,
+    planned.replace("2000", "40000"),
+    planned.replaceAll(" b ", " a "),
+  ])
+    assert.ok(blamesLab({ events }), events);
+  assert.ok(blamesLab({ events: `${first}, 1 a leadershipLost` }, true));
   assert.ok(blamesLab({ stallMs: 5000 }));
-  assert.ok(!blamesLab({ events: `${failover}, 3000 a leadershipLost` }));
+  assert.ok(!blamesLab({ events: `${planned}, 3000 a leadershipLost` }));
   assert.ok(!blamesLab({ stallMs: 5000, responses: "0-1 a, 3000-3001 b" }));
 });
 

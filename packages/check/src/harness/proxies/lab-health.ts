@@ -2,8 +2,11 @@ import { type Clock, formatSeconds } from "@leaderlab/clock";
 import type { TimelineEvent } from "@leaderlab/cluster";
 import type { ScenarioVerdict } from "../../model/check-report.ts";
 import type { LabScenario } from "./lab-scenarios.ts";
+import type { ProxyLab } from "./proxy-lab.ts";
+import { requestGetInfo } from "./requests.ts";
 
 const sampleMs = 100;
+const controlIntervalMs = 1000;
 /** A stall of this length makes a healthy node miss a typical health check. */
 const maxStallMs = 2000;
 /** A process that runs late for this share of the time cannot keep up with its nodes' work. */
@@ -11,7 +14,7 @@ const maxLateRatio = 0.4;
 /** A takeover needs about a second. After one this slow, a scenario may have moved on without the successor. */
 const maxTakeoverMs = 15_000;
 
-/** How late this process ran its timers. */
+/** How late this process ran its timers, or its nodes answered. */
 export interface Stalls {
   readonly longestMs: number;
   /** The share of the elapsed time by which timers were late. */
@@ -38,6 +41,40 @@ export function measureStalls(clock: Clock): () => Stalls {
 }
 
 /**
+ * Like `measureStalls`, with a control: it also times requests that bypass the proxy, to the leader
+ * that the scenario leaves alone. A node can fall behind with its calls to etcd while timers are on time.
+ */
+export function measureLab(
+  { cluster, clock, places }: ProxyLab,
+  { isSteady }: Pick<LabScenario, "isSteady">,
+): () => Promise<Stalls> {
+  const stopTimers = measureStalls(clock);
+  const stopController = new AbortController();
+  const listLeaders = () => cluster.nodes.filter(({ state }) => state === "SERVER_ACTIVE");
+  const disturbed = isSteady === true ? [] : listLeaders();
+  const timeRequests = async () => {
+    let slowestMs = 0;
+    while (!stopController.signal.aborted) {
+      const leader = listLeaders().find((node) => !disturbed.includes(node));
+      const address = leader && places[cluster.nodes.indexOf(leader)];
+      if (address !== undefined) {
+        const endpoint = { host: address.host, port: address.restPort, isTls: true };
+        const { fromMs, toMs } = await requestGetInfo("rest", endpoint, clock);
+        slowestMs = Math.max(slowestMs, toMs - fromMs);
+      }
+      await clock.sleep(controlIntervalMs, stopController.signal).catch(() => {});
+    }
+    return slowestMs;
+  };
+  const slowest = timeRequests();
+  return async () => {
+    stopController.abort();
+    const { longestMs, lateRatio } = stopTimers();
+    return { longestMs: Math.max(longestMs, await slowest), lateRatio };
+  };
+}
+
+/**
  * Says what went wrong in the lab itself, if anything. Its nodes run in this process, so on a busy
  * machine they miss health checks and lose their leases, which no proxy can hide.
  */
@@ -48,22 +85,24 @@ export function explainLabFailure(
 ): string | undefined {
   if (longestMs >= maxStallMs || lateRatio >= maxLateRatio)
     return `this machine was too busy for its nodes, which stalled for up to ${formatSeconds(longestMs, 1)}`;
-  const terms = events
-    .filter((event) => event.kind === "state")
-    .filter(({ state }) => state === "SERVER_ACTIVE");
-  // A scenario replaces the leader at most once, and leaves the last one alone.
-  const [last, unplanned] = terms.slice(isSteady === true ? 0 : 1);
+  // A scenario replaces the leader at most once, with another node, and leaves that one alone.
+  const elections = events.filter((event) => event.kind === "elected");
+  const [last, unplanned] = elections.slice(isSteady === true ? 0 : 1);
   if (last === undefined) return undefined;
-  const elected = events.findLast((event) => event.kind === "elected" && event.node === last.node);
-  const takeoverMs = last.unixMs - (elected ?? last).unixMs;
-  if (isSteady !== true && takeoverMs >= maxTakeoverMs)
-    return `${last.node} needed ${formatSeconds(takeoverMs, 1)} to take over`;
-  const wasDeposed = events
+  if (unplanned !== undefined) return `${unplanned.node} won an unplanned election`;
+  const later = events
     .slice(events.indexOf(last))
-    .some((event) => event.kind === "leadershipLost" && event.node === last.node);
-  return wasDeposed || unplanned !== undefined
-    ? `${last.node} lost its leadership outside the scenario's plan`
-    : undefined;
+    .filter((event) => "node" in event && event.node === last.node);
+  if (later.some(({ kind }) => kind === "leadershipLost"))
+    return `${last.node} lost its leadership unplanned`;
+  if (isSteady === true) return undefined;
+  if (last.node === elections[0]?.node)
+    return `${last.node} was elected again instead of a standby`;
+  const serving = later.find((event) => event.kind === "state" && event.state === "SERVER_ACTIVE");
+  const takeoverMs = (serving ?? last).unixMs - last.unixMs;
+  return takeoverMs < maxTakeoverMs
+    ? undefined
+    : `${last.node} needed ${formatSeconds(takeoverMs, 1)} to take over`;
 }
 
 /** Returns why a scenario says nothing about its proxy, or undefined if its verdict stands. */
