@@ -3,6 +3,7 @@ import { test } from "node:test";
 import type { ScenarioVerdict } from "../../model/check-report.ts";
 import { evaluateScenario } from "./evaluate-scenario.ts";
 import { isSuccessReply, passesWith, summarizeReply } from "./health-check.ts";
+import { findLabFailure } from "./lab-health.ts";
 import type { LabScenario } from "./lab-scenarios.ts";
 import type { Observation } from "./observation.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
@@ -14,6 +15,7 @@ interface Seen {
   /** `FROM-TO NODE-OR-KIND`, separated by commas; all over gRPC. */
   readonly responses: string;
   readonly streams?: readonly Partial<Observation["streams"][number]>[];
+  readonly stallMs?: number;
   readonly protocols?: readonly string[];
 }
 
@@ -46,7 +48,12 @@ function judged(scenario: Partial<LabScenario>, seen: Seen): ScenarioVerdict {
     streams: streams.map((one) => ({ ...open, ...one })),
   };
   const whole = { title: "T", closesStreams: true, run: async () => {}, ...scenario };
-  return evaluateScenario(whole, { lab, observation: observed as unknown as Observation }, "S");
+  const stalls = { longestMs: seen.stallMs ?? 0, lateRatio: 0 };
+  return evaluateScenario(
+    whole,
+    { lab, stalls, observation: observed as unknown as Observation },
+    "S",
+  );
 }
 
 /** The details of the demands that do not hold. */
@@ -198,4 +205,31 @@ test("a leader that restarts as a standby may respond until a health check can h
   assert.equal(after("9001-9002 follower"), violation);
   assert.equal(after("2900-2901 follower"), violation);
   assert.equal(after("3000-3001 follower", restart.replace("3000 a", "3000 c")), violation);
+});
+
+test("a scenario that fails while the lab does is not blamed on the proxy", () => {
+  const blamesLab = (seen: Partial<Seen>, isSteady = false) =>
+    findLabFailure(judged({ isSteady }, { responses: "0-1 a, 1-2 error", ...seen })) !== undefined;
+  const first = "0 a elected, 0 a SERVER_ACTIVE";
+  const planned = `${first}, 1000 b elected, 2000 b SERVER_ACTIVE`;
+  for (const events of [
+    first,
+    `${planned}, 3000 b leadershipLost`,
+    `${planned}, 3000 c elected`,
+    planned.replace("2000", "40000"),
+    planned.replaceAll(" b ", " a "),
+  ])
+    assert.ok(blamesLab({ events }), events);
+  assert.ok(blamesLab({ events: `${first}, 1 a leadershipLost` }, true));
+  assert.ok(blamesLab({ stallMs: 5000 }));
+  assert.ok(!blamesLab({ events: `${planned}, 3000 a leadershipLost` }));
+  assert.ok(!blamesLab({ stallMs: 5000, responses: "0-1 a, 3000-3001 b" }));
+});
+
+test("requests that a partitioned leader holds count against the proxy only after the partition", () => {
+  const events = "0 a SERVER_ACTIVE, 20000 b SERVER_ACTIVE, 22000 a faultUndone";
+  const after = (hang: string) =>
+    offences({ closesStreams: false }, { events, responses: `${hang} hang, 23000-23001 b` });
+  assert.equal(after("1000-21000"), "");
+  assert.equal(after("21000-41000"), "1 errors, the longest after 19000 ms");
 });
