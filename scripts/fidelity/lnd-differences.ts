@@ -8,6 +8,8 @@ export const lndDifferences: Differences = {
     "A successor gets all peers at once, or within 2 s with `--lag`. A real peer that accepts no connections keeps dialling the dead leader (3 of 3 runs). One that made the connection stayed with a frozen leader until a ping failed (three minutes on loopback, 2 of 2; by the source, 30 to 90 s on a network), and with a running one throughout (3 of 3), so that the successor's streams missed its payments.",
   "Split brain":
     "Of two leaders with one wallet, the one that last started or paid has the peers; real nodes keep taking them from each other, with a backoff. A [late write](reference/payments.md#split-brain) ends in an immediate force close; lnd can also panic, fail to restart, or show no harm until its next restart. Only payments write late, and peers have no links: a partition of `NODE:etcd` also keeps the node from noticing that they hung up.",
+  "Shutdown without etcd":
+    "It takes 35 to 65 s, as for a real node without channels. With a channel and its data in etcd, [lnd took much longer](split-brain.md#a-partitioned-leader), so split brain in a partition can outlast our worst case.",
   "Chain backend":
     "A lab's nodes share its chain. A standalone node behaves as with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino, it stays in RPC_ACTIVE.",
   Databases:

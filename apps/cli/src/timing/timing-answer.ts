@@ -75,12 +75,13 @@ function describeTakeover({ takeover }: TimingSettings): string {
 
 /** Says which database the times are for, and what they assume about it. */
 function describeDatabase({ backend }: TimedNode): string {
-  if (backend === "etcd") return "lnd's data is in etcd.";
+  const limit = "With channels, a partitioned leader can take minutes longer to exit.";
+  if (backend === "etcd") return `lnd's data is in etcd. ${limit}`;
   if (backend === "postgres")
     return "lnd's data is in Postgres, so both leaders can write during split brain. These times assume that Postgres stays reachable: otherwise a start or shutdown can hang without a limit.";
   const reason =
     backend === undefined ? "db.backend is not set" : `Nodes cannot share db.backend=${backend}`;
-  return `${reason}, so these times assume that lnd's data is in etcd. For Postgres, pass --db.backend postgres.`;
+  return `${reason}, so these times assume that lnd's data is in etcd. For Postgres, pass --db.backend postgres. ${limit}`;
 }
 
 /** Renders any conflict between the settings, and the changes that resolve it or meet the target. */

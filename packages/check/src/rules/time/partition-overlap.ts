@@ -13,7 +13,7 @@ export const partitionOverlap: CheckRule = {
   severity: "note",
   title: "a partitioned leader keeps serving next to its successor",
   reason:
-    "A leader that loses etcd notices at its next health check, and its shutdown then waits up to 65 s for etcd. Its lease can expire after two thirds of the TTL. The figure is the worst run of the search that `leaderlab timing` uses, with lnd's data in etcd.",
+    "A leader that loses etcd notices at its next health check, and its shutdown then waits up to 65 s for etcd, or longer if it has channels. Its lease can expire after two thirds of the TTL. The figure is the worst run of the search that `leaderlab timing` uses, with lnd's data in etcd.",
   advice:
     "A longer cluster.leader-session-ttl shortens it, but slows down failover after a crash. A shorter healthcheck.leader.interval also shortens it, but causes more needless failovers after short outages. `leaderlab timing --max-overlap` suggests values.",
   example: {
@@ -39,7 +39,7 @@ function adviseTtl(current: TimingSettings): string | undefined {
   for (let ttlSeconds = current.ttlSeconds + 1; ttlSeconds <= maxTtlSeconds; ttlSeconds++) {
     const changed = { ...current, ttlSeconds };
     if (canOverlap(changed)) continue;
-    return `To rule it out in a partition, though not after a pause, set cluster.leader-session-ttl=${ttlSeconds}. The cost: ${listCosts(current, changed).join("; ")}. The limit: ${explainAdviceLimit(changed)}.`;
+    return `To rule it out in a partition, though not after a pause or if channels delay the shutdown, set cluster.leader-session-ttl=${ttlSeconds}. The cost: ${listCosts(current, changed).join("; ")}. The limit: ${explainAdviceLimit(changed)}.`;
   }
   return undefined;
 }

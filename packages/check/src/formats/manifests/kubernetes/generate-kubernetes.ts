@@ -130,8 +130,9 @@ function buildContainer(
         - --cluster.leader-elector=etcd
         - --cluster.etcd-election-prefix=/lnd/leader/
         # With lnd's defaults, a leader that loses etcd can serve next to its successor for over a minute. With these
-        # values it has exited by then. The cost: failover after a crash takes up to 3 minutes instead of 1.5, and a
-        # short etcd outage is a third more likely to restart the leader. \`leaderlab timing\` compares other values.
+        # values it is shutting down by then, but with channels that can hang: kill it before you repair the network.
+        # The cost: failover after a crash takes up to 3 minutes instead of 1.5, and a short etcd outage is a third more
+        # likely to restart the leader. \`leaderlab timing\` compares other values.
         - --cluster.leader-session-ttl=180
         - --healthcheck.leader.interval=45s
         # Two nodes with the same id would both believe that they lead; a pod's name is unique.
