@@ -1,4 +1,4 @@
-// A custodial wallet whose books survive a failover. It never takes a broken call for an outcome.
+// A custodial wallet whose books survive a failover. It never mistakes a broken call for an outcome.
 import { setTimeout } from "node:timers/promises";
 import * as lightning from "lightning";
 
