@@ -157,3 +157,34 @@ test("assertNoMissedEvents passes only after it has judged a change", options, a
   await transports.REST(lab, invoice, "SendPaymentV2");
   assert.match(await counterparty.assertNoMissedEvents(), /^✓ Judged 1 change .*own books/s);
 });
+
+test("a pass says that it left out a payment in flight", options, async (t) => {
+  const { lab, counterparty, createHeld, untilHeld } = await start(t);
+  const { invoice } = await counterparty.createInvoice({ satoshis: 1000 });
+  await transports.REST(lab, invoice, "SendPaymentV2");
+  const held = await createHeld();
+  void transports.REST(lab, held, "SendPaymentV2");
+  await untilHeld(held);
+  assert.match(await counterparty.assertNoMissedEvents(), /Not judged: the outcome of 1 payment /);
+});
+
+test("a delayed failure does not count as the outcome of the retry", options, async (t) => {
+  const { lab, counterparty, until, count, createHeld, untilHeld, untilReplied } = await start(t);
+  const invoice = await createHeld();
+  await counterparty.failNextPayment("stuck");
+  const failure = transports.gRPC(lab, invoice, "SendPaymentV2");
+  await until(() => lab.status().eventCounts.unresolved === 1);
+  await lab.fault({ kind: "partition", link: "client:proxy" });
+  const { paymentHash } = await counterparty.lookupInvoice(invoice);
+  // This is refused until the payment is stuck.
+  await until(() => counterparty.cancelInvoice(paymentHash).then(Boolean, () => false));
+  await untilReplied();
+  lab.node("lnd").override({ withholdReplies: "SendPaymentV2" });
+  void transports.gRPC(lab.node("lnd"), invoice, "SendPaymentV2");
+  await untilHeld(invoice);
+  await lab.heal();
+  assert.equal(await failure, true);
+  await counterparty.settleInvoice(invoice);
+  await until(() => count().sent + count().unsent > 0);
+  assert.deepEqual(count(), { sent: 0, unsent: 1 });
+});

@@ -142,8 +142,13 @@ function describeEvents(
   { missedEvents = [], eventCounts }: Partial<LabStatus>,
   hasWaited: boolean,
 ) {
-  const { sent = 0, pending = 0 } = eventCounts ?? {};
-  const { status, message } = judgeEvents(missedEvents, sent);
+  const { sent = 0, pending = 0, unresolved = 0 } = eventCounts ?? {};
+  const { status, message } = judgeEvents({
+    missed: missedEvents,
+    sentCount: sent,
+    pendingCount: pending,
+    unresolvedCount: unresolved,
+  });
   const isDecided = hasWaited || status === "fail" || (status === "pass" && pending === 0);
   const lines = isDecided ? [message] : [];
   if (pending > 0) {

@@ -81,8 +81,8 @@ const missedEvent = object({
 export const deliveryFields = {
   missedEvents: listOf({ $ref: "#/components/schemas/MissedEvent" }),
   eventCounts: described(
-    object({ sent: number, pending: number }),
-    "The other changes: those sent to your app, and those that it still has time to catch up on.",
+    object({ sent: number, pending: number, unresolved: number }),
+    "The other changes: those sent to your app, and those that it still has time to catch up on. `unresolved` counts its held invoices and payments in flight.",
   ),
 };
 

@@ -27,6 +27,8 @@ export interface DeliveryReport {
   readonly pendingCount: number;
   /** How many changes have been sent. */
   readonly sentCount: number;
+  /** How many invoices and payments are held or in flight, and so have no outcome yet. */
+  readonly unresolvedCount: number;
 }
 
 const toKey = (kind: ItemKind, hash: string) => `${kind} ${hash}`;
@@ -50,10 +52,11 @@ export class DeliveryLog {
     this.#clock = clock;
   }
 
-  /** Whether an invoice of the app is held, or a payment in flight. */
-  get hasUnresolved(): boolean {
-    for (const { isUnresolved } of this.#items.values()) if (isUnresolved) return true;
-    return false;
+  /** How many of the app's invoices are held, plus how many of its payments are in flight. */
+  get unresolvedCount(): number {
+    let count = 0;
+    for (const { isUnresolved } of this.#items.values()) if (isUnresolved) count++;
+    return count;
   }
 
   /** The unsent changes whose grace period is not over. */
@@ -69,7 +72,12 @@ export class DeliveryLog {
         ? [explainMiss(item, item.change, this.#clock)]
         : [],
     );
-    return { missed, pendingCount: this.#unsent.size - missed.length, sentCount: this.#sentCount };
+    return {
+      missed,
+      pendingCount: this.#unsent.size - missed.length,
+      sentCount: this.#sentCount,
+      unresolvedCount: this.unresolvedCount,
+    };
   }
 
   /** Records that a process serves until `stopping` aborts. */
@@ -86,7 +94,7 @@ export class DeliveryLog {
   /** Starts to follow an invoice that the app has created, or a payment that it is sending. */
   claim(kind: ItemKind, hash: string): void {
     if (this.#find(kind, hash) !== undefined) return;
-    const state = { index: 0, isUnresolved: false, sentProgress: 0, isOverdue: false };
+    const state = { index: 0, attempts: 0, isUnresolved: false, sentProgress: 0, isOverdue: false };
     const item = { kind, hash, ...state, change: undefined, ownStream: undefined };
     setBounded(this.#items, toKey(kind, hash), item, maxItems);
   }
@@ -121,7 +129,7 @@ export class DeliveryLog {
     if (item === undefined || index < item.index) return;
     if (index > item.index && status === "IN_FLIGHT") {
       // The outcome of an earlier payment with this hash no longer matters.
-      Object.assign(item, { change: undefined, sentProgress: 0 });
+      Object.assign(item, { change: undefined, sentProgress: 0, attempts: item.attempts + 1 });
       this.#unsent.delete(toKey("payment", hash));
     }
     item.index = index;
@@ -132,13 +140,22 @@ export class DeliveryLog {
     this.#noteChange(item, { state, progress: finalProgress, ...details }, node);
   }
 
-  /** Records that a state was sent to the app. Without `progress`, it was the current one. */
-  noteSent(kind: ItemKind, hash: string, progress?: number): void {
+  /**
+   * Records that a reply contains a state, by default the current one. Returns the function to call
+   * once the reply has been sent, or undefined if it tells the app nothing new.
+   */
+  noteReply(kind: ItemKind, hash: string, progress?: number): (() => void) | undefined {
     const item = this.#find(kind, hash);
-    if (item === undefined) return;
-    const current = item.change?.progress ?? 0;
-    item.sentProgress = Math.max(item.sentProgress, progress ?? current);
-    if (item.sentProgress >= current && this.#unsent.delete(toKey(kind, hash))) this.#sentCount++;
+    const replyProgress = progress ?? item?.change?.progress ?? 0;
+    if (item === undefined || replyProgress <= item.sentProgress) return undefined;
+    const { attempts } = item;
+    return () => {
+      // A delayed reply says nothing about a retry that has started since.
+      if (item.attempts !== attempts) return;
+      item.sentProgress = Math.max(item.sentProgress, replyProgress);
+      const isCurrent = item.sentProgress >= (item.change?.progress ?? 0);
+      if (isCurrent && this.#unsent.delete(toKey(kind, hash))) this.#sentCount++;
+    };
   }
 
   /** Records a list, or a lookup of the item with `hash`. */

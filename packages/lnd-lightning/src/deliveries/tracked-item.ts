@@ -80,6 +80,8 @@ export interface TrackedItem {
   readonly hash: string;
   /** A payment's index. A failed payment that is sent again keeps its hash, and gets a new index. */
   index: number;
+  /** How many times a payment with this hash has been in flight. */
+  attempts: number;
   /** Whether it is held or in flight, so that another change will follow. */
   isUnresolved: boolean;
   change: ObservedChange | undefined;

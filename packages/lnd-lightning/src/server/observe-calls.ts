@@ -24,6 +24,9 @@ interface Message {
   readonly settle_index?: string | number;
 }
 
+/** Records that a reply contains a state. Without `progress`, it is the current one. */
+type NoteState = (kind: ItemKind, hash: string, progress?: number) => void;
+
 interface MethodRule {
   readonly kind: ItemKind;
   /**
@@ -36,7 +39,7 @@ interface MethodRule {
   /** Returns the hash of the item that a response makes the app's own, even if it never arrives. */
   readonly getClaim?: (response: Message, hash: string) => string;
   /** Records the states in a response. `hash` is that of the request. */
-  readonly onResponse?: (log: DeliveryLog, response: never, hash: string) => void;
+  readonly onResponse?: (note: NoteState, response: never, hash: string) => void;
 }
 
 const toHex = (bytes: Uint8Array | string = "") =>
@@ -52,21 +55,17 @@ function readPaymentHash({ payment_request, payment_hash, payment_hash_string }:
   }
 }
 
-function onInvoice(log: DeliveryLog, { state, r_hash, amp_invoice_state }: lnd.InvoiceInput): void {
+function onInvoice(note: NoteState, { state, r_hash, amp_invoice_state }: lnd.InvoiceInput): void {
   if (state === "OPEN") return;
   const sets = Object.values(amp_invoice_state ?? {}).map((set) => Number(set.settle_index ?? 0));
   const isAmpPayment = state === "SETTLED" && sets.length > 0;
   const progress = state === "ACCEPTED" ? heldProgress : finalProgress;
-  log.noteSent(
-    "invoice",
-    toHex(r_hash),
-    isAmpPayment ? heldProgress + Math.max(...sets) : progress,
-  );
+  note("invoice", toHex(r_hash), isAmpPayment ? heldProgress + Math.max(...sets) : progress);
 }
 
-function onPayment(log: DeliveryLog, { status, payment_hash }: lnd.PaymentInput): void {
+function onPayment(note: NoteState, { status, payment_hash }: lnd.PaymentInput): void {
   if (status === "SUCCEEDED" || status === "FAILED")
-    log.noteSent("payment", toHex(payment_hash), finalProgress);
+    note("payment", toHex(payment_hash), finalProgress);
 }
 
 const readInvoice: MethodRule = { kind: "invoice", role: "read", onResponse: onInvoice };
@@ -76,14 +75,14 @@ const sendAndWait: MethodRule = {
   kind: "payment",
   role: "send",
   getHash: readPaymentHash,
-  onResponse: (log, response: Message, hash) =>
-    log.noteSent("payment", toHex(response.payment_hash) || hash),
+  onResponse: (note, response: Message, hash) =>
+    note("payment", toHex(response.payment_hash) || hash),
 };
 const resolveInvoice = (getHash: (request: Message) => string): MethodRule => ({
   kind: "invoice",
   role: "other",
   getHash,
-  onResponse: (log, _response, hash) => log.noteSent("invoice", hash, finalProgress),
+  onResponse: (note, _response, hash) => note("invoice", hash, finalProgress),
 });
 
 /** The methods that can tell an app the state of an invoice or a payment, by name. */
@@ -106,8 +105,8 @@ const rules: Readonly<Record<string, MethodRule>> = {
   LookupInvoiceV2: { ...readInvoice, getHash: ({ payment_hash }) => toHex(payment_hash) },
   ListInvoices: {
     ...readInvoice,
-    onResponse(log, { invoices = [] }: lnd.ListInvoiceResponseInput) {
-      for (const invoice of invoices) onInvoice(log, invoice);
+    onResponse(note, { invoices = [] }: lnd.ListInvoiceResponseInput) {
+      for (const invoice of invoices) onInvoice(note, invoice);
     },
   },
   SubscribeInvoices: { ...readInvoice, role: "follow" },
@@ -135,18 +134,18 @@ const rules: Readonly<Record<string, MethodRule>> = {
   ListPayments: {
     kind: "payment",
     role: "read",
-    onResponse(log, { payments = [] }: lnd.ListPaymentsResponseInput) {
-      for (const payment of payments) onPayment(log, payment);
+    onResponse(note, { payments = [] }: lnd.ListPaymentsResponseInput) {
+      for (const payment of payments) onPayment(note, payment);
     },
   },
   SubscribeHtlcEvents: {
     kind: "payment",
     role: "other",
-    onResponse(log, { event_type, settle_event }: lnd.routerrpc.HtlcEventInput) {
+    onResponse(note, { event_type, settle_event }: lnd.routerrpc.HtlcEventInput) {
       const isOwnPayment = event_type === "SEND" || event_type === "RECEIVE";
       if (!settle_event || !isOwnPayment) return;
       const hash = sha256Hex(toHex(settle_event.preimage));
-      log.noteSent(event_type === "SEND" ? "payment" : "invoice", hash, finalProgress);
+      note(event_type === "SEND" ? "payment" : "invoice", hash, finalProgress);
     },
   },
 };
@@ -170,10 +169,9 @@ export function observeCall(
   const { kind, role, getHash, getClaim, onResponse } = rule;
   const { config, trackReply = (_peer, onSent) => onSent() } = context;
   const node = config.cluster.id;
-  /** Runs `record` with the current request's hash, once the next reply has left the lab. */
-  const whenSent = (record: (hash: string) => void) => {
-    const requestHash = hash ?? "";
-    if (!call.signal.aborted) trackReply(call.peer, () => record(requestHash));
+  const note: NoteState = (...state) => {
+    const onSent = log.noteReply(...state);
+    if (onSent && !call.signal.aborted) trackReply(call.peer, onSent);
   };
   let hash: string | undefined;
   let noteEnd: ReturnType<DeliveryLog["noteStream"]> | undefined;
@@ -191,12 +189,11 @@ export function observeCall(
     },
     response(message) {
       if (getClaim) log.claim(kind, getClaim(message as Message, hash ?? ""));
-      if (onResponse) whenSent((hash) => onResponse(log, message as never, hash));
+      onResponse?.(note, message as never, hash ?? "");
       return "pass";
     },
     end(error) {
-      if (hash && error && finalStateErrors.has(error.message))
-        whenSent((hash) => log.noteSent(kind, hash, finalProgress));
+      if (hash && error && finalStateErrors.has(error.message)) note(kind, hash, finalProgress);
       if (role === "send" && hash && error && isRefusal(error.code, error.message))
         log.release(hash);
       noteEnd?.(error?.code ?? "OK", error?.message ?? "");

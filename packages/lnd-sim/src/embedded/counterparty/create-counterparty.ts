@@ -51,10 +51,7 @@ export function createCounterparty(depsOrLab: CounterpartyDeps | Lab): Counterpa
       return work(signal);
     });
   const readDeliveries = () => run("missedEvents", (signal) => waitForDeliveries(lab, signal));
-  const eventVerdict = async () => {
-    const { missed, sentCount } = await readDeliveries();
-    return judgeEvents(missed, sentCount);
-  };
+  const eventVerdict = async () => judgeEvents(await readDeliveries());
   return {
     async pay(invoice, options = {}) {
       checkOptions("pay", options, optionNames.pay);

@@ -6,7 +6,8 @@ import type { Lab } from "./lab.ts";
 export async function waitForDeliveries(lab: Lab, signal: AbortSignal): Promise<DeliveryReport> {
   const nodes = lab.deps.nodes();
   const appNode = nodes.find(({ isPeer }) => !isPeer) ?? nodes[0];
-  if (appNode === undefined) return { missed: [], pendingCount: 0, sentCount: 0 };
+  if (appNode === undefined)
+    return { missed: [], pendingCount: 0, sentCount: 0, unresolvedCount: 0 };
   const identity = await lab.identify(await lab.requireServing(appNode, signal), signal);
   const log = lab.deps.lightning.deliveries?.logs.get(identity ?? "");
   if (log === undefined) {
@@ -14,7 +15,7 @@ export async function waitForDeliveries(lab: Lab, signal: AbortSignal): Promise<
     throw new CounterpartyError("conflict", message);
   }
   // A payment may be about to end, such as one that the new leader has yet to resume.
-  await lab.waitUntil(() => !log.hasUnresolved, signal, baseGraceMs);
+  await lab.waitUntil(() => log.unresolvedCount === 0, signal, baseGraceMs);
   // Later changes are not waited for, because a busy app always has some.
   const changes = new Set(log.pending);
   await lab.waitUntil(() => !log.pending.some((change) => changes.has(change)), signal);

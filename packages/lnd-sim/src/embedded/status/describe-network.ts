@@ -30,7 +30,11 @@ export function describeNetwork(options: DescribeNetworkOptions): NetworkStatus 
     channels: ledger ? listChannels(ledger, options) : [],
     ...listActivity(options),
     missedEvents: report?.missed ?? [],
-    eventCounts: { sent: report?.sentCount ?? 0, pending: report?.pendingCount ?? 0 },
+    eventCounts: {
+      sent: report?.sentCount ?? 0,
+      pending: report?.pendingCount ?? 0,
+      unresolved: report?.unresolvedCount ?? 0,
+    },
     nextFailure: failures?.stuck.isArmed ? "IN_FLIGHT" : (failures?.next ?? null),
   };
 }

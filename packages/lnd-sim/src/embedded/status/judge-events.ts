@@ -1,4 +1,4 @@
-import type { MissedEvent } from "@leaderlab/lnd-lightning";
+import type { DeliveryReport } from "@leaderlab/lnd-lightning";
 import { pluralize } from "@leaderlab/options";
 
 /** Whether an app was sent every change of its invoices and payments. */
@@ -11,7 +11,8 @@ export interface EventVerdict {
 const maxMissesShown = 10;
 
 /** Decides the verdict of `status --strict` and of the assertion in the library and the clients. */
-export function judgeEvents(missed: readonly MissedEvent[], sentCount: number): EventVerdict {
+export function judgeEvents(report: DeliveryReport): EventVerdict {
+  const { missed, sentCount, pendingCount, unresolvedCount } = report;
   if (missed.length > 0) {
     const lines = missed
       .slice(0, maxMissesShown)
@@ -28,10 +29,16 @@ export function judgeEvents(missed: readonly MissedEvent[], sentCount: number): 
         "  Pay an invoice that your app created, or let it finish a payment.",
     };
   }
+  const omissions = [
+    unresolvedCount > 0 &&
+      `the outcome of ${pluralize(unresolvedCount, "payment")} still in flight`,
+    pendingCount > 0 && `${pluralize(pendingCount, "change")} that happened during the wait`,
+  ].filter(Boolean);
   return {
     status: "pass",
     message:
       `✓ Judged ${pluralize(sentCount, "change")} of your app's invoices and payments, and it missed none.\n` +
+      (omissions.length > 0 ? `  Not judged: ${omissions.join(", and ")}.\n` : "") +
       "  The lab sees what was sent, but not your app's own books. Compare its balance with the node's.",
   };
 }

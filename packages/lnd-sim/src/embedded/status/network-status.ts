@@ -99,7 +99,12 @@ export interface NetworkStatus {
   /** What the chosen node's app should know by now, and was never sent. Oldest first. */
   readonly missedEvents: readonly MissedEvent[];
   /** How many other changes were sent to that app, and how many it still has time to catch up on. */
-  readonly eventCounts: { readonly sent: number; readonly pending: number };
+  readonly eventCounts: {
+    readonly sent: number;
+    readonly pending: number;
+    /** How many of its invoices and payments are held or in flight. */
+    readonly unresolved?: number;
+  };
   /** The code with which the next payment will fail, or `IN_FLIGHT` if it will get stuck. */
   readonly nextFailure: string | null;
 }
