@@ -5,7 +5,7 @@ import { startLab } from "leaderlab";
 import { startWallet } from "./wallet.mjs";
 
 async function start(t) {
-  // On a virtual clock, a busy machine cannot cost the leader its lease.
+  // On a virtual clock, the test need not wait for a lease to expire in real time.
   const lab = await startLab({ nodes: 2, lag: 1, clock: "virtual" });
   t.after(lab.stop);
   const wallet = startWallet(lab); // Start your own app here.
