@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import type { Clock } from "@leaderlab/clock";
 import type { ClusterNode } from "@leaderlab/cluster";
+import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { RpcClient } from "@leaderlab/rpc/client";
 
@@ -51,7 +52,10 @@ export class NodeClient {
   };
 
   /** Collects a stream's messages. `ended` resolves with the error message, if there is one. */
-  subscribe(...[method, request = {}]: Parameters<RpcClient["serverStream"]>) {
+  subscribe<Types extends MethodTypes & { kind: "serverStream" }>(
+    method: MethodDefinition<Types>,
+    request: Types["requestInput"] = {},
+  ) {
     const messages: ReturnType<typeof JSON.parse>[] = [];
     const read = async () => {
       for await (const message of this.#client.serverStream(method, request, this.#settings)) {

@@ -28,7 +28,7 @@ export async function playIncident(incident: Incident, seed: number): Promise<Fa
     nodes: 2,
     chain: true,
     sessionTtlSeconds: ttl,
-    lndFlags: [...flags, `--healthcheck.leader.interval=${check}`],
+    flags: [...flags, `--healthcheck.leader.interval=${check}`],
   });
   const network = await cluster.finish(createNetwork(cluster, incident, flags));
   await cluster.finish(openChannels(network, incident));

@@ -7,7 +7,6 @@ import { ChannelIndex } from "../channels/channel-index.ts";
 import { namedScript, TestNetwork, termsWithLimits, unsigned } from "../testing/test-network.ts";
 import { channelPoint } from "./closings.ts";
 import { Openings } from "./openings.ts";
-import { Peers } from "./peers.ts";
 
 const idOf = (height: number, place: number, output: number) =>
   String(BigInt(height) * 2n ** 40n + BigInt(place * 2 ** 16 + output));
@@ -169,7 +168,6 @@ test("a lab takes 10,000 channels", () => {
   const openings = new Openings({
     chain: new Chain(() => 0),
     channels,
-    peers: new Peers(),
     fees: new FeeEstimator(),
     unixNow: () => 0,
     emit: ignore,
