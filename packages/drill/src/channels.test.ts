@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { CallError } from "./endpoints/endpoint.ts";
 import { FakeDeployment, type FakeNode } from "./testing/fake-deployment.ts";
 import { listMessages, useFreeze } from "./testing/plant.ts";
 
@@ -60,8 +61,51 @@ test("a successor with another wallet is not blamed on its peers", async () => {
 });
 
 test("channels that are inactive from the start are named, and count for the confirmation", async () => {
-  const report = await deploy({ a: false }).drill({ confirm: async (_, count) => count === 1 });
+  const lab = deploy({ a: false, b: true });
+  const report = await lab.drill({ confirm: async (_, count) => count === 2 });
   assert.equal(report.status, "pass");
-  assert.match(listMessages(report, "warning").join(), /^already inactive.* 1 of 1 channel$/);
-  assert.ok(report.notTested.includes("connections to peers"));
+  assert.match(listMessages(report, "warning").join(), /^already inactive.* 1 of 2 channels$/);
+});
+
+test("a node whose channels are all inactive is not stopped, so a rerun after a failure cannot pass", async () => {
+  const lab = deploy({ a: false });
+  const { status, findings } = await lab.drill();
+  assert.deepEqual([status, lab.commands], ["inconclusive", []]);
+  assert.match(findings.at(-1)?.repair ?? "", /peer port/);
+});
+
+test("a channel that becomes inactive during the confirmation is named", async () => {
+  const channels = { a: true, b: true };
+  const confirm = async () => {
+    channels.a = false;
+    return true;
+  };
+  const report = await deploy(channels).drill({ confirm });
+  assert.match(listMessages(report, "warning").join(), /^already inactive.* 1 of 2 channels$/);
+});
+
+test("one failed poll does not end the wait for a peer that only the restore would free", async () => {
+  const lab = deploy({ a: true }, { a: false });
+  useFreeze(lab, (node) => {
+    lab.kill(node);
+    lab.node(2).channels = { a: true };
+  });
+  lab.clock.setTimer(40_000, () => {
+    lab.node(2).onRead = () => {
+      lab.node(2).onRead = undefined;
+      throw new CallError("etcdserver: leader changed");
+    };
+  });
+  assert.match(listMessages(await lab.drill(), "fail").join(), /did not come back/);
+});
+
+test("a poll from before the restore does not show that a channel has survived it", async () => {
+  const lab = deploy({ a: true });
+  useFreeze(lab, (node) => {
+    lab.kill(node);
+    if (node !== lab.node(2)) return;
+    lab.node(1).channels = {};
+    lab.node(1).onRead = () => lab.clock.sleep(20_000);
+  });
+  assert.match(listMessages(await lab.drill(), "fail").join(), /^lnd-1 no longer has/);
 });

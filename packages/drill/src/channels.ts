@@ -2,12 +2,13 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { pluralize } from "@leaderlab/options";
 import { causes } from "./causes.ts";
-import { CallError, type Endpoint } from "./endpoints/endpoint.ts";
-import { DrillEnd, fail } from "./model.ts";
+import { type Endpoint, isMacaroonError } from "./endpoints/endpoint.ts";
+import { DrillEnd, type Finding, fail, warn } from "./model.ts";
 import { describeError, type Monitor } from "./monitor.ts";
 import type { Observer } from "./observer.ts";
 
 const pollIntervalMs = 1000;
+const noResponse = new Error("timeout");
 
 /** A node's channels, by channel point. These never appear in a report. */
 export interface Channels {
@@ -36,6 +37,14 @@ async function countChannels(observer: Observer, endpoint: Endpoint): Promise<Ch
   return { open: toSet(active + inactive), active: toSet(active), isCounted: true };
 }
 
+/** Returns a warning if a failover would leave channels untested. */
+export function judgeInactiveChannels({ open, active }: Channels): Finding | undefined {
+  const count = open.size - active.size;
+  if (count === 0) return undefined;
+  const message = `already inactive, and so not tested: ${count} of ${pluralize(open.size, "channel")}`;
+  return warn("channels", message);
+}
+
 /** Polls a new leader for the channels that were active on the old one. */
 export class ChannelMonitor {
   /** Since when all of them have been active. */
@@ -43,7 +52,7 @@ export class ChannelMonitor {
   readonly #observer: Observer;
   readonly #node: Monitor;
   readonly #before: Channels;
-  #latest: Channels | Error = new Error("timeout");
+  #latest: Channels | Error = noResponse;
 
   constructor(observer: Observer, node: Monitor, before: Channels) {
     this.#observer = observer;
@@ -53,8 +62,13 @@ export class ChannelMonitor {
 
   /** Whether waiting can help: the channels are not active yet, but the node has not denied having them. */
   get isPending(): boolean {
-    if (this.#latest instanceof Error) return !(this.#latest instanceof CallError);
+    if (this.#latest instanceof Error) return !isMacaroonError(this.#latest);
     return this.activeSinceMs === undefined && this.#countMissing(this.#latest.open) === 0;
+  }
+
+  /** Discards the latest response, so that the channels are pending until the next one. */
+  invalidate(): void {
+    this.#latest = noResponse;
   }
 
   async run(signal: AbortSignal): Promise<void> {

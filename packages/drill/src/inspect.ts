@@ -1,7 +1,7 @@
 /** Checks a deployment at rest: before the first failover, and after each. */
 import { causes } from "./causes.ts";
 import { type Channels, readChannels } from "./channels.ts";
-import { CallError, type Endpoint } from "./endpoints/endpoint.ts";
+import { type Endpoint, isMacaroonError } from "./endpoints/endpoint.ts";
 import { DrillEnd, fail } from "./model.ts";
 import { describeError, Monitor } from "./monitor.ts";
 import type { Observer } from "./observer.ts";
@@ -112,8 +112,7 @@ async function readLeader(observer: Observer, { name, endpoint }: Monitor, previ
     observer.options.signal.throwIfAborted();
     if (error instanceof DrillEnd) throw error;
     const reason = describeError(error);
-    const isRejected =
-      error instanceof CallError && /macaroon|signature|root key|permission/.test(reason);
+    const isRejected = isMacaroonError(error);
     if (previous !== undefined && isRejected)
       throw differs(`rejects the macaroon that ${previous.leader.name} accepted: ${reason}`);
     throw new DrillEnd(previous === undefined ? "inconclusive" : "fail", {

@@ -86,6 +86,7 @@ export class Round {
     await this.#awaitReturn();
     this.failover = failover;
     // A leader that was resumed can take a peer back, or damage a channel.
+    channels?.invalidate();
     await this.#awaitChannels(channels);
     const problem = channels?.findProblem();
     // Another wallet explains missing channels, so the inspection reports first.

@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { pluralize } from "@leaderlab/options";
+import { judgeInactiveChannels } from "./channels.ts";
 import { listSplitBrains } from "./failover.ts";
 import { isInterrupted, listTerms } from "./history.ts";
 import { type Inspection, inspect } from "./inspect.ts";
@@ -68,10 +68,11 @@ async function failOverEveryNode(observer: Observer, rounds: Round[]): Promise<v
   const { nodes, options } = observer;
   const first = await inspectUndisturbed(observer);
   options.onFinding({ check: "nodes", status: "pass", message: describeStart(observer, first) });
-  reportInactiveChannels(observer, first);
-  reportLeaderCheck(observer, first, []);
+  const reportWarnings = createWarningReporter(observer);
+  reportWarnings(first);
   checkMayStop(observer, first);
   let inspection = await confirm(observer, first);
+  reportWarnings(inspection);
   const inspections = [inspection];
   observer.forgetOld();
   while (rounds.length < nodes.length) {
@@ -81,7 +82,7 @@ async function failOverEveryNode(observer: Observer, rounds: Round[]): Promise<v
     inspection = await round.run();
     reportSplitBrains(observer);
     observer.forgetOld();
-    reportLeaderCheck(observer, inspection, inspections);
+    reportWarnings(inspection);
     inspections.push(inspection);
   }
   reportSameness(observer, inspections, rounds);
@@ -110,22 +111,19 @@ async function confirm(observer: Observer, before: Inspection): Promise<Inspecti
   });
 }
 
-function reportInactiveChannels({ options }: Observer, { channels }: Inspection): void {
-  const count = channels.open.size - channels.active.size;
-  if (count === 0) return;
-  const message = `already inactive, and so not tested: ${count} of ${pluralize(channels.open.size, "channel")}`;
-  options.onFinding(warn("channels", message));
-}
-
-/** A standby does not show its settings, so each node is judged when it leads. */
-function reportLeaderCheck(
-  { options }: Observer,
-  inspection: Inspection,
-  earlier: readonly Inspection[],
-): void {
-  const finding = judgeLeaderCheck(inspection);
-  if (finding && !earlier.some((other) => judgeLeaderCheck(other)?.message === finding.message))
-    options.onFinding(finding);
+/** A standby does not show its settings, so every inspection is judged. Each warning is reported once. */
+function createWarningReporter({ options }: Observer): (inspection: Inspection) => void {
+  const reported = new Set<string>();
+  return (inspection) => {
+    for (const warning of [
+      judgeInactiveChannels(inspection.channels),
+      judgeLeaderCheck(inspection),
+    ]) {
+      if (warning === undefined || reported.has(warning.message)) continue;
+      reported.add(warning.message);
+      options.onFinding(warning);
+    }
+  };
 }
 
 function reportSplitBrains({ nodes, options }: Observer): void {
@@ -159,6 +157,12 @@ function checkMayStop({ deployment, nodes }: Observer, inspection: Inspection): 
     throw refuse(
       `${leader.name} was not stopped, because its database is unknown: GetDebugInfo failed (${configError})`,
       "Use lnd 0.18 or newer, and readonly.macaroon. Before 0.21, its log file must be below 32 MiB.",
+    );
+  }
+  if (inspection.channels.open.size > 0 && inspection.channels.active.size === 0) {
+    throw refuse(
+      `${leader.name} was not stopped, because none of its channels is active`,
+      "Check that a peer is online and that the peer port (9735) is routed to the leader. Rerun the drill once `lncli listchannels` shows an active channel.",
     );
   }
 }

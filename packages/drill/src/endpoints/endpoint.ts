@@ -41,3 +41,6 @@ export interface Endpoint {
 export class CallError extends Error {
   override readonly name = "CallError";
 }
+
+export const isMacaroonError = (error: unknown): boolean =>
+  error instanceof CallError && /macaroon|signature|root key|permission/.test(error.message);

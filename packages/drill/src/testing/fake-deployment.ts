@@ -31,6 +31,8 @@ export class FakeNode {
   encryptsTlsKey = false;
   /** Whether a new connection to its own address hangs. */
   dropsConnection = () => false;
+  /** Runs before each authenticated call, which it can delay or fail. */
+  onRead: (() => unknown) | undefined;
   /** The streams through the proxy, and those to its own address. */
   readonly streams: (() => void)[] = [];
   readonly directStreams: (() => void)[] = [];
@@ -166,6 +168,7 @@ export class FakeDeployment {
       },
       read: async (method, request, signal) => {
         const node = await connect(signal);
+        await node.onRead?.();
         const { name, publicKey, network, config, invoices } = node;
         if (!node.acceptsMacaroon) throw new CallError("verification failed: signature mismatch");
         if (this.denied.includes(method)) throw new CallError("permission denied");
