@@ -13,6 +13,8 @@ import { listNames, type Monitor } from "./monitor.ts";
 
 /** lnd resigns before it closes its ports, so it may answer for this long after the next election. */
 const handoverMs = 1000;
+/** A node that is silent for less than this may only be behind a bad link. */
+export const outageGraceMs = 5000;
 
 export interface Election {
   readonly nodes: readonly Monitor[];
@@ -64,7 +66,8 @@ function checkTerm({ node, first, last, served, hasRestarted }: Term, graceMs: n
   const hasServed = served.length > 0;
   // A node that is still SERVER_ACTIVE after an outage is the same process, so that outage is harmless.
   const outages = listOutages(node.since((hasServed ? last : first).sentMs));
-  if (!hasRestarted && !isCrash(outages, graceMs)) return;
+  const hasRecovered = outages.at(-1)?.last !== node.latest;
+  if (!hasRestarted && !isCrash(outages, hasRecovered ? outageGraceMs : graceMs)) return;
   const end = hasRestarted ? "restarted" : `stopped answering (${outages[0]?.last.error})`;
   const message = `${node.name} was elected, but ${end} after it reached ${last.state}`;
   throw fail("takeover", message, hasServed ? causes.exited : causes.crashed);

@@ -67,3 +67,13 @@ test("a timeout that is too short is not blamed on the step that it interrupts",
     assert.match(findings.at(-1)?.repair ?? "", /^Raise --timeout/);
   }
 });
+
+test("a successor that stays LOCKED is not said to have crashed because its link failed briefly", async () => {
+  const lab = new FakeDeployment();
+  const startMs = lab.clock.now();
+  lab.node(2).finalState = "LOCKED";
+  lab.node(2).dropsConnection = () => Math.abs(lab.clock.now() - startMs - 30_000) < 750;
+  assert.deepEqual(listMessages(await lab.drill(), "fail"), [
+    "lnd-2 is LOCKED 60 s after the stop",
+  ]);
+});

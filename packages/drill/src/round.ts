@@ -1,7 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { causes, explainNoElection, explainRouting, explainStartup } from "./causes.ts";
 import { ChannelMonitor } from "./channels.ts";
-import { findSuccessor } from "./election.ts";
+import { findSuccessor, outageGraceMs } from "./election.ts";
 import {
   checkRouting,
   type Downtime,
@@ -23,8 +23,6 @@ import { checkStreamsOpen, openStreams } from "./streams.ts";
 const failedStopMs = 10_000;
 /** How long a stream may stay open after clients have reached the new leader. */
 const streamGraceMs = 15_000;
-/** A node that is silent for less than this may only be behind a bad link. */
-const outageGraceMs = 5000;
 
 /** The term of the leader that is stopped, and that of its successor. */
 interface Succession {
