@@ -1,5 +1,5 @@
 import { type CheckReport, failsCheck, type Survival } from "../model/check-report.ts";
-import { getOwnerName } from "../model/deployment/declared-node.ts";
+import { getOwnerName, splitOwners } from "../model/subject.ts";
 import { standbyTraffic } from "../rules/advice.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 
@@ -24,7 +24,7 @@ export function limitSurvivals(report: CheckReport): CheckReport {
 
 function findConsequence({ subject }: Survival, report: CheckReport): string | undefined {
   const { tables, findings, routes = [], survivals = [] } = report;
-  const workloads = subject.split(", ");
+  const workloads = splitOwners(subject);
   const isInCluster = (name: string) => workloads.includes(getOwnerName(name));
   const entry = routes.find((route) => isInCluster(route.subject))?.links[0]?.text ?? "";
   const isEntry = (service: string) =>

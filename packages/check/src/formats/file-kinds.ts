@@ -40,6 +40,9 @@ export const readsYaml = ({ name }: FileKind) =>
 const names = fileKinds.map((kind) => kind.name).join(", ");
 const findKind = (name: string | undefined) => fileKinds.find((kind) => kind.name === name);
 
+/** Follows the name of a file whose format is not recognized. */
+export const unknownKindMessage = "looks like none of the kinds that can be checked";
+
 /**
  * Returns the format with this name, or else detects it from the file's shebang, name and content,
  * in that order. Throws a SourceError if none matches.
@@ -63,6 +66,6 @@ export function fileKindOf(source: SourceText, name?: string): FileKind {
   if (found !== undefined) return found;
   const hint = unsupportedReason === undefined ? "" : ` (it looks like ${unsupportedReason})`;
   throw new SourceError(
-    `${source.file} looks like none of the kinds that can be checked${hint}; name one with --kind: ${names}`,
+    `${source.file} ${unknownKindMessage}${hint}; name one with --kind: ${names}`,
   );
 }

@@ -10,6 +10,7 @@ import type { Notice } from "../model/finding.ts";
 import { formatDuration } from "../model/format.ts";
 import type { Requirement } from "../model/requirement.ts";
 import type { Severity } from "../model/rule.ts";
+import { joinOwners } from "../model/subject.ts";
 import type { Violation } from "../rules/rule.ts";
 
 /** Each scenario's display name, and the id and text of its requirement. */
@@ -160,7 +161,7 @@ const hasUpdates = ({ workloads }: PlannedCluster) =>
   workloads.some(({ control }) => control.kind !== "plain");
 
 const describeCluster = ({ workloads }: PlannedCluster) =>
-  workloads.map(({ name }) => name).join(", ");
+  joinOwners(workloads.map(({ name }) => name));
 
 /** Returns why a scenario failed, or undefined if it passed or only had warnings. */
 function findProblem(

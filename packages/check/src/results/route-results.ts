@@ -4,6 +4,7 @@ import type { Survival } from "../model/check-report.ts";
 import type { Linted } from "../model/file-kind.ts";
 import type { ResolvedLink } from "../model/route/resolved-route.ts";
 import type { RouteLink } from "../model/route/route.ts";
+import { splitOwners } from "../model/subject.ts";
 import { isError } from "../rules/rule.ts";
 import { runRules } from "../rules/run-rules.ts";
 import { listLinkSubjects } from "../rules/subjects.ts";
@@ -62,7 +63,7 @@ async function limitClaims(
   const { subject } = route.group;
   const consequence = await findConsequence(route);
   const isAboutRoute = (other: { readonly subject: string }) =>
-    other.subject.split(", ").some((name) => subject.split(", ").includes(name));
+    splitOwners(other.subject).some((name) => splitOwners(subject).includes(name));
 
   const limited = survivals.map((item) =>
     isAboutRoute(item) ? limitSurvival(item, route, consequence) : item,

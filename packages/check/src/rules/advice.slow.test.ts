@@ -102,3 +102,16 @@ test("neither advice nor fix waits for a wallet that the script unlocks afterwar
     /-q SERVER_ACTIVE/,
   );
 });
+
+test("advice and fix keep a condition that lnd's state does not imply", async () => {
+  for (const condition of [".block_height > 0", ".synced_to_graph", ".num_active_channels > 0"]) {
+    const command = `lncli getinfo | jq -e '${condition}'`;
+    for (const source of [until(command), entrypoint(command), script(command)]) {
+      const { text } = await proposeFixes(source, { contract: "serving" });
+      assert.ok(text.includes(condition), text);
+      const { findings } = await judgeFile(source, { contract: "serving" });
+      for (const { advice } of findings.filter((finding) => findCommand(finding.advice)))
+        assert.ok(advice.includes(condition.split(/\W/)[1] ?? assert.fail()), advice);
+    }
+  }
+});

@@ -1,6 +1,6 @@
 import { findQueriedNode } from "../../facts/probes/advised-commands.ts";
 import type { CalledCommand } from "../../facts/probes/called-command.ts";
-import { buildCorrectCheck } from "../../facts/probes/correct-check.ts";
+import { buildCorrectCheck, findExtraField } from "../../facts/probes/correct-check.ts";
 import { findListeningPorts, withListeningPorts } from "../../facts/probes/find-listening-ports.ts";
 import { ProbeResults, precedesUnlock } from "../../facts/probes/probe-results.ts";
 import { resolveDeployment } from "../../harness/launch/resolve-deployment.ts";
@@ -75,6 +75,8 @@ function findObstacle(probe: ProbeResults): string | undefined {
   if (probe.syntaxError !== undefined) return "its script is not understood";
   if (probe.wait !== undefined) return "it does more than wait";
   if (probe.hosts.length > 1) return "it asks several hosts";
+  const field = probe.isGate ? findExtraField(probe.script?.text) : undefined;
+  if (field !== undefined) return `it also tests ${field}`;
   for (const command of probe.commands) {
     const { name, args } = command;
     if (!harmlessPrograms.has(name) && !lndClients.has(name)) return `it also calls ${name}`;
@@ -110,6 +112,7 @@ function conditionEdits(probe: ProbeResults, check: string): readonly (Edit | un
     if (item.kind !== "loop" || !queriesLnd(probe, item.condition)) return [];
     // The wallet is still locked there, so a wait for a serving node would never end.
     if (precedesUnlock(script.text.text, item.range)) return [];
+    if (findExtraField(script.text.text.slice(...item.condition.range)) !== undefined) return [];
     const range = getRange(item.condition);
     return range === undefined
       ? []

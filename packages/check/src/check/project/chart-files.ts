@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { quoteForShell } from "@leaderlab/options";
+import { unknownKindMessage } from "../../formats/file-kinds.ts";
 import { type CheckReport, isSkipped } from "../../model/check-report.ts";
 import { visibleText } from "../../report/visible-text.ts";
 import { basename, dirname, join } from "./host-path.ts";
@@ -39,7 +40,7 @@ export function referToCharts(
     const part = namedFiles.has(target) ? findChartPart(target) : undefined;
     if (part?.kind !== "values") return report;
     const isValues = evidence?.kind === "helm-values";
-    const isUnknown = problems.some((problem) => problem.includes("looks like none of the kinds"));
+    const isUnknown = problems.some((problem) => problem.includes(unknownKindMessage));
     const mayBeValues = isValues || evidence === undefined;
     const needsChart = isUnknown || (hasNoResult && mayBeValues);
     if (needsChart) {

@@ -1,4 +1,3 @@
-import { isComposeNeeded } from "../../formats/manifests/compose/compose-keys.ts";
 import { mainNames, overrideNames } from "../../formats/manifests/compose/project-files.ts";
 import { readCompose } from "../../formats/manifests/compose/read-compose.ts";
 import { mentionsLnd } from "../../model/files/mentions-lnd.ts";
@@ -125,7 +124,8 @@ function needsTool(source: SourceText, folders: readonly string[]): boolean {
       readFile: createSiblingReader(source.file, { folders }),
     });
     const mayIncludeLnd = !mentionsLnd(source.text) && /^include:/m.test(source.text);
-    return unjudged.some(isComposeNeeded) || mayIncludeLnd;
+    // The reader leaves only those features unjudged that Compose itself must resolve.
+    return unjudged.length > 0 || mayIncludeLnd;
   } catch (error) {
     if (error instanceof SourceError) return false;
     throw error;

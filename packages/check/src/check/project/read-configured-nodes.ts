@@ -42,9 +42,7 @@ export async function readConfiguredNodes(path: string): Promise<readonly Config
     );
     for (const { subject, entries, effective } of nodes) {
       if (effective === undefined) continue;
-      const [gap] = effective.gaps.filter(
-        ({ message }) => !/is not simulated|preStop/.test(message),
-      );
+      const [gap] = effective.optionGaps;
       if (gap !== undefined) throw new SourceError(gap.message, gap.position);
       const options = Object.fromEntries(
         [...leaderSettingFlags, "db.backend"]

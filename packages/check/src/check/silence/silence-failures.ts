@@ -12,6 +12,7 @@ import {
   type Requirement,
   type RequirementId,
 } from "../../model/requirement.ts";
+import { isPartOf, splitOwners } from "../../model/subject.ts";
 import { rulesById } from "../../rules/rules-by-id.ts";
 
 type Results = Pick<CheckReport, "findings" | "silenced" | "tables" | "scenarios">;
@@ -84,9 +85,9 @@ function explainsProbeScenario(
   { subject, demands }: ScenarioVerdict,
   tables: readonly TruthTable[],
 ): boolean {
-  // A scenario's subject is one container ("StatefulSet a, container lnd") or a list of workloads
-  // ("StatefulSet a, StatefulSet b"). The name of a probe starts with its container or workload.
-  const owners = subject.includes(", container ") ? [subject] : subject.split(", ");
+  // A subject that has probes is one container or workload. Any other lists a cluster's workloads.
+  const hasProbes = tables.some(({ probe }) => isPartOf(probe, subject));
+  const owners = hasProbes ? [subject] : splitOwners(subject);
   const isInScenario = (name: string) =>
     name === subject || owners.some((owner) => isPartOf(name, owner));
   // On Kubernetes, a scenario fails either by a rule's error, or because no pod became ready.
@@ -103,5 +104,3 @@ function explainsProbeScenario(
       table.rows.some((row) => mayBeCause(row) && explainsState(finding, row, table)),
     );
 }
-
-const isPartOf = (part: string, whole: string) => part === whole || part.startsWith(`${whole}, `);

@@ -4,7 +4,7 @@ import type { CheckContract } from "../../model/check-report.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import { buildTimeout, capTimeout } from "./command-timeout.ts";
-import { buildQuery, chooseCondition } from "./correct-check.ts";
+import { buildQuery, chooseCondition, findExtraField } from "./correct-check.ts";
 import type { LncliVerb } from "./lncli-flags.ts";
 import { listLncliFlags } from "./lncli-flags.ts";
 import type { ProbeResults } from "./probe-results.ts";
@@ -27,9 +27,11 @@ export function adviseCommands(
   const state = buildAdvisedQuery(probe, node, "state");
   const getinfo = buildAdvisedQuery(probe, node, "getinfo");
   const { verb, filter } = chooseCondition(contract, probe);
+  const field = findExtraField(probe?.script?.text);
+  const kept = field === undefined ? "" : ` && <your test of ${field}>`;
   return {
     getinfo,
-    ready: `${verb === "state" ? state : getinfo}${filter}`,
+    ready: `${verb === "state" ? state : getinfo}${filter}${kept}`,
     responds: `${state} >/dev/null`,
   };
 }

@@ -28,6 +28,12 @@ const contractConditions: { readonly [Contract in CheckContract]: Condition } = 
   synced: { verb: "getinfo", filter: " | grep -q synced_to_chain.*true" },
 };
 
+const extraField =
+  /\b(?:synced_to_graph|block_height|best_header_timestamp|num_peers|num_\w+_channels|\w+_balance)\b|(?<=\.)(?:channels|peers)\b/;
+
+/** Returns a field that a script reads, and that neither lnd's state nor `synced_to_chain` can replace. */
+export const findExtraField = (script = "") => extraField.exec(script)?.[0];
+
 /** Returns the condition that should replace a wait or a readiness probe. It keeps waiting wherever the original rightly did. */
 export function chooseCondition(contract: CheckContract, probe?: ProbeResults): Condition {
   if (probe === undefined) return contractConditions[contract];

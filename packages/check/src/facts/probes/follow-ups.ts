@@ -1,6 +1,6 @@
 import type { EvaluatedCluster } from "../../model/cluster/evaluated-cluster.ts";
-import { getOwnerName } from "../../model/deployment/declared-node.ts";
 import type { DisruptionBudget, Workload } from "../../model/deployment/workload.ts";
+import { getOwnerName } from "../../model/subject.ts";
 import type { ComposeFacts } from "../starts/compose-facts.ts";
 import { listHealthDependents } from "../starts/compose-facts.ts";
 

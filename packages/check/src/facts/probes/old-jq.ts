@@ -3,7 +3,7 @@ import type { HeldState } from "../../model/check-report.ts";
 import { describeAbsence, officialVersion } from "../../model/deployment/image-programs.ts";
 import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
 
-/** lnd's images are built on the latest Alpine, which had jq 1.7 by lnd 0.18. */
+/** lnd's images use the latest Alpine, which got jq 1.7 during lnd's 0.17 releases. */
 const firstVersionWithNewJq = 18;
 
 /** States in which a query can fail without any output. */

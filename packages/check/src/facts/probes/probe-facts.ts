@@ -1,8 +1,8 @@
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
-import { getOwnerName } from "../../model/deployment/declared-node.ts";
 import type { ProbedContainer } from "../../model/deployment/probe.ts";
 import type { ParsedContainer } from "../../model/deployment/read-probe.ts";
 import type { ResolvedRoute } from "../../model/route/resolved-route.ts";
+import { getOwnerName } from "../../model/subject.ts";
 import { getOwner } from "../route/members.ts";
 import type { ProbeResults } from "./probe-results.ts";
 import type { EvaluatedProbe } from "./run-probes.ts";

@@ -1,5 +1,4 @@
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
-import { getOwnerName } from "../../model/deployment/declared-node.ts";
 import { unknownValue } from "../../model/deployment/launch.ts";
 import type { ConfEntry, StartedReplica } from "../../model/deployment/lnd-settings.ts";
 import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
@@ -7,6 +6,7 @@ import type { Position } from "../../model/finding.ts";
 import type { FileMount } from "../../model/route/file-mount.ts";
 import { cleanPath } from "../../model/route/file-mount.ts";
 import type { Program, Surroundings } from "../../model/route/surroundings.ts";
+import { getOwnerName } from "../../model/subject.ts";
 
 /** One lnd instance of a cluster. Only two replicas of a workload are listed, which is enough to compare them. */
 export interface Member extends StartedReplica {

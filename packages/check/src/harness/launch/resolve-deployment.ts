@@ -1,9 +1,9 @@
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
-import { getOwnerName } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
 import type { ParsedContainer } from "../../model/deployment/read-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
+import { getOwnerName } from "../../model/subject.ts";
 import { resolveNode } from "./resolve-node.ts";
 
 /**

@@ -74,6 +74,7 @@ export async function resolveNode(
   const keyParts = isConverted
     ? [node.subject]
     : names.map((name) => findLastEntry(entries, name)?.value ?? "");
+  const optionGaps = [...replica.gaps, ...findUnknownValues(entries, nodes)];
   const effective: EffectiveConfig = {
     election,
     electionKey: [launch.scope ?? "", ...keyParts].join(" "),
@@ -86,9 +87,10 @@ export async function resolveNode(
     replicas: isConverted
       ? []
       : [replica, ...(second ? [second] : [])].map((item) => toStartedReplica(item, node)),
+    optionGaps,
     gaps: [
-      ...replica.gaps,
-      ...findUnknownValues(entries, nodes),
+      ...optionGaps,
+      ...findExcessiveTtl(entries),
       ...gaps,
       ...(election === "yes" ? (launch.unmodelled ?? []) : []),
     ],
@@ -150,21 +152,16 @@ function findUnknownValues(entries: readonly ConfEntry[], nodes: number): readon
       .filter(({ value }) => hasPlaceholder(value)),
     ...(nodes > 1 && id?.value.includes("${!") ? [id] : []),
   ];
+  return unknown.map(({ name, position }) => ({
+    message: `the value of ${name} is not in the checked files: check a copy that sets it`,
+    position,
+  }));
+}
+
+function findExcessiveTtl(entries: readonly ConfEntry[]): readonly Notice[] {
   const ttl = findLastEntry(entries, "cluster.leader-session-ttl");
-  return [
-    ...unknown.map(({ name, position }) => ({
-      message: `the value of ${name} is not in the checked files: check a copy that sets it`,
-      position,
-    })),
-    ...(ttl && Number(ttl.value) > maxTtlSeconds
-      ? [
-          {
-            message: `a session TTL above ${maxTtlSeconds} s is not simulated: lower it`,
-            position: ttl.position,
-          },
-        ]
-      : []),
-  ];
+  const message = `a session TTL above ${maxTtlSeconds} s is not simulated: lower it`;
+  return ttl && Number(ttl.value) > maxTtlSeconds ? [{ message, position: ttl.position }] : [];
 }
 
 /** Returns the election timings as flags, without those that lnd refuses. The rules report these. */

@@ -6,6 +6,3 @@ export interface DeclaredNode extends LndSettings {
   /** How it is started. Undefined if the file has only some options, as Helm values do. */
   readonly launch?: LndLaunch;
 }
-
-/** Returns the workload or service of a container: `StatefulSet lnd` for `StatefulSet lnd, container lnd`. */
-export const getOwnerName = (container: string) => container.split(", ")[0] ?? container;

@@ -79,6 +79,8 @@ export interface EffectiveConfig {
   readonly replicas: readonly StartedReplica[];
   /** What could not be read or is not simulated. In a cluster, any entry makes a pass inconclusive. */
   readonly gaps: readonly Notice[];
+  /** The gaps that may hide an option or its value. */
+  readonly optionGaps: readonly Notice[];
 }
 
 /** One replica of a node at the moment when its lnd starts. */

@@ -1,4 +1,5 @@
 import { queries } from "../../facts/probes/called-command.ts";
+import { findExtraField } from "../../facts/probes/correct-check.ts";
 import { startingStates } from "../../facts/probes/early-states.ts";
 import type { ProbeResults } from "../../facts/probes/probe-results.ts";
 import { parseLncli } from "../../harness/scripts/programs/lncli.ts";
@@ -53,6 +54,9 @@ export const getinfo: CheckRule = {
       // Any other reason for which it fails on a serving node is left to PROBE020.
       const alwaysFails =
         activeVerdicts.every((verdict) => verdict === "no") && lacksMacaroon(probe);
+      // It needs this request, for a condition that a simulated node may never meet.
+      const needsRequest = probe.isGate && findExtraField(probe.script?.text) !== undefined;
+      if (needsRequest && probe.verdict("RPC_ACTIVE") === "no" && !alwaysFails) return;
       // Without an election, getinfo is a reasonable probe.
       if (standbys === "none" && !alwaysFails) return;
       const request = isHttp

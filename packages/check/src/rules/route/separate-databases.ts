@@ -27,7 +27,7 @@ export const separateDatabases: CheckRule = {
       if (settings.asCluster === undefined || !isAssumed || outer?.nodes?.length) return;
       const backend = findLastEntry(entries, "db.backend");
       const isLocal =
-        backend === undefined ? !effective?.gaps.length : isLocalBackend(backend.value);
+        backend === undefined ? !effective?.optionGaps.length : isLocalBackend(backend.value);
       if (!isLocal) return;
       yield {
         message: `db.backend ${backend ? `is ${backend.value}` : "is not set here and defaults to bolt"}, a local file that a cluster's nodes cannot share`,

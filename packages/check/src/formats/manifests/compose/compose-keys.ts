@@ -40,9 +40,6 @@ export function needsCompose(feature: string, position: Position | undefined): N
   return { message, ...(position && { position }) };
 }
 
-/** Returns whether a notice was created by `needsCompose`. */
-export const isComposeNeeded = ({ message }: Notice) => message.includes(" needs docker compose: ");
-
 /**
  * Lists the features that the built-in loader does not resolve, in the services that run, probe or
  * wait for lnd. `dotEnv` holds the variables of `.env`.

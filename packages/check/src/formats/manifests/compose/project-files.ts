@@ -70,7 +70,8 @@ export class ProjectFiles {
   }
 
   #readFirst(names: readonly string[]): YamlNode | undefined {
-    return this.read(names.find((name) => this.#readFile(name) !== undefined) ?? "");
+    const first = names.find((name) => this.#readFile(name) !== undefined);
+    return first === undefined ? undefined : this.read(first);
   }
 
   #parseRoot(source: SourceText): YamlNode | undefined {

@@ -110,19 +110,22 @@ export class ContainerReader {
       const probes = container?.probes.filter(({ isHook }) => isHook !== true) ?? [];
       parts.push({ probes, proxied, isLnd: isLnd(node) });
     };
+    const initContainers = new Set<ParsedContainer>();
     for (const node of init) {
       if (textAt(node, "restartPolicy") === "Always") read(node, "sidecar");
       else {
         this.#rejectProbes(node);
         const name = this.#uniqueName(node, `${owner}, init container`);
-        containers.push(...this.#readWaiter(node, name, context));
+        for (const waiter of this.#readWaiter(node, name, context)) {
+          containers.push(waiter);
+          initContainers.add(waiter);
+        }
       }
     }
     // The kubelet also waits for a sidecar's startup probe and postStart hook, but not for its command.
-    const startGates = containers.flatMap(({ name, probes }) =>
-      probes.filter(
-        ({ probe, isHook }) =>
-          name.includes(", init container ") || probe.role === "startup" || isHook,
+    const startGates = containers.flatMap((container) =>
+      container.probes.filter(
+        ({ probe, isHook }) => initContainers.has(container) || probe.role === "startup" || isHook,
       ),
     );
     for (const node of main) read(node, "container");

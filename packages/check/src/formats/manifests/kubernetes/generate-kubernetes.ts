@@ -35,7 +35,7 @@ export function generateKubernetes({
 #   kubectl create secret generic lnd-tls --from-file=tls.cert --from-file=tls.key
 # At the first start there is no wallet. Create it once, in the pod that says NON_EXISTING, with the same password:
 #   kubectl exec -it lnd-0 -- lncli --network=${network} --rpcserver=localhost:${grpcPort} create
-# Then remove --wallet-unlock-allow-create below, and apply this file again.
+# Then remove --wallet-unlock-allow-create below, apply this file again, and replace the pods as follows.
 # After a change, delete the standbys' pods, and 3 minutes later the leader's: until then the old standbys' keys in
 # the election queue would delay the next leader.
 # \`leaderlab drill\` refuses mainnet, so rehearse with \`leaderlab generate kubernetes --bitcoin-network signet\`.

@@ -64,7 +64,7 @@ export function readManifest(source: SourceText, others: readonly SourceText[] =
   const roots = readYaml(source).map(({ root }) => root);
   const pods = roots.flatMap((root) => {
     const unknownFields: Notice[] = [];
-    const found = findPods(root, unknownFields, unjudged).map((pod) => {
+    const found = findPods(root, { notices, unknownFields, unjudged }).map((pod) => {
       const findConfig = createConfigLookup(
         source,
         others,
@@ -75,8 +75,7 @@ export function readManifest(source: SourceText, others: readonly SourceText[] =
     });
     // In lnd's own workload, an unknown field may be a misspelled one that matters.
     const runsLnd = found.some(({ workload }) => workload !== undefined);
-    for (const item of unknownFields)
-      (runsLnd && item.message.includes(" has no field ") ? unjudged : notices).push(item);
+    for (const item of unknownFields) (runsLnd ? unjudged : notices).push(item);
     return found;
   });
   if (/\{\{[^}]*(\.Values|\.Release|\.Chart|include|template)\b/.test(source.text)) {

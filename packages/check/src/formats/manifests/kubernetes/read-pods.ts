@@ -29,15 +29,20 @@ export interface PodSource {
 
 const maxListDepth = 5;
 
-/**
- * Finds the pods in a document, including those in a List. Unknown fields are added to `notices`.
- */
+/** Collects what was not read. */
+interface Diagnostics {
+  readonly notices: Notice[];
+  readonly unknownFields: Notice[];
+  readonly unjudged: Notice[];
+}
+
+/** Finds the pods in a document, including those in a List. */
 export function findPods(
   root: YamlNode,
-  notices: Notice[],
-  unjudged: Notice[],
+  diagnostics: Diagnostics,
   depth = 0,
 ): readonly PodSource[] {
+  const { notices, unknownFields } = diagnostics;
   if (!isKubernetesObject(root)) {
     notices.push({
       message:
@@ -49,23 +54,26 @@ export function findPods(
   const kind = textAt(root, "kind") ?? "";
   if (kind.endsWith("List") && findEntry(root, "items") !== undefined) {
     if (depth >= maxListDepth) throw new SourceError("Lists are nested too deeply", root.position);
-    return itemsAt(root, "items").flatMap((item) => findPods(item, notices, unjudged, depth + 1));
+    return itemsAt(root, "items").flatMap((item) => findPods(item, diagnostics, depth + 1));
   }
   const name = `${kind} ${textAt(root, "metadata", "name") ?? textAt(root, "metadata", "generateName") ?? "without a name"}`;
-  if (kind === "Pod") return readPod(root, root, name, 1, notices);
+  if (kind === "Pod") return readPod(root, root, name, 1, unknownFields);
   const fields = Object.hasOwn(workloadFields, kind) ? workloadFields[kind] : undefined;
-  if (fields === undefined) return readCustomWorkload(root, kind, name, notices, unjudged);
+  if (fields === undefined) return readCustomWorkload(root, kind, name, diagnostics);
   const spec = nodeAt(root, "spec");
   for (const { key, keyPosition } of spec?.kind === "map" ? spec.entries : []) {
     if (fields.has(key)) continue;
-    notices.push({ message: unknownField(key, `${kind}.spec`, fields), position: keyPosition });
+    unknownFields.push({
+      message: unknownField(key, `${kind}.spec`, fields),
+      position: keyPosition,
+    });
   }
   const template =
     kind === "CronJob" ? nodeAt(spec, "jobTemplate", "spec", "template") : nodeAt(spec, "template");
   if (template === undefined) return [];
-  checkFields(template, "template", `${kind}.spec.template`, notices);
+  checkFields(template, "template", `${kind}.spec.template`, unknownFields);
   const replicas = kind === "DaemonSet" ? 2 : (numberAt(spec, "replicas") ?? 1);
-  return readPod(root, template, name, Number.isNaN(replicas) ? 1 : replicas, notices);
+  return readPod(root, template, name, Number.isNaN(replicas) ? 1 : replicas, unknownFields);
 }
 
 /**
@@ -76,8 +84,7 @@ function readCustomWorkload(
   root: YamlNode,
   kind: string,
   name: string,
-  notices: Notice[],
-  unjudged: Notice[],
+  { notices, unknownFields, unjudged }: Diagnostics,
 ): readonly PodSource[] {
   const kinds = [...Object.keys(workloadFields), "Pod"];
   const isCoreApi = /^(v1|apps\/v1|batch\/v1)$/.test(textAt(root, "apiVersion") ?? "");
@@ -93,7 +100,7 @@ function readCustomWorkload(
   if (template === undefined || nodeAt(template, "spec", "containers") === undefined) return [];
   notices.push({ message: `${kind} is read as a Deployment`, ...location });
   const replicas = numberAt(root, "spec", "replicas") || 1;
-  return readPod(root, template, name, replicas, notices);
+  return readPod(root, template, name, replicas, unknownFields);
 }
 
 /** Reads the pod spec of a Pod or of a workload's template. */
@@ -102,13 +109,13 @@ function readPod(
   pod: YamlNode,
   name: string,
   replicas: number,
-  notices: Notice[],
+  unknownFields: Notice[],
 ): readonly PodSource[] {
   const spec = nodeAt(pod, "spec");
   if (spec === undefined || spec.kind === "scalar") return [];
   // A built-in workload's template is checked as a whole by `findPods`.
   const isBarePod = pod === owner;
-  if (isBarePod) checkFields(spec, "podSpec", "Pod.spec", notices);
+  if (isBarePod) checkFields(spec, "podSpec", "Pod.spec", unknownFields);
   const labels = textsAt(pod, "metadata", "labels");
   return [{ name, kind: name.split(" ")[0] ?? "", owner, podSpec: spec, replicas, labels }];
 }
