@@ -86,13 +86,14 @@ describe("the drawing of a lesson's lnd nodes", needs(parts.chromium), () => {
       "lnd-2 is not emphasized",
       "lnd-2.leaderCheck is hidden or scrolled away",
       "lnd-2.backoff is not drawn",
-      "lnd-1.leaderCheck is emphasized, but not named",
+      ...["lnd-1.value", "channel", "alice"].map((part) => `${part} is emphasized, but not named`),
     ]);
   });
 
   for (const [lesson, moment] of [
     ["three-leaders", 4],
     ["pay-again", 3],
+    ["frozen", 3],
     ["its-etcd-answers", 3],
     ["proxy-lies", 3],
   ] as const) {

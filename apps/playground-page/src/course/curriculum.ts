@@ -37,7 +37,7 @@ export const coreQuestions = [
     lesson: "two-leaders",
     day: "Tuesday",
     concept: "Split brain",
-    advice: "Use a 120 s lease, and run the leader check every 10 s.",
+    advice: "Use a 180 s lease and a 45 s check, and kill a leader that is cut off.",
   },
   {
     lesson: "half-are-left",
@@ -49,13 +49,13 @@ export const coreQuestions = [
     lesson: "etcd-away",
     day: "Thursday",
     concept: "Outages",
-    advice: "Let the leader check retry through a restart, with a lease that is longer still.",
+    advice: "Restart lnd when it exits. Retrying the check can prolong split brain.",
   },
   {
     lesson: "three-leaders",
     day: "Friday",
     concept: "Sessions",
-    advice: "A 120 s lease survives this outage, but not every longer one.",
+    advice: "A 180 s lease survives this outage, but not every longer one.",
   },
 ] as const;
 

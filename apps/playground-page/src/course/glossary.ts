@@ -36,12 +36,22 @@ export const glossary: readonly Term[] = [
     "The wait before a client tries to connect again, which grows with each failed attempt.",
   ),
   term(
+    "channel",
+    "channels?",
+    "Bitcoin that two Lightning nodes have locked up to pay each other; each keeps a record of who owns how much.",
+  ),
+  term(
     "etcd",
     "etcd",
     "A small, replicated key-value store that servers use to agree on things, such as who the leader is.",
   ),
   etcdLeader,
   term("failover", "failover", "The handover from a failed leader to a standby."),
+  term(
+    "fencing",
+    "fencing",
+    "Keeping a former leader from writing, by killing it or by having the store reject its writes.",
+  ),
   term(
     "fencing token",
     "fencing token",
@@ -51,6 +61,11 @@ export const glossary: readonly Term[] = [
     "follower",
     "followers?",
     "A member of etcd that copies the writes of etcd's leader, and can be elected in its place.",
+  ),
+  term(
+    "force close",
+    "force close[ds]?",
+    "One side ends a channel on the blockchain by itself, which costs fees and can lock funds up for days.",
   ),
   term(
     "invoice",
@@ -71,7 +86,7 @@ export const glossary: readonly Term[] = [
   term(
     "leader check",
     "leader checks?",
-    "lnd's periodic health check, which asks etcd whether this node is still the leader and shuts it down if not.",
+    "lnd's periodic health check, which asks etcd whether this node is still the leader and starts a shutdown unless etcd says yes.",
   ),
   term(
     "lease",

@@ -1,8 +1,7 @@
 /** An inline span of a paragraph. */
-export interface InlineSpan {
-  readonly kind: "text" | "code" | "strong";
-  readonly text: string;
-}
+export type InlineSpan =
+  | { readonly kind: "text" | "code" | "strong"; readonly text: string }
+  | { readonly kind: "link"; readonly text: string; readonly href: string };
 
 /** A paragraph or a code block. */
 export type TextBlock =
@@ -17,7 +16,7 @@ export interface LessonText {
 
 /**
  * Parses the Markdown subset that lessons use: paragraphs, `##` headings, fenced code blocks,
- * `code` and **strong**. Anything else is plain text.
+ * `code`, **strong** and `[links](#lesson=NAME)` to other lessons. Anything else is plain text.
  */
 export function readText(text: string): LessonText {
   const [before = "", ...sections] = text.split(/^## +/m);
@@ -41,16 +40,17 @@ function readBlocks(text: string): readonly TextBlock[] {
   });
 }
 
-const inlineMarkup = /`([^`]+)`|\*\*([^*]+)\*\*/g;
+const inlineMarkup = /`([^`]+)`|\*\*([^*]+)\*\*|\[([^[\]]+)\]\((#lesson=[\w-]+)\)/g;
 
-/** Parses `code` and **strong** in a line of text. */
+/** Parses `code`, **strong** and links to lessons in a line of text. */
 export function parseInlineSpans(text: string): readonly InlineSpan[] {
   const spans: InlineSpan[] = [];
   let offset = 0;
   for (const match of text.matchAll(inlineMarkup)) {
-    const [matchedText, code, strong = ""] = match;
+    const [matchedText, code, strong = "", label = "", href] = match;
     if (match.index > offset) spans.push({ kind: "text", text: text.slice(offset, match.index) });
     if (code !== undefined) spans.push({ kind: "code", text: code });
+    else if (href !== undefined) spans.push({ kind: "link", text: label, href });
     else spans.push({ kind: "strong", text: strong });
     offset = match.index + matchedText.length;
   }

@@ -108,6 +108,16 @@ test("a choice goes into a copy of the scenario by its label, and is found there
   assert.throws(() => changeScenario(lesson, { ttl: "9s" }), /ttl cannot be 9s/);
 });
 
+test("a lesson's text can link to another lesson, and nowhere else", () => {
+  const spans = [
+    { kind: "link", text: "a", href: "#lesson=late-write" },
+    { kind: "text", text: " [b](other.html)" },
+  ];
+  assert.deepEqual(readText("[a](#lesson=late-write) [b](other.html)").before, [
+    { kind: "paragraph", spans },
+  ]);
+});
+
 test("a lesson's text has paragraphs, headings, commands, code and emphasis", () => {
   const text = readText("`a` and\n  **b**\n\nc.\n## Why \nd\n```sh\nx\n\n  y\n```\ne");
   const paragraph = (...spans: readonly object[]) => ({ kind: "paragraph", spans });

@@ -10,7 +10,7 @@ import { judgeTask } from "../simulation/judge-task.ts";
 import { judgeRun, startLessonRun } from "../simulation/start-run.ts";
 import { formatDuration } from "../view/format-time.ts";
 import { changeScenario, type LessonScenario, readLesson } from "./lesson.ts";
-import { currentChoice } from "./lesson-choices.ts";
+import { currentChoice, readChoice } from "./lesson-choices.ts";
 import { explainRun } from "./moments.ts";
 import { getPrompt, isCorrectGuess } from "./prompt.ts";
 
@@ -112,11 +112,34 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
   });
 }
 
-test("every question of the core path is a lesson, and so is the target of a merged one", () => {
+test("frozen: no choice of timings saves the channel", async () => {
+  const lesson = readLesson(readFileSync(`${folder}03-frozen.md`, "utf8"), "frozen");
+  const listChoices = (path: string) => {
+    const change = lesson.task.change[path];
+    assert.ok(change !== undefined && "choices" in change, path);
+    return change.choices.map((choice) => readChoice(choice).says);
+  };
+  for (const ttl of listChoices("ttl")) {
+    for (const interval of listChoices("healthCheck.interval")) {
+      const scenario = changeScenario(lesson, { ttl, "healthCheck.interval": interval });
+      const { events } = await run(scenario, lesson.seed);
+      const findTime = (kind: string) => events.find((event) => event.kind === kind)?.atMs;
+      // The drawing recognizes the late write by these times being equal.
+      assert.equal(
+        findTime("channelClosed") ?? "never",
+        findTime("resumed"),
+        `${ttl}, ${interval}`,
+      );
+    }
+  }
+});
+
+test("the core path, merged lessons and links name only lessons that exist", () => {
   const names = files
     .filter(([name]) => name.endsWith(".md"))
     .map(([name, text]) => readLesson(text, name).lesson);
-  for (const name of [...corePath.slice(1), ...mergedLessons.values()]) {
+  const linked = files.flatMap(([, text]) => text.match(/(?<=#lesson=)[\w-]+/g) ?? []);
+  for (const name of [...corePath.slice(1), ...mergedLessons.values(), ...linked]) {
     assert.ok(names.includes(name), name);
   }
 });

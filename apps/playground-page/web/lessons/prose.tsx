@@ -54,6 +54,12 @@ export function Unbroken({ text }: { text: string }) {
 function renderSpans(spans: readonly InlineSpan[], seen: Set<Term>, subject: TermContext) {
   return spans.map((span) => {
     if (span.kind === "code") return <code key={span}>{span.text}</code>;
+    if (span.kind === "link")
+      return (
+        <a key={span} href={span.href}>
+          {span.text}
+        </a>
+      );
     const pieces = markTerms(span.text, seen, subject).map(({ text, term }, index) =>
       term ? (
         <DefinedTerm key={term.name} term={term} text={text} />

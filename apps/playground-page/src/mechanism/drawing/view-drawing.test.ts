@@ -271,3 +271,39 @@ test("a retry shows the app's invoices and the record of payments, without lease
   assert.doesNotMatch(retry("b"), /lease|key/i);
   assert.doesNotMatch(retry("b", true), /\d sat/);
 });
+
+test("the database falls back to a frozen leader's copy of the channel only after a late write", () => {
+  const paid = (toBalance: number): EventInput => ({
+    kind: "channelChanged",
+    channelPoint: "a:0",
+    status: "open",
+    from: "lnd",
+    to: "alice",
+    capacity: 10,
+    fromBalance: 10 - toBalance,
+    toBalance,
+    inFlight: 0,
+  });
+  const woken: Script = [
+    leads("lnd-1"),
+    paid(5),
+    { kind: "paused", node: "lnd-1" },
+    paid(8),
+    { kind: "resumed", node: "lnd-1" },
+  ];
+  const describeStores = (script: Script) =>
+    describeDrawing(draw(script, { parts: ["channel"] })).slice(-3);
+  assert.deepEqual(describeStores(woken), [
+    "Your database: shared by all nodes. alice has 8 sat.",
+    "Channel: open.",
+    "alice: agrees. alice has 8 sat.",
+  ]);
+  assert.deepEqual(
+    describeStores([...woken, { kind: "channelClosed", by: "alice", isForced: true }]),
+    [
+      "Your database: overwritten by lnd-1. alice has 5 sat.",
+      "Channel: force closed.",
+      "alice: disagrees. alice has 8 sat.",
+    ],
+  );
+});

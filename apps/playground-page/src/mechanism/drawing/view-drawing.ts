@@ -5,6 +5,7 @@ import {
   servesWithoutElection,
   viewNodes,
 } from "../../view/node-view.ts";
+import { viewChannelAndPeer, viewChannelCopy, viewLateWrite } from "./channel-parts.ts";
 import { type RouteView, viewClients, viewDatabase, viewRoute } from "./client-parts.ts";
 import {
   type DrawingInput,
@@ -22,6 +23,7 @@ import { viewRecordAndPayee } from "./payment-parts.ts";
 export interface NodeRow extends RouteView {
   readonly box: NodeBox;
   readonly wallet: Part | undefined;
+  readonly channelCopy: Part | undefined;
   readonly session: Part | undefined;
   readonly leaderCheck: Part | undefined;
   readonly link: LinkView;
@@ -43,7 +45,7 @@ export interface LndDrawing {
   readonly etcd: Part | undefined;
   /** The members that no row links to. */
   readonly otherMembers: readonly Part[];
-  /** What is behind the nodes: their database, or their payment record and the payee. */
+  /** What is behind the nodes: their database or payment record, and the peer that they pay. */
   readonly stores: readonly ServiceBox[];
 }
 
@@ -68,9 +70,10 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
       ...viewRoute(node.name, input),
       box: viewBox(facts, input),
       wallet: viewWallet(facts, input),
+      channelCopy: viewChannelCopy(node.name, input),
       session: viewSession(facts, input),
       leaderCheck: viewLeaderCheck(facts, input),
-      link: viewLink(facts, input),
+      link: { ...viewLink(facts, input), ...viewLateWrite(node.name, input) },
       member: members.find(({ shows }) => shows === node.member),
       keys: hasKeys ? viewKeys(facts, input) : [],
     };
@@ -88,6 +91,7 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
     stores: [
       ...(database ? [database] : []),
       ...(input.parts.includes("record") ? viewRecordAndPayee(input) : []),
+      ...(input.parts.includes("channel") ? viewChannelAndPeer(input) : []),
     ],
   };
 }
@@ -110,10 +114,11 @@ export function describeDrawing(drawing: LndDrawing): readonly string[] {
   };
   return [
     clients ? describeBox(clients) : [],
-    ...rows.map(({ box, wallet, session, leaderCheck, link, member, keys, probe, request }) => [
+    ...rows.map(({ box, session, leaderCheck, link, member, keys, probe, request, ...row }) => [
       label(box.shows, box),
       box.note,
-      wallet?.text,
+      row.wallet?.text,
+      row.channelCopy?.text,
       probe?.text,
       label(request?.states.includes("claim") ? "Wallet" : "Requests", request),
       label("Session", session),

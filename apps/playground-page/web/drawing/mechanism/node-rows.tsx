@@ -98,7 +98,7 @@ function Row({ row, drawing, parts, isPlaying }: NodeRowsProps & { row: NodeRow 
       )}
       <ShownPart
         part={box}
-        inner={[wallet, session, leaderCheck]}
+        inner={[wallet, row.channelCopy, session, leaderCheck]}
         class="node-box"
         data-node={box.shows}
         data-look={box.look}
@@ -109,6 +109,7 @@ function Row({ row, drawing, parts, isPlaying }: NodeRowsProps & { row: NodeRow 
           {box.note && <code>{box.note}</code>}
           <ShownPart as="code" part={wallet} class="wallet-state" />
         </div>
+        <ShownPart as="span" part={row.channelCopy} class="entry channel-copy" />
         {session && <Gauge label="Session" part={session} isOptional />}
         {leaderCheck && <TimerRing part={leaderCheck} isOptional />}
       </ShownPart>
