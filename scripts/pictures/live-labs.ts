@@ -16,7 +16,7 @@ export async function photographPlayground(path: string): Promise<void> {
   // The second tick is drawn once invoices have been measured for a while.
   await page.locator('.mark.good[d*="v10M"]').waitFor();
   await page.getByRole("button", { name: "Kill lnd-1" }).click();
-  await page.getByText("Invoices failed for").waitFor();
+  await page.getByText("default lease of").waitFor();
   // The line that marks the present leaves the timeline once that is full.
   await page.locator(".strip .cause").waitFor({ state: "detached" });
   await page.screenshot({ path });

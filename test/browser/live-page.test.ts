@@ -97,20 +97,23 @@ describeInLooks("service in a running cluster", (look) => {
     assert.doesNotMatch(lab.up.output, /etcdStopped/, "a key in a dialog must not reach the lab");
     await awaitLeaseExpiry(lab.up, lab.ready.webUrl);
     await looks(page, "lnd-2", "leads");
-    await page.getByText(/Recovered after \d+\.\d s/).waitFor();
+    await page.getByText("Downtime ended").waitFor();
     assert.equal(
       await title.textContent(),
       "You killed lnd-1, so its lease expired and lnd-2 took over.",
     );
     const [, duration = "?"] =
-      /failed for (.+? s)\./.exec(await page.locator(".headline").innerText()) ?? [];
+      /Downtime: (.+? s)\./.exec(await page.locator(".headline").innerText()) ?? [];
     for (const place of [".headline", ".cluster", ".strip svg"]) {
       assert.equal(await page.locator(`${place} [data-step]`).count(), 3, place);
       // A phone's diagram has no room for the apps.
       if (!look.isPhone)
         assert.ok((await page.locator(place).textContent())?.includes(duration), place);
     }
-    assert.equal(await page.locator(".story li").first().textContent(), "+0.0 slnd-1 was killed");
+    assert.equal(
+      await page.locator(".story li", { hasText: "killed" }).textContent(),
+      "+0.0 slnd-1 was killed",
+    );
     await assertAccessible(page, "the playground");
     assert.deepEqual([await offset("kill lnd-2"), await offset("cut etcd")], before);
     await page.getByText("All events").click();
@@ -127,6 +130,8 @@ describeInLooks("service in a running cluster", (look) => {
     await using lab = await openLab(look, "--nodes", "1", "--ttl", "60", "--peer");
     const { page, ready, up } = lab;
     await up.line(/"kind":"invoiceAdded"/);
+    await page.getByRole("button", { name: "Full timeline" }).click();
+    await openPanel(page);
     await deed(page, "cut lnd-1:etcd").click();
     await looks(page, "lnd-1", "failing");
     await deed(page, "heal lnd-1:etcd").click();
@@ -189,7 +194,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     await looks(page, "lnd-1", "dead");
     await awaitLeaseExpiry(lab.up, ready.webUrl);
     await looks(page, "lnd-2", "leads");
-    await page.getByText(/Recovered after/).waitFor();
+    await page.getByText("Downtime ended").waitFor();
     assert.equal(await payment.count(), 1);
     assert.equal(await page.locator("[data-wallet]").getAttribute("data-wallet"), "lnd-2");
     const channels = (await (await fetch(`${ready.webUrl}api/channels`)).json()) as {

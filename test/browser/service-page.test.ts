@@ -71,7 +71,7 @@ describeInLooks("customer impact on the page", (look) => {
   test("a partitioned leader serves no customers, and every part of the page shows that", async () => {
     await visit("seed=1&do=66s.cut.lnd-1:etcd&at=170s", ".outage");
     assert.equal(await textOf(".outage text"), look.isPhone ? "59.9 s" : "downtime: 59.9 s");
-    assert.match(await textOf(".story"), /lnd-1 couldn't reach etcd.*Recovered after 59\.9 s/);
+    assert.match(await textOf(".story"), /lnd-1 couldn't reach etcd.*Downtime ended/);
     await page.getByText("All events").click();
     await page.getByText("failover lnd-1 → lnd-2: downtime: 59.9 s").waitFor();
     await page.getByText("All events").click();
@@ -126,7 +126,7 @@ describeInLooks("customer impact on the page", (look) => {
   });
 
   test("the drawing switches to its narrow layout at the style sheet's breakpoint", async () => {
-    await visit("nodes=1&seed=1&at=10s", "text=No standby is available.");
+    await visit("nodes=1&seed=1&at=10s", "text=No standby is in line.");
     for (const width of [640, 641, 1440]) {
       await page.setViewportSize({ width, height: 900 });
       await drawn(page);

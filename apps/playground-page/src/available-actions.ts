@@ -1,15 +1,13 @@
 import type { ClusterState } from "@leaderlab/cluster/state";
+import {
+  findPartition,
+  isPartitioned,
+  type MemberView,
+  viewMembers,
+} from "@leaderlab/cluster/state";
 import { getFaultId } from "./faults.ts";
 import type { Action } from "./run-link.ts";
-import { findPartition } from "./view/find-partition.ts";
-import { type MemberView, viewMembers } from "./view/member-view.ts";
-import {
-  actsAsLeader,
-  type DisplayedState,
-  isPartitioned,
-  type NodeView,
-  viewNodes,
-} from "./view/node-view.ts";
+import { actsAsLeader, type DisplayedState, type NodeView, viewNodes } from "./view/node-view.ts";
 
 /** An action that can currently be taken on a node or an etcd member. */
 export interface AvailableAction {
@@ -74,7 +72,7 @@ export function listEtcdActions(state: DisplayedState): readonly AvailableAction
 
 /** Returns the one action to offer a newcomer: undo whatever is broken, or else kill the leader. */
 export function suggestAction(state: DisplayedState): FaultButton | undefined {
-  if (!state.isEtcdRunning) return listEtcdActions(state)[0];
+  if (!state.isEtcdRunning && !state.isStandalone) return listEtcdActions(state)[0];
   const nodes = viewNodes(state);
   const [fault] = state.faults.filter(({ spec }) => ["blackhole", "reset"].includes(spec.kind));
   if (fault !== undefined) {
@@ -88,7 +86,9 @@ export function suggestAction(state: DisplayedState): FaultButton | undefined {
   if (repair !== undefined) {
     // While a dead leader's lease runs out, the second half of a double click must not start it.
     const isFailingOver =
-      repair.action.verb === "start" && state.queue[0]?.node === repair.action.on;
+      repair.action.verb === "start" &&
+      nodes.length > 1 &&
+      state.queue[0]?.node === repair.action.on;
     return { ...repair, isDisabled: isFailingOver };
   }
   const leader = nodes.find(actsAsLeader);
@@ -96,10 +96,15 @@ export function suggestAction(state: DisplayedState): FaultButton | undefined {
   return kill && { ...kill, isDisabled: leader === undefined };
 }
 
-function nodeActions(
-  { name, appearance, isPartitioned }: NodeView,
-  { isStandalone }: DisplayedState,
-): readonly FaultButton[] {
+/** Only a leader resigns, and a fault may keep its request from succeeding. */
+function describeStop({ appearance, queuePosition }: NodeView, { faults }: ClusterState): string {
+  if (appearance === "waits") return "its key stays in line";
+  const canResign = appearance === "leads" && queuePosition > 0 && faults.length === 0;
+  return canResign ? "resigns first" : "like SIGTERM";
+}
+
+function nodeActions(node: NodeView, state: DisplayedState): readonly FaultButton[] {
+  const { name, appearance, isPartitioned } = node;
   const isFrozen = appearance === "frozen";
   return [
     {
@@ -111,11 +116,11 @@ function nodeActions(
     {
       action: { verb: "stop", on: name },
       caption: `Stop ${name}`,
-      effect: isStandalone ? "like SIGTERM" : "resigns first",
+      effect: describeStop(node, state),
       key: "S",
       ...(isFrozen && { isDisabled: true }),
     },
-    ...(isStandalone ? [] : [linkAction(name, isPartitioned)]),
+    ...(state.isStandalone ? [] : [linkAction(name, isPartitioned)]),
     isFrozen
       ? {
           action: { verb: "resume", on: name },

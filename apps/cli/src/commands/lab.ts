@@ -7,6 +7,7 @@ import { findLab, requireRunningLab } from "../lab/find-lab.ts";
 import { defaultApi, getApiUrl, LabApi } from "../lab/lab-api.ts";
 import type { LabCommand, LabCommandResult } from "../lab/lab-command.ts";
 import { type LabCommandName, labCommands } from "../lab/lab-commands.ts";
+import { createStyle } from "../terminal/style.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 const maxAttempts = 20;
@@ -49,7 +50,13 @@ export async function labCommand(name: LabCommandName): Promise<Command> {
   return defineCommand(line, async ({ flags, args }, terminal) => {
     const isJson = flags.json === true;
     const run = (base: unknown) =>
-      command.run({ api: new LabApi(String(base), !isJson), clock: terminal.clock, args, flags });
+      command.run({
+        api: new LabApi(String(base), !isJson),
+        clock: terminal.clock,
+        style: createStyle(terminal.hasColor),
+        args,
+        flags,
+      });
     const {
       json,
       text,

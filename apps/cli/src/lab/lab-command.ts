@@ -1,11 +1,13 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Flags, FlagValues } from "../command-line/flag.ts";
+import type { Style } from "../terminal/style.ts";
 import type { LabApi } from "./lab-api.ts";
 
 /** The input of a command. */
 export interface LabCommandInput<FlagSet extends Flags> {
   readonly api: LabApi;
   readonly clock: Clock;
+  readonly style: Style;
   /** The positional arguments. */
   readonly args: readonly string[];
   readonly flags: FlagValues<FlagSet>;

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
+import { stripVTControlCharacters } from "node:util";
 import type { LabStatus, NodeDetails } from "@leaderlab/lab";
 import {
   getLabPaths,
@@ -16,6 +17,7 @@ import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
 import { pollUntil, tryReadStatus } from "./find-lab.ts";
 import type { LabCommand, LabCommandResult } from "./lab-command.ts";
+import { readRoles } from "./read-roles.ts";
 
 const formatFolder = (dir: string | null) => (dir === null ? "" : ` in ${dir}`);
 
@@ -36,7 +38,7 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
     "Shows whether the lab is running, its nodes and channels, where their logs are, what your app was never told, and hints about its calls that failed. Without --strict, it exits with 1 only if the lab is not running.",
   flags: statusFlags,
   examples: ["--dir .lab", "--strict --dir .lab"],
-  async run({ api, args, flags: { strict } }) {
+  async run({ api, args, style, flags: { strict } }) {
     rejectArguments(args);
     // This route responds once the app has caught up, or has run out of time.
     if (strict) await api.get("missed-events");
@@ -54,7 +56,7 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
         ...(isCluster ? [`leader  ${leader ?? "none"}`] : []),
         ...(height === null ? [] : [`height  ${height}`]),
       ],
-      formatNodes(nodes),
+      formatNodes(nodes, isCluster ? await readRoles(api, style) : undefined),
       formatChannels(channels),
       events.lines,
       hints.map((hint) => `hint: ${hint}`),
@@ -104,17 +106,19 @@ export const downCommand: LabCommand = {
 
 function formatNodes(
   nodes: readonly (NodeInfo & Partial<Pick<NodeDetails, "state" | "isPaused">>)[],
+  roles?: ReadonlyMap<string, string>,
 ): string[] {
   const rows = nodes.map(({ name, state, isPaused, version, grpcHost, restUrl, alias, flags }) => [
     name,
     isPaused ? "paused" : (state ?? "stopped"),
+    roles?.get(name) ?? "",
     version ?? "",
     grpcHost,
     restUrl,
     alias ?? "",
     flags?.join(" ") ?? "",
   ]);
-  return formatTable(["node", "state", "lnd", "gRPC", "REST", "alias", "flags"], rows);
+  return formatTable(["node", "state", "role", "lnd", "gRPC", "REST", "alias", "flags"], rows);
 }
 
 function formatChannels(channels: LabStatus["channels"]): string[] {
@@ -163,10 +167,11 @@ function describeEvents(
 function formatTable(head: readonly string[], rows: readonly (readonly string[])[]): string[] {
   const columns = [...head.keys()].filter((column) => rows.some((row) => row[column] !== ""));
   const lines = rows.length === 0 ? [] : [head, ...rows];
-  const width = (column: number) => Math.max(...lines.map((line) => line[column]?.length ?? 0));
+  const measure = (cell = "") => stripVTControlCharacters(cell).length;
+  const width = (column: number) => Math.max(...lines.map((line) => measure(line[column])));
   return lines.map((line) =>
     columns
-      .map((column) => (line[column] ?? "").padEnd(width(column)))
+      .map((column) => (line[column] ?? "") + " ".repeat(width(column) - measure(line[column])))
       .join("  ")
       .trimEnd(),
   );

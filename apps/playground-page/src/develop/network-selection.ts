@@ -36,7 +36,10 @@ export function orderSides(channel: ChannelView, first: string) {
   return to.name === first ? ([to, from] as const) : ([from, to] as const);
 }
 
-/** Reduces a network to the app's node, the selected node and up to `limit` of its neighbours. */
+/**
+ * Reduces a network to the app's node, the selected node and up to `limit` of its neighbours,
+ * with every channel between them.
+ */
 export function viewNeighbourhood(
   view: NetworkView,
   selection: NetworkSelection,
@@ -45,8 +48,7 @@ export function viewNeighbourhood(
   const { channel } = findSelection(view, selection);
   const neighbours = listNeighbours(view, selection.node).slice(0, limit);
   const names = [view.nodes[0]?.name, selection.node, channel?.from, channel?.to, ...neighbours];
-  const isShown = ({ from, to }: ChannelView) =>
-    [from, to].includes(selection.node) && names.includes(from) && names.includes(to);
+  const isShown = ({ from, to }: ChannelView) => names.includes(from) && names.includes(to);
   return {
     nodes: view.nodes.filter(({ name }) => names.includes(name)),
     channels: view.channels.filter(isShown),

@@ -1,5 +1,5 @@
 /** Turns the lab's network into what the graph and the side panel show. */
-import type { NetworkChannel, NetworkNode, NetworkStatus } from "@leaderlab/cluster";
+import type { LabCall, NetworkChannel, NetworkNode, NetworkStatus } from "@leaderlab/cluster";
 import { formatSatoshis } from "@leaderlab/cluster/state";
 import { pluralize } from "@leaderlab/options";
 import type { NodeConnection } from "./connection.ts";
@@ -83,6 +83,25 @@ export function viewNetwork(
     return { name, status, isOwn, caption, details, instances, channels: own };
   });
   return { nodes: nodes.sort((a, b) => Number(b.isOwn) - Number(a.isOwn)), channels };
+}
+
+/** Returns a node's latest call. The log does not say who made it, or whether they are still there. */
+export function findLastCall<Call extends Pick<LabCall, "node">>(
+  { instances }: NodeView,
+  calls: readonly Call[],
+) {
+  return calls.findLast(({ node }) => instances.some(({ name }) => name === node));
+}
+
+/** Returns the Develop view's headline. */
+export function describeAppNode(
+  { nodes: [own] }: NetworkView,
+  calls: readonly Pick<LabCall, "node">[],
+): string {
+  if (own?.status !== "ready") return "No node is serving your app.";
+  return findLastCall(own, calls)
+    ? "Your node has received calls."
+    : "Waiting for your app to connect.";
 }
 
 function getNodeStatus(

@@ -29,6 +29,8 @@ export interface LeaseView extends Countdown {
   readonly id: string;
   /** `frozen`: etcd is stopped or has no leader, so nothing counts the lease down. */
   readonly state: "held" | "frozen" | "expired" | "revoked";
+  /** The granted TTL. A reset adds an election timeout to it, so `leftMs` can be larger. */
+  readonly ttlMs: number;
   /** When the lease entered this state. */
   readonly sinceMs: number;
   /** Set if a restarted etcd or a new raft leader reset the lease, and no renewal has followed. */

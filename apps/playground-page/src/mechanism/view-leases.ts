@@ -57,8 +57,8 @@ const leaseStates = {
 } as const;
 
 function viewLease(records: readonly Traced<"lease">[], atMs: number): LeaseView | undefined {
-  const last = records.at(-1);
-  if (last === undefined) return undefined;
+  const [grant, last] = [records[0], records.at(-1)];
+  if (grant === undefined || last === undefined) return undefined;
   const state = leaseStates[last.change];
   const lastInOtherState = records.findLastIndex(({ change }) => leaseStates[change] !== state);
   const since = records[lastInOtherState + 1];
@@ -67,6 +67,7 @@ function viewLease(records: readonly Traced<"lease">[], atMs: number): LeaseView
   return {
     id: last.lease,
     state,
+    ttlMs: Math.round(grant.expiresMs - grant.atMs),
     sinceMs: (since ?? last).atMs,
     ...countDown(start.atMs, last.expiresMs, countedToMs[state]),
     ...(start.change === "reset" && { resetMs: start.atMs }),

@@ -14,15 +14,14 @@ export interface FailoverStep {
   readonly detail: string;
 }
 
-/** A fault of the leader and what has followed from it so far. All durations count from the fault. */
+/** A fault of the leader and what has followed from it so far. */
 export interface FailoverStory {
   readonly fault: keyof typeof faultCaptions;
   readonly steps: readonly [fault: FailoverStep, ...effects: FailoverStep[]];
   readonly hasResigned: boolean;
-  /** The period in which invoices failed, if any did. `failedMs` identifies its outage. */
+  /** The downtime, if any invoice failed. `failedMs` identifies its outage. */
   readonly failure:
     | {
-        readonly fromMs: number;
         readonly failedMs: number;
         readonly toMs: number;
         readonly isOver: boolean;
@@ -72,7 +71,7 @@ export function findFailover(run: RunHistory, atMs: number): FailoverStory | und
   const release = find(node, "leaseExpired", "resigned");
   const takeover = later
     .filter((event) => event.kind === "state")
-    .find(({ state }) => state === "SERVER_ACTIVE");
+    .find(({ state, seq }) => state === "SERVER_ACTIVE" && seq > (release?.seq ?? 0));
   if (find(node, "nodeStarted") || find(takeover?.node, "leaseExpired", "exited")) return undefined;
   const timed = (event: TimelineEvent) => ({
     atMs: event.atMs,
@@ -108,16 +107,10 @@ export function findFailover(run: RunHistory, atMs: number): FailoverStory | und
 }
 
 /** Returns the captions for the bar of failed invoices, longest first. */
-export function listFailureCaptions({
-  failure,
-  steps: [, , takeover],
-}: FailoverStory): readonly string[] {
+export function listFailureCaptions({ failure }: FailoverStory): readonly string[] {
   if (failure === undefined) return [];
-  const { text, duration, isOver, toMs } = failure;
-  const outlastedTakeover = isOver && takeover !== undefined && toMs >= takeover.atMs;
-  return outlastedTakeover
-    ? [`${text}, until the apps’ next try reached ${takeover.node}`, text, duration]
-    : [text, duration];
+  const { text, duration } = failure;
+  return [`${text}, from one successful invoice to the next`, text, duration];
 }
 
 function readFault(event: TimelineEvent): readonly [FailoverStory["fault"], string] | undefined {
@@ -143,9 +136,9 @@ function findFailure(
   );
   const hasEarlierCause = outage.failedMs < causeMs - maxInFlightMs;
   if (missedStart || missedEnd || hasEarlierCause) return undefined;
-  const [fromMs, toMs] = [Math.max(causeMs, outage.fromMs), Math.min(atMs, outage.toMs ?? atMs)];
+  const toMs = Math.min(atMs, outage.toMs ?? atMs);
   const isOver = toMs === outage.toMs;
-  const duration = formatDuration(toMs - fromMs);
-  const text = `${isOver ? "failed" : "failing"} for ${duration}`;
-  return { fromMs, failedMs: outage.failedMs, toMs, isOver, duration, text };
+  const duration = formatDuration(toMs - outage.fromMs);
+  const text = `downtime: ${duration}`;
+  return { failedMs: outage.failedMs, toMs, isOver, duration, text };
 }

@@ -50,7 +50,7 @@ function tell(script: Script, atMs = 20_000, changes: Partial<PlaygroundFacts> =
     atMs,
   );
   const { title, detail } = tellPlayground({
-    status: buildHeadline(state, atMs, () => undefined),
+    status: buildHeadline(state, atMs, new StateHistory()),
     state,
     story,
     ttlMs: 3000,
@@ -75,7 +75,7 @@ test("the headline grows from the cause to its effects as they happen", () => {
   assert.match(tell(failover, 20_000, { lastAction: undefined }).title, /^lnd-1 was killed, so/);
 });
 
-test("every duration counts from the fault, and not from the last success", () => {
+test("the steps count from the fault, and downtime from the last success", () => {
   const { story, detail } = tell(failover);
   assert.deepEqual(
     story?.steps.slice(1).map((step) => step.detail),
@@ -83,10 +83,10 @@ test("every duration counts from the fault, and not from the last success", () =
   );
   assert.equal(
     story && listFailureCaptions(story)[0],
-    "failed for 4.2 s, until the apps’ next try reached lnd-2",
+    "downtime: 5.0 s, from one successful invoice to the next",
   );
-  assert.match(detail, /^Invoices failed for 4\.2 s\. With lnd’s default lease of 90\ss/);
-  assert.match(tell(failover, 11_500).detail, /^Invoices have been failing for 1\.5 s/);
+  assert.match(detail, /^Downtime: 5\.0 s\. With lnd’s default lease of 90\ss/);
+  assert.match(tell(failover, 11_500).detail, /^Downtime: 2\.3 s/);
   assert.doesNotMatch(tell(failover, 20_000, { ttlMs: 90_000 }).detail, /default/);
 });
 
@@ -121,11 +121,11 @@ test("there is no story for a standby, or once the node is back", () => {
 test("the headline promises no takeover that can't happen", () => {
   const standbyDies = { kind: "killed", node: "lnd-2" } as const;
   const quorumLost: Script = [members(2), { kind: "memberStopped", member: "etcd-2" }];
-  assert.match(tell(crash).detail, /wait until lnd-1's lease expires\.$/);
-  assert.match(tell([standbyDies, ...crash]).detail, /No standby is available\.$/);
+  assert.match(tell(crash).detail, /lnd-1's key stays first in line/);
+  assert.match(tell([standbyDies, ...crash]).detail, /No standby is running\.$/);
   assert.match(
     tell([waits("lnd-3"), standbyDies, ...crash, expires(node)]).detail,
-    /wait until lnd-2's lease expires\.$/,
+    /lnd-2's key stays first in line/,
   );
   assert.match(tell([etcdStops]).detail, /impossible while etcd is down\.$/);
   assert.match(tell([etcdStops, ...crash]).detail, /impossible while etcd is down\.$/);
@@ -141,7 +141,7 @@ test("the short timeline says who led, and keeps a finished failover in view", (
   const { lanes, story } = tell(failover);
   assert.deepEqual(
     viewLeaderSpans(lanes, 9000, 20_000).map(({ fromMs, caption }) => `${fromMs} ${caption}`),
-    ["9000 lnd-1", "10000 none", "12800 starting", "13600 lnd-2"],
+    ["9000 lnd-1", "10000 none", "12800 taking over", "13600 lnd-2"],
   );
   assert.deepEqual(chooseStripTime(story, 900_000, 3000), { fromMs: 9010, toMs: 16_300 });
 });

@@ -1,4 +1,4 @@
-import type { LaneSpan, TimelineLane } from "../view/lanes.ts";
+import { type LaneSpan, laneCaption, type TimelineLane } from "../view/lanes.ts";
 import type { FailoverStory } from "./failover-story.ts";
 
 /** Returns the short timeline's range: the recent past, or a failover, which stays in view. */
@@ -52,7 +52,7 @@ function describeLeaders(
   if (names.length > 0)
     return { appearance: names.length > 1 ? "keyless" : "leads", caption: names.join(" and ") };
   return terms.length > 0
-    ? { appearance: "starting", caption: "starting" }
+    ? { appearance: "starting", caption: laneCaption("starting") }
     : { appearance: "minority", caption: "none" };
 }
 

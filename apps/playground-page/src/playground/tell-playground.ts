@@ -1,7 +1,8 @@
 import { leaderDefaults } from "@leaderlab/lnd-timing";
 import type { Action } from "../run-link.ts";
-import { describeSuccessor, type Headline } from "../view/headline.ts";
+import type { Headline } from "../view/headline.ts";
 import { actsAsLeader, type DisplayedState, viewNodes } from "../view/node-view.ts";
+import { describeSuccessor, describeThreat } from "../view/succession.ts";
 import type { FailoverStory } from "./failover-story.ts";
 
 /** A piece of a headline, with the number of the step that it tells, if any. */
@@ -47,8 +48,12 @@ export function tellPlayground(facts: PlaygroundFacts): Headline & { clauses?: r
   if (facts.isOffline || leaders.length > 1) return status;
   if (story === undefined) {
     const isCalm = leaders.length === 1 && !status.isProblem && state.payments.length === 0;
-    return facts.isUntouched && isCalm ? introduceCluster(state.nodes.length) : status;
+    return facts.isUntouched && isCalm && state.queue.length > 1
+      ? introduceCluster(state.nodes.length)
+      : status;
   }
+  const successor = leaders.find(({ name }) => name === story.steps[2]?.node);
+  if (story.steps[2] && successor?.appearance !== "leads") return status;
   const clauses = listClauses(story, facts.lastAction);
   const title = clauses.map(({ text }) => text).join("");
   return { title, clauses, detail: describeCost(story, facts), isProblem: false };
@@ -71,18 +76,21 @@ function listClauses({ fault, steps, hasResigned }: FailoverStory, action: Actio
 }
 
 function describeCost(
-  { fault, steps, failure, hasResigned }: FailoverStory,
+  { steps, failure, hasResigned }: FailoverStory,
   { state, ttlMs }: PlaygroundFacts,
 ): string {
   const [{ node }, release, takeover] = steps;
-  const cost = failure ? `Invoices ${failure.isOver ? "" : "have been "}${failure.text}. ` : "";
-  const isShuttingDown = fault === "stop" && !release;
+  const cost = failure ? `Downtime: ${failure.duration}. ` : "";
+  const isShuttingDown =
+    !release && state.nodes.some(({ name, status }) => name === node && status === "stopping");
   if (isShuttingDown) return `${cost}${node} is shutting down.`;
-  if (!takeover) return `${cost}${describeSuccessor(viewNodes(state), state)}`;
+  if (!takeover) return `${cost}${describeSuccessor(state)}`;
+  const threat = describeThreat(state);
+  if (threat !== undefined) return cost + threat;
   if (hasResigned)
     return `${cost}${node} deleted its own key, so nobody had to wait for its lease.`;
   // A lease is renewed after each third of its TTL, so at least 60 s of the default are left.
   const isShorterThanDefault = failure?.isOver && ttlMs < 60_000;
   if (!isShorterThanDefault) return `${cost}${takeover.node} had the oldest remaining key.`;
-  return `${cost}With lnd’s default lease of ${leaderDefaults.ttlSeconds}\u00a0s, they would fail for over a minute.`;
+  return `${cost}With lnd’s default lease of ${leaderDefaults.ttlSeconds}\u00a0s, it would be over a minute.`;
 }

@@ -87,7 +87,7 @@ test("a new etcd leader restarts a dead worker's lease, and every figure agrees"
     [
       "6 s left; etcd-3 counts the leases",
       "no timer; no leader counts leases",
-      "7 s left; etcd-2 counts the leases",
+      "restarted; etcd-2 counts the leases",
       "lease expired; etcd-2 counts the leases",
     ],
   );

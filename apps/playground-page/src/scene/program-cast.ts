@@ -1,10 +1,11 @@
 import { formatSeconds } from "@leaderlab/clock";
+import { isPartitioned } from "@leaderlab/cluster/state";
 import { pluralize } from "@leaderlab/options";
 import { etcdStatus } from "../view/etcd-status.ts";
 import { formatDuration } from "../view/format-time.ts";
 import type { Headline } from "../view/headline.ts";
 import type { TimelineLane } from "../view/lanes.ts";
-import { type DisplayedState, isPartitioned, ordinal } from "../view/node-view.ts";
+import { type DisplayedState, ordinal } from "../view/node-view.ts";
 import {
   type Contender,
   Contenders,

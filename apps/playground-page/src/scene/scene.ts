@@ -1,9 +1,9 @@
+import type { MemberView, NodeAppearance } from "@leaderlab/cluster/state";
 import type { Mechanism } from "../mechanism/mechanism-view.ts";
 import type { EtcdStatus } from "../view/etcd-status.ts";
 import type { Headline } from "../view/headline.ts";
 import type { Incident, TimelineLane } from "../view/lanes.ts";
-import type { MemberView } from "../view/member-view.ts";
-import type { DisplayedState, NodeAppearance } from "../view/node-view.ts";
+import type { DisplayedState } from "../view/node-view.ts";
 
 /** Any process in the diagram: an lnd node, a scenario's etcd client, or the user's program. */
 export interface ProcessView {

@@ -1,5 +1,5 @@
 import type { ClusterState } from "@leaderlab/cluster/state";
-import { countReachable, quorumSize, viewMembers } from "./member-view.ts";
+import { countReachable, quorumSize, viewMembers } from "@leaderlab/cluster/state";
 
 /** The health of a multi-member etcd. */
 export interface EtcdStatus {

@@ -1,10 +1,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { initialState } from "@leaderlab/cluster/state";
+import {
+  initialState,
+  isPartitioned,
+  type NodeAppearance,
+  StateHistory,
+  viewMembers,
+} from "@leaderlab/cluster/state";
 import {
   buildOutage,
+  buildTimeline,
   cut,
   elected,
+  etcdStarts,
   etcdStops,
   expires,
   inject,
@@ -17,12 +25,9 @@ import {
 import { etcdStatus } from "./etcd-status.ts";
 import { buildHeadline } from "./headline.ts";
 import { viewMemberLinks } from "./member-links.ts";
-import { viewMembers } from "./member-view.ts";
 import {
   type DisplayedState,
   describeOthers,
-  isPartitioned,
-  type NodeAppearance,
   type NodeView,
   ordinal,
   selectVisibleNodes,
@@ -30,8 +35,8 @@ import {
 } from "./node-view.ts";
 
 /** The headline after a minute; `!` marks a bad one. */
-function said(state: DisplayedState, lostMs?: number): string {
-  const { title, detail, isProblem } = buildHeadline(state, 60_000, () => lostMs);
+function said(state: DisplayedState): string {
+  const { title, detail, isProblem } = buildHeadline(state, 60_000, new StateHistory());
   return `${isProblem ? "! " : ""}${title} ${detail}`;
 }
 
@@ -54,7 +59,7 @@ test("the headline of one leader names the worst thing about it, or else its suc
     satoshis: 5000,
   } as const;
   for (const [state, expected] of [
-    [stateAfter(leads("a")), "a is the leader. No standby is available."],
+    [stateAfter(leads("a")), "a is the leader. No standby is in line."],
     [
       stateAfter(leads("a"), waits("b"), waits("c"), waits("b")),
       "a is the leader. c is next in line.",
@@ -73,11 +78,11 @@ test("the headline of one leader names the worst thing about it, or else its suc
     ],
     [
       stateAfter(leads("a"), cut("a:etcd")),
-      "a is the leader. It is partitioned from etcd, but clients can still reach it.",
+      "a is the leader. But it is partitioned from etcd, so its lease is running out.",
     ],
     [
       stateAfter(leads("a"), expires("a")),
-      "! a is still acting as leader without a key. Its lease has expired, and it hasn't noticed.",
+      "! a is acting as leader without a key. Its key is gone, and it hasn't noticed.",
     ],
     [failing(leads("a")), "! a is the leader, but invoices are failing. Downtime: 10.0 s."],
   ] as const) {
@@ -91,48 +96,88 @@ test("the headline says what a member's trouble means for the node that uses it"
   assert.equal(withMembers(), "a is the leader. b is next in line.");
   assert.equal(
     withMembers(down("etcd-2")),
-    "a is the leader. But its etcd member is down: its lease will expire.",
+    "a is the leader. But its etcd member is down, so its lease is running out.",
   );
   assert.equal(
     withMembers(frozen("etcd-3"), expires("b")),
-    "a is the leader. b can't take over: its etcd member is frozen.",
-  );
-  assert.equal(
-    withMembers(cut("*:etcd-2"), expires("a"), leads("b")),
-    "! Split brain: a and b are both acting as leader. a is still running, although its etcd member is partitioned.",
+    "a is the leader. b has lost its key, but may still take over without one.",
   );
 });
 
-test("several leaders are always bad news", () => {
-  const two = [leads("b"), leads("a"), expires("a")];
-  assert.equal(
-    said(stateAfter(...two), 55_000),
-    "! Split brain: b and a are both acting as leader. a lost its key 5.0 s ago and is still running.",
-  );
-  assert.equal(
-    said(stateAfter(...two)),
-    "! Split brain: b and a are both acting as leader. Nothing stops them from writing to the same wallet.",
-  );
-  assert.equal(
-    said(failing(...two)),
-    "! Split brain: b and a are both acting as leader. Downtime: 10.0 s.",
-  );
-  assert.equal(
-    said(stateAfter(leads("a"), leads("b"), leads("c")), 0),
-    "! Split brain: 3 leaders, one wallet. Nothing stops them from writing to the same wallet.",
-  );
+test("a split brain gets its cause and its lesson", () => {
+  const healed = { kind: "faultUndone", fault: "fault" } as const;
+  const takesOver = (node: string) => leads(node).slice(-2);
+  const failover = [expires("a"), takesOver("b")];
+  const freeze = [
+    { kind: "paused", node: "a" },
+    ...failover,
+    { kind: "resumed", node: "a" },
+  ] as const;
+  const kept = "and still leads without a key.";
+  for (const [script, expected] of [
+    [
+      [cut("a:etcd"), ...failover, healed],
+      `two-leaders: a failed to renew its lease during a partition from etcd, ${kept}`,
+    ],
+    [freeze, `frozen: a failed to renew its lease during a freeze, ${kept}`],
+    [
+      [cut("*:etcd-2"), ...failover],
+      `its-etcd-answers: a failed to renew its lease during a loss of contact with etcd's quorum, ${kept}`,
+    ],
+    [
+      [cut("client:a"), cut("c:etcd"), ...failover],
+      `two-leaders: a lost its place in line, ${kept}`,
+    ],
+    [
+      [etcdStops, etcdStarts, expires("b"), ...failover],
+      "three-leaders: a and b failed to renew their leases after an etcd outage, and lead without a key.",
+    ],
+    [
+      [
+        cut("c:etcd"),
+        expires("c"),
+        healed,
+        { kind: "killed", node: "a" },
+        ...failover,
+        takesOver("c"),
+      ],
+      "the-standby: c failed to renew its lease during a partition from etcd, and took over without a key.",
+    ],
+    [[takesOver("b")], "one-id: b took over although its key isn't first in line."],
+  ] as const) {
+    const history = new StateHistory(
+      buildTimeline(
+        etcdStarts,
+        members(3),
+        leads("a", "etcd-2"),
+        waits("b"),
+        waits("c"),
+        ...script,
+      ),
+    );
+    const { lesson, detail, isProblem } = buildHeadline(
+      { ...history.last, outage: buildOutage(0) },
+      0,
+      history,
+    );
+    assert.deepEqual([`${lesson}: ${detail}`, isProblem], [expected, true]);
+  }
 });
 
 test("without a leader the headline says for how long, and what comes next", () => {
   const vacancy = [20_000, { kind: "windowOpened", window: "noLeader", nodes: [] }] as const;
-  const lingers = "Failover has to wait until a's lease expires.";
+  const lingers = "a's key stays first in line until its lease expires, although the node";
   for (const [script, next] of [
     [[waits("b"), waits("a")], "b is first in line."],
     [[waits("a"), waits("b"), elected("b")], "b is taking over."],
-    [[waits("a"), expires("a")], "No standby is available."],
-    [[leads("a"), waits("b"), { kind: "killed", node: "a" }], lingers],
-    [[leads("a"), { kind: "paused", node: "a" }], lingers],
-    [[{ kind: "queued", node: "a", lease: "1" }, waits("b")], lingers],
+    [[waits("a"), expires("a")], "a has lost its key, but may still take over without one."],
+    [[leads("a"), waits("b"), { kind: "killed", node: "a" }], `${lingers} is down.`],
+    [[leads("a"), { kind: "paused", node: "a" }], `${lingers} is frozen.`],
+    [[{ kind: "queued", node: "a", lease: "1" }, waits("b")], "a is first in line."],
+    [
+      [leads("a"), { kind: "killed", node: "a" }, { kind: "nodeStarted", node: "a" }],
+      `${lingers} has restarted.`,
+    ],
   ] as const) {
     assert.equal(said(stateAfter(...script)), `No leader yet. ${next}`);
     assert.equal(
@@ -159,14 +204,14 @@ test("a node has an appearance and a caption for each lifecycle state", () => {
   const inState = (state: "LOCKED" | "SERVER_ACTIVE") => ({ kind: "state", node, state }) as const;
   for (const [script, expected] of [
     [[started], "runs: Starting"],
-    [[started, inState("LOCKED")], "runs: LOCKED"],
+    [[started, inState("LOCKED")], "runs: Starting: LOCKED"],
     [[started, inState("SERVER_ACTIVE")], "leads: Serving"],
-    [[waits(node), expires(node)], "runs: Starting"],
+    [[waits(node), expires(node)], "stranded: Standby, no key"],
     [[{ ...started, member: "etcd-1" }], "runs: Starting"],
-    [[waits(node, "etcd-1"), expires(node)], "stranded: No key: can't take over"],
+    [[waits(node, "etcd-1"), expires(node)], "stranded: Standby, no key"],
     [[waits(node), elected(node)], "starting: Taking over"],
     [[waits(node), elected(node), inState("LOCKED")], "starting: Taking over: LOCKED"],
-    [[leads(node), stopping], "leads: Leader"],
+    [[leads(node), stopping], "leads: Shutting down"],
     [[leads(node), expires(node)], "keyless: Acting as leader, no key"],
     [[leads(node), { kind: "paused", node }], "frozen: Frozen"],
     [[leads(node), { kind: "killed", node }], "dead: Killed"],

@@ -1,16 +1,18 @@
 import {
   type ClusterState,
   countFirst,
+  getNodeAppearance,
   initialState,
+  type NodeAppearance,
   nextState,
   type Outage,
   placeOf,
+  roleNames,
   type TimelineEvent,
   type WindowState,
 } from "@leaderlab/cluster/state";
 import { etcdStatus } from "./etcd-status.ts";
 import { applyPaymentEvent, type PaymentView } from "./money-view.ts";
-import { getNodeAppearance, type NodeAppearance } from "./node-view.ts";
 import { requestSpan } from "./request-span.ts";
 
 /** A period in which a lane's state does not change. */
@@ -64,26 +66,20 @@ export interface Incident {
   toMs: number | undefined;
 }
 
-const laneCaptions: { readonly [L in NodeAppearance]: string } = {
-  leads: "leader",
-  failing: "leader, invoices failing",
-  keyless: "leader, no key",
-  starting: "",
-  waits: "standby",
-  stranded: "no key: can't take over",
-  frozen: "frozen",
-  dead: "",
-  runs: "",
-};
+/** Returns the caption of a node's span. */
+export function laneCaption(role: keyof typeof roleNames): string {
+  return roleNames[role].toLowerCase();
+}
 
 /** Shorter forms of the nodes' captions, for spans that are too narrow. */
 export const shortCaptions: Readonly<Record<string, readonly string[]>> = {
-  "leader, invoices failing": ["failing"],
-  "leader, no etcd": ["no etcd"],
-  "leader, can't write": ["can't write"],
-  "leader, no key": ["no key"],
-  "no key, shutting down": ["shutting down", "no key"],
-  "shutting down": ["exiting"],
+  [laneCaption("failing")]: ["failing"],
+  [laneCaption("noEtcd")]: ["no etcd"],
+  [laneCaption("noQuorum")]: ["no quorum"],
+  [laneCaption("keyless")]: ["leader, no key", "no key"],
+  [laneCaption("stranded")]: ["no key"],
+  [laneCaption("stoppingKeyless")]: ["shutting down", "no key"],
+  [laneCaption("stopping")]: ["exiting"],
 };
 
 const notMeasured = "not measured";
@@ -202,7 +198,8 @@ export class Lanes {
     for (const [index, node] of this.#state.nodes.entries()) {
       if (isQueueSame && node === before.nodes[index]) continue;
       const appearance = getNodeAppearance(node, placeOf(node, this.#state));
-      this.#setSpan(node.name, "node", atMs, appearance, laneCaptions[appearance]);
+      const role = appearance === "leads" && !node.isElected ? "serves" : appearance;
+      this.#setSpan(node.name, "node", atMs, appearance, role === "dead" ? "" : laneCaption(role));
     }
   }
 
@@ -268,7 +265,7 @@ export function withOutages(
     endMs: toMs,
   }));
   return splitSpans(spans, periods, ({ appearance }) =>
-    appearance === "leads" ? { appearance: "failing", caption: laneCaptions.failing } : {},
+    appearance === "leads" ? { appearance: "failing", caption: laneCaption("failing") } : {},
   );
 }
 

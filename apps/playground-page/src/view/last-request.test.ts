@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { measureService, StateHistory } from "@leaderlab/cluster/state";
+import { listFailingNodes, measureService, StateHistory } from "@leaderlab/cluster/state";
 import {
   buildTimeline,
   elected,
@@ -12,7 +12,6 @@ import {
   waits,
 } from "../testing/timelines.ts";
 import { buildHeadline } from "./headline.ts";
-import { listFailingNodes } from "./last-request.ts";
 
 test("a new leader is not failing until a request of its own has failed", () => {
   const node = "lnd-2";
@@ -27,7 +26,7 @@ test("a new leader is not failing until a request of its own has failed", () => 
   const titleAt = (atMs: number) => {
     const state = { ...new StateHistory(events).at(atMs), outage: measureService(events).at(atMs) };
     const failingNodes = listFailingNodes({ events, state });
-    return buildHeadline({ ...state, failingNodes }, atMs, () => undefined).title;
+    return buildHeadline({ ...state, failingNodes }, atMs, new StateHistory()).title;
   };
   assert.deepEqual([2500, 5500, 6500].map(titleAt), [
     "lnd-1 is the leader, but invoices are failing.",

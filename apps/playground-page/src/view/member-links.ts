@@ -1,6 +1,5 @@
-import type { ClusterState, FaultSpec } from "@leaderlab/cluster/state";
-import { findPartition } from "./find-partition.ts";
-import type { MemberView } from "./member-view.ts";
+import type { ClusterState, FaultSpec, MemberView } from "@leaderlab/cluster/state";
+import { findPartition } from "@leaderlab/cluster/state";
 
 /** A link between two etcd members, as displayed. */
 export interface MemberLink {

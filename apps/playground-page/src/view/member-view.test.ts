@@ -1,13 +1,12 @@
 import assert from "node:assert/strict";
 import { before, describe, test } from "node:test";
-import { StateHistory, type TimelineEvent } from "@leaderlab/cluster/state";
+import { StateHistory, type TimelineEvent, viewMembers } from "@leaderlab/cluster/state";
 import { type Action, playgroundScenario, toStep } from "../run-link.ts";
 import { startRun } from "../simulation/start-run.ts";
 import { etcdStatus } from "./etcd-status.ts";
 import { buildHeadline } from "./headline.ts";
 import { Lanes } from "./lanes.ts";
 import { viewMemberLinks } from "./member-links.ts";
-import { viewMembers } from "./member-view.ts";
 import { viewNodes } from "./node-view.ts";
 import { storyLine } from "./story.ts";
 
@@ -75,11 +74,11 @@ describe("an etcd of three members, of which etcd-3 leads", () => {
   test("a node whose member was cut off cannot take over, and stays so when it is back", () => {
     const nodes = (seconds: number) => viewNodes(stateAt(seconds)).map(({ caption }) => caption);
     const more = (seconds: number) =>
-      buildHeadline(stateAt(seconds), seconds * 1000, () => undefined).detail;
-    assert.deepEqual(nodes(30), ["Leader", "No key: can't take over", "Standby, 2nd in line"]);
-    assert.equal(more(30), "lnd-2 can't take over: its etcd member is partitioned.");
-    assert.equal(nodes(45)[1], "No key: can't take over");
-    assert.equal(more(45), "lnd-2 can't take over: it has no key until it is restarted.");
+      buildHeadline(stateAt(seconds), seconds * 1000, new StateHistory()).detail;
+    assert.deepEqual(nodes(30), ["Leader", "Standby, no key", "Standby, 2nd in line"]);
+    assert.equal(more(30), "lnd-2 has lost its key, but may still take over without one.");
+    assert.equal(nodes(45)[1], "Standby, no key");
+    assert.equal(more(45), "lnd-2 has lost its key, but may still take over without one.");
     assert.equal(more(61), "Failover is impossible while etcd has no leader.");
   });
 

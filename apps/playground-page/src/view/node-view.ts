@@ -1,4 +1,14 @@
-import { type ClusterState, type NodeState, type Outage, placeOf } from "@leaderlab/cluster/state";
+import {
+  type ClusterState,
+  describeRole,
+  isPartitioned,
+  type NodeAppearance,
+  type NodeState,
+  type Outage,
+  placeOf,
+  reachesEtcd,
+  roleNames,
+} from "@leaderlab/cluster/state";
 
 /** The cluster's state at one point in time, with the ongoing outage, if any. */
 export type DisplayedState = ClusterState & {
@@ -10,25 +20,6 @@ export type DisplayedState = ClusterState & {
   /** Whether the lab runs a single node without an election, and so without etcd. */
   readonly isStandalone?: boolean;
 };
-
-/** How a node is drawn. Each value has its own fill, border, icon and caption. */
-export type NodeAppearance =
-  /** It serves, and its key is in etcd. */
-  | "leads"
-  /** It leads, but the invoices that are sent to it fail. */
-  | "failing"
-  /** It still acts as the leader, but its key is gone. */
-  | "keyless"
-  /** It has been elected and is not serving yet. */
-  | "starting"
-  | "waits"
-  /** Its process is paused. */
-  | "frozen"
-  | "dead"
-  /** It is a standby whose key is gone, so it cannot take over until it restarts. */
-  | "stranded"
-  /** It is running but has no key yet, or there is no election. */
-  | "runs";
 
 /** A node, as displayed. */
 export interface NodeView {
@@ -54,6 +45,14 @@ export function actsAsLeader({ appearance }: NodeView): boolean {
   return appearance === "leads" || appearance === "failing" || appearance === "keyless";
 }
 
+/** Whether none of a node's keep-alives can reach etcd. */
+export function isSilent({ name, appearance }: NodeView, state: ClusterState): boolean {
+  const isMuted = state.faults.some(
+    ({ spec }) => spec.kind === "dropKeepAlives" && [`${name}:etcd`, "*:etcd"].includes(spec.link),
+  );
+  return appearance === "dead" || appearance === "frozen" || isMuted || !reachesEtcd(state, name);
+}
+
 /** Whether a node serves without ever having campaigned, because leader election is turned off. */
 export function servesWithoutElection({ state, lease }: NodeState): boolean {
   return state === "SERVER_ACTIVE" && !lease;
@@ -61,12 +60,12 @@ export function servesWithoutElection({ state, lease }: NodeState): boolean {
 
 function viewNode(state: DisplayedState, node: NodeState): NodeView {
   const queuePosition = placeOf(node, state);
-  const base = getNodeAppearance(node, queuePosition);
-  const appearance = base === "leads" && state.failingNodes?.includes(node.name) ? "failing" : base;
+  const isFailing = state.failingNodes?.includes(node.name);
+  const { appearance, role } = describeRole(node, state, { isFailing });
   return {
     name: node.name,
     appearance,
-    caption: getCaption(node, appearance, queuePosition),
+    caption: addDetail(role, node, queuePosition),
     queuePosition,
     isPartitioned: isPartitioned(state, node.name),
     member: node.member,
@@ -74,49 +73,12 @@ function viewNode(state: DisplayedState, node: NodeState): NodeView {
   };
 }
 
-/** Returns the appearance of a node whose key has this position in the queue. */
-export function getNodeAppearance(node: NodeState, queuePosition: number): NodeAppearance {
-  if (node.status !== "running" && node.status !== "stopping") return "dead";
-  if (node.isPaused) return "frozen";
-  if (node.state === "SERVER_ACTIVE")
-    return node.isElected && queuePosition === 0 ? "keyless" : "leads";
-  if (node.isElected) return "starting";
-  if (queuePosition > 0) return "waits";
-  return node.member !== undefined && node.hasLostKey ? "stranded" : "runs";
-}
-
-function getCaption(node: NodeState, appearance: NodeAppearance, queuePosition: number): string {
-  switch (appearance) {
-    case "leads":
-      return node.isElected ? "Leader" : "Serving";
-    case "keyless":
-      return "Acting as leader, no key";
-    case "failing":
-      return "Leader, invoices failing";
-    case "starting":
-      return node.state === "WAITING_TO_START" ? "Taking over" : `Taking over: ${node.state}`;
-    case "waits":
-      return queuePosition === 1
-        ? "Standby, first in line"
-        : `Standby, ${ordinal(queuePosition)} in line`;
-    case "stranded":
-      return "No key: can't take over";
-    case "frozen":
-      return "Frozen";
-    case "runs":
-      return node.state === "WAITING_TO_START" ? "Starting" : (node.state ?? "Starting");
-    case "dead":
-      return deadCaption(node);
-  }
-}
-
-function deadCaption({ status, exit }: NodeState): string {
-  if (status === "killed") return "Killed";
-  if (status === "exited") {
-    // A recording that only polled the node has no exit code.
-    return exit && exit.code === undefined ? "Exited" : `Exited (code ${exit?.code ?? 1})`;
-  }
-  return "Stopped";
+/** Adds a standby's place in line, or how far a startup has come. */
+function addDetail(role: string, { state }: NodeState, queuePosition: number): string {
+  if (role === roleNames.waits)
+    return `${role}, ${queuePosition === 1 ? "first" : ordinal(queuePosition)} in line`;
+  const isStarting = role === roleNames.starting || role === roleNames.runs;
+  return isStarting && state !== "WAITING_TO_START" ? `${role}: ${state}` : role;
 }
 
 /** Formats an ordinal such as `2nd`, `3rd` or `11th`. */
@@ -124,14 +86,6 @@ export function ordinal(queuePosition: number): string {
   const isTeen = Math.floor((queuePosition % 100) / 10) === 1;
   const suffix = isTeen ? undefined : ["th", "st", "nd", "rd"][queuePosition % 10];
   return `${queuePosition}${suffix ?? "th"}`;
-}
-
-/** Whether a node is partitioned from etcd. */
-export function isPartitioned({ faults }: ClusterState, node: string): boolean {
-  return faults.some(({ spec }) => {
-    const cutsLink = spec.kind === "blackhole" || spec.kind === "reset";
-    return cutsLink && (spec.link === `${node}:etcd` || spec.link === "*:etcd");
-  });
 }
 
 /** The maximum number of nodes that get their own row. */

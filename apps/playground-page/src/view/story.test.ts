@@ -104,8 +104,8 @@ test("the first failed invoice of an outage is explained by the node that it was
     [[leads(node), { kind: "killed", node }], ": lnd-1 is down"],
     [[leads(node), { kind: "paused", node }], ": lnd-1 is frozen"],
     [[waits(node)], ": lnd-1 isn't the leader"],
-    [[leads(node), cut("lnd-1:etcd")], ": lnd-1 can't write to etcd"],
-    [[leads(node), etcdStops], ": lnd-1 can't write to etcd"],
+    [[leads(node), cut("lnd-1:etcd")], ": lnd-1 is cut off from etcd"],
+    [[leads(node), etcdStops], ": lnd-1 is cut off from etcd"],
     [[leads(node)], ": invoices are failing on lnd-1"],
   ] as const) {
     assert.equal(
@@ -115,7 +115,7 @@ test("the first failed invoice of an outage is explained by the node that it was
   }
 });
 
-test("an outage begins where a hanging invoice was sent, and ends with the time since the last success", () => {
+test("an outage begins where a hanging invoice was sent, and ends with the next success", () => {
   const first = { ...invoiceFails, target: "proxy", hungMs: 4000, seq: 1, atMs: 9000, unixMs: 0 };
   const outage = { ...buildOutage(5000), first };
   const state = stateAfter(leads("lnd-2"), {
@@ -131,9 +131,9 @@ test("an outage begins where a hanging invoice was sent, and ends with the time 
     isProblem: true,
   });
   const event = buildEvent(invoiceAdded, 16_000);
-  assert.deepEqual(recoveryLine(event, outage), {
+  assert.deepEqual(recoveryLine(event), {
     event,
-    caption: "Recovered after 12.0 s of downtime, counted from the last success",
+    caption: "Downtime ended: an invoice succeeded",
     isAction: false,
     isProblem: false,
   });

@@ -3,13 +3,14 @@ import {
   eventWords,
   type FaultSpec,
   formatSatoshis,
+  isPartitioned,
   type Outage,
   type TimelineEvent,
+  viewMembers,
 } from "@leaderlab/cluster/state";
 import { formatDuration } from "./format-time.ts";
-import { viewMembers } from "./member-view.ts";
 import { displayName } from "./money-view.ts";
-import { actsAsLeader, isPartitioned, type NodeView, viewNodes } from "./node-view.ts";
+import { actsAsLeader, type NodeView, viewNodes } from "./node-view.ts";
 import { requestSpan } from "./request-span.ts";
 
 /** One line of the "What happened" list, describing an event that affects leadership. */
@@ -61,7 +62,7 @@ function describe(
       if (event.spec.kind === "etcdDown" && !before.isEtcdRunning) return undefined;
       return [describeFault(event.spec), "action"];
     case "faultUndone":
-      return [describeHealing(before.faults.find(({ id }) => id === event.fault)?.spec), "action"];
+      return describeHealing(before.faults.find(({ id }) => id === event.fault)?.spec);
     case "callEnded":
       return event.code === "OK"
         ? [`${event.node} answered ${event.method}`]
@@ -104,6 +105,8 @@ function describe(
 /** Describes a step that acts on etcd or Postgres, in the terminal's words. */
 function describeServer(event: TimelineEvent): Description | undefined {
   if (event.kind === "etcdStopped") return ["etcd went down", "action"];
+  if (event.kind === "etcdStarted" && event.cause !== undefined)
+    return ["etcd is back up", "action"];
   if (!/^(adminAction|wiped|(etcd|postgres)(Stopped|Paused|Resumed))$/.test(event.kind))
     return undefined;
   const { words } = eventWords(event, describeFault);
@@ -179,13 +182,13 @@ function describeCause(node: NodeView | undefined, state: ClusterState): string 
   // A node that serves without a lease has no election, and no etcd.
   const usesEtcd = state.nodes.some(({ lease }) => lease !== null);
   return node.isPartitioned || (usesEtcd && !state.isEtcdRunning)
-    ? `: ${node.name} can't write to etcd`
+    ? `: ${node.name} is cut off from etcd`
     : `: invoices are failing on ${node.name}`;
 }
 
 /** Describes the invoice that ends an outage. */
-export function recoveryLine(event: TimelineEvent, { fromMs }: Outage): StoryLine {
-  const caption = `Recovered after ${formatDuration(event.atMs - fromMs)} of downtime, counted from the last success`;
+export function recoveryLine(event: TimelineEvent): StoryLine {
+  const caption = "Downtime ended: an invoice succeeded";
   return { event, caption, isAction: false, isProblem: false };
 }
 
@@ -228,13 +231,14 @@ function formatDelay(ms: number): string {
 
 const healingCaptions: Partial<Record<FaultSpec["kind"], string>> = {
   blackhole: "Partition healed",
-  etcdDown: "etcd is back up",
   tableLock: "Table lock released",
   latency: "Latency removed",
   rpcDelay: "Latency removed",
   bandwidth: "Bandwidth limit removed",
 };
 
-function describeHealing(spec: FaultSpec | undefined): string {
-  return (spec && healingCaptions[spec.kind]) ?? "Fault removed";
+function describeHealing(spec: FaultSpec | undefined): Description | undefined {
+  // etcd's start has its own line.
+  if (spec?.kind === "etcdDown") return undefined;
+  return [(spec && healingCaptions[spec.kind]) ?? "Fault removed", "action"];
 }

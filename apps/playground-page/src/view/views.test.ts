@@ -20,7 +20,7 @@ async function cutOffLeader(nodes = 3, untilMs = 186_000) {
 test("the headline, the nodes and the lanes show a stale leader", async () => {
   const events = await cutOffLeader();
   const history = new StateHistory(events);
-  const sentence = (atMs: number) => buildHeadline(history.at(atMs), atMs, () => 120_000).title;
+  const sentence = (atMs: number) => buildHeadline(history.at(atMs), atMs, history).title;
   const looks = (atMs: number) => viewNodes(history.at(atMs)).map(({ appearance }) => appearance);
   assert.equal(sentence(60_000), "lnd-1 is the leader.");
   assert.deepEqual(looks(60_000), ["leads", "waits", "waits"]);

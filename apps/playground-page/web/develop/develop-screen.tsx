@@ -1,4 +1,5 @@
 import { describeRestart } from "../../src/develop/connection.ts";
+import { describeAppNode } from "../../src/develop/network-view.ts";
 import { Screen } from "../screens/screen.tsx";
 import { useFields } from "../ui/use-fields.ts";
 import { NetworkCard } from "./graph/network-card.tsx";
@@ -55,10 +56,9 @@ function Workspace(connect: Omit<ConnectProps, "node">) {
 function Title({ lab }: { lab: Lab | undefined }) {
   const { advice, command } = describeRestart(lab?.connections.dir);
   const isOnline = lab !== undefined && !lab.isOffline;
-  const status = lab?.calls.length ? "Your app is connected." : "Waiting for your app to connect.";
   return (
     <div class="title">
-      <h1>{isOnline ? status : "The lab is offline."}</h1>
+      <h1>{isOnline ? describeAppNode(lab.view, lab.calls) : "The lab is offline."}</h1>
       <p class="quiet" role="status">
         {isOnline ? (
           `Simulated lnd on ${lab.appConnection?.network ?? "regtest"}. No real funds.`

@@ -95,7 +95,8 @@ function describeService(
 ): string {
   if (state.outage) return "errors";
   if (!hasTarget) return "no backend";
-  if (nodes.filter(actsAsLeader).length > 1) return "at risk";
+  const leaders = nodes.filter(actsAsLeader);
+  if (leaders.length > 1 || leaders[0]?.appearance !== "leads") return "at risk";
   const hasRoom = layout.appsWidth >= 96;
   return failure?.isOver && hasRoom ? "served again" : "served";
 }

@@ -13,7 +13,7 @@ import type { Size } from "../ui/use-size.ts";
 import { Channels, type MoneyOptions } from "./channels.tsx";
 import { ClientPath, PendingPayments, payerY } from "./client-path.tsx";
 import { DiagramFrame, type DiagramOptions } from "./diagram-frame.tsx";
-import { ElectionKey, type LeaseView } from "./election-key.tsx";
+import { ElectionKey, isRenewed, type LeaseView } from "./election-key.tsx";
 import { EtcdLink } from "./etcd-link.tsx";
 import { keyShape, StepBadge } from "./icons.tsx";
 import { Members, MembersHeading } from "./members.tsx";
@@ -106,6 +106,7 @@ function NodeRow(
           layout={layout}
           y={y}
           options={options}
+          isRenewed={isRenewed(node, state, leases)}
           showsRenewals={guide !== undefined}
         />
       )}

@@ -3,7 +3,7 @@ import type { ClusterState, KeyState } from "@leaderlab/cluster/state";
 import type { KeyView } from "../../src/scene/scene.ts";
 import type { Box } from "../../src/view/cluster-layout.ts";
 import { etcdStatus } from "../../src/view/etcd-status.ts";
-import type { NodeView } from "../../src/view/node-view.ts";
+import { isSilent, type NodeView } from "../../src/view/node-view.ts";
 import { Label } from "../ui/label.tsx";
 import { KeyBox, MissingKey } from "./key-box.tsx";
 
@@ -34,21 +34,31 @@ export function ElectionKey(props: {
         box={box}
       />
     );
-  if (node.hasLostKey) return <MissingKey box={box} title="Lease expired" caption="key deleted" />;
+  if (node.hasLostKey) return <MissingKey box={box} title="Key deleted" caption="lease expired" />;
   const { x, y, width, height } = box;
   const tone = node.appearance === "keyless" ? "bad strong" : "quiet";
   return (
     <g>
       <rect {...box} rx={8} class="key none" />
-      <Label x={x + width / 2} y={y + height / 2 + 5} at="middle" class={tone} text="no key" />
+      <Label x={x + width / 2} y={y + height / 2 + 5} at="middle" class={tone} text="No key" />
     </g>
+  );
+}
+
+/** Whether a node has a key whose lease is being renewed on time. */
+export function isRenewed(node: NodeView, state: ClusterState, leases: LeaseView): boolean {
+  const key = state.queue[node.queuePosition - 1];
+  return (
+    key !== undefined &&
+    !isSilent(node, state) &&
+    !viewLease(key, node, state, leases, false).isExpiring
   );
 }
 
 /** The bar of a lease only shrinks while the lease is not being renewed. */
 function viewLease(
   { lease }: KeyState,
-  { appearance, isPartitioned }: NodeView,
+  node: NodeView,
   state: ClusterState,
   { leaseExpiries, atMs, ttlMs, isGuessing }: LeaseView,
   hasRoom: boolean,
@@ -63,8 +73,7 @@ function viewLease(
   }
   const leftMs = Math.max(0, (leaseExpiries.get(lease) ?? Number.POSITIVE_INFINITY) - atMs);
   // A healthy lease is renewed after a third of its TTL, or slightly later on a busy machine.
-  const isSilent = appearance === "dead" || appearance === "frozen" || isPartitioned;
-  const looksHealthy = isSilent ? leftMs > ttlMs : leftMs >= (ttlMs * 2) / 3 - 1000;
+  const looksHealthy = isSilent(node, state) ? leftMs > ttlMs : leftMs >= (ttlMs * 2) / 3 - 1000;
   if (looksHealthy) return { ...healthy, caption: `${formatSeconds(ttlMs)} lease` };
   const caption = `${hasRoom ? "lease: " : ""}${Math.ceil(leftMs / 1000)} s left`;
   return { caption, fraction: leftMs / ttlMs, isExpiring: true };

@@ -1,6 +1,6 @@
 import type { ClusterState } from "@leaderlab/cluster/state";
 import type { ClusterLayout } from "../../src/view/cluster-layout.ts";
-import type { NodeView } from "../../src/view/node-view.ts";
+import { isSilent, type NodeView } from "../../src/view/node-view.ts";
 import { asButton } from "../ui/button.tsx";
 import { classes } from "../ui/classes.ts";
 import { Label } from "../ui/label.tsx";
@@ -16,10 +16,12 @@ interface EtcdLinkProps {
   readonly options: DiagramOptions;
   /** Says what the link is for. */
   readonly showsRenewals: boolean;
+  readonly isRenewed: boolean;
 }
 
 /** A node's link to its etcd member, or to its key for a single-member etcd. */
-export function EtcdLink({ node, state, layout, y, options, showsRenewals }: EtcdLinkProps) {
+export function EtcdLink(props: EtcdLinkProps) {
+  const { node, state, layout, y, options, showsRenewals, isRenewed } = props;
   const { isNarrow, onLink } = options;
   const start = { x: layout.nodeX + layout.nodeWidth, y: y + layout.rowHeight / 2 };
   const member = state.members.find(({ name }) => name === node.member);
@@ -31,10 +33,9 @@ export function EtcdLink({ node, state, layout, y, options, showsRenewals }: Etc
   const isStraight = start.y === end.y;
   const icon = { x: start.x + (isStraight ? length / 2 : 24), y: start.y };
   const canCut = onLink !== undefined && node.appearance !== "dead" && state.isEtcdRunning;
-  const isSilent = isBroken || isIdle || node.appearance === "frozen";
-  const isRenewing = showsRenewals && !isSilent && node.queuePosition > 0;
+  const isRenewing = showsRenewals && isRenewed;
   const hasStoppedRenewing =
-    showsRenewals && isSilent && (node.queuePosition > 0 || node.hasLostKey);
+    showsRenewals && isSilent(node, state) && (node.queuePosition > 0 || node.hasLostKey);
   // Beside the members, or in a tight layout, only the icon fits. On a phone no line leads to the
   // members, so the caption names the node's.
   const fitsWord = isNarrow || length >= 80;
@@ -68,7 +69,7 @@ export function EtcdLink({ node, state, layout, y, options, showsRenewals }: Etc
           x={icon.x - (showsRenewals ? 4 : 0)}
           y={icon.y - (hasIcon ? 18 : 11)}
           at="middle"
-          class={isSilent ? "bad small" : "quiet small"}
+          class={isSilent(node, state) ? "bad small" : "quiet small"}
           text={caption}
         />
       )}

@@ -1,10 +1,10 @@
 import type { ClusterState } from "@leaderlab/cluster/state";
+import { type MemberView, viewMembers } from "@leaderlab/cluster/state";
 import { getFaultId } from "../../src/faults.ts";
 import type { Scene } from "../../src/scene/scene.ts";
 import type { Box, MembersLayout } from "../../src/view/cluster-layout.ts";
 import { etcdStatus } from "../../src/view/etcd-status.ts";
 import { type MemberLink, viewMemberLinks } from "../../src/view/member-links.ts";
-import { type MemberView, viewMembers } from "../../src/view/member-view.ts";
 import { asButton } from "../ui/button.tsx";
 import { classes } from "../ui/classes.ts";
 import { Label } from "../ui/label.tsx";

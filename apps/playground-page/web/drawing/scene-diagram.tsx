@@ -1,9 +1,9 @@
 import type { ClusterState } from "@leaderlab/cluster/state";
+import { viewMembers } from "@leaderlab/cluster/state";
 import type { ProcessView, Scene } from "../../src/scene/scene.ts";
 import { layOutScene, type SceneLayout } from "../../src/scene/scene-layout.ts";
 import type { Box } from "../../src/view/cluster-layout.ts";
 import { viewMemberLinks } from "../../src/view/member-links.ts";
-import { viewMembers } from "../../src/view/member-view.ts";
 import { classes } from "../ui/classes.ts";
 import { Label } from "../ui/label.tsx";
 import type { Size } from "../ui/use-size.ts";

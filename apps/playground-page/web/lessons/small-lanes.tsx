@@ -215,7 +215,6 @@ function Invoices({ lane, player: { outages }, scale }: SmallLaneProps) {
 function labelCandidates({ appearance, caption }: LaneSpan): readonly string[] {
   if (appearance === "dead") return ["down"];
   if (caption in shortCaptions) return [caption, ...(shortCaptions[caption] ?? [])];
-  if (appearance === "starting" && caption === "") return ["taking over"];
   if (caption.startsWith("ready: ")) return [caption, caption.replace("ready: ", "")];
   const withoutKey = caption.replace(/ \w+ =| “.*”$/, "");
   return [

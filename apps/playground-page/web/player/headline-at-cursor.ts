@@ -14,6 +14,6 @@ export function headlineAtCursor(player: Player): Headline {
   return (
     cast?.scene?.(state, cursorMs)?.headline ??
     cast?.headline?.(cursorMs) ??
-    buildHeadline(state, cursorMs, (node) => player.getKeyLostMs(node))
+    buildHeadline(state, cursorMs, player.history)
   );
 }

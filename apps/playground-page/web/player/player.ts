@@ -3,6 +3,7 @@ import {
   type ClusterState,
   causesOf,
   countFirst,
+  listFailingNodes,
   type Outage,
   ServiceMeter,
   StateHistory,
@@ -11,9 +12,7 @@ import {
 import { createMechanism } from "../../src/mechanism/create-mechanism.ts";
 import type { Mechanism } from "../../src/mechanism/mechanism-view.ts";
 import type { Cast } from "../../src/scene/scene.ts";
-import { joinOutages } from "../../src/view/join-outages.ts";
 import { Lanes, type TimelineLane } from "../../src/view/lanes.ts";
-import { listFailingNodes } from "../../src/view/last-request.ts";
 import type { DisplayedState } from "../../src/view/node-view.ts";
 import { outageLine, recoveryLine, type StoryLine, storyLine } from "../../src/view/story.ts";
 import { Store } from "../ui/store.ts";
@@ -138,10 +137,9 @@ export class Player extends Store {
     };
   }
 
-  /** The outages up to the present. A lesson, whose run is traced, tells an incident as one. */
+  /** The outages up to the present. */
   get outages(): readonly Outage[] {
-    const outages = this.#serviceMeter.until(this.#presentMs);
-    return this.#mechanism === undefined ? outages : joinOutages(outages);
+    return this.#serviceMeter.until(this.#presentMs);
   }
 
   /** The events up to the present. */
@@ -160,12 +158,9 @@ export class Player extends Store {
     return events[seq - (events[0]?.seq ?? 1)];
   }
 
-  /** Returns when a node's key was last deleted before the cursor. */
-  getKeyLostMs(node: string): number | undefined {
-    return this.#story.findLast(
-      ({ event }) =>
-        event.kind === "leaseExpired" && event.node === node && event.atMs <= this.#cursorMs,
-    )?.event.atMs;
+  /** The states up to the present. */
+  get history(): StateHistory {
+    return this.#history;
   }
 
   /** The expiry times of leases that are no longer being renewed, by lease ID. */
@@ -348,7 +343,7 @@ export class Player extends Store {
   #toStoryLine(event: TimelineEvent, before: ClusterState): StoryLine | undefined {
     if (event.kind !== "invoiceAdded") return storyLine(event, this.#history.last, before);
     const endedOutage = this.#serviceMeter.at(event.atMs - 0.001);
-    return endedOutage && recoveryLine(event, endedOutage);
+    return endedOutage && recoveryLine(event);
   }
 
   /**

@@ -18,7 +18,7 @@ import { useElementSize } from "../ui/use-size.ts";
 /** Below this width the steps' captions are listed under the lanes. */
 const minWideWidth = 950;
 /** The room of the note in the top left corner, and of the links in the top right one. */
-const noteWidth = 370;
+const noteWidth = 430;
 const linksWidth = 200;
 const laneGap = 28;
 
@@ -96,12 +96,12 @@ function Note({ player: { story, actions, outages, cursorMs } }: { player: Playe
   const calm = outages.length > 0 ? "Some invoices have failed" : "Nothing has failed yet";
   return (
     <p class="strip-note">
-      <b>{last ? last.caption : calm}.</b> Each tick is an invoice that succeeded.
+      <b>{last ? last.caption : calm}.</b> Each tick is a successful dry run of an invoice.
     </p>
   );
 }
 
-/** The bars of failed invoices. That of the story starts at its cause, and has the headline's figure. */
+/** The bars of downtime. That of the story has the headline's figure. */
 function Failures({
   outages,
   story,
@@ -109,11 +109,11 @@ function Failures({
   scale,
 }: LanePosition & { outages: readonly Outage[]; story: FailoverStory | undefined }) {
   const { x, presentMs } = scale;
-  return visiblePeriods(outages, scale).map(({ failedMs, toMs = presentMs }) => {
+  return visiblePeriods(outages, scale).map(({ fromMs, failedMs, toMs = presentMs }) => {
     const told = story?.failure?.failedMs === failedMs ? story : undefined;
-    const startX = x(told?.failure?.fromMs ?? failedMs);
+    const startX = x(fromMs);
     const width = x(Math.min(toMs, presentMs)) - startX - 3;
-    const text = findFitting(told ? listFailureCaptions(told) : ["failing"], (width - 12) / 6.8);
+    const text = findFitting(told ? listFailureCaptions(told) : ["downtime"], (width - 12) / 6.8);
     return (
       width > 0 && (
         <g key={failedMs} class="failure">

@@ -18,19 +18,17 @@ import { FailoverStrip } from "./failover-strip.tsx";
 import { FirstStep } from "./first-step.tsx";
 import { LabClock, LabControls } from "./lab-controls.tsx";
 
-/** Explains why the full timeline's figure is larger than the headline's. */
-const downtimeNote = "after the fault. Here, downtime counts from the last success.";
-
-/** A live cluster with one step to take. Its panel and its full timeline are one click away. */
+/** A live lab with one step to take. Its panel and its full timeline are one click away. */
 export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
   const { player, state, selected } = view;
   const { ttlMs } = run;
-  // Payments are made in the panel, and shown on the full timeline.
-  const hasChannels = player.presentState.channels.length > 0;
-  const [isPanelWanted, setPanelWanted] = useState(hasChannels);
-  const [isFull, setFull] = useStoredFlag("leaderlab-full-timeline", hasChannels);
+  const { nodes, channels } = player.presentState;
+  // Payments and the user's own programs are controlled in the panel, and shown on the full timeline.
+  const needsDetails = channels.length > 0 || (nodes.length === 0 && !player.isOffline);
+  const [isPanelWanted, setPanelWanted] = useState(needsDetails);
+  const [isFull, setFull] = useStoredFlag("leaderlab-full-timeline", needsDetails);
   const hasPanel = isPanelWanted || view.choice !== undefined;
-  const story = findFailover(player, player.cursorMs);
+  const story = player.isStandalone ? undefined : findFailover(player, player.cursorMs);
   const headline = tellPlayground({
     status: view.headline,
     state,
@@ -53,6 +51,7 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
         <Stage
           headline={headline}
           heading={headline.clauses && <Clauses clauses={headline.clauses} />}
+          lesson={headline.lesson}
           spoken={view.spoken}
           isOffline={view.isOffline}
           aside={aside}
@@ -100,7 +99,7 @@ function History({ view, story, isFull, onToggle }: HistoryProps) {
     <div class="history">
       {isFull ? (
         <Timeline playback={playback} title={headline.title} selected={selected}>
-          <Transport playback={playback} since={story?.failure && downtimeNote} />
+          <Transport playback={playback} />
         </Timeline>
       ) : (
         <FailoverStrip player={player} story={story} ttlMs={run.ttlMs} />

@@ -1,7 +1,6 @@
-import { placeOf } from "@leaderlab/cluster/state";
+import { placeOf, viewMembers } from "@leaderlab/cluster/state";
 import type { ComponentChildren } from "preact";
 import { formatTime } from "../../src/view/format-time.ts";
-import { viewMembers } from "../../src/view/member-view.ts";
 import { isSavedPage } from "../screens/save.ts";
 import { Button } from "../ui/button.tsx";
 import { classes } from "../ui/classes.ts";
@@ -58,14 +57,20 @@ export function RunProblem({ message }: { message: string }) {
 
 /** The last action, followed by its consequences. */
 function WhatHappened({ run }: { run: RunSource }) {
-  const { anchor, story, cursorMs, jump } = run.player;
+  const { anchor, story, outages, cursorMs, jump } = run.player;
   const anchorMs = anchor?.event.atMs;
   const own = story
     .filter(({ event }) => anchorMs !== undefined && event.atMs >= anchorMs)
     .map(({ event: { atMs }, caption }) => ({ atMs, caption }));
+  // Downtime counts from the last success, which usually precedes the action.
+  const starts = outages
+    .filter(
+      ({ fromMs, failedMs, toMs = Infinity }) => fromMs < failedMs && toMs > (anchorMs ?? Infinity),
+    )
+    .map(({ fromMs }) => ({ atMs: fromMs, caption: "Last success before the downtime" }));
   // A lab's programs act on their own, so their latest lines matter, not those after an action.
   const others = run.story ?? [];
-  const all = [...own, ...others].sort((a, b) => a.atMs - b.atMs);
+  const all = [...own, ...starts, ...others].sort((a, b) => a.atMs - b.atMs);
   const lines = others.length > 0 ? all.slice(-maxLines) : all.slice(0, maxLines);
   if (lines.length === 0) return null;
   const current = lines.findLastIndex(({ atMs }) => atMs <= cursorMs + 0.5);

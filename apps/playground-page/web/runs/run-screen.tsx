@@ -21,16 +21,11 @@ interface RunScreenProps {
   readonly children?: ComponentChildren;
 }
 
-/** A run with all of its controls in view: the panel, the diagram and the full timeline. */
+/** A simulated or recorded run: the panel, the diagram and the full timeline. */
 export function RunScreen({ view, isLoading, children }: RunScreenProps) {
   const { run, player, playback, headline, selected, onAction } = view;
-  const { ttlMs, isLive } = run;
-  const tools = (
-    <>
-      {isLive && <a href="#develop">Develop</a>}
-      <RunTools player={player} ttlMs={ttlMs} link={run.link} hasQuiz />
-    </>
-  );
+  const { ttlMs } = run;
+  const tools = <RunTools player={player} ttlMs={ttlMs} link={run.link} hasQuiz />;
   return (
     <Screen name={run.name} layout="run" title={headline.title} isLoading={isLoading} tools={tools}>
       <RunPanel view={view} opening={<Introduction player={player} />}>
@@ -39,7 +34,7 @@ export function RunScreen({ view, isLoading, children }: RunScreenProps) {
       <Stage
         headline={headline}
         spoken={view.spoken}
-        isOffline={view.isOffline}
+        lesson={headline.lesson}
         aside={<PastNotice view={view} />}
       >
         <Diagram
@@ -51,7 +46,7 @@ export function RunScreen({ view, isLoading, children }: RunScreenProps) {
           onAction={onAction}
         />
         <Timeline playback={playback} title={headline.title} selected={selected}>
-          <Transport playback={playback} hasSpeed={!isLive}>
+          <Transport playback={playback} hasSpeed>
             {onAction && <FaultSheet view={view} />}
           </Transport>
         </Timeline>
@@ -73,8 +68,8 @@ export function PastNotice({ view: { player, playback, run } }: { view: RunView 
   );
 }
 
-function Introduction({ player: { presentState: state, isStandalone } }: { player: Player }) {
-  if (state.nodes.length < 2 || isStandalone) return null;
+function Introduction({ player: { presentState: state } }: { player: Player }) {
+  if (state.nodes.length < 2) return null;
   if (state.channels.length > 0)
     return <h2>The channels belong to the wallet, so any leader can use them.</h2>;
   const { title, detail } = introduceCluster(state.nodes.length);

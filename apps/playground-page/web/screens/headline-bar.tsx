@@ -1,8 +1,10 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { lessonHash } from "../../src/course/curriculum.ts";
 import type { Headline } from "../../src/view/headline.ts";
 import { classes } from "../ui/classes.ts";
 import { afterFrames } from "../ui/frames.ts";
+import { isSavedPage } from "./save.ts";
 
 /** The minimum interval between screen reader announcements. */
 const throttleMs = 5000;
@@ -13,16 +15,26 @@ export interface HeadlineBarProps {
   readonly heading?: ComponentChildren;
   /** What screen readers hear. Default: the title. */
   readonly spoken?: string | undefined;
+  /** The lesson to link to. */
+  readonly lesson?: string | undefined;
   readonly children?: ComponentChildren;
 }
 
 /** The sentence at the top of a screen, with its children beside it. */
-export function HeadlineBar({ headline, heading, spoken, children }: HeadlineBarProps) {
+export function HeadlineBar({ headline, heading, spoken, lesson, children }: HeadlineBarProps) {
   return (
     <div class={classes("headline", headline.isProblem && "bad")}>
       <div data-part="headline">
         <h1 data-part="title">{heading ?? headline.title}</h1>{" "}
-        <p data-part="more">{headline.detail}</p>
+        <p data-part="more">
+          {headline.detail}
+          {lesson && !isSavedPage && (
+            <>
+              {" "}
+              <a href={`#${lessonHash(lesson)}`}>See the lesson</a>
+            </>
+          )}
+        </p>
       </div>
       <Announcer sentence={spoken ?? headline.title} />
       {children}

@@ -6,7 +6,7 @@ import { type InvoiceWorkload, startInvoiceWorkload, toInvoiceEvent } from "./in
 const timeoutMs = 3000;
 
 /**
- * Measures availability with "dry runs": invoice lookups, which reach the database without adding
+ * Measures availability with "dry runs", which read the database and commit to it without adding
  * invoices to the user's wallet. One runs every second of `realClock`, except while the cluster's
  * clock is paused. Returns a function that stops the measurement.
  */
@@ -22,6 +22,7 @@ export function startDryRuns(cluster: Cluster, realClock: Clock): () => void {
       target: () => proxy ?? findTarget(),
       timeoutMs,
       isDryRun: true,
+      commits: true,
       onResult(result, hungMs) {
         if (workload !== newWorkload) return;
         timeline.append({

@@ -22,6 +22,8 @@ export interface InvoiceWorkloadParts {
    * stores nothing. Default: false.
    */
   readonly isDryRun?: boolean;
+  /** Whether a dry run also commits an empty transaction, and so fails if commits do. Default: false. */
+  readonly commits?: boolean;
   /**
    * Called with the result of each attempt. `hungMs` is the attempt's duration, and is set only if
    * it timed out or took longer than `periodMs`.
@@ -63,6 +65,8 @@ export interface InvoiceWorkload {
 
 /** The client stops after recording this many invoices. */
 const maxInvoices = 100_000;
+/** The payment hash of dry runs, which no invoice has. */
+const unknownHash = Buffer.alloc(32, 1);
 
 /**
  * Starts a client that adds one invoice every `periodMs`, waiting for each response before sending
@@ -120,7 +124,7 @@ class PeriodicInvoices implements InvoiceWorkload {
   }
 
   async #attempt(timeoutMs: number): Promise<AcknowledgedInvoice | FailedInvoice> {
-    const { clock, target, isDryRun } = this.#options;
+    const { clock, target, isDryRun, commits } = this.#options;
     const node = target();
     if (node === undefined) return { node: null, reason: "no node to call", atMs: clock.now() };
     const timeout = new AbortController();
@@ -135,7 +139,8 @@ class PeriodicInvoices implements InvoiceWorkload {
       };
       const callOptions = { metadata, signal: timeout.signal };
       if (isDryRun) {
-        await hasInvoice(client, Buffer.alloc(32, 1), callOptions);
+        await hasInvoice(client, unknownHash, callOptions);
+        if (commits) await commitNothing(client, callOptions);
         return { node: node.name, hash: "", atMs: clock.now() };
       }
       const { AddInvoice } = lnd.lightning.methods;
@@ -168,6 +173,23 @@ async function hasInvoice(
   } catch (error) {
     if (error instanceof RpcError && error.code === "NOT_FOUND") return false;
     throw error;
+  }
+}
+
+/** Cancels an invoice that does not exist, which commits a transaction without changes. */
+async function commitNothing(
+  client: RpcClient,
+  callOptions: Parameters<RpcClient["unary"]>[2],
+): Promise<void> {
+  try {
+    await client.unary(
+      lnd.invoices.methods.CancelInvoice,
+      { payment_hash: unknownHash },
+      callOptions,
+    );
+  } catch (error) {
+    if (!(error instanceof RpcError && error.message.includes("unable to locate invoice")))
+      throw error;
   }
 }
 

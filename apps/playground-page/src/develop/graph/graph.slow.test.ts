@@ -154,6 +154,11 @@ test("a large network is reduced to the app's node, the selection and its neighb
       .join();
   assert.equal(listNames({ node: "n5" }, 10), "n0,n1,n5,n16,n17,n18");
   assert.equal(listNames({ node: "n5", channel: "c17" }, 1), "n0,n1,n5,n18");
+  const { channels } = viewNeighbourhood(buildTree(50), { node: "n5" }, 1);
+  assert.deepEqual(
+    channels.map(({ from, to }) => `${from}-${to}`),
+    ["n0-n1", "n1-n5"],
+  );
 });
 
 test("a selection that is gone falls back to its node, and then to the app's", () => {

@@ -1,4 +1,4 @@
-import { findLastRequest } from "../../view/last-request.ts";
+import { findLastRequest } from "@leaderlab/cluster/state";
 import {
   type DrawingInput,
   isNodeDown,

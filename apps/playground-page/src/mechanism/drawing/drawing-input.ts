@@ -1,7 +1,7 @@
 import type { TimelineEvent } from "@leaderlab/cluster/state";
+import { reachesEtcd } from "@leaderlab/cluster/state";
 import { formatTick } from "../../view/format-time.ts";
-import { viewMembers } from "../../view/member-view.ts";
-import { type DisplayedState, isPartitioned, viewNodes } from "../../view/node-view.ts";
+import { type DisplayedState, viewNodes } from "../../view/node-view.ts";
 import type { Countdown, MechanismView } from "../mechanism-view.ts";
 
 /** Everything that the drawing of a lesson with lnd nodes is made from. */
@@ -76,20 +76,8 @@ export function isNodeDown(name: string, { state }: DrawingInput): boolean {
   return viewNodes(state).some((node) => node.name === name && node.appearance === "dead");
 }
 
-/** Whether a node still reaches its member, but that member has no quorum behind it. */
-export function lacksQuorum(state: DisplayedState, name: string): boolean {
-  const { member } = state.nodes.find((node) => node.name === name) ?? {};
-  const isMemberUp = state.members.some(
-    (each) => each.name === member && each.isRunning && !each.isPaused,
-  );
-  return isMemberUp && !isPartitioned(state, name) && !reachesEtcd(state, name);
-}
-
-/** Whether etcd can answer a node: it runs, the link is whole, and the node's member has a quorum. */
-export function reachesEtcd(state: DisplayedState, name: string): boolean {
-  if (isPartitioned(state, name)) return false;
-  const member = state.nodes.find((node) => node.name === name)?.member;
-  const appearance = viewMembers(state).find((view) => view.name === member)?.appearance;
-  if (appearance === undefined) return state.isEtcdRunning;
-  return appearance === "leads" || appearance === "follows" || appearance === "votes";
+/** Whether etcd can answer a node. One that is backing off stays without it after it has returned. */
+export function hasEtcd(name: string, { state, mechanism }: DrawingInput): boolean {
+  const participant = mechanism?.participants.find((each) => each.name === name);
+  return participant?.connection?.state !== "backoff" && reachesEtcd(state, name);
 }

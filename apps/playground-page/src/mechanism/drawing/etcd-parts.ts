@@ -1,6 +1,6 @@
 import type { KeyState } from "@leaderlab/cluster/state";
+import { viewMembers } from "@leaderlab/cluster/state";
 import { etcdStatus } from "../../view/etcd-status.ts";
-import { viewMembers } from "../../view/member-view.ts";
 import type { LeaseView } from "../mechanism-view.ts";
 import {
   type DrawingInput,
@@ -71,7 +71,7 @@ export function viewLease(lease: LeaseView | undefined, isGuessing: boolean): Om
   if (lease.state === "frozen") return { states: ["frozen"], text: "paused" };
   return {
     states: listStates({ held: true, reset: lease.resetMs !== undefined }),
-    text: `${formatLeft(lease.leftMs)} left`,
+    text: lease.leftMs > lease.ttlMs ? "restarted" : `${formatLeft(lease.leftMs)} left`,
     fraction: fractionLeft(lease),
   };
 }

@@ -1,12 +1,14 @@
 import {
   type ClusterState,
   initialState,
+  lacksQuorum,
   nextState,
+  reachesEtcd,
   type TimelineEvent,
 } from "@leaderlab/cluster/state";
-import { type LaneSpan, splitSpans, type TimelineLane } from "../../view/lanes.ts";
+import { laneCaption, splitSpans, type TimelineLane } from "../../view/lanes.ts";
 import type { Mechanism, ParticipantSeries, Period, Ramp } from "../mechanism-view.ts";
-import { lacksQuorum, namesAny, reachesEtcd } from "./drawing-input.ts";
+import { namesAny } from "./drawing-input.ts";
 
 /** A lane of a lesson's timeline. */
 export interface LessonLane extends TimelineLane {
@@ -83,15 +85,6 @@ function countMembers(lane: TimelineLane): TimelineLane {
   return { ...lane, spans };
 }
 
-/** Captions a takeover, and calls no node a leader if there is no election. */
-function captionSpans({ spans }: TimelineLane, { events }: LanesInput): readonly LaneSpan[] {
-  const hasElection = events.some(({ kind }) => kind === "campaigning");
-  return spans.map((span) => {
-    if (!hasElection) return span.appearance === "leads" ? { ...span, caption: "serving" } : span;
-    return span.appearance === "starting" ? { ...span, caption: "taking over" } : span;
-  });
-}
-
 function buildEtcdLane(events: readonly TimelineEvent[], untilMs: number): TimelineLane {
   const fromMs = events.find(({ kind }) => kind === "etcdStarted")?.atMs ?? untilMs;
   const up = { fromMs, toMs: undefined, appearance: "runs", caption: "up" } as const;
@@ -114,15 +107,17 @@ function listNodeLanes(
     return { startMs, endMs: backoff?.endMs ?? endMs };
   });
   const inMinority = findPeriods(input.events, (state) => lacksQuorum(state, name));
-  const withoutQuorum = splitSpans(captionSpans(lane, input), inMinority, ({ appearance }) =>
-    appearance === "leads" ? { appearance: "failing", caption: "leader, can't write" } : {},
+  const withoutQuorum = splitSpans(lane.spans, inMinority, ({ appearance }) =>
+    appearance === "leads" ? { appearance: "failing", caption: laneCaption("noQuorum") } : {},
   );
   const withoutEtcd = splitSpans(withoutQuorum, untilReconnected, ({ appearance }) =>
-    appearance === "leads" ? { appearance: "failing", caption: "leader, no etcd" } : {},
+    appearance === "leads" ? { appearance: "failing", caption: laneCaption("noEtcd") } : {},
   );
   const spans = splitSpans(withoutEtcd, series?.shutdowns ?? [], ({ appearance }) => {
-    if (appearance === "keyless") return { caption: "no key, shutting down" };
-    return appearance === "dead" ? {} : { appearance: "stopping", caption: "shutting down" };
+    if (appearance === "keyless") return { caption: laneCaption("stoppingKeyless") };
+    return appearance === "dead"
+      ? {}
+      : { appearance: "stopping", caption: laneCaption("stopping") };
   });
   if (series === undefined) return [{ ...lane, spans }];
   const kinds = (["session", "lease"] as const).filter((kind) =>

@@ -1,18 +1,23 @@
 import type { NodeState } from "@leaderlab/cluster/state";
+import {
+  describeRole,
+  findLastRequest,
+  isShuttingDown,
+  type NodeAppearance,
+  roleNames,
+} from "@leaderlab/cluster/state";
 import { formatDuration } from "../../view/format-time.ts";
-import { findLastRequest } from "../../view/last-request.ts";
-import { actsAsLeader, type NodeAppearance, type NodeView } from "../../view/node-view.ts";
+import { actsAsLeader, type NodeView } from "../../view/node-view.ts";
 import type { LeaderCheckResult, ParticipantView } from "../mechanism-view.ts";
 import {
   type DrawingInput,
   formatLeft,
   formatOffset,
   fractionLeft,
-  lacksQuorum,
+  hasEtcd,
   listStates,
   namesAny,
   type Part,
-  reachesEtcd,
 } from "./drawing-input.ts";
 
 /** One node, as the events and the trace describe it. */
@@ -45,56 +50,30 @@ const stateWords: Readonly<Record<NodeAppearance, readonly string[]>> = {
 export function viewBox(facts: NodeFacts, input: DrawingInput): NodeBox {
   const { node, view, participant } = facts;
   const { shutdown } = participant ?? {};
-  const isShuttingDown =
+  const isStopping =
     view.appearance !== "dead" &&
-    (node.status === "stopping" || (shutdown !== undefined && shutdown.endMs === undefined));
-  const look = chooseLook(facts, input);
+    (isShuttingDown(node) || (shutdown !== undefined && shutdown.endMs === undefined));
+  const { state, isGuessing } = input;
+  const { appearance: look, role } = describeRole(node, state, {
+    isStopping,
+    isFailing: !isGuessing && findLastRequest(node.name, input) === "failed",
+    // What a member's fault means for its node would give away the answer.
+    hasEtcd: (isGuessing && state.members.length > 0) || hasEtcd(node.name, input),
+  });
   const isRestarted =
     input.events.filter((event) => event.kind === "nodeStarted" && event.node === node.name)
       .length > 1;
-  const role = describeRole(facts, look, input);
-  const shutdownText = look === "keyless" ? "Shutting down, no key" : "Shutting down";
-  const runningText = isRestarted && look === "waits" ? `${role}, restarted` : role;
   return {
     shows: node.name,
     states: [
       ...stateWords[look],
-      ...listStates({ shuttingDown: isShuttingDown, restarted: isRestarted }),
+      ...listStates({ shuttingDown: isStopping, restarted: isRestarted }),
     ],
-    text: isShuttingDown ? shutdownText : runningText,
+    text: isRestarted && role === roleNames.waits ? `${role}, restarted` : role,
     isProblem: look === "keyless" || look === "failing" || look === "stranded",
     look,
     note: input.labels?.notes?.[node.name],
   };
-}
-
-/** A leader is failing if it has no etcd or its own requests fail, whatever other nodes do. */
-function chooseLook(facts: NodeFacts, input: DrawingInput): NodeAppearance {
-  const { node, view } = facts;
-  const { appearance, name } = view;
-  if (appearance === "runs" && node.hasLostKey) return "stranded";
-  if (appearance !== "leads" && appearance !== "failing") return appearance;
-  const isCutOff = lacksEtcd(facts, input);
-  if (input.isGuessing) return isCutOff && input.state.members.length === 0 ? "failing" : "leads";
-  return isCutOff || findLastRequest(name, input) === "failed" ? "failing" : "leads";
-}
-
-function lacksEtcd({ node, participant }: NodeFacts, { state }: DrawingInput): boolean {
-  const isBackingOff = participant?.connection?.state === "backoff";
-  return node.isElected && (isBackingOff || !reachesEtcd(state, node.name));
-}
-
-function describeRole(facts: NodeFacts, look: NodeAppearance, input: DrawingInput): string {
-  const { node, view } = facts;
-  if (look === "leads") return node.isElected ? "Leader" : "Serving";
-  if (look === "failing" && lacksQuorum(input.state, node.name)) return "Leader, can't write";
-  if (look === "failing")
-    return lacksEtcd(facts, input) ? "Leader, no etcd" : "Leader, invoices failing";
-  if (look === "keyless") return "Acts as leader, no key";
-  if (look === "starting") return "Taking over";
-  if (look === "waits") return "Standby";
-  if (look === "stranded") return "Standby, no key";
-  return look === "runs" ? "Starting" : view.caption;
 }
 
 /** Describes the state that lnd reports. Undefined unless the lesson is about it or about probes. */

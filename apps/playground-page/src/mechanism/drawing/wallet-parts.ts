@@ -1,5 +1,5 @@
 import { actsAsLeader, viewNodes } from "../../view/node-view.ts";
-import { type DrawingInput, type Part, reachesEtcd, type ServiceBox } from "./drawing-input.ts";
+import { type DrawingInput, hasEtcd, type Part, type ServiceBox } from "./drawing-input.ts";
 
 /** Describes the shared wallet. Each leader works from its own memory of it, so two can disagree. */
 export function viewSharedWallet({ state, isGuessing }: DrawingInput): ServiceBox {
@@ -22,11 +22,12 @@ export function viewSharedWallet({ state, isGuessing }: DrawingInput): ServiceBo
 }
 
 /** Describes a node's claim on the wallet. Undefined unless it acts as the leader. */
-export function viewClaim(name: string, { state, isGuessing }: DrawingInput): Part | undefined {
+export function viewClaim(name: string, input: DrawingInput): Part | undefined {
+  const { state, isGuessing } = input;
   const node = viewNodes(state).find((view) => view.name === name);
   if (node === undefined || !actsAsLeader(node)) return undefined;
   // The wallet is stored in etcd.
-  const canWrite = reachesEtcd(state, name);
+  const canWrite = hasEtcd(name, input);
   const caption = canWrite ? "can write" : "blocked";
   return {
     shows: `${name}.request`,

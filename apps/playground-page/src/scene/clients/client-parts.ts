@@ -1,8 +1,8 @@
+import type { NodeAppearance } from "@leaderlab/cluster/state";
 import { namesAny, type Part } from "../../mechanism/drawing/drawing-input.ts";
 import { type KeyPart, viewLease } from "../../mechanism/drawing/etcd-parts.ts";
 import type { LeaseView } from "../../mechanism/mechanism-view.ts";
 import { formatDuration } from "../../view/format-time.ts";
-import type { NodeAppearance } from "../../view/node-view.ts";
 import { type ClientEvent, describeActivity, isTimeout, type Reply } from "../client-activity.ts";
 import type { ClientsInput } from "./clients-input.ts";
 

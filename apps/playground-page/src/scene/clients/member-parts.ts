@@ -1,6 +1,6 @@
+import { type MemberView, quorumSize } from "@leaderlab/cluster/state";
 import { namesAny, type Part } from "../../mechanism/drawing/drawing-input.ts";
 import type { LogEntryView } from "../../mechanism/mechanism-view.ts";
-import { type MemberView, quorumSize } from "../../view/member-view.ts";
 import type { ClientsInput } from "./clients-input.ts";
 import { listOpenVotes } from "./peer-links.ts";
 

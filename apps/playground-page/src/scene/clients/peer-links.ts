@@ -1,7 +1,7 @@
+import { viewMembers } from "@leaderlab/cluster/state";
 import { namesAny, type Part } from "../../mechanism/drawing/drawing-input.ts";
 import type { VoteView } from "../../mechanism/mechanism-view.ts";
 import { viewMemberLinks } from "../../view/member-links.ts";
-import { viewMembers } from "../../view/member-view.ts";
 import type { ClientsInput } from "./clients-input.ts";
 
 /** A link between two members. A moment names it after the later of the two. */

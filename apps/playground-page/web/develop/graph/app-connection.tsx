@@ -1,7 +1,7 @@
 import type { StandbyBox } from "../../../src/develop/graph/cluster-instances.ts";
 import type { Point } from "../../../src/develop/graph/geometry.ts";
 import type { GraphFrame } from "../../../src/develop/graph/graph-frame.ts";
-import type { NodeView } from "../../../src/develop/network-view.ts";
+import { findLastCall, type NodeView } from "../../../src/develop/network-view.ts";
 import { classes } from "../../ui/classes.ts";
 import { useLab } from "../use-lab.ts";
 import { NamedBox } from "./graph-node.tsx";
@@ -16,9 +16,7 @@ interface AppConnectionProps {
 export function AppConnection({ frame, own, standbys }: AppConnectionProps) {
   const { calls, isOffline, appConnection } = useLab();
   const { app, proxy, anchor, isUpright } = frame;
-  const call = isOffline
-    ? undefined
-    : calls.findLast(({ node }) => own.instances.some(({ name }) => name === node));
+  const call = own.status === "ready" ? findLastCall(own, calls) : undefined;
   const front = proxy ?? app;
   const wireTo = ({ x, y }: Point) => {
     const isBeside = isUpright && x !== front.x;

@@ -17,10 +17,12 @@ export interface NodeState {
   readonly isPaused: boolean;
   /** The etcd member that the node connects to. Undefined with a single-member etcd. */
   readonly member?: string;
-  /** The lease of its last campaign, in hexadecimal. */
+  /** The lease of its last process's campaign, in hexadecimal. */
   readonly lease: string | null;
   /** Whether the key of that campaign was deleted because its lease expired. */
   readonly hasLostKey?: boolean;
+  /** Whether its last process failed a leader check, which shuts lnd down. */
+  readonly hasFailedCheck?: boolean;
   /** The exit code and message of the node's last process. */
   readonly exit: { readonly code: number; readonly message?: string } | null;
 }
@@ -200,6 +202,9 @@ function getProcessChanges(
         state: state ?? "WAITING_TO_START",
         exit: null,
         hasLostKey: false,
+        hasFailedCheck: false,
+        // A key that the previous process left behind does not belong to the new one.
+        ...(!state && { lease: null }),
       } as const;
       return change({ ...started, ...(member !== undefined && { member }) });
     }
@@ -211,6 +216,8 @@ function getProcessChanges(
       return change({ isPaused: true });
     case "resumed":
       return change({ isPaused: false });
+    case "leadershipLost":
+      return change({ hasFailedCheck: true });
     case "stopping":
       return change({ status: "stopping" });
     case "killed":

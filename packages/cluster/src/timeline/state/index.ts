@@ -29,8 +29,27 @@ export {
 export { countFirst } from "./count-first.ts";
 export { eventWords } from "./describe-event.ts";
 export type { EventTone, EventWords } from "./event-description.ts";
+export { findPartition } from "./find-partition.ts";
 export { findWorstRun, type Harm, type HarmKind, harmKinds, harmWords, worstHarm } from "./harm.ts";
+export { findLastRequest, listFailingNodes } from "./last-request.ts";
 export { type ChannelBalances, formatSatoshis } from "./ledger-events.ts";
 export { leadingMember, type MemberState } from "./member-state.ts";
+export {
+  countReachable,
+  type MemberAppearance,
+  type MemberView,
+  quorumSize,
+  viewMembers,
+} from "./member-view.ts";
+export {
+  describeRole,
+  getNodeAppearance,
+  isPartitioned,
+  isShuttingDown,
+  lacksQuorum,
+  type NodeAppearance,
+  reachesEtcd,
+  roleNames,
+} from "./node-role.ts";
 export { measureService, type Outage, ServiceMeter } from "./service-meter.ts";
 export { StateHistory, stateAt } from "./state-history.ts";

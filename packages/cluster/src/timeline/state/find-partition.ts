@@ -1,4 +1,5 @@
-import type { ClusterState, FaultSpec } from "@leaderlab/cluster/state";
+import type { FaultSpec } from "../../faults/fault-table.ts";
+import type { ClusterState } from "./cluster-state.ts";
 
 /** Returns the fault that partitions two members, if there is one. */
 export function findPartition(

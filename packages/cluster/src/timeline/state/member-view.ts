@@ -1,5 +1,6 @@
-import { type ClusterState, leadingMember, type MemberState } from "@leaderlab/cluster/state";
+import type { ClusterState } from "./cluster-state.ts";
 import { findPartition } from "./find-partition.ts";
+import { leadingMember, type MemberState } from "./member-state.ts";
 
 /** How an etcd member is drawn. Each value has its own border, icon and caption. */
 export type MemberAppearance =

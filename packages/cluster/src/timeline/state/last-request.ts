@@ -1,10 +1,12 @@
-import { countFirst, type Outage, type TimelineEvent } from "@leaderlab/cluster/state";
-import type { DisplayedState } from "./node-view.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
+import type { ClusterState } from "./cluster-state.ts";
+import { countFirst } from "./count-first.ts";
+import type { Outage } from "./service-meter.ts";
 
 /** A state, and the events that led to it. */
 interface History {
   readonly events: readonly TimelineEvent[];
-  readonly state: DisplayedState;
+  readonly state: ClusterState & { readonly outage?: Outage | undefined };
 }
 
 /** How many of the latest events are searched for a node's last request, on every frame. */
