@@ -105,6 +105,7 @@ function describeStop({ appearance, queuePosition }: NodeView, { faults }: Clust
 
 function nodeActions(node: NodeView, state: DisplayedState): readonly FaultButton[] {
   const { name, appearance, isPartitioned } = node;
+  const isStopping = state.nodes.some((each) => each.name === name && each.status === "stopping");
   const isFrozen = appearance === "frozen";
   return [
     {
@@ -118,7 +119,7 @@ function nodeActions(node: NodeView, state: DisplayedState): readonly FaultButto
       caption: `Stop ${name}`,
       effect: describeStop(node, state),
       key: "S",
-      ...(isFrozen && { isDisabled: true }),
+      ...((isFrozen || isStopping) && { isDisabled: true }),
     },
     ...(state.isStandalone ? [] : [linkAction(name, isPartitioned)]),
     isFrozen

@@ -211,10 +211,10 @@ test("time in which nobody sent invoice requests is marked as not measured", () 
 
 test("a leader that still reaches its member is not said to have no etcd", () => {
   const script = [members(3), leads("lnd-1", "etcd-2"), 10, cut("*:etcd-2")];
-  assert.deepEqual(listRoles(script), ["Leader, can't write"]);
+  assert.deepEqual(listRoles(script), ["Leader, no quorum"]);
   const input = { ...buildLanes(script), mechanism: undefined, untilMs: 30, maxCountdowns: 0 };
   assert.deepEqual(listLessonLanes({ ...input, parts: ["lnd-1"] }).map(describeLane), [
-    "lnd-1: 0 leader; 10 leader, can't write",
+    "lnd-1: 0 leader; 10 leader, no quorum",
   ]);
 });
 

@@ -41,7 +41,7 @@ test("before any event nothing runs; a node's life ends as stopped, exited or ki
   assert.deepEqual(nodes, [{ ...off, status: "stopped" }]);
   const started = { kind: "nodeStarted", node: "a", member: "etcd-2" } as const;
   const exited = { kind: "exited", node: "a", code: 1 } as const;
-  const known = { ...off, member: "etcd-2", hasLostKey: false };
+  const known = { ...off, member: "etcd-2", hasLostKey: false, hasFailedCheck: false };
   const cases: readonly (readonly [readonly EventBody[], object])[] = [
     [[], { status: "running", state: "WAITING_TO_START" }],
     [[{ ...exited, message: "m" }], { status: "exited", exit: { code: 1, message: "m" } }],
