@@ -48,7 +48,10 @@ test("lnd is the successor in every method and command, while the old leader is 
   assert.equal("link" in spec && spec.link, "lnd-2:etcd");
   await lab.heal();
   assert.deepEqual(lab.faults, []);
-  assert.match(await run(lab.apiUrl, "status"), /^leader +lnd-2$.*^lnd-1 +paused/ms);
+  assert.match(
+    await run(lab.apiUrl, "status"),
+    /^leader +lnd-2$.*^lnd-1 +paused +Frozen .*^lnd-2 +SERVER_ACTIVE +Leader /ms,
+  );
   for (const flags of ["--network regtest --node lnd", `--dir ${lab.status().dir}`]) {
     assert.equal(
       JSON.parse(await run(lab.apiUrl, `lncli ${flags} getinfo`)).num_active_channels,

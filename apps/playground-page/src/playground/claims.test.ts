@@ -62,7 +62,7 @@ type Check = (facts: ReturnType<typeof readFacts>, match: string) => unknown;
 const claims: readonly (readonly [RegExp, Check])[] = [
   [/: Leader/, (f) => f.serves && f.place === 1],
   [
-    /: Acting as leader, no key|(leads?|over|leader) without a key/,
+    /: Acts as leader, no key|(leads?|over|leader) without a key/,
     (f) => f.isAwake && !f.waits && f.place === 0,
   ],
   [/: Standby, (first|\d)/, (f, place) => f.waits && f.place === (Number(place) || 1)],

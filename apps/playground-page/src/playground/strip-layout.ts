@@ -38,7 +38,7 @@ export function viewLeaderSpans(
     const current = terms.filter(({ fromMs, toMs = endMs }) => fromMs <= atMs && atMs < toMs);
     const look = describeLeaders(current);
     const last = merged.at(-1);
-    if (last?.caption === look.caption) continue;
+    if (last?.caption === look.caption && last.appearance === look.appearance) continue;
     if (last !== undefined) last.toMs = atMs;
     merged.push({ fromMs: atMs, toMs: undefined, ...look });
   }
@@ -49,8 +49,9 @@ function describeLeaders(
   terms: readonly (LaneSpan & { name: string })[],
 ): Pick<LaneSpan, "appearance" | "caption"> {
   const names = terms.filter(({ appearance }) => appearance !== "starting").map(({ name }) => name);
+  const isUnsafe = names.length > 1 || terms.some(({ appearance }) => appearance === "keyless");
   if (names.length > 0)
-    return { appearance: names.length > 1 ? "keyless" : "leads", caption: names.join(" and ") };
+    return { appearance: isUnsafe ? "keyless" : "leads", caption: names.join(" and ") };
   return terms.length > 0
     ? { appearance: "starting", caption: laneCaption("starting") }
     : { appearance: "minority", caption: "none" };

@@ -212,7 +212,7 @@ test("a node has an appearance and a caption for each lifecycle state", () => {
     [[waits(node), elected(node)], "starting: Taking over"],
     [[waits(node), elected(node), inState("LOCKED")], "starting: Taking over: LOCKED"],
     [[leads(node), stopping], "leads: Shutting down"],
-    [[leads(node), expires(node)], "keyless: Acting as leader, no key"],
+    [[leads(node), expires(node)], "keyless: Acts as leader, no key"],
     [[leads(node), { kind: "paused", node }], "frozen: Frozen"],
     [[leads(node), { kind: "killed", node }], "dead: Killed"],
     [[leads(node), stopping, { kind: "exited", node, code: 0 }], "dead: Stopped"],

@@ -93,7 +93,7 @@ test("a node's lane follows its key too, and marks the end of each process", () 
   );
   assert.deepEqual(spansOf(lanes, "a"), [
     "0–2 leads leader",
-    "2–3 keyless acting as leader, no key",
+    "2–3 keyless acts as leader, no key",
     "3– dead",
   ]);
   assert.deepEqual(spansOf(lanes, "b"), ["0–4 waits standby", "4– dead"]);

@@ -22,7 +22,7 @@ export interface InvoiceWorkloadParts {
    * stores nothing. Default: false.
    */
   readonly isDryRun?: boolean;
-  /** Whether a dry run also commits an empty transaction, and so fails if commits do. Default: false. */
+  /** Whether a dry run commits an empty transaction instead of only reading. Default: false. */
   readonly commits?: boolean;
   /**
    * Called with the result of each attempt. `hungMs` is the attempt's duration, and is set only if
@@ -65,8 +65,6 @@ export interface InvoiceWorkload {
 
 /** The client stops after recording this many invoices. */
 const maxInvoices = 100_000;
-/** The payment hash of dry runs, which no invoice has. */
-const unknownHash = Buffer.alloc(32, 1);
 
 /**
  * Starts a client that adds one invoice every `periodMs`, waiting for each response before sending
@@ -139,8 +137,9 @@ class PeriodicInvoices implements InvoiceWorkload {
       };
       const callOptions = { metadata, signal: timeout.signal };
       if (isDryRun) {
-        await hasInvoice(client, unknownHash, callOptions);
-        if (commits) await commitNothing(client, callOptions);
+        // Changes to one invoice wait for each other, so each attempt has its own hash.
+        const hash = Buffer.alloc(32, `${clock.now()} `);
+        await (commits ? commitNothing : hasInvoice)(client, hash, callOptions);
         return { node: node.name, hash: "", atMs: clock.now() };
       }
       const { AddInvoice } = lnd.lightning.methods;
@@ -179,14 +178,11 @@ async function hasInvoice(
 /** Cancels an invoice that does not exist, which commits a transaction without changes. */
 async function commitNothing(
   client: RpcClient,
+  payment_hash: Buffer,
   callOptions: Parameters<RpcClient["unary"]>[2],
 ): Promise<void> {
   try {
-    await client.unary(
-      lnd.invoices.methods.CancelInvoice,
-      { payment_hash: unknownHash },
-      callOptions,
-    );
+    await client.unary(lnd.invoices.methods.CancelInvoice, { payment_hash }, callOptions);
   } catch (error) {
     if (!(error instanceof RpcError && error.message.includes("unable to locate invoice")))
       throw error;

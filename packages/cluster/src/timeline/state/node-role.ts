@@ -29,7 +29,7 @@ export const roleNames = {
   servesFailing: "Invoices failing",
   noEtcd: "Leader, no etcd",
   noQuorum: "Leader, no quorum",
-  keyless: "Acting as leader, no key",
+  keyless: "Acts as leader, no key",
   starting: "Taking over",
   waits: "Standby",
   stranded: "Standby, no key",
