@@ -199,7 +199,7 @@ describe("the Develop view", options, () => {
     await page.getByRole("link", { name: "Break things" }).click();
     await see("lnd-1 is serving.");
     assert.doesNotMatch(await readPage(), /etcd|its key|resigns/);
-    await button(/^Kill lnd-1/).click();
+    await page.locator(".first-step", { hasText: "Kill lnd-1" }).click();
     await see("lnd-1 isn't serving.");
     assert.doesNotMatch(await readPage(), /etcd|queue|standby/);
   });

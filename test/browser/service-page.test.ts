@@ -84,7 +84,7 @@ describeInLooks("customer impact on the page", (look) => {
         "lnd-1 is the leader, but invoices are failing.",
       );
       assert.match(await textOf(".story [aria-current]"), /^\+0\.1 sFirst failure/);
-      assert.equal(await page.locator(".story button:not(.later)").count(), 2);
+      assert.equal(await page.locator(".story button:not(.later)").count(), 3);
       assert.deepEqual(await overlappingLabels(), []);
     });
     await press("End");

@@ -2,7 +2,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { NetworkChannel, NetworkNode } from "@leaderlab/cluster";
 import { describeConnection, describeRestart, type NodeConnection } from "./connection.ts";
-import { abbreviate, describeChannel, suggestNodeName, viewNetwork } from "./network-view.ts";
+import {
+  abbreviate,
+  describeAppNode,
+  describeChannel,
+  suggestNodeName,
+  viewNetwork,
+} from "./network-view.ts";
 
 const node = (name: string, isPeer = true, isOnline = true) =>
   ({ name, isPeer, isOnline }) as NetworkNode;
@@ -71,6 +77,16 @@ test("a node that does not serve says why", () => {
       view([node("lnd", false, false)], [process("lnd-1", "node", state)]).nodes[0]?.status,
   );
   assert.deepEqual(statuses, ["stopped", "starting", "locked", "no wallet", "offline"]);
+});
+
+test("the headline counts only calls to the app's node, and only while it serves", () => {
+  const headline = (state: string | null, called: string) =>
+    describeAppNode(view([node("lnd", false)], [process("lnd-1", "node", state)]), [
+      { node: called },
+    ]);
+  assert.equal(headline("SERVER_ACTIVE", "bob"), "Waiting for your app to connect.");
+  assert.equal(headline("SERVER_ACTIVE", "lnd-1"), "Your node has received calls.");
+  assert.equal(headline(null, "lnd-1"), "No node is serving your app.");
 });
 
 test("a peer named lnd is not taken for the cluster, and the app's node comes first", () => {

@@ -209,6 +209,15 @@ test("time in which nobody sent invoice requests is marked as not measured", () 
   );
 });
 
+test("a leader that is still backing off can't write, although etcd is back", () => {
+  const participants = [
+    { name: "lnd-1", connection: { state: "backoff" }, keepAlives: [], watches: [] },
+  ];
+  const mechanism = { participants, queue: [] } as unknown as DrawingInput["mechanism"];
+  const [row] = draw([leads("lnd-1")], { mechanism, parts: ["wallet"] }).rows;
+  assert.deepEqual([row?.box.text, row?.request?.text], ["Leader, no etcd", "blocked"]);
+});
+
 test("a leader that still reaches its member is not said to have no etcd", () => {
   const script = [members(3), leads("lnd-1", "etcd-2"), 10, cut("*:etcd-2")];
   assert.deepEqual(listRoles(script), ["Leader, no quorum"]);
