@@ -62,7 +62,7 @@ describe("the player, from a plain web server in a subfolder", options, () => {
     await page.locator('[data-node="lnd-1"][data-look="keyless"]').waitFor();
 
     await page.getByRole("button", { name: /lnd-1 partitioned from etcd/ }).click();
-    await page.locator('[data-node="lnd-1"][data-look="leads"]').waitFor();
+    await page.locator('[data-node="lnd-1"][data-look="failing"]').waitFor();
     await page.locator('[data-deed="heal lnd-1:etcd"]').click();
     await page.locator('[data-node="lnd-1"][data-look="leads"]').waitFor();
     await page.getByText("Earlier runs").waitFor();
