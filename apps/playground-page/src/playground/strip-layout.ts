@@ -1,4 +1,4 @@
-import type { LaneSpan, TimelineLane } from "../view/lanes.ts";
+import { type LaneSpan, laneCaption, type TimelineLane } from "../view/lanes.ts";
 import type { FailoverStory } from "./failover-story.ts";
 
 /** Returns the short timeline's range: the recent past, or a failover, which stays in view. */
@@ -38,7 +38,7 @@ export function viewLeaderSpans(
     const current = terms.filter(({ fromMs, toMs = endMs }) => fromMs <= atMs && atMs < toMs);
     const look = describeLeaders(current);
     const last = merged.at(-1);
-    if (last?.caption === look.caption) continue;
+    if (last?.caption === look.caption && last.appearance === look.appearance) continue;
     if (last !== undefined) last.toMs = atMs;
     merged.push({ fromMs: atMs, toMs: undefined, ...look });
   }
@@ -49,10 +49,11 @@ function describeLeaders(
   terms: readonly (LaneSpan & { name: string })[],
 ): Pick<LaneSpan, "appearance" | "caption"> {
   const names = terms.filter(({ appearance }) => appearance !== "starting").map(({ name }) => name);
+  const isUnsafe = names.length > 1 || terms.some(({ appearance }) => appearance === "keyless");
   if (names.length > 0)
-    return { appearance: names.length > 1 ? "keyless" : "leads", caption: names.join(" and ") };
+    return { appearance: isUnsafe ? "keyless" : "leads", caption: names.join(" and ") };
   return terms.length > 0
-    ? { appearance: "starting", caption: "starting" }
+    ? { appearance: "starting", caption: laneCaption("starting") }
     : { appearance: "minority", caption: "none" };
 }
 

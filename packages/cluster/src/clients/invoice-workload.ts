@@ -22,6 +22,8 @@ export interface InvoiceWorkloadParts {
    * stores nothing. Default: false.
    */
   readonly isDryRun?: boolean;
+  /** Whether a dry run commits an empty transaction instead of only reading. Default: false. */
+  readonly commits?: boolean;
   /**
    * Called with the result of each attempt. `hungMs` is the attempt's duration, and is set only if
    * it timed out or took longer than `periodMs`.
@@ -120,7 +122,7 @@ class PeriodicInvoices implements InvoiceWorkload {
   }
 
   async #attempt(timeoutMs: number): Promise<AcknowledgedInvoice | FailedInvoice> {
-    const { clock, target, isDryRun } = this.#options;
+    const { clock, target, isDryRun, commits } = this.#options;
     const node = target();
     if (node === undefined) return { node: null, reason: "no node to call", atMs: clock.now() };
     const timeout = new AbortController();
@@ -135,7 +137,9 @@ class PeriodicInvoices implements InvoiceWorkload {
       };
       const callOptions = { metadata, signal: timeout.signal };
       if (isDryRun) {
-        await hasInvoice(client, Buffer.alloc(32, 1), callOptions);
+        // Changes to one invoice wait for each other, so each attempt has its own hash.
+        const hash = Buffer.alloc(32, `${clock.now()} `);
+        await (commits ? commitNothing : hasInvoice)(client, hash, callOptions);
         return { node: node.name, hash: "", atMs: clock.now() };
       }
       const { AddInvoice } = lnd.lightning.methods;
@@ -168,6 +172,20 @@ async function hasInvoice(
   } catch (error) {
     if (error instanceof RpcError && error.code === "NOT_FOUND") return false;
     throw error;
+  }
+}
+
+/** Cancels an invoice that does not exist, which commits a transaction without changes. */
+async function commitNothing(
+  client: RpcClient,
+  payment_hash: Buffer,
+  callOptions: Parameters<RpcClient["unary"]>[2],
+): Promise<void> {
+  try {
+    await client.unary(lnd.invoices.methods.CancelInvoice, { payment_hash }, callOptions);
+  } catch (error) {
+    if (!(error instanceof RpcError && error.message.includes("unable to locate invoice")))
+      throw error;
   }
 }
 
