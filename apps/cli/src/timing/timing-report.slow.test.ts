@@ -43,7 +43,7 @@ function report(...argv: string[]): string {
 test("the report starts with the worst cases for the file's database", () => {
   assert.match(
     report(writeConf("etcd")),
-    /^Worst case: no leader for 48\.5 s after a crash, and split brain for 77\.2 s in a partition\.\n.*3 s, as for a node without channels.*\n.*--takeover\.\n.*59\.5 s.*108\.2 s/,
+    /^Worst case: no leader for 48\.5 s after a crash, and split brain for 77\.2 s in a partition\.\n.*3 s, as for a node without channels.*\n.*637 .* 8,756 .*\n.*--takeover\.\n.*59\.5 s.*108\.2 s/,
   );
   const postgres = report(writeConf("postgres"));
   assert.match(postgres, /^Worst case: .* 48\.5 s .* split brain for 25\.1 s after a pause/);
