@@ -1,7 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Cluster } from "../cluster/cluster-api.ts";
 import { findLeader } from "../cluster/find-leader.ts";
-import { type InvoiceWorkload, startInvoiceWorkload, toInvoiceEvent } from "./invoice-workload.ts";
+import { type InvoiceWorkload, startEmptyCommits, toInvoiceEvent } from "./invoice-workload.ts";
 
 const timeoutMs = 3000;
 
@@ -17,12 +17,10 @@ export function startDryRuns(cluster: Cluster, realClock: Clock): () => void {
   const findTarget = () =>
     findLeader({ nodes: nodes.filter(({ state }) => state === "SERVER_ACTIVE") });
   const start = () => {
-    const newWorkload = startInvoiceWorkload({
+    const newWorkload = startEmptyCommits({
       clock: realClock,
       target: () => proxy ?? findTarget(),
       timeoutMs,
-      isDryRun: true,
-      commits: true,
       onResult(result, hungMs) {
         if (workload !== newWorkload) return;
         timeline.append({

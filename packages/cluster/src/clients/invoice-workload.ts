@@ -22,8 +22,6 @@ export interface InvoiceWorkloadParts {
    * stores nothing. Default: false.
    */
   readonly isDryRun?: boolean;
-  /** Whether a dry run commits an empty transaction instead of only reading. Default: false. */
-  readonly commits?: boolean;
   /**
    * Called with the result of each attempt. `hungMs` is the attempt's duration, and is set only if
    * it timed out or took longer than `periodMs`.
@@ -71,19 +69,32 @@ const maxInvoices = 100_000;
  * the next request. It connects over the link `client:NAME` or `client:proxy`.
  */
 export function startInvoiceWorkload(options: InvoiceWorkloadParts): InvoiceWorkload {
-  const workload = new PeriodicInvoices(options);
+  const workload = new PeriodicInvoices(options, hasInvoice);
   void workload.run();
   return workload;
 }
+
+/** Starts dry runs that also commit an empty transaction, so they fail if commits are rejected. */
+export function startEmptyCommits(
+  options: Omit<InvoiceWorkloadParts, "isDryRun">,
+): InvoiceWorkload {
+  const workload = new PeriodicInvoices({ ...options, isDryRun: true }, cancelMissingInvoice);
+  void workload.run();
+  return workload;
+}
+
+type DryRun = typeof hasInvoice | typeof cancelMissingInvoice;
 
 class PeriodicInvoices implements InvoiceWorkload {
   readonly acknowledged: AcknowledgedInvoice[] = [];
   readonly failed: FailedInvoice[] = [];
   readonly #options: InvoiceWorkloadParts;
+  readonly #dryRun: DryRun;
   readonly #stopController = new AbortController();
 
-  constructor(options: InvoiceWorkloadParts) {
+  constructor(options: InvoiceWorkloadParts, dryRun: DryRun) {
     this.#options = options;
+    this.#dryRun = dryRun;
   }
 
   /** Runs until `stop` is called. Never rejects. */
@@ -122,7 +133,7 @@ class PeriodicInvoices implements InvoiceWorkload {
   }
 
   async #attempt(timeoutMs: number): Promise<AcknowledgedInvoice | FailedInvoice> {
-    const { clock, target, isDryRun, commits } = this.#options;
+    const { clock, target, isDryRun } = this.#options;
     const node = target();
     if (node === undefined) return { node: null, reason: "no node to call", atMs: clock.now() };
     const timeout = new AbortController();
@@ -139,7 +150,7 @@ class PeriodicInvoices implements InvoiceWorkload {
       if (isDryRun) {
         // Changes to one invoice wait for each other, so each attempt has its own hash.
         const hash = Buffer.alloc(32, `${clock.now()} `);
-        await (commits ? commitNothing : hasInvoice)(client, hash, callOptions);
+        await this.#dryRun(client, hash, callOptions);
         return { node: node.name, hash: "", atMs: clock.now() };
       }
       const { AddInvoice } = lnd.lightning.methods;
@@ -176,7 +187,7 @@ async function hasInvoice(
 }
 
 /** Cancels an invoice that does not exist, which commits a transaction without changes. */
-async function commitNothing(
+async function cancelMissingInvoice(
   client: RpcClient,
   payment_hash: Buffer,
   callOptions: Parameters<RpcClient["unary"]>[2],

@@ -212,6 +212,23 @@ test("dry runs begin with a leader, measure in the lab's time, and pause while t
   assert.deepEqual(seen(), ["true lnd-1 undefined", "true lnd-1 6000", "paused", "paused"]);
 });
 
+test("dry runs on a leader that has lost its key succeed, and do not count as writes", async () => {
+  await using simulated = await startMemoryCluster({ seed: 1, nodes: 1, sessionTtlSeconds: 3 });
+  const { timeline, nodes, clock, time } = simulated;
+  await time.advance(1000);
+  await simulated.node("lnd-1").pause();
+  await time.advance(5000);
+  await simulated.node("lnd-1").resume();
+  const stop = startDryRuns({ timeline, nodes, time: { speed: 1 } } as Cluster, clock);
+  await time.advance(2500);
+  stop();
+  const kinds = ["leaseExpired", "invoiceAdded", "deposedWrite"] as const;
+  assert.deepEqual(
+    kinds.map((kind) => filterEvents(timeline, kind).length),
+    [1, 3, 0],
+  );
+});
+
 test("an invoice is missing only where a node does not find it, and every connection is closed", async () => {
   let open = 0;
   const nodeThat = (unary: () => Promise<object>) => {
