@@ -50,7 +50,7 @@ test("lnd is the successor in every method and command, while the old leader is 
   assert.deepEqual(lab.faults, []);
   assert.match(
     await run(lab.apiUrl, "status"),
-    /^leader +lnd-2$.*^lnd-1 +paused +Frozen .*^lnd-2 +SERVER_ACTIVE +Leader /ms,
+    /^leader +lnd-2$.*^lnd-1 +paused( +\S+){3} +Frozen\b.*^lnd-2 +SERVER_ACTIVE( +\S+){3} +Leader\b/ms,
   );
   for (const flags of ["--network regtest --node lnd", `--dir ${lab.status().dir}`]) {
     assert.equal(

@@ -111,14 +111,14 @@ function formatNodes(
   const rows = nodes.map(({ name, state, isPaused, version, grpcHost, restUrl, alias, flags }) => [
     name,
     isPaused ? "paused" : (state ?? "stopped"),
-    roles?.get(name) ?? "",
     version ?? "",
     grpcHost,
     restUrl,
+    roles?.get(name) ?? "",
     alias ?? "",
     flags?.join(" ") ?? "",
   ]);
-  return formatTable(["node", "state", "role", "lnd", "gRPC", "REST", "alias", "flags"], rows);
+  return formatTable(["node", "state", "lnd", "gRPC", "REST", "role", "alias", "flags"], rows);
 }
 
 function formatChannels(channels: LabStatus["channels"]): string[] {
