@@ -1,5 +1,5 @@
-import type { ClusterState } from "@leaderlab/cluster/state";
 import {
+  type ClusterState,
   findPartition,
   isPartitioned,
   type MemberView,

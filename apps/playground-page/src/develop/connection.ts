@@ -74,10 +74,10 @@ export function describeConnection(
 }
 
 /** Describes one process of a cluster, such as `lnd-2: standby`. */
-export function describeInstance({ name, state }: NodeConnection): string {
+export function describeInstance({ name, state, isLeader }: NodeConnection): string {
   const roles: Readonly<Record<string, string>> = {
-    SERVER_ACTIVE: "leader",
-    WAITING_TO_START: "standby",
+    SERVER_ACTIVE: isLeader ? "leader" : "no key",
+    WAITING_TO_START: isLeader ? "starting" : "standby",
     LOCKED: "locked",
   };
   return `${name}: ${state === null ? "stopped" : (roles[state] ?? "starting")}`;

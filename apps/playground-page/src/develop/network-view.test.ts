@@ -1,7 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { NetworkChannel, NetworkNode } from "@leaderlab/cluster";
-import { describeConnection, describeRestart, type NodeConnection } from "./connection.ts";
+import {
+  describeConnection,
+  describeInstance,
+  describeRestart,
+  type NodeConnection,
+} from "./connection.ts";
 import {
   abbreviate,
   describeAppNode,
@@ -161,4 +166,14 @@ test("long names keep their ends, and a suggested name is free", () => {
   const taken: string[] = ["bob"];
   while (taken.length < 50) taken.push(suggestNodeName(taken));
   assert.deepEqual([taken[1], taken[2], new Set(taken).size], ["alice", "carol", 50]);
+});
+
+test("a deposed instance is not called the leader, nor an elected one a standby", () => {
+  for (const [state, isLeader, expected] of [
+    ["SERVER_ACTIVE", true, "leader"],
+    ["SERVER_ACTIVE", false, "no key"],
+    ["WAITING_TO_START", true, "starting"],
+    ["WAITING_TO_START", false, "standby"],
+  ] as const)
+    assert.equal(describeInstance({ ...process("a", "node", state), isLeader }), `a: ${expected}`);
 });

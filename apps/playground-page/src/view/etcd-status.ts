@@ -1,5 +1,9 @@
-import type { ClusterState } from "@leaderlab/cluster/state";
-import { countReachable, quorumSize, viewMembers } from "@leaderlab/cluster/state";
+import {
+  type ClusterState,
+  countReachable,
+  quorumSize,
+  viewMembers,
+} from "@leaderlab/cluster/state";
 
 /** The health of a multi-member etcd. */
 export interface EtcdStatus {

@@ -64,6 +64,14 @@ test("the headline of one leader names the worst thing about it, or else its suc
       stateAfter(leads("a"), waits("b"), waits("c"), waits("b")),
       "a is the leader. c is next in line.",
     ],
+    [
+      stateAfter(leads("a"), waits("b"), inject({ kind: "dropKeepAlives", link: "a:etcd" })),
+      "a is the leader. But its keep-alives are being dropped, so its lease is running out.",
+    ],
+    [
+      stateAfter(leads("a"), inject({ kind: "dropKeepAlives", link: "*:etcd", lease: "ff" })),
+      "a is the leader. No standby is in line.",
+    ],
     [stateAfter(leads("a"), payment), "a is the leader. 5,000 sat are in flight from a to bob."],
     [
       stateAfter(leads("a"), waits("b"), payment),

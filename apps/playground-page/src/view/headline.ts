@@ -11,6 +11,7 @@ import { displayName } from "./money-view.ts";
 import {
   actsAsLeader,
   type DisplayedState,
+  losesKeepAlives,
   type NodeView,
   servesWithoutElection,
   viewNodes,
@@ -111,12 +112,15 @@ const memberProblems: Partial<Record<MemberAppearance, string>> = {
   frozen: "is frozen",
 };
 
-/** Says why the leader gets no answers from etcd, if it gets none. */
+/** Says what keeps the leader from renewing its lease, if anything does. */
 function describeIsolation(leader: NodeView, state: ClusterState): string | undefined {
   if (leader.isPartitioned) return "But it is partitioned from etcd, so its lease is running out.";
   const member = viewMembers(state).find(({ name }) => name === leader.member);
   const problem = member && memberProblems[member.appearance];
-  return problem && `But its etcd member ${problem}, so its lease is running out.`;
+  if (problem) return `But its etcd member ${problem}, so its lease is running out.`;
+  return losesKeepAlives(leader, state)
+    ? "But its keep-alives are being dropped, so its lease is running out."
+    : undefined;
 }
 
 function describePayments(state: ClusterState): string | undefined {

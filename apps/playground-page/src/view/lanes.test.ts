@@ -285,3 +285,8 @@ test("a channel is seen from the end that is asked for, and a row of one has no 
     [["bob"], ["carol"]],
   );
 });
+
+test("an outage does not make a leader of a node that serves without an election", () => {
+  const [span] = withOutages([{ ...spanOf(10, 20), caption: "serving" }], [buildOutage(10, 20)]);
+  assert.equal(span?.caption, "invoices failing");
+});

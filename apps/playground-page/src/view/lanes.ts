@@ -74,6 +74,7 @@ export function laneCaption(role: keyof typeof roleNames): string {
 /** Shorter forms of the nodes' captions, for spans that are too narrow. */
 export const shortCaptions: Readonly<Record<string, readonly string[]>> = {
   [laneCaption("failing")]: ["failing"],
+  [laneCaption("servesFailing")]: ["failing"],
   [laneCaption("noEtcd")]: ["no etcd"],
   [laneCaption("noQuorum")]: ["no quorum"],
   [laneCaption("keyless")]: ["leader, no key", "no key"],
@@ -264,9 +265,10 @@ export function withOutages(
     startMs: failedMs,
     endMs: toMs,
   }));
-  return splitSpans(spans, periods, ({ appearance }) =>
-    appearance === "leads" ? { appearance: "failing", caption: laneCaption("failing") } : {},
-  );
+  return splitSpans(spans, periods, ({ appearance, caption }) => {
+    const role = caption === laneCaption("serves") ? "servesFailing" : "failing";
+    return appearance === "leads" ? { appearance: "failing", caption: laneCaption(role) } : {};
+  });
 }
 
 /** Splits spans where they meet the periods, and changes the pieces inside that get a new caption. */

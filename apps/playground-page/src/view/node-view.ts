@@ -45,12 +45,21 @@ export function actsAsLeader({ appearance }: NodeView): boolean {
   return appearance === "leads" || appearance === "failing" || appearance === "keyless";
 }
 
-/** Whether none of a node's keep-alives can reach etcd. */
-export function isSilent({ name, appearance }: NodeView, state: ClusterState): boolean {
-  const isMuted = state.faults.some(
-    ({ spec }) => spec.kind === "dropKeepAlives" && [`${name}:etcd`, "*:etcd"].includes(spec.link),
+/** Whether a fault drops a node's keep-alives. */
+export function losesKeepAlives({ name }: Pick<NodeState, "name">, state: ClusterState): boolean {
+  const lease = state.nodes.find((node) => node.name === name)?.lease;
+  return state.faults.some(
+    ({ spec }) =>
+      spec.kind === "dropKeepAlives" &&
+      [`${name}:etcd`, "*:etcd"].includes(spec.link) &&
+      (spec.lease === undefined || spec.lease === lease),
   );
-  return appearance === "dead" || appearance === "frozen" || isMuted || !reachesEtcd(state, name);
+}
+
+/** Whether none of a node's keep-alives can reach etcd. */
+export function isSilent(node: NodeView, state: ClusterState): boolean {
+  const isHalted = node.appearance === "dead" || node.appearance === "frozen";
+  return isHalted || losesKeepAlives(node, state) || !reachesEtcd(state, node.name);
 }
 
 /** Whether a node serves without ever having campaigned, because leader election is turned off. */

@@ -7,7 +7,7 @@ import {
   reachesEtcd,
   type StateHistory,
 } from "@leaderlab/cluster/state";
-import { actsAsLeader, servesWithoutElection, viewNodes } from "./node-view.ts";
+import { actsAsLeader, losesKeepAlives, servesWithoutElection, viewNodes } from "./node-view.ts";
 
 /** Something that can keep a node from renewing its lease, and the lesson about it. */
 interface Obstacle {
@@ -33,24 +33,17 @@ const obstacles: readonly Obstacle[] = [
     lesson: "its-etcd-answers",
     affects: ({ name }, state) => !reachesEtcd(state, name),
   },
-  {
-    text: "a loss of keep-alives",
-    lesson: defaultLesson,
-    affects: (node, state) => hasEtcdFault(node, state, "dropKeepAlives"),
-  },
+  { text: "a loss of keep-alives", lesson: defaultLesson, affects: losesKeepAlives },
   {
     text: "a period of slow responses from etcd",
     lesson: defaultLesson,
-    affects: (node, state) => hasEtcdFault(node, state, "latency", "bandwidth", "rpcDelay"),
+    affects: hasSlowEtcd,
   },
 ];
 
-/** Whether a fault of one of these kinds is on a node's link to etcd, or inside etcd. */
-function hasEtcdFault(
-  { name }: NodeState,
-  { faults }: ClusterState,
-  ...kinds: FaultSpec["kind"][]
-) {
+/** Whether a fault slows down a node's link to etcd, or etcd itself. */
+function hasSlowEtcd({ name }: NodeState, { faults }: ClusterState): boolean {
+  const kinds: readonly FaultSpec["kind"][] = ["latency", "bandwidth", "rpcDelay"];
   const isOnPath = (link: string) =>
     [`${name}:etcd`, "*:etcd"].includes(link) || link.includes(":etcd-");
   return faults.some(

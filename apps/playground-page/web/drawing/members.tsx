@@ -1,5 +1,4 @@
-import type { ClusterState } from "@leaderlab/cluster/state";
-import { type MemberView, viewMembers } from "@leaderlab/cluster/state";
+import { type ClusterState, type MemberView, viewMembers } from "@leaderlab/cluster/state";
 import { getFaultId } from "../../src/faults.ts";
 import type { Scene } from "../../src/scene/scene.ts";
 import type { Box, MembersLayout } from "../../src/view/cluster-layout.ts";

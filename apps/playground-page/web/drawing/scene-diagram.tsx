@@ -1,5 +1,4 @@
-import type { ClusterState } from "@leaderlab/cluster/state";
-import { viewMembers } from "@leaderlab/cluster/state";
+import { type ClusterState, viewMembers } from "@leaderlab/cluster/state";
 import type { ProcessView, Scene } from "../../src/scene/scene.ts";
 import { layOutScene, type SceneLayout } from "../../src/scene/scene-layout.ts";
 import type { Box } from "../../src/view/cluster-layout.ts";

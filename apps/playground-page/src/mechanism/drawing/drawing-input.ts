@@ -1,5 +1,4 @@
-import type { TimelineEvent } from "@leaderlab/cluster/state";
-import { reachesEtcd } from "@leaderlab/cluster/state";
+import { reachesEtcd, type TimelineEvent } from "@leaderlab/cluster/state";
 import { formatTick } from "../../view/format-time.ts";
 import { type DisplayedState, viewNodes } from "../../view/node-view.ts";
 import type { Countdown, MechanismView } from "../mechanism-view.ts";

@@ -1,5 +1,4 @@
-import type { KeyState } from "@leaderlab/cluster/state";
-import { viewMembers } from "@leaderlab/cluster/state";
+import { type KeyState, viewMembers } from "@leaderlab/cluster/state";
 import { etcdStatus } from "../../view/etcd-status.ts";
 import type { LeaseView } from "../mechanism-view.ts";
 import {

@@ -1,9 +1,9 @@
-import type { NodeState } from "@leaderlab/cluster/state";
 import {
   describeRole,
   findLastRequest,
   isShuttingDown,
   type NodeAppearance,
+  type NodeState,
   roleNames,
 } from "@leaderlab/cluster/state";
 import { formatDuration } from "../../view/format-time.ts";

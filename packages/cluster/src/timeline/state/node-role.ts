@@ -117,7 +117,7 @@ export function lacksQuorum(state: ClusterState, name: string): boolean {
   return isMemberUp && !isPartitioned(state, name) && !reachesEtcd(state, name);
 }
 
-/** Whether etcd can answer a node: it runs, the link is whole, and the node's member has a quorum. */
+/** Whether etcd can answer a node: it runs, the link is up, and the node's member has a quorum. */
 export function reachesEtcd(state: ClusterState, name: string): boolean {
   if (isPartitioned(state, name)) return false;
   const member = state.nodes.find((node) => node.name === name)?.member;
