@@ -46,21 +46,25 @@ const faultNouns = { kill: "kill", stop: "stop", pause: "freeze", cut: "partitio
 
 const faultCaptions = {
   kill: { title: "Killed", detail: "partway through its lease" },
-  stop: { title: "Stopped", detail: "gracefully" },
+  stop: { title: "Stopped", detail: "by SIGTERM" },
   pause: { title: "Frozen", detail: "so it can't renew" },
   cut: { title: "Partitioned", detail: "so it can't renew" },
 };
 
 /**
- * Returns the story of the last action before `atMs`, if that hit the leader. The story ends when the
- * node starts again or its successor gives up, because the diagram then no longer shows its steps.
+ * Returns the story of the last action before `atMs`, if that hit the only leader. The story ends when
+ * that node or its successor starts, or the successor gives up, because the steps then no longer
+ * explain the diagram.
  */
 export function findFailover(run: RunHistory, atMs: number): FailoverStory | undefined {
   const cause = run.actions.findLast(({ event }) => event.atMs <= atMs)?.event;
   const [fault, node] = (cause && readFault(cause)) ?? [];
   if (!cause || !fault || !node) return undefined;
-  const spans = run.lanes.all.find(({ name }) => name === node)?.spans;
-  if (spans?.findLast(({ fromMs }) => fromMs < cause.atMs)?.appearance !== "leads")
+  const listLanes = (appearance: string) =>
+    run.lanes.all.filter(
+      ({ spans }) => spans.findLast(({ fromMs }) => fromMs < cause.atMs)?.appearance === appearance,
+    );
+  if (!listLanes("leads").some(({ name }) => name === node) || listLanes("keyless").length > 0)
     return undefined;
   const later = run.events.slice(
     countFirst(run.events, ({ seq }) => seq <= cause.seq),
@@ -72,7 +76,8 @@ export function findFailover(run: RunHistory, atMs: number): FailoverStory | und
   const takeover = later
     .filter((event) => event.kind === "state")
     .find(({ state, seq }) => state === "SERVER_ACTIVE" && seq > (release?.seq ?? 0));
-  if (find(node, "nodeStarted") || find(takeover?.node, "leaseExpired", "exited")) return undefined;
+  if (find(node, "nodeStarted") || find(takeover?.node, "nodeStarted", "leaseExpired", "exited"))
+    return undefined;
   const timed = (event: TimelineEvent) => ({
     atMs: event.atMs,
     detail: `${formatDuration(event.atMs - cause.atMs)} after the ${faultNouns[fault]}`,
@@ -109,8 +114,12 @@ export function findFailover(run: RunHistory, atMs: number): FailoverStory | und
 /** Returns the captions for the bar of failed invoices, longest first. */
 export function listFailureCaptions({ failure }: FailoverStory): readonly string[] {
   if (failure === undefined) return [];
-  const { text, duration } = failure;
-  return [`${text}, from one successful invoice to the next`, text, duration];
+  const { text, duration, isOver } = failure;
+  return [
+    text + (isOver ? ", from one successful invoice to the next" : " so far"),
+    text,
+    duration,
+  ];
 }
 
 function readFault(event: TimelineEvent): readonly [FailoverStory["fault"], string] | undefined {

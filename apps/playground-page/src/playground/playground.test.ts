@@ -90,6 +90,18 @@ test("the steps count from the fault, and downtime from the last success", () =>
   assert.doesNotMatch(tell(failover, 20_000, { ttlMs: 90_000 }).detail, /default/);
 });
 
+test("an outage that has not ended is counted so far", () => {
+  const { story } = tell(crash);
+  assert.equal(story && listFailureCaptions(story)[0], "downtime: 10.8 s so far");
+});
+
+test("a fault is not told as a failover if another node served already, or had to be started", () => {
+  const splitBrain: Script = [expires("lnd-2"), elected("lnd-2"), serves, 10_100];
+  assert.equal(tell([...splitBrain, ...crash]).title, "lnd-2 is acting as leader without a key.");
+  const lateStart: Script = [{ kind: "killed", node: "lnd-2" }, ...crash, waits("lnd-2")];
+  assert.equal(tell([...lateStart, ...takeover]).story, undefined);
+});
+
 test("an outage that no page watched from start to end gets no figure", () => {
   const paused = { kind: "invoicesPaused" } as const;
   for (const script of [

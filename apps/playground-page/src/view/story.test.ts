@@ -76,7 +76,8 @@ test("the story separates what the user did from what followed, and marks what i
 
 test("a node that comes up beside a leader is a second leader", () => {
   const active = { kind: "state", node, state: "SERVER_ACTIVE" } as const;
-  assert.equal(lineOf(active, waits("lnd-2")), "lnd-1 began serving as leader");
+  assert.equal(lineOf(active, waits(node)), "lnd-1 began serving as leader");
+  assert.equal(lineOf(active, { kind: "nodeStarted", node }), "lnd-1 began serving");
   assert.equal(lineOf(active, leads("lnd-2")), "! Split brain: lnd-1 also became leader");
 });
 

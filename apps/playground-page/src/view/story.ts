@@ -10,7 +10,7 @@ import {
 } from "@leaderlab/cluster/state";
 import { formatDuration } from "./format-time.ts";
 import { displayName } from "./money-view.ts";
-import { actsAsLeader, type NodeView, viewNodes } from "./node-view.ts";
+import { actsAsLeader, type NodeView, servesWithoutElection, viewNodes } from "./node-view.ts";
 import { requestSpan } from "./request-span.ts";
 
 /** One line of the "What happened" list, describing an event that affects leadership. */
@@ -89,7 +89,9 @@ function describe(
       if (event.state !== "SERVER_ACTIVE") return undefined;
       return viewNodes(state).filter(actsAsLeader).length > 1
         ? [`Split brain: ${event.node} also became leader`, "problem"]
-        : [`${event.node} began serving as leader`];
+        : [
+            `${event.node} began serving${state.nodes.some(servesWithoutElection) ? "" : " as leader"}`,
+          ];
     case "leadershipLost":
       return [
         `${event.node} ${describeFailedCheck(event.node, state)} and began shutting down`,
