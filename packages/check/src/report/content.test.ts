@@ -73,6 +73,12 @@ test("the table's last line counts several targets, and is always a verdict", ()
     "✓ No known mistake found with --contract leader: 2 targets checked. Not verified: the real images, secrets, servers and network. To test a running cluster, use leaderlab drill.",
   );
   assert.equal(lastLine(goodReport, goodReport, brokenReport), "✗ 1 of 3 targets failed.");
+  const unchecked = { ...goodReport, problems: ["the lab itself failed"] };
+  assert.equal(lastLine(goodReport, unchecked), "✗ 1 of 2 targets could not be checked.");
+  assert.equal(
+    lastLine(brokenReport, unchecked),
+    "✗ 1 of 2 targets failed, and 1 of 2 targets could not be checked.",
+  );
   assert.equal(lastLine(goodReport, reportWith({ isUnrelated: true })), lastLine(goodReport));
 });
 

@@ -108,14 +108,18 @@ function silencingLines(reports: readonly CheckReport[], style: Style): readonly
 }
 
 function renderSummary(reports: readonly CheckReport[], style: Style): string {
-  const failedCount = reports.filter((report) => outcomeOf(report) !== "holds").length;
   if (overallOutcome(reports) === "holds")
     return markPass(
       `${describePass(reports)}: ${pluralize(reports.length, "target")} checked.${describeUnverified(reports)}`,
       reports,
       style,
     );
-  return style.bad(`✗ ${failedCount} of ${pluralize(reports.length, "target")} failed.`);
+  const verdicts = { broken: "failed", "could-not-run": "could not be checked" };
+  const clauses = Object.entries(verdicts).flatMap(([outcome, verdict]) => {
+    const { length } = reports.filter((report) => outcomeOf(report) === outcome);
+    return length > 0 ? [`${length} of ${pluralize(reports.length, "target")} ${verdict}`] : [];
+  });
+  return style.bad(`✗ ${clauses.join(", and ")}.`);
 }
 
 /** Renders whether a cluster survives a failover, a rollout and a drain. */
