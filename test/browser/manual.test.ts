@@ -91,7 +91,7 @@ describe("the manual", { ...needs(parts.chromium, parts.vitepress), timeout: 900
       for (const [query, address] of [
         ["redis lock", "race.html#race-a-redis-lock"],
         ["timing postgres", "timing.html#timing-with-postgres"],
-        ["ttl", "timing.html#pick-a-ttl"],
+        ["ttl", "timing.html#which-ttl"],
         ["readiness probe", "probes.html#check-a-readiness-probe"],
         ["ROLLOUT002", "rules.html#rollout002-a-rolling-update-that-never-finishes"],
         ["PROBE020", "rules.html#probe020-a-check-that-fails-even-when-lnd-serves"],

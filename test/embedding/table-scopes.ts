@@ -6,6 +6,7 @@ import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { startLnd } from "@leaderlab/lnd-sim";
 import { startLab } from "@leaderlab/playground";
+import { addInvoice, callRest } from "../harness/lab-app.ts";
 
 /** What the snippets of one row can use. */
 export interface Scope {
@@ -36,8 +37,12 @@ export const createScopes: Readonly<Record<string, CreateScope>> = {
     return () => ({ use: (fault) => etcd.injectFault(fault as object).undo() });
   },
   async "docs/reference/counterparty.md#Operations"(defer) {
-    const { counterparty, stop } = await startLnd({ chain: true });
+    const node = await startLnd({ chain: true });
+    const { counterparty, stop } = node;
     defer(stop);
+    // `assertNoMissedEvents` needs a payment that the app has seen.
+    await counterparty.pay(await addInvoice(node, 1000));
+    await callRest(node, "/v1/invoices");
     return async () => {
       const create = async (options: object) =>
         (await counterparty.createInvoice({ satoshis: 1000, ...options })).invoice;
