@@ -8,7 +8,8 @@ import { root } from "../tidy/source-files.ts";
  * gain public names, so a new baseline lists only `leaderlab/…`.
  */
 export const olderVersions = ["0.1.0", "bfb3d79", "425fbad", "21be8df7", "f69a990f"] as const;
-export type OlderVersion = (typeof olderVersions)[number];
+/** A baseline, or a later release of which only stored files are kept. */
+export type OlderVersion = (typeof olderVersions)[number] | "0.2.0" | "0.3.0";
 
 /** Names each commit's files in `test/data` and `programs/` after the feature that it was the first baseline to have. */
 const fileNames: Readonly<Record<OlderVersion, string>> = {
@@ -17,6 +18,8 @@ const fileNames: Readonly<Record<OlderVersion, string>> = {
   "425fbad": "with-etcd-members",
   "21be8df7": "with-stored-labs",
   f69a990f: "with-real-lnd",
+  "0.2.0": "0.2.0",
+  "0.3.0": "0.3.0",
 };
 
 /** A version's public surface: exported values by module, flags by command, and playground API routes. */
@@ -26,7 +29,7 @@ export interface Surface {
   readonly routes?: readonly string[];
 }
 
-export function readSurface(version: OlderVersion): Surface {
+export function readSurface(version: (typeof olderVersions)[number]): Surface {
   return JSON.parse(
     readFileSync(join(root, `test/data/surface-${fileNames[version]}.json`), "utf8"),
   );

@@ -3,6 +3,7 @@ import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { parseTimeline, readNetworkPlan, startCluster } from "@leaderlab/cluster";
+import { parseReport } from "@leaderlab/cluster/comparison";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { startLnd } from "@leaderlab/lnd-sim";
 import { lightning } from "@leaderlab/proto/lnd";
@@ -99,6 +100,8 @@ const timelines = {
   bfb3d79: ["playground.jsonl"],
   "425fbad": ["timelines/up.jsonl", "timelines/race.jsonl"],
   "21be8df7": ["timelines/up.jsonl", "timelines/race.jsonl"],
+  "0.2.0": ["timelines/up.jsonl", "timelines/race.jsonl"],
+  "0.3.0": ["up.jsonl"],
 };
 for (const { version, name } of files(timelines)) {
   test(`the timeline ${name} of ${version} is read`, () => {
@@ -111,6 +114,7 @@ for (const { version, name } of files({
   bfb3d79: ["sim-seed11.jsonl"],
   "425fbad": ["timelines/sim-seed13.jsonl"],
   "21be8df7": ["timelines/sim-seed17.jsonl"],
+  "0.2.0": ["timelines/sim-seed19.jsonl"],
 })) {
   test(`the simulation ${name} of ${version} replays`, async () => {
     const { ending, stdout } = await runAt(["replay", storedPath(version, name)]);
@@ -122,6 +126,7 @@ for (const { version, name } of files({
   "0.1.0": ["scenario/own.yaml"],
   bfb3d79: ["scenario.yaml"],
   "21be8df7": ["scenario/own.yaml"],
+  "0.2.0": ["scenario/own.yaml"],
 })) {
   test(`the scenario ${name} of ${version} runs, and prints every field that it did`, async () => {
     const { ending, stdout } = await runAt([
@@ -189,6 +194,7 @@ test("reports have every field that they had", async () => {
       "--nodes=3",
       "--etcd-members=3",
     ],
+    ["0.2.0", "reports/timing.json", "timing", "--json", "--simulate=2"],
     ["21be8df7", "reports/timing.json", "timing", "--json", "--simulate=2"],
     [
       "21be8df7",
@@ -229,6 +235,7 @@ test("the playground's API has every field that it had", async () => {
     ["bfb3d79", "openapi.json", describeApi()],
     ["425fbad", "openapi.json", describeApi()],
     ["21be8df7", "openapi.json", describeApi()],
+    ["0.3.0", "openapi.json", describeApi()],
   ] as const;
   for (const [version, name, reply] of replies) {
     const now = JSON.parse(JSON.stringify(reply));
@@ -245,4 +252,10 @@ test("version 1 of a race's recording is read with its faults and findings", () 
     [race?.version, race?.verdict, finding?.kind, race?.faults[finding?.fault ?? -1]?.status],
     [1, "fail", "two", "failed"],
   );
+});
+
+test("a comparison report of 0.2.0 opens without loss", () => {
+  const text = readStored("0.2.0", "scenario/own.report.json");
+  const { format: _format, version: _version, ...stored } = JSON.parse(text);
+  assert.deepEqual(parseReport(text, "own.report.json"), stored);
 });

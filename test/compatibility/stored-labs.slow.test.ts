@@ -8,14 +8,14 @@ import { parseEnv } from "node:util";
 import { lightning, invoices as lndInvoices } from "@leaderlab/proto/lnd";
 import { LabNodeClient, RunningLab } from "../harness/running-lab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
-import { missingFields, readStored, storedPath } from "./older-versions.ts";
+import { missingFields, type OlderVersion, readStored, storedPath } from "./older-versions.ts";
 
 const facts = JSON.parse(readStored("21be8df7", "lab-facts.json"));
 const options = { timeout: 240_000 };
 
-/** Unpacks a lab of 21be8df7, and returns its folder and the files that apps read from it. */
-function unpack(name: string, parent: string) {
-  execFileSync("tar", ["xzf", storedPath("21be8df7", `${name}.tar.gz`), "-C", parent]);
+/** Unpacks a stored lab, and returns its folder and the files that apps read from it. */
+function unpack(version: OlderVersion, name: string, parent: string) {
+  execFileSync("tar", ["xzf", storedPath(version, `${name}.tar.gz`), "-C", parent]);
   const dir = join(parent, name);
   return { dir, ...readLabFiles(dir) };
 }
@@ -88,7 +88,7 @@ test(
   options,
   async () => {
     using folder = temporaryFolder();
-    const sample = unpack("lab", folder.path);
+    const sample = unpack("21be8df7", "lab", folder.path);
     {
       await using first = await RunningLab.start(sample.dir, "--bitcoind-port=0");
       await assertIntact(first);
@@ -133,7 +133,7 @@ test(
   options,
   async () => {
     using folder = temporaryFolder();
-    const sample = unpack("cluster-lab", folder.path);
+    const sample = unpack("21be8df7", "cluster-lab", folder.path);
     await using lab = await RunningLab.start(
       sample.dir,
       "--bitcoind-port=0",
@@ -153,5 +153,24 @@ test(
     } finally {
       node.client.close();
     }
+  },
+);
+
+test(
+  "a cluster of 0.3.0 opens with its chain and a held payment in its channel",
+  options,
+  async () => {
+    using folder = temporaryFolder();
+    const sample = unpack("0.3.0", "lab", folder.path);
+    await using lab = await RunningLab.start(
+      sample.dir,
+      "--bitcoind-port=0",
+      "--proxy-ports=0,0,0",
+    );
+    assertKeepsLabFiles(sample);
+    const stored = JSON.parse(readStored("0.3.0", "lab-facts.json"));
+    assert.equal((await get(lab, "chain")).hash, stored.tip.hash);
+    const channels = await get(lab, "channels");
+    assert.deepEqual(channels, [{ ...channels[0], ...stored.channels[0] }]);
   },
 );

@@ -6,6 +6,7 @@ import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { parseAllDocuments } from "yaml";
+import { missingFields, readStored } from "../compatibility/older-versions.ts";
 import { TestProcess } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
 import { keyPair } from "../harness/key-pair.ts";
@@ -98,7 +99,12 @@ test(
       /^✓ same key, certificate, macaroon and data;.* channels active again after/m,
     );
     assert.match(output, /leaderlab timing --takeover [\d.]+s lnd\.conf$/);
-    const { version, status, failovers } = JSON.parse(readFileSync(path, "utf8"));
+    const report = JSON.parse(readFileSync(path, "utf8"));
+    assert.deepEqual(
+      missingFields(JSON.parse(readStored("0.3.0", "reports/drill.json")), report),
+      [],
+    );
+    const { version, status, failovers } = report;
     assert.deepEqual([version, status, failovers.length], [1, "pass", 2]);
     assert.ok(failovers[0].electionMs > 2000, "the successor waits for the lease to expire");
 

@@ -84,6 +84,7 @@ export const schemas = {
     isPaused: boolean,
     rpcAddress: text,
     restAddress: text,
+    restUrl: text,
     tlsCertPath: text,
     macaroonPath: text,
   }),

@@ -39,7 +39,14 @@ export interface NodeSnapshot {
 /** The state of a Lightning node outside the cluster, as plain JSON. */
 export type PeerSnapshot = Pick<
   NodeSnapshot,
-  "name" | "status" | "state" | "rpcAddress" | "restAddress" | "tlsCertPath" | "macaroonPath"
+  | "name"
+  | "status"
+  | "state"
+  | "rpcAddress"
+  | "restAddress"
+  | "restUrl"
+  | "tlsCertPath"
+  | "macaroonPath"
 > & { readonly isPaused?: boolean };
 
 /** A key in the election, as plain JSON. */
@@ -230,8 +237,18 @@ function describeNode(node: ClusterNode, remainingMs: LeaseLookup): NodeSnapshot
 function describePeer(peer: KnownPeer): PeerSnapshot {
   const { name, state = null, rpcAddress, restAddress, tlsCertPath, macaroonPath } = peer;
   const status = state === null ? "stopped" : "running";
-  const { isPaused = false } = peer;
-  return { name, status, state, isPaused, rpcAddress, restAddress, tlsCertPath, macaroonPath };
+  const { isPaused = false, restUrl } = peer;
+  return {
+    name,
+    status,
+    state,
+    isPaused,
+    rpcAddress,
+    restAddress,
+    restUrl,
+    tlsCertPath,
+    macaroonPath,
+  };
 }
 
 function roundOrNull(ms: number | null | undefined): number | null {
