@@ -20,7 +20,7 @@ export interface Election {
   readonly nodes: readonly Monitor[];
   /** The node that was stopped. */
   readonly leader: Monitor;
-  /** The terms that have begun since. */
+  /** The leadership terms that began after the leader was stopped. */
   readonly terms: readonly Term[];
   /** The standbys that have waited longest. The election is a queue, so one of them is next. */
   readonly candidates: readonly Monitor[];

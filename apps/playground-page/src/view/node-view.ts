@@ -8,6 +8,7 @@ import {
   placeOf,
   reachesEtcd,
   roleNames,
+  selectsEtcdLink,
 } from "@leaderlab/cluster/state";
 
 /** The cluster's state at one point in time, with the ongoing outage, if any. */
@@ -51,7 +52,7 @@ export function losesKeepAlives({ name }: Pick<NodeState, "name">, state: Cluste
   return state.faults.some(
     ({ spec }) =>
       spec.kind === "dropKeepAlives" &&
-      [`${name}:etcd`, "*:etcd"].includes(spec.link) &&
+      selectsEtcdLink(spec.link, name) &&
       (spec.lease === undefined || spec.lease === lease),
   );
 }

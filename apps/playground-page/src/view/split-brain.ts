@@ -6,6 +6,7 @@ import {
   placeOf,
   reachesEtcd,
   type StateHistory,
+  selectsEtcdLink,
 } from "@leaderlab/cluster/state";
 import { actsAsLeader, losesKeepAlives, servesWithoutElection, viewNodes } from "./node-view.ts";
 
@@ -44,8 +45,7 @@ const obstacles: readonly Obstacle[] = [
 /** Whether a fault slows down a node's link to etcd, or etcd itself. */
 function hasSlowEtcd({ name }: NodeState, { faults }: ClusterState): boolean {
   const kinds: readonly FaultSpec["kind"][] = ["latency", "bandwidth", "rpcDelay"];
-  const isOnPath = (link: string) =>
-    [`${name}:etcd`, "*:etcd"].includes(link) || link.includes(":etcd-");
+  const isOnPath = (link: string) => selectsEtcdLink(link, name) || link.includes(":etcd-");
   return faults.some(
     ({ spec }) => kinds.includes(spec.kind) && (!("link" in spec) || isOnPath(spec.link)),
   );

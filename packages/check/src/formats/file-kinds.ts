@@ -40,7 +40,7 @@ export const readsYaml = ({ name }: FileKind) =>
 const names = fileKinds.map((kind) => kind.name).join(", ");
 const findKind = (name: string | undefined) => fileKinds.find((kind) => kind.name === name);
 
-/** Follows the name of a file whose format is not recognized. */
+/** The error for a file in an unknown format. Callers put the file's name before it. */
 export const unknownKindMessage = "looks like none of the kinds that can be checked";
 
 /**

@@ -9,7 +9,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import type { HistoryLimits } from "@leaderlab/rpc";
 import type { StartedDatabase } from "../database/start-database.ts";
-import { isLinkMeant, parseLinkName } from "../faults/link-name.ts";
+import { selectsEtcdLink } from "../faults/link-name.ts";
 import { type CheckInvariantsOptions, checkInvariants } from "../invariants/check-invariants.ts";
 import type { PlantedBug } from "../invariants/planted-bug.ts";
 import type {
@@ -316,10 +316,7 @@ function createNode(
     password: walletPassword,
     createsWallet,
     isPartitioned: () =>
-      getFaults().some(({ spec }) => {
-        const selector = spec.kind === "blackhole" && parseLinkName(spec.link);
-        return selector && isLinkMeant({ from: name, to: "etcd" }, selector);
-      }),
+      getFaults().some(({ spec }) => spec.kind === "blackhole" && selectsEtcdLink(spec.link, name)),
     ...(runtime.autoFinish && { finish: (work) => runtime.finish(work) }),
     history: options.history ?? false,
     monitor: hostOptions.monitor,

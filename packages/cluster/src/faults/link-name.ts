@@ -27,6 +27,12 @@ export function isLinkMeant(link: LinkName, selector: LinkName): boolean {
   return link.to === selector.to && (selector.from === "*" || selector.from === link.from);
 }
 
+/** Whether a fault's `link`, such as `*:etcd`, selects the link from `node` to etcd. */
+export function selectsEtcdLink(link: string, node: string): boolean {
+  const selector = parseLinkName(link);
+  return selector !== undefined && isLinkMeant({ from: node, to: "etcd" }, selector);
+}
+
 /**
  * Returns true for a link between two etcd members. Such a link has no direction, since both sides
  * dial.

@@ -7,6 +7,7 @@
 
 export type { WalletState } from "@leaderlab/lnd-sim";
 export type { FaultSpec } from "../../faults/fault-table.ts";
+export { selectsEtcdLink } from "../../faults/link-name.ts";
 export type { RaceRecording } from "../race-recording.ts";
 export { causesOf } from "../timeline-causes.ts";
 export type { TimelineEvent } from "../timeline-event.ts";

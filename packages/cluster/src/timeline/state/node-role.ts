@@ -1,4 +1,5 @@
 /** Names a node's state, in the same words for the playground, the lessons and `leaderlab status`. */
+import { selectsEtcdLink } from "../../faults/link-name.ts";
 import { type ClusterState, type NodeState, placeOf } from "./cluster-state.ts";
 import { viewMembers } from "./member-view.ts";
 
@@ -43,7 +44,7 @@ export const roleNames = {
 interface Observations {
   /** Whether its latest invoice request failed. Default: false. */
   readonly isFailing?: boolean | undefined;
-  /** Whether etcd can answer it. Default: `reachesEtcd`. */
+  /** Whether the node's requests to etcd get a response. Default: `reachesEtcd`. */
   readonly hasEtcd?: boolean;
   /** Default: `isShuttingDown`. */
   readonly isStopping?: boolean;
@@ -104,7 +105,7 @@ function describeExit({ status, exit }: NodeState): string {
 export function isPartitioned({ faults }: ClusterState, node: string): boolean {
   return faults.some(({ spec }) => {
     const cutsLink = spec.kind === "blackhole" || spec.kind === "reset";
-    return cutsLink && (spec.link === `${node}:etcd` || spec.link === "*:etcd");
+    return cutsLink && selectsEtcdLink(spec.link, node);
   });
 }
 
