@@ -20,7 +20,7 @@ type Network = Awaited<ReturnType<typeof startNetwork>>;
 export async function measureEveryday(isQuick: boolean): Promise<string> {
   const timings = [
     await listInvoices(isQuick ? 1000 : 10_000),
-    ...(await runCommands(isQuick)),
+    ...(await runCommands()),
     ...(await checkFiles(isQuick ? 200 : 2000)),
     ...(needs(parts.chromium).skip === false
       ? [await showQuestion(1), await showQuestion(6), await giveAdvice(isQuick ? 1 : 5)]
@@ -94,14 +94,10 @@ async function payAmongChannels(): Promise<Timing> {
   return [`pay over two hops among ${channels.length} channels`, ms];
 }
 
-async function runCommands(isQuick: boolean): Promise<readonly Timing[]> {
+async function runCommands(): Promise<readonly Timing[]> {
   using folder = temporaryFolder();
   await using _lab = await RunningLab.start(folder.path);
-  const lines = [
-    "mine 1",
-    "timing --simulate 20",
-    `sim --nodes 100 --for ${isQuick ? "10m" : "1h"}`,
-  ];
+  const lines = ["mine 1", "timing --simulate 20"];
   return lines.map((line) => {
     const args = [...line.split(" "), ...(line.startsWith("mine") ? ["--dir", folder.path] : [])];
     return [`\`${line}\`, in CPU time`, medianCpuMs(...args)];
@@ -110,7 +106,7 @@ async function runCommands(isQuick: boolean): Promise<readonly Timing[]> {
 
 async function showQuestion(slowdown: number): Promise<Timing> {
   const times = await measureFirstQuestion(slowdown);
-  const how = slowdown === 1 ? "" : `, processor slowed ${slowdown} times`;
+  const how = slowdown === 1 ? "" : `, CPU slowed ${slowdown} times`;
   return [`paint the first question of \`/learn/\`${how}`, times[times.length >> 1] ?? Number.NaN];
 }
 

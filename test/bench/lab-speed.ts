@@ -1,49 +1,52 @@
 import { execFileSync } from "node:child_process";
 import { cpus } from "node:os";
-import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { root } from "../tidy/source-files.ts";
+import { needs } from "../harness/required-part.ts";
+import { realPrograms, timeRealCluster } from "./real-cluster.ts";
 
 const program = fileURLToPath(new URL("start-labs.mjs", import.meta.url));
-const tasks = {
-  node: "a funded node with a channel, in a warm process",
-  cluster: "a cluster of two with a proxy, in a warm process",
-  up: "`up --dir --nodes 2 --proxy --detach`",
-  pay: "`pay` through the HTTP API, in the lab's CPU time",
-};
+
+const timeTask = (task: string): number[] =>
+  JSON.parse(execFileSync(process.execPath, [program, task], { encoding: "utf8" }));
 
 const median = (values: readonly number[]) =>
   values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 
+const readVersion = (name: string) =>
+  /\d+\.\d+\.\d+/.exec(execFileSync(name, ["--version"], { encoding: "utf8" }))?.[0];
+
 /**
- * Times the start of a lab, and returns a section of docs/performance.md. `baseline` is a built
- * checkout of release 0.3.0, which runs in turn with this one.
+ * Times the start of a lab and of a real cluster, and returns a section of docs/performance.md.
+ * The real cluster is left out if its programs are not installed.
  */
-export function measureLabs(isQuick: boolean, baseline: string | undefined): string {
-  const rounds = isQuick ? 1 : 3;
-  const rows = Object.entries(tasks).map(([task, description]) => {
-    const run = (checkout: string): number[] =>
-      JSON.parse(
-        execFileSync(process.execPath, [program, resolve(checkout), task], { encoding: "utf8" }),
-      );
-    const samples = Array.from({ length: rounds }, () => ({
-      now: run(root),
-      before: baseline ? run(baseline) : [],
-    }));
-    const nowMs = median(samples.flatMap(({ now }) => now));
-    const beforeMs = median(samples.flatMap(({ before }) => before));
-    const comparison = baseline
-      ? `${beforeMs.toFixed(0)} ms | ${(nowMs / beforeMs).toFixed(2)}`
-      : "– | –";
-    return `| ${description} | ${nowMs.toFixed(0)} ms | ${comparison} |`;
-  });
-  return `## Starting a lab
+export async function measureLabs(isQuick: boolean) {
+  const { skip } = needs(...realPrograms);
+  if (skip) console.error(`NO COMPARISON: ${skip}`);
+  const rounds: Record<"real" | "up" | "cluster" | "node" | "pay", number[]>[] = [];
+  while (rounds.length < (isQuick ? 1 : 5)) {
+    rounds.push({
+      real: skip ? [] : [await timeRealCluster()],
+      up: timeTask("up"),
+      cluster: timeTask("cluster"),
+      node: timeTask("node"),
+      pay: timeTask("pay"),
+    });
+  }
+  type Task = keyof (typeof rounds)[number];
+  const ms = (task: Task) => median(rounds.flatMap((round) => round[task]));
+  const row = (name: string, task: Task) =>
+    `| ${name} | ${(ms(task) / 1000).toPrecision(2)} s | ${skip ? "–" : (ms(task) / ms("real")).toFixed(2)} |\n`;
+  const [etcd, lnd, btcd] = skip ? [] : realPrograms.map((part) => readVersion(part.program));
+  const section = `## Starting a lab
 
-Measured by \`npm run bench -- --lab --baseline CHECKOUT\` on ${cpus().length} cores with Node ${process.versions.node}: medians over ${rounds} rounds, in turn with release 0.3.0.
-A warm process has started five labs before. 0.3.0 has no \`startLab\`, so it runs \`startNetwork\`, and \`startCluster\` without a channel.
+This is the time from nothing to a funded cluster: a leader and a standby, with an active channel to a peer.
 
-| task | now | 0.3.0 | ratio |
-|---|---|---|---|
-${rows.join("\n")}
+| cluster | time | ratio |
+|---|---|---|
+${skip ? "" : row(`real lnd ${lnd}, btcd ${btcd} and etcd ${etcd}`, "real")}${row("`up --dir --nodes 2 --detach`", "up")}${row("`startLab({ nodes: 2 })`, after five labs in the same process", "cluster")}
+\`npm run bench -- --lab\` runs them in turn; figures are medians over ${rounds.length} rounds, on ${cpus().length} cores with Node ${process.versions.node}.
+The real programs run without containers, macaroons or a proxy, with etcd in memory, and are polled every 50 ms.
+With one node, \`startLab\` takes ${ms("node").toFixed(0)} ms. A payment through the HTTP API costs a lab ${ms("pay").toFixed(0)} ms of CPU time.
 `;
+  return { section, isComplete: !skip };
 }

@@ -46,11 +46,13 @@ export function renderPage({
 ![The speed of our etcd, as a multiple of the real one](pictures/performance.svg)
 
 \`npm run bench\` alternates between our etcd and the real etcd 3.6, both in memory (tmpfs, \`--unsafe-no-fsync\`).
-The load comes from ${load}, ${seconds} s per case; figures are medians of ${repetitions} rounds.
+The load comes from ${load}, ${seconds} s per case. **Each rate comes from the round in which our ratio was lowest**,
+of ${repetitions} rounds on fresh servers. Start time and memory are medians.
 Machine: ${cpus().length} cores and ${gib} GiB, shared by server and load; Node ${process.versions.node}${missing}.
 
 **With more cores the ratios fall**: our etcd uses one core, and the real one uses all of them.
-A lab makes a few hundred calls a second, far below either limit. Single rounds scatter widely, so read a ratio near 1 as a tie.
+A lab makes a few hundred calls a second, far below either limit. Rounds scatter widely, so read a ratio near 1 as a tie.
+The client creates watchers one round trip at a time, so that row measures latency, much of it the client's and the kernel's.
 
 <details><summary>All measurements</summary>
 
@@ -84,7 +86,7 @@ export function replaceRows(page: string, rows: readonly Row[]): string {
 }
 
 function renderRow(row: Row): string {
-  const { words, unit, ours, real } = row;
+  const { words, unit, ours, real } = selectRounds(row);
   const [own, other] = [median(ours, "value"), median(real, "value")];
   const ratio = ratioOf(row)?.toFixed(2).concat(" ×") ?? "–";
   const latency = (side: readonly Measured[]) => {
@@ -103,8 +105,17 @@ function costTable(what: string, costs: readonly CostAt[]): string {
   return `${header}\n${line}\n| µs a put | ${cells} |`;
 }
 
-/** Returns our median divided by the real etcd's, or undefined if either is missing. */
-export function ratioOf({ ours, real }: Row): number | undefined {
+/** Keeps the rounds that are published: for a rate, only the one with our lowest ratio. */
+function selectRounds(row: Row): Row {
+  if (row.unit !== "per second" || row.real.length === 0) return row;
+  const ratios = row.real.map(({ value }, round) => (row.ours[round]?.value ?? 0) / value);
+  const worst = ratios.indexOf(Math.min(...ratios));
+  return { ...row, ours: row.ours.slice(worst, worst + 1), real: row.real.slice(worst, worst + 1) };
+}
+
+/** Returns our published value divided by the real etcd's, or undefined if either is missing. */
+export function ratioOf(row: Row): number | undefined {
+  const { ours, real } = selectRounds(row);
   const [own, other] = [median(ours, "value"), median(real, "value")];
   return own === undefined || other === undefined ? undefined : own / other;
 }

@@ -6,8 +6,9 @@
  * - `--etcd` measures only etcd.
  * - `--members` measures only the three-member cluster.
  * - `--simulation` measures only simulations.
- * - `--lab` measures only the start of a lab, and `--baseline CHECKOUT` compares that with 0.3.0.
+ * - `--lab` measures only the start of a lab, beside a real cluster if lnd and btcd are on the PATH.
  * - `--everyday` measures only lnd, `check` and the page.
+ * - `--check` measures the accuracy of `check`, which is not part of the default run.
  */
 
 import { readFileSync, writeFileSync } from "node:fs";
@@ -19,6 +20,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { benchCases } from "./bench-cases.ts";
 import { clusterCases, startBenchCluster } from "./bench-cluster.ts";
 import { benchCommand, type Side, startBenchServer } from "./bench-server.ts";
+import { measureCheck } from "./check-accuracy.ts";
 import { type CostAt, notifyCosts, putCosts } from "./core-costs.ts";
 import { withCpuPerCall } from "./cpu-per-call.ts";
 import { measureEveryday } from "./everyday-speed.ts";
@@ -30,9 +32,12 @@ import { drawRatios } from "./performance-picture.ts";
 import { measureSimulation } from "./simulation-speed.ts";
 
 const isQuick = process.argv.includes("--quick");
-const baseline = process.argv.find((_, index) => process.argv[index - 1] === "--baseline");
+if (process.argv.includes("--check")) {
+  report(measureCheck());
+  process.exit(0);
+}
 if (process.argv.includes("--lab")) {
-  report(measureLabs(isQuick, baseline));
+  await reportLabs();
   process.exit(0);
 }
 if (process.argv.includes("--simulation")) {
@@ -162,9 +167,15 @@ if (!isQuick && isRealThere) {
   writeFileSync(picture, drawRatios([...rows.values()]));
 }
 if (!process.argv.includes("--etcd")) {
-  report(measureLabs(isQuick, baseline));
+  await reportLabs();
   report(measureSimulation(isQuick));
   report(await measureEveryday(isQuick));
+}
+
+async function reportLabs(): Promise<void> {
+  const { section, isComplete } = await measureLabs(isQuick);
+  if (isComplete) report(section);
+  else console.log(section);
 }
 
 function report(section: string): void {

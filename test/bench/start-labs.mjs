@@ -1,26 +1,15 @@
-// Prints the milliseconds that one task of lab-speed.ts takes in a checkout, as a JSON array.
-//   node start-labs.mjs CHECKOUT node|cluster|up|pay
+// Prints the milliseconds that one task of lab-speed.ts takes, as a JSON array.
+//   node start-labs.mjs node|cluster|up|pay
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath } from "node:url";
+import { startLab } from "leaderlab";
 
-const [checkout, task] = process.argv.slice(2);
-const load = (name) => import(pathToFileURL(join(checkout, "dist", `${name}.js`)).href);
-const run = (...args) =>
-  execFileSync(process.execPath, [join(checkout, "apps/cli/bin/leaderlab.js"), ...args]);
-
-async function startInProcess(nodes) {
-  if (existsSync(join(checkout, "dist/index.js"))) return (await load("index")).startLab({ nodes });
-  if (nodes === 1)
-    return (await load("lnd")).startNetwork({ channels: ["alice:bob=10000000,5000000"] });
-  const { awaitEvent, startCluster } = await load("cluster");
-  const cluster = await startCluster({ nodes, proxy: {} });
-  await awaitEvent(cluster.timeline, ({ kind, to }) => kind === "proxyTurned" && to !== null);
-  return cluster;
-}
+const bin = fileURLToPath(new URL("../../apps/cli/bin/leaderlab.js", import.meta.url));
+const run = (...args) => execFileSync(process.execPath, [bin, ...args]);
 
 function startDetached() {
   const dir = mkdtempSync(join(tmpdir(), "bench-lab-"));
@@ -84,9 +73,9 @@ async function timePayments(count) {
 }
 
 const tasks = {
-  node: () => timeStarts(() => startInProcess(1), 5, 10),
-  cluster: () => timeStarts(() => startInProcess(2), 5, 10),
+  node: () => timeStarts(() => startLab(), 5, 10),
+  cluster: () => timeStarts(() => startLab({ nodes: 2 }), 5, 10),
   up: () => timeStarts(startDetached, 1, 3),
   pay: () => timePayments(100),
 };
-console.log(JSON.stringify(await tasks[task]()));
+console.log(JSON.stringify(await tasks[process.argv[2]]()));

@@ -50,18 +50,15 @@ export async function measureGrowth(): Promise<readonly Growth[]> {
     writeFileSync(file, Array.from({ length: 30 * size }, (_, at) => deployment(at)).join("---\n"));
     return commandMs(["check", "--lint-only", file]);
   });
-  const simulations = both("`sim` of 10 nodes for an hour, and of 100", "ms", (size) =>
-    commandMs(["sim", "--nodes", String(10 * size), "--faults", "failovers", "--hours", "1"]),
-  );
   const replays = both("`replay` of an hour, and of ten", "ms", (size) => {
     const file = place(`run-${size}.jsonl`);
     commandMs(["sim", "--hours", String(size), "--timeline", file]);
     return commandMs(["replay", file]);
   });
-  const ranges = both("a range of 10,000 keys, and of 100,000", "ms of processor time", rangeMs);
+  const ranges = both("a range of 10,000 keys, and of 100,000", "ms of CPU time", rangeMs);
   const stores = { what: "adding an invoice to 1,000, and to 10,000", unit: "ms" };
   const [usual = 0, tenfold = 0] = await invoiceMs();
-  return [manifests, replays, simulations, ranges, { ...stores, usual, tenfold }];
+  return [manifests, replays, ranges, { ...stores, usual, tenfold }];
 }
 
 function deployment(at: number): string {

@@ -1,0 +1,142 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { request } from "node:https";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { createRealClock } from "@leaderlab/clock/real";
+import { TestProcess } from "../harness/child-process.ts";
+import { freePort } from "../harness/free-port.ts";
+import { type Part, parts } from "../harness/required-part.ts";
+import { temporaryFolder } from "../harness/temporary-folder.ts";
+import { startBenchServer } from "./bench-server.ts";
+
+/** The programs that `timeRealCluster` runs. */
+export const realPrograms: readonly Part[] = [
+  parts.etcd,
+  { program: "lnd", install: "put a release build on your PATH" },
+  { program: "btcd", install: "put a release build on your PATH" },
+];
+
+const clock = createRealClock();
+const pollMs = 50;
+const maxPolls = 2400;
+/** The P2SH address of the script OP_TRUE. Its coins can be spent without a wallet. */
+const miningAddress = "2ND8PB9RrfCaAcjfjP1Y6nAgFd9zWHYX4DN";
+
+const freeAddress = async () => `127.0.0.1:${await freePort()}`;
+
+/** Calls `attempt` until it no longer throws, for about two minutes. */
+async function poll<Result>(attempt: () => Promise<Result>): Promise<Result> {
+  for (let polls = 1; ; polls++) {
+    try {
+      return await attempt();
+    } catch (error) {
+      if (polls === maxPolls) throw error;
+      await clock.sleep(pollMs);
+    }
+  }
+}
+
+async function requestJson(url: string, certPath: string, body?: object) {
+  const options = { ca: readFileSync(certPath), method: body ? "POST" : "GET" };
+  const [response] = await once(request(url, options).end(JSON.stringify(body)), "response");
+  const reply = await text(response);
+  assert.equal(response.statusCode, 200, reply);
+  return JSON.parse(reply);
+}
+
+async function startBtcd(folder: string) {
+  const [address, cert] = [await freeAddress(), join(folder, "rpc.cert")];
+  const btcd = new TestProcess([
+    "btcd",
+    ...["--regtest", "--txindex", "--nolisten", "--nodnsseed", `--miningaddr=${miningAddress}`],
+    ...[`--rpclisten=${address}`, "--rpcuser=lab", "--rpcpass=lab", `--rpccert=${cert}`],
+    ...["rpckey", "datadir", "logdir", "configfile"].map(
+      (flag) => `--${flag}=${join(folder, flag)}`,
+    ),
+  ]);
+  return {
+    lndFlags: [`rpchost=${address}`, "rpcuser=lab", "rpcpass=lab", `rpccert=${cert}`].map(
+      (flag) => `--btcd.${flag}`,
+    ),
+    async call(method: string, ...params: readonly unknown[]) {
+      const body = { jsonrpc: "1.0", id: 1, method, params };
+      const { result, error } = await requestJson(`https://lab:lab@${address}/`, cert, body);
+      assert.equal(error, null);
+      return result;
+    },
+    [Symbol.asyncDispose]: () => btcd[Symbol.asyncDispose](),
+  };
+}
+
+async function startLnd(folder: string, flags: readonly string[]) {
+  const [rest, rpc, peer] = [await freeAddress(), await freeAddress(), await freeAddress()];
+  const lnd = new TestProcess([
+    "lnd",
+    ...[`--lnddir=${folder}`, "--noseedbackup", "--no-macaroons", "--nobootstrap"],
+    ...["--bitcoin.regtest", "--bitcoin.node=btcd", ...flags],
+    ...[`--restlisten=${rest}`, `--rpclisten=${rpc}`, `--listen=${peer}`],
+  ]);
+  const call = (path: string, body?: object) =>
+    poll(() => requestJson(`https://${rest}/v1/${path}`, join(folder, "tls.cert"), body));
+  return {
+    peer,
+    call,
+    waitForState: (state: string) =>
+      poll(async () => assert.equal((await call("state")).state, state)),
+    waitForChannel: () => poll(async () => assert.ok((await call("channels")).channels[0].active)),
+    [Symbol.asyncDispose]: () => lnd[Symbol.asyncDispose](),
+  };
+}
+
+/** Sends the first block's reward to `address`, and confirms it. */
+async function fund({ call }: Awaited<ReturnType<typeof startBtcd>>, address: string) {
+  const { tx } = await call("getblock", await call("getblockhash", 1));
+  const unsigned = await call("createrawtransaction", [{ txid: tx[0], vout: 0 }], {
+    [address]: 49.9999,
+  });
+  // The input's empty script, which precedes its sequence number, becomes a push of OP_TRUE.
+  await call("sendrawtransaction", unsigned.replace("00ffffffff", "020151ffffffff"));
+  await call("generate", 1);
+}
+
+/**
+ * Builds from real programs what `up --dir --nodes 2` simulates: a leader and a standby on etcd, with
+ * a channel to alice. Returns the milliseconds until both ends report the channel as active.
+ */
+export async function timeRealCluster(): Promise<number> {
+  using folder = temporaryFolder();
+  const startMs = performance.now();
+  await using btcd = await startBtcd(folder.path);
+  await using etcd = await startBenchServer("real", parts.etcd.program);
+  await poll(() => btcd.call("generate", 101));
+  const startNode = (id: string) =>
+    startLnd(join(folder.path, id), [
+      ...btcd.lndFlags,
+      ...["--db.backend=etcd", `--db.etcd.host=${etcd.address}`, "--db.etcd.disabletls"],
+      ...["--cluster.enable-leader-election", `--cluster.id=${id}`],
+    ]);
+  await using alice = await startLnd(join(folder.path, "alice"), btcd.lndFlags);
+  await using leader = await startNode("lnd-1");
+  await Promise.all([leader, alice].map((node) => node.waitForState("SERVER_ACTIVE")));
+  await using standby = await startNode("lnd-2");
+
+  // btcd's createrawtransaction refuses native segwit addresses.
+  await fund(btcd, (await leader.call("newaddress?type=NESTED_PUBKEY_HASH")).address);
+  const { identity_pubkey: pubkey } = await alice.call("getinfo");
+  await leader.call("peers", { addr: { pubkey, host: alice.peer } });
+  await leader.call("channels", {
+    node_pubkey_string: pubkey,
+    local_funding_amount: 10_000_000,
+    push_sat: 5_000_000,
+  });
+  await poll(async () => assert.notDeepEqual(await btcd.call("getrawmempool"), []));
+  await btcd.call("generate", 6);
+  await Promise.all([
+    leader.waitForChannel(),
+    alice.waitForChannel(),
+    standby.waitForState("WAITING_TO_START"),
+  ]);
+  return performance.now() - startMs;
+}

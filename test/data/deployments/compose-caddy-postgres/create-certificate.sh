@@ -1,0 +1,7 @@
+#!/bin/sh
+# Run once before the first start. All nodes use this key pair.
+set -eu
+mkdir -p /opt/shop/tls
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1825 \
+  -subj /CN=lnd -keyout /opt/shop/tls/tls.key -out /opt/shop/tls/tls.cert \
+  -addext 'subjectAltName=DNS:localhost,IP:127.0.0.1,DNS:lnd.shop.internal'

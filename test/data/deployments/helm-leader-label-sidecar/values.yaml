@@ -1,0 +1,20 @@
+replicas: 3
+image: lightninglabs/lnd
+labelerImage: alpine/k8s:1.32.3
+issuer: internal-ca
+walletPassword: fake-wallet-password
+lnd:
+  bitcoin.mainnet: true
+  bitcoin.node: bitcoind
+  bitcoind.rpchost: bitcoind.bitcoin.svc:8332
+  bitcoind.rpcuser: lnd
+  bitcoind.rpcpass: fake-rpc-password
+  bitcoind.zmqpubrawblock: tcp://bitcoind.bitcoin.svc:28332
+  bitcoind.zmqpubrawtx: tcp://bitcoind.bitcoin.svc:28333
+  db.backend: etcd
+  db.etcd.host: etcd.storage.svc:2379
+  db.etcd.disabletls: true
+  db.etcd.namespace: lnd-mainnet
+  cluster.enable-leader-election: true
+  cluster.leader-session-ttl: 90
+  healthcheck.leader.interval: 20s

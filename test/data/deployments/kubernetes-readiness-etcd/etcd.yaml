@@ -1,0 +1,70 @@
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: etcd-peer
+  namespace: lightning
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {app: etcd}
+  ports: [{name: peer, port: 2380}]
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: etcd
+  namespace: lightning
+spec:
+  selector: {app: etcd}
+  ports: [{name: client, port: 2379}]
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: etcd
+  namespace: lightning
+spec:
+  serviceName: etcd-peer
+  replicas: 3
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels: {app: etcd}
+  template:
+    metadata:
+      labels: {app: etcd}
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: {app: etcd}
+      enableServiceLinks: false
+      containers:
+        - name: etcd
+          image: quay.io/coreos/etcd:v3.5.21
+          env:
+            - name: POD
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+          command:
+            - etcd
+            - --name=$(POD)
+            - --data-dir=/data/etcd
+            - --listen-client-urls=http://0.0.0.0:2379
+            - --listen-peer-urls=http://0.0.0.0:2380
+            - --advertise-client-urls=http://$(POD).etcd-peer:2379
+            - --initial-advertise-peer-urls=http://$(POD).etcd-peer:2380
+            - --initial-cluster=etcd-0=http://etcd-0.etcd-peer:2380,etcd-1=http://etcd-1.etcd-peer:2380,etcd-2=http://etcd-2.etcd-peer:2380
+            - --max-txn-ops=16384
+            - --max-request-bytes=104857600
+            - --quota-backend-bytes=8589934592
+            - --auto-compaction-retention=1h
+          readinessProbe:
+            httpGet: {path: /health, port: 2379}
+          volumeMounts: [{name: data, mountPath: /data}]
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources: {requests: {storage: 30Gi}}
