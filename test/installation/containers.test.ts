@@ -18,7 +18,7 @@ test("hadolint finds nothing in the Dockerfile", needs(parts.hadolint), async ()
 });
 
 test("the probes of the examples keep the contract, in every state", async () => {
-  const files = ["compose.yaml", "deploy/kubernetes.yaml"].map((path) => join(root, path));
+  const files = ["compose.yaml", "examples/kubernetes.yaml"].map((path) => join(root, path));
   await using check = leaderlab(["check", "--no-scenarios", ...files]);
   assert.equal((await check.ended).code, 0, check.output);
   assert.match(check.output, /3 probes, 39 states/);

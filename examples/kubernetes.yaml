@@ -4,7 +4,7 @@
 #   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650 -subj /CN=lnd \
 #     -addext subjectAltName=DNS:lnd,DNS:localhost,IP:127.0.0.1 -keyout tls.key -out tls.cert
 #   kubectl create secret generic lnd-tls --from-file=tls.cert --from-file=tls.key
-#   kubectl apply -f deploy/kubernetes.yaml && kubectl get pods --watch
+#   kubectl apply -f examples/kubernetes.yaml && kubectl get pods --watch
 # Simulated nodes have no peer port. For a real lnd, whose peers must reach the leader too: leaderlab generate kubernetes
 apiVersion: v1
 kind: Service
@@ -88,7 +88,7 @@ spec:
         - --cluster.leader-elector=etcd
         - --cluster.etcd-election-prefix=/lnd/leader/
         # Short timings, for quick failovers in a demo. A leader that loses etcd serves next to its successor for up
-        # to a minute, and an etcd outage of 2 s can restart it. `leaderlab timing deploy/kubernetes.yaml` shows more.
+        # to a minute, and an etcd outage of 2 s can restart it. `leaderlab timing examples/kubernetes.yaml` shows more.
         - --cluster.leader-session-ttl=10
         - --healthcheck.leader.interval=4s
         - --healthcheck.leader.timeout=2s
