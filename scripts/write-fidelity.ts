@@ -6,7 +6,7 @@
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { flagTable } from "../packages/etcd-server/src/command/config/flag-table.ts";
-import { renderDifferences } from "./fidelity/differences.ts";
+import { renderDifferences, renderRankedDifferences } from "./fidelity/differences.ts";
 import { electionDifferences, etcdDifferences } from "./fidelity/etcd-differences.ts";
 import { findRefusedEtcdMethods } from "./fidelity/etcd-methods.ts";
 import {
@@ -19,6 +19,7 @@ import { renderChannelIncidents, renderLndIncidents } from "./fidelity/lnd-incid
 import { renderLndMethods } from "./fidelity/lnd-methods.ts";
 import { renderLndStories } from "./fidelity/lnd-stories.ts";
 import { renderLndVersions } from "./fidelity/lnd-versions.ts";
+import { mainDifferences } from "./fidelity/main-differences.ts";
 import { kubernetesModel, scenarioDifferences } from "./fidelity/scenario-differences.ts";
 import { codeList, generatedBy } from "./reference/markdown.ts";
 
@@ -39,6 +40,14 @@ leaderlab imitates etcd 3.6.16, lnd (master of August 2026, or [an older version
 differences, and there will be others. Our etcd is tested against the real one. Our lnd follows recordings and lnd's source, and only models the
 Lightning protocol and the chain: **test against a real lnd before you move real funds.**
 
+## The ten differences that matter most
+
+In each of these, the lab is more forgiving than reality. The first six can cost money.
+
+${renderRankedDifferences(mainDifferences)}
+
+The rest of this page is for look-up:
+
 - Developing an app: [lnd](#lnd), [payments](#payments), [channels](#channels), [bitcoind](#bitcoind), [methods](#lnd-methods), [flags](#flags), [versions](#lnd-versions)
 - Testing a cluster: [etcd](#etcd), [the election library](#election-library), [scenarios](#scenarios), [Kubernetes](#kubernetes)
 - Evidence: [recorded incidents](#recorded-incidents), [recorded stories](#recorded-stories)
@@ -50,7 +59,7 @@ ${renderDifferences(lndDifferences)}
 ### Startup costs
 
 A proxy counted the calls between etcd and lnd 0.21.99 without channels. With lnd's costs, a simulated node on etcd or Postgres makes as many, whatever its version, but
-leaves out lnd's background work. It also leaves out what a real node reads for its [channels and history](guides/timing.md#a-takeover-grows-with-history).
+leaves out lnd's background work.
 
 | | calls in a row | key derivation |
 |---|---|---|

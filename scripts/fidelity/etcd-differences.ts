@@ -17,7 +17,7 @@ export const etcdDifferences: Differences = {
   "Extra limits":
     "A member with 100,000 writes or 256 MiB in progress (less with a small heap) returns `too many requests`, and a leader with that much uncommitted data drops proposals. Transactions nest at most 256 deep, and a JSON body has at most 1,000,000 values.",
   "Graceful stop":
-    "After SIGTERM, open calls continue for up to 1 s. etcd takes 7 s if a client has an open stream, and 1 s if one is merely connected. In a scenario, `etcdDown` with `stopMs: 7000` reproduces that.",
+    "After SIGTERM, open calls continue for up to 1 s. etcd takes 7 s if a client has an open stream, and 1 s if one is merely connected.",
   Timing:
     "Leases and simple tokens expire exactly on time; in etcd, a lease is up to 0.5 s late, and a token up to 1 s. A watch gets past events at once, not at the next 100 ms tick, and progress notifications have no jitter.",
   Authentication:

@@ -3,13 +3,9 @@ import type { Differences } from "./differences.ts";
 /** Where our lnd differs from lnd master of August 2026 (0.21.99-beta). */
 export const lndDifferences: Differences = {
   Peers:
-    "There is no peer protocol, so nodes reach only other simulated nodes. Gossip is instant, unless a node has `--sim.lag`. ConnectPeer checks the port but not the host, and neither in a lab that was created with `--empty`.",
-  "Peers after a failover":
-    "A successor gets all peers at once, or within 2 s with `--lag`. A real peer that accepts no connections keeps dialling the dead leader (3 of 3 runs). One that made the connection stayed with a frozen leader until a ping failed (three minutes on loopback, 2 of 2; by the source, 30 to 90 s on a network), and with a running one throughout (3 of 3), so that the successor's streams missed its payments.",
-  "Split brain":
-    "Of two leaders with one wallet, the one that last started or paid has the peers; real nodes keep taking them from each other, with a backoff. A [late write](reference/payments.md#split-brain) ends in an immediate force close; lnd can also panic, fail to restart, or show no harm until its next restart. Only payments write late, and peers have no links: a partition of `NODE:etcd` also keeps the node from noticing that they hung up.",
-  "Shutdown without etcd":
-    "It takes 35 to 65 s, as for a real node without channels. With a channel and its data in etcd, [lnd took much longer](split-brain.md#a-partitioned-leader), so split brain in a partition can outlast our worst case.",
+    "There is no peer protocol, so nodes reach only other simulated nodes. ConnectPeer [ignores the host](reference/payments.md#connect-peers).",
+  "Two leaders":
+    "Of two leaders with one wallet, the one that last started or paid has the peers; real nodes keep taking them from each other, with a backoff. Only payments write late, and peers have no links: a partition of `NODE:etcd` also keeps the node from noticing that they hung up.",
   "Chain backend":
     "A lab's nodes share its chain. A standalone node behaves as with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino, it stays in RPC_ACTIVE.",
   Databases:
@@ -31,7 +27,7 @@ export const lndDifferences: Differences = {
   Signer:
     "Schnorr signatures are valid, but not byte for byte lnd's. Without `key_loc`, SignOutputRaw finds only the keys of the wallet's addresses and about the last 250 derived keys. DeriveSharedKey searches 200 keys of a family. Some errors, such as for a malformed transaction, are worded differently.",
   Files:
-    "A node does not write lnd's log files, and GetDebugInfo returns the last 1,000 lines. In a stored lab's cluster, its `db.backend` is `shared`, which lnd does not have. It refuses a folder in which a real lnd has run, and never replaces a certificate or deletes a macaroon that it did not write.",
+    "A node does not write lnd's log files, and GetDebugInfo returns the last 1,000 lines. In a stored lab's cluster, its `db.backend` is `shared`, which lnd does not have. It [never overwrites a real node's files](reference/simulated-lnd.md#a-nodes-files).",
   gRPC: "Only the first 64 KiB of a message are read before the state and macaroon checks. A client that offers only HTTP/1.1 is rejected during the TLS handshake, not after it.",
   REST: "A body has at most 1,000,000 JSON values. Of several invalid query parameters, the error names the first, not a random one. `--http-header-timeout` applies only to a connection's first request. SubscribeState ends without the error line that lnd often sends.",
   "Integer overflow":
@@ -44,8 +40,6 @@ export const lndDifferences: Differences = {
 
 /** Where payments differ from those between real nodes. */
 export const paymentDifferences: Differences = {
-  "Without a channel":
-    "In [some labs](reference/payments.md#without-a-channel), any amount arrives without a fee, over a fake one-hop route, until the lab has a channel. Payments between processes (`--lightning-network`) always do.",
   Onions: "There are none. `onion_blob` and the signatures of channel updates are zeros.",
   "Blinded paths":
     "They are masked, not encrypted, so only simulated nodes can pay them. They have at most 5 hops, the shortest are offered instead of the most probable, and `--routing.blinding.*` has no effect.",
@@ -54,7 +48,7 @@ export const paymentDifferences: Differences = {
   "After a force close":
     "The peer takes HTLCs until the close is final or it disconnects. lnd disconnects a minute after the first unanswered one, and may leave later ones in flight.",
   "After a restart":
-    "Mission control is rebuilt from the stored payments, so it forgets deleted ones. Payment indexes continue; lnd skips to the next thousand. A resumed payment sends its missing parts; lnd sends none.",
+    "Mission control is rebuilt from the stored payments, so it forgets deleted ones. Payment indexes continue; lnd skips to the next thousand.",
   Limits: "A payment has at most 1,100 attempts, and an invoice at most 2,000 HTLCs.",
 };
 
@@ -66,7 +60,7 @@ export const channelDifferences: Differences = {
   "Cooperative closes":
     "A close above the funder's fee limit is refused, and the channel stays open; in lnd the negotiation breaks off. With rbf-coop-close, only the closing side publishes a transaction; in lnd its peer does too, if it can pay the fee. Between different lnd versions, the closing side decides when the close is final.",
   "Force closes":
-    "There are no breaches or justice transactions. Taproot commitments are spent by key path, so their claims show no preimage. A node that has settled an HTLC waits for its offline peer even past the expiry; lnd force closes shortly before. When a dust HTLC fails, the rest of its route fails too; in lnd the invoice stays `ACCEPTED`.",
+    "Taproot commitments are spent by key path, so their claims show no preimage. A node that has settled an HTLC waits for its offline peer even past the expiry; lnd force closes shortly before. When a dust HTLC fails, the rest of its route fails too; in lnd the invoice stays `ACCEPTED`.",
   Sweeps:
     "They confirm in the next block, so their fee rate never rises, and `--sweeper.*` has no effect. Nodes react to each block before the next is mined; a real node's sweep during `generate 150` needs one more block.",
   Backups:
@@ -75,13 +69,11 @@ export const channelDifferences: Differences = {
 
 /** Where the lab's chain and its JSON-RPC differ from Bitcoin Core 30 on regtest. */
 export const bitcoindDifferences: Differences = {
-  Methods:
-    "`leaderlab bitcoin-cli help` lists those that are served. Any other fails with code -32601.",
   Chain:
-    "There are no reorgs. The chain ends at 100,000 blocks, and one call mines at most 10,000. Nodes count as synced at height 0. In a stored lab, blocks that an earlier release mined have no witness commitment.",
+    "The chain ends at 100,000 blocks, and one call mines at most 10,000. Nodes count as synced at height 0. In a stored lab, blocks that an earlier release mined have no witness commitment.",
   Network:
     "There are no peers, no ZMQ and no cookie file, and `addnode` has no effect. A real lnd cannot use the chain as a backend, and Core Lightning is untested.",
-  Fees: "The estimate for every target is the lab's fee rate, 1 sat/vbyte by default; bitcoind has none on regtest. The minimum relay fee is 1 sat/vbyte, not 0.1. A block takes up to 2,000 transactions, oldest first, whatever their fee.",
+  Fees: "The estimate for every target is the lab's fee rate, 1 sat/vbyte by default; bitcoind has none on regtest. The minimum relay fee is 1 sat/vbyte, not 0.1. A block takes up to 2,000 transactions, oldest first.",
   Wallets:
     'The wallet `""` owns the blocks that the lab mines, at first 5,000 BTC or more, and serves every request until you create another. `listwallets` omits it, so that a set-up script goes on to create its own. With `--empty`, it serves only `getnewaddress` and `-generate` until it has an address or coins. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused.',
   Faucet:

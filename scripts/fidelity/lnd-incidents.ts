@@ -27,6 +27,6 @@ export function renderChannelIncidents(): string {
   const total = incidents.flat().length;
   const differing = Object.values(differingFacts).flatMap(({ labels }) => labels).length;
   return `${incidents.length} further incidents were recorded on two real nodes with a channel to a peer. Of the ${total} facts on which an incident's runs agree, such as a
-payment's outcome, **${total - differing} also hold here with \`--lag\`.** The other ${differing} follow from "Peers after a failover" and "Split brain" under [lnd](#lnd). This is
+payment's outcome, **${total - differing} also hold here with \`--lag\`.** The other ${differing} follow from "Peers after a failover" and "Split brain" [above](#the-ten-differences-that-matter-most). This is
 not a blind test either.`;
 }

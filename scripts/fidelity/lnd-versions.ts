@@ -1,15 +1,11 @@
 import { electionChanges } from "../../packages/lnd-node/src/versions/election-changes.ts";
-import { operationChanges } from "../../packages/lnd-node/src/versions/operation-changes.ts";
-import { refusalChanges } from "../../packages/lnd-node/src/versions/refusal-changes.ts";
-import { responseChanges } from "../../packages/lnd-node/src/versions/response-changes.ts";
 import type { VersionChange } from "../../packages/lnd-node/src/versions/version-change.ts";
 import { versionChanges } from "../../packages/lnd-node/src/versions/version-changes.ts";
 import { bulletList, codeList, groupBy } from "../reference/markdown.ts";
 
-/** Renders the changes between lnd releases, except those that only add a flag or a field. */
+/** Renders the changes between lnd releases that concern the election, or are not simulated. */
 export function renderLndVersions(): string {
-  const simulated = (changes: Readonly<Record<string, VersionChange>>) =>
-    Object.values(changes).filter(({ isSimulated }) => isSimulated);
+  const election = Object.values(electionChanges).filter(({ isSimulated }) => isSimulated);
   const notSimulated = Object.values(versionChanges).filter(({ isSimulated }) => !isSimulated);
   return `Choose a version from 0.17 to 0.21 with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
 Patch numbers count, and a version without one means 0.17.5, 0.18.5, 0.19.3, 0.20.1 or 0.21.0.
@@ -18,25 +14,13 @@ The facts come from lnd's release notes and source; no old release was run. \`ln
 A method that a version lacks fails with UNIMPLEMENTED, and its REST route with 404, or 501 if the path exists with another verb.
 An unknown request field is ignored, except in a JSON body (400), and newer response fields are left out. An unknown flag stops the start.
 
-[\`leaderlab upgrade\`](reference/commands.md#upgrade) tells you which of the changes below affect your program.
+[\`leaderlab upgrade\`](guides/upgrade.md) lists what changes between two versions: in operation, and in the calls that your program makes.
 \`leaderlab lnd --sim.version=0.18.2 --help\` lists a version's flags and defaults. The full data is in leaderlab's repository, in
 \`packages/lnd-node/src/versions\` and \`packages/proto/protos/lnd-api-history.tsv\`.
 
 ### Changes to leader election
 
-${renderChanges(simulated(electionChanges))}
-
-### Removed or rejected
-
-${renderChanges(simulated(refusalChanges))}
-
-### Same request, different response
-
-${renderChanges(simulated(responseChanges))}
-
-### Changes to operation
-
-${renderChanges(simulated(operationChanges))}
+${renderChanges(election)}
 
 ### Changes that are not simulated
 

@@ -5,7 +5,7 @@ export const scenarioDifferences: Differences = {
   "In memory":
     "There is no TLS, REST, client streaming or bolt. Passwords get a plain hash, so wallets are not protected, and a seed's words are useless elsewhere. An `admin` step has the server's own permissions, and etcd checks a password in no time. Postgres is a model of its locks and transactions.",
   "The simulated network":
-    "Its latency is 0.5 ± 0.25 ms each way, unless `network` sets another. As in TCP, data arrives in order and once, so `loss`, `reorder` and `duplicate` only cause delays. Up to a latency of 1 ms, a keep-alive on an idle connection without faults is answered at once.",
+    "Its latency is 0.5 ± 0.25 ms each way, unless `network` sets another. Up to a latency of 1 ms, a keep-alive on an idle connection without faults is answered at once.",
   "On sockets":
     "An etcd member exits at once after SIGTERM; in memory it keeps open streams for 7 s, as etcd does. `tableLock` is refused, because the built-in Postgres has one session.",
   etcd: "Without `--real`, `etcdFlags` may set only `--auth-token-ttl`, `--quota-backend-bytes` and `--max-txn-ops`. With an external etcd, `etcdFlags`, `admin` steps and signals to `etcd` are refused.",

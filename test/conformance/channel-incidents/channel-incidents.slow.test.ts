@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { lndDifferences } from "../../../scripts/fidelity/lnd-differences.ts";
+import { mainDifferences } from "../../../scripts/fidelity/main-differences.ts";
 import { failovers } from "./failovers.ts";
 import { playIncident } from "./network.ts";
 import { differingFacts, readAgreedFacts } from "./recordings.ts";
@@ -14,7 +14,7 @@ for (const [name, facts] of readAgreedFacts()) {
   test(`${name} goes as on real lnd, apart from the listed differences`, async () => {
     const incident = incidents[name] ?? assert.fail("the recording has no steps here");
     const known = differingFacts[name];
-    if (known) assert.ok(known.entry in lndDifferences);
+    if (known) assert.ok(known.entry in mainDifferences);
     for (const seed of seeds) {
       const seen = await playIncident(incident, seed);
       for (const [label, real] of Object.entries(facts)) {

@@ -1,0 +1,28 @@
+import type { Differences } from "./differences.ts";
+
+/**
+ * The ten differences that are most likely to mislead, starting with those that can cost money.
+ * Each says what the lab does, what the real program does, and what to do about it.
+ */
+export const mainDifferences: Differences = {
+  "Split brain":
+    "In the lab, an old leader's [late write](reference/payments.md#split-brain) force closes the channel at once, and the nodes run on. Real lnd can also panic, fail to restart, or show no harm until its next restart. [Kill a frozen or partitioned leader](split-brain.md#what-prevents-it) before it reaches the database again.",
+  "Shutdown without etcd":
+    "A simulated leader exits within 65 s of its failed health check, as a real one without channels does. With a channel and its data in etcd, lnd was [still active up to 166 s after its check](split-brain.md#a-partitioned-leader), so split brain can outlast the worst case that `timing` reports. Don't rely on the TTL alone: kill the old leader.",
+  "Peers after a failover":
+    "A successor gets all peers at once, or within 2 s with `--lag`. A real peer that accepts no connections keeps dialling the dead leader (3 of 3 runs). One that made the connection stayed with a frozen leader until a ping failed (three minutes on loopback, 2 of 2; by the source, 30 to 90 s on a network). It stayed with a running one throughout (3 of 3), so the successor's streams missed its payments. [Route the peer port to the leader](guides/one-node-to-cluster.md#the-peer-port), and drill with a channel.",
+  "Interrupted payments":
+    "A simulated successor resumes each payment, and sends its missing parts. lnd sends none, and after a freeze under load it [often left payments `IN_FLIGHT`](split-brain.md#a-frozen-leader). Test your app with a [stuck payment](reference/counterparty.md#stuck-payments), and refund only one that has failed.",
+  "Old channel states":
+    "The lab has no breaches or justice transactions. A real node that publishes a revoked state can lose the channel's funds. Never start lnd on a database backup or a lagging replica; keep [channel backups](guides/one-node-to-cluster.md#channel-backups) instead.",
+  Confirmations:
+    "The lab's chain has no reorgs, and mines transactions whatever their fee. On a real chain, a confirmation can be undone, and a cheap sweep can miss its deadline. Test reorgs and fee bumping with real lnd and bitcoind.",
+  "Payments without a channel":
+    "In [some labs](reference/payments.md#without-a-channel), including a plain `leaderlab up`, any amount arrives without a fee, over a fake one-hop route. lnd needs a route with enough liquidity. Test payments with `up --dir` or `startLab`, which open a channel.",
+  "Instant updates":
+    "By default, balances, blocks and gossip are visible at once. Real nodes trail, and a new leader fails payments until its channels are active. Run your tests with [`--lag`](reference/payments.md#lag) too.",
+  "Failover time":
+    "A lab fails over in seconds, because its TTL is 3 s and its nodes start quickly. lnd's default TTL is 90 s, and its takeover [grows with its channels and history](guides/timing.md#a-takeover-grows-with-history), which predictions leave out too. Measure yours with [a drill](guides/drill.md), pass it to `timing --takeover`, and test your app's timeouts with your real `--ttl`.",
+  Certificates:
+    "The nodes of a lab's cluster share one TLS certificate. Real nodes each generate their own, so clients reject the new leader. [Share a certificate](guides/proxies.md#share-a-certificate) in your deployment.",
+};
