@@ -1,6 +1,9 @@
 // Bundles the source of every workspace package into dist/, the published `leaderlab` package. It
 // contains the CLI and a module for each entry in `exports`. Bundled, a command loads a few files
 // instead of hundreds.
+//
+// npm packages whose types we export, or that are loaded by name, stay outside: they are the root
+// package.json's `dependencies`. The others are bundled, with their licenses in dist/LICENSES.txt.
 import { readFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { collectLicenses } from "./collect-licenses.mjs";

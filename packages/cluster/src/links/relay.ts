@@ -25,7 +25,8 @@ export interface RelayOptions {
 
 /**
  * A TCP proxy that forwards traffic unchanged unless a toxic is active. FINs and RSTs are
- * propagated as such.
+ * propagated as such. A node's relay listens only while the node does, so that clients of a dead
+ * node are refused.
  */
 export interface Relay extends AsyncDisposable {
   /** The address that clients connect to. The port stays the same across `shut` and `open`. */

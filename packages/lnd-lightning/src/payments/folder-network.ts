@@ -19,6 +19,9 @@ const pollIntervalMs = 1000;
  * socket in `folder`, named after the start of its public key. A node that joins with the same key,
  * such as a cluster's next leader, replaces the socket atomically. The socket of a killed node
  * refuses connections and is ignored.
+ *
+ * If a payee disappears, the payer or its successor retries the attempt every second with the same
+ * id. The payee recognizes that id from its database, so it is never paid twice.
  */
 export function createFolderNetwork(folder: string, clock: Clock): LightningNetwork {
   const socketPath = (identity: string) => join(folder, identity.slice(0, socketNameDigits));

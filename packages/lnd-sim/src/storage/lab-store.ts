@@ -39,6 +39,9 @@ const syncDelayMs = 1000;
  * the file therefore holds a state that the whole lab really was in, and no node comes back with
  * a channel state that is older or newer than its peer's.
  *
+ * The ledger is stored as rows of plain data, from which its indexes and the UTXO set are rebuilt. A
+ * missing table starts empty, and a missing channel field keeps its default.
+ *
  * A failed write is final. Memory is then ahead of the file, so all later writes and all replies
  * that wait for `save` fail too.
  */
