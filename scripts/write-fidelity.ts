@@ -42,11 +42,11 @@ Lightning protocol and the chain: **test against a real lnd before you move real
 
 ## The ten differences that matter most
 
-In each of these, the lab is more forgiving than reality. The first six can cost money.
+In each of these, the lab is more forgiving than reality. Those that can cost money come first.
 
 ${renderRankedDifferences(mainDifferences)}
 
-The rest of this page is for look-up:
+The rest of this page is for reference:
 
 - Developing an app: [lnd](#lnd), [payments](#payments), [channels](#channels), [bitcoind](#bitcoind), [methods](#lnd-methods), [flags](#flags), [versions](#lnd-versions)
 - Testing a cluster: [etcd](#etcd), [the election library](#election-library), [scenarios](#scenarios), [Kubernetes](#kubernetes)

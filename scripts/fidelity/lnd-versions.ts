@@ -14,7 +14,7 @@ The facts come from lnd's release notes and source; no old release was run. \`ln
 A method that a version lacks fails with UNIMPLEMENTED, and its REST route with 404, or 501 if the path exists with another verb.
 An unknown request field is ignored, except in a JSON body (400), and newer response fields are left out. An unknown flag stops the start.
 
-[\`leaderlab upgrade\`](guides/upgrade.md) lists what changes between two versions: in operation, and in the calls that your program makes.
+[\`leaderlab upgrade\`](guides/upgrade.md) lists the changes between two versions that affect your program's calls, or how you run lnd.
 \`leaderlab lnd --sim.version=0.18.2 --help\` lists a version's flags and defaults. The full data is in leaderlab's repository, in
 \`packages/lnd-node/src/versions\` and \`packages/proto/protos/lnd-api-history.tsv\`.
 
