@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import { request } from "node:https";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
@@ -8,8 +8,7 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { TestProcess } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
 import { type Part, parts } from "../harness/required-part.ts";
-import { temporaryFolder } from "../harness/temporary-folder.ts";
-import { startBenchServer } from "./bench-server.ts";
+import { memoryFolder, startBenchServer } from "./bench-server.ts";
 
 /** The programs that `timeRealCluster` runs. */
 export const realPrograms: readonly Part[] = [
@@ -75,14 +74,14 @@ async function startLnd(folder: string, flags: readonly string[]) {
   const lnd = new TestProcess([
     "lnd",
     ...[`--lnddir=${folder}`, "--noseedbackup", "--no-macaroons", "--nobootstrap"],
-    ...["--bitcoin.regtest", "--bitcoin.node=btcd", ...flags],
+    ...["--bitcoin.regtest", "--bitcoin.node=btcd", "--db.batch-commit-interval=10ms", ...flags],
     ...[`--restlisten=${rest}`, `--rpclisten=${rpc}`, `--listen=${peer}`],
   ]);
   const call = (path: string, body?: object) =>
-    poll(() => requestJson(`https://${rest}/v1/${path}`, join(folder, "tls.cert"), body));
+    requestJson(`https://${rest}/v1/${path}`, join(folder, "tls.cert"), body);
   return {
     peer,
-    call,
+    call: (path: string, body?: object) => poll(() => call(path, body)),
     waitForState: (state: string) =>
       poll(async () => assert.equal((await call("state")).state, state)),
     waitForChannel: () => poll(async () => assert.ok((await call("channels")).channels[0].active)),
@@ -106,18 +105,19 @@ async function fund({ call }: Awaited<ReturnType<typeof startBtcd>>, address: st
  * a channel to alice. Returns the milliseconds until both ends report the channel as active.
  */
 export async function timeRealCluster(): Promise<number> {
-  using folder = temporaryFolder();
+  const folder = memoryFolder();
+  using _cleanup = { [Symbol.dispose]: () => rmSync(folder, { recursive: true }) };
   const startMs = performance.now();
-  await using btcd = await startBtcd(folder.path);
+  await using btcd = await startBtcd(folder);
   await using etcd = await startBenchServer("real", parts.etcd.program);
   await poll(() => btcd.call("generate", 101));
   const startNode = (id: string) =>
-    startLnd(join(folder.path, id), [
+    startLnd(join(folder, id), [
       ...btcd.lndFlags,
       ...["--db.backend=etcd", `--db.etcd.host=${etcd.address}`, "--db.etcd.disabletls"],
       ...["--cluster.enable-leader-election", `--cluster.id=${id}`],
     ]);
-  await using alice = await startLnd(join(folder.path, "alice"), btcd.lndFlags);
+  await using alice = await startLnd(join(folder, "alice"), btcd.lndFlags);
   await using leader = await startNode("lnd-1");
   await Promise.all([leader, alice].map((node) => node.waitForState("SERVER_ACTIVE")));
   await using standby = await startNode("lnd-2");
