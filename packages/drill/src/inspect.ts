@@ -137,7 +137,7 @@ function compareConfigs({ name }: Monitor, { config }: Identity, other: Inspecti
   });
 }
 
-function checkConfig({ name }: Monitor, { config }: Identity): void {
+function checkConfig({ nodeName: name }: Monitor, { config }: Identity): void {
   const backend = config?.["db.backend"];
   if (backend === "bolt" || backend === "sqlite") {
     const message = `${name} keeps its data in ${backend}`;

@@ -16,7 +16,7 @@ export function judgeLeaderCheck({ leader, config }: Inspection): Finding | unde
   const problem = explainTimingProblem(settings);
   if (problem === undefined) return undefined;
   if (settings.leaderCheck.attempts > 0) return warn("settings", `${problem} (TIME001)`);
-  throw fail("settings", `${leader.name} has its leader check off: ${problem} (TIME001)`, {
+  throw fail("settings", `${leader.nodeName} has its leader check off: ${problem} (TIME001)`, {
     repair: "Set healthcheck.leader.attempts to 1 or more on every node.",
   });
 }

@@ -32,6 +32,8 @@ export class Monitor {
   readonly endpoint: Endpoint;
   /** The node's name or, for a client address, a label such as `REST clients`. */
   readonly name: string;
+  /** What to call the node that answers: its name or, behind a client address, `the leader`. */
+  readonly nodeName: string;
   /** The probes that have completed, in the order in which they were sent. */
   samples: Sample[] = [];
   readonly #clock: Clock;
@@ -43,6 +45,7 @@ export class Monitor {
   constructor(endpoint: Endpoint, clock: Clock, node?: string) {
     this.endpoint = endpoint;
     this.name = node ?? `${endpoint.protocol} clients`;
+    this.nodeName = node ?? "the leader";
     this.#clock = clock;
     this.#isClient = node === undefined;
   }

@@ -256,3 +256,14 @@ test("a command that stops nothing ends the drill at the timeout, whether or not
     assert.ok(lab.clock.now() - startMs <= 11_000, `${lab.clock.now() - startMs} ms`);
   }
 });
+
+test("without nodes, a finding about settings names the leader rather than its clients", async () => {
+  for (const config of [
+    { "db.backend": "etcd", "healthcheck.leader.attempts": "0" },
+    { "db.backend": "bolt" },
+  ]) {
+    const lab = new FakeDeployment(2);
+    for (const node of lab.nodes) node.config = config;
+    assert.match(listMessages(await lab.drill({}, []), "fail").join(), /^the leader /);
+  }
+});

@@ -62,6 +62,7 @@ export interface CheckOptions {
   readonly hasNoScenarios: boolean;
   readonly format: ReportFormatName;
   readonly isJson: boolean;
+  readonly isVerbose: boolean;
   /** The file to write the report to. Undefined means standard output. */
   readonly output: string | undefined;
 }
@@ -170,6 +171,7 @@ const flags = {
     help: "Writes the report to a file, and each verdict to standard output.",
     read: anyString,
   }),
+  verbose: toggle("Also show the states and scenarios that pass."),
   json: toggle("Prints the report as JSON, even if --output also writes it to a file."),
 };
 
@@ -228,6 +230,7 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
       hasNoScenarios: values["no-scenarios"],
       format,
       isJson,
+      isVerbose: values.verbose,
       output: values.output,
     };
   },

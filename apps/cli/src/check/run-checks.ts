@@ -17,6 +17,7 @@ import {
 } from "@leaderlab/check/check";
 import { removeRunFolders } from "@leaderlab/cluster/run-folder";
 import { writeOutput } from "@leaderlab/files";
+import { wrapText } from "@leaderlab/options";
 import { InputError } from "../command-line/usage-error.ts";
 import { lncliInProcess } from "../lncli/lncli-in-process.ts";
 import { version } from "../process/version.ts";
@@ -162,12 +163,19 @@ interface PrintContext {
 
 async function printReports(
   reports: readonly CheckReport[],
-  { format, output, files, isJson }: CheckOptions,
+  { format, output, files, isJson, isVerbose }: CheckOptions,
   { terminal, sourceOf }: PrintContext,
 ): Promise<ExitStatus> {
   const hasColor = terminal.hasColor && output === undefined;
-  const isBrief = files.some((path) => isFolder(path));
-  const text = formatReports(reports, format, { version, hasColor, isBrief, sourceOf });
+  const hasFolder = files.some((path) => isFolder(path));
+  const text = formatReports(reports, format, {
+    version,
+    hasColor,
+    isBrief: hasFolder && !isVerbose,
+    isConcise: !isVerbose,
+    width: output === undefined ? terminal.columns : undefined,
+    sourceOf,
+  });
   const code = exitCodes[overallOutcome(reports)];
   if (output === undefined) {
     terminal.out(text);
@@ -182,8 +190,8 @@ async function printReports(
     terminal.out(formatReports(reports, "json", { version, sourceOf }));
     return { code };
   }
-  for (const report of reports.filter((item) => !(isBrief && isSkipped(item))))
-    terminal.out(`${logLines(conclusionOf(report)).join(" ")}\n`);
+  for (const report of reports.filter((item) => !(hasFolder && isSkipped(item))))
+    terminal.out(`${logLines(wrapText(conclusionOf(report), terminal.columns)).join("\n")}\n`);
   if (reports.every(isSkipped)) terminal.out("Not judged: found nothing about lnd to check.\n");
   return { code };
 }

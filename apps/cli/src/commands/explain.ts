@@ -1,4 +1,5 @@
 import { nearRules, ruleIdOf, ruleIds, ruleLines, ruleTable } from "@leaderlab/check/rules";
+import { wrapText } from "@leaderlab/options";
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { toggle } from "../command-line/flag.ts";
 import { InputError } from "../command-line/usage-error.ts";
@@ -38,11 +39,17 @@ export const runExplain = defineCommand(explainCommandLine, ({ names, isJson }, 
   } else if (names.length === 0) {
     for (const id of ids) {
       const { severity, title } = ruleTable[id];
-      terminal.out(`${id.padEnd(9)}  ${severity.padEnd(7)}  ${title}\n`);
+      const prefix = `${id.padEnd(9)}  ${severity.padEnd(7)}  `;
+      terminal.out(wrapText(`${prefix}${title}\n`, terminal.columns, prefix.length));
     }
-  } else terminal.out(`${ids.map((id) => ruleLines(id).join("\n")).join("\n\n")}\n`);
+  } else terminal.out(`${ids.map((id) => renderRule(id, terminal.columns)).join("\n\n")}\n`);
   return { code: 0 };
 });
+
+function renderRule(id: (typeof ruleIds)[number], width: number | undefined): string {
+  const [title = "", ...body] = ruleLines(id, width);
+  return [wrapText(title, width), ...body].join("\n");
+}
 
 function findRule(text: string): (typeof ruleIds)[number] {
   const id = ruleIdOf(text);

@@ -3,9 +3,12 @@ import {
   computeTimings,
   noticesInTime,
   splitBrainOutageMs,
+  suggestSettings,
   type TimingSettings,
+  type TimingTarget,
   worstCaseOf,
 } from "@leaderlab/lnd-timing";
+import { wrapText } from "@leaderlab/options";
 import { defineCommand } from "../command-line/command-line.ts";
 import { InputError } from "../command-line/usage-error.ts";
 import { tuneJitForShortRun } from "../process/tune-jit.ts";
@@ -18,14 +21,17 @@ import { renderTimings } from "../timing/timing-table.ts";
 export const runTiming = defineCommand(timingCommandLine, async (options, terminal) => {
   const nodes = [...options.nodes, ...(await readDeployments(options))];
   const results = await analyzeNodes({ ...options, nodes });
-  const { isJson } = options;
+  const { isJson, isVerbose } = options;
   if (isJson) terminal.out(`${JSON.stringify(results.map(toJson))}\n`);
   else {
     const style = createStyle(terminal.hasColor);
     for (const [index, { node, simulated, ...suggestions }] of results.entries()) {
       if (results.length > 1) terminal.out(`${index > 0 ? "\n" : ""}${style.bold(node.name)}\n`);
-      terminal.out(`${renderAnswer(node, suggestions, style)}\n`);
-      terminal.out(renderTimings(node, simulated, style));
+      const answer = renderAnswer(node, suggestions, style, isVerbose);
+      const details = isVerbose
+        ? `\n${renderTimings(node, simulated, style)}`
+        : `${style.dim("For the formulas and the simulated runs, pass --verbose.")}\n`;
+      terminal.out(wrapText(answer + details, terminal.columns));
     }
   }
   if (options.worstRunPath !== undefined) {
@@ -64,19 +70,25 @@ async function analyzeNodes(options: TimingOptions): Promise<readonly NodeResult
 
 async function findSuggestions(
   settings: TimingSettings,
-  { target, isJson }: TimingOptions,
+  { target, isJson, isVerbose }: TimingOptions,
 ): Promise<Suggestions> {
   const hasTarget = Object.keys(target).length > 0;
   if (!hasTarget && noticesInTime(settings)) return {};
   const { simulateSuggestion } = await import("@leaderlab/cluster/worst-case");
-  const suggestion = await simulateSuggestion(settings, target);
+  const suggest = async (limits: TimingTarget) => {
+    const verified = await simulateSuggestion(settings, limits);
+    if (isJson || isVerbose || !verified.isMet) return verified;
+    // The simulation agreed, so its figures are a detail. This is the same suggestion without them.
+    return suggestSettings(settings, limits);
+  };
+  const suggestion = await suggest(target);
   // Only the text report has an alternative, and only if the user set no target.
   if (hasTarget || isJson) return { target, suggestion };
   // The smallest change is usually a longer TTL, which can multiply the outage after a crash.
   const maxOutageMs = worstCaseOf(settings).outageMs;
   const keepsOutage = worstCaseOf(suggestion.settings).outageMs <= maxOutageMs;
   if (keepsOutage) return { suggestion };
-  const alternative = await simulateSuggestion(settings, { maxOutageMs });
+  const alternative = await suggest({ maxOutageMs });
   return alternative.isMet ? { suggestion, alternative } : { suggestion };
 }
 

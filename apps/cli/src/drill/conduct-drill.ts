@@ -2,7 +2,9 @@ import { formatSeconds } from "@leaderlab/clock";
 import { createEndpoint, type Deployment, runDrill } from "@leaderlab/drill";
 import { writeOutput } from "@leaderlab/files";
 import { requireAddress } from "@leaderlab/leader-proxy";
+import { wrapText } from "@leaderlab/options";
 import { InputError } from "../command-line/usage-error.ts";
+import { getStderrColumns } from "../terminal/stderr-columns.ts";
 import { createStyle } from "../terminal/style.ts";
 import {
   type ExitStatus,
@@ -64,10 +66,17 @@ export async function conductDrill(
           return /^y(es)?$/i.test(String(await terminal.input.readLine(signal)).trim());
         }
       : undefined,
-    onFinding: (finding) => terminal[printsText ? "out" : "err"](renderFinding(finding, style)),
+    onFinding: (finding) => {
+      const width = printsText ? terminal.columns : getStderrColumns(terminal);
+      terminal[printsText ? "out" : "err"](wrapText(renderFinding(finding, style), width));
+    },
     onProgress: progress.begin,
   }).finally(progress.stop);
-  terminal.out(printsText ? renderVerdict(report, style) : renderReport(report, format, style));
+  terminal.out(
+    printsText
+      ? wrapText(renderVerdict(report, style), terminal.columns)
+      : renderReport(report, format, style),
+  );
   if (output !== undefined) await write(output, renderReport(report, format, createStyle(false)));
   if (receivedSignal !== undefined && report.status !== "fail") return exitBySignal(receivedSignal);
   return { code: verdictCodes[report.status] };

@@ -32,7 +32,7 @@ export function renderConfirmation(
       `${leader} has ${pluralize(channelCount, "channel")}. If you freeze it, --restore must kill and restart it.\n` +
         "A leader that resumes can overwrite its successor's channel state, which can\n" +
         "force close a channel or keep lnd from starting.",
-    "Each stop causes an outage, and a defect can leave the cluster down. Continue? [y/N] ",
+    "Each stop causes an outage, and a defect can leave the cluster down.\nContinue? [y/N] ",
   ];
   return `\n${paragraphs.filter(Boolean).join("\n\n")}`;
 }

@@ -15,8 +15,10 @@ import {
   visibleText,
 } from "@leaderlab/check/lint";
 import { replaceFile } from "@leaderlab/files";
+import { wrapText } from "@leaderlab/options";
 import { readSource } from "../check/read-source.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
+import { getStderrColumns } from "../terminal/stderr-columns.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
 import type { FixOptions } from "./fix-options.ts";
@@ -76,7 +78,7 @@ function describeFinding({ rule, severity, message, advice, position }: Finding)
 
 async function fixPath(file: string, options: FixOptions, terminal: Terminal): Promise<FileResult> {
   const reportError = (error: string): FileResult => {
-    terminal.err(`leaderlab fix: ${visibleText(error)}\n`);
+    printMessage(error, terminal);
     return { file, status: "inconclusive", error };
   };
   const chart = file === "-" ? undefined : findChartPart(file);
@@ -124,11 +126,15 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
   return { file, status: printSummary(file, fixed, terminal), fixed, isWritten };
 }
 
+function printMessage(message: string, terminal: Terminal): void {
+  terminal.err(wrapText(`leaderlab fix: ${visibleText(message)}\n`, getStderrColumns(terminal)));
+}
+
 function printCaveats(fixed: FixedFile, { shouldWrite }: FixOptions, terminal: Terminal): void {
   if (fixed.isDiffRedacted === true && !shouldWrite)
-    terminal.err("leaderlab fix: the patch has secrets masked and will not apply; use --write\n");
+    printMessage("the patch has secrets masked and will not apply; use --write", terminal);
   if (fixed.diff !== "" && /^# Source: \S+\/templates\//m.test(fixed.text))
-    terminal.err("leaderlab fix: this is the output of helm; make the same change in the chart\n");
+    printMessage("this is the output of helm; make the same change in the chart", terminal);
 }
 
 function describeChart(path: string, checkCommand = "leaderlab check"): string {
@@ -141,8 +147,12 @@ function describeFolder(path: string): string {
 
 function printSummary(file: string, fixed: FixedFile, terminal: Terminal): FixStatus {
   const { mended, unmended, unexplained = [], unjudged = [], evidence } = fixed;
-  const print = (label: string, ...lines: readonly string[]) =>
-    terminal.err(`${label.padEnd(8)} ${lines.map(visibleText).join("\n         ")}\n`);
+  const indent = " ".repeat(9);
+  const print = (label: string, text: string, advice?: string) => {
+    const width = getStderrColumns(terminal);
+    terminal.err(wrapText(`${label.padEnd(8)} ${visibleText(text)}\n`, width, indent.length));
+    if (advice !== undefined) terminal.err(wrapText(`${indent}${visibleText(advice)}\n`, width, 0));
+  };
   for (const finding of mended) print("fixed", formatFinding(file, finding));
   for (const { finding, reason } of unmended) {
     print("left", formatFinding(file, finding), `${reason}. ${finding.advice}`);
@@ -160,7 +170,10 @@ function printSummary(file: string, fixed: FixedFile, terminal: Terminal): FixSt
   if (hasFindings) return "fail";
   if (mended.length === 0) {
     terminal.err(
-      `${visibleText(file)}: nothing to fix (linted: ${linted}, states run: ${states})\n`,
+      wrapText(
+        `${visibleText(file)}: nothing to fix (linted: ${linted}, states run: ${states})\n`,
+        getStderrColumns(terminal),
+      ),
     );
   }
   return "pass";

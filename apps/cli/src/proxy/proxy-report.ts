@@ -1,5 +1,6 @@
 import { formatTimeOfDay } from "@leaderlab/clock";
 import type { LeaderChange, LeaderProxy, LeaderTracker } from "@leaderlab/leader-proxy";
+import { wrapText } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { version } from "../process/version.ts";
 import { createStyle } from "../terminal/style.ts";
@@ -19,7 +20,11 @@ export function createProxyReport(options: ProxyOptions, terminal: Terminal): Pr
   let hasEnded = false;
   const report = (json: object, text: string) =>
     !hasEnded &&
-    terminal.out(isJson ? `${JSON.stringify({ ...json, ...timestamp(terminal) })}\n` : `${text}\n`);
+    terminal.out(
+      isJson
+        ? `${JSON.stringify({ ...json, ...timestamp(terminal) })}\n`
+        : wrapText(`${text}\n`, terminal.columns, "➜  Admin   ".length),
+    );
   return {
     begin(proxy) {
       report(createReadyEvent(proxy, options), renderBanner(proxy, options, terminal));
@@ -95,9 +100,9 @@ function renderBanner(proxy: LeaderProxy, options: ProxyOptions, terminal: Termi
     "",
     `  ${style.bold(style.good("leaderlab proxy"))} ${version}`,
     "",
-    ...row("gRPC", grpcAddress, `routes to the leader once it ${condition}`),
+    ...row("gRPC", grpcAddress, `the leader, once it ${condition}`),
     ...row("REST", restAddress && `https://${restAddress}`, "likewise; TLS is passed through"),
-    ...row("Admin", admin, "/leader /ready /live /metrics, grpc.health.v1"),
+    ...row("Admin", admin, "/leader /ready /live /metrics grpc.health.v1"),
     ...row("etcd", etcd, `the election under ${options.etcd?.prefix}/`),
     "",
     ...options.backends.map(

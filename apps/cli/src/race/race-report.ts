@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { pluralize } from "@leaderlab/options";
+import { pluralize, wrapText } from "@leaderlab/options";
 import {
   causeOf,
   describeInjection,
@@ -49,19 +49,21 @@ const busyWarnings = {
 
 const wasMachineBusy = ({ lateMs, ranMs }: RaceResult) => lateMs >= ranMs * busyLagRatio;
 
-/** Renders the report as text. */
-export function renderRace(race: FinishedRace): string {
+/** Renders the report as text, wrapped at `width` if there is one. */
+export function renderRace(race: FinishedRace, width = Infinity): string {
   const { seed, copies, result, backend } = race;
   const { faults, ranMs, ttlMs } = result;
   const unknownTtl = backend === undefined ? "no leases" : "TTL assumed to be 3 s";
   const ttl = ttlMs === undefined ? unknownTtl : `TTL ${formatSeconds(ttlMs)}`;
   return [
     `${copies} copies for ${formatSeconds(ranMs, 1)}, ${pluralize(faults.length, "fault")}, ${ttl}, seed ${seed}`,
-    ...renderVerdict(race),
+    ...renderVerdict(race, width),
     ...renderNotes(race),
     ...listWarnings(race).map((warning) => `Warning: ${warning}`),
     "",
-  ].join("\n");
+  ]
+    .map((line) => (line.trimStart() === race.repeatCommand ? line : wrapText(line, width)))
+    .join("\n");
 }
 
 /** Renders the report as JSON. Version 1 of the format may gain fields, but never loses any. */
@@ -115,18 +117,16 @@ export function describeAbortedRace(seed: number, copies: number, reason: string
   };
 }
 
-function renderVerdict({
-  result,
-  smallest,
-  backend,
-  repeatCommand,
-}: FinishedRace): readonly string[] {
+function renderVerdict(
+  { result, smallest, backend, repeatCommand }: FinishedRace,
+  width: number,
+): readonly string[] {
   const { verdict, evidence, faults, longestGapMs } = result;
   if (verdict === "fail") {
     const explained = explainViolations(result, smallest, backend);
     return [
       `Fail: ${pluralize(explained.length, "violation")}, with ${pluralize(faults.length, "fault")} injected.`,
-      ...renderViolations(explained, result, backend),
+      ...renderViolations(explained, result, backend, width),
       ...renderAdvice(explained),
       ...renderShrinkResult(smallest),
       `To repeat${repeatCommand.includes(secretPlaceholder) ? `, with your secrets in place of ${secretPlaceholder}` : ""}:`,
@@ -158,6 +158,7 @@ function renderViolations(
   explained: readonly ExplainedViolation[],
   { moments, faults }: RaceResult,
   backend: string | undefined,
+  maxWidth: number,
 ): readonly string[] {
   const rows = explained.slice(0, maxListedViolations).map(({ violation, cause, needsNoFault }) => {
     const withoutCause = needsNoFault ? "seen without a fault" : "during start-up";
@@ -174,10 +175,15 @@ function renderViolations(
   });
   const width = Math.max(...rows.map(({ description }) => description.length));
   const omitted = moments.length - rows.length;
+  const table = rows.map(
+    ({ time, description, reason }) => `${time}  ${description.padEnd(width)}  ${reason}`,
+  );
+  const stacked = rows.flatMap(({ time, description, reason }) => [
+    `${time}  ${description}`,
+    `${" ".repeat(time.length)}  ${reason}`,
+  ]);
   return [
-    ...rows.map(
-      ({ time, description, reason }) => `${time}  ${description.padEnd(width)}  ${reason}`,
-    ),
+    ...(table.every((line) => line.length <= maxWidth) ? table : stacked),
     ...(omitted > 0 ? [`… and ${omitted} more. --json lists them all.`] : []),
   ];
 }

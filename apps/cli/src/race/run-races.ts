@@ -88,7 +88,9 @@ export async function runRaces(
     const { copies } = race;
     const finishedRace = { backend, seed, copies, result, smallest, warnings, repeatCommand };
     if (receivedSignal !== undefined) log(`The race was stopped early by ${receivedSignal}.`);
-    terminal.out(isJson ? `${renderRaceJson(finishedRace)}\n` : renderRace(finishedRace));
+    terminal.out(
+      isJson ? `${renderRaceJson(finishedRace)}\n` : renderRace(finishedRace, terminal.columns),
+    );
     return receivedSignal !== undefined && !failed
       ? exitBySignal(receivedSignal)
       : { code: verdictCodes[result.verdict] };

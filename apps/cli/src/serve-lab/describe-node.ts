@@ -22,8 +22,8 @@ export function describeNode({ name, slot }: NamedHeldNode) {
   };
 }
 
-/** Renders the nodes as a table. */
-export function renderNodeTable(nodes: readonly NamedHeldNode[]): string {
+/** Renders the nodes as a table. If it is wider than `width`, each folder gets its own line. */
+export function renderNodeTable(nodes: readonly NamedHeldNode[], width = Infinity): string {
   const rows = nodes
     .map(describeNode)
     .map((row) => [row.name, row.state, row.rest, row.rpc, row.lndDir]);
@@ -36,5 +36,7 @@ export function renderNodeTable(nodes: readonly NamedHeldNode[]): string {
       .map((cell, column) => cell.padEnd(widths[column] ?? 0))
       .join("  ")
       .trimEnd();
-  return `${table.map(line).join("\n")}\n`;
+  const fits = table.every((row) => line(row).length <= width);
+  const stack = (row: readonly string[]) => `${line(row.slice(0, -1))}\n  ${row.at(-1)}`;
+  return `${table.map(fits ? line : stack).join("\n")}\n`;
 }

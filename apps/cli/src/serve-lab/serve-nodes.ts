@@ -1,5 +1,6 @@
 import { type HeldLab, startHeldLab } from "@leaderlab/check/lab";
 import { ListenError } from "@leaderlab/lnd-sim";
+import { wrapText } from "@leaderlab/options";
 import { CommandError } from "../command-line/usage-error.ts";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { describeNode, type NamedHeldNode, renderNodeTable } from "./describe-node.ts";
@@ -44,9 +45,12 @@ async function serve(
     const ready = { kind: "ready", control: control.url, places: nodes.map(describeNode) };
     terminal.out(`${JSON.stringify(ready)}\n`);
   } else {
-    terminal.out(renderNodeTable(nodes));
+    terminal.out(renderNodeTable(nodes, terminal.columns));
     terminal.out(
-      `ready: POST to ${control.url}/places/NAME to change a state; press Ctrl-C to stop\n`,
+      wrapText(
+        `ready: POST to ${control.url}/places/NAME to change a state; press Ctrl-C to stop\n`,
+        terminal.columns,
+      ),
     );
   }
   await stopped;

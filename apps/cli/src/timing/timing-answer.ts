@@ -1,14 +1,17 @@
+import { leaderSettingFlags } from "@leaderlab/lnd-sim/leader-settings";
 import {
   computeTimings,
   defaultTakeover,
   explainAdviceLimit,
   explainLateNotice,
   explainSplitBrainOutage,
+  grantedTtlMs,
   listCosts,
   listGains,
   noticesInTime,
   type Suggestion,
   seconds,
+  splitBrainOutageMs,
   type TimingName,
   type TimingSettings,
   type TimingTarget,
@@ -18,7 +21,6 @@ import {
 import { formatCommand } from "../terminal/format-command.ts";
 import type { Style } from "../terminal/style.ts";
 import type { TimedNode } from "./timing-options.ts";
-import { wrapText } from "./wrap-text.ts";
 
 /** The settings suggested for a node. */
 export interface Suggestions {
@@ -31,23 +33,50 @@ export interface Suggestions {
 }
 
 /** Renders the top of a node's report: its worst cases, what to change, and what that costs. */
-export function renderAnswer(node: TimedNode, suggestions: Suggestions, style: Style): string {
+export function renderAnswer(
+  node: TimedNode,
+  suggestions: Suggestions,
+  style: Style,
+  isVerbose = false,
+): string {
+  const [headline, probeLag] = describeWorstCase(node);
   const lines = [
-    ...renderWorstCase(node, style),
-    ...wrapText(describeDatabase(node)),
+    style.bold(headline),
+    ...describeMissingSettings(node),
+    ...(isVerbose ? [probeLag] : []),
+    describeTakeover(node.settings, isVerbose),
+    describeDatabase(node),
+    ...warnOfEtcdOutage(node.settings, isVerbose),
     "",
-    ...renderAdvice(node, suggestions, style),
-    "",
-    ...wrapText(
-      `Warning: with your current settings, ${explainSplitBrainOutage(node.settings)}. To see how:`,
-    ),
-    `  ${formatCommand(["scenario", "run", "three-leaders"])}`,
+    ...renderAdvice(node, suggestions, style, isVerbose),
   ];
   return `${lines.join("\n")}\n`;
 }
 
+/** Says so if a file contributed nothing, because it may be the wrong one. */
+function describeMissingSettings({ name, lacksSettings, defaults }: TimedNode): string[] {
+  if (!lacksSettings) return [];
+  const hasFlags = leaderSettingFlags.some((option) => !defaults.includes(option));
+  return [
+    `Found no settings for timing in ${name}, so this uses ${hasFlags ? "your flags and " : ""}lnd's defaults.`,
+  ];
+}
+
+/** Names the length of an etcd outage from which the worst cases no longer hold. */
+function warnOfEtcdOutage(settings: TimingSettings, isVerbose: boolean): string[] {
+  if (isVerbose)
+    return [
+      `Warning: with your current settings, ${explainSplitBrainOutage(settings)}. To see how:`,
+      `  ${formatCommand(["scenario", "run", "three-leaders"])}`,
+    ];
+  const outage = seconds(Math.max(1000, splitBrainOutageMs(settings)));
+  return [
+    `Warning: at TTL ${seconds(grantedTtlMs(settings))}, an etcd outage of ${outage} or more can cause split brain.`,
+  ];
+}
+
 /** Answers the two questions that the command is asked: how long without a leader, and with two. */
-function renderWorstCase({ settings }: TimedNode, style: Style): string[] {
+function describeWorstCase({ settings }: TimedNode): [headline: string, probeLag: string] {
   const timings = computeTimings(settings);
   const maxMs = (name: TimingName) => timingOf(timings, name).maxMs;
   const lasting = (name: TimingName) =>
@@ -57,20 +86,20 @@ function renderWorstCase({ settings }: TimedNode, style: Style): string[] {
       ? `${lasting("overlapCut")} in a partition`
       : `${lasting("overlapPaused")} after a pause`;
   return [
-    style.bold(
-      `Worst case: no leader ${lasting("outageAfterCrash")} after a crash, and split brain ${splitBrain}.`,
-    ),
-    ...wrapText(describeTakeover(settings)),
+    `Worst case: no leader ${lasting("outageAfterCrash")} after a crash, and split brain ${splitBrain}.`,
     `The readiness probe lags behind: it can show no ready node ${lasting("outageSeen")}, and two ${lasting("overlapSeen")}.`,
   ];
 }
 
 /** Says which takeover the times assume, because a real one can be a thousand times longer. */
-function describeTakeover({ takeover }: TimingSettings): string {
+function describeTakeover({ takeover }: TimingSettings, isVerbose: boolean): string {
   const assumption = `This assumes a takeover of up to ${seconds(takeover.maxMs)}`;
-  return takeover.maxMs === defaultTakeover.maxMs
-    ? `${assumption}, as for a node without channels. It grows with history: lnd made 637 etcd calls when empty, and 8,756 with 10 channels, 300 invoices and 200 payments. Large nodes have taken 3 to 45 minutes: measure yours with leaderlab drill, and pass it as --takeover.`
-    : `${assumption}.`;
+  if (takeover.maxMs !== defaultTakeover.maxMs)
+    return `${assumption}. It grows with the node's history.`;
+  const evidence = isVerbose
+    ? " Large nodes have taken 3 to 45 minutes. lnd made 637 etcd calls when empty, and 8,756 with 10 channels, 300 invoices and 200 payments."
+    : "";
+  return `${assumption}, as for a node without channels. It grows with history: measure yours with leaderlab drill, and pass --takeover.${evidence}`;
 }
 
 /** Says which database the times are for, and what they assume about it. */
@@ -81,7 +110,7 @@ function describeDatabase({ backend }: TimedNode): string {
     return "lnd's data is in Postgres, so both leaders can write during split brain. These times assume that Postgres stays reachable: otherwise a start or shutdown can hang without a limit.";
   const reason =
     backend === undefined ? "db.backend is not set" : `Nodes cannot share db.backend=${backend}`;
-  return `${reason}, so these times assume that lnd's data is in etcd. For Postgres, pass --db.backend postgres. ${limit}`;
+  return `${reason}, so these times assume that lnd's data is in etcd.\n${limit}`;
 }
 
 /** Renders any conflict between the settings, and the changes that resolve it or meet the target. */
@@ -89,26 +118,25 @@ function renderAdvice(
   node: TimedNode,
   { target, suggestion, alternative }: Suggestions,
   style: Style,
+  isVerbose: boolean,
 ): string[] {
   if (suggestion === undefined)
-    return [
-      "These settings do not conflict. For shorter times, pass --max-outage or --max-overlap.",
-    ];
+    return ["These settings do not conflict. Set limits with --max-outage or --max-overlap."];
   const conflict = noticesInTime(node.settings)
     ? []
-    : wrapText(`These settings conflict: ${explainLateNotice(node.settings)}.`);
+    : [`These settings conflict: ${explainLateNotice(node.settings)}.`];
   const heading =
     suggestion.changes.length === 0 ? "The target holds with these settings." : "Set this instead:";
   return [
     ...conflict.map((line) => style.bad(line)),
     ...explainLongOutage(node.settings, target),
     suggestion.isMet ? style.good(heading) : style.bad("No settings meet both limits."),
-    ...renderChanges(node, suggestion, style),
+    ...renderChanges(node, suggestion, style, isVerbose),
     ...(alternative === undefined
       ? []
       : [
           style.good("Or, to keep failovers quick, set this:"),
-          ...renderChanges(node, alternative, style),
+          ...renderChanges(node, alternative, style, isVerbose),
         ]),
   ];
 }
@@ -120,9 +148,9 @@ function explainLongOutage(
 ): readonly string[] {
   const { outageMs } = worstCaseOf(settings);
   if (outageMs <= maxOutageMs) return [];
-  return wrapText(
+  return [
     `With the readiness probe's lag, the outage of ${seconds(outageMs)} exceeds --max-outage. This assumes a probe every ${seconds(settings.probe.periodMs)} (--probe.period).`,
-  );
+  ];
 }
 
 /** Renders a suggestion's changes, followed by its costs, its gains and its other remarks. */
@@ -130,16 +158,20 @@ function renderChanges(
   { settings, isConf }: TimedNode,
   suggestion: Suggestion,
   style: Style,
+  isVerbose: boolean,
 ): string[] {
   const { changes, remarks } = suggestion;
   const costs = listCosts(settings, suggestion.settings);
   const notes = remarks.filter((remark) => !costs.includes(remark));
   const label = (name: string, clauses: readonly string[]) =>
-    clauses.flatMap((clause) => wrapText(`${name}: ${clause}.`));
+    clauses.map((clause) => `${name}: ${clause}.`);
   return [
     ...(isConf ? toConfLines(changes) : changes),
     ...label("Cost", costs).map((line) => style.bold(line)),
-    ...label("Gain", describeGains(settings, suggestion)),
+    ...label(
+      "Gain",
+      isVerbose ? describeGains(settings, suggestion) : listGains(settings, suggestion.settings),
+    ),
     ...label("Limit", changes.length === 0 ? [] : [explainAdviceLimit(suggestion.settings)]),
     ...label("Note", notes).map((line) => style.dim(line)),
   ].map((line) => `  ${line}`);

@@ -40,6 +40,8 @@ export interface TimedNode {
   readonly settings: TimingSettings;
   /** Whether the settings come from an lnd.conf, so that a suggestion is written for one. */
   readonly isConf: boolean;
+  /** Whether its file sets none of the lnd options that the timings depend on. */
+  readonly lacksSettings: boolean;
   /** The value of `db.backend`. Undefined if it is not set. */
   readonly backend: string | undefined;
   /** The lnd options left at their defaults, plus `probe` if no probe was given. */
@@ -59,6 +61,7 @@ export interface TimingOptions {
   /** The file to save the worst run in, as a scenario. */
   readonly worstRunPath: string | undefined;
   readonly isJson: boolean;
+  readonly isVerbose: boolean;
 }
 
 /** Five runs try every edge of the keep-alive and health check cycles, for each kind of fault. */
@@ -156,6 +159,7 @@ const flags = {
     read: integerBetween(0, maxSeeds),
   }),
   "save-worst": saveWorstFlag(),
+  verbose: toggle("Also show each time's range, formula and simulated values."),
   json: toggle("Print a JSON array with one report per node; an unbounded time is null."),
 };
 
@@ -199,7 +203,8 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
       const { sessionTtlSeconds, leaderCheck, options } = leaderSettings(path, values);
       const settings: TimingSettings = { ttlSeconds: sessionTtlSeconds, leaderCheck, ...fromFlags };
       const problem = explainBadCheck(settings);
-      const source = { name: path ?? "flags", isConf: path !== undefined, hasProbe: false };
+      const isFile = path !== undefined;
+      const source = { name: path ?? "flags", isFile, isConf: isFile, hasProbe: false };
       if (problem === undefined) return completeNode(settings, { ...source, options }, values);
       throw new UsageError(problem);
     });
@@ -215,6 +220,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
       seeds: values.simulate,
       worstRunPath,
       isJson: values.json,
+      isVerbose: values.verbose,
     };
   },
 };
@@ -247,7 +253,7 @@ function toTimedNode(
     const settings = { ...fromFlags, ttlSeconds, leaderCheck, probe: timings };
     const problem = explainBadCheck(settings);
     if (problem !== undefined) throw new Error(problem);
-    const source = { name, isConf: false, hasProbe: probe !== undefined, options };
+    const source = { name, isFile: true, isConf: false, hasProbe: probe !== undefined, options };
     return completeNode(settings, source, values);
   } catch (error) {
     throw new InputError(`${name}: ${(error as Error).message}`);
@@ -257,6 +263,7 @@ function toTimedNode(
 /** A file or the command line, with the lnd options that the file sets. */
 interface Source extends Pick<TimedNode, "name" | "isConf"> {
   readonly options: Readonly<Record<string, unknown>>;
+  readonly isFile: boolean;
   readonly hasProbe: boolean;
 }
 
@@ -270,6 +277,8 @@ function completeNode(settings: TimingSettings, source: Source, values: Values):
     name,
     isConf,
     backend,
+    lacksSettings:
+      source.isFile && ![...leaderSettingFlags, "db.backend"].some((option) => option in options),
     settings: { ...settings, database: backend === "postgres" ? backend : "etcd" },
     defaults: [
       ...leaderSettingFlags.filter((option) => !(option in given)),

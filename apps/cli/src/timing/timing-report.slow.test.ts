@@ -37,13 +37,15 @@ function report(...argv: string[]): string {
   const [node = assert.fail()] = options === "help" ? [] : options.nodes;
   const style = createStyle(false);
   const timings = renderTimings(node, { seeds: 0, distributions: [] }, style);
-  return renderAnswer(node, { suggestion: suggestSettings(node.settings, {}) }, style) + timings;
+  return (
+    renderAnswer(node, { suggestion: suggestSettings(node.settings, {}) }, style, true) + timings
+  );
 }
 
 test("the report starts with the worst cases for the file's database", () => {
   assert.match(
     report(writeConf("etcd")),
-    /^Worst case: no leader for 48\.5 s after a crash, and split brain for 77\.2 s in a partition\.\n.*3 s, as for a node without channels.*\n.*637 .* 8,756 .*\n.*--takeover\.\n.*59\.5 s.*108\.2 s/,
+    /^Worst case: no leader for 48\.5 s after a crash, and split brain for 77\.2 s in a partition\.\n.*59\.5 s.*108\.2 s\.\n.*3 s, as for a node without channels.*--takeover\..*637 .* 8,756 /,
   );
   const postgres = report(writeConf("postgres"));
   assert.match(postgres, /^Worst case: .* 48\.5 s .* split brain for 25\.1 s after a pause/);
@@ -71,7 +73,10 @@ spec:
   assert.match(unset, /db\.backend is not set, so these times assume .* etcd/);
   assert.match(report(writeConf("sqlite")), /cannot share db\.backend=sqlite/);
   assert.doesNotMatch(report(writeConf("etcd")), /times assume/);
-  assert.match(report("--takeover=10m"), /^This assumes a takeover of up to 600 s\.$/m);
+  assert.match(
+    report("--takeover=10m"),
+    /^This assumes a takeover of up to 600 s\. It grows with the node's history\.$/m,
+  );
 });
 
 test("the worst run is simulated and saved with the file's database", async () => {
@@ -81,6 +86,7 @@ test("the worst run is simulated and saved with the file's database", async () =
     writeConf("postgres"),
     "--ttl=46",
     "--simulate=1",
+    "--verbose",
     `--save-worst=${path}`,
   ];
   assert.match((await runAt(argv)).stdout, /successor\s+serves\n +simulated, 1 run: 1\d\.\d+ s\n/);

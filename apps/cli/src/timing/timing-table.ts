@@ -2,7 +2,6 @@ import type { SimulatedTimings } from "@leaderlab/cluster";
 import { computeTimings, grantedTtlMs, seconds, type TimingName } from "@leaderlab/lnd-timing";
 import type { Style } from "../terminal/style.ts";
 import type { TimedNode } from "./timing-options.ts";
-import { wrapText } from "./wrap-text.ts";
 
 const indent = " ".repeat(6);
 
@@ -18,7 +17,7 @@ export function renderTimings(node: TimedNode, simulated: SimulatedTimings, styl
     const range = `${seconds(timing.minMs)} to ${seconds(timing.maxMs)}`;
     return [
       `  ${style.bold(range.padEnd(20))} ${timing.title}`,
-      ...wrapText(`= ${timing.formula}`).map((line) => style.dim(`${indent}${line}`)),
+      `${indent}${style.dim(`= ${timing.formula}`)}`,
       ...renderDistribution(timing.name, simulated).map((line) => `${indent}${line}`),
     ].join("\n");
   });
@@ -30,7 +29,7 @@ function renderDefaults({ defaults }: TimedNode): string[] {
   if (defaults.length === 0) return [];
   const names = defaults.map((name) => (name.endsWith("ttl") ? "TTL" : name.split(".").at(-1)));
   const hint = defaults.includes("probe") ? " For your own probe, pass --probe.period." : "";
-  return wrapText(`At their defaults: ${names.join(", ")}.${hint}`);
+  return [`At their defaults: ${names.join(", ")}.${hint}`];
 }
 
 /** Renders the simulated distribution of one timing. Returns no lines if it was not simulated. */

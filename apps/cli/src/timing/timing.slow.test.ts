@@ -18,13 +18,13 @@ async function run(...argv: string[]) {
 }
 
 test("lnd's defaults are explained with their formulas", async () => {
-  const { ending, out } = await run("--simulate=0");
+  const { ending, out } = await run("--simulate=0", "--verbose");
   assert.deepEqual(ending, { code: 0 });
   assert.match(out, /62\.9 s to 93\.5 s +outage after a crash/);
   assert.match(out, /= TTL 90 s \+ etcd's expiry tick 0\.5 s \+ takeover 3 s/);
   assert.match(out, /0 s to 67\.2 s +two leaders while/);
   assert.match(out, /^Warning: with your current settings, an etcd outage of 34 s or more/m);
-  assert.match(out, /^These settings do not conflict\. For shorter times, pass --max-outage/m);
+  assert.match(out, /^These settings do not conflict\. Set limits with --max-outage/m);
   assert.doesNotMatch(out, /simulated|without a key/);
 });
 
@@ -40,7 +40,7 @@ test("the advice and its cost precede the details, with an alternative that keep
     advice,
     /^Or, .*\n {2}--healthcheck\.leader\.interval=10s\n {2}Cost: short outages/m,
   );
-  assert.doesNotMatch(advice, /Note: (the outage|short outages)/);
+  assert.doesNotMatch(advice, /Note: (the outage|short outages|simulated)/);
 });
 
 test("an outage that exceeds --max-outage only with the probe's lag is named", async () => {
@@ -52,7 +52,12 @@ test("an outage that exceeds --max-outage only with the probe's lag is named", a
 });
 
 test("each formula comes with the results of a few simulations, also in JSON", async () => {
-  const { out } = await run("--ttl=7", "--healthcheck.leader.interval=1s", "--simulate=1");
+  const { out } = await run(
+    "--ttl=7",
+    "--healthcheck.leader.interval=1s",
+    "--simulate=1",
+    "--verbose",
+  );
   assert.match(out, /after a crash.*\n.*= TTL.*\n +simulated, 1 run: [\d.]+ s\n/);
   const [{ version, simulated, timings, suggestion }] = JSON.parse(
     (await run("--ttl=5", "--simulate=2", "--json")).out,
@@ -143,22 +148,21 @@ test("without --simulate, there are five seeds, however slow the machine is", as
   assert.equal(JSON.parse(stdout)[0].simulated.seeds, 5);
 });
 
-test("a suggestion names a conflict and each change, and wraps its notes", () => {
+test("a suggestion names a conflict and each change, and lists its notes", () => {
   const rendered = (flags: string[], changes: string[], remarks: string[], isMet = true) => {
     const options = readCommandLine(timingCommandLine, flags);
     const [node] = options === "help" ? [] : options.nodes;
     assert.ok(node !== undefined);
     const suggestion = { changes, remarks, isMet, settings: node.settings };
-    return `${renderAnswer(node, { suggestion }, createStyle(false)).split("\n\n")[1]}\n`;
+    return renderAnswer(node, { suggestion }, createStyle(false)).split("\n\n")[1] ?? "";
   };
   assert.match(
     rendered([], ["--a=1"], []),
     /^Set this instead:\n {2}--a=1\n {2}Limit: .* below 34 s,.*\n$/,
   );
   assert.match(rendered(["--ttl=5"], ["--a=1"], []), /^These settings conflict: .*\nSet this/s);
-  const fits = "x".repeat(95);
   assert.equal(
-    rendered([], [], [`${fits} y`, `${fits} yz`], false),
-    `No settings meet both limits.\n  Note: ${fits} y.\n  Note: ${fits}\n    yz.\n`,
+    rendered([], [], ["a", "b"], false),
+    "No settings meet both limits.\n  Note: a.\n  Note: b.\n",
   );
 });

@@ -93,6 +93,9 @@ export interface Measure {
   readonly limit?: number;
 }
 
+/** The name of the measure of how long several nodes were ready at once. */
+export const severalReadyMeasure = "more than one ready";
+
 /** The result of one scenario. */
 export interface ScenarioVerdict {
   /** The scenario's name, such as `failover by kill`. */

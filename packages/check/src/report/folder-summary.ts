@@ -1,4 +1,4 @@
-import { pluralize, quoteForShell } from "@leaderlab/options";
+import { pluralize } from "@leaderlab/options";
 import type { CheckReport } from "../model/check-report.ts";
 import { isSkipped, outcomeOf } from "../model/check-report.ts";
 import type { Finding } from "../model/finding.ts";
@@ -6,9 +6,8 @@ import { describePass, describeUnverified, markPass, overallOutcome } from "./co
 import type { ReportContext } from "./report-format.ts";
 import { listSilenced } from "./silenced.ts";
 import type { Style } from "./style.ts";
-import { visibleText } from "./visible-text.ts";
 
-/** Summarizes a folder. The last line is the verdict. */
+/** Returns the line with a folder's verdict. */
 export function summarizeFolder(
   reports: readonly CheckReport[],
   findings: readonly Finding[],
@@ -59,12 +58,9 @@ export function summarizeFolder(
     "could-not-run": "✗ Inconclusive",
   }[outcome];
   const line = `${verdict}${details === "" ? "" : `: ${details}`}.`;
-  return [
-    ...(judged > 0 ? [style.dim(suggestDetails(judged === 1 ? charts[0] : undefined))] : []),
-    outcome === "holds"
-      ? markPass(line, reports, style) + describeUnverified(reports)
-      : style.bad(line),
-  ].join("\n");
+  return outcome === "holds"
+    ? markPass(line, reports, style) + describeUnverified(reports)
+    : style.bad(line);
 }
 
 /** Returns the Chart.yaml of each Helm chart that was judged. */
@@ -86,8 +82,3 @@ function findSource(path: string, sourceOf: ReportContext["sourceOf"]): string |
     return undefined;
   }
 }
-
-const suggestDetails = (chart: string | undefined) =>
-  chart === undefined
-    ? "For a file's states and scenarios, run leaderlab check FILE."
-    : `For its states and scenarios, pass ${visibleText(quoteForShell(chart))} instead of the folder.`;

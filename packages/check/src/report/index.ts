@@ -59,7 +59,7 @@ export function formatReports(
 ): string {
   is.list(is.object, "[report]")(reports, "formatReports: the reports");
   is.oneOf(reportFormats)(format, "formatReports: the format");
-  const { version = "0", hasColor = false, isBrief = false, sourceOf = () => undefined } = context;
+  const { version = "0", hasColor = false, sourceOf = () => undefined } = context;
   const listed = formatsListingUnrelated.has(format)
     ? reports
     : reports.filter((report) => report.isUnrelated !== true);
@@ -67,7 +67,12 @@ export function formatReports(
     ? [...listed, createNothingCheckedReport(reports)]
     : listed;
   const masked = maskSources(sourceOf, reports);
-  const text = formats[format](reportsToFormat, { version, hasColor, isBrief, sourceOf: masked });
+  const text = formats[format](reportsToFormat, {
+    ...context,
+    version,
+    hasColor,
+    sourceOf: masked,
+  });
   return withoutLogCommands(text, format);
 }
 

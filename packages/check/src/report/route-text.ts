@@ -27,20 +27,20 @@ export function listMissingParts({ links }: Route): readonly string[] {
 
 /** Renders a route for a terminal, wrapped between its links. */
 export function routeLines(route: Route, style: Style): readonly string[] {
-  const missing = listMissingParts(route).map((line) => `  ${visibleText(line)}`);
-  if (route.isPartial === true) return [formatRoute(route), ...missing];
+  const missing = listMissingParts(route).map((line) => style.wrap(`  ${visibleText(line)}`));
+  if (route.isPartial === true) return [style.wrap(formatRoute(route)), ...missing];
   const indent = " ".repeat(start.length);
   const tones = { sound: (text: string) => text, broken: style.bad, unknown: style.warn };
   const lines = [start];
   let width = start.length;
   for (const link of route.links) {
     const text = visibleText(formatLink(link));
-    if (width > start.length && width + text.length + 3 > maxWidth) {
+    if (width > start.length && width + text.length + 3 > Math.min(maxWidth, style.width)) {
       lines.push(indent);
       width = start.length;
     }
     lines.push(`${lines.pop()} → ${tones[link.status](text)}`);
     width += text.length + 3;
   }
-  return [...lines, ...missing];
+  return [...lines.map((line) => style.wrap(line)), ...missing];
 }

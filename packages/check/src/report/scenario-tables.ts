@@ -1,3 +1,4 @@
+import { displayWidth } from "@leaderlab/options";
 import type { Measure, ScenarioVerdict } from "../model/check-report.ts";
 import { formatAmount, formatMeasure, isWithinLimit } from "./report-case.ts";
 import { markSilenced } from "./silenced.ts";
@@ -9,25 +10,38 @@ const maxTableWidth = 130;
 
 /**
  * Renders one table per subject, with each scenario's limited measures, followed by the failures.
+ * With `shown`, it has only those scenarios, and the measures that exceed a limit.
  */
 export function scenarioTables(
   scenarios: readonly ScenarioVerdict[],
   style: Style,
+  shown?: readonly ScenarioVerdict[],
 ): readonly string[] {
-  const subjects = [...new Set(scenarios.map(({ subject }) => subject))];
+  const subjects = [...new Set((shown ?? scenarios).map(({ subject }) => subject))];
   return subjects.map((subject) => {
-    const subjectScenarios = scenarios
+    const subjectScenarios = (shown ?? scenarios)
       .filter((item) => item.subject === subject)
-      .map((item) => ({ ...item, scenario: markSilenced(item.scenario, item) }));
-    const table = renderTable(subjectScenarios, style);
-    const width = Math.max(...table.map((line) => [...line].length));
-    const body =
-      width <= maxTableWidth ? table : subjectScenarios.flatMap((item) => renderList(item, style));
+      .map((item) => ({
+        ...item,
+        scenario: markSilenced(item.scenario, item),
+        measures: item.measures.filter((measure) => shown === undefined || !isWithinLimit(measure)),
+      }));
+    // A scenario that fails only a requirement is named in the list of failures.
+    const rows = subjectScenarios.filter(
+      ({ measures, demands }) =>
+        shown === undefined || measures.length > 0 || demands.every(({ holds }) => holds),
+    );
+    const table = rows.length === 0 ? [] : renderTable(rows, style);
+    const fits = table.every((line) => displayWidth(line) <= Math.min(maxTableWidth, style.width));
+    const body = fits ? table : rows.flatMap((item) => renderList(item, style));
+    const total = scenarios.filter((item) => item.subject === subject).length;
     return [
       `${visibleText(subject)}, over time`,
       ...body,
-      ...renderFailures(subjectScenarios, style),
-    ].join("\n");
+      ...renderFailures(subjectScenarios, total, style),
+    ]
+      .map((line) => style.wrap(line))
+      .join("\n");
   });
 }
 
@@ -73,7 +87,11 @@ function renderList(
 }
 
 /** Lists each failed requirement once, with the scenarios in which it failed. */
-function renderFailures(scenarios: readonly ScenarioVerdict[], style: Style): readonly string[] {
+function renderFailures(
+  scenarios: readonly ScenarioVerdict[],
+  total: number,
+  style: Style,
+): readonly string[] {
   const scenariosByFailure = new Map<string, string[]>();
   for (const { scenario, demands } of scenarios) {
     for (const { name, detail } of demands.filter(({ holds }) => !holds)) {
@@ -85,7 +103,7 @@ function renderFailures(scenarios: readonly ScenarioVerdict[], style: Style): re
     }
   }
   const describeScenarios = (names: readonly string[]) =>
-    names.length > 1 && names.length === scenarios.length ? "everywhere" : names.join(", ");
+    names.length > 1 && names.length === total ? "everywhere" : names.join(", ");
   return [...scenariosByFailure].map(
     ([text, names]) => `  ${style.bad("✗")} ${describeScenarios(names)}: ${text}`,
   );

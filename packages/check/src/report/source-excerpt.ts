@@ -10,15 +10,16 @@ export interface SourceExcerpt {
   readonly length: number;
 }
 
-/** A longer line is truncated around the highlight. */
-const maxColumns = 120;
+const defaultColumns = 120;
 const leadingColumns = 30;
 
-/** Returns the line on which a position starts, or undefined if the text has no such line. */
+/** Returns the line on which a position starts, or undefined if the text has no such line. A long line is truncated around the highlight, to at most `width` characters. */
 export function getExcerpt(
   source: string | undefined,
   position: Position,
+  width = defaultColumns,
 ): SourceExcerpt | undefined {
+  const maxColumns = Math.max(leadingColumns + 1, Math.min(width, defaultColumns));
   const line = source?.split(/\r\n|\n|\r/)[position.line - 1];
   if (line === undefined) return undefined;
   const begin = Math.min(Math.max(0, position.column - 1), line.length);

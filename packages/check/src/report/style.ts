@@ -1,7 +1,11 @@
-import { stripVTControlCharacters, styleText } from "node:util";
+import { styleText } from "node:util";
+import { displayWidth, wrapText } from "@leaderlab/options";
 
-/** Functions that colour text. They return it unchanged if colour is disabled. */
+/** Functions that colour and wrap text. They return it unchanged if that is disabled. */
 export interface Style {
+  /** The number of columns, or Infinity. */
+  readonly width: number;
+  wrap(text: string, hangingIndent?: number): string;
   bold(text: string): string;
   dim(text: string): string;
   good(text: string): string;
@@ -9,10 +13,12 @@ export interface Style {
   warn(text: string): string;
 }
 
-export function createStyle(hasColor: boolean): Style {
+export function createStyle(hasColor: boolean, width = Infinity): Style {
   const colorize = (format: Parameters<typeof styleText>[0]) => (text: string) =>
     hasColor ? styleText(format, text, { validateStream: false }) : text;
   return {
+    width,
+    wrap: (text, hangingIndent) => wrapText(text, width, hangingIndent),
     bold: colorize("bold"),
     dim: colorize("dim"),
     good: colorize("green"),
@@ -34,8 +40,4 @@ export function columns(rows: readonly (readonly string[])[]): readonly string[]
       .join("  ")
       .trimEnd(),
   );
-}
-
-function displayWidth(cell: string): number {
-  return [...stripVTControlCharacters(cell)].length;
 }

@@ -1,5 +1,6 @@
-import { pluralize } from "@leaderlab/options";
+import { displayWidth, pluralize } from "@leaderlab/options";
 import {
+  breaks,
   type CheckReport,
   isFailure,
   isSkipped,
@@ -18,6 +19,7 @@ import {
   markPass,
   overallOutcome,
 } from "./conclusion.ts";
+import { describeCoverage, describeOverlap, suggestVerbose } from "./coverage.ts";
 import { summarizeFolder } from "./folder-summary.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { routeLines } from "./route-text.ts";
@@ -33,13 +35,13 @@ import { shortText, visibleText } from "./visible-text.ts";
  * one-line conclusion.
  */
 export const formatTable: ReportFormat = (reports, context) => {
-  const style = createStyle(context.hasColor);
+  const style = createStyle(context.hasColor, context.width);
   if (context.isBrief === true) return renderBrief(reports, context, style);
   const related = reports.filter((report) => report.isUnrelated !== true);
   const parts = related.map((report) => renderReport(report, context, style));
   const checkedReports = related.filter((report) => !isSkipped(report));
   if (related.length > 1 && checkedReports.length > 0)
-    parts.push(renderSummary(checkedReports, style));
+    parts.push(style.wrap(renderSummary(checkedReports, style)));
   const unrelatedCount = reports.length - related.length;
   if (unrelatedCount > 0) {
     parts.unshift(
@@ -52,25 +54,74 @@ export const formatTable: ReportFormat = (reports, context) => {
 };
 
 function renderReport(report: CheckReport, context: ReportContext, style: Style): string {
-  const { findings, tables, scenarios, problems, survivals = [] } = report;
+  const { findings, problems } = report;
+  const summary = [
+    ...(context.isConcise
+      ? [...describeCoverage(report), ...omittedRowLines([report], style)]
+      : []),
+    ...summaryLines([report], style),
+    conclusionLine(report, style),
+  ];
   const sections = [
     style.bold(shortText(report.target, 200)),
-    ...(report.routes ?? []).map((route) => routeLines(route, style).join("\n")),
-    ...survivals.map((survival) => survivalLines(survival, style).join("\n")),
+    ...clusterLines(report, style),
     ...findings
       .filter((finding) => !isSummarized(finding))
       .map((finding) => findingLines(finding, context, style).join("\n")),
     ...silencingLines([report], style),
-    ...tables.map((table) => tableLines(table, report, style).join("\n")),
-    ...scenarioTables(scenarios, style),
+    ...runTables(report, context, style),
     ...noticeLines(report, style),
     // The conclusion already shows the first problem, unless the outcome is `broken`.
     ...problems
       .slice(outcomeOf(report) === "broken" ? 0 : 1)
-      .map((problem) => style.bad(`${problemLabel(report)}: ${visibleText(problem)}`)),
-    [...summaryLines([report], style), conclusionLine(report, style)].join("\n"),
+      .map((problem) => style.wrap(style.bad(`${problemLabel(report)}: ${visibleText(problem)}`))),
+    style.wrap(summary.join("\n")),
   ];
   return sections.join("\n\n");
+}
+
+/** Renders a cluster's routes and what it survives, as one paragraph. */
+function clusterLines(
+  { routes = [], survivals = [] }: CheckReport,
+  style: Style,
+  where = "",
+): readonly string[] {
+  const lines = [
+    ...routes.flatMap((route) => routeLines(route, style)),
+    ...survivals.flatMap((survival) => survivalLines(survival, style, where)),
+  ];
+  return lines.length === 0 ? [] : [lines.join("\n")];
+}
+
+/** Renders the tables of states and scenarios. A concise report has only the rows that fail. */
+function runTables(
+  report: CheckReport,
+  { isConcise }: ReportContext,
+  style: Style,
+): readonly string[] {
+  const { tables, scenarios, findings } = report;
+  // A scenario adds nothing if a finding has already said the same.
+  const failed = scenarios.filter(({ holds, demands }) => {
+    const unmet = demands.filter((demand) => !demand.holds);
+    const isRepeat =
+      unmet.length > 0 &&
+      unmet.every(({ detail }) =>
+        findings.some((finding) => isFailure(finding, report) && finding.message === detail),
+      );
+    return !holds && !isRepeat;
+  });
+  return [
+    ...tables
+      .map((table) => (isConcise ? { ...table, rows: table.rows.filter(breaks) } : table))
+      .filter(({ rows }) => rows.length > 0)
+      .map((table) => tableLines(table, report, style).join("\n")),
+    ...scenarioTables(scenarios, style, isConcise ? failed : undefined),
+  ];
+}
+
+/** Renders what a reader must know about the rows that were left out. */
+function omittedRowLines(reports: readonly CheckReport[], style: Style): readonly string[] {
+  return [...describeOverlap(reports), ...suggestVerbose(reports).map(style.dim)];
 }
 
 const isSummarized = ({ rule }: Finding) => rulesById[rule].isSummarized === true;
@@ -96,14 +147,14 @@ function conclusionLine(report: CheckReport, style: Style): string {
 function noticeLines({ notices }: CheckReport, style: Style): readonly string[] {
   const lines = notices.map(({ message, position }) => {
     const location = position === undefined ? "" : `${visibleText(formatPosition(position))}: `;
-    return style.dim(`${location}not checked: ${visibleText(message)}`);
+    return style.dim(style.wrap(`${location}not checked: ${visibleText(message)}`));
   });
   return lines.length === 0 ? [] : [lines.join("\n")];
 }
 
 /** Renders the silenced findings and the unused comments as one paragraph. */
 function silencingLines(reports: readonly CheckReport[], style: Style): readonly string[] {
-  const lines = describeSilencing(reports).map((line) => style.dim(visibleText(line)));
+  const lines = describeSilencing(reports).map((line) => style.dim(style.wrap(visibleText(line))));
   return lines.length === 0 ? [] : [lines.join("\n")];
 }
 
@@ -126,7 +177,7 @@ function renderSummary(reports: readonly CheckReport[], style: Style): string {
 function survivalLines(
   { subject, answers }: Survival,
   style: Style,
-  where = "",
+  where: string,
 ): readonly string[] {
   const rows = answers.map(({ question, holds, isUnknown, detail }) => [
     holds ? style.good("✓") : isUnknown ? style.warn("?") : style.bad("✗"),
@@ -134,8 +185,8 @@ function survivalLines(
     visibleText(detail),
   ]);
   return [
-    `Does ${visibleText(subject)}${where} survive …`,
-    ...columns(rows).map((row) => `  ${row}`),
+    style.wrap(`Does ${visibleText(subject)}${where} survive …`),
+    ...columns(rows).map((row) => style.wrap(`  ${row}`, "✓  a failover  ".length)),
   ];
 }
 
@@ -148,8 +199,16 @@ function findingLines(finding: Finding, context: ReportContext, style: Style): r
   const tone = { error: style.bad, warning: style.warn, note: style.dim }[severity];
   const location = visibleText(position === undefined ? subject : formatPosition(position));
   const excerpt =
-    position === undefined ? undefined : getExcerpt(context.sourceOf(position.file), position);
-  const lines = [`${location}: ${tone(`${severity} ${rule}`)}: ${visibleText(message)}`];
+    position === undefined
+      ? undefined
+      : getExcerpt(
+          context.sourceOf(position.file),
+          position,
+          style.width - `  ${position.line} | ……`.length,
+        );
+  const lines = [
+    style.wrap(`${location}: ${tone(`${severity} ${rule}`)}: ${visibleText(message)}`),
+  ];
   if (excerpt !== undefined) {
     const gutter = String(excerpt.line);
     const plain = excerpt.text.replaceAll("\t", " ");
@@ -158,8 +217,8 @@ function findingLines(finding: Finding, context: ReportContext, style: Style): r
       `  ${style.dim(`${" ".repeat(gutter.length)} |`)} ${caretUnder(plain, excerpt.at, excerpt.length, tone)}`,
     );
   }
-  if (position !== undefined) lines.push(`  in ${visibleText(subject)}`);
-  if (advice !== "") lines.push(`  ${style.bold("do:")} ${visibleText(advice)}`);
+  if (position !== undefined) lines.push(style.wrap(`  in ${visibleText(subject)}`));
+  if (advice !== "") lines.push(style.wrap(`  ${style.bold("do:")} ${visibleText(advice)}`));
   return lines;
 }
 
@@ -168,21 +227,30 @@ function findingLines(finding: Finding, context: ReportContext, style: Style): r
  * than the characters they replace.
  */
 function caretUnder(text: string, at: number, length: number, tone: Style["bad"]): string {
-  const displayWidth = (part: string) => [...visibleText(part)].length;
-  const carets = Math.max(1, displayWidth(text.slice(at, at + length)));
-  return " ".repeat(displayWidth(text.slice(0, at))) + tone("^".repeat(carets));
+  const measure = (part: string) => displayWidth(visibleText(part));
+  const carets = Math.max(1, measure(text.slice(at, at + length)));
+  return " ".repeat(measure(text.slice(0, at))) + tone("^".repeat(carets));
 }
 
 function tableLines(table: TruthTable, { contract }: CheckReport, style: Style): readonly string[] {
   const { head, rows } = stateTable(table, contract);
-  const cells = rows.map(({ isBroken, state, verdict, others, runs }) => [
+  const cells = rows.map(({ isBroken, state, verdict, others }) => [
     isBroken ? style.bad("✗") : style.good("✓"),
     state,
     isBroken ? style.bad(verdict) : verdict,
     ...others,
-    style.dim(shortText((runs.find(({ output }) => output !== "")?.output ?? "").trim(), 60)),
   ]);
-  const [first = "", ...rest] = columns([["", ...head, ""], ...cells]);
+  const [first = "", ...rest] = columns([["", ...head], ...cells]);
+  const outputColumn = Math.max(...[first, ...rest].map(displayWidth)) + 2;
+  const rowLines = rows.flatMap(({ state, runs }, index) => {
+    const line = rest[index] ?? "";
+    const output = shortText((runs.find((run) => run.output !== "")?.output ?? "").trim(), 60);
+    if (output === "") return line;
+    if (outputColumn + displayWidth(output) <= style.width)
+      return line + " ".repeat(outputColumn - displayWidth(line)) + style.dim(output);
+    // Output that does not fit gets its own line, unless it only repeats the state.
+    return output.includes(`"${state}"`) ? line : [line, `     ${style.dim(output)}`];
+  });
   const mixedVerdictLines = table.rows.flatMap(({ state, verdict, runs }) =>
     verdict === "mixed"
       ? [
@@ -191,10 +259,10 @@ function tableLines(table: TruthTable, { contract }: CheckReport, style: Style):
       : [],
   );
   return [
-    `${visibleText(table.probe)}, as ${table.role}`,
+    style.wrap(`${visibleText(table.probe)}, as ${table.role}`),
     style.dim(first),
-    ...rest,
-    ...mixedVerdictLines,
+    ...rowLines,
+    ...mixedVerdictLines.map((line) => style.wrap(line)),
   ];
 }
 
@@ -218,15 +286,17 @@ function renderBrief(
       const isRepeatedNote = finding.severity === "note" && !isFirst;
       if (isDuplicate || isRepeatedNote) return [];
       findings.push(finding);
-      const all = findingLines(finding, context, style);
-      if (finding.severity === "note") return [`${all[0]}. ${visibleText(finding.advice)}`];
-      return [(isFirst ? all : all.slice(0, 1)).join("\n")];
+      const isNote = finding.severity === "note";
+      const message = isNote ? `${finding.message}. ${finding.advice}` : finding.message;
+      const all = findingLines({ ...finding, message }, context, style);
+      return [(isFirst && !isNote ? all : all.slice(0, 1)).join("\n")];
     });
     const target = shortText(report.target, 200);
     const isNamed = hasSeveralClusters && hasCluster(report);
     const isUnexplained =
       outcomeOf(report) === "broken" &&
       !report.findings.some((finding) => isFailure(finding, report));
+    const showsRows = context.isConcise && (checked.length === 1 || isUnexplained);
     const problems = report.problems
       .slice(0, maxBriefProblems)
       .map((problem) =>
@@ -236,20 +306,19 @@ function renderBrief(
       );
     return [
       ...(isNamed ? [style.bold(target)] : []),
-      ...(report.routes ?? []).map((route) => routeLines(route, style).join("\n")),
-      ...(report.survivals ?? []).map((survival) =>
-        survivalLines(survival, style, isNamed ? ` in ${target}` : "").join("\n"),
-      ),
+      ...clusterLines(report, style, isNamed ? ` in ${target}` : ""),
       ...lines,
-      ...(isUnexplained ? [`${target}: ${conclusionLine(report, style)}`] : []),
-      ...(problems.length > 0 ? [problems.join("\n")] : []),
+      ...(showsRows ? [...runTables(report, context, style), ...noticeLines(report, style)] : []),
+      ...(isUnexplained ? [style.wrap(`${target}: ${conclusionLine(report, style)}`)] : []),
+      ...(problems.length > 0 ? [style.wrap(problems.join("\n"))] : []),
     ];
   });
   const summary = [
+    ...omittedRowLines(checked, style),
     ...summaryLines(checked, style),
     summarizeFolder(reports, findings, context, style),
   ];
-  return `${[...parts, ...silencingLines(reports, style), summary.join("\n")].join("\n\n")}\n`;
+  return `${[...parts, ...silencingLines(reports, style), style.wrap(summary.join("\n"))].join("\n\n")}\n`;
 }
 
 /** There is room for one problem for each link of a route. */

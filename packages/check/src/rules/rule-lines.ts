@@ -1,3 +1,4 @@
+import { wrapText } from "@leaderlab/options";
 import type { RuleId } from "../model/rule-id.ts";
 import { ruleTable } from "./rule-table.ts";
 
@@ -8,7 +9,7 @@ import { ruleTable } from "./rule-table.ts";
 export function ruleLines(id: RuleId, width = 100): readonly string[] {
   const { title, severity, reason, advice, example } = ruleTable[id];
   const formatSection = (heading: string, text: string) =>
-    text === "" ? [] : ["", heading, ...wrapText(text, width)];
+    text === "" ? [] : ["", heading, ...wrapText(`    ${text}`, width, 0).split("\n")];
   const lines = (text: string) => text.split("\n").map((line) => `    ${line}`);
   return [
     `${id} (${severity}): ${title}`,
@@ -17,17 +18,4 @@ export function ruleLines(id: RuleId, width = 100): readonly string[] {
     ...(example.wrong === "" ? [] : ["", "Wrong", ...lines(example.wrong)]),
     ...(example.right === "" ? [] : ["", "Right", ...lines(example.right)]),
   ];
-}
-
-function wrapText(text: string, width: number): readonly string[] {
-  const lines: string[] = [];
-  let line = "   ";
-  for (const word of text.split(" ")) {
-    if (line.length + 1 + word.length > width && line.trim() !== "") {
-      lines.push(line);
-      line = "   ";
-    }
-    line += ` ${word}`;
-  }
-  return [...lines, line];
 }

@@ -1,4 +1,8 @@
-import type { Measure, ScenarioVerdict } from "../../model/check-report.ts";
+import {
+  type Measure,
+  type ScenarioVerdict,
+  severalReadyMeasure,
+} from "../../model/check-report.ts";
 import { expectedOf } from "../../model/deployment/expectations.ts";
 import type { Probe, ProbedContainer, ProbeRole } from "../../model/deployment/probe.ts";
 import { formatDuration } from "../../model/format.ts";
@@ -83,7 +87,7 @@ function evaluateTraffic(run: FinishedRun, readiness: Probe) {
         ]
       : []),
     {
-      name: "more than one ready",
+      name: severalReadyMeasure,
       value: actual.severalMs,
       unit: "ms",
       limit: ideal.severalMs + transitions.out * becomeUnreadyMs,

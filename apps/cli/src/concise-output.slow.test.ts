@@ -1,0 +1,71 @@
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import { startAt } from "./testing/fake-terminal.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "leaderlab-concise-"));
+after(() => rmSync(folder, { recursive: true }));
+
+/** Runs a command in a terminal of 80 columns, and checks that its output fits. */
+async function run(...argv: string[]): Promise<string> {
+  const { terminal, ended } = startAt(argv, { columns: 80, isStderrTty: argv[0] === "fix" });
+  await ended;
+  for (const line of terminal.seen.split("\n")) assert.ok(line.length <= 80, line);
+  return terminal.seen.trimEnd();
+}
+
+test("a probe passes in ten lines that mention split brain, and --verbose has its tables", async () => {
+  const argv = ["check", "--command", "lncli state | grep -q SERVER_ACTIVE"];
+  const text = await run(...argv);
+  assert.ok(text.split("\n").length <= 10, text);
+  assert.match(text, /readiness.*serving.*SIGSTOP.*were ready for 50\.4 s.*Not verified/s);
+  assert.match(await run(...argv, "--verbose"), /^✓ {2}LOCKED.*^✓ graceful stop/ms);
+});
+
+test("a failure shows only the rows and measures that are wrong", async () => {
+  const text = await run("check", "--command", "lncli state");
+  assert.match(text, /^✗ {2}LOCKED .*^✗ {2}kill +5 min > 0 ms$/ms);
+  assert.match(text, /timeout 4 lncli state \| grep -q SERVER_ACTIVE/);
+  assert.doesNotMatch(text, /✓|≤/);
+});
+
+test("--verbose shows the tables of a folder too", async () => {
+  const scripts = mkdtempSync(join(folder, "scripts-"));
+  writeFileSync(
+    join(scripts, "wait.sh"),
+    "until lncli state | grep -q SERVER_ACTIVE; do sleep 1; done\n",
+  );
+  assert.doesNotMatch(await run("check", scripts), /LOCKED/);
+  const { terminal, ended } = startAt(["check", scripts, "--verbose"]);
+  await ended;
+  assert.match(terminal.stdout, /✓ {2}LOCKED/);
+});
+
+test("timing answers in ten lines, with its assumptions and limits", async () => {
+  const text = await run("timing", "--simulate=0");
+  assert.ok(text.split("\n").length <= 10, text);
+  assert.match(text, /^Worst case.*up to 3 s.*history.*minutes longer.*etcd outage of 34 s/s);
+  assert.doesNotMatch(text, /safe|Found no/);
+});
+
+test("timing says when a file has none of its settings", async () => {
+  const path = join(folder, "lnd.conf");
+  const report = async (text: string, ...flags: string[]) => {
+    writeFileSync(path, text);
+    const { terminal, ended } = startAt(["timing", path, "--simulate=0", ...flags]);
+    assert.deepEqual(await ended, { code: 0 });
+    return terminal.stdout;
+  };
+  for (const text of ["", "; cluster.leader-session-ttl=9\n", "[Application Options]\nalias=a\n"])
+    assert.match(await report(text), /^Found no settings .* uses lnd's defaults\.$/m);
+  assert.match(await report("", "--ttl=100"), /uses your flags and lnd's defaults/);
+  assert.doesNotMatch(await report("[cluster]\ncluster.leader-session-ttl=90\n"), /Found no/);
+});
+
+test("explain and fix fit the terminal", async () => {
+  assert.match(await run("explain"), /^PROBE001/);
+  assert.match(await run("explain", "TIME001"), /^Why$/m);
+  assert.match(await run("fix", "."), /is a folder/);
+});
