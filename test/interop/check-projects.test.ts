@@ -169,7 +169,7 @@ test("timing reads the TTL and the probe of a manifest", () => {
     "3",
     `${election}\n            - --cluster.leader-session-ttl=120`,
   ).concat("            periodSeconds: 7\n");
-  const { stdout } = run({ "lnd.yaml": text }, "timing --simulate 0 lnd.yaml");
+  const { stdout } = run({ "lnd.yaml": text }, "timing --verbose --simulate 0 lnd.yaml");
   assert.match(
     stdout,
     /^Details for lnd\.yaml: StatefulSet lnd, container lnd: TTL 120 s .* probe every 7 s/m,

@@ -100,9 +100,9 @@ function renderBanner(proxy: LeaderProxy, options: ProxyOptions, terminal: Termi
     "",
     `  ${style.bold(style.good("leaderlab proxy"))} ${version}`,
     "",
-    ...row("gRPC", grpcAddress, `the leader, once it ${condition}`),
+    ...row("gRPC", grpcAddress, `routes to the leader once it ${condition}`),
     ...row("REST", restAddress && `https://${restAddress}`, "likewise; TLS is passed through"),
-    ...row("Admin", admin, "/leader /ready /live /metrics grpc.health.v1"),
+    ...row("Admin", admin, "/leader /ready /live /metrics, grpc.health.v1"),
     ...row("etcd", etcd, `the election under ${options.etcd?.prefix}/`),
     "",
     ...options.backends.map(

@@ -215,3 +215,14 @@ test("a command with masked secrets says what to fill in", () => {
   const race = { ...finished({ verdict: "fail", moments: [overlap] }), repeatCommand: "w '***'" };
   assert.match(renderRace(race), /^To repeat, with your secrets in place of \*\*\*:$/m);
 });
+
+test("a narrow terminal gets each cause on its own line, and the whole command", () => {
+  const repeatCommand = `race --${" word".repeat(20)}`;
+  const race = { ...finished({ verdict: "fail", moments: [overlap] }), repeatCommand };
+  const text = renderRace(race, 60);
+  assert.match(text, /both work, for 10\.25 s\n {9}a was partitioned/);
+  assert.deepEqual(
+    text.split("\n").filter((line) => line.length > 60),
+    [`  ${repeatCommand}`],
+  );
+});
