@@ -59,7 +59,7 @@ test("the summary counts a chart as a chart", needs(parts.helm), async () => {
   const sourceOf = (file: string) => readFileSync(file, "utf8");
   const text = formatReports(reports, "table", { isBrief: true, sourceOf });
   assert.match(text, /! No errors, but 1 warning: 1 chart checked \(1 probe\)/);
-  assert.ok(text.includes(`pass ${chart.path}/Chart.yaml instead`), text);
+  assert.ok(text.includes("pass --verbose"), text);
 });
 
 test("a chart's values file leads to the command that checks the chart", async () => {

@@ -1,5 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { writeOutput } from "@leaderlab/files";
+import { wrapText } from "@leaderlab/options";
 import {
   killAllGroups,
   RaceError,
@@ -12,6 +13,7 @@ import {
 import { InputError } from "../command-line/usage-error.ts";
 import { checkTimelineFile } from "../files/record-timeline.ts";
 import { program as leaderlab } from "../terminal/format-command.ts";
+import { getStderrColumns } from "../terminal/stderr-columns.ts";
 import {
   type ExitStatus,
   exitBySignal,
@@ -110,7 +112,9 @@ async function runAndRecord(
 ) {
   const { clock } = terminal;
   const log = (line: string) => terminal.err(`${line}\n`);
-  const { stop, ...progressHooks } = reportProgress({ ...race, lacksEndMarker }, clock, log);
+  const { stop, ...progressHooks } = reportProgress({ ...race, lacksEndMarker }, clock, (line) =>
+    log(wrapText(line, getStderrColumns(terminal))),
+  );
   const begins = lacksEndMarker ? race.sign.lines?.begins : undefined;
   const endMarkers = begins === undefined ? undefined : new EndMarkerCandidates(begins);
   let record: { readonly nowMs: number } | undefined;

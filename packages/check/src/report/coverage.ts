@@ -13,7 +13,7 @@ export function describeCoverage(report: CheckReport): readonly string[] {
     ...(roles.length > 0
       ? [`Run as ${formatList(roles)} against simulated nodes, with --contract ${contract}.`]
       : []),
-    ...(names.length > 0 ? [`Scenarios: ${names.join(", ")}.`] : []),
+    ...(names.length > 0 ? [`Scenarios: ${names.join("; ")}.`] : []),
   ];
 }
 
