@@ -5,7 +5,7 @@ import * as z from "zod";
 import type { Cluster } from "../cluster/cluster-api.ts";
 import { findLeader, isServing, toLabNode } from "../cluster/find-leader.ts";
 import { periodSchema } from "../time/span-schema.ts";
-import { readYaml } from "./read-scenario.ts";
+import { readDocument } from "./read-scenario.ts";
 import { channelSchema, peerNameSchema } from "./scenario.ts";
 
 /** Creates the Lightning network (chain and channels) of a cluster and its peers. */
@@ -24,6 +24,10 @@ const networkSchema = z.strictObject({
   mineEvery: periodSchema.exactOptional().describe("mines a block at this interval of lab time"),
 });
 
+const example = `peers: [bob]
+channels:
+  - { from: lnd, to: bob, capacity: 1000000 }`;
+
 /** The peers and channels to create when the lab starts. */
 export interface NetworkPlan {
   readonly peers: readonly string[];
@@ -35,6 +39,6 @@ export interface NetworkPlan {
  * Parses a network file in YAML or JSON. Throws a ScenarioError with the position of each mistake.
  */
 export function readNetworkPlan(text: string, file: string): NetworkPlan {
-  const { mineEvery, ...plan } = readYaml(networkSchema, text, file);
+  const { mineEvery, ...plan } = readDocument(networkSchema, text, { name: file, example });
   return { ...plan, mineEveryMs: mineEvery === undefined ? undefined : parseDuration(mineEvery) };
 }

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as z from "zod";
+import { readNetworkPlan } from "./lab-network.ts";
 import { readScenario, readYaml, ScenarioError } from "./read-scenario.ts";
 
 const head = "scenario: x\ntitle: t\n";
@@ -83,8 +84,36 @@ test("of several forms, the mistakes of the closest one are reported, at the nea
 
 test("broken YAML is reported with its position, and ten mistakes are the limit", () => {
   assert.deepEqual(problemsOf("a: 1\na: 2\n"), ["x:2:1: Map keys must be unique"]);
-  assert.deepEqual(problemsOf(""), ["x:1:1: expected object, not null"]);
+  assert.deepEqual(problemsOf("", z.object({})), ["x:1:1: expected object, not null"]);
   assert.equal(problemsOf(`[${"1,".repeat(11)}]`, z.array(z.string())).length, 10);
+});
+
+test("a file without fields is answered with an example that parses", () => {
+  const problems = {
+    "": "empty",
+    "# later\n": "empty",
+    "---\n": "empty",
+    "- kill: lnd-1": "a list",
+    hello: "a single value",
+  };
+  for (const read of [readScenario, readNetworkPlan]) {
+    for (const [text, problem] of Object.entries(problems)) {
+      assert.throws(
+        () => read(text, "x"),
+        ({ message }: Error) => {
+          read(message.split("\n\n")[1] ?? "", "example");
+          return message.startsWith(`x:1:1: the file is ${problem}`);
+        },
+      );
+    }
+  }
+});
+
+test("a step with a time is answered with a step that parses", () => {
+  const withStep = (step = "") => problemsOf(`${head}expect: []\nsteps:\n  - ${step}\n`);
+  const [problem = ""] = withStep("{ at: 5s, kill: lnd-1 }");
+  assert.match(problem, /unknown field at .*after: 5s/);
+  assert.deepEqual(withStep(problem.split("`")[1]), []);
 });
 
 test("a text may have exactly 1 MiB and 50 levels, and a period exactly 10 ms", () => {

@@ -1,11 +1,11 @@
 import { nearest } from "@leaderlab/options";
-import { type CST, type Document, isNode, LineCounter, Parser, parseDocument } from "yaml";
+import { type CST, type Document, isMap, isNode, LineCounter, Parser, parseDocument } from "yaml";
 import * as z from "zod";
 import { findMistakes } from "./find-mistakes.ts";
 import { type ParsedScenario, scenarioSchema } from "./scenario.ts";
 
 /**
- * An invalid scenario. Each line of the message starts with a position, such as `mine.yaml:3:5:`.
+ * An invalid scenario. Each problem in the message starts with a position, such as `mine.yaml:3:5:`.
  */
 export class ScenarioError extends Error {
   override readonly name = "ScenarioError";
@@ -24,6 +24,21 @@ const maxDepth = 50;
  */
 const maxNodes = 50_000;
 
+const exampleScenario = `version: 2
+scenario: my-failover
+title: A standby takes over from a killed leader
+steps:
+  - await: { kind: state, node: lnd-1, state: SERVER_ACTIVE }
+  - kill: lnd-1
+  - await: { kind: state, node: lnd-2, state: SERVER_ACTIVE }
+expect:
+  - state: { lnd-2: SERVER_ACTIVE }`;
+
+/** The names that other formats have for a step's `after`. */
+const timeFields = ["at", "time", "delay", "sleep"];
+const timeAdvice =
+  "steps run in order; to wait after the previous one, write `{ after: 5s, kill: lnd-1 }`";
+
 const consistentScenario = scenarioSchema.superRefine((scenario, context) => {
   for (const mistake of findMistakes(scenario)) context.addIssue({ code: "custom", ...mistake });
 });
@@ -33,11 +48,20 @@ const consistentScenario = scenarioSchema.superRefine((scenario, context) => {
  * ScenarioError with the position of every error.
  */
 export function readScenario(text: string, name: string): ParsedScenario {
-  return readYaml(consistentScenario, text, name);
+  return readDocument(consistentScenario, text, { name, example: exampleScenario });
 }
 
 /** Parses YAML and validates it against `schema`. Reports errors as `readScenario` does. */
 export function readYaml<Content>(schema: z.ZodType<Content>, text: string, name: string): Content {
+  return readDocument(schema, text, { name });
+}
+
+/** Like `readYaml`, but shows `example` if the file is empty or is not a mapping. */
+export function readDocument<Content>(
+  schema: z.ZodType<Content>,
+  text: string,
+  { name, example }: { readonly name: string; readonly example?: string },
+): Content {
   if (text.length > maxScenarioBytes) fail([`${name}:1:1: the file exceeds the limit of 1 MiB`]);
   const limitError = checkLimits(text);
   if (limitError !== undefined) fail([`${name}:1:1: ${limitError}`]);
@@ -50,7 +74,13 @@ export function readYaml<Content>(schema: z.ZodType<Content>, text: string, name
   if (document.errors.length > 0) {
     fail(document.errors.map(({ pos, message }) => `${formatPosition(pos[0])}: ${message}`));
   }
-  const parsed = schema.safeParse(toValue(document, name));
+  const value = toValue(document, name);
+  if (example !== undefined && !isMap(document.contents)) {
+    const shape = Array.isArray(value) ? "a list" : "a single value";
+    const problem = value === null ? "is empty" : `is ${shape}, but needs named fields`;
+    fail([`${name}:1:1: the file ${problem}. Start from this:\n\n${example}`]);
+  }
+  const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
   const locate = (path: readonly PropertyKey[]): string => {
     for (let length = path.length; length >= 0; length--) {
@@ -132,6 +162,7 @@ function formatIssue(issue: Issue, schema: z.ZodType): string {
   }
   const knownFields = fieldsAt(z.toJSONSchema(schema, { io: "input" }), issue.path);
   const fields = issue.keys.map((key) => {
+    if (timeFields.includes(key) && knownFields.includes("after")) return `${key} (${timeAdvice})`;
     const suggestion = nearest(key, knownFields);
     return suggestion === undefined ? key : `${key} (did you mean ${suggestion}?)`;
   });
