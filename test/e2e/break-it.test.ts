@@ -30,7 +30,7 @@ describe("injecting faults into a playground from the command line", { timeout }
   });
 
   test("the invariants hold although two nodes led", async () => {
-    const { said, code } = await lab.ask("invariants");
+    const { said, code } = await lab.ask("invariants", "--verbose");
     assert.equal(code, 0);
     assert.match(said, /^holds {4}leaseKept: a lease lasts for its full TTL/m);
     assert.match(said, /^unknown {2}clusterRecovers: /m);
@@ -99,6 +99,6 @@ describe("injecting faults into a playground from the command line", { timeout }
     const api = `http://127.0.0.1:${await freePort()}`;
     await using absent = leaderlab(["faults", "--api", api]);
     assert.equal((await absent.ended).code, 1);
-    assert.ok(absent.output.includes(`cannot reach a playground at ${api} (ECONNREFUSED)`));
+    assert.ok(absent.output.includes(`cannot reach a lab at ${api} (ECONNREFUSED)`));
   });
 });

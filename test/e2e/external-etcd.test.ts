@@ -36,7 +36,7 @@ describe("leaderlab up --etcd", { timeout: 240_000 }, () => {
     await using lab = await startLab("--etcd", `http://${etcd.address}`, "--ttl", longTtl);
     await lab.ask("fault", "dropKeepAlives", "--link", "lnd-1:etcd");
     await lab.line(/"kind":"failover","from":"lnd-1","to":"lnd-2"/);
-    assert.match((await lab.ask("invariants")).said, /^unknown {2}leaseKept: /m);
+    assert.match((await lab.ask("invariants", "--verbose")).said, /^unknown {2}leaseKept: /m);
     const refusals: [string[], number, RegExp][] = [
       [["time", "pause"], 1, /time cannot be controlled with an external etcd/],
       [["stop", "etcd"], 2, /external etcd: stop and start it there/],

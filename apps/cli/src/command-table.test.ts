@@ -6,6 +6,7 @@ import { describe, type TestContext, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import { type CommandLine, mapSpellings } from "./command-line/command-line.ts";
 import { type Flags, listVisibleFlags } from "./command-line/flag.ts";
+import { groupFlags } from "./command-line/format-help.ts";
 import { type CommandEntry, commands, listCommands } from "./command-table.ts";
 import { interceptRequests } from "./testing/fake-lab.ts";
 import { runAt } from "./testing/fake-terminal.ts";
@@ -60,6 +61,18 @@ describe("every command", () => {
     const listed = lines.flatMap((text) => /^ .* {2}(\S.*)$/.exec(text)?.[1]?.split(/, ?/) ?? []);
     const names = listCommands().map(({ name }) => name);
     assert.deepEqual(listed.filter(Boolean).sort(), names.sort());
+  });
+
+  test("with many flags lists each once, in groups of at most ten", () => {
+    for (const { name, line } of own) {
+      const grouped = Object.values(line.groups ?? {}).flat();
+      assert.deepEqual(
+        grouped,
+        [...new Set(grouped)].filter((flag) => flag in line.flags),
+      );
+      for (const [heading, rows] of groupFlags(line))
+        assert.ok(rows.length <= 10, `${name}: ${heading}`);
+    }
   });
 
   test("takes --json, unless it imitates a real program", () => {

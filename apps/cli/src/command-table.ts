@@ -34,7 +34,7 @@ export type Topic = { [Name in Section]: keyof (typeof helpSections)[Name] }[Sec
 
 /**
  * An entry in the command table. Commands are loaded lazily, so that a probe that runs every second
- * does not load the playground.
+ * does not load the lab.
  */
 export interface CommandEntry {
   /**
@@ -65,7 +65,7 @@ const labCommand = (name: LabCommandName, topic: Topic): CommandEntry => ({
 export const commands = {
   up: {
     topic: "lab",
-    summary: "The playground: etcd, several lnd nodes and a web page in one process.",
+    summary: "Runs a lab: etcd, several lnd nodes and a web page in one process.",
     load: async () => (await import("./commands/up.ts")).runUp,
   },
   etcd: {

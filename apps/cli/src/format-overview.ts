@@ -1,6 +1,7 @@
+import { helpWidth } from "./command-line/format-help.ts";
 import { helpSections, listCommands } from "./command-table.ts";
+import { wrapColumns } from "./terminal/wrap-columns.ts";
 
-const lineWidth = 80;
 /** The column where the commands of a topic start. */
 const commandColumn = 28;
 
@@ -8,11 +9,9 @@ const commandColumn = 28;
 export function formatOverview(): string {
   const commands = listCommands();
   const sections = Object.entries(helpSections).map(([heading, topics]) => {
-    const lines = Object.entries(topics).flatMap(([topic, label]) => {
+    const lines = Object.entries(topics).map(([topic, label]) => {
       const names = commands.filter((entry) => entry.topic === topic).map(({ name }) => name);
-      return wrapNames(names).map(
-        (text, index) => (index === 0 ? `  ${label}` : "").padEnd(commandColumn) + text,
-      );
+      return wrapColumns(`  ${label}`.padEnd(commandColumn) + names.join(", "), helpWidth);
     });
     return [heading, ...lines].join("\n");
   });
@@ -22,15 +21,4 @@ ${sections.join("\n\n")}
 
 Start with \`leaderlab up\`. \`leaderlab help <command>\` shows a command's flags.
 `;
-}
-
-function wrapNames(names: readonly string[]): readonly string[] {
-  const lines: string[] = [];
-  for (const [index, name] of names.entries()) {
-    const word = index < names.length - 1 ? `${name},` : name;
-    const joined = `${lines.at(-1)} ${word}`;
-    if (index > 0 && commandColumn + joined.length <= lineWidth) lines[lines.length - 1] = joined;
-    else lines.push(word);
-  }
-  return lines;
 }

@@ -1,6 +1,7 @@
 import { visibleText } from "@leaderlab/check/visible-text";
 import { CommandError, SaveError, UsageError } from "./command-line/usage-error.ts";
 import type { ExitStatus, Terminal } from "./terminal/terminal.ts";
+import { wrapColumns } from "./terminal/wrap-columns.ts";
 
 /** The environment variable that enables stack traces. */
 const stackVariable = "LEADERLAB_STACK";
@@ -23,7 +24,7 @@ interface ErrorContext {
 export function reportError(
   error: unknown,
   { name, isJson, failureCode }: ErrorContext,
-  terminal: Pick<Terminal, "out" | "err" | "env">,
+  terminal: Pick<Terminal, "out" | "err" | "env" | "stderrColumns">,
 ): ExitStatus {
   const known = error instanceof CommandError ? error : undefined;
   const exitCode = known?.exitCode ?? failureCode;
@@ -33,7 +34,8 @@ export function reportError(
     terminal.out(`${JSON.stringify(json)}\n`);
   }
   const usage = error instanceof UsageError && error.usage ? `\n${error.usage}` : "";
-  terminal.err(`${name === undefined ? "leaderlab" : `leaderlab ${name}`}: ${message}\n${usage}`);
+  const text = `${name === undefined ? "leaderlab" : `leaderlab ${name}`}: ${message}\n`;
+  terminal.err(wrapColumns(text, terminal.stderrColumns) + usage);
   return { code: exitCode };
 }
 

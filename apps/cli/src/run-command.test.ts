@@ -50,12 +50,14 @@ test("without a command, the last line says what is missing", async () => {
   assert.match((await runAt(["nosuch"])).stderr, unknown);
 });
 
-test("help is shown for each command, within 100 columns", async () => {
+test("help is shown for each command, within 80 columns", async () => {
   for (const name of Object.keys(commands).filter((name) => !/^(etcd|lnd|lncli)$/.test(name))) {
     const { stdout, ending } = await runAt(["help", name]);
     assert.deepEqual(ending, { code: 0 });
     assert.equal(stdout, (await runAt([name, "--help"])).stdout);
-    const wide = stdout.split("\n").filter((line) => line.length > 100);
+    const wide = stdout
+      .split("\n")
+      .filter((line) => line.length > (name === "bitcoin-cli" ? 100 : 80));
     assert.deepEqual([stdout.startsWith(`Usage: leaderlab ${name}`), wide], [true, []]);
   }
 });

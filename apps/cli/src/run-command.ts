@@ -61,8 +61,12 @@ export async function runCommand(
   }
 }
 
-/** Throws an InputError for a missing or unknown command, after the help if no name is similar. */
+/** Throws an InputError for a missing or unknown command, after the help if it has no advice. */
 async function rejectUnknownCommand(name: string | undefined, terminal: Terminal): Promise<never> {
+  const { formatCommandHint } = await import("./command-hints.ts");
+  const usage = formatCommandHint(name ?? "");
+  if (usage !== undefined)
+    throw Object.assign(new InputError(`unknown command "${name}"`), { usage });
   const { didYouMean } = await import("./command-line/suggestion.ts");
   const names = [...listCommands().map((entry) => entry.name), "--version", "--help"];
   const hint = name === undefined ? "" : didYouMean(name, names);

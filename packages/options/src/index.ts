@@ -14,3 +14,4 @@ export { quoteForShell, singleQuote } from "./quote-for-shell.ts";
 export { outOfRange, type Rule, wrongType } from "./rule.ts";
 export * as is from "./rules.ts";
 export { visibleLines, visibleText } from "./visible-text.ts";
+export { displayWidth, wrapText } from "./wrap-text.ts";

@@ -183,6 +183,14 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
   ],
   about: `Checks that a probe or a proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, a compose file, a proxy's configuration, a script or another --kind; - is standard input. For a FOLDER, the report has each cluster's route, what it survives, the findings and a summary; name a file to see the runs behind them. Charts, kustomizations and compose projects are loaded by helm, kustomize or docker compose, offline. Commands and scripts run in a virtual shell with no access to this machine; --shell and --run-anything also run them in a real one.`,
   flags,
+  groups: {
+    Everyday: ["command", "url", "strict", "ignore", "format", "output"],
+    "Files and charts": ["kind", "values", "set", "as-cluster"],
+    Probes: ["role", "contract", "timeout", "rest-port", "rpc-port"],
+    "A running proxy": ["node", "grpc"],
+    "What runs on this machine": ["lint-only", "shell", "run-anything"],
+    Scenarios: ["no-scenarios", "kubernetes", "etcd-latency", "seed"],
+  },
   examples: [
     "--strict deploy",
     "--as-cluster 3 --values prod.yaml charts/lnd",

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type CommandLine, formatHelp, readCommandLine } from "./command-line.ts";
+import { type CommandLine, readCommandLine } from "./command-line.ts";
 import { anyString, choice, flag, integerBetween, repeatedFlag, toggle } from "./flag.ts";
+import { formatHelp } from "./format-help.ts";
 import { UsageError } from "./usage-error.ts";
 
 const flags = {
@@ -16,6 +17,7 @@ const line: CommandLine<typeof flags, object> = {
   forms: ["[flags]", "[flags] WORD"],
   about: "Tries something.",
   flags,
+  groups: { Everyday: ["mode", "count"] },
   examples: ["", "--count 4 word"],
   notes: "Exit code 0.",
   allowPositionals: true,
@@ -61,32 +63,36 @@ test("the help shows every flag with its text and default", () => {
 
 Tries something.
 
-  --count N          How many. Default: 3.
-  --mode MODE        fast, slow or off.
-  --a-rather-long-name TEXT
-                     Any text.
-  -j, --json         As JSON.
-  -h, --help
-
 Examples:
   leaderlab try
   leaderlab try --count 4 word
+
+Everyday:
+  --mode MODE          fast, slow or off.
+  --count N            How many. Default: 3.
+
+Other flags:
+  --a-rather-long-name TEXT
+                       Any text.
+  -j, --json           As JSON.
+  -h, --help           Show this help.
 
 Exit code 0.
 `,
   );
 });
 
-test("the help wraps at 100 columns, and keeps indented lines and flags that just fit", () => {
-  const [fits, indented] = ["x".repeat(98), `  ${"x ".repeat(60)}x`];
+test("the help wraps at 80 columns, and a wrapped example can be pasted", () => {
+  const [fits, quoted] = ["x".repeat(78), `'a --b ${"c".repeat(55)}'`];
   const help = formatHelp({
     ...line,
-    about: `${fits} y\n${fits} yz\n${indented}`,
-    flags: { ["a".repeat(15)]: toggle("Fits."), ["b".repeat(16)]: toggle("Below.") },
-    read: () => ({}),
+    about: `${fits} y\n${fits} yz`,
+    flags: { ["a".repeat(17)]: toggle("Fits."), ["b".repeat(18)]: toggle("Below.") },
+    examples: [`--one --two ${quoted}`],
   });
-  assert.ok(help.includes(`\n${fits} y\n${fits}\nyz\n${indented}\n`), help);
-  assert.match(help, /\n {2}--a{15} {2}Fits\.\n {2}--b{16}\n {21}Below\.\n/);
+  assert.ok(help.includes(`\n${fits} y\n${fits}\nyz\n`), help);
+  assert.ok(help.includes(`try --one \\\n      --two ${quoted}\n`), help);
+  assert.match(help, /\n {2}--a{17} {2}Fits\.\n {2}--b{18}\n {23}Below\.\n/);
 });
 
 test("an argument that is written as a flag is named", () => {

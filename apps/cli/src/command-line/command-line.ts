@@ -1,6 +1,7 @@
 import { parseArgs } from "node:util";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { type Flag, type Flags, type FlagValues, listVisibleFlags } from "./flag.ts";
+import { type CommandHelp, formatHelp, formatShortUsage } from "./format-help.ts";
 import { findSimilarWord } from "./suggestion.ts";
 import { InputError, UsageError } from "./usage-error.ts";
 
@@ -8,18 +9,7 @@ import { InputError, UsageError } from "./usage-error.ts";
  * Defines a command's arguments. Parsing, `--help`, shell completion and usage errors are all
  * derived from it.
  */
-export interface CommandLine<FlagSet extends Flags, Options> {
-  /** The command's name, as in `leaderlab NAME`. */
-  readonly name: string;
-  /** The usage lines without the command's name, such as `[flags] FILE ...`. */
-  readonly forms: readonly string[];
-  /** The description in `--help`, as paragraphs. */
-  readonly about: string;
-  readonly flags: FlagSet;
-  /** Example arguments, without the command's name. */
-  readonly examples: readonly string[];
-  /** Text to print at the end of `--help`, such as the exit codes. */
-  readonly notes?: string;
+export interface CommandLine<FlagSet extends Flags, Options> extends CommandHelp<FlagSet> {
   /** Whether the command accepts positional arguments. Defaults to false. */
   readonly allowPositionals?: boolean;
   /** Builds the options from the parsed values. Throws a UsageError if they conflict. */
@@ -150,73 +140,4 @@ function parse(flags: Flags, argv: readonly string[], allowPositionals: boolean)
     // problem.
     throw new UsageError(message.replace(/\. To specify a positional argument .*$/s, ""));
   }
-}
-
-const lineWidth = 100;
-/**
- * The column where flag descriptions start. A longer flag gets its description on the next line.
- */
-const textColumn = 21;
-
-type CommandUsage = Pick<CommandLine<Flags, never>, "name" | "forms">;
-
-function formatUsageLines({ name, forms }: CommandUsage): string {
-  return forms
-    .map((form, index) =>
-      `${index === 0 ? "Usage:" : "      "} leaderlab ${name} ${form}`.trimEnd(),
-    )
-    .join("\n");
-}
-
-/** Formats the short usage text that follows a usage error. */
-function formatShortUsage(line: CommandUsage): string {
-  return `${formatUsageLines(line)}\n\`leaderlab ${line.name} --help\` explains the flags.\n`;
-}
-
-/** Formats the output of `--help`. */
-export function formatHelp<FlagSet extends Flags, Options>(
-  line: CommandLine<FlagSet, Options>,
-): string {
-  const { name, about, flags, examples, notes } = line;
-  const sections = [
-    formatUsageLines(line),
-    wrap(about, 0),
-    [
-      // A flag with empty help is documented in `about` instead.
-      ...listVisibleFlags(flags).flatMap((row) =>
-        row[1].help === "" ? [] : [formatFlagHelp(...row)],
-      ),
-      "  -h, --help",
-    ].join("\n"),
-    ["Examples:", ...examples.map((text) => `  leaderlab ${name} ${text}`.trimEnd())].join("\n"),
-    ...(notes === undefined ? [] : [wrap(notes, 0)]),
-  ];
-  return `${sections.join("\n\n")}\n`;
-}
-
-function formatFlagHelp(name: string, { placeholder, short, help }: Flag): string {
-  const names = short === undefined ? `--${name}` : `-${short}, --${name}`;
-  const head = `  ${placeholder === undefined ? names : `${names} ${placeholder}`}`;
-  const text = wrap(help, textColumn);
-  return head.length + 2 > textColumn
-    ? `${head}\n${" ".repeat(textColumn)}${text}`
-    : `${head.padEnd(textColumn)}${text}`;
-}
-
-/** Word-wraps each line of a text. Indented lines are left unchanged. */
-function wrap(text: string, indent: number): string {
-  const margin = `\n${" ".repeat(indent)}`;
-  return text
-    .split("\n")
-    .map((line) => {
-      if (line.startsWith(" ")) return line;
-      const lines = [""];
-      for (const word of line.split(" ")) {
-        const last = lines.at(-1) ?? "";
-        if (last !== "" && indent + last.length + 1 + word.length > lineWidth) lines.push(word);
-        else lines[lines.length - 1] = last === "" ? word : `${last} ${word}`;
-      }
-      return lines.join(margin);
-    })
-    .join(margin);
 }

@@ -2,6 +2,7 @@ import { type CommandLine, defineCommand } from "../command-line/command-line.ts
 import { toggle } from "../command-line/flag.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
+import { wrapColumns } from "../terminal/wrap-columns.ts";
 
 const flags = { json: toggle("Print the output as JSON.") };
 
@@ -25,7 +26,9 @@ export const runDoctor = defineCommand(doctorCommandLine, async ({ isJson }, ter
   else {
     for (const { result, what, advice } of diagnoses) {
       const line = `${result.padEnd(7)}  ${what}`;
-      terminal.out(`${advice === undefined ? line : `${line}\n         ${advice}`}\n`);
+      terminal.out(`${wrapColumns(line, terminal.stdoutColumns)}\n`);
+      // The advice is a command to copy, so it is not wrapped.
+      if (advice !== undefined) terminal.out(`         ${advice}\n`);
     }
   }
   return { code: verdictCodes[status] };

@@ -9,13 +9,14 @@ import type { LabCommand, LabCommandResult } from "../lab/lab-command.ts";
 import { type LabCommandName, labCommands } from "../lab/lab-commands.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { Terminal } from "../terminal/terminal.ts";
+import { wrapColumns } from "../terminal/wrap-columns.ts";
 
 const maxAttempts = 20;
 
 const commonFlags = {
   api: flag({
     placeholder: "URL",
-    help: `The playground's URL. Default: LEADERLAB_API, or ${defaultApi}.`,
+    help: `The lab's URL. Default: LEADERLAB_API, or ${defaultApi}.`,
     read: anyString,
   }),
   dir: flag({
@@ -26,7 +27,7 @@ const commonFlags = {
   json: toggle("Print the reply as JSON."),
 };
 
-/** Creates a command that sends a request to a running playground. */
+/** Creates a command that sends a request to a running lab. */
 export async function labCommand(name: LabCommandName): Promise<Command> {
   const entry = labCommands[name];
   const command = (typeof entry === "function" ? await entry() : entry) as LabCommand<Flags>;
@@ -36,6 +37,7 @@ export async function labCommand(name: LabCommandName): Promise<Command> {
     about: command.about,
     flags: { ...command.flags, ...commonFlags },
     examples: command.examples,
+    notes: command.notes,
     allowPositionals: true,
     read: (
       flags: { readonly api?: unknown; readonly dir?: unknown; readonly json?: unknown },
@@ -54,6 +56,7 @@ export async function labCommand(name: LabCommandName): Promise<Command> {
         api: new LabApi(String(base), !isJson),
         clock: terminal.clock,
         style: createStyle(terminal.hasColor),
+        columns: terminal.stdoutColumns,
         args,
         flags,
       });
@@ -64,7 +67,7 @@ export async function labCommand(name: LabCommandName): Promise<Command> {
     } = await (typeof flags.dir === "string"
       ? runInFolder(flags.dir, { whenStopped: command.whenStopped, args, flags, run }, terminal)
       : run(flags.api ?? getApiUrl(terminal.env)));
-    terminal.out(`${isJson ? JSON.stringify(json) : text}\n`);
+    terminal.out(`${isJson ? JSON.stringify(json) : wrapColumns(text, terminal.stdoutColumns)}\n`);
     return { code };
   });
 }
@@ -87,7 +90,8 @@ async function runInFolder(
     for (let attempt = 1; ; attempt++) {
       const apiUrl = await findLab(dir, terminal.clock);
       if (apiUrl !== undefined) return await run(apiUrl);
-      if (whenStopped !== "start") return whenStopped(dir, args, flags);
+      if (whenStopped !== "start")
+        return whenStopped(dir, { args, flags, columns: terminal.stdoutColumns });
       const { withTransientLab } = await import("../up/transient-lab.ts");
       try {
         return await withTransientLab(dir, terminal, run);

@@ -4,7 +4,7 @@ import { InputError, UsageError } from "../command-line/usage-error.ts";
 
 const flags = {
   page: toggle(
-    "Show the recording on a web page instead. This works for any timeline up to 64 MiB, including a playground's.",
+    "Show the recording on a web page instead. This works for any timeline up to 64 MiB, including a lab's.",
   ),
   at: flag({
     placeholder: "DURATION",

@@ -2,7 +2,7 @@ import { defineCommand } from "../command-line/command-line.ts";
 import type { RunLab } from "../up/detach.ts";
 import { upCommandLine } from "../up/up-options.ts";
 
-/** Runs `leaderlab up`, the playground, until it is stopped, or with `--detach` until it is ready. */
+/** Runs `leaderlab up` until the lab is stopped, or with `--detach` until it is ready. */
 export const runUp = defineCommand(upCommandLine, async (options, terminal) => {
   const run: RunLab = async (output, onReady) =>
     (await import("../up/run-playground.ts")).runPlayground(options, output, onReady);

@@ -95,6 +95,10 @@ export const drillCommandLine: CommandLine<typeof flags, DrillCommandOptions> = 
   about:
     "Proves that your running lnd cluster fails over. It stops the leader with your command until every node has taken over once, and checks what clients see and that the channels come back. It only reads from lnd, and stops nothing on mainnet, on bolt or sqlite, or if something is already wrong.",
   flags,
+  groups: {
+    "Your cluster": ["url", "grpc", "node", "macaroon", "cert"],
+    Failover: ["stop", "restore", "timeout", "yes"],
+  },
   examples: [
     "--url https://lnd:8080 --cert tls.cert --macaroon readonly.macaroon",
     "--grpc lb:10009 --node a=a --node b=b --macaroon ro --stop 'docker kill $LEADER'",

@@ -1,6 +1,7 @@
 import type { LabCall } from "@leaderlab/cluster";
 import { anyString, flag } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
+import { formatTable } from "../terminal/format-table.ts";
 import type { LabCommand } from "./lab-command.ts";
 
 const flags = {
@@ -20,18 +21,18 @@ export const callsCommand: LabCommand<typeof flags> = {
 With --json, each call includes its request and response. Macaroons, seeds and passwords are never shown.`,
   flags,
   examples: ["", "AddInvoice --json"],
-  async run({ api, args, flags: { node, limit } }) {
+  async run({ api, args, columns, flags: { node, limit } }) {
     const [method, ...extraArgs] = args;
     if (extraArgs.length > 0) throw new UsageError("expected one method, such as AddInvoice");
     const filter = Object.entries({ method, node, limit }).flatMap(([name, value]) =>
       value === undefined ? [] : [`${name}=${encodeURIComponent(value)}`],
     );
     const calls = await api.get<readonly LabCall[]>(`calls?${filter.join("&")}`);
-    return { json: calls, text: calls.length === 0 ? "no calls yet" : formatCalls(calls) };
+    return { json: calls, text: calls.length === 0 ? "no calls yet" : formatCalls(calls, columns) };
   },
 };
 
-function formatCalls(calls: readonly LabCall[]): string {
+function formatCalls(calls: readonly LabCall[], columns: number | undefined): string {
   const rows = calls.map((call) => [
     call.node,
     call.transport,
@@ -40,9 +41,5 @@ function formatCalls(calls: readonly LabCall[]): string {
     `${call.durationMs} ms`,
     call.notice?.text ?? call.error ?? (call.failure ? `payment failed: ${call.failure}` : ""),
   ]);
-  const width = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  const widths = rows[0]?.map((_cell, column) => width(column)) ?? [];
-  const formatRow = (row: readonly string[]) =>
-    row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join("  ");
-  return rows.map((row) => formatRow(row).trimEnd()).join("\n");
+  return formatTable([], rows, columns).join("\n");
 }

@@ -18,7 +18,7 @@ const mineFlags = {
 /** Implements `leaderlab mine`, which mines blocks on the lab's chain. */
 export const mineCommand: LabCommand<typeof mineFlags> = {
   form: "[BLOCKS]",
-  about: "Mines blocks on the chain of a running playground, one by default.",
+  about: "Mines blocks on the chain of a running lab, one by default.",
   flags: mineFlags,
   examples: ["", "6"],
   async run({ api, args, flags: { address } }) {
@@ -40,7 +40,7 @@ const fundFlags = {
 /** Implements `leaderlab fund`, which sends coins to a node or an address. */
 export const fundCommand: LabCommand<typeof fundFlags> = {
   form: "NODE|ADDRESS AMOUNT",
-  about: `Pays coins from the playground's faucet to a node (the name lnd stands for the cluster) or to an address, and mines a block.
+  about: `Pays coins from the lab's faucet to a node (the name lnd stands for the cluster) or to an address, and mines a block.
 
 AMOUNT is in satoshis, or ends with btc: 100000, 0.5btc.`,
   flags: fundFlags,

@@ -77,9 +77,8 @@ function formatKinds(): string {
 /** Implements `leaderlab fault`, which injects a fault. */
 export const faultCommand: LabCommand<FieldFlags & { readonly for: Flag<number | undefined> }> = {
   form: "KIND",
-  about: `Injects a fault into a running playground. The fault lasts until \`leaderlab heal\`, or for the duration given with --for. Times take a unit, as in --latency 200ms.
-
-${formatKinds().trimEnd()}`,
+  about: `Injects a fault into a running lab. The fault lasts until \`leaderlab heal\`, or for the duration given with --for. Times take a unit, as in --latency 200ms.`,
+  notes: `Kinds:\n${formatKinds().trimEnd()}`,
   flags: { ...fieldFlags(), for: forFlag } as FieldFlags & {
     readonly for: Flag<number | undefined>;
   },

@@ -1,25 +1,30 @@
 import { formatSeconds } from "@leaderlab/clock";
 import type { InvariantReport, InvariantStatus, WindowSummary } from "@leaderlab/cluster";
 import { pluralize } from "@leaderlab/options";
+import { toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import { formatMissing, formatSplitBrain, verdictCodes } from "../terminal/verdict-text.ts";
 import { LabError } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";
 
-/** Implements `leaderlab invariants`, which reports on the invariants of a running playground. */
-export const invariantsCommand: LabCommand = {
+const flags = { verbose: toggle("List every invariant.") };
+
+/** Implements `leaderlab invariants`, which reports on the invariants of a running lab. */
+export const invariantsCommand: LabCommand<typeof flags> = {
   about:
-    "Lists the invariants of a running playground and their violations. It also lists the periods in which two nodes served, none did, or a leader had no key, which happen with real lnd too. Exit code 0: every exercised invariant holds; 1: one was violated; 2: none has been exercised yet, or the playground cannot be reached.",
-  flags: {},
-  examples: ["", "--json"],
-  async run({ api, args }) {
+    "Checks the lab's invariants. It also lists the periods in which two nodes served, none did, or a leader had no key, which happen with real lnd too.",
+  notes:
+    "Exit code 0: every exercised invariant holds; 1: one was violated; 2: none has been exercised yet, or the lab cannot be reached.",
+  flags,
+  examples: ["", "--verbose"],
+  async run({ api, args, flags: { verbose } }) {
     if (args.length > 0) throw new UsageError("this command takes no arguments");
     const report = await api.get<Partial<InvariantReport> | null>("invariants");
     if (!isReport(report)) {
       throw new LabError("the response is not an invariant report; check --api");
     }
     const { invariants, windows, missing = [noVerdictMessage] } = report;
-    // An older playground sends no verdict, but its violations still count.
+    // An older lab sends no verdict, but its violations still count.
     const hasFailed = invariants.some(({ holds }) => holds === false);
     const verdict = hasFailed ? "fail" : (report.verdict ?? "inconclusive");
     const exercisedCount = invariants.filter(({ holds }) => holds !== null).length;
@@ -32,19 +37,19 @@ export const invariantsCommand: LabCommand = {
     }[verdict];
     const overlap = windows.find(({ window }) => window === "overlap");
     const lines = [
-      ...invariants.flatMap(formatInvariant),
-      "",
-      ...windows.map(formatWindow),
-      "",
+      ...(verbose
+        ? [...invariants.flatMap(formatInvariant), "", ...windows.map(formatWindow), ""]
+        : formatFindings(report)),
       ...formatSplitBrain(overlap?.open.length ? Infinity : (overlap?.longestMs ?? 0)),
       ...conclusion,
+      ...(verbose ? [] : ["--verbose describes each invariant, and how to exercise it."]),
     ];
     const json = { version: 1, status: verdict, ...report };
     return { json, text: lines.join("\n"), code: verdictCodes[verdict] };
   },
 };
 
-const noVerdictMessage = "this playground does not report what it exercised; upgrade it";
+const noVerdictMessage = "this lab does not report what it exercised; upgrade it";
 
 function isReport(reply: Partial<InvariantReport> | null): reply is InvariantReport {
   const { invariants, windows, verdict = "inconclusive", missing = [] } = reply ?? {};
@@ -56,6 +61,16 @@ function isReport(reply: Partial<InvariantReport> | null): reply is InvariantRep
     Array.isArray(missing) &&
     Object.hasOwn(verdictCodes, verdict)
   );
+}
+
+/** Lists the violations, the windows that occurred, and the invariants that were not exercised. */
+function formatFindings({ invariants, windows }: InvariantReport): readonly string[] {
+  const unknown = invariants.filter(({ holds }) => holds === null).map(({ name }) => name);
+  return [
+    ...invariants.filter(({ holds }) => holds === false).flatMap(formatInvariant),
+    ...windows.filter(({ count, open }) => count > 0 || open.length > 0).map(formatWindow),
+    ...(unknown.length === 0 ? [] : [`Not exercised: ${unknown.join(", ")}.`]),
+  ];
 }
 
 function formatInvariant(status: InvariantStatus): readonly string[] {

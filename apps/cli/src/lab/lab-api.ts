@@ -16,21 +16,23 @@ export function getApiUrl(env: Readonly<Record<string, string | undefined>>): st
   return env["LEADERLAB_API"] || defaultApi;
 }
 
-/** The playground rejected a request or could not be reached. */
+/** The lab rejected a request or could not be reached. */
 export class LabError extends CommandError {
   override readonly name = "LabError";
+  /** The status of the response, if the lab rejected the request. */
+  httpStatus?: number;
 }
 
 /** The HTTP statuses with which a lab refuses its input. A 409 means that the operation failed. */
 const badInputStatuses: ReadonlySet<number> = new Set([400, 404, 413]);
 
-/** A client for the HTTP API of a running playground. Every method rejects with a LabError. */
+/** A client for the HTTP API of a running lab. Every method rejects with a LabError. */
 export class LabApi {
   readonly #base: string;
   readonly #escapesText: boolean;
 
   /**
-   * @param base The playground's URL, such as `http://127.0.0.1:5170`.
+   * @param base The lab's URL, such as `http://127.0.0.1:5170`.
    * @param escapesText Whether to escape control characters in responses, for printing to a
    * terminal.
    */
@@ -42,7 +44,7 @@ export class LabApi {
     this.#escapesText = escapesText;
   }
 
-  /** The playground's URL, with a trailing slash. */
+  /** The lab's URL, with a trailing slash. */
   get url(): string {
     return `${this.#base}/`;
   }
@@ -78,14 +80,15 @@ export class LabApi {
     try {
       reply = JSON.parse(text);
     } catch {
-      throw new LabError(`${this.#base} is not a leaderlab playground: it returned HTTP ${status}`);
+      throw new LabError(`${this.#base} is not a lab's API: it returned HTTP ${status}`);
     }
     if (this.#escapesText) reply = escapeStrings(reply);
     if (status >= 200 && status < 300) return reply as Reply;
     const { error, reason } = (reply ?? {}) as Readonly<Record<string, unknown>>;
     const message = typeof error === "string" ? error : `it returned HTTP ${status}`;
     const exitCode = badInputStatuses.has(status) ? 2 : undefined;
-    throw new LabError(message, exitCode, reason === undefined ? undefined : (reply as object));
+    const details = reason === undefined ? undefined : (reply as object);
+    throw Object.assign(new LabError(message, exitCode, details), { httpStatus: status });
   }
 
   async #send(
@@ -111,7 +114,7 @@ export class LabApi {
       const { code, message } = error as NodeJS.ErrnoException;
       const reason = code ?? message;
       throw new LabError(
-        `cannot reach a playground at ${this.#base} (${reason}); start one with \`leaderlab up\`, or pass its URL with --api`,
+        `cannot reach a lab at ${this.#base} (${reason}); start one with \`leaderlab up\`, or name yours with --dir or --api`,
       );
     }
   }

@@ -8,6 +8,8 @@ export interface LabCommandInput<FlagSet extends Flags> {
   readonly api: LabApi;
   readonly clock: Clock;
   readonly style: Style;
+  /** The width of the terminal. Undefined if the output is piped. */
+  readonly columns: number | undefined;
   /** The positional arguments. */
   readonly args: readonly string[];
   readonly flags: FlagValues<FlagSet>;
@@ -21,7 +23,7 @@ export interface LabCommandResult {
   readonly code?: number;
 }
 
-/** A command that controls a running playground. */
+/** A command that controls a running lab. */
 export interface LabCommand<FlagSet extends Flags = Record<never, never>> {
   /** The positional arguments as shown in the usage line, such as `NODE`. */
   readonly form?: string;
@@ -29,13 +31,18 @@ export interface LabCommand<FlagSet extends Flags = Record<never, never>> {
   readonly flags: FlagSet;
   /** Example arguments for the help text. */
   readonly examples: readonly string[];
+  /** Text to print at the end of the help. */
+  readonly notes?: string;
   /**
    * What to do if the lab in `--dir` is stopped: start it for the length of the command, or answer
    * from its folder. Default: fail.
    */
   readonly whenStopped?:
     | "start"
-    | ((dir: string, args: readonly string[], flags: FlagValues<FlagSet>) => LabCommandResult);
+    | ((
+        dir: string,
+        input: Pick<LabCommandInput<FlagSet>, "args" | "flags" | "columns">,
+      ) => LabCommandResult);
   /** Runs the command. Rejects with a UsageError or a LabError. */
   run(input: LabCommandInput<FlagSet>): Promise<LabCommandResult>;
 }

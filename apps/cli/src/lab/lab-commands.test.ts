@@ -22,7 +22,7 @@ const stopIntercepting = await interceptRequests(mock, async (request, outgoing)
 });
 after(stopIntercepting);
 
-/** Runs a command for a playground that answers every request with this JSON, or as this function does. */
+/** Runs a command for a lab that answers every request with this JSON, or as this function does. */
 async function lab(line: string, reply: object = {}, api: string | null = "http://lab/") {
   respond = typeof reply === "function" ? () => reply() : () => Response.json(reply);
   const env = api === null ? {} : { LEADERLAB_API: api };
@@ -34,7 +34,7 @@ async function assertExchange(line: string, request: string, reply: object, prin
   assert.deepEqual([requests.join("; "), seen, ending], [request, `${printed}\n`, { code: 0 }]);
 }
 
-test("the playground is at --api, or else at LEADERLAB_API, or else at the default port", async () => {
+test("the lab is at --api, or else at LEADERLAB_API, or else at the default port", async () => {
   assert.deepEqual((await lab("faults --api http://b", [])).requests, ["GET http://b/api/faults"]);
   const byDefault = await lab("faults", [], null);
   assert.deepEqual(byDefault.requests, ["GET http://127.0.0.1:5170/api/faults"]);
@@ -54,14 +54,11 @@ test("a redirect is followed, up to five times", async () => {
 
 test("a refusal, another server and no server are each reported", async () => {
   const none = (reason: string) =>
-    `cannot reach a playground at http://lab (${reason}); start one with \`leaderlab up\`, or pass its URL with --api`;
+    `cannot reach a lab at http://lab (${reason}); start one with \`leaderlab up\`, or name yours with --dir or --api`;
   const cases = [
     [() => Response.json({ error: "no such\nnode" }, { status: 404 }), "no such\\nnode"],
     [() => Response.json({}, { status: 500 }), "it returned HTTP 500"],
-    [
-      () => new Response("<html>"),
-      "http://lab is not a leaderlab playground: it returned HTTP 200",
-    ],
+    [() => new Response("<html>"), "http://lab is not a lab's API: it returned HTTP 200"],
     [() => undefined, none("ECONNRESET")],
   ] as const;
   for (const [index, [response, message]] of cases.entries()) {
@@ -233,8 +230,36 @@ noLeader: 2, longest 1.5 s, total 900.0 s; open now for 0.2 s
 Split brain: two nodes served at once for 1.5 s. Real lnd allows that, so ruling it out is not an invariant.
 An invariant was violated.
 `;
-  const { seen, ending } = await lab("invariants", { invariants, windows, verdict: "fail" });
+  const { seen, ending } = await lab("invariants --verbose", {
+    invariants,
+    windows,
+    verdict: "fail",
+  });
   assert.deepEqual([seen, ending], [printed, { code: 1 }]);
+  const brief = await lab("invariants", { invariants, windows, verdict: "fail" });
+  assert.match(
+    brief.seen,
+    /^broken .*\n.*two leaders\noverlap.*\nnoLeader.*\nNot exercised: c\.\nSplit brain/,
+  );
+});
+
+test("withhold-replies names its own word for no method, and passes other errors on", async () => {
+  const refuse = (status: number) =>
+    lab("withhold-replies lnd Pay", () => Response.json({ error: "refused" }, { status }));
+  const { stderr, ending } = await refuse(400);
+  assert.match(stderr, /METHOD takes none or .*, not "Pay"/);
+  assert.deepEqual(ending, { code: 2 });
+  assert.match((await refuse(404)).stderr, /refused/);
+});
+
+test("status --strict prints the lab's details only with --verbose", async () => {
+  const status = { pid: 7, dir: null, height: null, nodes: [], channels: [], hints: ["a"] };
+  const { seen } = await lab("status --strict", status);
+  assert.match(seen, /^Inconclusive: .*hint: a\n$/s);
+  assert.equal(
+    (await lab("status --strict --verbose", status)).seen,
+    `the lab is running as process 7\nAPI     http://lab/\n\n${seen}`,
+  );
 });
 
 test("invariants exits with 0 only for a pass, and with 2 when there is no evidence", async () => {

@@ -22,7 +22,7 @@ import { downCommand, statusCommand } from "./status-commands.ts";
 import { timeCommand } from "./time-command.ts";
 import { withholdRepliesCommand } from "./withhold-replies-command.ts";
 
-/** The commands that control a running playground, by name. */
+/** The commands that control a running lab, by name. */
 export const labCommands = {
   kill: createNodeCommand(
     "kill",

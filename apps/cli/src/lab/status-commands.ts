@@ -1,6 +1,5 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
-import { stripVTControlCharacters } from "node:util";
 import type { LabStatus, NodeDetails } from "@leaderlab/lab";
 import {
   getLabPaths,
@@ -14,6 +13,7 @@ import { pluralize } from "@leaderlab/options";
 import { toggle } from "../command-line/flag.ts";
 import { CommandError, UsageError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
+import { formatTable } from "../terminal/format-table.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
 import { pollUntil, tryReadStatus } from "./find-lab.ts";
 import type { LabCommand, LabCommandResult } from "./lab-command.ts";
@@ -30,6 +30,7 @@ const statusFlags = {
   strict: toggle(
     "Waits for your app to catch up, and exits with 0 if it missed nothing, 1 if it missed a change, or 2 if there was nothing to judge or no node is running.",
   ),
+  verbose: toggle("With --strict: also show the paths and nodes."),
 };
 
 /** Implements `leaderlab status`. */
@@ -38,7 +39,7 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
     "Shows whether the lab is running, its nodes and channels, where their logs are, what your app was never told, and hints about its calls that failed. Without --strict, it exits with 1 only if the lab is not running.",
   flags: statusFlags,
   examples: ["--dir .lab", "--strict --dir .lab"],
-  async run({ api, args, style, flags: { strict } }) {
+  async run({ api, args, style, columns, flags: { strict, verbose } }) {
     rejectArguments(args);
     // This route responds once the app has caught up, or has run out of time.
     if (strict) await api.get("missed-events");
@@ -47,7 +48,7 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
     const { pid, dir, height, nodes, channels, hints, leader, envPath } = status;
     const isCluster = nodes.filter(({ role }) => role === "node").length > 1;
     const logPath = nodes[0]?.logPath;
-    const sections = [
+    const details = [
       [
         `the lab${formatFolder(dir)} is running as process ${pid}`,
         `API     ${api.url}`,
@@ -56,8 +57,11 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
         ...(isCluster ? [`leader  ${leader ?? "none"}`] : []),
         ...(height === null ? [] : [`height  ${height}`]),
       ],
-      formatNodes(nodes, isCluster ? await readRoles(api, style) : undefined),
-      formatChannels(channels),
+      formatNodes(nodes, columns, isCluster ? await readRoles(api, style) : undefined),
+    ];
+    const sections = [
+      ...(strict && !verbose ? [] : details),
+      formatChannels(channels, columns),
       events.lines,
       hints.map((hint) => `hint: ${hint}`),
     ];
@@ -65,7 +69,7 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
     const result = { json, text: joinSections(sections) };
     return strict ? withVerdict(result, events.status) : result;
   },
-  whenStopped(dir, args, { strict }) {
+  whenStopped(dir, { args, columns, flags: { strict } }) {
     rejectArguments(args);
     const paths = getLabPaths(dir);
     const nodes = (readLabInfo(paths)?.nodes ?? []).map((node) => ({ ...node, state: null }));
@@ -73,7 +77,7 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
       `the lab in ${paths.dir} is stopped; start it with \`leaderlab up --dir ${quote(dir)}\``,
       ...(existsSync(paths.logs) ? [`logs    ${paths.logs}`] : []),
     ];
-    const text = joinSections([summary, formatNodes(escapeStrings(nodes))]);
+    const text = joinSections([summary, formatNodes(escapeStrings(nodes), columns)]);
     const result = { json: { isRunning: false, dir: paths.dir, nodes }, text, code: 1 };
     return strict ? withVerdict(result, "inconclusive") : result;
   },
@@ -97,7 +101,7 @@ export const downCommand: LabCommand = {
     if (!hasStopped) throw new CommandError(`the lab, process ${pid}, is still stopping`);
     return { json: { isRunning: false, dir }, text: `the lab${formatFolder(dir)} has stopped` };
   },
-  whenStopped(dir, args) {
+  whenStopped(dir, { args }) {
     rejectArguments(args);
     const json = { isRunning: false, dir: getLabPaths(dir).dir };
     return { json, text: "the lab is not running" };
@@ -106,22 +110,29 @@ export const downCommand: LabCommand = {
 
 function formatNodes(
   nodes: readonly (NodeInfo & Partial<Pick<NodeDetails, "state" | "isPaused">>)[],
+  columns: number | undefined,
   roles?: ReadonlyMap<string, string>,
 ): string[] {
+  // On a terminal, values that repeat make room for the roles. Scripts get every column.
+  const isCompact = columns !== undefined && roles !== undefined;
+  const hasOneVersion = new Set(nodes.map(({ version }) => version)).size === 1;
+  const sharedVersion = isCompact && hasOneVersion ? nodes[0]?.version : undefined;
   const rows = nodes.map(({ name, state, isPaused, version, grpcHost, restUrl, alias, flags }) => [
     name,
     isPaused ? "paused" : (state ?? "stopped"),
-    version ?? "",
+    sharedVersion ? "" : (version ?? ""),
     grpcHost,
     restUrl,
     roles?.get(name) ?? "",
-    alias ?? "",
+    isCompact && alias === name ? "" : (alias ?? ""),
     flags?.join(" ") ?? "",
   ]);
-  return formatTable(["node", "state", "lnd", "gRPC", "REST", "role", "alias", "flags"], rows);
+  const head = ["node", "state", "lnd", "gRPC", "REST", "role", "alias", "flags"];
+  const table = formatTable(head, rows, columns);
+  return sharedVersion ? [...table, `All nodes run lnd ${sharedVersion}.`] : table;
 }
 
-function formatChannels(channels: LabStatus["channels"]): string[] {
+function formatChannels(channels: LabStatus["channels"], columns: number | undefined): string[] {
   const format = (satoshis: number) => satoshis.toLocaleString("en-US");
   const rows = channels.map((channel) => [
     `${channel.from} → ${channel.to}`,
@@ -131,7 +142,11 @@ function formatChannels(channels: LabStatus["channels"]): string[] {
     channel.inFlight === 0 ? "" : format(channel.inFlight),
     channel.channelPoint,
   ]);
-  return formatTable(["channel", "state", "capacity", "balances", "in flight", "point"], rows);
+  return formatTable(
+    ["channel", "state", "capacity", "balances", "in flight", "point"],
+    rows,
+    columns,
+  );
 }
 
 function withVerdict(
@@ -161,20 +176,6 @@ function describeEvents(
     );
   }
   return { status, lines };
-}
-
-/** Aligns the columns, and leaves out those that are empty. */
-function formatTable(head: readonly string[], rows: readonly (readonly string[])[]): string[] {
-  const columns = [...head.keys()].filter((column) => rows.some((row) => row[column] !== ""));
-  const lines = rows.length === 0 ? [] : [head, ...rows];
-  const measure = (cell = "") => stripVTControlCharacters(cell).length;
-  const width = (column: number) => Math.max(...lines.map((line) => measure(line[column])));
-  return lines.map((line) =>
-    columns
-      .map((column) => (line[column] ?? "") + " ".repeat(width(column) - measure(line[column])))
-      .join("  ")
-      .trimEnd(),
-  );
 }
 
 function joinSections(sections: readonly (readonly string[])[]): string {

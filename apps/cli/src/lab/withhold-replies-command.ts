@@ -1,4 +1,5 @@
-import { UsageError } from "../command-line/usage-error.ts";
+import { InputError, UsageError } from "../command-line/usage-error.ts";
+import { LabError } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";
 
 /** Implements `leaderlab withhold-replies`. */
@@ -14,7 +15,15 @@ The name lnd means the leader. METHOD is a gRPC name, and covers its REST route 
     if (node === undefined || method === undefined || extraArgs.length > 0)
       throw new UsageError("expected a node and a method, such as lnd SendPaymentV2");
     const withholdReplies = method === "none" ? null : method;
-    await api.patch(`nodes/${encodeURIComponent(node)}/knobs`, { withholdReplies });
+    await api
+      .patch(`nodes/${encodeURIComponent(node)}/knobs`, { withholdReplies })
+      .catch((error) => {
+        // The API's own message describes the JSON field, where none is spelled null.
+        if (!(error instanceof LabError) || error.httpStatus !== 400) throw error;
+        throw new InputError(
+          `METHOD takes none or an lnd method that needs a macaroon, such as SendPaymentV2, not "${method}"`,
+        );
+      });
     const effect =
       withholdReplies === null
         ? "reply to all new calls"

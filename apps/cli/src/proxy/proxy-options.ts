@@ -153,6 +153,20 @@ export const proxyCommandLine: CommandLine<typeof flags, ProxyOptions> = {
   about:
     "A TCP proxy that routes every client to the leader of an lnd cluster, passing TLS through. After a failover it forwards no more requests to the old leader, and closes those connections within 100 ms. While there is no leader, it refuses new connections.",
   flags,
+  groups: {
+    "Nodes and clients": ["node", "grpc", "rest", "admin", "max-connections"],
+    "Health checks": ["contract", "check-interval", "check-timeout", "node-ca"],
+    "Watching the election": [
+      "etcd",
+      "etcd-prefix",
+      "etcd-namespace",
+      "etcd-user",
+      "etcd-ca",
+      "etcd-cert",
+      "etcd-key",
+      "etcd-insecure-skip-verify",
+    ],
+  },
   examples: ["--node 127.0.0.1:10009:8080 --node 127.0.0.1:10010:8081"],
   notes: "Exit code 0: stopped by a signal; 1: a port is not available; 2: bad input.",
   read(values) {

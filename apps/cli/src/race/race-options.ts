@@ -148,6 +148,12 @@ export const raceCommandLine: CommandLine<typeof flags, RaceCommandOptions> = {
   forms: ["[flags] -- PROGRAM [ARG ...]", "--real-lnd PATH [flags] [-- LNDFLAG ...]"],
   about: `Runs copies of any program that elects a leader through etcd or through a --backend of yours, injects faults, and reports when two copies work at once for 50 ms or more, or none works for longer than --gap although one could. Each copy gets its own etcd address in ETCD_ENDPOINTS. Its arguments can contain ${placeholders.join(", ")}, and {port-2} to {port-9} for further ports.\nA POST to the URL in LAB_WORK also counts as work. Its body can name the run of a job and carry a fencing token, {"job": "backup-12:00", "token": 17}, so that duplicate runs and stale tokens are reported.`,
   flags,
+  groups: {
+    "Detecting work": ["begins", "ends", "http", "key"],
+    "Running your program": ["copies", "env", "template", "backend", "real-lnd", "start-timeout"],
+    Faults: ["faults", "for", "seed", "ttl", "etcd-members"],
+    Verdict: ["gap", "allow-freeze-overlap", "shrink"],
+  },
   examples: [
     "-- ./worker",
     "--begins 'became leader' --ends 'lost leadership' -- python3 worker.py",

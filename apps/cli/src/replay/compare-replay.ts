@@ -5,6 +5,7 @@ import { readLines } from "../files/read-file.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { formatMissing, verdictCodes } from "../terminal/verdict-text.ts";
+import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { isFileError } from "./is-file-error.ts";
 
 /**
@@ -38,7 +39,9 @@ export async function compareReplay(
     return { code: verdictCodes[verdict] };
   }
   const lines = recordedEvents === 0 ? formatMissing(missing) : [...missing, ...describe(outcome)];
-  terminal.out(`${lines.join("\n")}\n`);
+  // Events that differ are printed as JSON, which stays on one line.
+  const width = outcome.difference === undefined ? terminal.stdoutColumns : undefined;
+  terminal.out(`${wrapColumns(lines.join("\n"), width)}\n`);
   // Earlier releases promised 0 for an intact recording, and scripts that replay stored files rely on it.
   const isIntact = verdict === "inconclusive" && recordedEvents > 0;
   return { code: isIntact ? 0 : verdictCodes[verdict] };

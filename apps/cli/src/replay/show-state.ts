@@ -7,6 +7,7 @@ import { readInputFile } from "../files/read-file.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
+import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { isFileError } from "./is-file-error.ts";
 
 /** Size limit for the recording, which is loaded into memory. */
@@ -30,7 +31,7 @@ export function showState({ path, atMs, isJson }: StateOptions, terminal: Termin
     const text = `${[heading, ...describeState(state, atMs)].join("\n")}\n`;
     const { nodes, queue, isEtcdRunning, faults, windows } = history.after(count);
     const json = { atMs, events: count, nodes, queue, isEtcdRunning, faults, windows };
-    terminal.out(isJson ? formatJsonReport(json) : text);
+    terminal.out(isJson ? formatJsonReport(json) : wrapColumns(text, terminal.stdoutColumns));
     return { code: 0 };
   } catch (error) {
     // The parser checks only the fields that all events share.

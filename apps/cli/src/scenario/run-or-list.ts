@@ -8,6 +8,7 @@ import { formatJsonReport } from "../terminal/json-report.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
+import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { formatOutcome } from "./format-outcome.ts";
 import type { ScenarioOptions } from "./scenario-options.ts";
 
@@ -24,7 +25,7 @@ const versionNote =
 export async function runOrList(options: ScenarioOptions, terminal: Terminal): Promise<ExitStatus> {
   switch (options.verb) {
     case "list":
-      terminal.out(formatList(options.isJson));
+      terminal.out(formatList(options.isJson, terminal.stdoutColumns));
       return { code: 0 };
     case "schema":
       terminal.out(`${JSON.stringify(scenarioJsonSchema(), null, 2)}\n`);
@@ -41,18 +42,19 @@ export async function runOrList(options: ScenarioOptions, terminal: Terminal): P
   }
 }
 
-function formatList(isJson: boolean): string {
+function formatList(isJson: boolean, columns: number | undefined): string {
   const scenarios = scenarioNames().map((name) => ({ name, title: namedScenario(name)?.title }));
   if (isJson) return formatJsonReport({ scenarios });
   const width = Math.max(...scenarios.map(({ name }) => name.length));
   const lines = scenarios.map(({ name, title = "" }) => `${name.padEnd(width)}  ${title}`);
-  return `${lines.join("\n")}\n`;
+  return `${wrapColumns(lines.join("\n"), columns)}\n`;
 }
 
 async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus> {
   const { scenario, runtime, isJson } = options;
   const folder = runtime === "memory" ? undefined : createTempFolder(terminal);
   const style = createStyle(terminal.hasColor);
+  const wrap = (text: string) => wrapColumns(text, terminal.stdoutColumns);
   // Imported lazily so that `scenario list` does not load the cluster.
   const { runScenario } = await import("@leaderlab/cluster");
   const { renderEvent } = await import("../terminal/event-line.ts");
@@ -61,8 +63,8 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
     cluster = await start(options, folder, terminal);
     const { clock } = cluster;
     const printEvent = (event: Cluster["timeline"]["events"][number]) =>
-      terminal.out(isJson ? `${JSON.stringify(event)}\n` : renderEvent(event, style, clock));
-    if (!isJson) terminal.out(`${style.bold(escapeStrings(scenario.title))}\n`);
+      terminal.out(isJson ? `${JSON.stringify(event)}\n` : wrap(renderEvent(event, style, clock)));
+    if (!isJson) terminal.out(`${style.bold(wrap(escapeStrings(scenario.title)))}\n`);
     for (const event of cluster.timeline.events) printEvent(event);
     const unsubscribe = cluster.timeline.onEvent(printEvent);
     const slackMs = runtime === "sockets" ? socketsSlackMs : 0;
@@ -71,9 +73,10 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
     terminal.out(
       isJson
         ? formatJsonReport(outcome, outcome.verdict)
-        : formatOutcome(outcome, cluster.timeline.events, style),
+        : wrap(formatOutcome(outcome, cluster.timeline.events, style)),
     );
-    if (!isJson && scenario.version !== 2) terminal.err(versionNote);
+    if (!isJson && scenario.version !== 2)
+      terminal.err(wrapColumns(versionNote, terminal.stderrColumns));
     return { code: verdictCodes[outcome.verdict] };
   } catch (error) {
     // lnd reports invalid flags and timings with this prefix.

@@ -8,6 +8,7 @@ import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { formatMissing, verdictCodes } from "../terminal/verdict-text.ts";
+import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { saveWorstRun } from "../timing/save-worst-run.ts";
 import { formatEvidence } from "./format-evidence.ts";
 import type { ScenarioOptions } from "./scenario-options.ts";
@@ -27,7 +28,9 @@ export async function runPhases(
   const { scenario, isJson, etcdLatencyMs = 0, worstRunPath } = options;
   const style = createStyle(terminal.hasColor);
   const print = (json: object, ...lines: string[]) =>
-    terminal.out(`${isJson ? JSON.stringify(json) : lines.join("\n")}\n`);
+    terminal.out(
+      `${isJson ? JSON.stringify(json) : wrapColumns(lines.join("\n"), terminal.stdoutColumns)}\n`,
+    );
   const heading = [style.bold(escapeStrings(scenario.title)), formatColumnNames()];
   const results: PhaseResult[] = [];
   try {
@@ -118,7 +121,7 @@ function describeFailures(results: readonly PhaseResult[]): readonly string[] {
 }
 
 /** The widths of the columns after the first. */
-const columnWidths = [16, 16, 20, 8, 12, 10];
+const columnWidths = [11, 13, 19, 6, 11, 9];
 const formatRow = (first: string, ...cells: string[]) =>
   first.padStart(9) +
   cells.map((cell, index) => `  ${cell}`.padStart(columnWidths[index] ?? 0)).join("");

@@ -6,6 +6,7 @@ import { formatJsonReport } from "../terminal/json-report.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
+import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { formatOutcome } from "./format-outcome.ts";
 import { type PlayRealOptions, playReal } from "./play-real.ts";
 
@@ -16,22 +17,24 @@ export async function runReal(
 ): Promise<ExitStatus> {
   const { scenario, isJson } = options;
   const style = createStyle(terminal.hasColor);
+  const wrap = (text: string) => wrapColumns(text, terminal.stdoutColumns);
   const run = await playReal(options, terminal, {
     onStart() {
-      if (!isJson) terminal.out(`${style.bold(escapeStrings(scenario.title))}\n`);
+      if (!isJson) terminal.out(`${style.bold(wrap(escapeStrings(scenario.title)))}\n`);
     },
     onEvent: (event) =>
       terminal.out(
-        isJson ? `${JSON.stringify(event)}\n` : renderEvent(event, style, terminal.clock),
+        isJson ? `${JSON.stringify(event)}\n` : wrap(renderEvent(event, style, terminal.clock)),
       ),
   });
   const { outcome, versions, cpu } = run;
   terminal.out(
     isJson
       ? formatJsonReport({ ...outcome, versions, cpu }, outcome.verdict)
-      : formatOutcome(outcome, run.events, style),
+      : wrap(formatOutcome(outcome, run.events, style)),
   );
-  for (const note of listNotes(run, options.real?.logsFolder)) terminal.err(`${note}\n`);
+  for (const note of listNotes(run, options.real?.logsFolder))
+    terminal.err(`${wrapColumns(note, terminal.stderrColumns)}\n`);
   return { code: verdictCodes[outcome.verdict] };
 }
 

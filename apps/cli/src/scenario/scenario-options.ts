@@ -92,6 +92,11 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
   about:
     'Runs a scenario from a YAML file, or a built-in one by name. A scenario describes the nodes, the faults and their timing, and the expected result. "list" shows the built-in scenarios, and "schema" prints the JSON schema of the file format.',
   flags,
+  groups: {
+    Everyday: ["seed", "lnd-version", "runtime", "etcd"],
+    "Finding the worst case": ["phases", "etcd-latency", "save-worst"],
+    "Running on real programs": ["real", "lnd", "postgres", "logs", "compare", "report"],
+  },
   examples: [
     "run leader-cut-off",
     "run killed-leader --phases 20",

@@ -141,12 +141,12 @@ test("phases are a table with one heading, and end with 0 when every expectation
   assert.equal(title, "A leader that is killed");
   assert.equal(
     heading,
-    "    phase        downtime     split brain   misrouted traffic    seed      leader   clients",
+    "    phase   downtime  split brain  misrouted traffic  seed     leader  clients",
   );
   for (const row of [first, second, worst]) {
     assert.match(
       row ?? "",
-      /^(?=.{9} {11}\d) +(\+\d+\.\d s|worst) {11}\d\.\d s {11}never {11}no probes( {7}[12] +(successor|first) +calling)?$/,
+      /^(?=.{9} {6}\d) +(\+\d+\.\d s|worst) {6}\d\.\d s {8}never {10}no probes( {5}[12] +(successor|first) +calling)?$/,
     );
   }
   assert.deepEqual(

@@ -113,6 +113,10 @@ export const simCommandLine: CommandLine<typeof flags, SimOptions> = {
   about:
     'Simulates etcd and lnd nodes in memory, on a virtual clock, with random faults from a seed. The same seed and flags give the same timeline on any machine. While it runs, the invariants of lnd and etcd are checked; a run that violates one is minimized and written to a file for "leaderlab replay".',
   flags,
+  groups: {
+    Runs: ["seed", "runs", "for", "profile", "timeout"],
+    Cluster: ["nodes", "ttl", "proxy", "etcd-members"],
+  },
   examples: ["--nodes 10 --for 24h", "--profile chaos --runs 100 --timeout 1m"],
   notes:
     "Exit code 0: no invariant was violated; 1: one was; 2: inconclusive (cut short, or no fault took effect), bad input, or a file that cannot be written.",

@@ -26,7 +26,7 @@ test("a simulation prints what happened, and its timeline is replayed event by e
   assert.deepEqual(ending, { code: 0 });
   assert.match(out, /^seed 1: 3 nodes, TTL 10 s, faults: chaos; /);
   assert.match(out, /, timeline [0-9a-f]{16}\n/);
-  assert.match(out, /\d+ failovers: .* s at best/);
+  assert.match(out, /\d+ failovers?: .* s at best/);
   assert.match(out, /No invariant was broken\.\n$/);
   const same = await run("replay", path);
   assert.deepEqual(same.ending, { code: 0 });

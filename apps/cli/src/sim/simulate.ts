@@ -11,6 +11,7 @@ import {
   formatMissing,
   verdictCodes,
 } from "../terminal/verdict-text.ts";
+import { wrapColumns } from "../terminal/wrap-columns.ts";
 import type { SimOptions } from "./sim-options.ts";
 import { hours, runSimulations, type SimOutcome } from "./sim-run.ts";
 
@@ -18,7 +19,9 @@ import { hours, runSimulations, type SimOutcome } from "./sim-run.ts";
 export async function simulate(options: SimOptions, terminal: Terminal): Promise<ExitStatus> {
   const outcome = await runSimulations(options, terminal, (line) => terminal.err(`${line}\n`));
   terminal.out(
-    options.isJson ? formatJsonReport(outcome, outcome.verdict) : render(outcome, options),
+    options.isJson
+      ? formatJsonReport(outcome, outcome.verdict)
+      : wrapColumns(render(outcome, options), terminal.stdoutColumns),
   );
   const { verdict, writeError } = outcome;
   if (writeError === undefined) return { code: verdictCodes[verdict] };
@@ -84,7 +87,7 @@ function formatRunSummary({
     `  ${hours(ranMs)} virtual hours, ${events} events, timeline ${hash.slice(0, 16)}`,
     sorted.length === 0
       ? "  no failover"
-      : `  ${sorted.length} failovers: ${formatQuantile(0)} s at best, ${formatQuantile(0.5)} s median, ${formatQuantile(0.99)} s p99, ${formatQuantile(1)} s at worst`,
+      : `  ${pluralize(sorted.length, "failover")}: ${formatQuantile(0)} s at best, ${formatQuantile(0.5)} s median, ${formatQuantile(0.99)} s p99, ${formatQuantile(1)} s at worst`,
     ...windowLines,
   ];
 }

@@ -46,6 +46,7 @@ export function createProcessTerminal(): ProcessTerminal {
     hasColor: stdout.isTTY === true && !process.env["NO_COLOR"],
     isStdoutTty: stdout.isTTY === true,
     isStderrTty: stderr.isTTY === true,
+    columns: stdout.columns || undefined,
     input: createTerminalInput(
       () => process.stdin,
       () => process.kill(process.pid, "SIGINT"),

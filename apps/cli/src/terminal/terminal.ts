@@ -15,6 +15,8 @@ export interface Terminal {
   readonly isStdoutTty?: boolean;
   /** Whether standard error is a TTY. Defaults to false. */
   readonly isStderrTty?: boolean;
+  /** The width of the terminal. Undefined unless standard output is a TTY. */
+  readonly columns?: number | undefined;
   readonly input: TerminalInput;
   /** Key presses. Undefined unless both input and output are a TTY. */
   readonly keys?: TerminalKeys | undefined;

@@ -168,6 +168,25 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
   about:
     "Calculates how long a failover can take and how long two nodes can both be leader, and searches for the worst case of both in simulations. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Every suggestion names its costs, is verified by the search unless that would take too long, and passes `leaderlab check`. Flags take precedence over a file; missing settings have lnd's defaults.",
   flags,
+  groups: {
+    Goals: ["max-outage", "max-overlap"],
+    "lnd's settings": [
+      "ttl",
+      "cluster.leader-session-ttl",
+      "healthcheck.leader.interval",
+      "healthcheck.leader.attempts",
+      "healthcheck.leader.timeout",
+      "healthcheck.leader.backoff",
+      "db.backend",
+    ],
+    "Readiness probe": [
+      "probe.period",
+      "probe.timeout",
+      "probe.failure-threshold",
+      "probe.success-threshold",
+    ],
+    Simulation: ["takeover", "etcd-latency", "simulate", "save-worst"],
+  },
   examples: [
     "--ttl 30s --max-outage 40s",
     "--etcd-latency 20ms --save-worst worst.yaml",

@@ -6,7 +6,7 @@ import { createChainNetwork, createLightningNetwork } from "@leaderlab/lnd-sim";
 import { createStyle } from "../terminal/style.ts";
 import { type BannerInfo, renderBanner } from "./banner.ts";
 
-test("the banner mentions a feature only when the playground has it", async () => {
+test("the banner mentions a feature only when the lab has it", async () => {
   await using cluster = await startMemoryCluster({ seed: 1, nodes: 1, proxy: {} });
   const withProxy = cluster.snapshot();
   const snapshot = { ...withProxy, proxy: null, time: { ...withProxy.time, speed: 1 } };

@@ -8,7 +8,9 @@ import { masterRelease } from "@leaderlab/lnd-sim/versions";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { program } from "../terminal/format-command.ts";
+import { formatTable } from "../terminal/format-table.ts";
 import type { Style } from "../terminal/style.ts";
+import { wrapColumns } from "../terminal/wrap-columns.ts";
 
 /** The data shown in the startup banner. */
 export interface BannerInfo {
@@ -44,7 +46,8 @@ export interface BannerInfo {
 }
 
 /** Renders the startup banner with every address and some commands to try. */
-export function renderBanner(info: BannerInfo, style: Style): string {
+export function renderBanner(info: BannerInfo, style: Style, columns?: number): string {
+  const wrap = (text: string) => wrapColumns(text, columns);
   const { snapshot, webUrl, apiUrl } = info;
   const arrow = style.good("➜");
   const kind = info.isEmbeddedEtcd ? "in memory, discarded on exit" : "external";
@@ -53,7 +56,7 @@ export function renderBanner(info: BannerInfo, style: Style): string {
       ? [`  ${arrow}  ${style.bold("API")}     ${style.accent(`${apiUrl}api/`)}`]
       : [
           `  ${arrow}  ${style.bold("Page")}    ${style.accent(webUrl)}`,
-          `  ${arrow}  ${style.bold("Learn")}   ${style.accent(`${webUrl}learn/`)}  ${style.dim("lessons, in a cluster that runs in your browser")}`,
+          `  ${arrow}  ${style.bold("Learn")}   ${style.accent(`${webUrl}learn/`)}  ${style.dim("lessons that run in your browser")}`,
         ]),
     ...folderLines(info, style),
     ...lndLines(info, style),
@@ -74,14 +77,14 @@ export function renderBanner(info: BannerInfo, style: Style): string {
     "",
     heading,
     "",
-    ...addresses,
+    ...addresses.map(wrap),
     "",
-    ...nodeTable(info, style),
+    ...nodeTable(info, style, columns).map(wrap),
     "",
     `  ${style.bold("Try next")}`,
     ...nextCommands(info).map((command) => `    ${command}`),
     "",
-    `  ${style.dim(`${formatShortcutHint(info)}${describeStop(info)}`)}`,
+    wrap(`  ${style.dim(`${formatShortcutHint(info)}${describeStop(info)}`)}`),
     "",
     "",
   ].join("\n");
@@ -145,10 +148,10 @@ function bitcoindLine(info: BannerInfo, style: Style): string[] {
 function paymentsLine({ lightning, snapshot, peers }: BannerInfo, style: Style): string[] {
   if (lightning.ledger?.channels.length || snapshot.nodes.length + peers.length === 0) return [];
   const [mode, text] = allowsDirectPayments(lightning)
-    ? ["directly", "unlike in lnd, any amount arrives until the lab has a channel"]
+    ? ["directly", "unlike in lnd, any amount arrives until a channel opens"]
     : [
         "over channels",
-        `there is none yet: use ${program} open-channel, or pass --direct-payments`,
+        `there is none yet: use \`${program} open-channel\`, or pass --direct-payments`,
       ];
   return [createLineFormatter(style)("Pay", mode, text)];
 }
@@ -163,7 +166,7 @@ function ttlLine(
     grantedSeconds > sessionTtlSeconds
       ? `etcd's minimum; lnd asks for ${sessionTtlSeconds} s`
       : "lnd's default: 90 s";
-  const text = `election session TTL: the longest wait for a killed leader's lease to expire (${remark})`;
+  const text = `longest wait for a dead leader's lease (${remark})`;
   return [`  ${style.good("➜")}  ${style.bold("TTL")}     ${grantedSeconds} s  ${style.dim(text)}`];
 }
 
@@ -173,7 +176,7 @@ function formatShortcutHint({ hasKeys, webUrl, snapshot }: BannerInfo): string {
   return `${webUrl === undefined ? "" : "o opens the page, "}${kill}h shows help; `;
 }
 
-/** Formats a command for this playground, with `--dir` or `--api` where needed. */
+/** Formats a command for this lab, with `--dir` or `--api` where needed. */
 function labCommand(text: string, { apiUrl, stored }: BannerInfo): string {
   if (stored !== undefined) return `${program} ${text} --dir ${quote(stored.dir)}`;
   const isDefault = new URL(apiUrl).port === `${defaultWebPort}`;
@@ -184,7 +187,7 @@ function describeTime(info: BannerInfo, style: Style): string {
   const { snapshot, isEmbeddedEtcd } = info;
   const { speed } = snapshot.time;
   const hint = isEmbeddedEtcd
-    ? `${labCommand("time pause", info)}, or step, advance 60s, speed 10`
+    ? labCommand("time pause", info)
     : "fixed: an external etcd runs in real time";
   const text = speed === 0 ? "stopped" : speed === 1 ? "real" : `${speed} × real time`;
   return `${text}  ${style.dim(hint)}`;
@@ -215,7 +218,7 @@ function proxyLines({ snapshot: { proxy }, nodes }: BannerInfo, style: Style): s
   ];
 }
 
-function nodeTable(info: BannerInfo, style: Style): string[] {
+function nodeTable(info: BannerInfo, style: Style, columns = Infinity): string[] {
   const {
     snapshot: { nodes },
     peers,
@@ -230,17 +233,13 @@ function nodeTable(info: BannerInfo, style: Style): string[] {
     dirname(node.tlsCertPath),
   ]);
   const head = ["node", "REST", "gRPC", "tls.cert, tls.key"];
-  const widths = head.map((title, column) =>
-    Math.max(title.length, ...rows.map((row) => row[column]?.length ?? 0)),
-  );
-  const line = (cells: readonly string[]) =>
-    `  ${cells.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join("  ")}`.trimEnd();
-  if (stored !== undefined || nodes.length === 0) return [style.dim(line(head)), ...rows.map(line)];
+  const [heading = "", ...body] = formatTable(head, rows, columns - 2).map((row) => `  ${row}`);
+  const table = [style.dim(heading), ...body];
+  if (stored !== undefined || nodes.length === 0) return table;
   const macaroons = dirname(first.macaroonPath).slice(dirname(first.tlsCertPath).length + 1);
   return [
-    style.dim(line(head)),
-    ...rows.map(line),
-    style.dim(`  Macaroons appear in the subfolder ${macaroons} once a node has been leader.`),
+    ...table,
+    `  ${style.dim(`Macaroons appear in the subfolder ${macaroons} once a node leads.`)}`,
     ...(peers.length === 0
       ? []
       : [

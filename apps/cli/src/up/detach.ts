@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import type { LogFile } from "@leaderlab/lab";
 import { CommandError } from "../command-line/usage-error.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
+import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { upFlags } from "./up-flags.ts";
 import type { UpOptions } from "./up-options.ts";
 
@@ -35,11 +36,17 @@ function startBackground({ givenFlags }: UpOptions, terminal: Terminal): Promise
   const child = spawn(process.execPath, args, {
     detached: true,
     windowsHide: true,
-    env: { ...terminal.env, [detachedVariable]: "1" },
+    env: {
+      ...terminal.env,
+      [detachedVariable]: "1",
+      COLUMNS: String(terminal.stdoutColumns ?? ""),
+    },
     stdio: ["ignore", "pipe", "pipe", "ipc"],
   });
   child.stdout?.setEncoding("utf8").on("data", terminal.out);
-  child.stderr?.setEncoding("utf8").on("data", terminal.err);
+  child.stderr
+    ?.setEncoding("utf8")
+    .on("data", (text) => terminal.err(wrapColumns(text, terminal.stderrColumns)));
   return new Promise((resolve, reject) => {
     let problem: string | undefined;
     const abort = (reason: string) => {
@@ -83,7 +90,8 @@ async function runInBackground(terminal: Terminal, run: RunLab): Promise<ExitSta
     process.on("uncaughtExceptionMonitor", logError).on("unhandledRejection", logError);
   };
   try {
-    return await run({ ...terminal, out: print("out"), err: print("err") }, onReady);
+    const stdoutColumns = Number(terminal.env["COLUMNS"]) || undefined;
+    return await run({ ...terminal, stdoutColumns, out: print("out"), err: print("err") }, onReady);
   } catch (error) {
     logError(error);
     throw error;

@@ -13,6 +13,7 @@ import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { renderEvent } from "../terminal/event-line.ts";
 import { createStyle } from "../terminal/style.ts";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
+import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { renderBanner } from "./banner.ts";
 import { openPage } from "./open-page.ts";
 import { listenToKeys } from "./playground-keys.ts";
@@ -118,18 +119,24 @@ function printBanner(lab: RunningLab, options: UpOptions, terminal: Terminal): v
     ...(stored && { stored: { dir: options.dir ?? "", isNew: stored.isNew } }),
     hasKeys: terminal.keys !== undefined,
   };
-  terminal.out(renderBanner(info, style));
+  terminal.out(renderBanner(info, style, terminal.stdoutColumns));
 }
 
 /** Prints the events so far, then each new event. */
 function printEvents(
   { timeline, clock }: Cluster,
-  { isJson }: UpOptions,
+  { isJson, isDetached }: UpOptions,
   terminal: Terminal,
 ): void {
   const style = createStyle(terminal.hasColor);
+  // A detached lab prints its events to a file.
+  const columns = isDetached ? undefined : terminal.stdoutColumns;
   const print = (event: TimelineEvent) =>
-    terminal.out(isJson ? `${JSON.stringify(event)}\n` : renderEvent(event, style, clock));
+    terminal.out(
+      isJson
+        ? `${JSON.stringify(event)}\n`
+        : wrapColumns(renderEvent(event, style, clock), columns),
+    );
   for (const event of timeline.events) print(event);
   timeline.onEvent((event) => {
     // An open page creates an invoice every second, which would flood the output.

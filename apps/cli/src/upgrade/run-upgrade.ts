@@ -16,6 +16,7 @@ import {
   type Terminal,
 } from "../terminal/terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
+import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { defaultVariables, fillPlaceholders } from "./node-placeholders.ts";
 import { listOtherChanges, withMethodChanges } from "./table-changes.ts";
 import type { UpgradeOptions } from "./upgrade-options.ts";
@@ -62,7 +63,11 @@ export async function testUpgrade(
     otherChanges: listOtherChanges(path),
   };
   const status = statuses[report.verdict];
-  terminal.out(options.isJson ? formatJsonReport(report, status) : renderUpgrade(report));
+  terminal.out(
+    options.isJson
+      ? formatJsonReport(report, status)
+      : wrapColumns(renderUpgrade(report), terminal.stdoutColumns),
+  );
   return { code: verdictCodes[status] };
 }
 

@@ -24,7 +24,7 @@ export function describeApi() {
   return {
     openapi: "3.1.0",
     info: {
-      title: "leaderlab playground",
+      title: "leaderlab API",
       version: "1",
       description: "A cluster of simulated lnd nodes: its state, its faults and its time.",
       license: { name: "MIT", identifier: "MIT" },

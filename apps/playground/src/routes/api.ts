@@ -29,7 +29,7 @@ export const routes: readonly Route[] = [
   ...timeRoutes,
 ];
 
-/** The playground's HTTP API. */
+/** The lab's HTTP API. */
 export interface Api {
   readonly router: Router;
   /** Closes all event streams. */

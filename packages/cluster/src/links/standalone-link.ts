@@ -44,7 +44,7 @@ const maxBodyBytes = 16_384;
 
 /**
  * Starts a link between any two programs, such as a real lnd and a real etcd, with the same
- * `/api/faults` API as the playground. `GET /api/traffic` returns its counters. Rejects with Node's
+ * `/api/faults` API as the lab. `GET /api/traffic` returns its counters. Rejects with Node's
  * error (such as EADDRINUSE) if it cannot listen.
  */
 export async function startStandaloneLink(options: StandaloneLinkOptions): Promise<StandaloneLink> {
