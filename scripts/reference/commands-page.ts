@@ -1,5 +1,6 @@
 import type { Command, CommandLine } from "../../apps/cli/src/command-line/command-line.ts";
-import { type Flags, listVisibleFlags } from "../../apps/cli/src/command-line/flag.ts";
+import type { Flags } from "../../apps/cli/src/command-line/flag.ts";
+import { groupFlags } from "../../apps/cli/src/command-line/format-help.ts";
 import { helpSections, listCommands } from "../../apps/cli/src/command-table.ts";
 import { labCommands } from "../../apps/cli/src/lab/lab-commands.ts";
 import { codeBlock, generatedBy, groupBy, table, toMarkdown } from "./markdown.ts";
@@ -16,14 +17,14 @@ interface FlagRow {
 
 const conventions = `## Conventions
 
-These hold for every command except the drop-in programs.
+Drop-in programs are exempt.
 
-- \`--json\` prints one JSON value, or one per line if the command reports events. A verdict is its \`status\`; \`timing\` prints a list, with one per node.
-- The exit code is 0 for success, 1 if the operation failed (a payment, a port in use, a lab that is not running), and 2 for bad input.
-  \`pay\` exits with 1 for an invalid invoice too. For commands that give a verdict, see [verdicts](troubleshooting.md#verdicts).
+- \`--json\` prints one JSON value, or one per line for events. A verdict is its \`status\`; \`timing\` prints a list, with one per node.
+- The exit code is 0 for success, 1 if the operation failed (a payment, a port in use, no running lab), and 2 for bad input.
+  \`pay\` exits with 1 for an invalid invoice too. See also [verdicts](troubleshooting.md#verdicts).
 - Errors go to standard error. With \`--json\`, standard output also gets \`{"kind":"error","error":"…","exitCode":2}\`, unless it already has the report.
 - Ctrl-C or SIGTERM ends a command within 2 s, even if nothing reads its output. \`race\` can wait 5 s for a copy that ignores SIGTERM.
-- Control characters in values from etcd, files and requests are printed as escapes, except in a patch that goes to a pipe or a file.
+- Control characters in values from etcd, files and requests are printed as escapes, except in a piped or redirected patch.
 - A DURATION has a unit: \`250ms\`, \`30s\`, \`1m30s\`, \`24h\`. An AMOUNT is in satoshis, or in bitcoin as in \`0.5btc\`.`;
 
 /** Renders docs/reference/commands.md from the tables that also parse command lines and print `--help`. */
@@ -60,11 +61,14 @@ ${conventions}
 
 ## Lab commands
 
-These act on a lab that [\`up\`](#up) runs. They find it through \`--dir FOLDER\`, or else through \`--api URL\`, \`LEADERLAB_API\` or
+These find a [running lab](#up) through \`--dir FOLDER\`, or else \`--api URL\`, \`LEADERLAB_API\` or
 \`http://127.0.0.1:5170\`. \`--dir\` can be anywhere on the line. Blocks, coins and channels need a chain, which \`up\` has with \`--dir\`, a peer or \`--bitcoind-port\`.
 The kinds of \`fault\` are listed under [faults](scenario-format.md#faults).
 
-${table(["command", "what it does"], labLines.map(toLabRow))}
+${table(
+  ["command", "what it does"],
+  labLines.map((line) => toLabRow(line, labLines.flatMap(listFlagRows))),
+)}
 
 ## Drop-in programs
 
@@ -85,12 +89,13 @@ ${table(["flag", "commands", "meaning"], shared.map(toSharedRow))}
 }
 
 /** Lists a command's documented flags, except `--json`, which every command has. */
-function listFlagRows({ name: command, flags }: Line): readonly FlagRow[] {
-  return listVisibleFlags(flags)
-    .filter(([name, { help }]) => help !== "" && name !== "json")
+function listFlagRows(line: Line): readonly FlagRow[] {
+  return groupFlags(line)
+    .flatMap(([, rows]) => rows)
+    .filter(([name]) => name !== "json")
     .map(([name, { short, placeholder, help }]) => {
       const words = [short && `-${short},`, `--${name}`, placeholder].filter(Boolean);
-      return { command, name, usage: `\`${words.join(" ")}\``, help: toMarkdown(help) };
+      return { command: line.name, name, usage: `\`${words.join(" ")}\``, help: toMarkdown(help) };
     });
 }
 
@@ -107,12 +112,15 @@ function toSharedRow(rows: readonly FlagRow[]): readonly string[] {
 }
 
 /** Describes a lab command by its first sentence, the values of its argument, and its own flags. */
-function toLabRow(line: Line): readonly string[] {
+function toLabRow(line: Line, labFlags: readonly FlagRow[]): readonly string[] {
   const [summary = ""] = line.about.split(/(?<=\.)\s/);
   const values = line.about.match(/^(NODE|REASON) .*/gm) ?? [];
   const flags = listFlagRows(line)
     .filter(({ name }) => name !== "api" && name !== "dir")
-    .map(({ usage, help }) => `${usage}: ${help}`);
+    .map(({ usage, help }) => {
+      const first = labFlags.find((row) => row.usage === usage && row.help === help)?.command;
+      return `${usage}: ${first === line.name ? help : `See \`${first}\`.`}`;
+    });
   const form = `${line.name} ${line.forms[0]}`.replace(" [flags]", "");
   return [`\`${form}\``, [toMarkdown([summary, ...values].join(" ")), ...flags].join("<br>")];
 }

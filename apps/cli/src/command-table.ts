@@ -70,22 +70,22 @@ export const commands = {
   },
   etcd: {
     topic: "dropIn",
-    summary: "An etcd-compatible server in memory, with etcd's own flags.",
+    summary: "An etcd-compatible server in memory.",
     load: async () => (await import("./commands/etcd.ts")).runEtcd,
   },
   lnd: {
     topic: "dropIn",
-    summary: "A simulated lnd, with lnd's own flags.",
+    summary: "A simulated lnd.",
     load: async () => (await import("./commands/lnd.ts")).runLnd,
   },
   lncli: {
     topic: "dropIn",
-    summary: "A client for a simulated lnd or a real one, with lncli's own flags and commands.",
+    summary: "A client for a simulated or real lnd.",
     load: async () => (await import("./lncli/run-lncli.ts")).runLncliCommand,
   },
   "bitcoin-cli": {
     topic: "dropIn",
-    summary: "Mines and sends coins on a lab's chain, with bitcoin-cli's own flags and commands.",
+    summary: "Mines and sends coins on a lab's chain.",
     load: async () => (await import("./bitcoin-cli/run-bitcoin-cli.ts")).runBitcoinCliCommand,
   },
   check: {

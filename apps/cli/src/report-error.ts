@@ -1,5 +1,6 @@
 import { visibleText } from "@leaderlab/check/visible-text";
 import { CommandError, SaveError, UsageError } from "./command-line/usage-error.ts";
+import { getStderrColumns } from "./terminal/stderr-columns.ts";
 import type { ExitStatus, Terminal } from "./terminal/terminal.ts";
 import { wrapColumns } from "./terminal/wrap-columns.ts";
 
@@ -24,7 +25,7 @@ interface ErrorContext {
 export function reportError(
   error: unknown,
   { name, isJson, failureCode }: ErrorContext,
-  terminal: Pick<Terminal, "out" | "err" | "env" | "stderrColumns">,
+  terminal: Terminal,
 ): ExitStatus {
   const known = error instanceof CommandError ? error : undefined;
   const exitCode = known?.exitCode ?? failureCode;
@@ -35,7 +36,7 @@ export function reportError(
   }
   const usage = error instanceof UsageError && error.usage ? `\n${error.usage}` : "";
   const text = `${name === undefined ? "leaderlab" : `leaderlab ${name}`}: ${message}\n`;
-  terminal.err(wrapColumns(text, terminal.stderrColumns) + usage);
+  terminal.err(wrapColumns(text, getStderrColumns(terminal)) + usage);
   return { code: exitCode };
 }
 

@@ -72,44 +72,42 @@ const readProbePort = integerBetween(1, 65_535);
 const flags = {
   command: repeatedFlag({
     placeholder: "TEXT",
-    help: "A shell command, as a probe would run it. May be given more than once.",
+    help: "A probe's shell command. Repeatable.",
     read: readCommand,
   }),
   url: repeatedFlag({
     placeholder: "URL",
-    help: "A URL with a path is requested like an httpGet probe of a node. A URL without a path names your own running proxy, and the simulated nodes listen on that proxy's backend addresses.",
+    help: "With a path: a node's httpGet probe. Without: your running proxy, on whose backend addresses the simulated nodes listen.",
     read: anyString,
   }),
   node: repeatedFlag({
     placeholder: nodeAddressForm,
-    help: "The local address at which the proxy given with --url expects a node. Repeat the flag for each node. Default: 127.0.0.1 with 10009:8080, 10010:8081 and 10011:8082.",
+    help: "A local backend address of the --url proxy. Repeat for each node. Default: 127.0.0.1 with 10009:8080, 10010:8081 and 10011:8082.",
     read: readNode,
   }),
   grpc: flag({
     placeholder: "HOST:PORT",
-    help: "The gRPC address of the proxy given with --url. Without this flag, only REST is checked.",
+    help: "The --url proxy's gRPC address. Without it, only REST is checked.",
     read: readAddress,
   }),
   contract: checkContractFlag,
   "as-cluster": flag({
     placeholder: "N",
-    help: "Shows what would break with leader election: checks each single node as if it were one of N.",
+    help: "Check each single node as one of N, to show what leader election would break.",
     read: integerBetween(2, 12),
   }),
   "etcd-latency": etcdLatencyFlag(),
   values: repeatedFlag({
     placeholder: "FILE",
-    help: "A values file for Helm charts. May be given more than once.",
+    help: "A Helm values file. Repeatable.",
     read: anyString,
   }),
   set: repeatedFlag({
     placeholder: "NAME=VALUE",
-    help: "A value for Helm charts. May be given more than once.",
+    help: "A Helm value. Repeatable.",
     read: anyString,
   }),
-  strict: toggle(
-    "Fails on warnings, and is inconclusive if a link of a route is unknown. Use it in CI.",
-  ),
+  strict: toggle("For CI: warnings fail, and a route with an unknown link is inconclusive."),
   ignore: ignoreFlag,
   kind: kindFlag(fileKinds),
   role: choice({
@@ -119,23 +117,23 @@ const flags = {
   }),
   shell: repeatedFlag({
     placeholder: "SHELL",
-    help: `The shell behind sh: ${shells.join(", ")}. Probe commands then also run in it, on this machine. May be given more than once.`,
+    help: `The shell behind sh: ${shells.join(", ")}. Probe commands then also run in it, on this machine. Repeatable.`,
     choices: shells,
     read: oneOf(shells),
   }),
   kubernetes: flag({
     placeholder: "VERSION",
-    help: "The Kubernetes version to simulate, such as 1.35; it affects rolling updates. Default: 1.34.",
+    help: "The simulated version, which affects rolling updates. Default: 1.34.",
     read: readKubernetes,
   }),
   timeout: flag({
     placeholder: "DURATION",
-    help: "The timeout of a command or URL. Default: 1s, as in Kubernetes; 10s for a waiter in a real shell.",
+    help: "A command's or URL's timeout. Default: 1s, as in Kubernetes; 10s for a waiter in a real shell.",
     read: readTimeout,
   }),
   "rest-port": flag({
     placeholder: "N",
-    help: "lnd's REST port in the probe. Requests to it go to the lab's nodes.",
+    help: "lnd's REST port in the probe, redirected to the lab's nodes.",
     initial: "8080",
     read: readProbePort,
   }),
@@ -146,17 +144,15 @@ const flags = {
     read: readProbePort,
   }),
   "lint-only": toggle(
-    "Runs nothing on this machine: no proxy, real shell, helm, kustomize or docker compose. Also skips the scenarios of probes.",
+    "Run nothing on this machine: no proxy, real shell, helm, kustomize or docker compose. Also skip probe scenarios.",
   ),
   "run-anything": toggle(
-    "Allows running on this machine: probes that call a program the virtual shell lacks, whole scripts with --shell, and proxy configurations that run programs.",
+    "Allow on this machine: probes that call a program the virtual shell lacks, whole scripts with --shell, and proxy configurations that run programs.",
   ),
-  "no-scenarios": toggle(
-    "Skips the scenarios of probes and proxies, but not those of deployments.",
-  ),
+  "no-scenarios": toggle("Skip probe and proxy scenarios, but not deployment scenarios."),
   seed: flag({
     placeholder: "N",
-    help: "The seed of the scenarios. Default: 1.",
+    help: "The scenarios' seed. Default: 1.",
     read: integerBetween(0, 999_999_999),
   }),
   format: choice({
@@ -167,7 +163,7 @@ const flags = {
   output: flag({
     placeholder: "FILE",
     short: "o",
-    help: "Writes the report to a file, and each verdict to standard output.",
+    help: "Write the report here, and each verdict to stdout.",
     read: anyString,
   }),
   json: toggle("Prints the report as JSON, even if --output also writes it to a file."),
@@ -181,7 +177,7 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
     "[flags] --command 'lncli state | grep -q SERVER_ACTIVE'",
     "[flags] --url https://localhost:8080/v1/state",
   ],
-  about: `Checks that a probe or a proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, a compose file, a proxy's configuration, a script or another --kind; - is standard input. For a FOLDER, the report has each cluster's route, what it survives, the findings and a summary; name a file to see the runs behind them. Charts, kustomizations and compose projects are loaded by helm, kustomize or docker compose, offline. Commands and scripts run in a virtual shell with no access to this machine; --shell and --run-anything also run them in a real one.`,
+  about: `Checks that a probe or proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, compose file, proxy configuration, script or other --kind; - is standard input. For a FOLDER, the report has each cluster's route, what it survives, the findings and a summary; name a file to see the runs behind them. Charts, kustomizations and compose projects are loaded by helm, kustomize or docker compose, offline. Commands and scripts run in a virtual shell isolated from this machine; --shell and --run-anything also run them in a real one.`,
   flags,
   groups: {
     Everyday: ["command", "url", "strict", "ignore", "format", "output"],

@@ -6,7 +6,7 @@ import { UsageError } from "../command-line/usage-error.ts";
 export const roles = ["readiness", "liveness", "startup", "waiter"] as const;
 
 const contractHelp =
-  "Which states get traffic: serving (SERVER_ACTIVE), or leader (every state of a node that leads, as in lnd's guide)";
+  "Which states get traffic: serving (SERVER_ACTIVE), or leader (any state while leading, as in lnd's guide)";
 
 /** The `--contract` flag of commands that work on proxies. */
 export const contractFlag = choice({
@@ -19,7 +19,7 @@ export const contractFlag = choice({
 /** The `--contract` flag of commands that work on probes, which also accepts `synced`. */
 export const checkContractFlag = choice({
   placeholder: "NAME",
-  help: `${contractHelp}; synced: serving, and also synced to its chain.`,
+  help: `${contractHelp}; synced: serving and synced to the chain.`,
   names: ["serving", "leader", "synced"],
   initial: "serving",
 });
@@ -27,7 +27,7 @@ export const checkContractFlag = choice({
 /** The `--ignore` flag of commands that apply the rules. */
 export const ignoreFlag = repeatedFlag({
   placeholder: "RULE",
-  help: 'Silences a rule, such as TIME003. May be given more than once. To silence one finding, put "# leaderlab-ignore RULE: reason" above its line.',
+  help: 'Silence a rule, such as TIME003. Repeatable. To silence one finding, put "# leaderlab-ignore RULE: reason" above its line.',
   read(text) {
     const rule = ruleIdOf(text);
     if (rule !== undefined) return rule;
@@ -42,7 +42,7 @@ export const kindFlag = (kinds: readonly { readonly name: string }[]) => {
   const names = kinds.map(({ name }) => name);
   return choice({
     placeholder: "KIND",
-    help: `The kind of FILE: ${names.join(", ")}. Default: detected from the file.`,
+    help: `The kind of FILE: ${names.join(", ")}. Default: detected.`,
     names,
   });
 };

@@ -19,7 +19,7 @@ interface CompletionOptions {
 const completionCommandLine: CommandLine<typeof flags, CompletionOptions> = {
   name: "completion",
   forms: ["[bash|zsh|fish]"],
-  about: `Prints a script that completes commands, flags and their values. Load it when your shell starts:
+  about: `Prints a completion script for commands, flags and values. Load it at shell startup:
   bash, zsh:  eval "$(leaderlab completion)"
   fish:       leaderlab completion fish | source`,
   flags,

@@ -10,7 +10,7 @@ const doctorCommandLine: CommandLine<typeof flags, { readonly isJson: boolean }>
   name: "doctor",
   forms: ["[flags]"],
   about:
-    "Checks this machine for what leaderlab needs: Node, free ports and the programs that probes call. Suggests a fix for each problem.",
+    "Checks this machine for Node, free ports and the programs that probes call, and suggests fixes.",
   flags,
   examples: [""],
   notes: "Exit code 0: `leaderlab up` can start; 1: a problem must be fixed first; 2: bad input.",
@@ -26,7 +26,7 @@ export const runDoctor = defineCommand(doctorCommandLine, async ({ isJson }, ter
   else {
     for (const { result, what, advice } of diagnoses) {
       const line = `${result.padEnd(7)}  ${what}`;
-      terminal.out(`${wrapColumns(line, terminal.stdoutColumns)}\n`);
+      terminal.out(`${wrapColumns(line, terminal.columns)}\n`);
       // The advice is a command to copy, so it is not wrapped.
       if (advice !== undefined) terminal.out(`         ${advice}\n`);
     }

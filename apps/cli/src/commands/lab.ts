@@ -56,7 +56,7 @@ export async function labCommand(name: LabCommandName): Promise<Command> {
         api: new LabApi(String(base), !isJson),
         clock: terminal.clock,
         style: createStyle(terminal.hasColor),
-        columns: terminal.stdoutColumns,
+        columns: terminal.columns,
         args,
         flags,
       });
@@ -67,7 +67,7 @@ export async function labCommand(name: LabCommandName): Promise<Command> {
     } = await (typeof flags.dir === "string"
       ? runInFolder(flags.dir, { whenStopped: command.whenStopped, args, flags, run }, terminal)
       : run(flags.api ?? getApiUrl(terminal.env)));
-    terminal.out(`${isJson ? JSON.stringify(json) : wrapColumns(text, terminal.stdoutColumns)}\n`);
+    terminal.out(`${isJson ? JSON.stringify(json) : wrapColumns(text, terminal.columns)}\n`);
     return { code };
   });
 }
@@ -91,7 +91,7 @@ async function runInFolder(
       const apiUrl = await findLab(dir, terminal.clock);
       if (apiUrl !== undefined) return await run(apiUrl);
       if (whenStopped !== "start")
-        return whenStopped(dir, { args, flags, columns: terminal.stdoutColumns });
+        return whenStopped(dir, { args, flags, columns: terminal.columns });
       const { withTransientLab } = await import("../up/transient-lab.ts");
       try {
         return await withTransientLab(dir, terminal, run);

@@ -7,30 +7,30 @@ import { CommandError, UsageError } from "../command-line/usage-error.ts";
 import { firstSignal } from "../terminal/terminal.ts";
 
 const flags = {
-  listen: flag({ placeholder: "HOST:PORT", help: "The address to listen on.", read: readAddress }),
+  listen: flag({ placeholder: "HOST:PORT", help: "The listen address.", read: readAddress }),
   to: flag({
     placeholder: "HOST:PORT",
-    help: "The server to forward connections to.",
+    help: "The upstream server.",
     read: readAddress,
   }),
   name: flag({
     placeholder: "FROM:TO",
-    help: "The name that identifies this link in `leaderlab fault --link`.",
+    help: "The link's name in `leaderlab fault --link`.",
     initial: "client:server",
     read: readName,
   }),
   control: flag({
     placeholder: "PORT",
-    help: "The port of the fault API on 127.0.0.1; 0 picks a free one.",
+    help: "The fault API's port on 127.0.0.1; 0 picks a free one.",
     initial: "5171",
     read: port,
   }),
   seed: flag({
     placeholder: "N",
-    help: "The random seed for jitter. Default: random.",
+    help: "The jitter's seed. Default: random.",
     read: integerBetween(0, 0xffff_ffff),
   }),
-  raw: toggle("Never parse the traffic as etcd's gRPC. Use it for any other protocol."),
+  raw: toggle("Never parse traffic as etcd's gRPC; for other protocols."),
   json: toggle("Print the addresses as one JSON object."),
 };
 
@@ -48,7 +48,7 @@ const linkCommandLine: CommandLine<typeof flags, LinkOptions> = {
   name: "link",
   forms: ["--listen HOST:PORT --to HOST:PORT [flags]"],
   about:
-    "A TCP proxy that injects faults between any two programs, such as a real lnd and a real etcd. Point the client at --listen. Traffic passes unchanged until you add a fault with `leaderlab fault --api http://127.0.0.1:5171`.",
+    "A TCP proxy that injects faults between any two programs, such as real lnd and etcd. Point the client at --listen. Traffic passes unchanged until you add a fault with `leaderlab fault --api http://127.0.0.1:5171`.",
   flags,
   examples: ["--listen 127.0.0.1:12379 --to 127.0.0.1:2379"],
   read({ listen, to, name, control, seed, raw, json }) {

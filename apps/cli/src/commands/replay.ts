@@ -3,12 +3,10 @@ import { duration, flag, port, toggle } from "../command-line/flag.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
 
 const flags = {
-  page: toggle(
-    "Show the recording on a web page instead. This works for any timeline up to 64 MiB, including a lab's.",
-  ),
+  page: toggle("Instead, show any timeline up to 64 MiB, including a lab's, on a web page."),
   at: flag({
     placeholder: "DURATION",
-    help: "Print the cluster's state at this time in the recording, such as 66s or 2m5s.",
+    help: "Print the cluster's state at this time in the recording.",
     read: duration,
   }),
   port: flag({
@@ -32,7 +30,7 @@ const replayCommandLine: CommandLine<typeof flags, ReplayOptions> = {
   name: "replay",
   forms: ["FILE", "--page FILE", "--at DURATION FILE"],
   about:
-    'Repeats a simulation that "leaderlab sim" recorded, with the seed, options and schedule in the file\'s header, and compares the two timelines event by event. A report of "leaderlab scenario run --real --compare" is shown on a web page.',
+    "Reruns a `leaderlab sim` recording from its header's seed, options and schedule, and compares the timelines event by event. A `scenario run --real --compare` report is shown on a web page.",
   flags,
   examples: ["failure.jsonl", "--page run.jsonl", "--at 66s run.jsonl", "partition.report.json"],
   notes:

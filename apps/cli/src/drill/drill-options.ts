@@ -34,27 +34,27 @@ const maxNodes = 10;
 const flags = {
   url: flag({
     placeholder: "URL",
-    help: "The REST address that your apps use, such as https://lnd:8080.",
+    help: "Your apps' REST address, such as https://lnd:8080.",
     read: readUrl,
   }),
   grpc: flag({
     placeholder: "HOST:PORT",
-    help: "The gRPC address that your apps use.",
+    help: "Your apps' gRPC address.",
     read: readAddress,
   }),
   node: repeatedFlag({
     placeholder: nodeAddressForm,
-    help: "A node's own address, as in `leaderlab proxy`. Repeat it for every node. NAME becomes $LEADER.",
+    help: "A node's address, as in `leaderlab proxy`. Repeat for each node. NAME becomes $LEADER.",
     read: anyString,
   }),
   cert: flag({
     placeholder: "FILE",
-    help: "The certificates that your apps trust, usually lnd's tls.cert. Default: the system's authorities.",
+    help: "The certificates your apps trust, usually lnd's tls.cert. Default: the system's authorities.",
     read: anyString,
   }),
   macaroon: flag({
     placeholder: "FILE",
-    help: "lnd's readonly.macaroon. It is sent only to a server whose certificate was verified.",
+    help: "lnd's readonly.macaroon, sent only to servers with a verified certificate.",
     read: anyString,
   }),
   stop: flag({
@@ -64,16 +64,16 @@ const flags = {
   }),
   restore: flag({
     placeholder: "COMMAND",
-    help: "A shell command that brings $LEADER back, if nothing else does. It must kill and restart a frozen node, because resuming one can corrupt its channels. It also runs after a failure and after Ctrl-C.",
+    help: "A shell command that brings $LEADER back, if nothing else does. It must kill and restart a frozen node, because resuming one can corrupt its channels. It also runs after a failure or Ctrl-C.",
     read: readCommand,
   }),
   timeout: flag({
     placeholder: "DURATION",
-    help: "The longest acceptable outage. The channels, and then the stopped node, each have as long again to come back.",
+    help: "The longest acceptable outage. The channels, and then the stopped node, each get as long to recover.",
     initial: "5m",
     read: secondsBetween(1, 7200),
   }),
-  yes: toggle("Runs --stop without asking."),
+  yes: toggle("Run --stop without asking."),
   format: choice({
     placeholder: "FORMAT",
     help: "text, json or junit. Default: text.",
@@ -82,7 +82,7 @@ const flags = {
   output: flag({
     placeholder: "FILE",
     short: "o",
-    help: "Writes the report to a file, and the text to standard output.",
+    help: "Write the report here, and the text to stdout.",
     read: anyString,
   }),
   json: toggle("The same as --format json."),
@@ -93,7 +93,7 @@ export const drillCommandLine: CommandLine<typeof flags, DrillCommandOptions> = 
   name: "drill",
   forms: ["--url URL --node NODE ... --macaroon FILE [--stop COMMAND] [flags]"],
   about:
-    "Proves that your running lnd cluster fails over. It stops the leader with your command until every node has taken over once, and checks what clients see and that the channels come back. It only reads from lnd, and stops nothing on mainnet, on bolt or sqlite, or if something is already wrong.",
+    "Proves that your running lnd cluster fails over. It stops the leader with your command until every node has taken over once, and checks what clients see and that channels recover. It only reads from lnd, and stops nothing on mainnet, on bolt or sqlite, or if something is already wrong.",
   flags,
   groups: {
     "Your cluster": ["url", "grpc", "node", "macaroon", "cert"],

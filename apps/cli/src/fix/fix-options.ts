@@ -17,18 +17,18 @@ export interface FixOptions {
 const shells = ["dash", "bash", "busybox"] as const;
 
 const flags = {
-  write: toggle("Also changes the files."),
+  write: toggle("Apply the patch."),
   contract: checkContractFlag,
   ignore: ignoreFlag,
   kind: kindFlag(fileKinds),
   shell: choice({
     placeholder: "SHELL",
-    help: `The shell that provides /bin/sh where probes run: ${shells.join(", ")}. Default: unknown, treated like dash.`,
+    help: `The probes' /bin/sh: ${shells.join(", ")}. Default: unknown, treated like dash.`,
     names: shells,
   }),
   role: choice({
     placeholder: "ROLE",
-    help: `The role of a script: ${roles.join(", ")}.`,
+    help: `A script's role: ${roles.join(", ")}.`,
     names: roles,
   }),
   json: toggle("Prints one JSON object, with each file's patch and findings."),
@@ -39,7 +39,7 @@ export const fixCommandLine: CommandLine<typeof flags, FixOptions> = {
   name: "fix",
   forms: ["[flags] FILE ..."],
   about:
-    "Fixes what the rules find in a Kubernetes manifest, a compose file, a script or a proxy's configuration, and prints a patch. To apply it with patch -p0 or git apply -p0, give FILE as a relative path within the current folder. The rest of the file stays as it is. Nothing runs on this machine. Findings that cannot be fixed are listed with the reason. Use - for standard input.",
+    "Fixes what the rules find in a Kubernetes manifest, compose file, script or proxy configuration, and prints a patch that changes nothing else. For patch -p0 or git apply -p0, FILE must be a relative path within the current folder. Nothing runs on this machine. Unfixable findings are listed with the reason. Use - for standard input.",
   flags,
   examples: ["deploy/lnd.yaml | patch -p0", "--write probe.sh"],
   notes:

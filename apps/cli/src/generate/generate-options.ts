@@ -29,12 +29,12 @@ const listenForm = "[HOST:]GRPC[:REST[:PEER]]";
 const flags = {
   node: repeatedFlag({
     placeholder: nodeForm,
-    help: "A node. Repeat the flag for each of at least two nodes. Default: lnd-1=10.0.0.1:10009:8080:9735 and two more.",
+    help: "Repeat for each node, at least twice. Default: lnd-1=10.0.0.1:10009:8080:9735 and two more.",
     read: readNode,
   }),
   listen: flag({
     placeholder: listenForm,
-    help: "The address that clients and peers connect to. Not for kubernetes. PEER is for haproxy and envoy, and defaults to 9735 unless the proxy may share a machine with a node.",
+    help: "Where clients and peers connect. Not for kubernetes. PEER is for haproxy and envoy, and defaults to 9735 unless the proxy may share a machine with a node.",
     initial: ":10009:8080",
     read: (text, name) => readAddress(text, name, listenForm),
   }),
@@ -70,13 +70,13 @@ export const generateCommandLine: CommandLine<typeof flags, GenerateRequest> = {
   name: "generate",
   forms: [`${generatorNames.join("|")} [flags]`],
   about:
-    "Writes a reference configuration for a leader-elected lnd cluster: gRPC and REST reach only the leader, and the proxies close streams to a former leader. HAProxy and Envoy check the nodes themselves; nginx, Caddy and Traefik forward to `leaderlab proxy`, because they cannot match lnd's state or do not close streams. HAProxy, Envoy and Kubernetes route the peer port too. Comments in the output explain each setting, and say which address lnd must announce.",
+    "Writes a reference configuration for a leader-elected lnd cluster: gRPC and REST reach only the leader, and the proxies close streams to a former leader. HAProxy and Envoy check the nodes themselves; nginx, Caddy and Traefik forward to `leaderlab proxy`, because they cannot match lnd's state or do not close streams. HAProxy, Envoy and Kubernetes route the peer port too. Comments explain each setting, and which address lnd must announce.",
   flags,
   examples: [
     "haproxy --node lnd-1=10.0.0.1 --node lnd-2=10.0.0.2 > haproxy.cfg",
     "kubernetes --bitcoin-network signet > lnd.yaml",
   ],
-  notes: "A flag that the target ignores gets a warning on stderr. Exit code 0; 2 for bad input.",
+  notes: "Flags that the target ignores cause warnings on stderr. Exit code 0; 2 for bad input.",
   allowPositionals: true,
   read(values, [name, ...extra], given) {
     const { node, listen, "proxy-address": proxy, "proxy-admin": adminPort, contract } = values;

@@ -8,7 +8,7 @@ const flags = {
   node: flag({ placeholder: "NODE", help: "Only calls to this node.", read: anyString }),
   limit: flag({
     placeholder: "COUNT",
-    help: "How many of the latest calls to list, up to 1000. Default: 100.",
+    help: "How many recent calls, up to 1000. Default: 100.",
     read: anyString,
   }),
 };
@@ -16,7 +16,7 @@ const flags = {
 /** Implements `leaderlab calls`. */
 export const callsCommand: LabCommand<typeof flags> = {
   form: "[METHOD]",
-  about: `Lists the RPC calls that your app has made, oldest first, and flags deprecated and removed methods.
+  about: `Lists your app's RPC calls, oldest first, and flags deprecated and removed methods.
 
 With --json, each call includes its request and response. Macaroons, seeds and passwords are never shown.`,
   flags,

@@ -10,7 +10,7 @@ interface ChainReply {
 const mineFlags = {
   address: flag({
     placeholder: "ADDRESS",
-    help: "The address that gets the block rewards.",
+    help: "Where block rewards go.",
     read: anyString,
   }),
 };
@@ -18,7 +18,7 @@ const mineFlags = {
 /** Implements `leaderlab mine`, which mines blocks on the lab's chain. */
 export const mineCommand: LabCommand<typeof mineFlags> = {
   form: "[BLOCKS]",
-  about: "Mines blocks on the chain of a running lab, one by default.",
+  about: "Mines blocks, one by default.",
   flags: mineFlags,
   examples: ["", "6"],
   async run({ api, args, flags: { address } }) {
@@ -34,13 +34,13 @@ export const mineCommand: LabCommand<typeof mineFlags> = {
 const satoshisPerUnit: { readonly [unit: string]: number } = { "": 1, sat: 1, btc: 100_000_000 };
 
 const fundFlags = {
-  unconfirmed: toggle("Leave the transaction in the mempool instead of mining a block."),
+  unconfirmed: toggle("Leave the transaction in the mempool."),
 };
 
 /** Implements `leaderlab fund`, which sends coins to a node or an address. */
 export const fundCommand: LabCommand<typeof fundFlags> = {
   form: "NODE|ADDRESS AMOUNT",
-  about: `Pays coins from the lab's faucet to a node (the name lnd stands for the cluster) or to an address, and mines a block.
+  about: `Sends faucet coins to a node (lnd means the cluster) or address, and mines a block.
 
 AMOUNT is in satoshis, or ends with btc: 100000, 0.5btc.`,
   flags: fundFlags,
@@ -63,7 +63,7 @@ AMOUNT is in satoshis, or ends with btc: 100000, 0.5btc.`,
 /** Implements `leaderlab set-fee-rate`. */
 export const setFeeRateCommand: LabCommand = {
   form: "SAT_PER_VBYTE",
-  about: "Sets the fee rate that the lab's chain estimates from now on.",
+  about: "Sets the chain's fee estimate.",
   flags: {},
   examples: ["25"],
   async run({ api, args }) {

@@ -16,7 +16,7 @@ function formatFaults(faults: readonly FaultSnapshot[]): string {
 
 /** Implements `leaderlab faults`, which lists the active faults. */
 export const faultsCommand: LabCommand = {
-  about: "Lists the active faults of a running lab.",
+  about: "Lists the lab's active faults.",
   flags: {},
   examples: [""],
   async run({ api, args }) {
@@ -31,7 +31,7 @@ const healFlags = { all: toggle("Undo all active faults.") };
 /** Implements `leaderlab heal`, which undoes faults. */
 export const healCommand: LabCommand<typeof healFlags> = {
   form: "ID ...",
-  about: "Undoes faults of a running lab.",
+  about: "Undoes faults.",
   flags: healFlags,
   examples: ["fault-1", "--all"],
   async run({ api, args, flags }) {

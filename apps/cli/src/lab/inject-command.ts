@@ -27,7 +27,7 @@ function allFields(): ReadonlyMap<string, FaultField> {
 
 const forFlag = flag({
   placeholder: "DURATION",
-  help: "Undo it automatically after this much of the cluster's time: 10s, 1m30s.",
+  help: "Undo it after this much lab time.",
   read: duration,
 });
 
@@ -77,7 +77,7 @@ function formatKinds(): string {
 /** Implements `leaderlab fault`, which injects a fault. */
 export const faultCommand: LabCommand<FieldFlags & { readonly for: Flag<number | undefined> }> = {
   form: "KIND",
-  about: `Injects a fault into a running lab. The fault lasts until \`leaderlab heal\`, or for the duration given with --for. Times take a unit, as in --latency 200ms.`,
+  about: `Injects a fault. The fault lasts until \`leaderlab heal\`, or for the duration given with --for. Times take a unit, as in --latency 200ms.`,
   notes: `Kinds:\n${formatKinds().trimEnd()}`,
   flags: { ...fieldFlags(), for: forFlag } as FieldFlags & {
     readonly for: Flag<number | undefined>;

@@ -34,9 +34,9 @@ export const labCommands = {
   ),
   start: createNodeCommand(
     "start",
-    "Starts a stopped node. It joins the back of the election queue.\n\nNODE may also be a peer, a member such as etcd-1, or etcd. When etcd restarts or gets a new leader, every lease has its full TTL again.",
+    "Starts a stopped node. It joins the back of the election queue.\n\nNODE may also be a peer, a member such as etcd-1, or etcd. An etcd restart or leader change restores every lease's full TTL.",
   ),
-  restart: createNodeCommand("restart", "Stops a node if it is running, then starts it again."),
+  restart: createNodeCommand("restart", "Restarts a running or stopped node."),
   pause: createNodeCommand("pause", "Pauses a node's process, like SIGSTOP."),
   resume: createNodeCommand("resume", "Resumes a paused node, like SIGCONT."),
   // Its flags come from the schemas of the faults, which take as long to load as all the rest.
@@ -65,7 +65,7 @@ export const labCommands = {
   ),
   "expire-invoice": createInvoiceActionCommand(
     "expire",
-    "Makes an open invoice expire now, without moving the lab's clock.",
+    "Expires an open invoice now, without moving the lab's clock.",
   ),
   "fail-next-payment": failNextPaymentCommand,
   "stop-peer": createPeerCommand(

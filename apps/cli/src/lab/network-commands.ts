@@ -11,12 +11,12 @@ const settingFlags = {
   alias: flag({ placeholder: "TEXT", help: "The node's alias.", read: anyString }),
   "lnd-version": flag({
     placeholder: "VERSION",
-    help: "The version of lnd that this node simulates instead of the lab's, such as 0.19.",
+    help: "This node's lnd version, such as 0.19.",
     read: anyString,
   }),
   "lnd-flag": repeatedFlag({
     placeholder: "FLAG",
-    help: "An lnd flag for this node only, such as --lnd-flag=--accept-keysend.",
+    help: "A flag for this node, such as --lnd-flag=--accept-keysend.",
     read: anyString,
   }),
 };
@@ -77,7 +77,7 @@ The flags replace the node's own earlier ones. An empty value, as in --lnd-versi
 };
 
 const forceFlags = {
-  force: toggle("Force close a channel that has payments in flight, or a side that is offline."),
+  force: toggle("Force close if payments are in flight or a side is offline."),
 };
 
 const toQuery = ({ force }: FlagValues<typeof forceFlags>) => (force ? "?force=true" : "");
@@ -91,7 +91,7 @@ function formatClosed({ channelPoint, isForced }: ClosedChannel): string {
 /** Implements `leaderlab remove-peer`. */
 export const removePeerCommand: LabCommand<typeof forceFlags> = {
   form: "PEER",
-  about: `Closes a peer's channels, so that the other sides get their coins back, and removes the peer for good. A later peer of that name is a new node. ${worksWhenStopped}`,
+  about: `Removes a peer permanently, closing its channels to return the other sides' coins. A later peer of that name is a new node. ${worksWhenStopped}`,
   flags: forceFlags,
   examples: ["bob --dir .lab"],
   whenStopped: "start",
@@ -107,7 +107,7 @@ export const removePeerCommand: LabCommand<typeof forceFlags> = {
 const openFlags = {
   pushed: flag({
     placeholder: "AMOUNT",
-    help: "The part of the capacity that starts on the side of TO. Default: 0.",
+    help: "TO's initial share of the capacity. Default: 0.",
     read: parseAmount,
   }),
 };
@@ -115,7 +115,7 @@ const openFlags = {
 /** Implements `leaderlab open-channel`. */
 export const openChannelCommand: LabCommand<typeof openFlags> = {
   form: "FROM TO AMOUNT",
-  about: `Gives FROM the coins for a channel to TO, opens it, and mines the blocks that make it usable. The name lnd stands for your node. ${worksWhenStopped}
+  about: `Funds FROM, opens a channel to TO, and mines until it is usable. The name lnd stands for your node. ${worksWhenStopped}
 
 AMOUNT is in satoshis, or ends with btc: 1000000, 0.01btc. The notation of \`up --channel\` works too: lnd:bob=1000000.`,
   flags: openFlags,
@@ -142,7 +142,7 @@ async function readChannelOrder(args: readonly string[]) {
 /** Implements `leaderlab close-channel`. */
 export const closeChannelCommand: LabCommand<typeof forceFlags> = {
   form: "NODE NODE|CHANNEL_POINT",
-  about: `Closes the channel between two nodes, or the one at TXID:INDEX, and mines the blocks that confirm the close. ${worksWhenStopped}`,
+  about: `Closes the channel between two nodes, or at TXID:INDEX, and mines until the close confirms. ${worksWhenStopped}`,
   flags: forceFlags,
   examples: ["lnd bob --dir .lab"],
   whenStopped: "start",

@@ -24,12 +24,10 @@ function rethrowPaymentError(error: unknown): never {
 const payFlags = {
   from: flag({
     placeholder: "NODE",
-    help: "The node that pays. Default: the peer that is best placed to reach the payee.",
+    help: "The payer. Default: the peer best placed to reach the payee.",
     read: anyString,
   }),
-  wait: toggle(
-    "Waits until your node serves, and pays at once. After a failover, that is before most apps have subscribed again.",
-  ),
+  wait: toggle("Pay as soon as your node serves: after a failover, before most apps resubscribe."),
   amount: flag({
     placeholder: "AMOUNT",
     help: "The old spelling of AMOUNT.",
@@ -69,18 +67,18 @@ const createFlags = {
   memo: flag({ placeholder: "TEXT", help: "The invoice's description.", read: anyString }),
   outcome: flag({
     placeholder: "OUTCOME",
-    help: "What happens to the payment: settle, hold (until settle-invoice or cancel-invoice) or fail. Default: settle.",
+    help: "The payment's outcome: settle, hold (until settle-invoice or cancel-invoice) or fail. Default: settle.",
     choices: ["settle", "hold", "fail"],
     read: anyString,
   }),
   payee: flag({
     placeholder: "NODE",
-    help: "The node that creates the invoice. Default: the first running peer.",
+    help: "The invoice's issuer. Default: the first running peer.",
     read: anyString,
   }),
   expiry: flag({
     placeholder: "DURATION",
-    help: "How long the invoice is valid. Default: 24h.",
+    help: "The invoice's lifetime. Default: 24h.",
     read: (text, name) => Math.ceil(parseMs(`--${name}`, text) / 1000),
   }),
 };
@@ -124,7 +122,7 @@ export function createInvoiceActionCommand(action: string, about: string): LabCo
 /** Implements `leaderlab fail-next-payment`. */
 export const failNextPaymentCommand: LabCommand = {
   form: "[REASON]",
-  about: `Makes the next payment fail, whichever node sends it.
+  about: `Fails the next payment from any node.
 
 REASON is no_route (the default), timeout, insufficient_balance, incorrect_payment_details, error or canceled. With stuck, the payment stays in flight until settle-invoice or cancel-invoice.`,
   flags: {},

@@ -28,7 +28,7 @@ function rejectArguments(args: readonly string[]): void {
 
 const statusFlags = {
   strict: toggle(
-    "Waits for your app to catch up, and exits with 0 if it missed nothing, 1 if it missed a change, or 2 if there was nothing to judge or no node is running.",
+    "Wait for your app to catch up. Exit code 0: it missed nothing; 1: it missed a change; 2: nothing to judge, or no running node.",
   ),
   verbose: toggle("With --strict: also show the paths and nodes."),
 };
@@ -36,7 +36,7 @@ const statusFlags = {
 /** Implements `leaderlab status`. */
 export const statusCommand: LabCommand<typeof statusFlags> = {
   about:
-    "Shows whether the lab is running, its nodes and channels, where their logs are, what your app was never told, and hints about its calls that failed. Without --strict, it exits with 1 only if the lab is not running.",
+    "Shows whether the lab is running, its nodes and channels, the log folder, what your app was never told, and hints about its failed calls. Without --strict, it exits with 1 only if the lab is not running.",
   flags: statusFlags,
   examples: ["--dir .lab", "--strict --dir .lab"],
   async run({ api, args, style, columns, flags: { strict, verbose } }) {
@@ -86,7 +86,7 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
 /** Implements `leaderlab down`. */
 export const downCommand: LabCommand = {
   about:
-    "Stops the lab, and returns when its ports and its folder are free. A stored lab keeps everything. It asks the lab through its API, and never signals a process.",
+    "Stops the lab, and returns when its ports and folder are free. A stored lab keeps everything. It asks the lab through its API, and never signals a process.",
   flags: {},
   examples: ["--dir .lab"],
   async run({ api, args, clock }) {

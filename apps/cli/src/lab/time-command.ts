@@ -10,7 +10,7 @@ interface TimeReply {
 /** Implements `leaderlab time`, which shows and controls the cluster's clock. */
 export const timeCommand: LabCommand = {
   form: "[pause|resume|step|advance DURATION|speed X]",
-  about: `Shows or controls the clock of a running lab.
+  about: `Shows or controls the lab's clock.
 
   pause               Pauses the clock. Leases do not expire, but requests are still served.
   resume              Resumes the clock at its previous speed.

@@ -23,7 +23,7 @@ export interface ChosenVersion {
 export function versionFlag(purpose: string) {
   return flag({
     placeholder: "VERSION",
-    help: `${purpose}: ${versionChoices}. A patch number, as in 0.18.2, counts.`,
+    help: `${purpose}: ${versionChoices}; patch numbers (0.18.2) count.`,
     read(text, name): ChosenVersion {
       const release = parseLndRelease(text);
       if (release !== undefined) {

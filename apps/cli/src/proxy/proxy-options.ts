@@ -61,19 +61,19 @@ const readCheckMs = millisecondsBetween(10, 600_000);
 const flags = {
   node: repeatedFlag({
     placeholder: nodeAddressForm,
-    help: "A node with its gRPC and REST ports. Repeat it for each node. HOST alone has lnd's default ports, and HOST:GRPC has no REST. If REST is on another host, write HOST:GRPC,HOST:REST. NAME (default: the gRPC address) must be the node's --cluster.id if --etcd is given.",
+    help: "Repeat for each node. HOST alone has lnd's default ports, and HOST:GRPC has no REST. For REST on another host: HOST:GRPC,HOST:REST. NAME (default: the gRPC address) must be the node's --cluster.id with --etcd.",
     aliases: ["backend"],
     read: anyString,
   }),
   grpc: flag({
     placeholder: "ADDR",
-    help: "The listen address for gRPC clients.",
+    help: "The gRPC listen address.",
     initial: "127.0.0.1:11009",
     read: listenAddress,
   }),
   rest: flag({
     placeholder: "ADDR",
-    help: "The listen address for REST clients. Default: 127.0.0.1:8090 if the nodes have REST.",
+    help: "The REST listen address. Default: 127.0.0.1:8090 if the nodes have REST.",
     read: anyString,
   }),
   admin: flag({
@@ -86,12 +86,12 @@ const flags = {
   "node-ca": flag({
     aliases: ["backend-ca"],
     placeholder: "FILE",
-    help: "Verify the nodes' certificates against this file: their shared tls.cert, their CA, or all their certificates concatenated. Default: any certificate is accepted, since they are self-signed.",
+    help: "Verify the nodes against their shared tls.cert, CA or concatenated certificates. Default: accept any, since they are self-signed.",
     read: readPem,
   }),
   etcd: repeatedFlag({
     placeholder: "URL",
-    help: "Watch the election in etcd, so that a node that loses it is disconnected immediately. Repeat the flag for each member. Without it, if two nodes are serving, traffic goes to the one that became ready last.",
+    help: "Watch the election, to disconnect a deposed leader immediately. Repeat for each member. Without it, traffic goes to the serving node that became ready last.",
     read: anyString,
   }),
   "etcd-prefix": flag({
@@ -106,12 +106,12 @@ const flags = {
   }),
   "etcd-user": flag({
     placeholder: "NAME:PASSWORD",
-    help: "The etcd user to log in as.",
+    help: "The etcd login.",
     read: anyString,
   }),
   "etcd-ca": flag({
     placeholder: "FILE",
-    help: "The CA certificate for verifying etcd.",
+    help: "etcd's CA certificate.",
     read: readPem,
   }),
   "etcd-cert": flag({
@@ -121,25 +121,25 @@ const flags = {
   }),
   "etcd-key": flag({
     placeholder: "FILE",
-    help: "The private key for --etcd-cert.",
+    help: "That certificate's private key.",
     read: readPem,
   }),
   "etcd-insecure-skip-verify": toggle("Do not verify etcd's TLS certificate."),
   "check-interval": flag({
     placeholder: "DURATION",
-    help: "The interval between health checks. An unresponsive node is detected within this interval plus the timeout.",
+    help: "The health check interval. An unresponsive node is detected within this plus the timeout.",
     initial: "1s",
     read: readCheckMs,
   }),
   "check-timeout": flag({
     placeholder: "DURATION",
-    help: "The timeout of a health check.",
+    help: "The health check timeout.",
     initial: "2s",
     read: readCheckMs,
   }),
   "max-connections": flag({
     placeholder: "N",
-    help: "The maximum number of client connections per port.",
+    help: "The client connection limit per port.",
     initial: "1000",
     read: integerBetween(1, 100_000),
   }),
@@ -151,7 +151,7 @@ export const proxyCommandLine: CommandLine<typeof flags, ProxyOptions> = {
   name: "proxy",
   forms: [`--node ${nodeAddressForm} ... [flags]`],
   about:
-    "A TCP proxy that routes every client to the leader of an lnd cluster, passing TLS through. After a failover it forwards no more requests to the old leader, and closes those connections within 100 ms. While there is no leader, it refuses new connections.",
+    "A TCP proxy to an lnd cluster's leader, passing TLS through. After a failover it stops forwarding to the old leader, and closes those connections within 100 ms. Without a leader, it refuses new connections.",
   flags,
   groups: {
     "Nodes and clients": ["node", "grpc", "rest", "admin", "max-connections"],

@@ -43,68 +43,68 @@ const maxDurationMs = 3_600_000;
 const flags = {
   copies: flag({
     placeholder: "N",
-    help: "The number of copies to run.",
+    help: "The number of copies.",
     initial: "3",
     read: integerBetween(2, 20),
   }),
   backend: {
     placeholder: "HOST:PORT",
-    help: "Race against this server, such as Redis, Postgres or a Kubernetes API server. Each copy gets its own link to it, in LAB_BACKEND and {backend}. Faults that need control of the server are skipped.",
+    help: "Race against this server, such as Redis, Postgres or a Kubernetes API server. Each copy gets its own link to it, in LAB_BACKEND and {backend}. Faults needing server control are skipped.",
     read: readBackend,
   },
   for: flag({
     placeholder: "DURATION",
-    help: "How long to race after the first copy starts working, such as 1m. Default: one round of all faults, which takes about two minutes with a TTL of 3 s.",
+    help: "How long to race once a copy works. Default: one round of all faults, about two minutes with a 3s TTL.",
     read: duration,
   }),
   begins: flag({
     placeholder: "TEXT",
-    help: "A copy starts working when it prints a line with this text; /…/ is a regular expression. Default: working=true.",
+    help: "Output that marks the start of a copy's work; /…/ is a regular expression. Default: working=true.",
     read: readPattern,
   }),
   ends: flag({
     placeholder: "TEXT",
-    help: "A copy stops working when it prints a line with this text. Default: working=false; with --begins alone, until the process exits.",
+    help: "Output that marks its end. Default: working=false; with --begins alone, until the process exits.",
     read: readPattern,
   }),
   http: flag({
     placeholder: "PATH",
-    help: "A copy counts as working while this path responds with 200 on the copy's port, which is passed as PORT. Redirects are not followed.",
+    help: "A copy is working while this path returns 200 on its $PORT. Redirects are not followed.",
     read: readPath,
   }),
   key: flag({
     placeholder: "KEY",
-    help: "A copy counts as working while this key exists in etcd, such as working/{name}.",
+    help: "A copy is working while this etcd key exists, such as working/{name}.",
     read: readKey,
   }),
   env: repeatedFlag({
     placeholder: "NAME=TEXT",
-    help: "An extra environment variable for the program: ETCD_URL=http://{etcd}.",
+    help: "An extra environment variable: ETCD_URL=http://{etcd}.",
     read: readVariable,
   }),
   template: repeatedFlag({
     placeholder: "FILE",
-    help: "A config file with placeholders, which is rendered into each copy's {folder}. An argument that equals FILE becomes the path of the rendered file, and {template} is that of the first one.",
+    help: "A config file with placeholders, rendered into each copy's {folder}. An argument equal to FILE becomes the rendered path; {template} is the first file's.",
     read: anyString,
   }),
   "real-lnd": flag({
     placeholder: "PATH",
-    help: "Race copies of this lnd, with the flags that an election needs. Extra lnd flags go after --.",
+    help: "Race copies of this lnd, with election flags set. Extra flags follow --.",
     read: anyString,
   }),
   faults: flag({
     placeholder: "KINDS",
-    help: `The faults to inject, separated by commas: ${formatFaultNames(raceFaultKinds)}. A pass needs each that you name to take effect, unless it is skipped. Default: all but deleteKey.`,
+    help: `Comma-separated faults: ${formatFaultNames(raceFaultKinds)}. To pass, each one you name must take effect or be skipped. Default: all but deleteKey.`,
     read: parseFaultNames,
   }),
   seed: flag({
     placeholder: "N",
-    help: "The random seed, to repeat the faults of an earlier run. Default: random.",
+    help: "Repeat an earlier run's faults. Default: random.",
     read: integerBetween(0, 0xffff_ffff),
   }),
   "etcd-members": flag({
     placeholder: "N",
-    help: "The number of etcd members. With more than one, the faults include killing a member.",
+    help: "The number of etcd members. With several, faults include killing one.",
     initial: "1",
     read: integerBetween(1, 7),
   }),
@@ -115,7 +115,7 @@ const flags = {
   }),
   ttl: flag({
     placeholder: "DURATION",
-    help: "The timeout of the program's lock, which the faults must outlast. Default: the longest TTL of its leases, or 3s if it has none or there is a --backend. If the takeover after a first kill takes longer, the race uses that time instead.",
+    help: "The program's lock timeout, which faults must outlast. Default: its longest lease TTL, or 3s without leases or with --backend. If the takeover after a first kill takes longer, that time is used.",
     read: (text, name) => parseMs(`--${name}`, text, "s"),
   }),
   "allow-freeze-overlap": toggle(
@@ -129,16 +129,16 @@ const flags = {
   }),
   shrink: flag({
     placeholder: "DURATION",
-    help: "The time limit for rerunning a failed race to find the fewest faults that reproduce it. 0s disables the reruns.",
+    help: "How long to search for the fewest faults that reproduce a failure; 0s skips the search.",
     initial: "30s",
     read: duration,
   }),
   timeline: flag({
     placeholder: "FILE",
-    help: 'Write what happened to a file, which "leaderlab replay --page FILE" shows.',
+    help: "Record the race for `leaderlab replay --page FILE`.",
     read: anyString,
   }),
-  verbose: { ...toggle("Show what the copies print, on standard error."), aliases: ["output"] },
+  verbose: { ...toggle("Show the copies' output on stderr."), aliases: ["output"] },
   json: toggle("Print the result as one JSON object."),
 };
 
@@ -146,7 +146,7 @@ const flags = {
 export const raceCommandLine: CommandLine<typeof flags, RaceCommandOptions> = {
   name: "race",
   forms: ["[flags] -- PROGRAM [ARG ...]", "--real-lnd PATH [flags] [-- LNDFLAG ...]"],
-  about: `Runs copies of any program that elects a leader through etcd or through a --backend of yours, injects faults, and reports when two copies work at once for 50 ms or more, or none works for longer than --gap although one could. Each copy gets its own etcd address in ETCD_ENDPOINTS. Its arguments can contain ${placeholders.join(", ")}, and {port-2} to {port-9} for further ports.\nA POST to the URL in LAB_WORK also counts as work. Its body can name the run of a job and carry a fencing token, {"job": "backup-12:00", "token": 17}, so that duplicate runs and stale tokens are reported.`,
+  about: `Runs copies of any program that elects a leader through etcd or your --backend, injects faults, and reports when two copies work at once for 50 ms or more, or none works for longer than --gap although one could. Each copy gets its own etcd address in ETCD_ENDPOINTS. Its arguments can contain ${placeholders.join(", ")}, and {port-2} to {port-9} for further ports.\nA POST to the URL in LAB_WORK also counts as work. Its body can name a job's run and carry a fencing token, {"job": "backup-12:00", "token": 17}, so that duplicate runs and stale tokens are reported.`,
   flags,
   groups: {
     "Detecting work": ["begins", "ends", "http", "key"],

@@ -40,7 +40,7 @@ export async function compareReplay(
   }
   const lines = recordedEvents === 0 ? formatMissing(missing) : [...missing, ...describe(outcome)];
   // Events that differ are printed as JSON, which stays on one line.
-  const width = outcome.difference === undefined ? terminal.stdoutColumns : undefined;
+  const width = outcome.difference === undefined ? terminal.columns : undefined;
   terminal.out(`${wrapColumns(lines.join("\n"), width)}\n`);
   // Earlier releases promised 0 for an intact recording, and scripts that replay stored files rely on it.
   const isIntact = verdict === "inconclusive" && recordedEvents > 0;

@@ -31,7 +31,7 @@ export function showState({ path, atMs, isJson }: StateOptions, terminal: Termin
     const text = `${[heading, ...describeState(state, atMs)].join("\n")}\n`;
     const { nodes, queue, isEtcdRunning, faults, windows } = history.after(count);
     const json = { atMs, events: count, nodes, queue, isEtcdRunning, faults, windows };
-    terminal.out(isJson ? formatJsonReport(json) : wrapColumns(text, terminal.stdoutColumns));
+    terminal.out(isJson ? formatJsonReport(json) : wrapColumns(text, terminal.columns));
     return { code: 0 };
   } catch (error) {
     // The parser checks only the fields that all events share.

@@ -11,11 +11,11 @@ export interface CompareOptions {
 /** The flags that compare a real run with its prediction. */
 export const compareFlags = {
   compare: toggle(
-    "With --real: show the simulation's prediction next to the real run, and save both for leaderlab replay. The exit code then says whether they agree.",
+    "With --real: show the simulation beside the real run, and save both for leaderlab replay. The exit code then says whether they agree.",
   ),
   report: flag({
     placeholder: "FILE",
-    help: "With --compare: where to save the report. Default: NAME.report.json.",
+    help: "With --compare: the report's path. Default: NAME.report.json.",
     read: anyString,
   }),
 };

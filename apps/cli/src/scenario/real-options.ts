@@ -13,21 +13,21 @@ export interface RealOptions {
 /** The flags of a run on real programs, except `--etcd`, which other runs have too. */
 export const realFlags = {
   real: toggle(
-    "Run it on real lnd, etcd and Postgres processes: on regtest and loopback, in a temporary folder, in real time.",
+    "Use real lnd, etcd and Postgres: on regtest and loopback, in a temporary folder, in real time.",
   ),
   lnd: flag({
     placeholder: "COMMAND",
-    help: 'With --real: the lnd to run, as a path or a command such as "leaderlab lnd". Default: lnd on PATH.',
+    help: 'With --real: lnd\'s path, or a command such as "leaderlab lnd". Default: lnd on PATH.',
     read: splitCommand,
   }),
   postgres: flag({
     placeholder: "COMMAND",
-    help: "With --real: the postgres server, with initdb and psql next to it. Default: postgres on PATH, or the newest installed version.",
+    help: "With --real: the postgres server, beside initdb and psql. Default: postgres on PATH, or the newest installed.",
     read: splitCommand,
   }),
   logs: flag({
     placeholder: "FOLDER",
-    help: "With --real: write each program's output to a file in this folder, such as lnd-1.log.",
+    help: "With --real: save each program's output here, such as lnd-1.log.",
     read: anyString,
   }),
 };

@@ -5,6 +5,7 @@ import { namedScenario, scenarioJsonSchema, scenarioNames } from "@leaderlab/clu
 import { InputError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
+import { getStderrColumns } from "../terminal/stderr-columns.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
@@ -25,7 +26,7 @@ const versionNote =
 export async function runOrList(options: ScenarioOptions, terminal: Terminal): Promise<ExitStatus> {
   switch (options.verb) {
     case "list":
-      terminal.out(formatList(options.isJson, terminal.stdoutColumns));
+      terminal.out(formatList(options.isJson, terminal.columns));
       return { code: 0 };
     case "schema":
       terminal.out(`${JSON.stringify(scenarioJsonSchema(), null, 2)}\n`);
@@ -54,7 +55,7 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
   const { scenario, runtime, isJson } = options;
   const folder = runtime === "memory" ? undefined : createTempFolder(terminal);
   const style = createStyle(terminal.hasColor);
-  const wrap = (text: string) => wrapColumns(text, terminal.stdoutColumns);
+  const wrap = (text: string) => wrapColumns(text, terminal.columns);
   // Imported lazily so that `scenario list` does not load the cluster.
   const { runScenario } = await import("@leaderlab/cluster");
   const { renderEvent } = await import("../terminal/event-line.ts");
@@ -76,7 +77,7 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
         : wrap(formatOutcome(outcome, cluster.timeline.events, style)),
     );
     if (!isJson && scenario.version !== 2)
-      terminal.err(wrapColumns(versionNote, terminal.stderrColumns));
+      terminal.err(wrapColumns(versionNote, getStderrColumns(terminal)));
     return { code: verdictCodes[outcome.verdict] };
   } catch (error) {
     // lnd reports invalid flags and timings with this prefix.

@@ -29,7 +29,7 @@ export async function runPhases(
   const style = createStyle(terminal.hasColor);
   const print = (json: object, ...lines: string[]) =>
     terminal.out(
-      `${isJson ? JSON.stringify(json) : wrapColumns(lines.join("\n"), terminal.stdoutColumns)}\n`,
+      `${isJson ? JSON.stringify(json) : wrapColumns(lines.join("\n"), terminal.columns)}\n`,
     );
   const heading = [style.bold(escapeStrings(scenario.title)), formatColumnNames()];
   const results: PhaseResult[] = [];

@@ -3,6 +3,7 @@ import type { RealRun } from "@leaderlab/cluster/real";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { renderEvent } from "../terminal/event-line.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
+import { getStderrColumns } from "../terminal/stderr-columns.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
@@ -17,7 +18,7 @@ export async function runReal(
 ): Promise<ExitStatus> {
   const { scenario, isJson } = options;
   const style = createStyle(terminal.hasColor);
-  const wrap = (text: string) => wrapColumns(text, terminal.stdoutColumns);
+  const wrap = (text: string) => wrapColumns(text, terminal.columns);
   const run = await playReal(options, terminal, {
     onStart() {
       if (!isJson) terminal.out(`${style.bold(wrap(escapeStrings(scenario.title)))}\n`);
@@ -34,7 +35,7 @@ export async function runReal(
       : wrap(formatOutcome(outcome, run.events, style)),
   );
   for (const note of listNotes(run, options.real?.logsFolder))
-    terminal.err(`${wrapColumns(note, terminal.stderrColumns)}\n`);
+    terminal.err(`${wrapColumns(note, getStderrColumns(terminal))}\n`);
   return { code: verdictCodes[outcome.verdict] };
 }
 

@@ -63,19 +63,19 @@ const flags = {
   ...compareFlags,
   etcd: repeatedFlag({
     placeholder: "URL|COMMAND",
-    help: "Use an external etcd. This implies --runtime sockets and rules out faults on etcd's process. With --real: the etcd to run, by default the one on PATH.",
+    help: "An external etcd; implies --runtime sockets and rules out faults on etcd's process. With --real: the etcd to run, by default from PATH.",
     read: anyString,
   }),
   seed: flag({
     placeholder: "N",
-    help: "The seed of a simulation.",
+    help: "The simulation's seed.",
     initial: "1",
     read: integerBetween(0, 999_999_999_999_999),
   }),
-  "lnd-version": versionFlag("The lnd version of all nodes, instead of the scenario's"),
+  "lnd-version": versionFlag("Override every node's lnd version"),
   phases: flag({
     placeholder: "N",
-    help: "Search for the worst downtime, split brain and misrouted traffic in N runs. The runs differ in how long the leader has led, the moment of the first fault, whether clients are calling, and the seed. Simulation only.",
+    help: "Search for the worst downtime, split brain and misrouted traffic in N runs, varying the leader's tenure, the first fault's timing, whether clients are calling, and the seed. Simulation only.",
     read: integerBetween(1, 200),
   }),
   "etcd-latency": etcdLatencyFlag("Needs --phases. "),
@@ -90,7 +90,7 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
   name: "scenario",
   forms: ["list", "run NAME|FILE [flags]", "schema"],
   about:
-    'Runs a scenario from a YAML file, or a built-in one by name. A scenario describes the nodes, the faults and their timing, and the expected result. "list" shows the built-in scenarios, and "schema" prints the JSON schema of the file format.',
+    'Runs a built-in or YAML scenario: nodes, timed faults and the expected result. "list" shows the built-in scenarios, and "schema" prints the format\'s JSON schema.',
   flags,
   groups: {
     Everyday: ["seed", "lnd-version", "runtime", "etcd"],

@@ -34,29 +34,29 @@ const maxPort = 65_535;
 const flags = {
   ports: repeatedFlag({
     placeholder: "LIST",
-    help: "The nodes and their ports, separated by commas: [NAME:]STATE=REST[/GRPC], for example lnd-1:SERVER_ACTIVE=8080/10009,lnd-2:WAITING_TO_START=8081/10010. Ports default to free ones, and names to lnd-1, lnd-2 and so on.",
+    help: "Comma-separated nodes: [NAME:]STATE=REST[/GRPC], for example lnd-1:SERVER_ACTIVE=8080/10009,lnd-2:LOCKED=8081/10010. Ports default to free ones, and names to lnd-1, lnd-2 and so on.",
     read: anyString,
   }),
   states: flag({
     placeholder: "LIST",
-    help: "Instead of --ports: a comma-separated list of states, one node each, on free ports. Default: all.",
+    help: "Instead of --ports: comma-separated states, one node each, on free ports. Default: all.",
     read: anyString,
   }),
   "rest-port": flag({
     placeholder: "N",
-    help: "With --states: the first state's REST port; the others use the next ones.",
+    help: "With --states: the first state's REST port; the others count up.",
     read: anyString,
   }),
   "rpc-port": flag({ placeholder: "N", help: "Like --rest-port, for gRPC.", read: anyString }),
   slow: flag({
     placeholder: "DURATION",
-    help: "The response delay of a node in the state slow.",
+    help: "The slow state's response delay.",
     initial: "1s",
     read: millisecondsBetween(1, 3_600_000),
   }),
   control: flag({
     placeholder: "PORT",
-    help: `The port of the HTTP API that changes the nodes' states; 0 picks a free port. Example: curl -X POST 127.0.0.1:PORT/places/lnd-2 -d '{"state":"SERVER_ACTIVE"}'.`,
+    help: `The HTTP port for changing states; 0 picks a free one. Example: curl -X POST 127.0.0.1:PORT/places/lnd-2 -d '{"state":"SERVER_ACTIVE"}'.`,
     initial: "0",
     read: integerBetween(0, maxPort),
   }),
@@ -72,7 +72,7 @@ export const serveLabCommandLine: CommandLine<typeof flags, ServeLabOptions> = {
   flags,
   examples: [
     "--states WAITING_TO_START,LOCKED,SERVER_ACTIVE --rest-port 8080",
-    "--ports lnd-1:SERVER_ACTIVE=8080/10009,lnd-2:WAITING_TO_START=8081/10010",
+    "--ports lnd-1:SERVER_ACTIVE=8080/10009,lnd-2:LOCKED=8081/10010",
   ],
   notes: `States: ${heldStates.join(", ")}.`,
   read(values) {

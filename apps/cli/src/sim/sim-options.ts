@@ -45,7 +45,7 @@ const flags = {
   }),
   runs: flag({
     placeholder: "N",
-    help: "Try N consecutive seeds, on all cores, and stop at the first that fails.",
+    help: "Try N consecutive seeds, on all cores, until one fails.",
     initial: "1",
     read: integerBetween(1, 1_000_000),
   }),
@@ -63,7 +63,7 @@ const flags = {
   }),
   for: flag({
     placeholder: "DURATION",
-    help: "How long to simulate, in virtual time.",
+    help: "The virtual time to simulate.",
     initial: "1h",
     aliases: ["hours"],
     read: readLength,
@@ -76,31 +76,31 @@ const flags = {
     initial: "chaos",
   }),
   proxy: toggle(
-    "Add a leader-aware proxy in front of the nodes and a client that writes through it. With chaos, the proxy's links get faults too.",
+    "Add a leader-aware proxy and a client that writes through it. Chaos also hits the proxy's links.",
   ),
   "etcd-members": flag({
     placeholder: "N",
-    help: "The number of etcd members, from 1 to 7. With chaos, the members and their peer links get faults too.",
+    help: "The number of etcd members, from 1 to 7. Chaos also hits members and their peer links.",
     initial: "1",
     read: integerBetween(1, 7),
   }),
   timeout: flag({
     aliases: ["limit"],
     placeholder: "DURATION",
-    help: "Stop after this much real time.",
+    help: "The real-time limit.",
     initial: "10m",
     read: secondsBetween(1, 1_000_000),
   }),
   timeline: flag({
     placeholder: "FILE",
-    help: "Write the timeline of the run as JSON lines; only with a single run.",
+    help: "Write the timeline as JSON lines; single runs only.",
     read: anyString,
   }),
   output: flag({
     placeholder: "FOLDER",
     short: "o",
     aliases: ["out"],
-    help: "The folder for the timelines of failing runs. Default: this folder.",
+    help: "Where failing runs' timelines go. Default: this folder.",
     read: anyString,
   }),
   json: toggle("Print the summary as one JSON object."),
@@ -111,7 +111,7 @@ export const simCommandLine: CommandLine<typeof flags, SimOptions> = {
   name: "sim",
   forms: ["[flags]"],
   about:
-    'Simulates etcd and lnd nodes in memory, on a virtual clock, with random faults from a seed. The same seed and flags give the same timeline on any machine. While it runs, the invariants of lnd and etcd are checked; a run that violates one is minimized and written to a file for "leaderlab replay".',
+    'Simulates etcd and lnd nodes in memory, on a virtual clock, with random faults from a seed. The same seed and flags give the same timeline on any machine. A run that violates an lnd or etcd invariant is minimized and saved for "leaderlab replay".',
   flags,
   groups: {
     Runs: ["seed", "runs", "for", "profile", "timeout"],

@@ -21,7 +21,7 @@ export async function simulate(options: SimOptions, terminal: Terminal): Promise
   terminal.out(
     options.isJson
       ? formatJsonReport(outcome, outcome.verdict)
-      : wrapColumns(render(outcome, options), terminal.stdoutColumns),
+      : wrapColumns(render(outcome, options), terminal.columns),
   );
   const { verdict, writeError } = outcome;
   if (writeError === undefined) return { code: verdictCodes[verdict] };

@@ -33,8 +33,8 @@ test("a table's cells that do not fit go below their row", () => {
 test("a terminal gets the same words as a pipe within its width, and the same JSON", async () => {
   const print = async (line: string, columns?: number) => {
     const { terminal, ended } = startAt(line.split(" "), {
-      stdoutColumns: columns,
-      stderrColumns: columns,
+      columns,
+      isStderrTty: true,
     });
     await ended;
     return terminal.seen;

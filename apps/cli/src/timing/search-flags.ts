@@ -6,7 +6,7 @@ import { UsageError } from "../command-line/usage-error.ts";
 export function etcdLatencyFlag(condition = "") {
   return flag({
     placeholder: "DURATION",
-    help: `${condition}The round trip between the nodes and etcd, up to ${maxEtcdLatencyMs}ms. A takeover makes over 500 calls in a row. Default: a nearby etcd.`,
+    help: `${condition}The nodes' round trip to etcd, up to ${maxEtcdLatencyMs}ms. A takeover makes over 500 sequential calls. Default: a nearby etcd.`,
     read(text, name) {
       const ms = duration(text, name);
       if (ms <= maxEtcdLatencyMs) return ms;
@@ -21,7 +21,7 @@ export function etcdLatencyFlag(condition = "") {
 export function saveWorstFlag(condition = "") {
   return flag({
     placeholder: "FILE",
-    help: `${condition}Save the run with the longest split brain, or else the longest downtime, as a scenario that \`scenario run FILE --real\` can confirm.`,
+    help: `${condition}Save the run with the longest split brain, or else the longest downtime, to confirm with \`scenario run FILE --real\`.`,
     read: anyString,
   });
 }

@@ -85,7 +85,7 @@ const flags = {
   }),
   "healthcheck.leader.interval": flag({
     placeholder: "DURATION",
-    help: "How often a leader checks whether it still leads. lnd's default: 1m.",
+    help: "How often a leader checks its leadership. lnd's default: 1m.",
     read: validateOnly(duration),
   }),
   "healthcheck.leader.attempts": flag({
@@ -95,12 +95,12 @@ const flags = {
   }),
   "healthcheck.leader.timeout": flag({
     placeholder: "DURATION",
-    help: "How long one check may take. lnd's default: 5s.",
+    help: "Each check's timeout. lnd's default: 5s.",
     read: validateOnly(duration),
   }),
   "healthcheck.leader.backoff": flag({
     placeholder: "DURATION",
-    help: "The time between two attempts. lnd's default: 5s.",
+    help: "The delay between attempts. lnd's default: 5s.",
     read: validateOnly(duration),
   }),
   "db.backend": flag({
@@ -110,31 +110,31 @@ const flags = {
   }),
   "probe.period": flag({
     placeholder: "DURATION",
-    help: "The period of the readiness probe, or of the proxy's check.",
+    help: "The readiness probe's or proxy check's period.",
     initial: toDurationFlag(defaultProbe.periodMs),
     read: duration,
   }),
   "probe.timeout": flag({
     placeholder: "DURATION",
-    help: "The timeout of that probe.",
+    help: "The probe's timeout.",
     initial: toDurationFlag(defaultProbe.timeoutMs),
     read: duration,
   }),
   "probe.failure-threshold": flag({
     placeholder: "N",
-    help: "How many probes must fail before a node is not ready.",
+    help: "Failures until a node is not ready.",
     initial: `${defaultProbe.failureThreshold}`,
     read: integerBetween(1, maxCount),
   }),
   "probe.success-threshold": flag({
     placeholder: "N",
-    help: "How many probes must pass before a node is ready.",
+    help: "Passes until a node is ready.",
     initial: `${defaultProbe.successThreshold}`,
     read: integerBetween(1, maxCount),
   }),
   takeover: flag({
     placeholder: "DURATION",
-    help: "The longest time from a won election to SERVER_ACTIVE, with a nearby etcd. `leaderlab drill` measures it. The default is for a node without channels.",
+    help: "The longest time from a won election to SERVER_ACTIVE, with a nearby etcd. `leaderlab drill` measures it. The default assumes no channels.",
     initial: toDurationFlag(defaultTakeover.maxMs),
     read: duration,
   }),
@@ -146,7 +146,7 @@ const flags = {
   }),
   "max-overlap": flag({
     placeholder: "DURATION",
-    help: "Suggest settings that keep the time with two leaders below this.",
+    help: "Suggest settings that keep split brain below this.",
     read: duration,
   }),
   simulate: flag({
@@ -166,7 +166,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
   name: "timing",
   forms: ["[flags] [lnd.conf|MANIFEST ...]"],
   about:
-    "Calculates how long a failover can take and how long two nodes can both be leader, and searches for the worst case of both in simulations. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Every suggestion names its costs, is verified by the search unless that would take too long, and passes `leaderlab check`. Flags take precedence over a file; missing settings have lnd's defaults.",
+    "Calculates how long a failover and a split brain can last, and searches simulations for both worst cases. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Every suggestion names its costs, is verified by the search unless too slow, and passes `leaderlab check`. Flags override files; missing settings have lnd's defaults.",
   flags,
   groups: {
     Goals: ["max-outage", "max-overlap"],

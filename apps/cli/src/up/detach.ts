@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import type { LogFile } from "@leaderlab/lab";
 import { CommandError } from "../command-line/usage-error.ts";
+import { getStderrColumns } from "../terminal/stderr-columns.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { upFlags } from "./up-flags.ts";
@@ -39,14 +40,14 @@ function startBackground({ givenFlags }: UpOptions, terminal: Terminal): Promise
     env: {
       ...terminal.env,
       [detachedVariable]: "1",
-      COLUMNS: String(terminal.stdoutColumns ?? ""),
+      COLUMNS: String(terminal.columns ?? ""),
     },
     stdio: ["ignore", "pipe", "pipe", "ipc"],
   });
   child.stdout?.setEncoding("utf8").on("data", terminal.out);
   child.stderr
     ?.setEncoding("utf8")
-    .on("data", (text) => terminal.err(wrapColumns(text, terminal.stderrColumns)));
+    .on("data", (text) => terminal.err(wrapColumns(text, getStderrColumns(terminal))));
   return new Promise((resolve, reject) => {
     let problem: string | undefined;
     const abort = (reason: string) => {
@@ -90,8 +91,8 @@ async function runInBackground(terminal: Terminal, run: RunLab): Promise<ExitSta
     process.on("uncaughtExceptionMonitor", logError).on("unhandledRejection", logError);
   };
   try {
-    const stdoutColumns = Number(terminal.env["COLUMNS"]) || undefined;
-    return await run({ ...terminal, stdoutColumns, out: print("out"), err: print("err") }, onReady);
+    const columns = Number(terminal.env["COLUMNS"]) || undefined;
+    return await run({ ...terminal, columns, out: print("out"), err: print("err") }, onReady);
   } catch (error) {
     logError(error);
     throw error;

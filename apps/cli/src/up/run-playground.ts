@@ -119,7 +119,7 @@ function printBanner(lab: RunningLab, options: UpOptions, terminal: Terminal): v
     ...(stored && { stored: { dir: options.dir ?? "", isNew: stored.isNew } }),
     hasKeys: terminal.keys !== undefined,
   };
-  terminal.out(renderBanner(info, style, terminal.stdoutColumns));
+  terminal.out(renderBanner(info, style, terminal.columns));
 }
 
 /** Prints the events so far, then each new event. */
@@ -130,7 +130,7 @@ function printEvents(
 ): void {
   const style = createStyle(terminal.hasColor);
   // A detached lab prints its events to a file.
-  const columns = isDetached ? undefined : terminal.stdoutColumns;
+  const columns = isDetached ? undefined : terminal.columns;
   const print = (event: TimelineEvent) =>
     terminal.out(
       isJson

@@ -25,7 +25,7 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
   name: "up",
   forms: ["[flags]"],
   about:
-    "Runs the lab: an etcd in memory, simulated lnd nodes lnd-1, lnd-2 … that compete for leadership, and a web page. With --dir, it runs a Lightning network for daily development that survives restarts.",
+    "Runs a lab: an in-memory etcd, simulated nodes lnd-1, lnd-2 … that compete for leadership, and a web page. With --dir, it is a persistent Lightning network for daily development.",
   flags,
   groups: {
     Everyday: ["dir", "detach", "fresh", "nodes", "lnd-version", "lnd-flag"],

@@ -66,7 +66,7 @@ export async function testUpgrade(
   terminal.out(
     options.isJson
       ? formatJsonReport(report, status)
-      : wrapColumns(renderUpgrade(report), terminal.stdoutColumns),
+      : wrapColumns(renderUpgrade(report), terminal.columns),
   );
   return { code: verdictCodes[status] };
 }

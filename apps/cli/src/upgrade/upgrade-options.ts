@@ -27,11 +27,11 @@ export interface UpgradeOptions {
 const maxTimeoutMs = 24 * 3_600_000;
 
 const flags = {
-  from: versionFlag("The version of lnd that you run today"),
-  to: versionFlag("The version to upgrade to"),
+  from: versionFlag("Your current lnd version"),
+  to: versionFlag("The target version"),
   env: repeatedFlag({
     placeholder: "NAME=TEXT",
-    help: `An extra environment variable for the program. TEXT may contain ${nodePlaceholders}. Add the prefix peer- for the peer, as in {peer-grpc-host}.`,
+    help: `An extra environment variable. TEXT may contain ${nodePlaceholders}. The peer's start with peer-, as in {peer-grpc-host}.`,
     read: readVariable,
   }),
   "lnd-flag": repeatedFlag({
@@ -41,7 +41,7 @@ const flags = {
   }),
   timeout: flag({
     placeholder: "DURATION",
-    help: "The time limit for each run. A run that exceeds it is killed and counts as failed.",
+    help: "Kill and fail a run that takes longer.",
     initial: "30m",
     read: duration,
   }),
@@ -55,7 +55,7 @@ export const upgradeCommandLine: CommandLine<typeof flags, UpgradeOptions> = {
   forms: ["--from VERSION --to VERSION [flags] -- PROGRAM [ARGUMENT ...]"],
   about: [
     "Runs a program, usually its tests, against two versions of lnd, and lists the calls, routes and fields it used that are removed, changed, deprecated or new.",
-    "Each run gets a fresh node with coins and a channel to a peer, alice. The program finds it in the variables of a lab's .env, such as LND_GRPC_HOST, and the peer in LND_PEER_GRPC_HOST and so on. Nodes that the program starts with startLab, startLnd or leaderlab lnd use the run's version and are included in the report.",
+    "Each run gets a fresh, funded node with a channel to a peer, alice. The program finds it in a lab's .env variables, such as LND_GRPC_HOST, and the peer in LND_PEER_GRPC_HOST and so on. Nodes that the program starts with startLab, startLnd or leaderlab lnd use the run's version and are reported too.",
   ].join("\n\n"),
   flags,
   allowPositionals: true,
