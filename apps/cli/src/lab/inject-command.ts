@@ -32,7 +32,7 @@ const forFlag = flag({
 });
 
 const fieldHelp: { readonly [field: string]: string } = {
-  link: "lnd-1:etcd, client:lnd-1, or *:etcd for every node's link to etcd.",
+  link: "lnd-1:etcd, client:lnd-1, or *:etcd for all nodes.",
   direction: "both (default), toServer or toClient.",
 };
 
@@ -77,7 +77,7 @@ function formatKinds(): string {
 /** Implements `leaderlab fault`, which injects a fault. */
 export const faultCommand: LabCommand<FieldFlags & { readonly for: Flag<number | undefined> }> = {
   form: "KIND",
-  about: `Injects a fault. The fault lasts until \`leaderlab heal\`, or for the duration given with --for. Times take a unit, as in --latency 200ms.`,
+  about: `Injects a fault. It lasts until \`leaderlab heal\`, or for the duration given with --for. Times take a unit, as in --latency 200ms.`,
   notes: `Kinds:\n${formatKinds().trimEnd()}`,
   flags: { ...fieldFlags(), for: forFlag } as FieldFlags & {
     readonly for: Flag<number | undefined>;

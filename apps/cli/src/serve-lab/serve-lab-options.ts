@@ -56,7 +56,7 @@ const flags = {
   }),
   control: flag({
     placeholder: "PORT",
-    help: `The HTTP port for changing states; 0 picks a free one. Example: curl -X POST 127.0.0.1:PORT/places/lnd-2 -d '{"state":"SERVER_ACTIVE"}'.`,
+    help: "The HTTP port for changing states; 0 picks a free one.",
     initial: "0",
     read: integerBetween(0, maxPort),
   }),
@@ -74,7 +74,7 @@ export const serveLabCommandLine: CommandLine<typeof flags, ServeLabOptions> = {
     "--states WAITING_TO_START,LOCKED,SERVER_ACTIVE --rest-port 8080",
     "--ports lnd-1:SERVER_ACTIVE=8080/10009,lnd-2:LOCKED=8081/10010",
   ],
-  notes: `States: ${heldStates.join(", ")}.`,
+  notes: `To change a state:\n  curl -X POST 127.0.0.1:PORT/places/lnd-2 -d '{"state":"SERVER_ACTIVE"}'\n\nStates: ${heldStates.join(", ")}.`,
   read(values) {
     const { ports, states } = values;
     const portFlags = ["rest-port", "rpc-port"] as const;

@@ -99,11 +99,7 @@ function folderLines({ stored, envPath }: BannerInfo, style: Style): string[] {
       stored.dir,
       stored.isNew ? "created; it survives restarts" : "reopened; --fresh starts over",
     ),
-    line(
-      "Env",
-      join(stored.dir, ".env"),
-      "connection details for your app; lab.json lists every node",
-    ),
+    line("Env", join(stored.dir, ".env"), "connection details for your app; more in lab.json"),
   ];
 }
 
@@ -214,7 +210,7 @@ function proxyLines({ snapshot: { proxy }, nodes }: BannerInfo, style: Style): s
       `${nodes[0]?.restUrl.split(":")[0]}://${proxy.restAddress}`,
       `gRPC ${toGrpcHost(proxy.grpcAddress ?? "")}; routes to the leader`,
     ),
-    line("", `http://${proxy.adminAddress}`, "/leader /ready /live /metrics, grpc.health.v1"),
+    line("", `http://${proxy.adminAddress}`, "/leader /ready /live /metrics, gRPC health"),
   ];
 }
 
@@ -239,7 +235,7 @@ function nodeTable(info: BannerInfo, style: Style, columns = Infinity): string[]
   const macaroons = dirname(first.macaroonPath).slice(dirname(first.tlsCertPath).length + 1);
   return [
     ...table,
-    `  ${style.dim(`Macaroons appear in the subfolder ${macaroons} once a node leads.`)}`,
+    `  ${style.dim(`A node that has led has macaroons in its subfolder ${macaroons}.`)}`,
     ...(peers.length === 0
       ? []
       : [

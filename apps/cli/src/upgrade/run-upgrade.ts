@@ -4,6 +4,7 @@ import { isSetByLab } from "@leaderlab/lab";
 import { labDefaults } from "@leaderlab/lab/options";
 import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import { readUsage, usageVariable, versionVariable } from "@leaderlab/lnd-sim/versions";
+import { wrapText } from "@leaderlab/options";
 import { startLab } from "@leaderlab/playground";
 import { InputError } from "../command-line/usage-error.ts";
 import type { ChosenVersion } from "../lnd/version-flag.ts";
@@ -16,7 +17,6 @@ import {
   type Terminal,
 } from "../terminal/terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
-import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { defaultVariables, fillPlaceholders } from "./node-placeholders.ts";
 import { listOtherChanges, withMethodChanges } from "./table-changes.ts";
 import type { UpgradeOptions } from "./upgrade-options.ts";
@@ -66,7 +66,7 @@ export async function testUpgrade(
   terminal.out(
     options.isJson
       ? formatJsonReport(report, status)
-      : wrapColumns(renderUpgrade(report), terminal.columns),
+      : wrapText(renderUpgrade(report), terminal.columns),
   );
   return { code: verdictCodes[status] };
 }
