@@ -79,7 +79,7 @@ test("the banner mentions a feature only when the lab has it", async () => {
   );
   assert.match(
     banner,
-    /\n {2}Macaroons appear in the subfolder data\/chain\/bitcoin\/regtest once/,
+    /\n {2}A node that has led has macaroons in its subfolder data\/chain\/bitcoin\/regtest\./,
   );
   assert.match(banner, /Pay +directly +unlike in lnd/);
   assert.match(banner, /\n {4}curl -X POST http:\/\/127\.0\.0\.1:5170\/api\/nodes\/lnd-1\/kill\n/);
