@@ -34,7 +34,7 @@ export type Topic = { [Name in Section]: keyof (typeof helpSections)[Name] }[Sec
 
 /**
  * An entry in the command table. Commands are loaded lazily, so that a probe that runs every second
- * does not load the playground.
+ * does not load the lab.
  */
 export interface CommandEntry {
   /**
@@ -65,27 +65,27 @@ const labCommand = (name: LabCommandName, topic: Topic): CommandEntry => ({
 export const commands = {
   up: {
     topic: "lab",
-    summary: "The playground: etcd, several lnd nodes and a web page in one process.",
+    summary: "Runs a lab: etcd, several lnd nodes and a web page in one process.",
     load: async () => (await import("./commands/up.ts")).runUp,
   },
   etcd: {
     topic: "dropIn",
-    summary: "An etcd-compatible server in memory, with etcd's own flags.",
+    summary: "An etcd-compatible server in memory.",
     load: async () => (await import("./commands/etcd.ts")).runEtcd,
   },
   lnd: {
     topic: "dropIn",
-    summary: "A simulated lnd, with lnd's own flags.",
+    summary: "A simulated lnd.",
     load: async () => (await import("./commands/lnd.ts")).runLnd,
   },
   lncli: {
     topic: "dropIn",
-    summary: "A client for a simulated lnd or a real one, with lncli's own flags and commands.",
+    summary: "A client for a simulated or real lnd.",
     load: async () => (await import("./lncli/run-lncli.ts")).runLncliCommand,
   },
   "bitcoin-cli": {
     topic: "dropIn",
-    summary: "Mines and sends coins on a lab's chain, with bitcoin-cli's own flags and commands.",
+    summary: "Mines and sends coins on a lab's chain.",
     load: async () => (await import("./bitcoin-cli/run-bitcoin-cli.ts")).runBitcoinCliCommand,
   },
   check: {

@@ -27,12 +27,12 @@ function allFields(): ReadonlyMap<string, FaultField> {
 
 const forFlag = flag({
   placeholder: "DURATION",
-  help: "Undo it automatically after this much of the cluster's time: 10s, 1m30s.",
+  help: "Undo it after this much lab time.",
   read: duration,
 });
 
 const fieldHelp: { readonly [field: string]: string } = {
-  link: "lnd-1:etcd, client:lnd-1, or *:etcd for every node's link to etcd.",
+  link: "lnd-1:etcd, client:lnd-1, or *:etcd for all nodes.",
   direction: "both (default), toServer or toClient.",
 };
 
@@ -77,9 +77,8 @@ function formatKinds(): string {
 /** Implements `leaderlab fault`, which injects a fault. */
 export const faultCommand: LabCommand<FieldFlags & { readonly for: Flag<number | undefined> }> = {
   form: "KIND",
-  about: `Injects a fault into a running playground. The fault lasts until \`leaderlab heal\`, or for the duration given with --for. Times take a unit, as in --latency 200ms.
-
-${formatKinds().trimEnd()}`,
+  about: `Injects a fault. It lasts until \`leaderlab heal\`, or for the duration given with --for. Times take a unit, as in --latency 200ms.`,
+  notes: `Kinds:\n${formatKinds().trimEnd()}`,
   flags: { ...fieldFlags(), for: forFlag } as FieldFlags & {
     readonly for: Flag<number | undefined>;
   },

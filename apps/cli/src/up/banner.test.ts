@@ -6,7 +6,7 @@ import { createChainNetwork, createLightningNetwork } from "@leaderlab/lnd-sim";
 import { createStyle } from "../terminal/style.ts";
 import { type BannerInfo, renderBanner } from "./banner.ts";
 
-test("the banner mentions a feature only when the playground has it", async () => {
+test("the banner mentions a feature only when the lab has it", async () => {
   await using cluster = await startMemoryCluster({ seed: 1, nodes: 1, proxy: {} });
   const withProxy = cluster.snapshot();
   const snapshot = { ...withProxy, proxy: null, time: { ...withProxy.time, speed: 1 } };
@@ -79,7 +79,7 @@ test("the banner mentions a feature only when the playground has it", async () =
   );
   assert.match(
     banner,
-    /\n {2}Macaroons appear in the subfolder data\/chain\/bitcoin\/regtest once/,
+    /\n {2}A node that has led has macaroons in its subfolder data\/chain\/bitcoin\/regtest\./,
   );
   assert.match(banner, /Pay +directly +unlike in lnd/);
   assert.match(banner, /\n {4}curl -X POST http:\/\/127\.0\.0\.1:5170\/api\/nodes\/lnd-1\/kill\n/);

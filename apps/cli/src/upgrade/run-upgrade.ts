@@ -4,6 +4,7 @@ import { isSetByLab } from "@leaderlab/lab";
 import { labDefaults } from "@leaderlab/lab/options";
 import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import { readUsage, usageVariable, versionVariable } from "@leaderlab/lnd-sim/versions";
+import { wrapText } from "@leaderlab/options";
 import { startLab } from "@leaderlab/playground";
 import { InputError } from "../command-line/usage-error.ts";
 import type { ChosenVersion } from "../lnd/version-flag.ts";
@@ -62,7 +63,11 @@ export async function testUpgrade(
     otherChanges: listOtherChanges(path),
   };
   const status = statuses[report.verdict];
-  terminal.out(options.isJson ? formatJsonReport(report, status) : renderUpgrade(report));
+  terminal.out(
+    options.isJson
+      ? formatJsonReport(report, status)
+      : wrapText(renderUpgrade(report), terminal.columns),
+  );
   return { code: verdictCodes[status] };
 }
 
