@@ -8,7 +8,7 @@
  * - `--simulation` measures only simulations.
  * - `--lab` measures only the start of a lab, beside a real cluster if lnd and btcd are on the PATH.
  * - `--everyday` measures only lnd, `check` and the page.
- * - `--check` measures the accuracy of `check`, which is not part of the default run.
+ * - `--check` prints the accuracy of `check`. It takes half an hour, so the default run skips it.
  */
 
 import { readFileSync, writeFileSync } from "node:fs";
@@ -33,7 +33,7 @@ import { measureSimulation } from "./simulation-speed.ts";
 
 const isQuick = process.argv.includes("--quick");
 if (process.argv.includes("--check")) {
-  report(measureCheck());
+  console.log(measureCheck());
   process.exit(0);
 }
 if (process.argv.includes("--lab")) {

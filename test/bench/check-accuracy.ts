@@ -1,0 +1,88 @@
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { CheckReport } from "@leaderlab/check";
+import { leaderlabBin } from "../harness/leaderlab.ts";
+import { needs, parts } from "../harness/required-part.ts";
+import { temporaryFolder } from "../harness/temporary-folder.ts";
+import { root } from "../tidy/source-files.ts";
+
+const deployments = join(root, "test/data/deployments");
+
+/** An edit that breaks a sound deployment. */
+interface Defect {
+  readonly name: string;
+  readonly deployment: string;
+  readonly file: string;
+  readonly find: string;
+  readonly replace: string;
+}
+
+interface Result {
+  readonly name: string;
+  readonly exitCode: number;
+  readonly strictExitCode: number;
+  /** The severity and rule of each finding, such as "error ROUTE001". */
+  readonly findings: readonly string[];
+}
+
+function runCheck(folder: string, ...flags: readonly string[]) {
+  const { stdout } = spawnSync(process.execPath, [leaderlabBin, "check", ".", "--json", ...flags], {
+    cwd: folder,
+    maxBuffer: 2 ** 26,
+    encoding: "utf8",
+  });
+  return JSON.parse(stdout) as { exitCode: number; reports: readonly CheckReport[] };
+}
+
+/** Checks a copy of a deployment, with and without `--strict`. */
+function checkDeployment(deployment: string, defect?: Defect): Result {
+  using folder = temporaryFolder();
+  cpSync(join(deployments, deployment), folder.path, { recursive: true });
+  if (defect) {
+    const path = join(folder.path, defect.file);
+    const pieces = readFileSync(path, "utf8").split(defect.find);
+    assert.equal(pieces.length, 2, `${defect.name} must match its file exactly once`);
+    writeFileSync(path, pieces.join(defect.replace));
+  }
+  const { exitCode, reports } = runCheck(folder.path);
+  const findings = reports.flatMap((report) => report.findings);
+  const result = {
+    name: defect?.name ?? deployment,
+    exitCode,
+    strictExitCode: runCheck(folder.path, "--strict").exitCode,
+    findings: [...new Set(findings.map(({ severity, rule }) => `${severity} ${rule}`))].sort(),
+  };
+  console.log(JSON.stringify(result));
+  return result;
+}
+
+/** Renders a table row with the number of results that had each exit code. */
+function renderRow(name: string, results: readonly Result[], field: "exitCode" | "strictExitCode") {
+  const counts = [0, 2, 1].map((code) => results.filter((result) => result[field] === code).length);
+  return `| ${results.length} ${name} | ${counts.join(" | ")} |`;
+}
+
+/**
+ * Checks every deployment and defect, prints each result, and returns the table that
+ * docs/performance.md quotes. Whether a finding names a defect's cause is left to the reader.
+ */
+export function measureCheck(): string {
+  const { skip } = needs(parts.haproxy, parts.caddy, parts.helm, parts.kustomize);
+  if (skip) throw new Error(skip);
+  const defects: readonly Defect[] = JSON.parse(
+    readFileSync(join(deployments, "defects.json"), "utf8"),
+  );
+  const names = [...new Set(defects.map(({ deployment }) => deployment))];
+  const sound = names.map((name) => checkDeployment(name));
+  const broken = defects.map((defect) => checkDeployment(defect.deployment, defect));
+  return [
+    "| | exit code 0 | inconclusive | broken |",
+    "|---|---|---|---|",
+    renderRow("sound clusters", sound, "exitCode"),
+    renderRow("defects", broken, "exitCode"),
+    renderRow("sound clusters, `--strict`", sound, "strictExitCode"),
+    renderRow("defects, `--strict`", broken, "strictExitCode"),
+  ].join("\n");
+}
