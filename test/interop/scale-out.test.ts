@@ -79,4 +79,5 @@ test("docs/guides/scale-out.md: three real etcd members with TLS and users, and 
   const later = await ask(second, macaroonPath, "/v1/invoices", { value: "42" });
   assert.notEqual(later["payment_request"], added["payment_request"]);
   assert.deepEqual(await up.kill("SIGINT"), { code: 0, signal: null });
+  assert.match(up.output, /"kind":"leaseExpired","node":"lnd-1"/, "the lab watches another member");
 });

@@ -48,13 +48,15 @@ export class ElectionObserver {
     });
   }
 
-  /** Watches the keys until the queue is stopped. */
-  async run(endpoint: EtcdEndpoint): Promise<void> {
+  /** Watches the keys through any of these members, until the queue is stopped. */
+  async run([endpoint, ...fallbacks]: readonly EtcdEndpoint[]): Promise<void> {
+    if (endpoint === undefined) return;
     const { etcd, runtime } = this.#deps;
     if (etcd?.followElection !== undefined)
       return etcd.followElection((event) => this.queue.apply(event));
     await this.queue.run(
-      () => etcd?.observe?.() ?? runtime.connectObserver({ ...endpoint, ...this.#login }),
+      () =>
+        etcd?.observe?.() ?? runtime.connectObserver({ ...endpoint, ...this.#login }, fallbacks),
     );
   }
 

@@ -148,8 +148,7 @@ export class RunningCluster implements Cluster {
       onChange: ({ kind, fault: { id: fault, spec } }) =>
         timeline.append(kind === "faultInjected" ? { kind, fault, spec } : { kind, fault }),
     });
-    const watchedEtcd = deps.watchesElection ? endpoints[0] : undefined;
-    this.#queueWatch = watchedEtcd === undefined ? Promise.resolve() : observer.run(watchedEtcd);
+    this.#queueWatch = observer.run(deps.watchesElection ? endpoints : []);
     runtime.onSuspension?.((durationMs) =>
       timeline.append({ kind: "stoodStill", durationMs: Math.round(durationMs) }),
     );

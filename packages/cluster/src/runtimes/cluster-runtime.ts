@@ -44,8 +44,11 @@ export interface ClusterRuntime {
   createHost(name: string, index: number, options: ResolvedHostOptions): Host;
   /** Closes the links of a host whose node has exited for good. */
   removeHost?(name: string): Promise<void>;
-  /** Creates an etcd client for the lab's own use, which link faults do not affect. */
-  connectObserver(endpoint: EtcdEndpoint): ClosableEtcdClient;
+  /**
+   * Creates an etcd client for the lab's own use, which link faults do not affect. `fallbacks` are
+   * the other members of an external etcd, which it reaches with the same login.
+   */
+  connectObserver(endpoint: EtcdEndpoint, fallbacks?: readonly EtcdEndpoint[]): ClosableEtcdClient;
   /** Creates an etcd client for a program outside the cluster. It connects lazily. */
   connectClient(name: string, endpoint: EtcdEndpoint, options?: ClientOptions): ClosableEtcdClient;
   /**

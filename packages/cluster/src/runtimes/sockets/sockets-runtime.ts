@@ -217,8 +217,12 @@ export class SocketsRuntime implements ClusterRuntime {
     if (index >= 0) await this.#hosts.splice(index, 1)[0]?.machine.removeLinks();
   }
 
-  connectObserver(endpoint: EtcdEndpoint): ClosableEtcdClient {
-    return this.connectClient("observer", endpoint);
+  connectObserver(
+    endpoint: EtcdEndpoint,
+    fallbacks: readonly EtcdEndpoint[] = [],
+  ): ClosableEtcdClient {
+    const endpoints = [endpoint, ...fallbacks].map(({ address }) => address);
+    return this.connectClient("observer", endpoint, { endpoints });
   }
 
   connectAdmin(endpoint: EtcdEndpoint): EtcdAdminClient {
@@ -228,11 +232,11 @@ export class SocketsRuntime implements ClusterRuntime {
   connectClient(
     _name: string,
     { address, user, isTls, insecureSkipVerify }: EtcdEndpoint,
-    options: ClientOptions = {},
+    options: ClientOptions & { readonly endpoints?: readonly string[] } = {},
   ): ClosableEtcdClient {
     return createEtcd3Client({
-      ...options,
       endpoints: [address],
+      ...options,
       clock: this.clock,
       ...(user !== undefined && { user }),
       channelOptions: channelOptionsFor(isTls ? { insecureSkipVerify } : undefined),
