@@ -5,7 +5,7 @@ import { upCommandLine } from "../up/up-options.ts";
 /** Runs `leaderlab up` until the lab is stopped, or with `--detach` until it is ready. */
 export const runUp = defineCommand(upCommandLine, async (options, terminal) => {
   const run: RunLab = async (output, onReady) =>
-    (await import("../up/run-playground.ts")).runPlayground(options, output, onReady);
+    (await import("../up/run-lab.ts")).runLab(options, output, onReady);
   if (!options.isDetached) return run(terminal, () => {});
   return (await import("../up/detach.ts")).runDetached(options, terminal, run);
 });

@@ -39,7 +39,7 @@ export const upFlags = {
   nodes: flag({
     placeholder: "N",
     help: `The number of nodes, from 0 to ${maxNodes}. A new --dir lab defaults to 1, and has etcd only with 2 or more.`,
-    initial: String(labDefaults.playground.nodes),
+    initial: String(labDefaults.temporary.nodes),
     read: integerBetween(0, maxNodes),
   }),
   ttl: flag({

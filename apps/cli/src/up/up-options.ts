@@ -73,7 +73,7 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
     const { dir, timeline, network } = values;
     if (timeline !== undefined && network !== undefined)
       checkOutput("--timeline", timeline, [network]);
-    const defaults = dir === undefined ? labDefaults.playground : labDefaults.stored;
+    const defaults = dir === undefined ? labDefaults.temporary : labDefaults.stored;
     return {
       ...resolveSettings(toLabOptions(values, givenFlags), defaults),
       isDetached: values.detach,

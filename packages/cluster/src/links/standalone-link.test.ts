@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { startStandaloneLink } from "./standalone-link.ts";
 
-test("a standalone link is cut and restored over HTTP, with the playground's API", async (t) => {
+test("a standalone link is cut and restored over HTTP, with the lab's API", async (t) => {
   const echo = createServer((socket) => {
     socket.on("error", () => {}); // the link's end resets it
     socket.pipe(socket);

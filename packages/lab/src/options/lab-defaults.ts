@@ -52,8 +52,8 @@ const stored: LabDefaults = {
 };
 
 /** The defaults of `up`, `up --dir` and `startLab`. */
-export const labDefaults: Readonly<Record<"playground" | "stored" | "test", LabDefaults>> = {
-  playground: {
+export const labDefaults: Readonly<Record<"temporary" | "stored" | "test", LabDefaults>> = {
+  temporary: {
     isStored: false,
     nodes: 3,
     network: { peers: [], channels: [] },

@@ -5,8 +5,8 @@ import { test } from "node:test";
 import { settle } from "@leaderlab/clock";
 import { startCluster } from "@leaderlab/cluster";
 import { replaceBuiltin } from "../testing/fixtures.ts";
+import { listenToKeys } from "./lab-keys.ts";
 import { openPage } from "./open-page.ts";
-import { listenToKeys } from "./playground-keys.ts";
 
 test("keys open the page, kill the leader and list themselves", async () => {
   await using cluster = await startCluster({ runtime: "memory", seed: 1, nodes: 2 });

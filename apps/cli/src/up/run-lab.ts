@@ -15,15 +15,15 @@ import { createStyle } from "../terminal/style.ts";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { renderBanner } from "./banner.ts";
+import { listenToKeys } from "./lab-keys.ts";
 import { openPage } from "./open-page.ts";
-import { listenToKeys } from "./playground-keys.ts";
 import type { UpOptions } from "./up-options.ts";
 
 /**
  * Runs a lab in the terminal until it is stopped. `onReady` is called after the banner, with the
  * file that a detached lab prints to.
  */
-export async function runPlayground(
+export async function runLab(
   options: UpOptions,
   terminal: Terminal,
   onReady: (output: LogFile) => void,

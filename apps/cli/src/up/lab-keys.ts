@@ -2,7 +2,7 @@ import type { Cluster } from "@leaderlab/cluster";
 import type { TerminalKeys } from "../terminal/terminal-keys.ts";
 
 /** Dependencies of `listenToKeys`. */
-export interface PlaygroundKeysDeps {
+export interface LabKeysDeps {
   readonly cluster: Pick<Cluster, "snapshot" | "node">;
   /** Undefined with `--no-web`. */
   readonly webUrl: string | undefined;
@@ -20,7 +20,7 @@ const keysHelp = `
 `;
 
 /** Handles the keyboard shortcuts of `leaderlab up`. Returns a function that stops listening. */
-export function listenToKeys(keys: TerminalKeys, deps: PlaygroundKeysDeps): () => void {
+export function listenToKeys(keys: TerminalKeys, deps: LabKeysDeps): () => void {
   const { cluster, webUrl, openPage, out } = deps;
   const help = () => out(`${webUrl === undefined ? "" : pageHelp}${keysHelp}`);
   const actions: { readonly [key: string]: () => void | Promise<void> } = {
