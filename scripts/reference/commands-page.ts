@@ -62,7 +62,7 @@ ${conventions}
 ## Lab commands
 
 These find a [running lab](#up) through \`--dir FOLDER\`, or else \`--api URL\`, \`LEADERLAB_API\` or
-\`http://127.0.0.1:5170\`. \`--dir\` can be anywhere on the line. Blocks, coins and channels need a chain, which \`up\` has with \`--dir\`, a peer or \`--bitcoind-port\`.
+\`http://127.0.0.1:5170\`. \`--dir\` can be anywhere on the line.
 The kinds of \`fault\` are listed under [faults](scenario-format.md#faults).
 
 ${table(

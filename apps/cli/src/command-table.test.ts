@@ -75,6 +75,14 @@ describe("every command", () => {
     }
   });
 
+  test("that shortens its report lists --verbose in its first group", () => {
+    for (const { name, line } of own.filter(({ name }) => ["check", "timing"].includes(name)))
+      assert.ok(
+        groupFlags(line)[0]?.[1].some(([flag]) => flag === "verbose"),
+        name,
+      );
+  });
+
   test("takes --json, unless it imitates a real program", () => {
     const lacking = own.filter(({ line }) => line?.flags["json"] === undefined);
     assert.deepEqual(lacking, []);

@@ -5,9 +5,11 @@
  * checkOptions("startEtcd", { prot: 1 }, { port: is.port }); // Throws, and suggests "port".
  * @module
  */
+
 export { checkOptions, conflictingNames, type OptionTable } from "./check-options.ts";
 export { convertDurations, type WithDurations } from "./durations.ts";
 export { CommandError, InputError, UsageError } from "./errors.ts";
+export { formatTable } from "./format-table.ts";
 export { nearest } from "./near-names.ts";
 export { inflect, pluralize } from "./pluralize.ts";
 export { quoteForShell, singleQuote } from "./quote-for-shell.ts";

@@ -134,7 +134,7 @@ const flags = {
   }),
   "rest-port": flag({
     placeholder: "N",
-    help: "lnd's REST port in the probe, redirected to the lab's nodes.",
+    help: "lnd's REST port in the probe, redirected to the simulated nodes.",
     initial: "8080",
     read: readProbePort,
   }),
@@ -179,10 +179,10 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
     "[flags] --command 'lncli state | grep -q SERVER_ACTIVE'",
     "[flags] --url https://localhost:8080/v1/state",
   ],
-  about: `Checks that a probe or proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, compose file, proxy configuration, script or other --kind; - is standard input. For a FOLDER, the report has each cluster's route, what it survives, the findings and a summary; name a file to see the runs behind them. Charts, kustomizations and compose projects are loaded by helm, kustomize or docker compose, offline. Commands and scripts run in a virtual shell isolated from this machine; --shell and --run-anything also run them in a real one.`,
+  about: `Checks that a probe or proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, compose file, proxy configuration, script or other --kind; - is standard input. For a FOLDER, the report has each cluster's route, what it survives, the findings and a summary; --verbose adds the runs behind them. Charts, kustomizations and compose projects are loaded by helm, kustomize or docker compose, offline. Commands and scripts run in a virtual shell isolated from this machine; --shell and --run-anything also run them in a real one.`,
   flags,
   groups: {
-    Everyday: ["command", "url", "strict", "ignore", "format", "output"],
+    Everyday: ["command", "url", "strict", "verbose", "ignore", "format", "output"],
     "Files and charts": ["kind", "values", "set", "as-cluster"],
     Probes: ["role", "contract", "timeout", "rest-port", "rpc-port"],
     "A running proxy": ["node", "grpc"],

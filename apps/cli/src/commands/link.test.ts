@@ -48,3 +48,16 @@ test("a link prints one line for people, and exits with 1 when its port is taken
   const message = `leaderlab link: cannot listen on port ${port} (EADDRINUSE)\n`;
   assert.deepEqual([stderr, ending], [message, { code: 1 }]);
 });
+
+test("a link's addresses fit the terminal", async (t) => {
+  const argv = [
+    "link",
+    `--to=127.0.0.1:${await occupyPort(t)}`,
+    "--control=0",
+    "--listen=127.0.0.1:0",
+  ];
+  const { terminal, shows, interrupt } = startAt(argv, { columns: 80 });
+  await shows("\n");
+  await interrupt();
+  assert.match(terminal.stdout, /^link .{1,75}\n {2}http:\S+\n$/);
+});

@@ -1,6 +1,7 @@
 import { createSeededRandom } from "@leaderlab/clock";
 import { formatLinkName, type LinkName, parseLinkName } from "@leaderlab/cluster/faults";
 import { type Address, startStandaloneLink } from "@leaderlab/cluster/links";
+import { wrapText } from "@leaderlab/options";
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { flag, integerBetween, port, toggle } from "../command-line/flag.ts";
 import { CommandError, UsageError } from "../command-line/usage-error.ts";
@@ -83,7 +84,7 @@ export const runLink = defineCommand(linkCommandLine, async (options, terminal) 
       api: link.controlUrl,
     };
     const text = `link ${ready.name}: ${ready.listen} → ${ready.to}; fault API at ${ready.api}`;
-    terminal.out(`${isJson ? JSON.stringify(ready) : text}\n`);
+    terminal.out(`${isJson ? JSON.stringify(ready) : wrapText(text, terminal.columns)}\n`);
     await stopped;
     return { code: 0 };
   } catch (error) {

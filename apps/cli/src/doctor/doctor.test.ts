@@ -5,7 +5,7 @@ import net from "node:net";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { getInstallHint } from "@leaderlab/files/system";
-import { runAt } from "../testing/fake-terminal.ts";
+import { runAt, startAt } from "../testing/fake-terminal.ts";
 import { replaceBuiltin, tempFolder } from "../testing/fixtures.ts";
 
 const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
@@ -64,3 +64,11 @@ test(
     );
   },
 );
+
+test("the report fits a terminal of 80 columns", posixOnly, async (t) => {
+  replacePorts(t, { 10009: "EACCES", 10010: "EADDRINUSE", 10011: "EADDRNOTAVAIL" });
+  const { terminal, ended } = startAt(["doctor"], { columns: 80 });
+  await ended;
+  assert.match(terminal.stdout, /\n {9}EADDRNOTAVAIL\n/);
+  assert.doesNotMatch(terminal.stdout, /.{81}/);
+});

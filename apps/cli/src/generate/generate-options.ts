@@ -29,7 +29,7 @@ const listenForm = "[HOST:]GRPC[:REST[:PEER]]";
 const flags = {
   node: repeatedFlag({
     placeholder: nodeForm,
-    help: "Repeat for each node, at least twice. Default: lnd-1=10.0.0.1:10009:8080:9735 and two more.",
+    help: "A node. Repeat for each of two or more. Default: lnd-1=10.0.0.1:10009:8080:9735 and two more.",
     read: readNode,
   }),
   listen: flag({

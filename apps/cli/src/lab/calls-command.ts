@@ -1,7 +1,7 @@
 import type { LabCall } from "@leaderlab/cluster";
+import { formatTable } from "@leaderlab/options";
 import { anyString, flag } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { formatTable } from "../terminal/format-table.ts";
 import type { LabCommand } from "./lab-command.ts";
 
 const flags = {

@@ -63,13 +63,17 @@ function isReport(reply: Partial<InvariantReport> | null): reply is InvariantRep
   );
 }
 
-/** Lists the violations, the windows that occurred, and the invariants that were not exercised. */
+/** Lists the violations, the windows that occurred, and the names of the other invariants. */
 function formatFindings({ invariants, windows }: InvariantReport): readonly string[] {
-  const unknown = invariants.filter(({ holds }) => holds === null).map(({ name }) => name);
+  const listNames = (label: string, result: true | null) => {
+    const names = invariants.filter(({ holds }) => holds === result).map(({ name }) => name);
+    return names.length === 0 ? [] : [`${label}: ${names.join(", ")}.`];
+  };
   return [
     ...invariants.filter(({ holds }) => holds === false).flatMap(formatInvariant),
     ...windows.filter(({ count, open }) => count > 0 || open.length > 0).map(formatWindow),
-    ...(unknown.length === 0 ? [] : [`Not exercised: ${unknown.join(", ")}.`]),
+    ...listNames("Held", true),
+    ...listNames("Not exercised", null),
   ];
 }
 

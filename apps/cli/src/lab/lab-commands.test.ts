@@ -239,8 +239,18 @@ An invariant was violated.
   const brief = await lab("invariants", { invariants, windows, verdict: "fail" });
   assert.match(
     brief.seen,
-    /^broken .*\n.*two leaders\noverlap.*\nnoLeader.*\nNot exercised: c\.\nSplit brain/,
+    /^broken .*\n.*two leaders\noverlap.*\nnoLeader.*\nHeld: a\.\nNot exercised: c\.\nSplit brain/,
   );
+});
+
+test("invariants shows a first window that is still open, and hides one that never opened", async () => {
+  const times = { count: 0, totalMs: 0, longestMs: 0 };
+  const windows = [
+    { window: "overlap", ...times, open: [] },
+    { window: "noLeader", ...times, open: [{ durationMs: 200 }] },
+  ];
+  const { seen } = await lab("invariants", { invariants: [], windows });
+  assert.match(seen, /^noLeader: .*open now for 0\.2 s\nInconclusive/);
 });
 
 test("withhold-replies names its own word for no method, and passes other errors on", async () => {

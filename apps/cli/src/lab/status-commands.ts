@@ -9,11 +9,10 @@ import {
   readLabInfo,
 } from "@leaderlab/lab/folder";
 import { judgeEvents } from "@leaderlab/lnd-sim/judge-events";
-import { pluralize } from "@leaderlab/options";
+import { formatTable, pluralize } from "@leaderlab/options";
 import { toggle } from "../command-line/flag.ts";
 import { CommandError, UsageError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
-import { formatTable } from "../terminal/format-table.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
 import { pollUntil, tryReadStatus } from "./find-lab.ts";
 import type { LabCommand, LabCommandResult } from "./lab-command.ts";

@@ -16,6 +16,7 @@ import { checkRealScenario, type RealRun, RealRunError } from "@leaderlab/cluste
 import type { Scenario } from "@leaderlab/cluster/scenarios";
 import { writeOutput } from "@leaderlab/files";
 import { parseLndRelease } from "@leaderlab/lnd-sim/release";
+import { wrapText } from "@leaderlab/options";
 import { createProgress } from "../check/progress.ts";
 import { InputError, SaveError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
@@ -163,17 +164,17 @@ function formatText(
   report: ComparisonReport,
   { outcome }: RealRun,
   path: string | null,
-  { hasColor }: Terminal,
+  { hasColor, columns }: Terminal,
 ): string {
   const style = createStyle(hasColor);
   const broken = outcome.verdicts.flatMap(({ expectation, problem }) =>
     problem === undefined ? [] : `Broken on the real programs: ${expectation}: ${problem}`,
   );
   const lines = [
-    ...formatComparison(report),
-    ...broken,
-    ...(path === null ? [] : [`Player: ${formatCommand(["replay", path])}`]),
+    ...formatComparison(escapeStrings(report), columns),
+    ...escapeStrings(broken).map((line) => wrapText(line, columns)),
+    ...(path === null ? [] : [escapeStrings(`Player: ${formatCommand(["replay", path])}`)]),
   ];
   const highlight = (line: string) => (line.endsWith("  DIFFERS") ? style.bad(line) : line);
-  return `${escapeStrings(lines).map(highlight).join("\n")}\n`;
+  return `${lines.map(highlight).join("\n")}\n`;
 }

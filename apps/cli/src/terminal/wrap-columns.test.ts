@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { formatTable } from "@leaderlab/options";
 import { startAt } from "../testing/fake-terminal.ts";
-import { formatTable } from "./format-table.ts";
 import { wrapColumns } from "./wrap-columns.ts";
 
 test("a line continues under its last column, and colours take no room", () => {

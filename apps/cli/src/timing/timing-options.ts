@@ -173,9 +173,8 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
     "Calculates how long a failover and a split brain can last, and searches simulations for both worst cases. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Every suggestion names its costs, is verified by the search unless too slow, and passes `leaderlab check`. Flags override files; missing settings have lnd's defaults.",
   flags,
   groups: {
-    Goals: ["max-outage", "max-overlap"],
+    Everyday: ["ttl", "max-outage", "max-overlap", "verbose"],
     "lnd's settings": [
-      "ttl",
       "cluster.leader-session-ttl",
       "healthcheck.leader.interval",
       "healthcheck.leader.attempts",

@@ -72,6 +72,11 @@ test("the banner mentions a feature only when the lab has it", async () => {
     assert.match(rendered, text);
     assert.doesNotMatch(rendered, /(?<!npx --no )leaderlab [a-z]/, "it may not be on the PATH");
   }
+  const stored = { ...plain, stored: { dir: ".lab", isNew: true } };
+  assert.match(renderBanner(plain, style), /discarded on exit/);
+  assert.doesNotMatch(renderBanner(stored, style), /discarded on exit/);
+  assert.match(renderBanner({ ...stored, lightning }, style), /open-channel --dir \.lab`/);
+  assert.doesNotMatch(renderBanner({ ...plain, lightning }, style, 80), /➜.{78}/);
   const banner = renderBanner({ ...plain, peers: [bob] }, style);
   assert.match(
     banner,

@@ -6,9 +6,9 @@ import { defaultWebPort, loopback } from "@leaderlab/lab/options";
 import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-sim";
 import { masterRelease } from "@leaderlab/lnd-sim/versions";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
+import { formatTable } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { program } from "../terminal/format-command.ts";
-import { formatTable } from "../terminal/format-table.ts";
 import type { Style } from "../terminal/style.ts";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
 
@@ -50,7 +50,8 @@ export function renderBanner(info: BannerInfo, style: Style, columns?: number): 
   const wrap = (text: string) => wrapColumns(text, columns);
   const { snapshot, webUrl, apiUrl } = info;
   const arrow = style.good("➜");
-  const kind = info.isEmbeddedEtcd ? "in memory, discarded on exit" : "external";
+  const storage = info.stored === undefined ? "in memory, discarded on exit" : "in memory";
+  const kind = info.isEmbeddedEtcd ? storage : "external";
   const addresses = [
     ...(webUrl === undefined
       ? [`  ${arrow}  ${style.bold("API")}     ${style.accent(`${apiUrl}api/`)}`]
@@ -141,13 +142,14 @@ function bitcoindLine(info: BannerInfo, style: Style): string[] {
 }
 
 /** Says how payments work in a lab that has no channel yet. */
-function paymentsLine({ lightning, snapshot, peers }: BannerInfo, style: Style): string[] {
+function paymentsLine(info: BannerInfo, style: Style): string[] {
+  const { lightning, snapshot, peers } = info;
   if (lightning.ledger?.channels.length || snapshot.nodes.length + peers.length === 0) return [];
   const [mode, text] = allowsDirectPayments(lightning)
     ? ["directly", "unlike in lnd, any amount arrives until a channel opens"]
     : [
         "over channels",
-        `there is none yet: use \`${program} open-channel\`, or pass --direct-payments`,
+        `there is none yet: use \`${labCommand("open-channel", info)}\`, or pass --direct-payments`,
       ];
   return [createLineFormatter(style)("Pay", mode, text)];
 }

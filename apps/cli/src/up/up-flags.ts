@@ -170,7 +170,7 @@ export const upFlags = {
     read: anyString,
   }),
   "direct-payments": toggle(
-    "Let nodes pay each other any amount until a channel opens. The default with --peer, or without --dir or --bitcoind-port. A stored lab remembers it.",
+    "Let nodes pay each other any amount until a channel opens. The default with --peer, or with neither --dir nor --bitcoind-port. A stored lab remembers it.",
   ),
   "mine-every": flag({
     placeholder: "DURATION",

@@ -34,6 +34,15 @@ test("a shutdown that takes 30 s longer than predicted fails, and the exit is th
   ]);
 });
 
+test("a comparison fits a width, and keeps every verdict", () => {
+  const lines = formatComparison(buildReport(partitionRun({ exit: 94.4 })), 50);
+  assert.deepEqual(
+    lines.filter((line) => line.length > 50),
+    [],
+  );
+  assert.match(lines.join("\n"), /^split brain +37\.0-38\.0 s +67\.4 s\n {2}verdict {2}DIFFERS$/m);
+});
+
 test("runs are aligned at the first fault, however long their clusters took to start", () => {
   assert.equal(buildReport(partitionRun({ fault: 50 })).verdict, "pass");
 });

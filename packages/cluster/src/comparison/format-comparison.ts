@@ -1,3 +1,4 @@
+import { formatTable, wrapText } from "@leaderlab/options";
 import type { Comparison } from "./compare-runs.ts";
 import {
   describeFirstDifference,
@@ -8,43 +9,33 @@ import {
 
 const verdictLabels = { agrees: "agrees", differs: "DIFFERS", unmeasured: "" } as const;
 
-/** Formats a comparison as lines of plain text. */
+/** Formats a comparison as lines of plain text, within `width` columns if given. */
 export function formatComparison(
   comparison: Comparison & { readonly programs: string },
+  width?: number,
 ): readonly string[] {
   const difference = describeFirstDifference(comparison);
   return [
     `Predicted: ${comparison.runs} simulated runs`,
     `Real: ${comparison.programs}, 1 run`,
     "",
-    ...formatFactTable(comparison),
+    ...formatFactTable(comparison, width),
     "",
     toleranceNote,
     ...(difference === undefined ? [] : [`First difference: ${difference}`]),
     ...(comparison.verdict === "inconclusive"
       ? ["Inconclusive:", ...comparison.missing.map((reason) => `  ${reason}`)]
       : [summarizeComparison(comparison)]),
-  ];
+  ].flatMap((line) => wrapText(line, width).split("\n"));
 }
 
 /** Formats the facts as lines of aligned columns, starting with a heading. */
-function formatFactTable(comparison: Comparison): readonly string[] {
-  const rows = [
-    ["fact", "predicted", "real", "verdict"],
-    ...listFactRows(comparison, "-").map(({ fact, predicted, real }) => [
-      fact.name,
-      predicted,
-      real,
-      verdictLabels[fact.verdict],
-    ]),
-  ];
-  const widths = [0, 1, 2].map((column) =>
-    rows.reduce((max, row) => Math.max(max, row[column]?.length ?? 0), 0),
-  );
-  return rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
-      .join("  ")
-      .trimEnd(),
-  );
+function formatFactTable(comparison: Comparison, width: number | undefined): readonly string[] {
+  const rows = listFactRows(comparison, "-").map(({ fact, predicted, real }) => [
+    fact.name,
+    predicted,
+    real,
+    verdictLabels[fact.verdict],
+  ]);
+  return formatTable(["fact", "predicted", "real", "verdict"], rows, width);
 }

@@ -1,4 +1,4 @@
-import { displayWidth } from "@leaderlab/options";
+import { displayWidth } from "./wrap-text.ts";
 
 /**
  * Aligns the columns, and leaves out those that are empty. Cells of columns that do not fit in `width`
