@@ -4,7 +4,7 @@ import { text } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { after, mock, test } from "node:test";
 import { interceptRequests } from "../testing/fake-lab.ts";
-import { runAt } from "../testing/fake-terminal.ts";
+import { runAt, startAt } from "../testing/fake-terminal.ts";
 
 /** Returns the response, or undefined to drop the connection. */
 let respond: () => Response | undefined;
@@ -260,6 +260,24 @@ test("withhold-replies names its own word for no method, and passes other errors
   assert.match(stderr, /METHOD takes none or .*, not "Pay"/);
   assert.deepEqual(ending, { code: 2 });
   assert.match((await refuse(404)).stderr, /refused/);
+});
+
+test("a cluster's status is compact only on a terminal, and its JSON is never wrapped", async () => {
+  const print = async (versions: string[], columns?: number, ...flags: string[]) => {
+    const nodes = versions.map((version) => ({ name: "n", role: "node", version }));
+    const status = { pid: 7, dir: null, height: null, nodes, channels: [], hints: ["a b"] };
+    // One reply serves both the status request and the timeline request.
+    respond = () => Response.json({ ...status, before: { nodes: [] }, events: [] });
+    const { terminal, ended } = startAt(["status", "--api=http://lab", ...flags], { columns });
+    await ended;
+    requests.length = 0;
+    return terminal.seen;
+  };
+  const same = ["0.19", "0.19"];
+  assert.match(await print(same, 80), /^All nodes run lnd 0\.19\.$/m);
+  assert.match(await print(same), /^n +stopped +0\.19$/m);
+  assert.match(await print(["0.19", "0.20"], 80), /^n +stopped +0\.20$/m);
+  assert.equal(await print(same, 80, "--json"), await print(same, undefined, "--json"));
 });
 
 test("status --strict prints the lab's details only with --verbose", async () => {

@@ -51,3 +51,9 @@ test("a terminal gets the same words as a pipe within its width, and the same JS
   }
   assert.equal(await print("scenario list --json", 80), await print("scenario list --json"));
 });
+
+test("an error is not wrapped when only standard error is redirected", async () => {
+  const { terminal, ended } = startAt(["fault", "nope", "--api=http://lab"], { columns: 80 });
+  await ended;
+  assert.match(terminal.stderr, /^.{81}/);
+});
