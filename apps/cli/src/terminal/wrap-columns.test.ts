@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { formatTable } from "@leaderlab/options";
 import { startAt } from "../testing/fake-terminal.ts";
-import { formatTable } from "./format-table.ts";
 import { wrapColumns } from "./wrap-columns.ts";
 
 test("a line continues under its last column, and colours take no room", () => {
@@ -50,4 +50,10 @@ test("a terminal gets the same words as a pipe within its width, and the same JS
     assert.deepEqual(wrapped.split(/\s+/), piped.split(/\s+/));
   }
   assert.equal(await print("scenario list --json", 80), await print("scenario list --json"));
+});
+
+test("an error is not wrapped when only standard error is redirected", async () => {
+  const { terminal, ended } = startAt(["fault", "nope", "--api=http://lab"], { columns: 80 });
+  await ended;
+  assert.match(terminal.stderr, /^.{81}/);
 });

@@ -39,7 +39,7 @@ export const upFlags = {
   nodes: flag({
     placeholder: "N",
     help: `The number of nodes, from 0 to ${maxNodes}. A new --dir lab defaults to 1, and has etcd only with 2 or more.`,
-    initial: String(labDefaults.playground.nodes),
+    initial: String(labDefaults.temporary.nodes),
     read: integerBetween(0, maxNodes),
   }),
   ttl: flag({
@@ -170,7 +170,7 @@ export const upFlags = {
     read: anyString,
   }),
   "direct-payments": toggle(
-    "Let nodes pay each other any amount until a channel opens. The default with --peer, or without --dir or --bitcoind-port. A stored lab remembers it.",
+    "Let nodes pay each other any amount until a channel opens. The default with --peer, or with neither --dir nor --bitcoind-port. A stored lab remembers it.",
   ),
   "mine-every": flag({
     placeholder: "DURATION",
