@@ -19,3 +19,12 @@ test("commands, positions and quantities stay on one line", () => {
     assert.equal(wrapText(`use ${part} or not`, 1, 0), `use\n${part}\nor\nnot`);
   assert.equal(wrapText("my file.yaml:1:2: is wrong", 1, 0), "my file.yaml:1:2:\nis\nwrong");
 });
+
+test("wide characters take two columns, and combining marks none", () => {
+  assert.equal(wrapText("節点 🔥 a", 6, 0), "節点\n🔥 a");
+  assert.equal(wrapText("e\u0301 ✓ →", 5, 0), "e\u0301 ✓ →");
+});
+
+test("wrapping never moves a CI workflow command to the start of a line", () => {
+  assert.equal(wrapText("it said ::error::a b", 7, 0), "it said ::error::a\nb");
+});

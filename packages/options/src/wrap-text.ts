@@ -13,10 +13,14 @@ const unbreakable = new RegExp(
   "g",
 );
 
-/** Returns the number of characters in a text, without its colour codes. */
+/** Emoji, and the main East Asian blocks, take two columns. */
+const wideCharacter = /[\p{Emoji_Presentation}\u2e80-\ua4cf\uac00-\ud7a3\uff01-\uff60]/gu;
+
+/** Returns the number of terminal columns that a text takes. */
 export function displayWidth(text: string): number {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes start with one.
-  return [...text.replace(/\u001b\[\d+m/g, "")].length;
+  const visible = text.replace(/\u001b\[\d+m|\p{Mn}/gu, "");
+  return [...visible.replace(wideCharacter, "  ")].length;
 }
 
 /**
@@ -31,7 +35,8 @@ export function wrapText(text: string, width = Infinity, hangingIndent = 2): str
     const lines: string[] = [];
     let line = "";
     for (const [, gap = "", part = ""] of paragraph.trimEnd().matchAll(unbreakable)) {
-      if (line !== "" && displayWidth(line + gap + part) > width) {
+      // GitHub Actions treats a line that starts with `::` as a workflow command.
+      if (line !== "" && !part.startsWith("::") && displayWidth(line + gap + part) > width) {
         lines.push(line);
         line = margin + part;
       } else line += gap + part;
