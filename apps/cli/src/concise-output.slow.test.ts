@@ -20,7 +20,10 @@ test("a probe passes in ten lines that mention split brain, and --verbose has it
   const argv = ["check", "--command", "lncli state | grep -q SERVER_ACTIVE"];
   const text = await run(...argv);
   assert.ok(text.split("\n").length <= 10, text);
-  assert.match(text, /readiness.*serving.*SIGSTOP.*were ready for 50\.4 s.*Not verified/s);
+  assert.match(
+    text,
+    /readiness.*serving.*SIGSTOP.*lnd itself had split brain for 59\.9 s \(etcd outage\).*Not verified/s,
+  );
   assert.match(await run(...argv, "--verbose"), /^✓ {2}LOCKED.*^✓ graceful stop/ms);
 });
 
@@ -59,7 +62,7 @@ test("timing says when a file has none of its settings", async () => {
     return terminal.stdout;
   };
   for (const text of ["", "; cluster.leader-session-ttl=9\n", "[Application Options]\nalias=a\n"])
-    assert.match(await report(text), /^Found no settings .* uses lnd's defaults\.$/m);
+    assert.match(await report(text), /^Found no settings .* uses lnd's defaults\.\nWorst case/);
   assert.match(await report("", "--ttl=100"), /uses your flags and lnd's defaults/);
   assert.doesNotMatch(await report("[cluster]\ncluster.leader-session-ttl=90\n"), /Found no/);
 });
@@ -68,4 +71,16 @@ test("explain and fix fit the terminal", async () => {
   assert.match(await run("explain"), /^PROBE001/);
   assert.match(await run("explain", "TIME001"), /^Why$/m);
   assert.match(await run("fix", "."), /is a folder/);
+});
+
+test("timing gives each caveat of its two suggestions once", async () => {
+  const text = await run("timing", "--ttl=30");
+  assert.deepEqual(text.match(/(outage of|outages below) \d+ s/g), [
+    "outage of 12 s",
+    "outages below 34 s",
+  ]);
+  assert.deepEqual(text.match(/.*--max-overlap.*/g), [
+    "Split brain can still last up to 72.7 s. Pass --max-overlap to limit it.",
+  ]);
+  assert.doesNotMatch(await run("timing", "--max-overlap=15s"), /--max-overlap/);
 });

@@ -78,8 +78,9 @@ async function findSuggestions(
   const suggest = async (limits: TimingTarget) => {
     const verified = await simulateSuggestion(settings, limits);
     if (isJson || isVerbose || !verified.isMet) return verified;
-    // The simulation agreed, so its figures are a detail. This is the same suggestion without them.
-    return suggestSettings(settings, limits);
+    // This is the same suggestion without two remarks: the simulated figures, which agreed, and the
+    // one about a missing overlap limit, which the short report makes once for all suggestions.
+    return suggestSettings(settings, { maxOverlapMs: Infinity, ...limits });
   };
   const suggestion = await suggest(target);
   // Only the text report has an alternative, and only if the user set no target.

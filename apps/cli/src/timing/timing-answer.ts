@@ -41,8 +41,8 @@ export function renderAnswer(
 ): string {
   const [headline, probeLag] = describeWorstCase(node);
   const lines = [
-    style.bold(headline),
     ...describeMissingSettings(node),
+    style.bold(headline),
     ...(isVerbose ? [probeLag] : []),
     describeTakeover(node.settings, isVerbose),
     describeDatabase(node),
@@ -138,6 +138,21 @@ function renderAdvice(
           style.good("Or, to keep failovers quick, set this:"),
           ...renderChanges(node, alternative, style, isVerbose),
         ]),
+    ...(isVerbose ? [] : warnOfRemainingOverlap([suggestion, alternative ?? suggestion], target)),
+  ];
+}
+
+/** Names the longest split brain that the suggested changes allow, unless the user has limited it. */
+function warnOfRemainingOverlap(
+  suggestions: readonly Suggestion[],
+  { maxOverlapMs }: TimingTarget = {},
+): readonly string[] {
+  const overlapsMs = suggestions
+    .filter(({ changes }) => changes.length > 0)
+    .map(({ settings }) => worstCaseOf(settings).overlapMs);
+  if (maxOverlapMs !== undefined || overlapsMs.length === 0) return [];
+  return [
+    `Split brain can still last up to ${seconds(Math.max(...overlapsMs))}. Pass --max-overlap to limit it.`,
   ];
 }
 
@@ -163,6 +178,10 @@ function renderChanges(
   const { changes, remarks } = suggestion;
   const costs = listCosts(settings, suggestion.settings);
   const notes = remarks.filter((remark) => !costs.includes(remark));
+  // The warning about etcd outages has already given the limit for the current TTL.
+  const showsLimit = isVerbose
+    ? changes.length > 0
+    : suggestion.settings.ttlSeconds !== settings.ttlSeconds;
   const label = (name: string, clauses: readonly string[]) =>
     clauses.map((clause) => `${name}: ${clause}.`);
   return [
@@ -172,7 +191,7 @@ function renderChanges(
       "Gain",
       isVerbose ? describeGains(settings, suggestion) : listGains(settings, suggestion.settings),
     ),
-    ...label("Limit", changes.length === 0 ? [] : [explainAdviceLimit(suggestion.settings)]),
+    ...label("Limit", showsLimit ? [explainAdviceLimit(suggestion.settings)] : []),
     ...label("Note", notes).map((line) => style.dim(line)),
   ].map((line) => `  ${line}`);
 }

@@ -154,7 +154,7 @@ test("a suggestion names a conflict and each change, and lists its notes", () =>
     const [node] = options === "help" ? [] : options.nodes;
     assert.ok(node !== undefined);
     const suggestion = { changes, remarks, isMet, settings: node.settings };
-    return renderAnswer(node, { suggestion }, createStyle(false)).split("\n\n")[1] ?? "";
+    return renderAnswer(node, { suggestion }, createStyle(false), true).split("\n\n")[1] ?? "";
   };
   assert.match(
     rendered([], ["--a=1"], []),

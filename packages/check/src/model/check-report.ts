@@ -96,6 +96,9 @@ export interface Measure {
 /** The name of the measure of how long several nodes were ready at once. */
 export const severalReadyMeasure = "more than one ready";
 
+/** The name of the measure of how long several nodes led at once, whatever the probe reported. */
+export const splitBrainMeasure = "lnd's own: two to send to";
+
 /** The result of one scenario. */
 export interface ScenarioVerdict {
   /** The scenario's name, such as `failover by kill`. */

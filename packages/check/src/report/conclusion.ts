@@ -49,7 +49,12 @@ export function conclusionOf(report: CheckReport): string {
   }
   if (outcome === "broken")
     return `Broken: ${listFailures(report).join(", ")}${silencedNote}. ${nextStep(report)}`;
-  return `${describePass([report])}: ${describeEvidence(report)}.${describeUnverified([report])}`;
+  return `${summarizePass(report)} ${describeUnverified([report])}`;
+}
+
+/** Returns the verdict of a report that passes, with its evidence. */
+export function summarizePass(report: CheckReport): string {
+  return `${describePass([report])}: ${describeEvidence(report)}.`;
 }
 
 /** Lists what is wrong in reports that pass: warnings, and disruptions that a cluster does not survive. */
@@ -70,9 +75,12 @@ function listConcerns(
 /** Returns whether reports that pass still show something wrong, and so get no check mark. */
 export const hasConcerns = (reports: readonly CheckReport[]) => listConcerns(reports).length > 0;
 
-/** Marks and colors the last line of reports that pass. */
+/** Marks and colors the verdict of reports that pass, and adds what they leave open. */
 export function markPass(line: string, reports: readonly CheckReport[], style: Style): string {
-  return hasConcerns(reports) ? style.warn(`! ${line}`) : style.good(`✓ ${line}`);
+  const verdict = hasConcerns(reports) ? style.warn(`! ${line}`) : style.good(`✓ ${line}`);
+  // Scripts read the verdict from the last line, so only wrapped output splits it.
+  const separator = Number.isFinite(style.width) ? "\n" : " ";
+  return verdict + separator + describeUnverified(reports);
 }
 
 /**
@@ -93,8 +101,8 @@ export function describePass(
     : `No errors${scope}, but ${formatList(concerns)}`;
 }
 
-/** Returns the sentences that follow every pass, with a leading space: what it leaves open, and how to find out. */
-export function describeUnverified(reports: readonly CheckReport[]): string {
+/** Returns the sentences that follow every pass: what it leaves open, and how to find out. */
+function describeUnverified(reports: readonly CheckReport[]): string {
   const checked = reports.filter((report) => !isSkipped(report));
   const links = checked.flatMap(({ routes = [] }) => routes).flatMap((route) => route.links);
   const nameLinks = (status: LinkStatus) => {
@@ -114,7 +122,7 @@ export function describeUnverified(reports: readonly CheckReport[]): string {
     ...(files === "" ? [] : [`parts of ${files}`]),
     "the real images, secrets, servers and network",
   ];
-  return ` Not verified: ${parts.join("; ")}. To test a running cluster, use leaderlab drill.`;
+  return `Not verified: ${parts.join("; ")}. To test a running cluster, use leaderlab drill.`;
 }
 
 function listFailures(report: CheckReport): readonly string[] {

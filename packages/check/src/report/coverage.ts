@@ -1,5 +1,6 @@
-import { type CheckReport, severalReadyMeasure } from "../model/check-report.ts";
+import { type CheckReport, severalReadyMeasure, splitBrainMeasure } from "../model/check-report.ts";
 import { formatDuration, formatList } from "../model/format.ts";
+import { isWithinLimit } from "./report-case.ts";
 import { visibleText } from "./visible-text.ts";
 
 /** Says what a check ran, in place of the rows that passed. */
@@ -9,24 +10,33 @@ export function describeCoverage(report: CheckReport): readonly string[] {
   if (survivals.length > 0) return [];
   const roles = [...new Set(tables.map(({ role }) => role))];
   const names = [...new Set(scenarios.map(({ scenario }) => visibleText(scenario)))];
-  return [
+  const sentences = [
     ...(roles.length > 0
-      ? [`Run as ${formatList(roles)} against simulated nodes, with --contract ${contract}.`]
+      ? [`Run as ${formatList(roles)} on simulated nodes (--contract ${contract}).`]
       : []),
     ...(names.length > 0 ? [`Scenarios: ${names.join("; ")}.`] : []),
   ];
+  return sentences.length === 0 ? [] : [sentences.join(" ")];
 }
 
-/** Reports the longest time with several ready nodes in a scenario that passed, so that a pass does not hide split brain. */
+/**
+ * Reports the longest split brain or, without one, the longest time with several ready nodes that
+ * was within its limit. Neither fails a check, so no failing row would show it.
+ */
 export function describeOverlap(reports: readonly CheckReport[]): readonly string[] {
-  const [longest] = reports
-    .flatMap(({ scenarios }) => scenarios.filter(({ holds }) => holds))
+  const longestFirst = reports
+    .flatMap(({ scenarios }) => scenarios)
     .flatMap(({ scenario, measures }) => measures.map((measure) => ({ scenario, ...measure })))
-    .filter(({ name, value }) => name === severalReadyMeasure && value > 0)
+    .filter((measure) => measure.value > 0 && isWithinLimit(measure))
     .toSorted((a, b) => b.value - a.value);
+  const splitBrain = longestFirst.find(({ name }) => name === splitBrainMeasure);
+  const longest = splitBrain ?? longestFirst.find(({ name }) => name === severalReadyMeasure);
   if (longest === undefined) return [];
+  const duration = `${formatDuration(longest.value)} (${visibleText(longest.scenario)})`;
   return [
-    `Two or more nodes were ready for ${formatDuration(longest.value)} (${visibleText(longest.scenario)}): see leaderlab timing.`,
+    splitBrain === undefined
+      ? `Several nodes were ready for ${duration}, within the probe's normal lag.`
+      : `lnd itself had split brain for ${duration}, which does not count against the probe: see leaderlab timing.`,
   ];
 }
 

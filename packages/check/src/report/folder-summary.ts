@@ -2,7 +2,7 @@ import { pluralize } from "@leaderlab/options";
 import type { CheckReport } from "../model/check-report.ts";
 import { isSkipped, outcomeOf } from "../model/check-report.ts";
 import type { Finding } from "../model/finding.ts";
-import { describePass, describeUnverified, markPass, overallOutcome } from "./conclusion.ts";
+import { describePass, markPass, overallOutcome } from "./conclusion.ts";
 import type { ReportContext } from "./report-format.ts";
 import { listSilenced } from "./silenced.ts";
 import type { Style } from "./style.ts";
@@ -58,9 +58,7 @@ export function summarizeFolder(
     "could-not-run": "✗ Inconclusive",
   }[outcome];
   const line = `${verdict}${details === "" ? "" : `: ${details}`}.`;
-  return outcome === "holds"
-    ? markPass(line, reports, style) + describeUnverified(reports)
-    : style.bad(line);
+  return outcome === "holds" ? markPass(line, reports, style) : style.bad(line);
 }
 
 /** Returns the Chart.yaml of each Helm chart that was judged. */

@@ -8,9 +8,9 @@ export interface ReportContext {
   readonly hasColor: boolean;
   /** Whether `table` prints only findings and one summary, as it does for folders. Default: false. */
   readonly isBrief?: boolean;
-  /** Whether `table` leaves out the states and scenarios that pass. Default: false. */
+  /** @internal Whether `table` leaves out the states and scenarios that pass. Default: false. */
   readonly isConcise?: boolean;
-  /** The number of columns that `table` should fit in. Default: lines are not wrapped. */
+  /** @internal The number of columns that `table` should fit in. Default: lines are not wrapped. */
   readonly width?: number | undefined;
   /** Returns the text of a checked file for excerpts, or undefined if it is unavailable. */
   sourceOf(file: string): string | undefined;

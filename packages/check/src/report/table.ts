@@ -10,17 +10,18 @@ import {
 } from "../model/check-report.ts";
 import type { Finding } from "../model/finding.ts";
 import { isSameFinding } from "../model/finding.ts";
-import { formatPosition } from "../model/format.ts";
+import { formatPosition, slowestMs } from "../model/format.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 import {
   conclusionOf,
   describePass,
-  describeUnverified,
   markPass,
   overallOutcome,
+  summarizePass,
 } from "./conclusion.ts";
 import { describeCoverage, describeOverlap, suggestVerbose } from "./coverage.ts";
 import { summarizeFolder } from "./folder-summary.ts";
+import { isWithinLimit } from "./report-case.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { routeLines } from "./route-text.ts";
 import { scenarioTables } from "./scenario-tables.ts";
@@ -55,13 +56,13 @@ export const formatTable: ReportFormat = (reports, context) => {
 
 function renderReport(report: CheckReport, context: ReportContext, style: Style): string {
   const { findings, problems } = report;
-  const summary = [
-    ...(context.isConcise
-      ? [...describeCoverage(report), ...omittedRowLines([report], style)]
-      : []),
-    ...summaryLines([report], style),
-    conclusionLine(report, style),
-  ];
+  const remarks = context.isConcise
+    ? [
+        ...describeCoverage(report),
+        ...summaryLines([report], style),
+        ...omittedRowLines([report], style),
+      ]
+    : summaryLines([report], style);
   const sections = [
     style.bold(shortText(report.target, 200)),
     ...clusterLines(report, style),
@@ -75,9 +76,14 @@ function renderReport(report: CheckReport, context: ReportContext, style: Style)
     ...problems
       .slice(outcomeOf(report) === "broken" ? 0 : 1)
       .map((problem) => style.wrap(style.bad(`${problemLabel(report)}: ${visibleText(problem)}`))),
-    style.wrap(summary.join("\n")),
+    renderEnding(remarks, conclusionLine(report, style), style),
   ];
   return sections.join("\n\n");
+}
+
+/** Renders the closing remarks, and then the verdict as a paragraph of its own. */
+function renderEnding(remarks: readonly string[], verdict: string, style: Style): string {
+  return style.wrap([...remarks, ...(remarks.length > 0 ? [""] : []), verdict].join("\n"));
 }
 
 /** Renders a cluster's routes and what it survives, as one paragraph. */
@@ -101,10 +107,11 @@ function runTables(
 ): readonly string[] {
   const { tables, scenarios, findings } = report;
   // A scenario adds nothing if a finding has already said the same.
-  const failed = scenarios.filter(({ holds, demands }) => {
+  const failed = scenarios.filter(({ holds, demands, measures }) => {
     const unmet = demands.filter((demand) => !demand.holds);
     const isRepeat =
       unmet.length > 0 &&
+      measures.every(isWithinLimit) &&
       unmet.every(({ detail }) =>
         findings.some((finding) => isFailure(finding, report) && finding.message === detail),
       );
@@ -114,14 +121,15 @@ function runTables(
     ...tables
       .map((table) => (isConcise ? { ...table, rows: table.rows.filter(breaks) } : table))
       .filter(({ rows }) => rows.length > 0)
-      .map((table) => tableLines(table, report, style).join("\n")),
+      .map((table) => tableLines(table, report, style, isConcise).join("\n")),
     ...scenarioTables(scenarios, style, isConcise ? failed : undefined),
   ];
 }
 
 /** Renders what a reader must know about the rows that were left out. */
 function omittedRowLines(reports: readonly CheckReport[], style: Style): readonly string[] {
-  return [...describeOverlap(reports), ...suggestVerbose(reports).map(style.dim)];
+  const sentences = [...describeOverlap(reports), ...suggestVerbose(reports).map(style.dim)];
+  return sentences.length === 0 ? [] : [sentences.join(" ")];
 }
 
 const isSummarized = ({ rule }: Finding) => rulesById[rule].isSummarized === true;
@@ -139,7 +147,7 @@ function conclusionLine(report: CheckReport, style: Style): string {
   const conclusion = conclusionOf(report);
   if (isSkipped(report)) return style.dim(`– ${conclusion}`);
   return outcomeOf(report) === "holds"
-    ? markPass(conclusion, [report], style)
+    ? markPass(summarizePass(report), [report], style)
     : style.bad(`✗ ${conclusion}`);
 }
 
@@ -161,7 +169,7 @@ function silencingLines(reports: readonly CheckReport[], style: Style): readonly
 function renderSummary(reports: readonly CheckReport[], style: Style): string {
   if (overallOutcome(reports) === "holds")
     return markPass(
-      `${describePass(reports)}: ${pluralize(reports.length, "target")} checked.${describeUnverified(reports)}`,
+      `${describePass(reports)}: ${pluralize(reports.length, "target")} checked.`,
       reports,
       style,
     );
@@ -217,7 +225,8 @@ function findingLines(finding: Finding, context: ReportContext, style: Style): r
       `  ${style.dim(`${" ".repeat(gutter.length)} |`)} ${caretUnder(plain, excerpt.at, excerpt.length, tone)}`,
     );
   }
-  if (position !== undefined) lines.push(style.wrap(`  in ${visibleText(subject)}`));
+  if (position !== undefined && subject !== position.file)
+    lines.push(style.wrap(`  in ${visibleText(subject)}`));
   if (advice !== "") lines.push(style.wrap(`  ${style.bold("do:")} ${visibleText(advice)}`));
   return lines;
 }
@@ -232,7 +241,12 @@ function caretUnder(text: string, at: number, length: number, tone: Style["bad"]
   return " ".repeat(measure(text.slice(0, at))) + tone("^".repeat(carets));
 }
 
-function tableLines(table: TruthTable, { contract }: CheckReport, style: Style): readonly string[] {
+function tableLines(
+  table: TruthTable,
+  { contract }: CheckReport,
+  style: Style,
+  isConcise = false,
+): readonly string[] {
   const { head, rows } = stateTable(table, contract);
   const cells = rows.map(({ isBroken, state, verdict, others }) => [
     isBroken ? style.bad("✗") : style.good("✓"),
@@ -240,7 +254,10 @@ function tableLines(table: TruthTable, { contract }: CheckReport, style: Style):
     isBroken ? style.bad(verdict) : verdict,
     ...others,
   ]);
-  const [first = "", ...rest] = columns([["", ...head], ...cells]);
+  const showsTime = !isConcise || rows.some(({ runs }) => slowestMs(runs) > 0);
+  const [first = "", ...rest] = columns(
+    [["", ...head], ...cells].map((row) => (showsTime ? row : row.slice(0, -1))),
+  );
   const outputColumn = Math.max(...[first, ...rest].map(displayWidth)) + 2;
   const rowLines = rows.flatMap(({ state, runs }, index) => {
     const line = rest[index] ?? "";
@@ -313,12 +330,12 @@ function renderBrief(
       ...(problems.length > 0 ? [style.wrap(problems.join("\n"))] : []),
     ];
   });
-  const summary = [
-    ...omittedRowLines(checked, style),
-    ...summaryLines(checked, style),
+  const ending = renderEnding(
+    [...summaryLines(checked, style), ...omittedRowLines(checked, style)],
     summarizeFolder(reports, findings, context, style),
-  ];
-  return `${[...parts, ...silencingLines(reports, style), style.wrap(summary.join("\n"))].join("\n\n")}\n`;
+    style,
+  );
+  return `${[...parts, ...silencingLines(reports, style), ending].join("\n\n")}\n`;
 }
 
 /** There is room for one problem for each link of a route. */

@@ -2,6 +2,7 @@ import {
   type Measure,
   type ScenarioVerdict,
   severalReadyMeasure,
+  splitBrainMeasure,
 } from "../../model/check-report.ts";
 import { expectedOf } from "../../model/deployment/expectations.ts";
 import type { Probe, ProbedContainer, ProbeRole } from "../../model/deployment/probe.ts";
@@ -98,7 +99,7 @@ function evaluateTraffic(run: FinishedRun, readiness: Probe) {
       unit: "ms",
       limit: ideal.noneMs + transitions.in * becomeReadyMs,
     },
-    { name: "lnd's own: two to send to", value: ideal.severalMs, unit: "ms" },
+    { name: splitBrainMeasure, value: ideal.severalMs, unit: "ms" },
     { name: "lnd's own: none to send to", value: ideal.noneMs, unit: "ms" },
   ];
   const demands: Requirement[] = [

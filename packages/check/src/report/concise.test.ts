@@ -1,0 +1,78 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { CheckReport, ScenarioVerdict } from "../model/check-report.ts";
+import type { Finding } from "../model/finding.ts";
+import { onLine } from "../testing/source-ranges.ts";
+import { formatReports } from "./index.ts";
+import type { ReportContext } from "./report-format.ts";
+
+function render(parts: Partial<CheckReport>, context: Partial<ReportContext> = {}): string {
+  const report: CheckReport = {
+    ...{ target: "a.yaml", contract: "serving", probes: [], findings: [], notices: [] },
+    ...{ tables: [], scenarios: [], problems: [], ...parts },
+  };
+  return formatReports([report], "table", { isConcise: true, ...context });
+}
+
+const overlap = (scenario: string, readyMs: number, ownMs: number): ScenarioVerdict => ({
+  ...{ scenario, subject: "S", holds: true, demands: [], lanes: [] },
+  measures: [
+    { name: "more than one ready", value: readyMs, unit: "ms", limit: ownMs + 30_000 },
+    { name: "lnd's own: two to send to", value: ownMs, unit: "ms" },
+  ],
+});
+const finding: Finding = {
+  rule: "PROBE001",
+  severity: "error",
+  message: "M",
+  subject: "S",
+  advice: "",
+};
+
+test("a pass stands apart on a terminal, and stays the last line in a pipe", () => {
+  const parts = { scenarios: [overlap("kill", 0, 0)] };
+  for (const isBrief of [false, true]) {
+    assert.match(render(parts, { isBrief, width: 80 }), /verbose\.\n\n✓ [^.]*\.\nNot verified/);
+    assert.match(render(parts, { isBrief }), /\n\n✓ .* Not verified: .*\n$/);
+  }
+});
+
+test("an overlap is blamed on lnd only if lnd had split brain", () => {
+  const lag = overlap("SIGSTOP", 20_000, 0);
+  assert.match(render({ scenarios: [lag] }), /20 s \(SIGSTOP\), within the probe's/);
+  for (const holds of [true, false])
+    assert.match(
+      render({ scenarios: [lag, { ...overlap("partition", 9000, 7000), holds }] }),
+      /lnd itself had split brain for 7 s \(partition\)/,
+    );
+  for (const readyMs of [0, 40_000])
+    assert.doesNotMatch(render({ scenarios: [overlap("kill", readyMs, 0)] }), /were ready|itself/);
+});
+
+test("a failed scenario is left out only if a finding says all of it", () => {
+  const demands = [{ id: "leader-ready", name: "N", holds: false, detail: "M" }] as const;
+  const failed = (ms: number) => [{ ...overlap("kill", ms, 0), holds: false, demands }];
+  assert.match(render({ scenarios: failed(0) }), /✗ kill: M/);
+  assert.doesNotMatch(render({ scenarios: failed(0), findings: [finding] }), /over time/);
+  assert.match(render({ scenarios: failed(40_000), findings: [finding] }), /40 s > 30 s/);
+});
+
+test("failing rows have a time only if they took any, and claim no scenarios", () => {
+  const renderRow = (durationMs: number, isConcise = true) => {
+    const runs = [
+      { variant: "", outcome: "success", exitCode: 0, durationMs, output: "" },
+    ] as const;
+    const rows = [{ state: "LOCKED", verdict: "yes", expected: "no", runs }] as const;
+    return render({ tables: [{ probe: "P", role: "readiness", rows }] }, { isConcise });
+  };
+  assert.doesNotMatch(renderRow(0), /time|0 ms|Scenarios/);
+  assert.match(renderRow(2000), /time\n.* 2 s/);
+  assert.match(renderRow(0, false), /time\n.* 0 ms/);
+});
+
+test("a finding names its subject unless its position already does", () => {
+  const position = onLine(1, 1, 2);
+  assert.match(render({ findings: [{ ...finding, position }] }), /^ {2}in S$/m);
+  const findings = [{ ...finding, position, subject: position.file }];
+  assert.doesNotMatch(render({ findings }), /^ {2}in /m);
+});
