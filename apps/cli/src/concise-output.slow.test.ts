@@ -47,10 +47,17 @@ test("--verbose shows the tables of a folder too", async () => {
 });
 
 test("timing answers in ten lines, with its assumptions and limits", async () => {
-  const text = await run("timing", "--simulate=0");
+  const text = await run("timing");
   assert.ok(text.split("\n").length <= 10, text);
   assert.match(text, /^Worst case.*up to 3 s.*history.*minutes longer.*etcd outage of 34 s/s);
   assert.doesNotMatch(text, /safe|Found no/);
+});
+
+test("timing shows the runs that --simulate asks for", async () => {
+  assert.equal(
+    await run("timing", "--simulate=1"),
+    await run("timing", "--simulate=1", "--verbose"),
+  );
 });
 
 test("timing says when a file has none of its settings", async () => {

@@ -154,7 +154,7 @@ const flags = {
   }),
   simulate: flag({
     placeholder: "N",
-    help: "Search with N runs of each incident, the likely worst first; 0 simulates only the suggestion.",
+    help: "Search with N runs of each incident, the likely worst first, and report as --verbose does; 0 simulates only the suggestion.",
     initial: `${defaultSeeds}`,
     read: integerBetween(0, maxSeeds),
   }),
@@ -213,6 +213,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
     if (worstRunPath !== undefined) checkOutput("--save-worst", worstRunPath, paths);
     if (worstRunPath !== undefined && values.simulate === 0)
       throw new UsageError("--save-worst needs a simulation; remove --simulate 0");
+    const isVerbose = values.verbose || (givenFlags.has("simulate") && values.simulate > 0);
     const deployments = paths.filter(isDeployment);
     // Without any path, there is one node, which only the flags configure.
     const files =
@@ -235,10 +236,11 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
         ...(maxOutageMs !== undefined && { maxOutageMs }),
         ...(maxOverlapMs !== undefined && { maxOverlapMs }),
       },
-      seeds: values.simulate,
+      // The short report has only the calculated bounds, so it needs no search.
+      seeds: isVerbose || values.json || worstRunPath !== undefined ? values.simulate : 0,
       worstRunPath,
       isJson: values.json,
-      isVerbose: values.verbose,
+      isVerbose,
     };
   },
 };

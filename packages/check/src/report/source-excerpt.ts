@@ -13,7 +13,10 @@ export interface SourceExcerpt {
 const defaultColumns = 120;
 const leadingColumns = 30;
 
-/** Returns the line on which a position starts, or undefined if the text has no such line. A long line is truncated around the highlight, to at most `width` characters. */
+/**
+ * Returns the line on which a position starts, or undefined if the text has no such line. A long
+ * line is truncated around the highlight, to at most `width` characters.
+ */
 export function getExcerpt(
   source: string | undefined,
   position: Position,

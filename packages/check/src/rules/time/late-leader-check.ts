@@ -39,12 +39,14 @@ export const lateLeaderCheck: CheckRule = {
           advice: "Upgrade the image to lnd 0.18.3 or later.",
         };
       } else if (invalidOption !== undefined) {
-        const { name, value } = invalidOption;
+        const { name, value, position, isSecret } = invalidOption;
         // A value with a variable is only known when the node starts.
         if (/\$|\{\{/.test(value)) return;
         yield {
-          message: `lnd refuses to start: it cannot read ${name}=${value}`,
-          ...atOption(invalidOption),
+          message: `lnd refuses to start: it cannot read ${isSecret ? name : `${name}=${value}`}`,
+          position,
+          advice:
+            "Write the TTL and the attempts as whole numbers, such as 90, and the other times with a unit, such as 30s.",
         };
       } else if (timings !== undefined) yield* checkTimings(node, election, timings);
     },

@@ -33,13 +33,25 @@ export function haproxyPools(file: HaproxyFile, notices: Notice[]): readonly Hap
     const message = `${line.words[0].text} is not evaluated: the lines under it are treated as active`;
     notices.push({ message, position: file.at(line.from, line.to) });
   }
+  const checkOnly = findCheckOnlyBackends(file);
   return file.sections
     .filter(({ kind }) => kind === "backend" || kind === "listen")
-    .map((section) => readPool(section, file))
+    .map((section) => readPool(section, file, checkOnly.has(section)))
     .filter(({ servers }) => servers.length > 0);
 }
 
-function readPool(section: HaproxySection, file: HaproxyFile): HaproxyPool {
+/** Returns the backends whose health checks are tracked, but which get no sessions of their own. */
+function findCheckOnlyBackends(file: HaproxyFile): ReadonlySet<HaproxySection> {
+  const targets = new Set(file.sections.flatMap(listBackendNames));
+  // A name that HAProxy computes from a request or a variable can select any backend.
+  if ([...targets].some((name) => /[%$]/.test(name))) return new Set();
+  const tracked = file.sections.flatMap(
+    (section) => trackedSection(readServers(section), file) ?? [],
+  );
+  return new Set(tracked.filter(({ kind, name = "" }) => kind === "backend" && !targets.has(name)));
+}
+
+function readPool(section: HaproxySection, file: HaproxyFile, isCheckOnly: boolean): HaproxyPool {
   const { head } = section;
   const servers = readServers(section);
   const checkedSection = trackedSection(servers, file) ?? section;
@@ -91,7 +103,7 @@ function readPool(section: HaproxySection, file: HaproxyFile): HaproxyPool {
     ...(transport !== undefined && { transport }),
     verifiesServers: verifiesAlike(servers, skipsVerification),
     ...detection,
-    cutsSessions: pooled.every(({ cutsSessions }) => cutsSessions),
+    cutsSessions: isCheckOnly || pooled.every(({ cutsSessions }) => cutsSessions),
     idleLimits: readIdleLimits({ section, servers, mode, frontends }, file),
     ownText: [section, ...frontends]
       .map((item) => withComment(file, item.head.from, item.lines.at(-1)?.nextFrom ?? head.to))
@@ -247,11 +259,15 @@ function readIdleLimits(
 /** Returns the frontends that use a backend. */
 export function frontendsOf(backend: HaproxySection, file: HaproxyFile): readonly HaproxySection[] {
   return file.sections.filter(
-    ({ kind, lines }) =>
-      (kind === "frontend" || kind === "listen") &&
-      lines.some(
-        ({ words: [first, name] }) =>
-          /^(default|use)_backend$/.test(first?.text ?? "") && name?.text === backend.name,
-      ),
+    (section) =>
+      (section.kind === "frontend" || section.kind === "listen") &&
+      listBackendNames(section).some((name) => name === backend.name),
+  );
+}
+
+/** Returns the names of the backends to which a section sends traffic. */
+function listBackendNames({ lines }: HaproxySection): readonly string[] {
+  return lines.flatMap(({ words: [first, name] }) =>
+    /^(default|use)_backend$/.test(first?.text ?? "") ? (name?.text ?? []) : [],
   );
 }
