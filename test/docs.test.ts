@@ -66,6 +66,13 @@ test("the README quotes the whole range of etcd's measured rates", () => {
   assert.ok(read("README.md").includes(range), `README.md should say "${range}"`);
 });
 
+test("the README quotes the measured times to a funded cluster", () => {
+  const [section = ""] = /## Starting a lab.*?\n## /s.exec(read("docs/performance.md")) ?? [];
+  const times = section.match(/(?<=\|) [\d.]+ s(?= \|)/g) ?? [];
+  assert.equal(times.length, 3);
+  for (const time of times) assert.ok(read("README.md").includes(time), `README.md lacks${time}`);
+});
+
 test("every file in examples/ is included by a page", () => {
   const included = pages.flatMap(({ text }) => listExamples(text));
   const files = projectFiles().filter(({ path }) => path.startsWith("examples/"));

@@ -1,6 +1,6 @@
 import { program } from "./terminal/format-command.ts";
 
-/** Advice for words that other tools have as commands. */
+/** A hint for a command that other tools have but leaderlab does not, such as `logs`. */
 interface CommandHint {
   readonly words: readonly string[];
   /** The commands to suggest, without the program's name, keyed by what they do. */

@@ -112,7 +112,7 @@ function formatNodes(
   columns: number | undefined,
   roles?: ReadonlyMap<string, string>,
 ): string[] {
-  // On a terminal, values that repeat make room for the roles. Scripts get every column.
+  // On a terminal, columns with repeated values are omitted so that the role fits. Pipes get them all.
   const isCompact = columns !== undefined && roles !== undefined;
   const hasOneVersion = new Set(nodes.map(({ version }) => version)).size === 1;
   const sharedVersion = isCompact && hasOneVersion ? nodes[0]?.version : undefined;

@@ -1,4 +1,5 @@
 import type { HeldNodeSlot } from "@leaderlab/check/lab";
+import { formatTable } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
 
 /** A named node that is pinned ("held") in a fixed state. */
@@ -27,16 +28,5 @@ export function renderNodeTable(nodes: readonly NamedHeldNode[], width = Infinit
   const rows = nodes
     .map(describeNode)
     .map((row) => [row.name, row.state, row.rest, row.rpc, row.lndDir]);
-  const table = [["name", "state", "REST", "gRPC", "lnd's folder"], ...rows];
-  const widths = (table[0] ?? []).map((_cell, column) =>
-    Math.max(...table.map((row) => (row[column] ?? "").length)),
-  );
-  const line = (row: readonly string[]) =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
-      .join("  ")
-      .trimEnd();
-  const fits = table.every((row) => line(row).length <= width);
-  const stack = (row: readonly string[]) => `${line(row.slice(0, -1))}\n  ${row.at(-1)}`;
-  return `${table.map(fits ? line : stack).join("\n")}\n`;
+  return `${formatTable(["name", "state", "REST", "gRPC", "lnd's folder"], rows, width).join("\n")}\n`;
 }

@@ -6,7 +6,7 @@ const pathPrefix = /^.* {2}(?:\u001b\[\d+m)?(?:\.*\/|[A-Z]:\\)\S*(?: \S+)*/;
 
 /**
  * Wraps text whose columns are separated by two or more spaces, or not at all without a `width`. A
- * line continues under the last column of its left half that has room.
+ * long line continues under the rightmost column that starts in its left half and leaves enough room.
  */
 export function wrapColumns(text: string, width = Infinity): string {
   return text.replace(/.+/g, (line) => {

@@ -53,7 +53,7 @@ export function renderAnswer(
   return `${lines.join("\n")}\n`;
 }
 
-/** Says so if a file contributed nothing, because it may be the wrong one. */
+/** Warns if a file has no timing options, because the user may have passed the wrong file. */
 function describeMissingSettings({ name, lacksSettings, defaults }: TimedNode): string[] {
   if (!lacksSettings) return [];
   const hasFlags = leaderSettingFlags.some((option) => !defaults.includes(option));

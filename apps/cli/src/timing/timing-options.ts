@@ -170,7 +170,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
   name: "timing",
   forms: ["[flags] [lnd.conf|MANIFEST ...]"],
   about:
-    "Calculates how long a failover and a split brain can last, and searches simulations for both worst cases. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Every suggestion names its costs, is verified by the search unless too slow, and passes `leaderlab check`. Flags override files; missing settings have lnd's defaults.",
+    "Calculates how long a failover and a split brain can last. With --verbose, --json or --save-worst, it also searches simulations for both worst cases. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Every suggestion names its costs, is verified by the search unless too slow, and passes `leaderlab check`. Flags override files; missing settings have lnd's defaults.",
   flags,
   groups: {
     Everyday: ["ttl", "max-outage", "max-overlap", "verbose"],

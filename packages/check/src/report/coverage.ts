@@ -6,7 +6,7 @@ import { visibleText } from "./visible-text.ts";
 /** Says what a check ran, in place of the rows that passed. */
 export function describeCoverage(report: CheckReport): readonly string[] {
   const { tables, scenarios, contract, survivals = [] } = report;
-  // The answers about what a cluster survives already say so.
+  // A cluster's report already lists the disruptions that were simulated.
   if (survivals.length > 0) return [];
   const roles = [...new Set(tables.map(({ role }) => role))];
   const names = [...new Set(scenarios.map(({ scenario }) => visibleText(scenario)))];

@@ -126,7 +126,7 @@ function runTables(
   ];
 }
 
-/** Renders what a reader must know about the rows that were left out. */
+/** Renders any overlap in the omitted rows, and the hint to pass --verbose. */
 function omittedRowLines(reports: readonly CheckReport[], style: Style): readonly string[] {
   const sentences = [...describeOverlap(reports), ...suggestVerbose(reports).map(style.dim)];
   return sentences.length === 0 ? [] : [sentences.join(" ")];

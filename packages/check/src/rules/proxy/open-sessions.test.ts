@@ -24,6 +24,8 @@ test("PROXY003 ignores a backend that only runs health checks for others", async
   assert.deepEqual(await listSubjects(sound), []);
   assert.deepEqual(await listSubjects(backend + tracker("")), ["listen grpc"]);
   assert.deepEqual(await listSubjects(backend), ["backend state"]);
+  const withoutFrontends = sound.replace("listen grpc\n  bind :10009", "backend grpc");
+  assert.deepEqual(await listSubjects(withoutFrontends), ["backend state"]);
   for (const route of [
     "frontend rest\n  bind :8080\n  default_backend state\n",
     "frontend rest\n  bind :8080\n  use_backend %[req.ssl_sni]\n",

@@ -2,15 +2,15 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { judgeFile } from "../../check/judge-file.ts";
 
-test("TIME001 names an unreadable option in a Secret, but not its value", async () => {
+/** Returns TIME001's messages for a node whose lnd.conf has this line, and is in a Secret. */
+async function checkSecret(line: string) {
   const text = `apiVersion: v1
 kind: Secret
 metadata: { name: conf }
 stringData:
   lnd.conf: |
-    [cluster]
     cluster.enable-leader-election=true
-    cluster.leader-session-ttl=117s
+    ${line}
 ---
 apiVersion: v1
 kind: Pod
@@ -24,8 +24,14 @@ spec:
   volumes: [{ name: conf, secret: { secretName: conf } }]
 `;
   const { findings } = await judgeFile({ file: "lnd.yaml", text }, { contract: "serving" });
-  assert.deepEqual(
-    findings.filter(({ rule }) => rule === "TIME001").map(({ message }) => message),
-    ["lnd refuses to start: it cannot read cluster.leader-session-ttl"],
-  );
+  return findings.filter(({ rule }) => rule === "TIME001").map(({ message }) => message);
+}
+
+test("TIME001 names an invalid option in a Secret, but not its value", async () => {
+  assert.deepEqual(await checkSecret("cluster.leader-session-ttl=117s"), [
+    "lnd refuses to start: it cannot read cluster.leader-session-ttl",
+  ]);
+  assert.deepEqual(await checkSecret("healthcheck.leader.interval=0s"), [
+    "healthcheck.leader.interval must be more than 0",
+  ]);
 });

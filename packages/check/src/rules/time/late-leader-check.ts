@@ -68,7 +68,8 @@ function* checkTimings(
   if (message === undefined) return;
   if (explainBadCheck(timings) !== undefined) {
     const culprit = checks.find(({ name }) => message.startsWith(name)) ?? anchor;
-    yield { message, ...atOption(culprit) };
+    // This message quotes no value, so it can be shown for a Secret too.
+    yield { message, position: culprit.position };
   } else yield { message, ...atOption(anchor), ...suggestFix(timings, node, anchor) };
 }
 

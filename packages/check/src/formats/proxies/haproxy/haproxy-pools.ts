@@ -45,9 +45,10 @@ function findCheckOnlyBackends(file: HaproxyFile): ReadonlySet<HaproxySection> {
   const targets = new Set(file.sections.flatMap(listBackendNames));
   // A name that HAProxy computes from a request or a variable can select any backend.
   if ([...targets].some((name) => /[%$]/.test(name))) return new Set();
-  const tracked = file.sections.flatMap(
-    (section) => trackedSection(readServers(section), file) ?? [],
-  );
+  // If this file sends no traffic to the tracking section either, its frontends are in another file.
+  const tracked = file.sections
+    .filter(({ kind, name = "" }) => kind === "listen" || targets.has(name))
+    .flatMap((section) => trackedSection(readServers(section), file) ?? []);
   return new Set(tracked.filter(({ kind, name = "" }) => kind === "backend" && !targets.has(name)));
 }
 
