@@ -7,7 +7,7 @@ interface CommandHint {
   readonly ways: { readonly [purpose: string]: string };
 }
 
-/** What to run instead of a command that leaderlab does not have. */
+/** The hints shown for unknown commands. */
 export const commandHints: readonly CommandHint[] = [
   {
     words: ["logs", "log", "tail"],

@@ -1,4 +1,4 @@
-/** How the shell commands that appear in messages begin. */
+/** Matches the start of a shell command in a message. */
 const commandStart =
   /\(?(?:(?:npx --no )?leaderlab [a-z]|timeout \d+ [a-z]{4}|helm (?:template|dependency)|lncli (?:state|getinfo) [|>]|(?:lncli|curl|wget|grpcurl|grep|jq) -)\S*/;
 /** A command's arguments run up to the punctuation that ends its clause. */

@@ -93,10 +93,10 @@ export interface Measure {
   readonly limit?: number;
 }
 
-/** The name of the measure of how long several nodes were ready at once. */
+/** The `Measure.name` for the time during which several nodes were ready. */
 export const severalReadyMeasure = "more than one ready";
 
-/** The name of the measure of how long several nodes led at once, whatever the probe reported. */
+/** The `Measure.name` for the duration of split brain, whatever the probe reported. */
 export const splitBrainMeasure = "lnd's own: two to send to";
 
 /** The result of one scenario. */

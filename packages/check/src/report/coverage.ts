@@ -3,7 +3,7 @@ import { formatDuration, formatList } from "../model/format.ts";
 import { isWithinLimit } from "./report-case.ts";
 import { visibleText } from "./visible-text.ts";
 
-/** Says what a check ran, in place of the rows that passed. */
+/** Summarizes the roles and scenarios that ran, for reports that omit the passing rows. */
 export function describeCoverage(report: CheckReport): readonly string[] {
   const { tables, scenarios, contract, survivals = [] } = report;
   // A cluster's report already lists the disruptions that were simulated.

@@ -3,7 +3,7 @@ import { displayWidth, wrapText } from "@leaderlab/options";
 
 /** Functions that colour and wrap text. They return it unchanged if that is disabled. */
 export interface Style {
-  /** The number of columns, or Infinity. */
+  /** The maximum line width in columns. Infinity disables wrapping. */
   readonly width: number;
   wrap(text: string, hangingIndent?: number): string;
   bold(text: string): string;
