@@ -98,14 +98,14 @@ test("peers and channels change as they do with the commands", async () => {
   assert.notEqual((await lab.addPeer("bob")).pubkey, first);
 });
 
-test("a wait for a leader that cannot come says what each node is doing", async () => {
+test("a wait for a leader that cannot come says what is in the way", async () => {
   await using lab = await startLab(cluster);
   await lab.node("etcd").kill();
   await lab.node("lnd").kill();
   assert.throws(() => lab.node("lnd"), /no node leads now/);
   await assert.rejects(
     lab.waitForLeader(),
-    /after 120 s: lnd-1 is killed, lnd-2 is WAITING_TO_START/,
+    /gave up waiting for a leader: lnd-1 is killed \(start it\); etcd is down \(start it\)$/,
   );
 });
 

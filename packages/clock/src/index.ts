@@ -11,6 +11,7 @@ export { AsyncQueue, type AsyncQueueOptions } from "./async-queue.ts";
 export { type Clock, nothingSettled, type Timer } from "./clock.ts";
 export { formatRoundedSeconds, formatSeconds } from "./format-duration.ts";
 export { formatDateTime, formatTimeOfDay } from "./format-time.ts";
+export { HeartbeatClock } from "./heartbeat-clock.ts";
 export {
   createHostClock,
   type HostClock,

@@ -38,12 +38,12 @@ export interface ScaledClock extends Clock {
    */
   step(): Promise<boolean>;
   /**
-   * Stops counting time during which this process is suspended, for example by SIGSTOP or system
-   * sleep, so that no leases expire meanwhile. Delays of up to 1 s count as ordinary scheduling. On
-   * a faster clock that threshold shrinks in proportion, down to 0.1 s.
+   * Stops counting time during which this process cannot run, because of synchronous work, a crowded
+   * machine, SIGSTOP or system sleep, so that no leases expire meanwhile. While a timer is pending,
+   * at most 40 ms pass in one turn of the event loop, or 4 ms of real time on a fast clock.
    *
-   * Wall-clock time still includes a suspension. Before the next timer fires, `listener` receives
-   * its duration in real milliseconds.
+   * Wall-clock time still includes a suspension. If it lasted more than a second, `listener`
+   * receives its duration in real milliseconds before the next timer fires.
    */
   skipStandstills(listener: (durationMs: number) => void): void;
 }
@@ -142,7 +142,8 @@ class AdjustableClock implements ScaledClock {
       if (fired >= maxTimersPerAdvance) throw new Error("advance: timers keep setting timers");
       await this.#jumpToAndFire(next, waitForIdle);
     }
-    if (this.#speed === 0) this.#moveTo(untilMs);
+    // A concurrent caller may have advanced the clock further.
+    if (this.#speed === 0) this.#moveTo(Math.max(this.now(), untilMs));
   }
 
   async step(): Promise<boolean> {
@@ -195,25 +196,24 @@ class AdjustableClock implements ScaledClock {
   /** Schedules this clock's next timer on the base clock. */
   #arm(): void {
     const dueMs = this.#speed === 0 ? undefined : this.#timers.first?.dueMs;
+    if (dueMs === undefined) this.#unwatch();
     if (dueMs === this.#baseTimer?.dueMs) return;
     this.#disarm();
     if (dueMs === undefined) return;
     const dueInMs = (dueMs - this.now()) / this.#speed;
-    const delayMs = Math.min(dueInMs, this.#suspensionDetector?.maxTimerMs ?? dueInMs);
+    const delayMs = Math.min(dueInMs, this.#suspensionDetector?.watch(this.#base.now()) ?? dueInMs);
     this.#baseTimer = { dueMs, timer: this.#base.setTimer(delayMs, () => this.#wake()) };
-    const baseMs = this.#base.now();
-    this.#suspensionDetector?.expect(baseMs, baseMs + Math.max(0, delayMs));
+  }
+
+  #unwatch(): void {
+    // This reading accounts for a suspension that is under way.
+    this.now();
+    this.#suspensionDetector?.unwatch();
   }
 
   #disarm(): void {
     this.#baseTimer?.timer.cancel();
     this.#baseTimer = undefined;
-    this.#suspensionDetector?.expect(this.#base.now(), undefined);
-  }
-
-  #reportSuspension(): void {
-    const durationMs = this.#suspensionDetector?.take(this.#base.now(), this.#base.unixNow()) ?? 0;
-    if (durationMs > 0) this.#onSuspension(durationMs);
   }
 
   /**
@@ -223,9 +223,9 @@ class AdjustableClock implements ScaledClock {
   #wake(): void {
     this.#baseTimer = undefined;
     const nowMs = this.now();
-    this.#suspensionDetector?.expect(this.#base.now(), undefined);
+    const suspendedMs = this.#suspensionDetector?.tick(this.#base.now(), this.#base.unixNow()) ?? 0;
     try {
-      this.#reportSuspension();
+      if (suspendedMs > 0) this.#onSuspension(suspendedMs);
       const { nextOrder } = this.#timers;
       for (let next = this.#timers.first; next !== undefined; next = this.#timers.first) {
         if (next.dueMs > nowMs || next.order >= nextOrder) break;

@@ -1,67 +1,64 @@
-/** A delay longer than this, measured on the scaled clock, counts as a suspension. */
-const thresholdMs = 1000;
-/**
- * The lowest threshold in real time, so that a fast clock does not mistake ordinary scheduling for
- * a suspension.
- */
-const minThresholdMs = 100;
+/** How often the event loop has to prove that it runs, in milliseconds of the scaled clock. */
+const tickMs = 20;
+/** Node's timers have no finer resolution than this, however fast the scaled clock runs. */
+const minTickMs = 2;
+/** Shorter suspensions are not reported, because a busy machine causes them all the time. */
+const minReportedMs = 1000;
 
 /**
- * Detects periods in which the process did not run, because of SIGSTOP, a debugger, system sleep or
- * CPU starvation. A timer is always scheduled for the near future. If the base clock is far past
- * its due time, the event loop has been blocked since the previous reading.
+ * Detects time in which the process did not run, because of synchronous work, CPU starvation,
+ * SIGSTOP or a debugger. A timer ticks every 20 ms, and at most two ticks' worth of time counts
+ * between two of them. However long each turn of the event loop takes, a request on loopback
+ * therefore gets 25 turns for each second of its timeout.
  *
  * System sleep also stops the monotonic clock, so it is detected as a jump in wall-clock time.
  */
 export class SuspensionDetector {
-  /** When the base clock was last read. */
-  #lastReadMs = 0;
-  /** When the next timer is due, or undefined if there is none. */
-  #dueMs: number | undefined;
+  #tickMs = tickMs;
+  /** The base clock's time at the last tick, or undefined while no timer is pending. */
+  #lastTickMs: number | undefined;
+  /** The time since the last tick that `read` has already returned. */
+  #missedMs = 0;
   /** The offset of wall-clock time from the base clock. */
   #unixOffsetMs: number;
-  #limitMs = thresholdMs;
-  #missedMs = 0;
 
   constructor(nowMs: number, unixMs: number) {
     this.#unixOffsetMs = unixMs - nowMs;
   }
 
-  /** The longest timer delay that still lets a suspension be detected. */
-  get maxTimerMs(): number {
-    return this.#limitMs / 4;
-  }
-
   setSpeed(speed: number): void {
-    const limitMs = thresholdMs / Math.max(1, speed);
-    this.#limitMs = Math.max(minThresholdMs, limitMs);
+    this.#tickMs = Math.max(minTickMs, tickMs / Math.max(1, speed));
   }
 
-  /** Records when the next timer is due on the base clock, or that there is none. */
-  expect(nowMs: number, dueMs: number | undefined): void {
-    this.#lastReadMs = nowMs;
-    this.#dueMs = dueMs;
+  /** Starts watching if necessary, and returns the delay until the next tick is due. */
+  watch(nowMs: number): number {
+    this.#lastTickMs ??= nowMs;
+    return this.#lastTickMs + this.#tickMs - nowMs;
   }
 
-  /**
-   * Records a reading of the base clock. Returns the time since the previous reading if the process
-   * was suspended in between, and 0 otherwise.
-   */
+  /** Stops watching, because nothing waits for the clock. */
+  unwatch(): void {
+    this.#lastTickMs = undefined;
+    this.#missedMs = 0;
+  }
+
+  /** Returns how much of the time since the previous reading must not count. */
   read(nowMs: number): number {
-    const isOverdue = this.#dueMs !== undefined && nowMs - this.#dueMs > this.#limitMs;
-    const missedMs = isOverdue ? nowMs - this.#lastReadMs : 0;
-    this.#lastReadMs = nowMs;
+    const overdueMs = nowMs - (this.#lastTickMs ?? nowMs) - 2 * this.#tickMs;
+    const missedMs = Math.max(0, overdueMs - this.#missedMs);
     this.#missedMs += missedMs;
     return missedMs;
   }
 
-  /** Returns the total time suspended since the last call. */
-  take(nowMs: number, unixMs: number): number {
+  /** Records a tick. Returns the length of the suspension before it if that was long, or else 0. */
+  tick(nowMs: number, unixMs: number): number {
     const offsetMs = unixMs - nowMs;
+    const gapMs = nowMs - (this.#lastTickMs ?? nowMs);
     const sleptMs = offsetMs - this.#unixOffsetMs;
     this.#unixOffsetMs = offsetMs;
-    const suspendedMs = this.#missedMs + (sleptMs > thresholdMs ? sleptMs : 0);
+    this.#lastTickMs = nowMs;
     this.#missedMs = 0;
-    return suspendedMs;
+    const ifLong = (ms: number) => (ms > minReportedMs ? ms : 0);
+    return ifLong(gapMs) + ifLong(sleptMs);
   }
 }

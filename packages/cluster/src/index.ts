@@ -48,11 +48,10 @@ export {
 } from "./cluster/backend-links.ts";
 export { type ClusterOptions, type LabCluster, startCluster } from "./cluster/cluster.ts";
 export type { Cluster } from "./cluster/cluster-api.ts";
-export type { WaitUntil } from "./cluster/cluster-counterparty.ts";
-export { createClusterCounterparty } from "./cluster/cluster-counterparty.ts";
+export { createClusterCounterparty, toCounterpartyDeps } from "./cluster/cluster-counterparty.ts";
 export { type ClusterNode, NodeStateError } from "./cluster/cluster-node.ts";
 export type { MemoryClusterOptions, SocketsClusterOptions } from "./cluster/cluster-options.ts";
-export type { ClusterProcess } from "./cluster/cluster-process.ts";
+export type { ClusterProcess, ServerProcess } from "./cluster/cluster-process.ts";
 export type { ClusterProxy, ProxySnapshot } from "./cluster/cluster-proxy.ts";
 export { controlEtcd } from "./cluster/control-etcd.ts";
 export type { EtcdProcess } from "./cluster/etcd-process.ts";
@@ -66,6 +65,7 @@ export {
   type PeerSnapshot,
   type QueuedKey,
 } from "./cluster/snapshot.ts";
+export { isLinkMeant, parseLinkName } from "./faults/link-name.ts";
 export { walletPassword } from "./cluster/start-cluster.ts";
 export { startMemoryCluster } from "./cluster/start-memory-cluster.ts";
 export { withLeaderName } from "./cluster/with-leader-name.ts";

@@ -7,7 +7,9 @@
  * @module
  */
 
-export { controlNode, findNode, nodeActions } from "./nodes/control-node.ts";
+export { controlNode } from "./deprecated.ts";
+export { controlProcess, findNode, nodeActions } from "./nodes/control-node.ts";
+export { LabLifecycle } from "./nodes/lab-lifecycle.ts";
 export type {
   ClosedChannel,
   CloseOptions,
@@ -16,6 +18,7 @@ export type {
   NodeDetails,
   RemovedPeer,
 } from "./nodes/lab-status.ts";
+export { LabWaits } from "./nodes/lab-waits.ts";
 export { LogFile } from "./nodes/log-file.ts";
 export { openChannel, requireChain } from "./nodes/open-channel.ts";
 export type { LabOptions } from "./options/lab-options.ts";
@@ -23,7 +26,6 @@ export { listCertificateHosts } from "./options/listen-hosts.ts";
 export { isSetByLab } from "./options/lnd-flags.ts";
 export { buildNetworkPlan } from "./options/network-plan.ts";
 export type { Connection, Lab, LabNode } from "./running/lab.ts";
-export { LabWaits } from "./running/lab-waits.ts";
 export { type CommandContext, launchLab } from "./running/launch-lab.ts";
 export type { RunningLab } from "./running/running-lab.ts";
 export { explainListenError } from "./start/listen-error.ts";

@@ -1,4 +1,5 @@
 import { createClusterCounterparty } from "@leaderlab/cluster";
+import { LabLifecycle } from "@leaderlab/lab";
 import express, { type Request, type Response, type Router } from "express";
 import { parseBody, readText } from "../http/read-body.ts";
 import { readInput } from "../http/read-input.ts";
@@ -41,6 +42,7 @@ export function createApi(deps: ApiDeps): Api {
   const { cluster, clock, network, lab } = deps;
   const context: ApiContext = {
     ...deps,
+    lifecycle: lab?.lifecycle ?? new LabLifecycle(cluster, clock),
     counterparty: lab?.counterparty ?? createClusterCounterparty(cluster, network),
     eventStreams: createEventStreams(cluster, clock),
     programs: new Map(),

@@ -75,8 +75,8 @@ export const chainRoutes = [
     reply: object({ channelPoint: text, id: text }),
     status: 201,
     errors: [409],
-    handle: ({ cluster, network }, { from, to, capacity, pushed, ...options }) =>
-      openChannel({ cluster, network }, { from, to, capacity, pushed }, options),
+    handle: (context, { from, to, capacity, pushed, ...options }) =>
+      openChannel(context, { from, to, capacity, pushed }, options),
   }),
   route("POST /api/payments", {
     summary:

@@ -5,7 +5,7 @@ import {
   parseOverrides,
   writeTimeline,
 } from "@leaderlab/cluster";
-import { controlNode, findNode, LabWaits, nodeActions } from "@leaderlab/lab";
+import { controlProcess, findNode, type LabLifecycle, nodeActions } from "@leaderlab/lab";
 import * as z from "zod";
 import { ConflictError } from "../http/conflict-error.ts";
 import { NotFoundError } from "../http/not-found-error.ts";
@@ -86,13 +86,12 @@ export const clusterRoutes = [
     actions: [...new Set([...nodeActions, ...Object.keys(memberActions)])],
     reply: ref("Snapshot"),
     errors: [404, 409],
-    async handle({ cluster, clock, counterparty, lab, params: { name, action } }) {
-      const waits = lab?.waits ?? new LabWaits(cluster, clock, false);
+    async handle({ cluster, lifecycle, counterparty, params: { name, action } }) {
       const node = findNode(cluster, name);
       const isAdopted = node === undefined && cluster.peers.all.some((peer) => peer.name === name);
       await (isAdopted
         ? runPeerAction(counterparty, name, action)
-        : runNodeAction(cluster, waits, node ?? name, action));
+        : runNodeAction(lifecycle, node ?? name, action));
       return { ...cluster.snapshot(), node: node?.name ?? name };
     },
   }),
@@ -120,19 +119,12 @@ async function runPeerAction(counterparty: Counterparty, name: string, action: s
 }
 
 /** Applies an action to a node or peer, or to the etcd member with this name. */
-async function runNodeAction(
-  cluster: Cluster,
-  waits: LabWaits,
-  target: ClusterNode | string,
-  verb: string,
-) {
-  const isMember = typeof target === "string";
-  const member = isMember ? requireMember(cluster, target) : undefined;
+async function runNodeAction(lifecycle: LabLifecycle, target: ClusterNode | string, verb: string) {
+  const member = typeof target === "string" ? requireMember(lifecycle.cluster, target) : undefined;
   if (member && Object.hasOwn(memberActions, verb)) return runMemberAction(member, verb);
   const action = nodeActions.find((candidate) => candidate === verb);
   if (action === undefined) throw new NotFoundError(`only a member of etcd can ${verb}`);
-  const work = isMember ? cluster.process(target)[action]() : controlNode(cluster, target, action);
-  await waits.forAction(`${action} of ${isMember ? target : target.name}`, work);
+  await controlProcess(lifecycle, target, action);
 }
 
 async function runMemberAction(member: EtcdMember, action: string): Promise<void> {

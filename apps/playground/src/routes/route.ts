@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Cluster, Counterparty, LabNetwork, ProgramLink } from "@leaderlab/cluster";
-import type { RunningLab } from "@leaderlab/lab";
+import type { LabLifecycle, RunningLab } from "@leaderlab/lab";
 import type { Request, Response } from "express";
 import type * as z from "zod";
 import type { Fields } from "../http/read-body.ts";
@@ -21,6 +21,7 @@ export interface ApiDeps {
 
 /** The dependencies and the state that the routes of one server share. */
 export interface ApiContext extends ApiDeps {
+  readonly lifecycle: LabLifecycle;
   readonly counterparty: Counterparty;
   readonly eventStreams: EventStreams;
   readonly programs: Map<string, ProgramLink>;

@@ -104,6 +104,12 @@ export interface Cluster extends AsyncDisposable {
   /** Awaits `work`, advancing virtual time until it settles. */
   finish<T>(work: Promise<T>): Promise<T>;
   /**
+   * Advances a paused clock on behalf of a wait. Unlike `advance`, it may overlap with any other
+   * call, records no event, and does nothing while something else moves the clock.
+   * @internal
+   */
+  advanceIfPaused(ms: number): Promise<void>;
+  /**
    * Undoes all faults, then stops the nodes and the built-in etcd. On sockets, a paused or slowed
    * clock returns to real time, and nodes still running after one second are killed. If one part
    * fails to stop, the rest are still stopped before the promise rejects. Further calls return the

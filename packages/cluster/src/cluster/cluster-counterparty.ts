@@ -1,6 +1,7 @@
 import { createRealClock } from "@leaderlab/clock/real";
 import {
   type Counterparty,
+  type CounterpartyDeps,
   type CounterpartyNode,
   clusterName,
   createCounterparty,
@@ -11,9 +12,6 @@ import type { Cluster } from "./cluster-api.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { findLeader, isServing, toLabNode } from "./find-leader.ts";
 
-/** Waits until a condition holds. A lab on a virtual clock advances it meanwhile. */
-export type WaitUntil = (predicate: () => boolean, signal: AbortSignal) => Promise<void>;
-
 /**
  * Creates the counterparty of a cluster. It treats the cluster as one node named `lnd`, and sends
  * that node's calls to the current leader. `chain` replaces the cluster's own chain for `mine` and `fund`,
@@ -22,13 +20,16 @@ export type WaitUntil = (predicate: () => boolean, signal: AbortSignal) => Promi
 export function createClusterCounterparty(
   cluster: Cluster,
   chain?: LabNetwork,
-  addPeer = (name: string): Promise<unknown> => cluster.finish(cluster.peers.start(name)),
-  waitUntil: WaitUntil = (predicate, signal) => awaitCondition(cluster, predicate, signal),
-  passTime?: () => Promise<void>,
+  addPeer?: CounterpartyDeps["addPeer"],
 ): Counterparty {
+  return createCounterparty({ ...toCounterpartyDeps(cluster, chain), ...(addPeer && { addPeer }) });
+}
+
+/** Presents a cluster to its counterparty. */
+export function toCounterpartyDeps(cluster: Cluster, chain?: LabNetwork): CounterpartyDeps {
   const { nodes, peers, lightning, clock } = cluster;
   const isSimulated = cluster.time.mode === "virtual";
-  return createCounterparty({
+  return {
     lightning,
     chain,
     clock,
@@ -37,7 +38,7 @@ export function createClusterCounterparty(
     chainHint: "pass { chain: true } to startCluster, or leave out --lightning-network",
     network: () => nodes[0]?.network ?? "regtest",
     nodes: () => [
-      ...asOneNode(cluster, waitUntil),
+      ...asOneNode(cluster),
       ...peers.all.map((peer) => ({
         name: peer.name,
         key: peer,
@@ -53,17 +54,17 @@ export function createClusterCounterparty(
         },
       })),
     ],
-    addPeer,
-    passTime,
+    addPeer: (name) => cluster.finish(peers.start(name)),
     calls: () => [...nodes, ...peers.all].flatMap(({ calls }) => calls),
     ...(isSimulated && { finish: (work) => cluster.finish(work) }),
-  });
+  };
 }
 
 const isRunning = ({ isUp, isPaused }: ClusterNode) => isUp && !isPaused;
 
 /** Returns the cluster as one node, or nothing if it has no nodes. */
-function asOneNode({ nodes }: Cluster, waitUntil: WaitUntil): readonly CounterpartyNode[] {
+function asOneNode(cluster: Cluster): readonly CounterpartyNode[] {
+  const { nodes } = cluster;
   const leader = findLeader({ nodes });
   const node = leader ?? nodes[0];
   if (node === undefined) return [];
@@ -78,7 +79,11 @@ function asOneNode({ nodes }: Cluster, waitUntil: WaitUntil): readonly Counterpa
       },
       connect: toLabNode(node).connect,
       waitUntilStarted: (signal) =>
-        waitUntil(() => isServing(findLeader({ nodes })) || !nodes.some(isRunning), signal),
+        awaitCondition(
+          cluster,
+          () => isServing(findLeader({ nodes })) || !nodes.some(isRunning),
+          signal,
+        ),
     },
   ];
 }

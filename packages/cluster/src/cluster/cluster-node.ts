@@ -149,7 +149,8 @@ export class ClusterNode extends ConnectableNode {
   get leaseRemainingMs(): number | undefined {
     const candidacy = this.#lnd?.candidacy;
     if (candidacy?.deadlineMs === undefined) return undefined;
-    return Math.max(0, candidacy.deadlineMs - this.#deps.host.clock.now());
+    const { clock, heartbeatClock = clock } = this.#deps.host;
+    return Math.max(0, candidacy.deadlineMs - heartbeatClock.now());
   }
 
   /**
@@ -159,7 +160,10 @@ export class ClusterNode extends ConnectableNode {
   async start(): Promise<void> {
     while (this.#transition !== undefined) await this.#transition;
     if (this.isUp) throw new NodeStateError(`${this.name} is already running`);
-    const { host, timeline } = this.#deps;
+    const { host, timeline, isClusterStopped } = this.#deps;
+    if (isClusterStopped?.()) {
+      throw new NodeStateError(`cannot start ${this.name}: the cluster was stopped`);
+    }
     this.#status = "running";
     this.#isElected = false;
     this.#isResigning = false;

@@ -37,6 +37,7 @@ import { createPostgresProcess } from "./postgres-process.ts";
 import { createRecordingTimeControl } from "./recorded-time-control.ts";
 import { type ClusterSnapshot, describeCluster } from "./snapshot.ts";
 import { stopCluster } from "./stop-cluster.ts";
+import { watchStability } from "./watch-stability.ts";
 
 /** A snapshot lists one election key per node, plus at most this many other keys. */
 const maxExtraKeys = 1000;
@@ -152,6 +153,7 @@ export class RunningCluster implements Cluster {
     runtime.onSuspension?.((durationMs) =>
       timeline.append({ kind: "stoodStill", durationMs: Math.round(durationMs) }),
     );
+    runtime.skipHeartbeatsWhile?.(watchStability(this, deps.etcd));
     measureFailovers(timeline, runtime.clock);
     const windows = observeWindows(timeline, runtime.clock);
     this.invariants = trackInvariants(timeline, windows, () => ({
@@ -173,6 +175,11 @@ export class RunningCluster implements Cluster {
 
   advance(duration: Duration): Promise<void> {
     return this.time.advance(duration);
+  }
+
+  advanceIfPaused(ms: number): Promise<void> {
+    const runtime = this.#runtime;
+    return runtime.advanceIfPaused?.(ms) ?? runtime.finish(runtime.clock.sleep(ms));
   }
 
   pause(): void {
@@ -221,6 +228,9 @@ export class RunningCluster implements Cluster {
     spec: WithDurations<FaultInput>,
     options?: WithDurations<InjectOptions>,
   ): Promise<ActiveFault> {
+    if (this.#stopController.signal.aborted) {
+      return Promise.reject(new FaultError("cannot inject a fault: the cluster was stopped"));
+    }
     return this.#faultRegistry.inject(spec, options);
   }
 

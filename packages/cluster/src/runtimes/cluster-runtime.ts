@@ -66,6 +66,10 @@ export interface ClusterRuntime {
   addToxic(applied: AppliedToxic): Undo | Promise<Undo>;
   /** Awaits `work`, advancing a virtual or paused clock until it settles. */
   finish<T>(work: Promise<T>): Promise<T>;
+  /** @internal Implements `Cluster.advanceIfPaused`. Default: it finishes a sleep. */
+  advanceIfPaused?(ms: number): Promise<void>;
+  /** @internal Lets an advance skip keep-alives and health checks while `isStable` returns true. */
+  skipHeartbeatsWhile?(isStable: () => boolean): void;
   /**
    * Enables suspension detection. While this process is suspended (by system sleep or SIGSTOP, for
    * example), the cluster's clock does not advance. `listener` receives the duration of each
@@ -125,6 +129,8 @@ export interface Host {
   readonly restAddress: string;
   /** The current process's clock, which can be paused and can drift. */
   readonly clock: HostClock;
+  /** @internal The clock of the current process's keep-alives. Default: `clock`. */
+  readonly heartbeatClock?: Clock;
   /**
    * Starts a new process, and resolves once its ports are open. Its clock inherits the previous
    * one's drift.
@@ -173,6 +179,8 @@ export interface ManagedMember {
   readonly isPaused: boolean;
   /** The leader according to this member. Null if the member has no leader or is not running. */
   readonly leader: string | null;
+  /** @internal Whether the member was removed from its cluster. */
+  readonly isRemoved?: boolean;
   /** The latest raft term that this member has seen. */
   readonly term: number;
   /** Kills the member, keeping its data. Does nothing if it is not running. */

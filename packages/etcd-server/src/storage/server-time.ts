@@ -61,8 +61,8 @@ export async function advanceUntilSettled<T>(
   });
   // Avoid an unhandled rejection while the loop below is still running.
   result.catch(() => {});
-  const isStopped = time.mode === "virtual" || time.mode === "paused";
-  while (isStopped && !isSettled) await time.advance(stepMs);
+  const isStopped = () => time.mode === "virtual" || time.mode === "paused";
+  while (isStopped() && !isSettled) await time.advance(stepMs);
   return result;
 }
 

@@ -1,8 +1,10 @@
 import { CounterpartyError, findLeader, isLabRefusal } from "@leaderlab/cluster";
 import { type Channel, pointText } from "@leaderlab/ledger";
+import { clusterName } from "@leaderlab/lnd-sim";
 import { conflict } from "./conflict.ts";
 import type { LabNodes } from "./lab-nodes.ts";
 import type { ClosedChannel, CloseOptions } from "./lab-status.ts";
+import { findDatabaseObstacle } from "./obstacles.ts";
 
 /** Whether a channel has not begun to close. */
 export const isLive = ({ status }: Channel) => status === "open" || status === "pending";
@@ -24,8 +26,12 @@ export async function closeChannels(
     if (!isLive(channel) || nodes.network === undefined) continue;
     const { closer, isForced } = plan(channel);
     const channelPoint = pointText(channel.terms.point);
-    const closingTxid = await nodes.network
-      .closeChannel(channel, closer, { force: isForced, confirmed: options.confirmed ?? true })
+    const closing = nodes.network.closeChannel(channel, closer, {
+      force: isForced,
+      confirmed: options.confirmed ?? true,
+    });
+    const closingTxid = await nodes.lifecycle.waits
+      .finish("close the channel", closing, { keepsPace: true })
       .catch((error) => {
         if (!isLabRefusal(error)) throw error;
         throw conflict(`${closer} cannot close the channel ${channelPoint}: ${error.message}`);
@@ -33,6 +39,17 @@ export async function closeChannels(
     closed.push({ channelPoint, closingTxid, isForced });
   }
   return closed;
+}
+
+/** Returns what keeps the side that would close a channel from answering. */
+export function findCloseObstacle(
+  channel: Channel | undefined,
+  nodes: LabNodes,
+  options: CloseOptions,
+): string | undefined {
+  const obstacle = findDatabaseObstacle(nodes.cluster);
+  if (obstacle === undefined || channel === undefined || !isLive(channel)) return undefined;
+  return planClose(channel, nodes, options).closer === clusterName ? obstacle : undefined;
 }
 
 /** Throws a CounterpartyError unless `name` is a side of the channel, and is online. */
@@ -63,7 +80,7 @@ function planClose(channel: Channel, nodes: LabNodes, { force, by }: CloseOption
   const subject = `the channel between ${names.join(" and ")}`;
   if (closer === undefined) throw conflict(`both sides of ${subject} are offline. Start one.`);
   if (force === "always") return { closer, isForced: true };
-  const obstacle = findObstacle(
+  const obstacle = explainNonCooperative(
     channel,
     names.find((name) => !closers.includes(name)),
   );
@@ -72,7 +89,7 @@ function planClose(channel: Channel, nodes: LabNodes, { force, by }: CloseOption
 }
 
 /** Says why a channel cannot close cooperatively, and what to do about it. */
-function findObstacle(channel: Channel, offline: string | undefined): string | undefined {
+function explainNonCooperative(channel: Channel, offline: string | undefined): string | undefined {
   const { htlcs, lostBy, status, isActive } = channel;
   if (lostBy.size > 0) return "was abandoned or lost by one side. Restore it from a backup";
   if (offline !== undefined) return `cannot close while ${offline} is offline. Start ${offline}`;

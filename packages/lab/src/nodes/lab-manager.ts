@@ -1,11 +1,12 @@
 import { CounterpartyError } from "@leaderlab/cluster";
 import type { Ledger } from "@leaderlab/ledger";
+import { clusterName } from "@leaderlab/lnd-sim";
 import { InputError } from "@leaderlab/options";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { LabFolderError } from "../folder/lab-paths.ts";
-import { checkCloser, closeChannels, isLive } from "./close-channels.ts";
+import { checkCloser, closeChannels, findCloseObstacle, isLive } from "./close-channels.ts";
 import { conflict } from "./conflict.ts";
-import { findNode } from "./control-node.ts";
+import { findNode, startPeer } from "./control-node.ts";
 import type { LabNodes } from "./lab-nodes.ts";
 import type {
   ClosedChannel,
@@ -30,14 +31,13 @@ export class LabManager {
   readonly #nodes: LabNodes;
   #queue: Promise<unknown> = Promise.resolve();
   #waiting = 0;
-  #isClosed = false;
 
   constructor(nodes: LabNodes) {
     this.#nodes = nodes;
   }
 
   addPeer(name: string, changes: NodeChanges): Promise<NodeDetails> {
-    return this.#change(async () => {
+    return this.#change(`add ${name}`, async () => {
       const nodes = this.#nodes;
       const { layout, stored } = nodes.deps;
       const { funds } = nodes.deps.options.defaults;
@@ -70,7 +70,7 @@ export class LabManager {
   }
 
   removePeer(name: string, force: boolean): Promise<RemovedPeer> {
-    return this.#change(async () => {
+    return this.#change(`remove ${name}`, async () => {
       const nodes = this.#nodes;
       const { layout, logs, stored } = nodes.deps;
       if (this.#describeNode(name).role === "node") {
@@ -97,7 +97,7 @@ export class LabManager {
   }
 
   setNode(givenName: string, changes: NodeChanges): Promise<NodeDetails> {
-    return this.#change(async () => {
+    return this.#change(`change ${givenName}`, async () => {
       const { layout, logs } = this.#nodes.deps;
       const { name } = this.#describeNode(givenName);
       const before = layout.getSettings(name);
@@ -116,8 +116,10 @@ export class LabManager {
   }
 
   closeChannel(point: string, options: CloseOptions): Promise<ClosedChannel> {
-    return this.#change(async () => {
-      const channel = this.#nodes.deps.lightning.ledger?.channelAt(point);
+    const nodes = this.#nodes;
+    const findChannel = () => nodes.deps.lightning.ledger?.channelAt(point);
+    const close = async () => {
+      const channel = findChannel();
       if (channel === undefined) {
         const message = `there is no channel ${point.slice(0, 80)}; \`leaderlab status\` lists them`;
         throw new CounterpartyError("notFound", message);
@@ -126,18 +128,14 @@ export class LabManager {
       if (options.by !== undefined) checkCloser(channel, options.by, this.#nodes);
       const [closed] = await closeChannels([channel], this.#nodes, options);
       return closed as ClosedChannel;
-    });
-  }
-
-  /** Refuses further changes, and waits for the current one. */
-  async close(): Promise<void> {
-    this.#isClosed = true;
-    await this.#queue;
+    };
+    const findObstacle = () => findCloseObstacle(findChannel(), nodes, options);
+    return this.#change("close the channel", close, findObstacle);
   }
 
   /** Has a peer close its channels, so that the other sides get their coins without a time lock. */
   async #closeChannelsOf(name: string, pubkey: string, force: boolean) {
-    const { cluster, deps } = this.#nodes;
+    const { lifecycle, deps } = this.#nodes;
     const listLive = () =>
       deps.lightning.ledger?.channels.filter((each) => isLive(each) && each.has(pubkey)) ?? [];
     const peer = this.#nodes.findPeer(name);
@@ -145,7 +143,7 @@ export class LabManager {
     const wasStopped = peer.state === undefined;
     if (peer.isPaused)
       throw conflict(`${name} is paused, so it cannot close its channels. Resume it first.`);
-    await cluster.finish(cluster.peers.startPeer(peer));
+    await startPeer(lifecycle, peer);
     try {
       const closed = await closeChannels(listLive(), this.#nodes, { force, by: name });
       if (listLive().length === 0) return closed;
@@ -165,8 +163,9 @@ export class LabManager {
       return nodes.startPeer(settings);
     }
     const flags = deps.layout.listFlags(settings, network !== undefined);
-    await cluster.finish(restartNode(cluster, node, flags));
-    await nodes.identifyCluster();
+    await restartNode(nodes.lifecycle, node, flags);
+    if (nodes.getPubkey(clusterName) !== undefined) return;
+    await nodes.lifecycle.waits.finish("ask lnd for its key", nodes.identifyCluster());
   }
 
   #applyChanges(settings: NodeSettings, changes: NodeChanges): NodeSettings {
@@ -189,15 +188,21 @@ export class LabManager {
     throw new CounterpartyError("notFound", `there is no node ${name.slice(0, 80)}, only ${names}`);
   }
 
-  async #change<T>(work: () => Promise<T>): Promise<T> {
+  async #change<T>(
+    description: string,
+    work: () => Promise<T>,
+    findObstacle?: () => string | undefined,
+  ): Promise<T> {
     if (this.#waiting >= maxWaitingChanges) throw conflict("too many changes are waiting");
     this.#waiting += 1;
-    const done = this.#queue.then(async () => {
-      this.#waiting -= 1;
-      if (this.#isClosed) throw conflict("the lab is stopping");
+    const act = async () => {
       const result = await work();
       await this.onChange();
       return result;
+    };
+    const done = this.#queue.then(() => {
+      this.#waiting -= 1;
+      return this.#nodes.lifecycle.run(description, { findObstacle, act });
     });
     this.#queue = done.catch(() => {});
     return done.catch((error) => {

@@ -26,7 +26,9 @@ import type { NodeSettings } from "../folder/lab-manifest.ts";
 import type { LabPaths } from "../folder/lab-paths.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 import type { StoredLab } from "../storage/stored-lab.ts";
+import { startPeer } from "./control-node.ts";
 import type { LabLayout } from "./lab-layout.ts";
+import type { LabLifecycle } from "./lab-lifecycle.ts";
 import type { NodeDetails } from "./lab-status.ts";
 import type { NodeLogs } from "./node-logs.ts";
 
@@ -67,6 +69,7 @@ export function getHostOptions(deps: LabNodesDeps, name: string, index: number) 
 export class LabNodes {
   readonly deps: LabNodesDeps;
   readonly cluster: Cluster;
+  readonly lifecycle: LabLifecycle;
   /** The chain and its channels. Undefined if the lab has no chain. */
   readonly network: LabNetwork | undefined;
   /** The name of each public key, including those of removed peers. */
@@ -74,7 +77,9 @@ export class LabNodes {
   /** The public key of each peer, and of the cluster. */
   readonly #pubkeys = new Map<string, string>();
 
-  constructor(cluster: Cluster, deps: LabNodesDeps) {
+  constructor(lifecycle: LabLifecycle, deps: LabNodesDeps) {
+    const { cluster } = lifecycle;
+    this.lifecycle = lifecycle;
     this.deps = deps;
     this.cluster = cluster;
     const { ledger } = deps.lightning;
@@ -112,7 +117,6 @@ export class LabNodes {
 
   /** Starts a new peer, or a stopped one with other settings, and waits until it is serving. */
   async startPeer(settings: NodeSettings): Promise<void> {
-    const { cluster } = this;
     const { name } = settings;
     const flags = [
       `--alias=${name}`,
@@ -121,7 +125,8 @@ export class LabNodes {
     ];
     this.findPeer(name)?.reconfigure(flags);
     const peer = this.findPeer(name) ?? this.#addPeer(settings, flags);
-    await cluster.finish(cluster.peers.startPeer(peer));
+    await startPeer(this.lifecycle, peer);
+    if (!isServing(peer)) throw new Error(`${name} is ${peer.isPaused ? "paused" : peer.state}`);
     const pubkey = await readPubkey(toLabNode(peer));
     this.#names.set(pubkey, name);
     this.#pubkeys.set(name, pubkey);
@@ -129,9 +134,10 @@ export class LabNodes {
 
   /** Stops a peer if it is running, even a paused one. */
   async stopPeer(name: string): Promise<void> {
-    const { cluster } = this;
     const peer = this.findPeer(name);
-    if (peer !== undefined) await cluster.finish(peer.end(cluster.clock.sleep(stopTimeoutMs)));
+    if (peer === undefined) return;
+    const exited = peer.end(this.cluster.clock.sleep(stopTimeoutMs));
+    await this.lifecycle.waits.finish(`stop ${name}`, exited);
   }
 
   /** Stops a peer, and forgets it. */

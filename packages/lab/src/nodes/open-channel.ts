@@ -1,3 +1,4 @@
+import { createRealClock } from "@leaderlab/clock/real";
 import { type Cluster, findLeader, isServing } from "@leaderlab/cluster";
 import {
   type ChannelOrder,
@@ -7,6 +8,8 @@ import {
   type LabNetwork,
 } from "@leaderlab/lnd-sim";
 import { conflict } from "./conflict.ts";
+import { LabLifecycle } from "./lab-lifecycle.ts";
+import { findDatabaseObstacle } from "./obstacles.ts";
 
 /** How to open a channel. */
 export interface OpenChannelOptions {
@@ -16,24 +19,46 @@ export interface OpenChannelOptions {
   readonly confirmed?: boolean;
 }
 
+/** Where to open a channel. */
+interface OpenChannelDeps {
+  readonly cluster: Cluster;
+  readonly network?: LabNetwork | undefined;
+  /** Default: one for this call alone. */
+  readonly lifecycle?: LabLifecycle;
+}
+
 /** Funds `order.from`, and has it open a channel. Rejects with a CounterpartyError. */
-export async function openChannel(
-  { cluster, network }: { readonly cluster: Cluster; readonly network: LabNetwork | undefined },
+export function openChannel(
+  { cluster, network, lifecycle = new LabLifecycle(cluster, createRealClock()) }: OpenChannelDeps,
   order: ChannelOrder,
   { private: isPrivate, confirmed }: OpenChannelOptions,
 ) {
-  const ends = { from: requireServing(cluster, order.from), to: requireServing(cluster, order.to) };
-  try {
-    const channel = await requireChain(network).openChannel(
-      { ...order, ...ends },
-      { isPrivate, confirmed },
-    );
-    const { txid, index } = channel.terms.point;
-    return { channelPoint: `${txid}:${index}`, id: channel.id };
-  } catch (error) {
-    throw isLabRefusal(error) ? new CounterpartyError("invalid", error.message) : error;
-  }
+  const description = "open the channel";
+  const needsCluster = [order.from, order.to].some((name) => namesCluster(cluster, name));
+  return lifecycle.run(description, {
+    findObstacle: () => (needsCluster ? findDatabaseObstacle(cluster) : undefined),
+    async act() {
+      const ends = {
+        from: requireServing(cluster, order.from),
+        to: requireServing(cluster, order.to),
+      };
+      try {
+        const opening = requireChain(network).openChannel(
+          { ...order, ...ends },
+          { isPrivate, confirmed },
+        );
+        const channel = await lifecycle.waits.finish(description, opening, { keepsPace: true });
+        const { txid, index } = channel.terms.point;
+        return { channelPoint: `${txid}:${index}`, id: channel.id };
+      } catch (error) {
+        throw isLabRefusal(error) ? new CounterpartyError("invalid", error.message) : error;
+      }
+    },
+  });
 }
+
+const namesCluster = ({ nodes }: Cluster, name: string) =>
+  nodes.some((node) => name === clusterName || name === node.name);
 
 /** Throws a CounterpartyError if the lab has no chain. */
 export function requireChain(network: LabNetwork | undefined): LabNetwork {
@@ -45,7 +70,7 @@ export function requireChain(network: LabNetwork | undefined): LabNetwork {
 
 /** Returns the network's name for a node, which is `lnd` for those of the cluster. Throws if it is offline. */
 function requireServing(cluster: Cluster, name: string): string {
-  const isCluster = cluster.nodes.some((node) => name === clusterName || name === node.name);
+  const isCluster = namesCluster(cluster, name);
   const peer = cluster.peers.all.find((candidate) => candidate.name === name);
   const isOffline = isCluster ? !isServing(findLeader(cluster)) : peer && !isServing(peer);
   if (isOffline) throw conflict(`${name} is offline; start it and try again`);

@@ -1,31 +1,32 @@
-import { withTimeout } from "@leaderlab/clock";
-import { awaitEvent, type Cluster, type ClusterNode, type TimelineEvent } from "@leaderlab/cluster";
+import type { ClusterNode } from "@leaderlab/cluster";
+import type { LabLifecycle } from "./lab-lifecycle.ts";
+import { findLeaderObstacle } from "./obstacles.ts";
 
 /** The grace period before a stopping node is killed, as when it is cut off from etcd. */
 const stopTimeoutMs = 5000;
-const startTimeoutMs = 30_000;
 
 /**
- * Restarts a node of a cluster with other lnd flags, and waits until it or another node is serving.
- * Rejects if it exits, or if that takes too long.
+ * Restarts a node of a cluster with other lnd flags, and waits until it or another node is serving,
+ * or none can. Rejects if it exits.
  */
 export async function restartNode(
-  cluster: Cluster,
+  { cluster, waits }: LabLifecycle,
   node: ClusterNode,
   flags: readonly string[],
 ): Promise<void> {
-  const { clock, timeline, nodes, sessionTtlSeconds } = cluster;
-  await node.end(clock.sleep(stopTimeoutMs));
+  const { clock, timeline, nodes } = cluster;
+  const description = `restart ${node.name}`;
+  // A concurrent call may start the node as soon as it has exited.
   node.reconfigure(flags);
-  const afterSeq = timeline.events.at(-1)?.seq ?? 0;
-  const isFinal = (event: TimelineEvent) => {
-    if (event.kind === "exited") return event.node === node.name;
-    const isServing = nodes.some(({ state }) => state === "SERVER_ACTIVE");
-    return isServing && (event.kind === "state" || event.kind === "campaigning");
-  };
-  await node.start();
-  const event = await withTimeout(clock, sessionTtlSeconds * 1000 + startTimeoutMs, (signal) =>
-    awaitEvent(timeline, isFinal, { afterSeq, signal }),
+  const deadline = node.isPaused ? Promise.resolve() : clock.sleep(stopTimeoutMs);
+  await waits.finish(description, node.end(deadline));
+  if (!node.isUp) await waits.finish(description, node.start());
+  await waits.forStart(node);
+  const isSettled = () => !node.isUp || nodes.some(({ state }) => state === "SERVER_ACTIVE");
+  await waits.poll(isSettled, { findObstacle: () => findLeaderObstacle(cluster), graceMs: 0 });
+  if (node.status !== "exited") return;
+  const exit = timeline.events.findLast(
+    (event) => event.kind === "exited" && event.node === node.name,
   );
-  if (event.kind === "exited") throw new Error(`${node.name} exited: ${event.message}`);
+  throw new Error(`${node.name} exited: ${exit?.kind === "exited" && exit.message}`);
 }

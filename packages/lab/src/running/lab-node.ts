@@ -1,9 +1,8 @@
 import type { ClusterNode } from "@leaderlab/cluster";
 import { clusterName } from "@leaderlab/lnd-sim";
-import { controlNode, type NodeAction } from "../nodes/control-node.ts";
+import { controlProcess, type NodeAction } from "../nodes/control-node.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import type { LabNode, LabProcess } from "./lab.ts";
-import type { LabWaits } from "./lab-waits.ts";
 
 /** Creates a process whose methods call `run`. */
 export function createLabProcess(
@@ -22,13 +21,12 @@ export function createLabProcess(
 }
 
 /** Creates the handle through which a test controls a node or peer. */
-export function createLabNode(node: ClusterNode, nodes: LabNodes, waits: LabWaits): LabNode {
+export function createLabNode(node: ClusterNode, nodes: LabNodes): LabNode {
   const { name, grpcHost, certPath, macaroonPath, history } = node;
   return {
-    ...createLabProcess(name, async (action) => {
-      await waits.forAction(`${action} of ${name}`, controlNode(nodes.cluster, node, action));
-      if (action === "start" || action === "restart") await waits.forStart(node);
-    }),
+    ...createLabProcess(name, (action) =>
+      controlProcess(nodes.lifecycle, node, action, { awaitsElection: true }),
+    ),
     grpcHost,
     certPath,
     macaroonPath,

@@ -102,15 +102,18 @@ async function attemptStart(
   const cleanup = new CleanupStack();
   try {
     // Every timer of the lab is on this clock, so none outlives it.
-    const realClock = createHostClock(context.clock);
-    cleanup.defer(() => realClock.end());
+    const hostClock = createHostClock(context.clock);
+    cleanup.defer(() => hostClock.end());
+    // A timeout must not count time in which the lab could not run.
+    const realClock = createScaledClock(hostClock);
+    realClock.skipStandstills(() => {});
     const folder = createRunFolder();
     cleanup.defer(() => removeRunFolder(folder));
     await checkListenAddresses(settings);
     const etcdProblem = await checkEtcd(settings.etcd, realClock);
     if (etcdProblem !== undefined) throw new CommandError(etcdProblem);
 
-    const deps = { ...context, realClock, clock: createScaledClock(realClock), folder };
+    const deps = { ...context, realClock, clock: createScaledClock(hostClock), folder };
     const hasFolder = defaults.isStored && findExternalState(given) === undefined;
     const dir = given.dir ?? (hasFolder ? join(folder, "lab") : undefined);
     if (dir !== undefined) {
@@ -138,6 +141,7 @@ async function attemptStart(
     });
     const api = await serveApi(lab);
     cleanup.defer(api.stop);
+    cleanup.defer(() => lab.lifecycle.close());
     lab.apiUrl = api.url;
     started.manager.onChange = () => publish(lab);
     if (!isTransient) await publish(lab);

@@ -1,11 +1,5 @@
 import type { Clock, Duration } from "@leaderlab/clock";
-import {
-  type Cluster,
-  type ClusterNode,
-  createClusterCounterparty,
-  findLeader,
-  withLeaderName,
-} from "@leaderlab/cluster";
+import { type Cluster, type ClusterNode, findLeader, withLeaderName } from "@leaderlab/cluster";
 import { nextState } from "@leaderlab/cluster/state";
 import {
   type ChannelOrder,
@@ -17,8 +11,9 @@ import {
 import { checkOptions, is, type OptionTable } from "@leaderlab/options";
 import { toEnvironment } from "../folder/env-file.ts";
 import type { BitcoindInfo, LabInfo } from "../folder/lab-info.ts";
-import { findNode } from "../nodes/control-node.ts";
+import { controlProcess, findNode } from "../nodes/control-node.ts";
 import { describeLabNetwork } from "../nodes/describe-lab-network.ts";
+import type { LabLifecycle } from "../nodes/lab-lifecycle.ts";
 import type { LabManager } from "../nodes/lab-manager.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import type { CloseOptions, LabStatus, NodeChanges } from "../nodes/lab-status.ts";
@@ -29,8 +24,8 @@ import { readChannel } from "../options/read-values.ts";
 import { describeLab } from "../start/describe-lab.ts";
 import type { StartedLab } from "../start/start-nodes.ts";
 import type { Lab, LabNode, LabProcess, NodeOptions } from "./lab.ts";
+import { createLabCounterparty } from "./lab-counterparty.ts";
 import { createLabNode, createLabProcess } from "./lab-node.ts";
-import { LabWaits } from "./lab-waits.ts";
 
 /** The dependencies of `RunningLab`. */
 export interface RunningLabDeps {
@@ -52,7 +47,7 @@ export class RunningLab implements Lab {
   readonly counterparty: Counterparty;
   readonly deps: RunningLabDeps;
   readonly #manager: LabManager;
-  readonly waits: LabWaits;
+  readonly lifecycle: LabLifecycle;
   readonly #handles = new WeakMap<ClusterNode, LabNode>();
 
   constructor({ cluster, nodes, manager }: StartedLab, deps: RunningLabDeps) {
@@ -61,14 +56,8 @@ export class RunningLab implements Lab {
     this.nodes = nodes;
     this.deps = deps;
     this.#manager = manager;
-    this.waits = new LabWaits(cluster, deps.realClock, this.settings.given.clock === "virtual");
-    this.counterparty = createClusterCounterparty(
-      cluster,
-      nodes.network,
-      (name) => this.addPeer(name),
-      this.waits.until,
-      this.waits.passTime,
-    );
+    this.lifecycle = nodes.lifecycle;
+    this.counterparty = createLabCounterparty(nodes, deps.realClock, (name) => this.addPeer(name));
   }
 
   /** The leader, or else the first node or peer. */
@@ -134,7 +123,7 @@ export class RunningLab implements Lab {
     const { cluster, nodes } = this;
     const node = findNode(cluster, is.string(name, "node: the name"));
     if (node !== undefined) {
-      const handle = this.#handles.get(node) ?? createLabNode(node, nodes, this.waits);
+      const handle = this.#handles.get(node) ?? createLabNode(node, nodes);
       this.#handles.set(node, handle);
       return handle;
     }
@@ -147,14 +136,17 @@ export class RunningLab implements Lab {
         `there is no node ${name.slice(0, 80)}, only ${names.join(", ")}`,
       );
     }
-    return createLabProcess(name, (action) =>
-      this.waits.forAction(`${action} of ${name}`, cluster.process(name)[action]()),
-    );
+    return createLabProcess(name, (action) => controlProcess(this.lifecycle, name, action));
   }
 
-  async waitForLeader(): Promise<LabNode> {
-    if (this.cluster.nodes.length > 0) await this.waits.forLeader();
-    return this.node(clusterName);
+  waitForLeader(): Promise<LabNode> {
+    return this.lifecycle.run("wait for a leader", {
+      act: async (endTurn) => {
+        endTurn();
+        if (this.cluster.nodes.length > 0) await this.lifecycle.waits.forLeader();
+        return this.node(clusterName);
+      },
+    });
   }
 
   status(): LabStatus {
@@ -221,11 +213,25 @@ export class RunningLab implements Lab {
 
   async fault(...[spec, options]: Parameters<Lab["fault"]>): ReturnType<Lab["fault"]> {
     is.object(spec, "fault: the fault");
-    return this.cluster.inject(withLeaderName(spec, this.cluster), options);
+    const { cluster, lifecycle } = this;
+    const description = "inject the fault";
+    return lifecycle.run(description, {
+      act: () =>
+        lifecycle.waits.finish(description, cluster.inject(withLeaderName(spec, cluster), options)),
+    });
   }
 
   async heal(): Promise<void> {
-    for (const fault of this.faults.toReversed()) await this.cluster.finish(fault.undo());
+    const { cluster, lifecycle } = this;
+    // A stopped lab has undone its faults, and a test's hooks may run in any order.
+    if (cluster.peers.signal.aborted) return;
+    await lifecycle.run("heal", {
+      async act() {
+        for (const fault of cluster.faults.toReversed()) {
+          await lifecycle.waits.finish(`undo ${fault.id}`, fault.undo());
+        }
+      },
+    });
   }
 
   invariants(): ReturnType<Lab["invariants"]> {
@@ -233,7 +239,13 @@ export class RunningLab implements Lab {
   }
 
   advance(duration: Duration): Promise<void> {
-    return this.cluster.advance(duration);
+    return this.lifecycle.run("advance the clock", {
+      act: (endTurn) => {
+        // Other calls may act during an advance, as when the app reacts to an event.
+        endTurn();
+        return this.cluster.advance(duration);
+      },
+    });
   }
 
   readonly stop = (): Promise<void> => this.deps.stop();

@@ -1,12 +1,7 @@
 import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
-import {
-  awaitCondition,
-  awaitEvent,
-  type Cluster,
-  isServing,
-  type TimelineEvent,
-} from "@leaderlab/cluster";
+import { awaitEvent, type Cluster, isServing, type TimelineEvent } from "@leaderlab/cluster";
 import { LabFolderError } from "../folder/lab-paths.ts";
+import type { LabLifecycle } from "../nodes/lab-lifecycle.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 
 const startTimeoutMs = 30_000;
@@ -84,9 +79,7 @@ export async function waitForFirstLeader(
 }
 
 /** Waits until the proxy routes to a node that serves, because `.env` points at the proxy. */
-export async function waitForProxy(cluster: Cluster): Promise<void> {
+export async function waitForProxy({ cluster, waits }: LabLifecycle): Promise<void> {
   const isSettled = () => cluster.proxy?.leader !== null || !cluster.nodes.some(isServing);
-  await withTimeout(cluster.clock, startTimeoutMs, (signal) =>
-    awaitCondition(cluster, isSettled, signal),
-  ).catch(ignoreTimeout);
+  await waits.poll(isSettled, { timeoutMs: startTimeoutMs });
 }

@@ -11,6 +11,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import { InputError } from "@leaderlab/options";
 import { LabLayout } from "../nodes/lab-layout.ts";
+import { LabLifecycle } from "../nodes/lab-lifecycle.ts";
 import { LabManager } from "../nodes/lab-manager.ts";
 import { getHostOptions, LabNodes, type LabNodesDeps } from "../nodes/lab-nodes.ts";
 import { logActivity } from "../nodes/log-activity.ts";
@@ -68,9 +69,10 @@ export async function startNodes(options: LabSettings, deps: StartNodesDeps): Pr
     isSettingUp: () => !isReady,
   };
   const cluster = await startLabCluster(nodeDeps);
-  const nodes = new LabNodes(cluster, nodeDeps);
+  const lifecycle = new LabLifecycle(cluster, deps.realClock, warn);
+  const nodes = new LabNodes(lifecycle, nodeDeps);
   const manager = new LabManager(nodes);
-  const stop = () => manager.close().then(() => cluster.stop());
+  const stop = () => lifecycle.stop();
   const started = { cluster, nodes, manager, stop };
   try {
     logActivity(cluster, logs);
@@ -80,7 +82,7 @@ export async function startNodes(options: LabSettings, deps: StartNodesDeps): Pr
     }
     await nodes.watchLedger();
     await setUpNetwork(started, options, deps);
-    await waitForProxy(cluster);
+    await waitForProxy(lifecycle);
     isReady = true;
     if (options.speed !== 1) cluster.time.setSpeed(options.speed);
     return started;

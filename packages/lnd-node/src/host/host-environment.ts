@@ -53,6 +53,12 @@ export interface HostEnvironment {
    * @internal
    */
   readonly trackReply?: ((peer: string, onSent: () => void) => void) | undefined;
+  /**
+   * The clock of the process's keep-alives and leader checks, which a lab suspends while it skips
+   * ahead. Default: the process's own clock.
+   * @internal
+   */
+  readonly heartbeatClock?: Clock | undefined;
   /** Is told of each step of the node's leader check, for a simulation's trace. */
   readonly onLeaderCheck?: ((event: LeaderCheckEvent) => void) | undefined;
   /**

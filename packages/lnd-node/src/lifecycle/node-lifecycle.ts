@@ -159,6 +159,10 @@ export class NodeLifecycle {
     return exit;
   }
 
+  get #heartbeatClock(): Clock {
+    return this.#deps.machine.heartbeatClock ?? this.#deps.clock;
+  }
+
   get #isKilled(): boolean {
     return this.#killed.signal.aborted;
   }
@@ -188,7 +192,8 @@ export class NodeLifecycle {
     const { enableLeaderElection } = this.#config.cluster;
     if (!enableLeaderElection) return;
     const { signal } = this.#stopping;
-    this.#elector = await startElector(this.#config, this.#deps, signal);
+    const deps = { ...this.#deps, clock: this.#heartbeatClock };
+    this.#elector = await startElector(this.#config, deps, signal);
     log("INF", "LTND", electionLogTexts(this.#config).campaigning);
     const leaseId = await this.#join(this.#elector);
     this.#report({ kind: "campaigning", leaseId });
@@ -313,8 +318,9 @@ export class NodeLifecycle {
 
   /** Requests a shutdown if the leader check fails before the server has stopped. */
   async #watchLeadership(): Promise<void> {
-    const { clock, log, machine } = this.#deps;
+    const { log, machine } = this.#deps;
     if (this.#elector === undefined) return;
+    const clock = this.#heartbeatClock;
     const { signal } = this.#serverStopped;
     const deps = { elector: this.#elector, clock, log, signal, onEvent: machine.onLeaderCheck };
     if ((await watchLeadership(this.#config.leaderCheck, deps)) === "stopped") return;

@@ -77,11 +77,11 @@ export class LinkedMachine extends HostLinks {
       rpc: { ...rpc, listeners: rpc.listeners.map(() => internalListener) },
       rest: { ...rest, listeners: rest.listeners.map(() => internalListener) },
     };
-    const { certificate, clock } = this.#options;
+    const { certificate, clock, work } = this.#options;
     const internalPorts = await thisMachine.openPorts(router, {
       ...options,
       config,
-      createCertificate: (request) => certificate.create(request, clock.unixNow()),
+      createCertificate: (request) => work.track(certificate.create(request, clock.unixNow())),
     });
     const server = new LocalServer(router, options.clock);
     this.server = server;

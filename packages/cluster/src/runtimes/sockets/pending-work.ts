@@ -5,6 +5,10 @@
 export class PendingWork {
   readonly #pending = new Set<Promise<unknown>>();
 
+  get isPending(): boolean {
+    return this.#pending.size > 0;
+  }
+
   /** Tracks `work` until it settles, and returns it. */
   track<T>(work: Promise<T>): Promise<T> {
     const untrack = () => this.#pending.delete(work);

@@ -1,4 +1,4 @@
-import { createHostClock, type HostClock } from "@leaderlab/clock";
+import { createHostClock, HeartbeatClock, type HostClock } from "@leaderlab/clock";
 import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-sim";
 import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
 import { systemEnvironment } from "@leaderlab/lnd-sim/environment";
@@ -26,6 +26,7 @@ export class SocketsHost extends DiskHost implements Host {
   readonly machine: LinkedMachine;
   readonly #options: LinkedMachineOptions;
   #clock: HostClock;
+  #heartbeatClock: HeartbeatClock;
 
   constructor(options: LinkedMachineOptions, paths: HostPaths) {
     super();
@@ -37,10 +38,15 @@ export class SocketsHost extends DiskHost implements Host {
     this.#options = options;
     this.machine = new LinkedMachine(options);
     this.#clock = createHostClock(options.clock);
+    this.#heartbeatClock = new HeartbeatClock(this.#clock);
   }
 
   get clock(): HostClock {
     return this.#clock;
+  }
+
+  get heartbeatClock(): HeartbeatClock {
+    return this.#heartbeatClock;
   }
 
   async start(options: StartNodeOptions): Promise<NodeProcess> {
@@ -62,8 +68,9 @@ export class SocketsHost extends DiskHost implements Host {
     const { clock, random } = this.#options;
     const { driftPartsPerMillion, skewMs = 0 } = this.#clock;
     this.#clock = createHostClock(clock, { driftPartsPerMillion, skewMs });
-    const { environment } = this.machine;
-    return { clock: this.#clock, random, machine: environment };
+    this.#heartbeatClock = new HeartbeatClock(this.#clock);
+    const machine = { ...this.machine.environment, heartbeatClock: this.#heartbeatClock };
+    return { clock: this.#clock, random, machine };
   }
 
   readConfig(flags: readonly string[]): LndConfig {

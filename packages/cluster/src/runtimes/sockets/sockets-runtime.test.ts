@@ -187,12 +187,14 @@ test("a node has a link to its etcd unless a certificate's name forbids it, and 
   }
 });
 
-test("stopped time runs while work is finished, and stops again", async () => {
+test("paused time passes while work is finished, also beside an advance, and then stands still", async () => {
   const runtime = runtimeWith();
-  const modeDuring = () => runtime.finish(Promise.resolve().then(() => runtime.time.mode));
-  assert.deepEqual([await modeDuring(), runtime.time.mode], ["real", "real"]);
-  runtime.time.pause();
-  assert.deepEqual([await modeDuring(), runtime.time.mode], ["real", "paused"]);
+  const { clock, time } = runtime;
+  time.pause();
+  await Promise.all([time.advance(1), runtime.finish(clock.sleep(20))]);
+  await Promise.all([runtime.finish(clock.sleep(20)), time.advance(1)]);
+  assert.equal(time.mode, "paused");
+  assert.ok(clock.now() >= 40 && clock.now() <= 52, `${clock.now()} ms passed`);
 });
 
 test("a program's link needs a usable name that is free, and 100 programs can have one", async () => {

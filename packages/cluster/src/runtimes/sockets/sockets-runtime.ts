@@ -32,11 +32,12 @@ import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
 import { LabCertificate } from "./lab-certificate.ts";
 import { PendingWork } from "./pending-work.ts";
 import { ProgramLinks } from "./program-links.ts";
+import { ServersClock } from "./servers-clock.ts";
 import { SocketsEtcd } from "./sockets-etcd.ts";
 import { SocketsHost } from "./sockets-host.ts";
 import { SocketsMembers } from "./sockets-members.ts";
 import { SocketsPostgres } from "./sockets-postgres.ts";
-import { SocketsTime } from "./sockets-time.ts";
+import { isScaled, SocketsTime } from "./sockets-time.ts";
 import { type SocketsProxy, startSocketsProxy } from "./start-sockets-proxy.ts";
 
 export interface SocketsRuntimeOptions {
@@ -80,6 +81,8 @@ export class SocketsRuntime implements ClusterRuntime {
   readonly #certificate = new LabCertificate();
   readonly #hosts: SocketsHost[] = [];
   readonly #programs: ProgramLinks;
+  /** The clock of etcd and the proxy. */
+  readonly #heartbeatClock: ServersClock;
   #proxy: SocketsProxy | undefined;
   /** Carries the raft traffic between etcd members. */
   #peerNetwork: MemoryNetwork | undefined;
@@ -95,6 +98,7 @@ export class SocketsRuntime implements ClusterRuntime {
       work: this.#work,
       hasExternalEtcd: options.etcd !== undefined,
     });
+    this.#heartbeatClock = new ServersClock(clock, this.time);
     this.#options = options;
     const { random } = options;
     this.#programs = new ProgramLinks({ clock, random, registry: this.#registry });
@@ -112,12 +116,12 @@ export class SocketsRuntime implements ClusterRuntime {
     _retention: HistoryRetention,
     members?: MembersOptions,
   ): Promise<ManagedEtcd> {
-    const { clock, random, folder, etcdPort: port = 0, customEtcd: custom } = this.#options;
+    const { random, folder, etcdPort: port = 0, customEtcd: custom } = this.#options;
     if (members !== undefined) return this.#startMembers(wrapCore, members);
     return SocketsEtcd.start({
       settings: parseEtcdFlags(this.#options.etcdFlags),
       custom,
-      clock,
+      clock: this.#etcdClock,
       random,
       folder,
       host: this.#options.etcdHost,
@@ -152,7 +156,7 @@ export class SocketsRuntime implements ClusterRuntime {
     const etcd = await SocketsMembers.start({
       settings: parseEtcdFlags(this.#options.etcdFlags),
       custom,
-      clock,
+      clock: this.#etcdClock,
       random,
       host: this.#options.etcdHost,
       port,
@@ -171,6 +175,11 @@ export class SocketsRuntime implements ClusterRuntime {
     });
     this.#members = etcd;
     return etcd;
+  }
+
+  /** An etcd that the user has configured keeps the cluster's clock, and is never skipped ahead. */
+  get #etcdClock(): Clock {
+    return this.#options.customEtcd || !isScaled(this.clock) ? this.clock : this.#heartbeatClock;
   }
 
   startPostgres(): Promise<SocketsPostgres> {
@@ -245,7 +254,15 @@ export class SocketsRuntime implements ClusterRuntime {
 
   async startProxy(options: RuntimeProxyOptions): Promise<RuntimeProxy> {
     const { clock, random } = this.#options;
-    const deps = { clock, random, registry: this.#registry, hosts: this.#hosts, options };
+    const heartbeatClock = this.#heartbeatClock;
+    const deps = {
+      clock,
+      heartbeatClock,
+      random,
+      registry: this.#registry,
+      hosts: this.#hosts,
+      options,
+    };
     this.#proxy = await startSocketsProxy(deps);
     return this.#proxy;
   }
@@ -259,9 +276,22 @@ export class SocketsRuntime implements ClusterRuntime {
     return this.#registry.addToxic(applied, describePeerLinks(members));
   }
 
-  /** Resumes a paused clock while waiting, since the work could not finish otherwise. */
   finish<T>(work: Promise<T>): Promise<T> {
     return this.time.runUntilSettled(work);
+  }
+
+  advanceIfPaused(ms: number): Promise<void> {
+    return this.time.advanceIfPaused(ms);
+  }
+
+  skipHeartbeatsWhile(isStable: () => boolean): void {
+    // etcd's own timers are skipped too, and its flags may give them work, such as compactions.
+    if (this.#options.customEtcd || this.#options.etcdFlags?.length) return;
+    const listClocks = () => [
+      this.#heartbeatClock,
+      ...this.#hosts.map((host) => host.heartbeatClock),
+    ];
+    this.time.skipHeartbeats(() => (isStable() ? listClocks() : []));
   }
 
   onSuspension(listener: (durationMs: number) => void): void {

@@ -1,4 +1,12 @@
-import { type Clock, type Duration, type ScaledClock, toMilliseconds } from "@leaderlab/clock";
+import {
+  type Clock,
+  type Duration,
+  type HeartbeatClock,
+  type ScaledClock,
+  settle,
+  toMilliseconds,
+} from "@leaderlab/clock";
+import { createRealClock } from "@leaderlab/clock/real";
 import { is } from "@leaderlab/options";
 import type { TimeControl, TimeMode } from "../../time/time-control.ts";
 import { TimeError } from "../../time/time-error.ts";
@@ -19,6 +27,10 @@ const maxTurns = 2000;
  * health check.
  */
 const maxStepMs = 120_000;
+/** How often `runUntilSettled` advances a paused clock, in real time. */
+const pollIntervalMs = 5;
+/** Smaller differences between two times are rounding errors. */
+const roundingMs = 0.001;
 
 export interface SocketsTimeOptions {
   readonly clock: Clock;
@@ -39,8 +51,9 @@ export class SocketsTime implements TimeControl {
   #speedBeforePause = 1;
   #isAdvancing = false;
   #isShuttingDown = false;
-  /** How many calls of `runUntilSettled` are keeping a paused clock running. */
-  #runCount = 0;
+  /** The `advanceIfPaused` in progress, which concurrent waits share. */
+  #backgroundAdvance: Promise<void> | undefined;
+  #listSkippableClocks: () => readonly HeartbeatClock[] = () => [];
 
   constructor(options: SocketsTimeOptions) {
     this.#options = options;
@@ -58,6 +71,8 @@ export class SocketsTime implements TimeControl {
 
   setSpeed(speed: number): void {
     const clock = this.#requireScaledClock();
+    // The shutdown needs its timers.
+    if (this.#isShuttingDown) return;
     if (this.#isAdvancing)
       throw new TimeError("the clock is already being advanced; wait for that to finish");
     clock.setSpeed(is.number(speed, "setSpeed: the speed"));
@@ -83,22 +98,58 @@ export class SocketsTime implements TimeControl {
     });
   }
 
-  /** Lets a paused clock run until `work`, and any work that overlaps with it, has settled. */
+  /** Awaits `work`. Whenever the clock is paused meanwhile, it advances at its last speed. */
   async runUntilSettled<T>(work: Promise<T>): Promise<T> {
-    if (this.#runCount === 0 && this.speed !== 0) return work;
-    this.resume();
-    this.#runCount += 1;
-    try {
-      return await work;
-    } finally {
-      this.#runCount -= 1;
-      if (this.#runCount === 0 && !this.#isShuttingDown) this.pause();
+    const settled = new AbortController();
+    const abort = () => settled.abort();
+    work.then(abort, abort);
+    const realClock = createRealClock();
+    for (;;) {
+      await realClock.sleep(pollIntervalMs, settled.signal).catch(() => {});
+      if (settled.signal.aborted) return work;
+      await this.advanceIfPaused(pollIntervalMs * this.#speedBeforePause);
     }
+  }
+
+  /** Implements `Cluster.advanceIfPaused`. It always yields to the event loop. */
+  async advanceIfPaused(ms: number): Promise<void> {
+    const { clock, work } = this.#options;
+    await settle();
+    if (!isScaled(clock) || clock.speed !== 0 || this.#isAdvancing || work.isPending) return;
+    this.#backgroundAdvance ??= clock
+      .advance(ms, () => this.#waitForIdle())
+      .finally(() => {
+        this.#backgroundAdvance = undefined;
+      });
+    await this.#backgroundAdvance;
   }
 
   async advance(duration: Duration): Promise<void> {
     const ms = toMilliseconds(duration, "advance");
-    await this.#advanceExclusively((clock) => clock.advance(ms, () => this.#waitForIdle()));
+    await this.#advanceExclusively(async (clock) => {
+      const untilMs = clock.now() + ms;
+      do {
+        await this.#stepUntil(clock, untilMs);
+        if (clock.speed === 0) await clock.advance(0, () => this.#waitForIdle());
+      } while (clock.speed === 0 && clock.now() < untilMs - roundingMs);
+    });
+  }
+
+  /** Sets the function that returns the clocks whose timers an advance may skip at that moment. */
+  skipHeartbeats(listClocks: () => readonly HeartbeatClock[]): void {
+    this.#listSkippableClocks = listClocks;
+  }
+
+  /** Fires the next timer that cannot be skipped, or moves to `untilMs` if that comes first. */
+  async #stepUntil(clock: ScaledClock, untilMs: number): Promise<void> {
+    const end = clock.setTimer(untilMs - clock.now(), () => {});
+    const resumes = this.#listSkippableClocks().map((heartbeatClock) => heartbeatClock.suspend());
+    try {
+      await clock.step();
+    } finally {
+      end.cancel();
+      for (const resume of resumes) resume();
+    }
   }
 
   /**
@@ -119,11 +170,14 @@ export class SocketsTime implements TimeControl {
 
   async #advanceExclusively(work: (clock: ScaledClock) => Promise<void>): Promise<void> {
     const clock = this.#requireScaledClock();
+    if (this.#isShuttingDown)
+      throw new TimeError("cannot advance the clock: the cluster was stopped");
     if (clock.speed !== 0) throw new TimeError("time is running: pause it first");
     if (this.#isAdvancing)
       throw new TimeError("the clock is already being advanced; wait for that to finish");
     this.#isAdvancing = true;
     try {
+      await this.#backgroundAdvance;
       await this.#waitForIdle();
       // The clock resumes if the cluster is stopped in the meantime.
       if (clock.speed === 0) await work(clock);
@@ -159,7 +213,7 @@ export class SocketsTime implements TimeControl {
   }
 }
 
-function isScaled(clock: Clock): clock is ScaledClock {
+export function isScaled(clock: Clock): clock is ScaledClock {
   return "setSpeed" in clock;
 }
 

@@ -11,7 +11,10 @@ import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
 import type { HostLinks } from "./host-links.ts";
 
 export interface SocketsProxyDeps {
+  /** The clock of the proxy's links. */
   readonly clock: Clock;
+  /** The clock of the proxy itself. Default: `clock`. */
+  readonly heartbeatClock?: Clock;
   readonly random: Random;
   readonly registry: LinkRegistry;
   readonly hosts: readonly { readonly machine: HostLinks }[];
@@ -31,7 +34,7 @@ const loopback = "127.0.0.1";
  * port is in use, rejects with Node's error (such as EADDRINUSE) and leaves no port open.
  */
 export async function startSocketsProxy(deps: SocketsProxyDeps): Promise<SocketsProxy> {
-  const { clock, random, registry, hosts, options } = deps;
+  const { clock, heartbeatClock = clock, random, registry, hosts, options } = deps;
   const { settings, etcd, prefix, onProxied } = options;
   const addLink = (from: string, to: string, readsGrpc = false) => {
     const link = new Link({ name: { from, to }, clock, random, readsGrpc });
@@ -46,12 +49,12 @@ export async function startSocketsProxy(deps: SocketsProxyDeps): Promise<Sockets
   };
   const backends = await Promise.all(hosts.map((host) => host.machine.openProxyRelays(trackReply)));
   const etcdRelay = etcd && (await relayEtcd(etcd, addLink));
-  const client = etcd && connectEtcd(etcd, etcdRelay, clock);
+  const client = etcd && connectEtcd(etcd, etcdRelay, heartbeatClock);
   const anyPort = { host: loopback, port: 0 };
   const relays: Relay[] = [];
   const proxy = await startLeaderProxy({
     backends,
-    clock,
+    clock: heartbeatClock,
     grpc: anyPort,
     rest: anyPort,
     admin: { host: loopback, port: settings.adminPort ?? 0 },

@@ -116,15 +116,22 @@ async function runOperation<T>(
   deps: CounterpartyDeps,
   work: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
-  if (deps.signal.aborted) throw new CounterpartyError("conflict", `${name}: the lab was stopped`);
+  const createStoppedError = () =>
+    new CounterpartyError("conflict", `${name}: the lab was stopped`);
+  if (deps.signal.aborted) throw createStoppedError();
   const done = new LinkedAbortController(deps.signal);
   let timer: Timer | undefined;
   const result = new Promise<T>((resolve, reject) => {
     const limitMs = longTimeoutsMs[name] ?? timeoutMs;
     timer = deps.timeoutClock.setTimer(limitMs, () => {
       const hint = timeoutHints[name] ?? timeoutHints["default"];
-      reject(new CounterpartyError("conflict", `no result within ${limitMs / 1000} s; ${hint}`));
+      const parts = [`no result within ${limitMs / 1000} s`, deps.findObstacle?.(), hint];
+      reject(new CounterpartyError("conflict", parts.filter(Boolean).join("; ")));
     });
+    done.signal.addEventListener(
+      "abort",
+      () => deps.signal.aborted && reject(createStoppedError()),
+    );
     work(done.signal).then(resolve, reject);
   });
   try {

@@ -19,6 +19,10 @@ export interface CounterpartyNode extends LabNode {
   readonly isServing: boolean;
   /** Resolves when the node is serving, or when none of its processes is running. */
   waitUntilStarted?(signal: AbortSignal): Promise<void>;
+  /** @internal Resolves when the node can reach its database. Rejects if it cannot. */
+  waitForDatabase?(signal: AbortSignal): Promise<void>;
+  /** @internal The public key in hex, if the lab knows it. */
+  readonly pubkey?: string | undefined;
   /** Stops and starts the node. Both do nothing if it is in that state already. */
   readonly control?: { stop(): Promise<unknown>; start(): Promise<unknown> };
 }
@@ -42,8 +46,10 @@ export interface CounterpartyDeps {
   addPeer(name: string): Promise<unknown>;
   /** Returns the recorded calls of all nodes. */
   calls(): readonly LabCall[];
-  /** @internal Advances a virtual clock a little, for an operation that waits for the nodes. */
-  readonly passTime?: (() => Promise<void>) | undefined;
+  /** @internal Waits for nodes to start, which may need a paused clock to advance. Default: it polls. */
+  waitForNodes?(isReady: () => Promise<boolean>, signal: AbortSignal): Promise<void>;
+  /** @internal Returns what keeps the app's node from answering, for the message of a timeout. */
+  findObstacle?(): string | undefined;
   /** Awaits an operation. A simulated lab advances its clock until the operation settles. */
   finish?<T>(work: Promise<T>): Promise<T>;
 }
@@ -85,8 +91,9 @@ export class Lab {
   async requireServing(node: CounterpartyNode, signal: AbortSignal): Promise<CounterpartyNode> {
     await node.waitUntilStarted?.(signal);
     const current = this.node("node", node.name);
-    if (current.isServing) return current;
-    throw new CounterpartyError("conflict", describeOffline(current));
+    if (!current.isServing) throw new CounterpartyError("conflict", describeOffline(current));
+    await current.waitForDatabase?.(signal);
+    return current;
   }
 
   /** Polls until `predicate` returns true, or for at most `limitMs`. Rejects if the signal aborts. */
@@ -105,7 +112,8 @@ export class Lab {
 
   /** Returns a node's public key, or undefined if it has not been seen serving. */
   async identify(node: CounterpartyNode, signal: AbortSignal): Promise<string | undefined> {
-    const { key = node.name } = node;
+    const { key = node.name, pubkey } = node;
+    if (pubkey !== undefined) return pubkey;
     if (!this.#identities.has(key) && node.isServing) {
       const info = await this.call(node, signal, (client, settings) =>
         client.unary(lnd.lightning.methods.GetInfo, {}, settings),
@@ -130,6 +138,7 @@ export class Lab {
     signal: AbortSignal,
     request: (client: RpcClient, settings: CallSettings) => Promise<T>,
   ): Promise<T> {
+    if (node.waitForDatabase) await node.waitForDatabase(signal);
     const client = node.connect();
     try {
       const metadata = { macaroon: readMacaroon(node), [setupCallKey]: "true" };

@@ -24,7 +24,7 @@ export async function pay(
       ? undefined
       : BigInt(requireInteger("satoshis", satoshis, 1, maxSatoshis)) * 1000n;
   if (typeof wait !== "boolean") throw invalidArgument("wait", wait, "true or false");
-  if (wait) await lab.waitUntil(() => isReady(parsed, lab, signal), signal);
+  if (wait) await waitUntilReady(parsed, lab, signal);
   const invoice = await findInvoice(parsed, lab, signal);
   const failure = await explainInvoice(invoice, lab);
   if (failure !== undefined) throw failure;
@@ -66,18 +66,27 @@ export async function pay(
   };
 }
 
-/** Whether the app's node serves, and the payee too if it is in this lab. */
+function waitUntilReady(invoice: ParsedInvoice, lab: Lab, signal: AbortSignal): Promise<void> {
+  const predicate = () => isReady(invoice, lab, signal);
+  return (
+    lab.deps.waitForNodes?.(predicate, signal) ??
+    lab.waitUntil(async () => {
+      for (const node of lab.deps.nodes()) await node.waitUntilStarted?.(signal);
+      return predicate();
+    }, signal)
+  );
+}
+
+/** Whether the app's node serves and reaches its database, and the payee too if it is in this lab. */
 async function isReady({ payeeKey }: ParsedInvoice, lab: Lab, signal: AbortSignal) {
-  for (const node of lab.deps.nodes()) await node.waitUntilStarted?.(signal);
+  if (lab.deps.findObstacle?.() !== undefined) return false;
   if (lab.deps.nodes().some(({ isPeer, isServing }) => !isPeer && !isServing)) return false;
   const payee = await lab.findByIdentity(payeeKey, signal);
   if (payee?.isServing === false) return false;
   for (const node of lab.deps.nodes()) {
     if (!node.isServing) continue;
     // SERVER_ACTIVE begins before a node has joined the network, and ends after it has left.
-    if (await lab.deps.lightning.find((await lab.identify(node, signal)) ?? "")) continue;
-    await lab.deps.passTime?.();
-    return false;
+    if (!(await lab.deps.lightning.find((await lab.identify(node, signal)) ?? ""))) return false;
   }
   return true;
 }

@@ -1,0 +1,153 @@
+import { setMaxListeners } from "node:events";
+import type { Clock } from "@leaderlab/clock";
+import { type Cluster, type ClusterNode, findLeader, isHeld, isServing } from "@leaderlab/cluster";
+import { conflict } from "./conflict.ts";
+import { describeSituation, findLeaderObstacle, findStartObstacle } from "./obstacles.ts";
+
+/**
+ * How long an obstacle may stand before a wait gives up, so that a concurrent call can remove it.
+ * The error still arrives within the 5 s that Jest and Vitest give a test.
+ */
+export const obstacleGraceMs = 3000;
+/** How long a node may take to serve once the leases before it have expired. */
+const startTimeoutMs = 30_000;
+/** How long an action may take. A partitioned leader takes 35 s to stop. */
+const actionTimeoutMs = 60_000;
+const pollIntervalMs = 5;
+/** After this long without an event, the lab is only waiting for a timer, such as a lease's. */
+const quietMs = 50;
+/** How far a paused clock then moves between two polls. */
+const fastForwardMs = 250;
+
+/** The options of a wait. */
+export interface WaitOptions {
+  /** Returns what keeps the wait from ending, if only another call can remove it. */
+  readonly findObstacle?: () => string | undefined;
+  /** How long an obstacle may stand. Default: 3 s. */
+  readonly graceMs?: number;
+  /** Default: 30 s more than the TTL. */
+  readonly timeoutMs?: number;
+  /** Whether a paused clock must not outrun real time, because the wait's progress is no event. */
+  readonly keepsPace?: boolean;
+  /** Ends the wait with its reason. */
+  readonly signal?: AbortSignal;
+}
+
+/**
+ * The one way in which a lab waits. It polls, so it cannot miss a change of state. While the lab's
+ * clock is paused or virtual, it makes the time pass that the nodes need.
+ */
+export class LabWaits {
+  readonly #cluster: Cluster;
+  readonly #realClock: Clock;
+  readonly #stopSignal: AbortSignal;
+
+  /** `realClock` is never paused. */
+  constructor(cluster: Cluster, realClock: Clock) {
+    this.#cluster = cluster;
+    this.#realClock = realClock;
+    this.#stopSignal = cluster.peers.signal;
+    // Every pending call listens to it.
+    setMaxListeners(0, this.#stopSignal);
+  }
+
+  /**
+   * Waits until `isDone` returns true, and resolves with undefined. If it gives up, it resolves with
+   * what was in the way. Rejects if the lab stops.
+   */
+  async poll(
+    isDone: () => boolean | Promise<boolean>,
+    options: WaitOptions = {},
+    wakeUp?: AbortSignal,
+  ): Promise<string | undefined> {
+    const [cluster, clock] = [this.#cluster, this.#realClock];
+    const { findObstacle, graceMs = obstacleGraceMs, keepsPace = false, signal } = options;
+    const { timeoutMs = cluster.sessionTtlSeconds * 1000 + startTimeoutMs } = options;
+    const startMs = clock.now();
+    let [unblockedMs, progressMs, skippedMs] = [startMs, startMs, 0];
+    let lastEvent = cluster.timeline.events.at(-1);
+    while (!(await isDone())) {
+      this.#stopSignal.throwIfAborted();
+      signal?.throwIfAborted();
+      const nowMs = clock.now();
+      const waitedMs = nowMs - startMs + skippedMs;
+      const obstacle = findObstacle?.();
+      if (obstacle === undefined) unblockedMs = nowMs;
+      else if (nowMs - unblockedMs >= graceMs) return obstacle;
+      if (lastEvent !== cluster.timeline.events.at(-1)) progressMs = nowMs;
+      lastEvent = cluster.timeline.events.at(-1);
+      if (waitedMs >= timeoutMs) {
+        return obstacle ?? `after ${timeoutMs / 1000} s, ${describeSituation(cluster)}`;
+      }
+      // Time cannot remove an obstacle, so a call that fails leaves a paused clock where it was.
+      const passesTime = obstacle === undefined && cluster.time.speed === 0;
+      // The end of a wait is never skipped, because real I/O may still be under way.
+      const canSkip = nowMs - progressMs >= quietMs && waitedMs < timeoutMs - obstacleGraceMs;
+      if (passesTime && canSkip && !keepsPace) {
+        const beforeMs = cluster.clock.now();
+        await cluster.advanceIfPaused(fastForwardMs);
+        skippedMs += Math.min(fastForwardMs, cluster.clock.now() - beforeMs);
+      } else {
+        await clock.sleep(pollIntervalMs, wakeUp ?? this.#stopSignal).catch(() => {});
+        if (passesTime && !wakeUp?.aborted) await cluster.advanceIfPaused(pollIntervalMs);
+      }
+    }
+    return undefined;
+  }
+
+  /** Like `poll`, but rejects instead of giving up. `description` completes "cannot …". */
+  async require(
+    description: string,
+    isDone: () => boolean | Promise<boolean>,
+    options?: WaitOptions,
+  ): Promise<void> {
+    const obstacle = await this.poll(isDone, options);
+    if (obstacle !== undefined) throw conflict(`cannot ${description}: ${obstacle}`);
+  }
+
+  /** Like `poll`, until `work` settles. Rejects if it does. The default timeout is 60 s. */
+  async settle(work: Promise<unknown>, options?: WaitOptions): Promise<string | undefined> {
+    const settled = new AbortController();
+    const abort = () => settled.abort();
+    work.then(abort, abort);
+    const { signal } = settled;
+    const withTimeout = { timeoutMs: actionTimeoutMs, ...options };
+    const obstacle = await this.poll(() => signal.aborted, withTimeout, signal);
+    if (obstacle === undefined) await work;
+    return obstacle;
+  }
+
+  /** Like `settle`, but resolves with the result of `work`, and rejects instead of giving up. */
+  async finish<T>(description: string, work: Promise<T>, options?: WaitOptions): Promise<T> {
+    const obstacle = await this.settle(work, options);
+    if (obstacle === undefined) return work;
+    throw conflict(`the attempt to ${description} has not finished: ${obstacle}`);
+  }
+
+  /** Waits until clients reach a leader that serves. */
+  async forLeader(): Promise<void> {
+    const cluster = this.#cluster;
+    const obstacle = await this.poll(() => this.#isReachable(findLeader(cluster)), {
+      findObstacle: () => findLeaderObstacle(cluster),
+    });
+    if (obstacle !== undefined) throw conflict(`gave up waiting for a leader: ${obstacle}`);
+  }
+
+  /** Waits until a node that was just started serves, stands by, or can get no further. */
+  async forStart(node: ClusterNode): Promise<void> {
+    const cluster = this.#cluster;
+    const isAhead = (other: ClusterNode) =>
+      other.isUp && other.keyRevision > 0 && other.keyRevision < node.keyRevision;
+    const hasStarted = () => {
+      if (isHeld(node) || node.isPaused) return true;
+      if (node === findLeader(cluster)) return this.#isReachable(node);
+      return isServing(node) || cluster.nodes.some(isAhead);
+    };
+    await this.poll(hasStarted, { findObstacle: () => findStartObstacle(cluster, node) });
+  }
+
+  #isReachable(node: ClusterNode | undefined): boolean {
+    const { proxy } = this.#cluster;
+    return isServing(node) && (proxy === undefined || proxy.leader === node?.name);
+  }
+}

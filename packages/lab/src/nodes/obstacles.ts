@@ -1,0 +1,88 @@
+/**
+ * An obstacle is a state that keeps a call from completing, and that only another call can end. It
+ * is described as what is wrong and what to do. A fault that undoes itself is no obstacle.
+ */
+import {
+  type Cluster,
+  type ClusterNode,
+  findLeader,
+  isLinkMeant,
+  isServing,
+  parseLinkName,
+  type ServerProcess,
+} from "@leaderlab/cluster";
+
+/** Returns why no leader can come to serve the lab's clients, if that is certain. */
+export function findLeaderObstacle(cluster: Cluster): string | undefined {
+  const obstacles = cluster.nodes.map((node) => findStartObstacle(cluster, node));
+  return obstacles.includes(undefined) ? undefined : [...new Set(obstacles)].join("; ");
+}
+
+/** Returns why a node or peer cannot come to serve, if that is certain. */
+export function findStartObstacle(cluster: Cluster, node: ClusterNode): string | undefined {
+  const { name, state, status } = node;
+  if (!node.isUp) return `${name} is ${status} (start it)`;
+  if (node.isPaused) return findPauseObstacle(cluster, node);
+  if (node.overrides.holdIn === state) return `${name} is held in ${state} (override its holdIn)`;
+  if (!cluster.nodes.includes(node)) return undefined;
+  if (isServing(node)) return findPartition(cluster, "proxy", name);
+  return node.isElected ? findDatabaseObstacle(cluster, node) : findEtcdObstacle(cluster, node);
+}
+
+/** Returns why the leader, or another node, cannot answer the calls that need its database. */
+export function findDatabaseObstacle(
+  cluster: Cluster,
+  node = findLeader(cluster),
+): string | undefined {
+  return node?.flags.includes("--db.backend=etcd") ? findEtcdObstacle(cluster, node) : undefined;
+}
+
+/** Returns an obstacle if a process is paused. */
+export function findPauseObstacle(
+  { faults }: Cluster,
+  { name, isPaused }: Pick<ClusterNode, "name" | "isPaused">,
+): string | undefined {
+  const resumesByItself = faults.some(
+    ({ spec, remainingMs }) =>
+      spec.kind === "pause" && spec.node === name && remainingMs !== undefined,
+  );
+  return isPaused && !resumesByItself ? `${name} is paused (resume or kill it)` : undefined;
+}
+
+function findEtcdObstacle(cluster: Cluster, node: ClusterNode): string | undefined {
+  const { etcd, faults } = cluster;
+  const partition = findPartition(cluster, node.name, "etcd");
+  if (partition !== undefined) return partition;
+  const mayRecover = faults.some(
+    ({ spec, remainingMs }) =>
+      (spec.kind === "etcdDown" || spec.kind === "pause") && remainingMs !== undefined,
+  );
+  if (mayRecover) return undefined;
+  const server = cluster.process(node.member ?? "etcd") as ServerProcess;
+  if (!server.isRunning) return `${server.name} is down (start it)`;
+  if (server.isPaused) return `${server.name} is paused (resume it)`;
+  const members = etcd.members.filter(({ isRemoved }) => !isRemoved);
+  const absent = members.filter(({ isRunning, isPaused }) => !isRunning || isPaused);
+  if (absent.length === 0 || absent.length * 2 < members.length) return undefined;
+  return `etcd has no quorum (start or resume ${absent.map(({ name }) => name).join(", ")})`;
+}
+
+function findPartition({ faults }: Cluster, from: string, to: string): string | undefined {
+  const isCut = faults.some(({ spec, remainingMs }) => {
+    const link = spec.kind === "blackhole" ? parseLinkName(spec.link) : undefined;
+    return link !== undefined && isLinkMeant({ from, to }, link) && remainingMs === undefined;
+  });
+  return isCut ? `the link ${from}:${to} is partitioned (heal it)` : undefined;
+}
+
+/** Describes the nodes, etcd and the faults, for a wait that timed out without a known obstacle. */
+export function describeSituation({ nodes, etcd, faults }: Cluster): string {
+  return [
+    ...nodes.map(
+      ({ name, isPaused, state, status }) =>
+        `${name} is ${isPaused ? "paused" : (state ?? status)}`,
+    ),
+    ...(etcd.isRunning ? [] : ["etcd is down"]),
+    ...faults.map(({ id, spec }) => `${id} (${spec.kind}) is active`),
+  ].join(", ");
+}

@@ -1,0 +1,58 @@
+import type { Clock } from "@leaderlab/clock";
+import { findLeader, isServing, toCounterpartyDeps } from "@leaderlab/cluster";
+import { type Counterparty, type CounterpartyNode, createCounterparty } from "@leaderlab/lnd-sim";
+import { controlProcess } from "../nodes/control-node.ts";
+import type { LabNodes } from "../nodes/lab-nodes.ts";
+import { findDatabaseObstacle, findLeaderObstacle } from "../nodes/obstacles.ts";
+
+/** How long `pay` with `wait` waits on a paused clock once the leases have expired. */
+const payTimeoutMs = 110_000;
+
+/** Creates a lab's counterparty, which waits for nodes and controls peers as the lab itself does. */
+export function createLabCounterparty(
+  nodes: LabNodes,
+  timeoutClock: Clock,
+  addPeer: (name: string) => Promise<unknown>,
+): Counterparty {
+  const { cluster, lifecycle } = nodes;
+  const { waits } = lifecycle;
+  const clusterDeps = toCounterpartyDeps(cluster, nodes.network);
+  const isLeaderServing = () => isServing(findLeader(cluster));
+  const findNoLeaderObstacle = () =>
+    cluster.nodes.length === 0 || isLeaderServing() ? undefined : findLeaderObstacle(cluster);
+  const findObstacle = () => findDatabaseObstacle(cluster);
+  const findAnyObstacle = () => findNoLeaderObstacle() ?? findObstacle();
+  const ownNode: Partial<CounterpartyNode> = {
+    waitUntilStarted: (signal) =>
+      waits.require(
+        "call lnd",
+        () => isLeaderServing() || cluster.nodes.every(({ isUp, isPaused }) => !isUp || isPaused),
+        { findObstacle: findNoLeaderObstacle, signal },
+      ),
+    waitForDatabase: (signal) =>
+      waits.require("call lnd", () => !findObstacle(), { findObstacle, signal }),
+  };
+  const toPeer = (name: string): Partial<CounterpartyNode> => ({
+    control: {
+      stop: () => controlProcess(lifecycle, cluster.node(name), "stop"),
+      start: () => controlProcess(lifecycle, cluster.node(name), "start"),
+    },
+  });
+  return createCounterparty({
+    ...clusterDeps,
+    timeoutClock,
+    addPeer,
+    nodes: () =>
+      clusterDeps.nodes().map((node) => {
+        const pubkey = nodes.getPubkey(node.name);
+        return Object.assign(node, { pubkey }, node.isPeer ? toPeer(node.name) : ownNode);
+      }),
+    findObstacle: findAnyObstacle,
+    // The caller may start a node at any time, so an obstacle does not end this wait.
+    async waitForNodes(isReady, signal) {
+      const options = { findObstacle: findAnyObstacle, signal, graceMs: Infinity };
+      const timeoutMs = cluster.sessionTtlSeconds * 1000 + payTimeoutMs;
+      await waits.require("pay", isReady, { ...options, timeoutMs });
+    },
+  });
+}

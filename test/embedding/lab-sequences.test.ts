@@ -1,0 +1,122 @@
+import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { dirname } from "node:path";
+import { describe, test } from "node:test";
+import { settle } from "@leaderlab/clock";
+import { getSeeds } from "@leaderlab/clock/testing";
+import type { Lab, LabOptions } from "@leaderlab/lab";
+import { startLab } from "@leaderlab/playground";
+import fc from "fast-check";
+import { arbitraryCall, type Call, trackChanges } from "./lab-commands.ts";
+
+const layouts: readonly LabOptions[] = [
+  { nodes: 2 },
+  { nodes: 2, db: "etcd" },
+  { nodes: 3, etcdMembers: 3 },
+  { nodes: 1 },
+  { nodes: 2, proxy: false },
+];
+
+/** The errors that explain a refusal. Anything else is a bug. */
+const refusals = /^(Counterparty|NodeState|Fault|Time)Error$/;
+/** A wait that ran into its timeout was not prompt, and found nothing in its way. */
+const timeouts = /after \d+ s|within \d+ s|has not finished/;
+
+interface Outcome {
+  readonly call: Call;
+  readonly error?: Error;
+}
+
+/** The calls that overlap, because none of them has been awaited yet. */
+interface Model {
+  readonly pending: Promise<Outcome>[];
+  readonly listChanges: () => readonly string[];
+}
+
+const attempt = (call: Call, lab: Lab): Promise<Outcome> =>
+  call.run(lab).then(
+    () => ({ call }),
+    (error) => ({ call, error }),
+  );
+
+async function awaitPending({ pending }: Model): Promise<readonly Outcome[]> {
+  const outcomes = await Promise.all(pending.splice(0));
+  for (const { call, error } of outcomes) {
+    if (error === undefined || (refusals.test(error.name) && !timeouts.test(error.message))) continue;
+    assert.fail(`${call.text} rejected with ${error.stack}`);
+  }
+  return outcomes;
+}
+
+class CallCommand implements fc.AsyncCommand<Model, Lab> {
+  readonly #call: Call;
+  readonly #isAwaited: boolean;
+
+  constructor(call: Call, isAwaited: boolean) {
+    this.#call = call;
+    this.#isAwaited = isAwaited;
+  }
+
+  check = () => true;
+  toString = () => `${this.#isAwaited ? "await" : "void"} ${this.#call.text}`;
+
+  async run(model: Model, lab: Lab): Promise<void> {
+    model.pending.push(attempt(this.#call, lab));
+    if (!this.#isAwaited) return;
+    const outcomes = await awaitPending(model);
+    const resolved = outcomes.filter(({ error }) => error === undefined).map(({ call }) => call);
+    const unexplained = model
+      .listChanges()
+      .filter((change) => !resolved.some(({ effects }) => effects?.test(change)));
+    const errors = outcomes.map(({ error }) => error?.message).join(" / ");
+    assert.deepEqual(unexplained, [], `a rejected call caused ${unexplained}: ${errors}`);
+    if (outcomes.length === 1) await resolved[0]?.verify?.(lab);
+  }
+}
+
+/** Plays commands, stops the lab while the last ones may be pending, and calls it some more. */
+async function play(
+  options: LabOptions,
+  commands: Iterable<fc.AsyncCommand<Model, Lab>>,
+  lateCalls: readonly Call[],
+): Promise<void> {
+  await using lab = await startLab(options);
+  const folder = dirname(lab.status().envPath);
+  const model = { pending: [], listChanges: trackChanges(lab) };
+  await fc.asyncModelRun(() => ({ model, real: lab }), commands);
+  const stopped = lab.stop();
+  const callLate = () => lateCalls.map((call) => attempt(call, lab));
+  await Promise.all([stopped, awaitPending({ ...model, pending: [...model.pending, ...callLate()] })]);
+  const eventCount = lab.timeline.events.length;
+  await awaitPending({ ...model, pending: callLate() });
+  assert.deepEqual(lab.timeline.events.slice(eventCount), []);
+  assert.deepEqual(lab.status().nodes.filter(({ state }) => state !== null), []);
+  assert.ok(!existsSync(folder), `${folder} is left`);
+}
+
+// The labs mostly wait, so they share the process. An unhandled rejection fails the run.
+describe("every sequence of calls ends", { concurrency: 12 }, () => {
+  for (const clock of ["real", "virtual"] as const) {
+    for (const seed of getSeeds(10)) {
+      const options = { ...layouts[seed % layouts.length], ...(clock === "virtual" && { clock }) };
+      test(`on the ${clock} clock, with LEADERLAB_SEED=${seed}`, { timeout: 600_000 }, async () => {
+        const call = arbitraryCall(options);
+        const isAwaited = fc.integer({ min: 1, max: 10 }).map((roll) => roll <= 6);
+        const command = fc.tuple(call, isAwaited).map((args) => new CallCommand(...args));
+        const commands = fc.commands([command], { maxCommands: 24, size: "max" });
+        const property = fc.asyncProperty(
+          fc.noBias(commands),
+          fc.noBias(fc.array(call, { minLength: 4, maxLength: 4 })),
+          (sequence, lateCalls) => play(options, sequence, lateCalls),
+        );
+        await fc.assert(property, { seed, numRuns: 1, endOnFailure: true, includeErrorInReport: true });
+      });
+    }
+  }
+});
+
+test("the stopped labs hold no port, connection or timer", async () => {
+  await settle();
+  const held = process.getActiveResourcesInfo().filter((type) => /^(TCP|Timeout)/.test(type));
+  assert.deepEqual(held, []);
+});
