@@ -9,6 +9,8 @@ export interface Call {
   readonly text: string;
   /** Matches the changes that the call may make, as `listChanges` names them. */
   readonly effects?: RegExp;
+  /** Whether no call may overlap with it. A payment rightly waits for a node that is paused midway. */
+  readonly runsAlone?: boolean;
   run(lab: Lab): Promise<unknown>;
   /** Checks the lab after the call has resolved, if no other call overlapped with it. */
   verify?(lab: Lab): unknown;
@@ -59,7 +61,20 @@ const waitForLeader: Call = {
 
 const listOpenChannels = (lab: Lab) => lab.status().channels.map((each) => each.channelPoint);
 
+const pay: Call = {
+  text: "pay()",
+  runsAlone: true,
+  async run({ counterparty, faults }) {
+    // These faults end or let data pass only as time does, and `pay` does not move a paused clock.
+    if (faults.some(({ spec, remainingMs }) => spec.kind === "latency" || remainingMs)) return;
+    const { invoice } = await counterparty.createInvoice({ payee: "lnd", satoshis: 1 });
+    assert.equal((await counterparty.pay(invoice, { from: "alice" })).status, "settled");
+  },
+};
+
 const otherCalls: readonly Call[] = [
+  pay,
+  pay,
   { text: "heal()", run: (lab) => lab.heal(), verify: (lab) => assert.deepEqual(lab.faults, []) },
   { text: "advance(2s)", run: (lab) => lab.advance("2s") },
   { text: "advance(2m)", run: (lab) => lab.advance("2m") },

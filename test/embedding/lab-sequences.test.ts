@@ -18,7 +18,7 @@ const layouts: readonly LabOptions[] = [
 ];
 
 /** The errors that explain a refusal. Anything else is a bug. */
-const refusals = /^(Counterparty|NodeState|Fault|Time)Error$/;
+const refusals = /^(Counterparty|Payment|NodeState|Fault|Time)Error$/;
 /** A wait that ran into its timeout was not prompt, and found nothing in its way. */
 const timeouts = /after \d+ s|within \d+ s|has not finished/;
 
@@ -43,7 +43,7 @@ async function awaitPending({ pending }: Model): Promise<readonly Outcome[]> {
   const outcomes = await Promise.all(pending.splice(0));
   for (const { call, error } of outcomes) {
     if (error === undefined || (refusals.test(error.name) && !timeouts.test(error.message))) continue;
-    assert.fail(`${call.text} rejected with ${error.stack}`);
+    assert.fail(`${call.text} rejected with ${error.name}: ${error.message}`);
   }
   return outcomes;
 }
@@ -61,8 +61,12 @@ class CallCommand implements fc.AsyncCommand<Model, Lab> {
   toString = () => `${this.#isAwaited ? "await" : "void"} ${this.#call.text}`;
 
   async run(model: Model, lab: Lab): Promise<void> {
+    if (this.#call.runsAlone) await this.#verify(model, lab);
     model.pending.push(attempt(this.#call, lab));
-    if (!this.#isAwaited) return;
+    if (this.#isAwaited || this.#call.runsAlone) await this.#verify(model, lab);
+  }
+
+  async #verify(model: Model, lab: Lab): Promise<void> {
     const outcomes = await awaitPending(model);
     const resolved = outcomes.filter(({ error }) => error === undefined).map(({ call }) => call);
     const unexplained = model
@@ -116,7 +120,8 @@ describe("every sequence of calls ends", { concurrency: 12 }, () => {
 });
 
 test("the stopped labs hold no port, connection or timer", async () => {
-  await settle();
+  // Node releases a closed handle at the end of a turn.
+  await settle().then(settle);
   const held = process.getActiveResourcesInfo().filter((type) => /^(TCP|Timeout)/.test(type));
   assert.deepEqual(held, []);
 });

@@ -8,8 +8,6 @@ export interface ClusterNodeDeps {
   /** The (simulated) machine that the node runs on. */
   readonly host: Host;
   readonly timeline: Timeline;
-  /** Whether the cluster has begun to stop, after which no process may start. */
-  readonly isClusterStopped?: () => boolean;
   /** The cluster's clock, which does not drift or pause with the node. */
   readonly clock: Clock;
   readonly lightning: LightningNetwork;

@@ -160,10 +160,7 @@ export class ClusterNode extends ConnectableNode {
   async start(): Promise<void> {
     while (this.#transition !== undefined) await this.#transition;
     if (this.isUp) throw new NodeStateError(`${this.name} is already running`);
-    const { host, timeline, isClusterStopped } = this.#deps;
-    if (isClusterStopped?.()) {
-      throw new NodeStateError(`cannot start ${this.name}: the cluster was stopped`);
-    }
+    const { host, timeline } = this.#deps;
     this.#status = "running";
     this.#isElected = false;
     this.#isResigning = false;

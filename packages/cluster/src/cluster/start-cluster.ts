@@ -147,16 +147,7 @@ export async function startClusterOn(
     const createsWallet = createWalletPolicy(timeline, backend);
     const members = etcd?.members ?? [];
     const getFaults = () => cluster?.faults ?? [];
-    const isClusterStopped = () => cluster?.peers.signal.aborted === true;
-    const sharedContext = {
-      getFaults,
-      isClusterStopped,
-      endpoints,
-      members,
-      timeline,
-      lightning,
-      createsWallet,
-    };
+    const sharedContext = { getFaults, endpoints, members, timeline, lightning, createsWallet };
     for (let index = 0; index < (options.nodes ?? 3) && canCreateNode(index); index++) {
       const context = { ...sharedContext, name: `lnd-${index + 1}`, index, database };
       nodes.push(createNode(runtime, options, context));
@@ -283,7 +274,6 @@ interface NodeContext {
   readonly lightning: LightningNetwork;
   readonly createsWallet: () => boolean;
   readonly getFaults: () => Cluster["faults"];
-  readonly isClusterStopped: () => boolean;
 }
 
 function createNode(
@@ -299,7 +289,6 @@ function createNode(
     lightning,
     createsWallet,
     getFaults,
-    isClusterStopped,
   }: NodeContext,
 ): ClusterNode {
   const etcd = endpoints[index % endpoints.length];
@@ -326,7 +315,6 @@ function createNode(
     clock: runtime.clock,
     password: walletPassword,
     createsWallet,
-    isClusterStopped,
     isPartitioned: () =>
       getFaults().some(({ spec }) => spec.kind === "blackhole" && selectsEtcdLink(spec.link, name)),
     ...(runtime.autoFinish && { finish: (work) => runtime.finish(work) }),

@@ -53,7 +53,8 @@ export async function controlProcess(
     const isLenient = isPeer || action === "restart";
     const exited = node && isLenient ? node.end(new Promise(() => {})) : process.stop();
     endTurn();
-    const situation = await waits.settle(exited);
+    // etcd gives its clients real time to disconnect.
+    const situation = await waits.settle(exited, { keepsPace: node === undefined });
     if (situation === undefined) return;
     lifecycle.warn(`${process.name} did not stop, so it was killed: ${situation}`);
     await waits.finish(description, process.kill());

@@ -111,8 +111,8 @@ export class LabWaits {
     const abort = () => settled.abort();
     work.then(abort, abort);
     const { signal } = settled;
-    const withTimeout = { timeoutMs: actionTimeoutMs, ...options };
-    const obstacle = await this.poll(() => signal.aborted, withTimeout, signal);
+    const limited = { timeoutMs: actionTimeoutMs, ...options };
+    const obstacle = await this.poll(() => signal.aborted, limited, signal);
     if (obstacle === undefined) await work;
     return obstacle;
   }

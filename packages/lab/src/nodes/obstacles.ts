@@ -59,7 +59,7 @@ function findEtcdObstacle(cluster: Cluster, node: ClusterNode): string | undefin
   );
   if (mayRecover) return undefined;
   const server = cluster.process(node.member ?? "etcd") as ServerProcess;
-  if (!server.isRunning) return `${server.name} is down (start it)`;
+  if (!server.isRunning || !etcd.isRunning) return `${server.name} is down (start it)`;
   if (server.isPaused) return `${server.name} is paused (resume it)`;
   const members = etcd.members.filter(({ isRemoved }) => !isRemoved);
   const absent = members.filter(({ isRunning, isPaused }) => !isRunning || isPaused);

@@ -159,10 +159,6 @@ export class NodeLifecycle {
     return exit;
   }
 
-  get #heartbeatClock(): Clock {
-    return this.#deps.machine.heartbeatClock ?? this.#deps.clock;
-  }
-
   get #isKilled(): boolean {
     return this.#killed.signal.aborted;
   }
@@ -192,8 +188,7 @@ export class NodeLifecycle {
     const { enableLeaderElection } = this.#config.cluster;
     if (!enableLeaderElection) return;
     const { signal } = this.#stopping;
-    const deps = { ...this.#deps, clock: this.#heartbeatClock };
-    this.#elector = await startElector(this.#config, deps, signal);
+    this.#elector = await startElector(this.#config, this.#deps, signal);
     log("INF", "LTND", electionLogTexts(this.#config).campaigning);
     const leaseId = await this.#join(this.#elector);
     this.#report({ kind: "campaigning", leaseId });
@@ -320,7 +315,7 @@ export class NodeLifecycle {
   async #watchLeadership(): Promise<void> {
     const { log, machine } = this.#deps;
     if (this.#elector === undefined) return;
-    const clock = this.#heartbeatClock;
+    const clock = machine.heartbeatClock ?? this.#deps.clock;
     const { signal } = this.#serverStopped;
     const deps = { elector: this.#elector, clock, log, signal, onEvent: machine.onLeaderCheck };
     if ((await watchLeadership(this.#config.leaderCheck, deps)) === "stopped") return;

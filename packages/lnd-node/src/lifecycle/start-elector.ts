@@ -15,7 +15,7 @@ const electorPrefix = (config: LndConfig) =>
 export interface ElectorDeps {
   readonly clock: Clock;
   readonly log: Log;
-  readonly machine: Pick<HostEnvironment, "connectEtcd">;
+  readonly machine: Pick<HostEnvironment, "connectEtcd" | "heartbeatClock">;
 }
 
 /**
@@ -28,7 +28,8 @@ export async function startElector(
   deps: ElectorDeps,
   signal: AbortSignal,
 ): Promise<LeaderElector> {
-  const { clock, log, machine } = deps;
+  const { log, machine } = deps;
+  const clock = machine.heartbeatClock ?? deps.clock;
   const { etcd } = config.db;
   log("INF", "LTND", electionLogTexts(config).usingElector);
   const client = machine.connectEtcd(etcd, [etcd.host], clock, "election");

@@ -14,6 +14,8 @@ import type { PendingWork } from "./pending-work.ts";
 export interface LinkedMachineOptions extends HostLinksOptions {
   readonly work: PendingWork;
   readonly certificate: LabCertificate;
+  /** Aborts when the cluster begins to stop. */
+  readonly stopSignal: AbortSignal;
   /** Opens the node's database instead of its own file. */
   readonly openDatabase?: (() => KeyValueStore) | undefined;
   readonly isSettingUp?: HostEnvironment["isSettingUp"];

@@ -50,6 +50,9 @@ export class SocketsHost extends DiskHost implements Host {
   }
 
   async start(options: StartNodeOptions): Promise<NodeProcess> {
+    if (this.#options.stopSignal.aborted) {
+      throw new Error(`cannot start ${this.name}: the cluster was stopped`);
+    }
     const { clock, random, machine } = this.#boot();
     const protectedMachine = protectRealFiles(options.config, machine, clock.unixNow());
     // Under `leaderlab upgrade`, a test's own nodes report the calls that they get.

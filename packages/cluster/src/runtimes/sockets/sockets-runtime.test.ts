@@ -46,12 +46,11 @@ test("time resumes at its last speed, and runs at least like the machine's when 
     [() => time.pause(), "paused 0"],
     [() => time.resume(), "real 1"],
     [() => time.setSpeed(5), "scaled 5"],
-    [() => time.prepareShutdown(), "scaled 5"],
     [() => time.pause(), "paused 0"],
     [() => time.resume(), "scaled 5"],
     [() => time.setSpeed(0.5), "scaled 0.5"],
     [() => time.prepareShutdown(), "real 1"],
-    [() => time.resume(), "real 1"],
+    [() => time.pause(), "real 1"],
   ];
   for (const [act, expected] of steps) {
     act();

@@ -78,6 +78,7 @@ export class SocketsRuntime implements ClusterRuntime {
   readonly #options: SocketsRuntimeOptions;
   readonly #registry = new LinkRegistry();
   readonly #work = new PendingWork();
+  readonly #stopping = new AbortController();
   readonly #certificate = new LabCertificate();
   readonly #hosts: SocketsHost[] = [];
   readonly #programs: ProgramLinks;
@@ -139,7 +140,8 @@ export class SocketsRuntime implements ClusterRuntime {
         await this.#programs.reopen();
         // Hold the clock until clients have reconnected. Otherwise an advance would expire all
         // their leases first.
-        void this.#work.track(createRealClock().sleep(maxReconnectBackoffMs));
+        const reconnected = createRealClock().sleep(maxReconnectBackoffMs, this.#stopping.signal);
+        void this.#work.track(reconnected.catch(() => {}));
       },
     });
   }
@@ -210,6 +212,7 @@ export class SocketsRuntime implements ClusterRuntime {
         random,
         registry: this.#registry,
         work: this.#work,
+        stopSignal: this.#stopping.signal,
         certificate: options.hasOwnCertificate ? new LabCertificate() : this.#certificate,
         openDatabase: options.openDatabase ?? this.#options.openDatabase,
         isSettingUp: options.isSettingUp,
@@ -299,6 +302,7 @@ export class SocketsRuntime implements ClusterRuntime {
   }
 
   prepareShutdown(): void {
+    this.#stopping.abort();
     this.time.prepareShutdown();
   }
 

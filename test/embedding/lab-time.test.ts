@@ -1,0 +1,115 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { settle } from "@leaderlab/clock";
+import type { Lab, LabOptions } from "@leaderlab/lab";
+import { startLab } from "@leaderlab/playground";
+import { addInvoice, callRest } from "../harness/lab-app.ts";
+
+const dayMs = 86_400_000;
+
+/** Collects the events that follow, apart from those of the clock. */
+function recordEvents({ timeline }: Lab) {
+  const afterSeq = timeline.events.at(-1)?.seq ?? 0;
+  return () =>
+    timeline.events.filter(({ seq, kind }) => seq > afterSeq && !/^(time|stood)/.test(kind));
+}
+
+test("on the default clock, a leader that was killed or stopped comes back as a standby", async () => {
+  await using lab = await startLab({ nodes: 2 });
+  for (const action of ["kill", "stop"] as const) {
+    const node = lab.node("lnd");
+    await node[action]();
+    assert.notEqual(await lab.waitForLeader(), node);
+    await node.start();
+    assert.equal((await callRest(node, "/v1/state")).state, "WAITING_TO_START");
+  }
+});
+
+test("a busy process causes no failover, and the proxy refuses no call", async () => {
+  await using lab = await startLab({ nodes: 2 });
+  const listEvents = recordEvents(lab);
+  // Together, the stalls are longer than the TTL and the proxy's timeout.
+  for (let stall = 0; stall < 8; stall++) {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 900);
+    await settle();
+  }
+  assert.ok(await addInvoice(lab, 1));
+  assert.deepEqual(listEvents(), []);
+});
+
+const layouts: readonly LabOptions[] = [{}, { db: "etcd" }, { etcdMembers: 3 }, { ttl: "20s" }];
+for (const layout of layouts) {
+  test(`a calm cluster skips a day, and then fails over as usual (${JSON.stringify(layout)})`, async () => {
+    await using lab = await startLab({ nodes: 2, clock: "virtual", mineEvery: "6h", ...layout });
+    const listEvents = recordEvents(lab);
+    const invoices = [];
+    for (const expiry of [86_000, 87_000]) {
+      invoices.push((await callRest(lab, "/v1/invoices", { value: 1, expiry })).payment_request);
+    }
+    await lab.advance(dayMs);
+    const events = listEvents();
+    assert.deepEqual(
+      events.map(({ kind, atMs }) => [kind, Math.round((atMs - Number(events[0]?.atMs)) / 1000)]),
+      [0, 1, 2, 3].map((index) => ["blocksMined", index * 21_600]),
+    );
+    const found = await Promise.all(invoices.map((each) => lab.counterparty.lookupInvoice(each)));
+    assert.deepEqual(found.map(({ state }) => state), ["expired", "open"]);
+
+    await lab.node("lnd-1").kill();
+    await lab.advance("1s");
+    assert.equal(lab.status().leader, null);
+    assert.equal((await lab.waitForLeader()).name, "lnd-2");
+    assert.deepEqual(listEvents().filter(({ kind }) => kind === "violation"), []);
+  });
+}
+
+test("a day skips nothing of a failover or a fault", async () => {
+  await using lab = await startLab({ nodes: 3, clock: "virtual" });
+  await lab.advance("1h");
+  const listEvents = recordEvents(lab);
+  await lab.node("lnd-1").kill();
+  await lab.advance(dayMs);
+  await lab.fault({ kind: "partition", link: "lnd:etcd" }, { forMs: "10s" });
+  await lab.advance(dayMs);
+  const findMs = (kind: string, node?: string) =>
+    Number(listEvents().find((event) => event.kind === kind && (!node || ("node" in event && event.node === node)))?.atMs);
+  assert.ok(findMs("elected", "lnd-2") - findMs("killed") < 4000);
+  assert.ok(findMs("elected", "lnd-3") - findMs("faultInjected") < 4000);
+  assert.ok(findMs("exited", "lnd-2") - findMs("faultInjected") < 120_000);
+});
+
+test("a call waits for a concurrent call to remove its obstacle, or else does nothing", async () => {
+  await using lab = await startLab({ nodes: 2, db: "etcd", clock: "virtual", ttl: "90s" });
+  const [leader, etcd] = [lab.node("lnd"), lab.node("etcd")];
+  const invoice = await addInvoice(lab, 1);
+  const [channel] = lab.status().channels;
+  await lab.node("lnd-2").pause();
+  await etcd.pause();
+  const listEvents = recordEvents(lab);
+  await Promise.all([
+    assert.rejects(lab.node("lnd-2").stop(), /cannot stop lnd-2: lnd-2 is paused \(resume or kill it\)/),
+    ...[
+      lab.openChannel("lnd:alice=100000"),
+      lab.closeChannel(channel?.channelPoint ?? ""),
+      lab.counterparty.fund("lnd", 50_000),
+      lab.counterparty.pay(invoice),
+    ].map((call) => assert.rejects(call, /: etcd is paused \(resume it\)$/)),
+  ]);
+  assert.deepEqual(listEvents(), []);
+  await Promise.all([lab.counterparty.pay(invoice, { wait: true }), etcd.resume()]);
+  await leader.pause();
+  await Promise.all([leader.stop(), leader.resume()]);
+  assert.equal(leader.state, undefined);
+});
+
+test("stopping the lab rejects the calls that wait, and nothing revives it", async () => {
+  await using lab = await startLab({ nodes: 2, ttl: "1h" });
+  const invoice = await addInvoice(lab, 1);
+  await lab.node("lnd").kill();
+  const waits = [lab.waitForLeader(), lab.counterparty.pay(invoice, { wait: true })];
+  const expectStopped = (call: Promise<unknown>) => assert.rejects(call, /the lab was stopped$/);
+  await Promise.all([...waits.map(expectStopped), lab.stop()]);
+  const late = [lab.node("etcd").start(), lab.fault({ kind: "etcdDown" }), lab.addPeer("bob"), lab.advance(1)];
+  await Promise.all(late.map(expectStopped));
+  await lab.heal();
+});
