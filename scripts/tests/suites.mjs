@@ -52,6 +52,7 @@ const on36 = { LEADERLAB_TEST_ETCD: tools36.LEADERLAB_ETCD36 };
 const on34 = { LEADERLAB_TEST_ETCD: "etcd" };
 
 const labCrashes = named("test/e2e", "lab-crash");
+const labSequences = named("test/embedding", "lab-sequences");
 const sweep = named("test/simulation", "sweep.slow");
 const memberSweep = named("test/simulation/members", "members.slow");
 
@@ -74,6 +75,7 @@ function listGate() {
   const needRealEtcd = named("test/conformance", "differential.slow keepalive.slow");
   return [
     suite("", named("test/installation", "examples"), forNpm),
+    seeds(5, labSequences),
     suite("", named("test/browser", "develop-page course")),
     suite("", select(["packages", "apps"], costlyOrInRealTime).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], needRealEtcd).filter(isSlow)),
@@ -82,7 +84,7 @@ function listGate() {
       "",
       named(
         "test",
-        "package.slow embedding/embedding embedding/start-contract embedding/start-lab embedding/channel-failover embedding/paused-node",
+        "package.slow embedding/embedding embedding/start-contract embedding/start-lab embedding/lab-time embedding/channel-failover embedding/paused-node",
       ),
     ),
     kills(3, labCrashes),
@@ -188,6 +190,7 @@ function listClusterArea() {
     ],
     [
       suite("etcd 3.6", [...named("test/e2e", "lnd-split-brain"), ...nodeCrashes], on36),
+      seeds(40, labSequences),
       seeds(500, sweep),
       seeds(40, named("test/simulation", "planted-bugs.slow")),
       kills(30, nodeCrashes),

@@ -105,7 +105,9 @@ const otherCalls: readonly Call[] = [
   { text: "stopPeer(alice)", effects: /^alice /, run: (lab) => lab.counterparty.stopPeer("alice") },
 ];
 
-const actions = fc.constantFrom(...(Object.keys(eventsByAction) as (keyof typeof eventsByAction)[]));
+const actions = fc.constantFrom(
+  ...(Object.keys(eventsByAction) as (keyof typeof eventsByAction)[]),
+);
 const faults = fc.constantFrom<Parameters<Lab["fault"]>[0]>(
   { kind: "partition", link: "lnd:etcd" },
   { kind: "partition", link: "*:etcd" },

@@ -42,7 +42,8 @@ const attempt = (call: Call, lab: Lab): Promise<Outcome> =>
 async function awaitPending({ pending }: Model): Promise<readonly Outcome[]> {
   const outcomes = await Promise.all(pending.splice(0));
   for (const { call, error } of outcomes) {
-    if (error === undefined || (refusals.test(error.name) && !timeouts.test(error.message))) continue;
+    if (error === undefined || (refusals.test(error.name) && !timeouts.test(error.message)))
+      continue;
     assert.fail(`${call.text} rejected with ${error.name}: ${error.message}`);
   }
   return outcomes;
@@ -90,11 +91,17 @@ async function play(
   await fc.asyncModelRun(() => ({ model, real: lab }), commands);
   const stopped = lab.stop();
   const callLate = () => lateCalls.map((call) => attempt(call, lab));
-  await Promise.all([stopped, awaitPending({ ...model, pending: [...model.pending, ...callLate()] })]);
+  await Promise.all([
+    stopped,
+    awaitPending({ ...model, pending: [...model.pending, ...callLate()] }),
+  ]);
   const eventCount = lab.timeline.events.length;
   await awaitPending({ ...model, pending: callLate() });
   assert.deepEqual(lab.timeline.events.slice(eventCount), []);
-  assert.deepEqual(lab.status().nodes.filter(({ state }) => state !== null), []);
+  assert.deepEqual(
+    lab.status().nodes.filter(({ state }) => state !== null),
+    [],
+  );
   assert.ok(!existsSync(folder), `${folder} is left`);
 }
 
@@ -113,7 +120,12 @@ describe("every sequence of calls ends", { concurrency: 12 }, () => {
           fc.noBias(fc.array(call, { minLength: 4, maxLength: 4 })),
           (sequence, lateCalls) => play(options, sequence, lateCalls),
         );
-        await fc.assert(property, { seed, numRuns: 1, endOnFailure: true, includeErrorInReport: true });
+        await fc.assert(property, {
+          seed,
+          numRuns: 1,
+          endOnFailure: true,
+          includeErrorInReport: true,
+        });
       });
     }
   }

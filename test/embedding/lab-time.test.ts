@@ -53,13 +53,19 @@ for (const layout of layouts) {
       [0, 1, 2, 3].map((index) => ["blocksMined", index * 21_600]),
     );
     const found = await Promise.all(invoices.map((each) => lab.counterparty.lookupInvoice(each)));
-    assert.deepEqual(found.map(({ state }) => state), ["expired", "open"]);
+    assert.deepEqual(
+      found.map(({ state }) => state),
+      ["expired", "open"],
+    );
 
     await lab.node("lnd-1").kill();
     await lab.advance("1s");
     assert.equal(lab.status().leader, null);
     assert.equal((await lab.waitForLeader()).name, "lnd-2");
-    assert.deepEqual(listEvents().filter(({ kind }) => kind === "violation"), []);
+    assert.deepEqual(
+      listEvents().filter(({ kind }) => kind === "violation"),
+      [],
+    );
   });
 }
 
@@ -72,7 +78,11 @@ test("a day skips nothing of a failover or a fault", async () => {
   await lab.fault({ kind: "partition", link: "lnd:etcd" }, { forMs: "10s" });
   await lab.advance(dayMs);
   const findMs = (kind: string, node?: string) =>
-    Number(listEvents().find((event) => event.kind === kind && (!node || ("node" in event && event.node === node)))?.atMs);
+    Number(
+      listEvents().find(
+        (event) => event.kind === kind && (!node || ("node" in event && event.node === node)),
+      )?.atMs,
+    );
   assert.ok(findMs("elected", "lnd-2") - findMs("killed") < 4000);
   assert.ok(findMs("elected", "lnd-3") - findMs("faultInjected") < 4000);
   assert.ok(findMs("exited", "lnd-2") - findMs("faultInjected") < 120_000);
@@ -87,7 +97,10 @@ test("a call waits for a concurrent call to remove its obstacle, or else does no
   await etcd.pause();
   const listEvents = recordEvents(lab);
   await Promise.all([
-    assert.rejects(lab.node("lnd-2").stop(), /cannot stop lnd-2: lnd-2 is paused \(resume or kill it\)/),
+    assert.rejects(
+      lab.node("lnd-2").stop(),
+      /cannot stop lnd-2: lnd-2 is paused \(resume or kill it\)/,
+    ),
     ...[
       lab.openChannel("lnd:alice=100000"),
       lab.closeChannel(channel?.channelPoint ?? ""),
@@ -109,7 +122,12 @@ test("stopping the lab rejects the calls that wait, and nothing revives it", asy
   const waits = [lab.waitForLeader(), lab.counterparty.pay(invoice, { wait: true })];
   const expectStopped = (call: Promise<unknown>) => assert.rejects(call, /the lab was stopped$/);
   await Promise.all([...waits.map(expectStopped), lab.stop()]);
-  const late = [lab.node("etcd").start(), lab.fault({ kind: "etcdDown" }), lab.addPeer("bob"), lab.advance(1)];
+  const late = [
+    lab.node("etcd").start(),
+    lab.fault({ kind: "etcdDown" }),
+    lab.addPeer("bob"),
+    lab.advance(1),
+  ];
   await Promise.all(late.map(expectStopped));
   await lab.heal();
 });

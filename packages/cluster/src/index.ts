@@ -65,7 +65,6 @@ export {
   type PeerSnapshot,
   type QueuedKey,
 } from "./cluster/snapshot.ts";
-export { isLinkMeant, parseLinkName } from "./faults/link-name.ts";
 export { walletPassword } from "./cluster/start-cluster.ts";
 export { startMemoryCluster } from "./cluster/start-memory-cluster.ts";
 export { withLeaderName } from "./cluster/with-leader-name.ts";
@@ -86,6 +85,7 @@ export {
   type LinkFaultName,
   parseFaultSpec,
 } from "./faults/index.ts";
+export { isLinkMeant, parseLinkName } from "./faults/link-name.ts";
 export type {
   InvariantReport,
   InvariantStatus,

@@ -23,9 +23,15 @@ export interface LabProcess {
   readonly name: string;
   /** Kills it, like `kill -9`. A leader cannot resign, so its lease has to expire. */
   kill(): Promise<void>;
-  /** Stops it gracefully, like SIGTERM, and waits for its exit. A leader resigns. The data stays. */
+  /**
+   * Stops it gracefully, like SIGTERM, and waits for its exit. A leader resigns. The data stays. It
+   * is killed if that takes 60 s. A paused node must be resumed or killed instead.
+   */
   stop(): Promise<void>;
-  /** Starts it on the same ports. It resolves when a node serves, or waits as a standby. */
+  /**
+   * Starts it on the same ports. It resolves when a node serves, waits as a standby, or can get no
+   * further, as when etcd is down.
+   */
   start(): Promise<void>;
   /** Stops it if it is running, then starts it. */
   restart(): Promise<void>;
@@ -81,7 +87,8 @@ export interface Lab
   /**
    * Waits until a leader serves and the proxy routes to it, and returns that node. After a kill or
    * pause, that is the successor, but a partitioned leader counts until its lease expires. A virtual
-   * clock advances meanwhile. Rejects 30 s after the TTL.
+   * clock advances meanwhile. Rejects after 3 s if no node can become the leader, and otherwise 30 s
+   * after the TTL.
    *
    * A gRPC client that called during the outage backs off, so its calls keep failing for a second or
    * two, with UNAVAILABLE and the proxy's TLS alert 80.
@@ -123,11 +130,14 @@ export interface Lab
   /** Pauses, resumes, steps or speeds up the lab's clock. Your app's timers are not affected. */
   readonly time: Cluster["time"];
   /**
-   * Advances a virtual or paused clock by milliseconds, or by a duration such as "1h". A cluster
-   * plays every keep-alive and proxy check on the way, so an hour takes it seconds.
+   * Advances a virtual or paused clock by milliseconds, or by a duration such as "1h". While no
+   * fault or election is under way, a cluster skips its keep-alives, so a day passes quickly.
    */
   advance(duration: Duration): Promise<void>;
 
-  /** Stops everything, and deletes the lab's files unless it has a `dir`. Later calls do nothing. */
+  /**
+   * Stops everything, rejects the calls that still wait, and deletes the lab's files unless it has a
+   * `dir`. Calling it again does nothing.
+   */
   stop(): Promise<void>;
 }
