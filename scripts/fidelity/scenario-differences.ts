@@ -7,7 +7,7 @@ export const scenarioDifferences: Differences = {
   "The simulated network":
     "Its latency is 0.5 ± 0.25 ms each way, unless `network` sets another. Up to a latency of 1 ms, a keep-alive on an idle connection without faults is answered at once.",
   "On sockets":
-    "An etcd member exits at once after SIGTERM; in memory it keeps open streams for 7 s, as etcd does. `tableLock` is refused, because the built-in Postgres has one session.",
+    "While `advance` skips through a calm cluster, etcd's own timers stand still, so no auth token expires and no progress notification is sent. An etcd member exits at once after SIGTERM; in memory it keeps open streams for 7 s, as etcd does. `tableLock` is refused, because the built-in Postgres has one session.",
   etcd: "Without `--real`, `etcdFlags` may set only `--auth-token-ttl`, `--quota-backend-bytes` and `--max-txn-ops`. With an external etcd, `etcdFlags`, `admin` steps and signals to `etcd` are refused.",
   Postgres:
     "Without `--real`, it starts and stops instantly, so clients never see `the database system is starting up`, and its links take no faults.",

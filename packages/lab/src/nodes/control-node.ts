@@ -1,4 +1,4 @@
-import type { Cluster, ClusterNode, ServerProcess } from "@leaderlab/cluster";
+import type { Cluster, ClusterNode, ClusterProcess, ServerProcess } from "@leaderlab/cluster";
 import { clusterName } from "@leaderlab/lnd-sim";
 import { conflict } from "./conflict.ts";
 import type { LabLifecycle } from "./lab-lifecycle.ts";
@@ -31,54 +31,62 @@ export async function controlProcess(
   action: NodeAction,
   { awaitsElection = false }: ControlOptions = {},
 ): Promise<void> {
-  const { cluster, waits } = lifecycle;
+  const { cluster } = lifecycle;
   const node = typeof target === "string" ? undefined : target;
   const process = node ?? (cluster.process(target as string) as ServerProcess);
   const isPeer = node !== undefined && !cluster.nodes.includes(node);
   const description = `${action} ${process.name}`;
-  const run = (
-    act: (endTurn: () => void) => Promise<unknown>,
-    findObstacle?: () => string | undefined,
-  ) =>
-    lifecycle.run(description, {
-      findObstacle,
-      act(endTurn) {
-        if (node === undefined || findNode(cluster, node.name) === node) return act(endTurn);
-        throw conflict(`${node.name} was removed from the lab`);
+  // Scripts rely on a peer accepting a repeated action. A restart accepts any state too.
+  const isLenient = isPeer || action === "restart";
+  const control = { lifecycle, process, node, isPeer, isLenient, awaitsElection, description };
+  for (const step of action === "restart" ? (["stop", "start"] as const) : [action]) {
+    // Only etcd with a single member resumes by itself when it is stopped.
+    const mustBeAwake = step === "stop" && (node !== undefined || cluster.etcd.members.length > 0);
+    await lifecycle.run(description, {
+      findObstacle: () => (mustBeAwake ? findPauseObstacle(cluster, process) : undefined),
+      async act(endTurn) {
+        if (node && findNode(cluster, node.name) !== node) {
+          throw conflict(`${node.name} was removed from the lab`);
+        }
+        if (step === "stop") return stopProcess(control, endTurn);
+        if (step === "start") return startProcess(control, endTurn);
+        if (step === "kill" && isPeer && !node.isUp) return;
+        await lifecycle.waits.finish(description, process[step]());
       },
     });
-
-  const stop = async (endTurn: () => void) => {
-    // Scripts rely on a peer accepting a repeated stop or start.
-    const isLenient = isPeer || action === "restart";
-    const exited = node && isLenient ? node.end(new Promise(() => {})) : process.stop();
-    endTurn();
-    // etcd gives its clients real time to disconnect.
-    const situation = await waits.settle(exited, { keepsPace: node === undefined });
-    if (situation === undefined) return;
-    lifecycle.warn(`${process.name} did not stop, so it was killed: ${situation}`);
-    await waits.finish(description, process.kill());
-  };
-  const start = async (endTurn: () => void) => {
-    if (isPeer) return startPeer(lifecycle, node);
-    // A concurrent call may have started a node that is being restarted.
-    if (action === "start" || !node?.isUp) await waits.finish(description, process.start());
-    endTurn();
-    if (node && awaitsElection) await waits.forStart(node);
-  };
-
-  if (action === "stop" || action === "restart") {
-    // etcd with a single member resumes when it is stopped.
-    const canBeStuck = node !== undefined || cluster.etcd.members.length > 0;
-    await run(stop, () => (canBeStuck ? findPauseObstacle(cluster, process) : undefined));
   }
-  if (action === "start" || action === "restart") await run(start);
-  else if (action !== "stop") {
-    await run(async () => {
-      if (action !== "kill" || !isPeer || node.isUp)
-        await waits.finish(description, process[action]());
-    });
-  }
+}
+
+/** One action on one process. */
+interface Control {
+  readonly lifecycle: LabLifecycle;
+  readonly process: ClusterProcess;
+  /** Undefined for etcd and its members. */
+  readonly node: ClusterNode | undefined;
+  readonly isPeer: boolean;
+  /** Whether a node may already be in the state that is asked for. */
+  readonly isLenient: boolean;
+  readonly awaitsElection: boolean;
+  readonly description: string;
+}
+
+async function stopProcess(control: Control, endTurn: () => void): Promise<void> {
+  const { lifecycle, process, node, isLenient, description } = control;
+  const exited = node && isLenient ? node.end(new Promise(() => {})) : process.stop();
+  endTurn();
+  // etcd gives its clients real time to disconnect.
+  const situation = await lifecycle.waits.settle(exited, { keepsPace: node === undefined });
+  if (situation === undefined) return;
+  lifecycle.warn(`${process.name} did not stop, so it was killed: ${situation}`);
+  await lifecycle.waits.finish(description, process.kill());
+}
+
+async function startProcess(control: Control, endTurn: () => void): Promise<void> {
+  const { lifecycle, process, node, isPeer, isLenient, awaitsElection, description } = control;
+  if (node && isPeer) return startPeer(lifecycle, node);
+  if (!(isLenient && node?.isUp)) await lifecycle.waits.finish(description, process.start());
+  endTurn();
+  if (node && awaitsElection) await lifecycle.waits.forStart(node);
 }
 
 /** Starts a peer unless it is running, and waits until it serves or is held. Rejects if it exits. */
