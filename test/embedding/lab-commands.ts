@@ -18,9 +18,9 @@ export interface Call {
 
 const eventsByAction = {
   kill: "killed|Stopped",
-  stop: "stopping|Stopped|Resumed",
+  stop: "stopping|killed|Stopped|Resumed",
   start: "Started",
-  restart: "stopping|Stopped|Resumed|Started",
+  restart: "stopping|killed|Stopped|Resumed|Started",
   pause: "[pP]aused",
   resume: "[rR]esumed",
 } as const;

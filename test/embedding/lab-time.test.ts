@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { test } from "node:test";
 import { settle } from "@leaderlab/clock";
 import type { Lab, LabOptions } from "@leaderlab/lab";
@@ -113,6 +114,24 @@ test("a call waits for a concurrent call to remove its obstacle, or else does no
   await leader.pause();
   await Promise.all([leader.stop(), leader.resume()]);
   assert.equal(leader.state, undefined);
+});
+
+test("a node that is shutting down counts as offline, and is killed if it is paused", async () => {
+  await using lab = await startLab({ nodes: 2, clock: "virtual" });
+  const { height } = lab.status();
+  const old = lab.node("lnd");
+  const [, , successor] = await Promise.all([
+    old.stop(),
+    assert.rejects(lab.openChannel("lnd:alice=100000"), /lnd is offline/),
+    lab.waitForLeader(),
+  ]);
+  assert.deepEqual([successor.name, lab.status().height], ["lnd-2", height]);
+  const [[warning]] = await Promise.all([
+    once(process, "warning"),
+    successor.stop(),
+    successor.pause(),
+  ]);
+  assert.equal(warning.message, "lnd-2 did not stop, so it was killed: it was paused");
 });
 
 test("stopping the lab rejects the calls that wait, and nothing revives it", async () => {

@@ -5,6 +5,7 @@ import { conflict } from "./conflict.ts";
 import type { LabNodes } from "./lab-nodes.ts";
 import type { ClosedChannel, CloseOptions } from "./lab-status.ts";
 import { findDatabaseObstacle } from "./obstacles.ts";
+import { takesCalls } from "./takes-calls.ts";
 
 /** Whether a channel has not begun to close. */
 export const isLive = ({ status }: Channel) => status === "open" || status === "pending";
@@ -65,10 +66,10 @@ export function checkCloser({ terms }: Channel, name: string, nodes: LabNodes): 
   }
 }
 
-/** Whether a side can take part in a close. The ledger does not know that a process is paused. */
+/** Whether a side can take part in a close. The ledger does not know that a process is paused or stopping. */
 function isOnline(pubkey: string, nodes: LabNodes): boolean {
   const node = nodes.findPeer(nodes.getName(pubkey)) ?? findLeader(nodes.cluster);
-  return nodes.deps.lightning.ledger?.isOnline(pubkey) === true && !node?.isPaused;
+  return nodes.deps.lightning.ledger?.isOnline(pubkey) === true && takesCalls(node);
 }
 
 function planClose(channel: Channel, nodes: LabNodes, { force, by }: CloseOptions) {

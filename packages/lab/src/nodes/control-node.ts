@@ -74,8 +74,11 @@ async function stopProcess(control: Control, endTurn: () => void): Promise<void>
   const { lifecycle, process, node, isLenient, description } = control;
   const exited = node && isLenient ? node.end(new Promise(() => {})) : process.stop();
   endTurn();
-  // etcd gives its clients real time to disconnect.
-  const situation = await lifecycle.waits.settle(exited, { keepsPace: node === undefined });
+  const situation = await lifecycle.waits.settle(exited, {
+    findObstacle: () => node && findPauseObstacle(lifecycle.cluster, node) && "it was paused",
+    // etcd gives its clients real time to disconnect.
+    keepsPace: node === undefined,
+  });
   if (situation === undefined) return;
   lifecycle.warn(`${process.name} did not stop, so it was killed: ${situation}`);
   await lifecycle.waits.finish(description, process.kill());

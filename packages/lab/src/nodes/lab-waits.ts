@@ -3,6 +3,7 @@ import type { Clock } from "@leaderlab/clock";
 import { type Cluster, type ClusterNode, findLeader, isHeld, isServing } from "@leaderlab/cluster";
 import { conflict } from "./conflict.ts";
 import { describeSituation, findLeaderObstacle, findStartObstacle } from "./obstacles.ts";
+import { takesCalls } from "./takes-calls.ts";
 
 /**
  * How long an obstacle may stand before a wait gives up, so that a concurrent call can remove it.
@@ -148,6 +149,6 @@ export class LabWaits {
 
   #isReachable(node: ClusterNode | undefined): boolean {
     const { proxy } = this.#cluster;
-    return isServing(node) && (proxy === undefined || proxy.leader === node?.name);
+    return takesCalls(node) && (proxy === undefined || proxy.leader === node?.name);
   }
 }

@@ -1,5 +1,5 @@
 import { createRealClock } from "@leaderlab/clock/real";
-import { type Cluster, findLeader, isServing } from "@leaderlab/cluster";
+import { type Cluster, findLeader } from "@leaderlab/cluster";
 import {
   type ChannelOrder,
   CounterpartyError,
@@ -10,6 +10,7 @@ import {
 import { conflict } from "./conflict.ts";
 import { LabLifecycle } from "./lab-lifecycle.ts";
 import { findDatabaseObstacle } from "./obstacles.ts";
+import { takesCalls } from "./takes-calls.ts";
 
 /** How to open a channel. */
 export interface OpenChannelOptions {
@@ -72,7 +73,7 @@ export function requireChain(network: LabNetwork | undefined): LabNetwork {
 function requireServing(cluster: Cluster, name: string): string {
   const isCluster = namesCluster(cluster, name);
   const peer = cluster.peers.all.find((candidate) => candidate.name === name);
-  const isOffline = isCluster ? !isServing(findLeader(cluster)) : peer && !isServing(peer);
+  const isOffline = isCluster ? !takesCalls(findLeader(cluster)) : peer && !takesCalls(peer);
   if (isOffline) throw conflict(`${name} is offline; start it and try again`);
   return isCluster ? clusterName : name;
 }

@@ -1,9 +1,10 @@
 import type { Clock } from "@leaderlab/clock";
-import { findLeader, isServing, toCounterpartyDeps } from "@leaderlab/cluster";
+import { findLeader, toCounterpartyDeps } from "@leaderlab/cluster";
 import { type Counterparty, type CounterpartyNode, createCounterparty } from "@leaderlab/lnd-sim";
 import { controlProcess } from "../nodes/control-node.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import { findDatabaseObstacle, findLeaderObstacle } from "../nodes/obstacles.ts";
+import { takesCalls } from "../nodes/takes-calls.ts";
 
 /** How long `pay` with `wait` waits on a paused clock once the leases have expired. */
 const payTimeoutMs = 110_000;
@@ -17,7 +18,7 @@ export function createLabCounterparty(
   const { cluster, lifecycle } = nodes;
   const { waits } = lifecycle;
   const clusterDeps = toCounterpartyDeps(cluster, nodes.network);
-  const isLeaderServing = () => isServing(findLeader(cluster));
+  const isLeaderServing = () => takesCalls(findLeader(cluster));
   const findNoLeaderObstacle = () =>
     cluster.nodes.length === 0 || isLeaderServing() ? undefined : findLeaderObstacle(cluster);
   const findObstacle = () => findDatabaseObstacle(cluster);
@@ -45,7 +46,12 @@ export function createLabCounterparty(
     nodes: () =>
       clusterDeps.nodes().map((node) => {
         const pubkey = nodes.getPubkey(node.name);
-        return Object.assign(node, { pubkey }, node.isPeer ? toPeer(node.name) : ownNode);
+        const isServing = takesCalls(node.isPeer ? nodes.findPeer(node.name) : findLeader(cluster));
+        return Object.assign(
+          node,
+          { pubkey, isServing },
+          node.isPeer ? toPeer(node.name) : ownNode,
+        );
       }),
     findObstacle: findAnyObstacle,
     // The caller may start a node at any time, so an obstacle does not end this wait.
