@@ -19,8 +19,11 @@ const layouts: readonly LabOptions[] = [
 
 /** The errors that explain a refusal. Anything else is a bug. */
 const refusals = /^(Counterparty|Payment|NodeState|Fault|Time)Error$/;
-/** A wait that ran into its timeout was not prompt, and found nothing in its way. */
-const timeouts = /after \d+ s|within \d+ s|has not finished/;
+/**
+ * A wait that ran into its timeout was not prompt. It may only have waited for a node that is slow
+ * for a reason, and would have recovered by itself.
+ */
+const timeouts = /(after \d+ s|within \d+ s|has not finished)(?!.*(backs off|\(latency\)))/;
 
 interface Outcome {
   readonly call: Call;
@@ -106,7 +109,7 @@ async function play(
 }
 
 // The labs mostly wait, so they share the process. An unhandled rejection fails the run.
-describe("every sequence of calls ends", { concurrency: 12 }, () => {
+describe("every sequence of calls ends", { concurrency: 6 }, () => {
   for (const clock of ["real", "virtual"] as const) {
     for (const seed of getSeeds(10)) {
       const options = { ...layouts[seed % layouts.length], ...(clock === "virtual" && { clock }) };

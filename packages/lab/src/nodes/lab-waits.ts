@@ -64,34 +64,26 @@ export class LabWaits {
     const [cluster, clock] = [this.#cluster, this.#realClock];
     const { findObstacle, graceMs = obstacleGraceMs, keepsPace = false, signal } = options;
     const { timeoutMs = cluster.sessionTtlSeconds * 1000 + startTimeoutMs } = options;
-    const startMs = clock.now();
-    let [unblockedMs, progressMs, skippedMs] = [startMs, startMs, 0];
+    let [unblockedMs, progressMs, waitedMs] = [clock.now(), clock.now(), 0];
     let lastEvent = cluster.timeline.events.at(-1);
     while (!(await isDone())) {
       this.#stopSignal.throwIfAborted();
       signal?.throwIfAborted();
       const nowMs = clock.now();
-      const waitedMs = nowMs - startMs + skippedMs;
       const obstacle = findObstacle?.();
       if (obstacle === undefined) unblockedMs = nowMs;
       else if (nowMs - unblockedMs >= graceMs) return obstacle;
-      if (lastEvent !== cluster.timeline.events.at(-1)) progressMs = nowMs;
-      lastEvent = cluster.timeline.events.at(-1);
       if (waitedMs >= timeoutMs) {
         return obstacle ?? `after ${timeoutMs / 1000} s, ${describeSituation(cluster)}`;
       }
-      // Time cannot remove an obstacle, so a call that fails leaves a paused clock where it was.
-      const passesTime = obstacle === undefined && cluster.time.speed === 0;
+      if (lastEvent !== cluster.timeline.events.at(-1)) progressMs = nowMs;
+      lastEvent = cluster.timeline.events.at(-1);
       // The end of a wait is never skipped, because real I/O may still be under way.
       const canSkip = nowMs - progressMs >= quietMs && waitedMs < timeoutMs - obstacleGraceMs;
-      if (passesTime && canSkip && !keepsPace) {
-        const beforeMs = cluster.clock.now();
-        await cluster.advanceIfPaused(fastForwardMs);
-        skippedMs += Math.min(fastForwardMs, cluster.clock.now() - beforeMs);
-      } else {
-        await clock.sleep(pollIntervalMs, wakeUp ?? this.#stopSignal).catch(() => {});
-        if (passesTime && !wakeUp?.aborted) await cluster.advanceIfPaused(pollIntervalMs);
-      }
+      // Time cannot remove an obstacle, so a call that fails leaves a paused clock where it was.
+      const movesClock = cluster.time.speed === 0 && obstacle === undefined;
+      const pace = canSkip && !keepsPace ? "fast" : "real";
+      waitedMs += await this.#delay(movesClock ? pace : "none", wakeUp ?? this.#stopSignal);
     }
     return undefined;
   }
@@ -145,6 +137,22 @@ export class LabWaits {
       return isServing(node) || cluster.nodes.some(isAhead);
     };
     await this.poll(hasStarted, { findObstacle: () => findStartObstacle(cluster, node) });
+  }
+
+  /**
+   * Waits between two polls, and moves a paused clock at this pace. Returns the time to count against
+   * the timeout, which leaves out time that the nodes did not get, and a concurrent advance.
+   */
+  async #delay(pace: "none" | "real" | "fast", wakeUp: AbortSignal): Promise<number> {
+    const [cluster, realClock] = [this.#cluster, this.#realClock];
+    const [labMs, realMs] = [cluster.clock.now(), realClock.now()];
+    if (pace === "fast") {
+      await cluster.advanceIfPaused(fastForwardMs);
+      return Math.min(cluster.clock.now() - labMs, fastForwardMs);
+    }
+    await realClock.sleep(pollIntervalMs, wakeUp).catch(() => {});
+    if (pace === "real" && !wakeUp.aborted) await cluster.advanceIfPaused(pollIntervalMs);
+    return Math.min(cluster.clock.now() - labMs, realClock.now() - realMs);
   }
 
   #isReachable(node: ClusterNode | undefined): boolean {

@@ -76,13 +76,21 @@ function findPartition({ faults }: Cluster, from: string, to: string): string | 
 }
 
 /** Describes the nodes, etcd and the faults, for a wait that timed out without a known obstacle. */
-export function describeSituation({ nodes, etcd, faults }: Cluster): string {
+export function describeSituation({ nodes, etcd, faults, timeline }: Cluster): string {
+  const lastEvent = timeline.events.findLast(({ kind }) =>
+    /^(etcd|member)Stopped$|^elected$/.test(kind),
+  );
+  const hasEtcdRestarted =
+    etcd.isRunning && lastEvent !== undefined && lastEvent.kind !== "elected";
   return [
     ...nodes.map(
       ({ name, isPaused, state, status }) =>
         `${name} is ${isPaused ? "paused" : (state ?? status)}`,
     ),
     ...(etcd.isRunning ? [] : ["etcd is down"]),
+    ...(hasEtcdRestarted
+      ? ["etcd was down since the last election (lnd backs off for up to 2 minutes)"]
+      : []),
     ...faults.map(({ id, spec }) => `${id} (${spec.kind}) is active`),
   ].join(", ");
 }
