@@ -45,6 +45,8 @@ export const paymentDifferences: Differences = {
     "They are masked, not encrypted, so only simulated nodes can pay them. They have at most 5 hops, the shortest are offered instead of the most probable, and `--routing.blinding.*` has no effect.",
   "Offline nodes":
     "An HTLC is resolved only while its payer and payee (or their successors) run, or on chain. A channel to an offline peer is never disabled in the graph; lnd disables it after 20 minutes.",
+  "Repeated forwards":
+    "An HTLC is offered to the interceptor again only while its outgoing HTLC is pending. Without an interceptor, a reconnect never fails one that is close to its expiry. Every version offers HTLCs on chain as lnd does since 0.20.2 and 0.21.1. If the payer restarts after a repeat was failed or settled, the outgoing HTLC stays pending, whatever the payee does.",
   "After a force close":
     "The peer takes HTLCs until the close is final or it disconnects. lnd disconnects a minute after the first unanswered one, and may leave later ones in flight.",
   "After a restart":

@@ -16,6 +16,7 @@ const statelessFields = [
   "#faucet.script",
   "#processes.#online",
   "#processes.all",
+  "payments.#splitWatchers",
   "peers.#connected",
   "peers.#redialed",
   // The lab sets it on each start, from its manifest.
@@ -66,6 +67,13 @@ const story: readonly ((network: TestNetwork) => unknown)[] = [
   (network) => network.ledger.payments.settle(send(network, "1"), "ab".repeat(32)),
   (network) => network.ledger.payments.fail(send(network, "2"), "MPP_TIMEOUT"),
   (network) => send(network, "3"),
+  (network) => send(network, "a"),
+  ({ ledger: { payments } }) => {
+    const forward =
+      payments.listForwarded("bob").at(-1) ?? assert.fail("bob has forwarded nothing");
+    payments.split(forward);
+    payments.fail(forward, "TEMPORARY_CHANNEL_FAILURE");
+  },
   (network) => send(network, "4", "bob", "dave"),
   ({ ledger }) => closeChannel(ledger, 2, true),
   ({ ledger }) => ledger.chain.bitcoindRecords.set("wallet test", { loadsOnStartup: true }),

@@ -53,4 +53,5 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
   "force-closes": [],
   "stuck-payments": [],
   "bug-reports": [],
+  "repeated-forwards": [],
 };

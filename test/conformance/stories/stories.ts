@@ -3,6 +3,7 @@ import { bugReportsStory } from "./bug-reports/index.ts";
 import { channelTypesStory } from "./chain/channel-types.ts";
 import { forceClosesStory } from "./chain/force-closes.ts";
 import { lifecycleStory } from "./chain/lifecycle.ts";
+import { repeatedForwardsStory } from "./chain/repeated-forwards.ts";
 import { stuckPaymentsStory } from "./chain/stuck-payments.ts";
 import { mainStory } from "./main/index.ts";
 import { networkStory } from "./network/index.ts";
@@ -20,4 +21,5 @@ export const stories: Readonly<Record<string, StoryDefinition>> = {
   payments: paymentsStory,
   "stuck-payments": stuckPaymentsStory,
   "bug-reports": bugReportsStory,
+  "repeated-forwards": repeatedForwardsStory,
 };

@@ -1,5 +1,6 @@
 import type { Channel, Htlc } from "../channels/channel.ts";
 import type { HtlcProgress, SentPayment } from "../htlcs/htlc-progress.ts";
+import type { CustomRecords } from "../routes/route.ts";
 import type { ChannelLookup } from "../routes/route-graph.ts";
 import { comparedTable, type StateTable } from "../state/state-table.ts";
 
@@ -7,16 +8,23 @@ import { comparedTable, type StateTable } from "../state/state-table.ts";
 export interface Leg {
   readonly channel: Channel;
   readonly htlc: Htlc;
+  /** The custom records that were sent with the HTLC, if it has any. */
+  readonly wireRecords?: CustomRecords;
 }
 
 /** An attempt in flight, with the HTLCs added so far. */
 export interface Attempt extends SentPayment {
   readonly legs: Leg[];
   readonly watchers: Set<() => void>;
+  /**
+   * Set on the remainder of an attempt that a forwarder has split: the ID of the payer's attempt, and
+   * the forwarder's position. The legs before that position are no longer part of the remainder.
+   */
+  readonly split?: { readonly id: string; readonly position: number };
 }
 
 /** An attempt as plain data. Its legs refer to their channels by ID. */
-interface SavedAttempt extends SentPayment {
+interface SavedAttempt extends Omit<Attempt, "legs" | "watchers"> {
   readonly legs: readonly (Omit<Leg, "channel"> & { readonly channelId: string })[];
 }
 

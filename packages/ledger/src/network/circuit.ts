@@ -1,6 +1,6 @@
-import type { FailedHtlc, HtlcAmount, HtlcKey } from "../htlcs/htlc-progress.ts";
+import type { FailedHtlc, HeldForward, HtlcAmount, HtlcKey } from "../htlcs/htlc-progress.ts";
 import type { WireFailure } from "../htlcs/htlc-refusal.ts";
-import { directionOf } from "../routes/route.ts";
+import { directionOf, type RouteHop } from "../routes/route.ts";
 import type { Attempt, Leg } from "./attempt-table.ts";
 import type { HtlcNotice, LedgerEvent } from "./events.ts";
 
@@ -19,6 +19,22 @@ export function formatHtlcKey({ node, channelId, htlcIndex }: Required<HtlcKey>)
 /** Returns the node at a position in the route. The payer is 0. */
 export function nodeAt({ from, route }: Attempt, position: number): string {
   return route.hops[position - 1]?.to ?? from;
+}
+
+/** Returns the position of an attempt's first own leg, which is 0 unless it is a remainder. */
+export function getFirstPosition({ split }: Attempt): number {
+  return split?.position ?? 0;
+}
+
+/** Describes the leg at an index as its receiver's interceptor sees it, unless that is the payee. */
+export function describeForward(attempt: Attempt, index: number): HeldForward | undefined {
+  const { legs, route, hash } = attempt;
+  const [leg, hop] = [legs[index] as Leg, route.hops[index] as RouteHop];
+  const nextChannel = route.hops[index + 1]?.channelId;
+  if (nextChannel === undefined) return undefined;
+  const key = { node: hop.to, channelId: leg.channel.id, htlcIndex: leg.htlc.index };
+  const { wireRecords = {} } = leg;
+  return { ...key, ...htlcAmount(leg), wireRecords, status: "held", hash, hop, nextChannel };
 }
 
 /** Returns a failure that the node at `sourceIndex` reports. */

@@ -237,6 +237,33 @@ test("an interceptor holds a forward until it is resumed, with other amounts and
   assert.deepEqual([payments.heldAt("bob"), payments.heldAt("carol")], [[], []]);
 });
 
+test("a forwarder that fails an HTLC after forwarding it still pays the payee", () => {
+  const { payments, first, second, routeOf, send } = threeNodes();
+  const sent = {
+    id: "a",
+    from: "alice",
+    hash: "ab",
+    route: routeOf(),
+    wireRecords: { 65536: "01" },
+  };
+  const key = arrived(send(sent.route, sent));
+  const changes: string[] = [];
+  payments.onChange = ({ id, status }) => changes.push(`${id} ${status}`);
+  payments.watch(key, () => changes.push("the payee's HTLC moved"));
+  const [forward = assert.fail("nothing was forwarded")] = payments.listForwarded("bob");
+  assert.deepEqual(forward.wireRecords, sent.wireRecords);
+  payments.split(forward);
+  payments.fail(forward, "TEMPORARY_CHANNEL_FAILURE");
+  assert.equal(outcome(payments.send(sent)), "TEMPORARY_CHANNEL_FAILURE at 1");
+  assert.deepEqual([changes, payments.listForwarded("bob")], [["a failed"], []]);
+  assert.deepEqual([first.htlcs.length, second.htlcs.length], [0, 1]);
+  payments.settle(key, "cd");
+  assert.deepEqual(payments.getRemainder(sent), { status: "settled", preimage: "cd" });
+  assert.equal(payments.send(sent).status, "failed");
+  assert.deepEqual(changes, ["a failed", "the payee's HTLC moved"]);
+  assert.deepEqual([second.htlcs, payments.forwardings], [[], []]);
+});
+
 test("an interceptor can fail a forward, or settle it without the payee", () => {
   assert.equal(
     outcome(threeNodes({ intercept: () => "INVALID_ONION_KEY" }).send()),

@@ -17,8 +17,10 @@ import { listTable, type StateTables, TrackedMap } from "../state/state-table.ts
 import { type Attempt, attemptTable, evictOldest, type Leg } from "./attempt-table.ts";
 import {
   circuitAt,
+  describeForward,
   failureAt,
   formatHtlcKey,
+  getFirstPosition,
   htlcAmount,
   isBlocked,
   isOnChain,
@@ -35,6 +37,8 @@ type Change = HtlcNotice["change"];
 
 /** How many forwards and attempt results to keep. The oldest are evicted first. */
 const maxHistory = 100_000;
+
+const toRemainderId = (id: string, position: number) => `${id} from ${position}`;
 
 /** The ledger state and functions that `Payments` needs. */
 export interface PaymentsDeps {
@@ -62,6 +66,8 @@ export class Payments {
    * after a failover.
    */
   readonly #progress = new TrackedMap<HtlcProgress>();
+  /** The callbacks of `watchSplit`, by the ID of the payer's attempt. */
+  readonly #splitWatchers = new Map<string, Set<() => void>>();
   readonly forwardings: Forwarding[] = [];
   /** The payments that their payees do not process, keyed by the payer, a space and the hash. */
   readonly stuck: TrackedMap<StuckPayment> = new TrackedMap();
@@ -110,9 +116,57 @@ export class Payments {
     });
   }
 
+  /** @internal Returns the incoming HTLCs that a node has forwarded, and that are still pending. */
+  listForwarded(node: string): readonly HeldForward[] {
+    return [...this.#waiting.values()].flatMap((attempt) =>
+      listForwardedLegs(attempt).flatMap(({ forward }) => (forward.node === node ? [forward] : [])),
+    );
+  }
+
+  /**
+   * Splits an attempt at an incoming HTLC that its node has already forwarded. That HTLC is held
+   * again, so that `settle` and `fail` apply to it. The later HTLCs stay pending as a remainder, whose
+   * result ends at that node. For any other HTLC, it does nothing.
+   * @internal
+   */
+  split(incoming: Required<HtlcKey>): void {
+    for (const [key, attempt] of this.#waiting) {
+      const found = listForwardedLegs(attempt).find(
+        ({ forward }) => formatHtlcKey(forward) === formatHtlcKey(incoming),
+      );
+      if (found === undefined) continue;
+      const split = { id: attempt.split?.id ?? attempt.id, position: found.index + 1 };
+      const remainder = { ...attempt, id: toRemainderId(split.id, split.position), split };
+      this.#waiting.set(key, remainder);
+      this.#progress.set(remainder.id, this.#progress.get(attempt.id) as HtlcProgress);
+      const legs = attempt.legs.slice(0, split.position);
+      this.#wait({ ...attempt, legs, watchers: new Set() }, found.forward);
+      for (const onSplit of this.#splitWatchers.get(split.id) ?? []) onSplit();
+      return;
+    }
+  }
+
+  /** @internal Returns the state of the remainder nearest the payee, if an attempt has been split. */
+  getRemainder({ id, route }: SentPayment): HtlcProgress | undefined {
+    return route.hops
+      .map((_, index) => this.#progress.get(toRemainderId(id, index)))
+      .findLast(Boolean);
+  }
+
+  /** @internal Calls `onSplit` when an attempt is split. Returns a function that unsubscribes. */
+  watchSplit(id: string, onSplit: () => void): () => void {
+    const watchers = this.#splitWatchers.get(id) ?? new Set();
+    this.#splitWatchers.set(id, watchers.add(onSplit));
+    return () => {
+      if (watchers.delete(onSplit) && watchers.size === 0) this.#splitWatchers.delete(id);
+    };
+  }
+
   /** Returns the expired HTLCs that get no answer, which their offerers must take on chain. */
   listStuck(height: number): readonly Leg[] {
-    return [...this.#waiting.values()].flatMap(({ legs, from, whole }) => {
+    return [...this.#waiting.values()].flatMap((attempt) => {
+      const { from, whole } = attempt;
+      const legs = attempt.legs.slice(getFirstPosition(attempt));
       const isIgnored = this.stuck.get(`${from} ${whole?.hash}`)?.state === "waiting";
       const unanswered = legs.filter(
         (leg) => isBlocked(leg, this.#deps.isFrozen) || (isIgnored && leg === legs.at(-1)),
@@ -169,10 +223,11 @@ export class Payments {
    * `preimage`, or else a timeout. Later HTLCs on the route that are still pending fail with it.
    */
   resolveOnChain(htlc: Htlc, preimage?: string): void {
-    for (const [key, { legs }] of this.#waiting) {
+    for (const [key, attempt] of this.#waiting) {
+      const { legs } = attempt;
       const position = legs.findIndex((leg) => leg.htlc === htlc);
-      if (position < 0) continue;
-      this.#advance(key, (attempt) => {
+      if (position < getFirstPosition(attempt)) continue;
+      this.#advance(key, () => {
         for (const leg of legs.splice(position + 1)) this.#release(leg, undefined);
         if (!isOnChain(legs[position])) this.#release(legs[position] as Leg, undefined);
         const failure = failureAt(attempt, position, "PERMANENT_CHANNEL_FAILURE");
@@ -243,7 +298,8 @@ export class Payments {
       expiry: outgoing.timeLock,
       origin,
     });
-    legs.push({ channel, htlc });
+    const { wireRecords = {} } = changes;
+    legs.push({ channel, htlc, ...(Object.keys(wireRecords).length > 0 && { wireRecords }) });
     this.#notify(attempt, legs.length - 1, {
       kind: "forward",
       incoming: htlcAmount(previous),
@@ -266,22 +322,20 @@ export class Payments {
         position,
       );
     }
-    return this.#receive(attempt, hop, changes.wireRecords ?? {});
+    return this.#receive(attempt, hop, wireRecords);
   }
 
   /** Processes the onion payload at the node that received the newest HTLC. */
   #receive(attempt: Attempt, hop: RouteHop, wireRecords: CustomRecords): HtlcProgress {
-    const { legs, route, hash } = attempt;
-    const leg = legs.at(-1) as Leg;
-    const key = { node: hop.to, channelId: leg.channel.id, htlcIndex: leg.htlc.index };
-    const received = { ...key, ...htlcAmount(leg), wireRecords };
-    const nextChannel = route.hops[legs.length]?.channelId;
-    if (nextChannel !== undefined) {
-      const held = { ...received, status: "held", hash, hop, nextChannel } as const;
+    const held = describeForward(attempt, attempt.legs.length - 1);
+    if (held !== undefined) {
       const verdict = this.#deps.getForwarder(hop.to)?.intercept(held) ?? "resume";
       if (verdict === "resume") return this.#offer(attempt, {});
       return verdict === "hold" ? this.#wait(attempt, held) : this.#refuse(attempt, verdict);
     }
+    const leg = attempt.legs.at(-1) as Leg;
+    const key = { node: hop.to, channelId: leg.channel.id, htlcIndex: leg.htlc.index };
+    const received = { ...key, ...htlcAmount(leg), wireRecords };
     if (received.amountMsat < hop.forwardMsat) {
       return this.#refuse(attempt, refusalFromCode("FINAL_INCORRECT_HTLC_AMOUNT"));
     }
@@ -324,20 +378,25 @@ export class Payments {
     lastNodeChange?: Change | "reported",
     from = attempt.legs.length,
   ): HtlcProgress {
-    const { legs, watchers: _watchers, ...sent } = attempt;
+    const { legs, watchers: _watchers, split, ...sent } = attempt;
+    const first = getFirstPosition(attempt);
     const preimage = outcome.status === "settled" ? outcome.preimage : undefined;
     const isSettled = preimage !== undefined;
     const change: Change = isSettled ? { kind: "settle", preimage } : { kind: "forwardFail" };
-    // The result travels back until it meets the blocked leg `stop`, which is -1 if there is none.
-    const stop = legs.slice(0, from).findLastIndex((leg) => isBlocked(leg, this.#deps.isFrozen));
-    if (stop < 0) this.#progress.set(sent.id, outcome);
-    const isOwnLegBlocked = stop >= 0 && stop >= from - 1;
+    // The result travels back until it meets the blocked leg `stop`, or else to before the first leg.
+    const stop =
+      first + legs.slice(first, from).findLastIndex((leg) => isBlocked(leg, this.#deps.isFrozen));
+    const blocked = stop < first ? undefined : legs[stop];
+    if (blocked === undefined) this.#progress.set(sent.id, outcome);
+    const isOwnLegBlocked = blocked !== undefined && stop >= from - 1;
     // A node that has not noticed its peer's force close still takes the channel to be active.
-    const hasLink = !isOwnLegBlocked || legs[stop]?.channel.isActiveFor(nodeAt(attempt, from));
+    const hasLink = !isOwnLegBlocked || blocked.channel.isActiveFor(nodeAt(attempt, from));
     if (lastNodeChange !== "reported" && from === legs.length && hasLink) {
       this.#notify(attempt, from, lastNodeChange ?? change);
     }
     for (let position = Math.min(from, legs.length - 1); position > stop; position--) {
+      // The node that split the attempt has closed its circuit, and so reports nothing.
+      if (position === split?.position) break;
       this.#notify(attempt, position, change);
       if (isSettled && position > 0) this.#recordForward(attempt, position);
     }
@@ -347,9 +406,8 @@ export class Payments {
       const htlc = { ...circuit, type: "UNKNOWN", change: { kind: "final", isSettled } } as const;
       this.#deps.emit(nodeAt(attempt, position), { kind: "htlc", htlc });
     }
-    const blocked = legs[stop];
     if (blocked === undefined) {
-      this.onChange({ ...sent, status: outcome.status });
+      if (split === undefined) this.onChange({ ...sent, status: outcome.status });
       return outcome;
     }
     legs.length = stop + 1;
@@ -391,4 +449,12 @@ export class Payments {
     this.forwardings.push(describeForwarding(attempt, position, this.#deps.unixNow()));
     if (this.forwardings.length > maxHistory) this.forwardings.shift();
   }
+}
+
+/** Returns the legs of an attempt whose receivers have offered the next one. */
+function listForwardedLegs(attempt: Attempt) {
+  return attempt.legs.slice(0, -1).flatMap((_, index) => {
+    const forward = index < getFirstPosition(attempt) ? undefined : describeForward(attempt, index);
+    return forward === undefined ? [] : [{ index, forward }];
+  });
 }

@@ -48,6 +48,8 @@ export interface JoinLedgerDeps extends ChannelServices {
   readonly batchClock?: ChannelPersisterDeps["batchClock"];
   /** Called with each HTLC event, before it is published. */
   readonly onHtlc: (htlc: HtlcNotice) => void;
+  /** Called with each change of one of the node's channels. */
+  readonly onChannel: (change: ChannelChange, channel: Channel) => void;
   /** Called with the height of each new block. */
   readonly onBlock: (height: number) => void;
 }
@@ -133,6 +135,7 @@ function applyEvent(event: LedgerEvent, persister: ChannelPersister, deps: JoinL
     // Set on each event, so that a channel follows its funder to another version of lnd.
     if (event.channel.terms.funder === deps.identity)
       event.channel.hasFeeBuffer = deps.channelSettings.hasFeeBuffer ?? true;
+    deps.onChannel(event.change, event.channel);
   }
   if (event.kind === "htlc") deps.onHtlc(event.htlc);
   if (event.kind === "block") deps.onBlock(event.block.height);

@@ -1,4 +1,6 @@
 import type {
+  Channel,
+  ChannelChange,
   ForwardChanges,
   Forwarder,
   HeldForward,
@@ -17,6 +19,8 @@ type InterceptResponse = routerrpc.ForwardHtlcInterceptResponse;
 
 /** An HTLC with fewer blocks than this left before its rejection is not sent to the client. */
 const interceptMargin = 3;
+/** How many unanswered repeats are kept. Further ones are not offered. */
+const maxRepeats = 10_000;
 const onionBytes = 1366;
 const failureCodes = [
   "TEMPORARY_CHANNEL_FAILURE",
@@ -24,6 +28,9 @@ const failureCodes = [
   "INVALID_ONION_KEY",
   "INVALID_ONION_VERSION",
 ] as const;
+
+const toCircuitKey = (channelId: string, htlcId: number | string) => `${channelId}:${htlcId}`;
+const getCircuitKey = (forward: HeldForward) => toCircuitKey(forward.channelId, forward.htlcIndex);
 
 /** The dependencies of an `HtlcInterceptor`. */
 export interface HtlcInterceptorDeps {
@@ -39,12 +46,17 @@ export interface HtlcInterceptorDeps {
 /**
  * Lets one client of Router.HtlcInterceptor decide on each forward. Mirrors: lnd
  * htlcswitch.InterceptableSwitch.
+ *
+ * A forward that is still pending is offered again when its incoming link restarts, and once more
+ * when a force close of that channel is final.
  */
 export class HtlcInterceptor implements Forwarder {
   readonly rejectsForwards: boolean;
   readonly allowsCircularRoutes: boolean;
   readonly #deps: HtlcInterceptorDeps;
   readonly #client = new ClientSlot<InterceptRequest>();
+  /** The unanswered repeats by circuit key. As in lnd, one stays even if its HTLC is resolved. */
+  readonly #repeats = new Map<string, HeldForward>();
 
   constructor(deps: HtlcInterceptorDeps) {
     this.#deps = deps;
@@ -52,22 +64,46 @@ export class HtlcInterceptor implements Forwarder {
     this.allowsCircularRoutes = deps.config.allowsCircularRoutes;
   }
 
+  /** The forwards that wait for an answer, and whose channels can still carry it. */
   get #heldForwards(): readonly HeldForward[] {
-    return this.#deps.ledger?.payments.heldAt(this.#deps.identity) ?? [];
+    const held = this.#deps.ledger?.payments.heldAt(this.#deps.identity) ?? [];
+    return [...held, ...this.#repeats.values()].filter((forward) => !this.#isOnChain(forward));
+  }
+
+  /** The pending forwards that only a preimage can still claim. */
+  get #onChainForwards(): readonly HeldForward[] {
+    const { ledger, identity } = this.#deps;
+    if (ledger === undefined) return [];
+    const pending = [
+      ...ledger.payments.heldAt(identity),
+      ...ledger.payments.listForwarded(identity),
+    ];
+    return pending.filter((forward) => this.#isOnChain(forward));
   }
 
   intercept(forward: HeldForward): ReturnType<Forwarder["intercept"]> {
-    const { config, ledger } = this.#deps;
     if (!this.#client.isConnected) {
-      return config.requiresInterceptor ? "TEMPORARY_CHANNEL_FAILURE" : "resume";
+      return this.#deps.config.requiresInterceptor ? "TEMPORARY_CHANNEL_FAILURE" : "resume";
     }
-    if (
-      forward.timeLock <
-      (ledger?.chain.tip.height ?? 0) + this.#deps.rejectDelta + interceptMargin
-    )
-      return "EXPIRY_TOO_SOON";
-    this.#client.send(describeForward(forward, this.#deps));
+    if (this.#expiresTooSoon(forward)) return "EXPIRY_TOO_SOON";
+    this.#offer(forward);
     return "hold";
+  }
+
+  /** Offers the pending forwards of a channel again, if it has become active or has closed. */
+  onChannelChange(change: ChannelChange, channel: Channel): void {
+    const { config, ledger, identity } = this.#deps;
+    if (!this.#client.isConnected && !config.requiresInterceptor) return;
+    const isIncoming = ({ channelId }: HeldForward) => channelId === channel.id;
+    if (change === "CLOSED_CHANNEL") {
+      for (const forward of this.#onChainForwards.filter(isIncoming)) {
+        this.#repeats.delete(getCircuitKey(forward));
+        this.#offer(forward);
+      }
+    } else if (change === "ACTIVE_CHANNEL") {
+      const forwarded = ledger?.payments.listForwarded(identity) ?? [];
+      for (const forward of forwarded.filter(isIncoming)) this.#repeat(forward);
+    }
   }
 
   /** Serves a client, starting with the HTLCs that are already held. */
@@ -78,8 +114,8 @@ export class HtlcInterceptor implements Forwarder {
     return this.#client.serve(responses, signal, {
       createBusyError: () => new LndError("interceptorExists"),
       onConnect: () => {
-        for (const forward of this.#heldForwards)
-          this.#client.send(describeForward(forward, this.#deps));
+        for (const forward of [...this.#heldForwards, ...this.#onChainForwards])
+          this.#offer(forward);
       },
       onResponse: (response) => this.#resolve(response),
       onDisconnect: () => this.release(),
@@ -91,33 +127,86 @@ export class HtlcInterceptor implements Forwarder {
    * `--requireinterceptor`, they stay held for the next client.
    */
   release(): void {
-    const { config, ledger, signal } = this.#deps;
+    const { config, signal } = this.#deps;
     if (config.requiresInterceptor || this.#client.isConnected || signal.aborted) return;
-    for (const forward of this.#heldForwards) ledger?.payments.resume(forward);
+    for (const forward of this.#heldForwards) this.#resume(forward);
   }
 
   /** Fails the held HTLCs that have reached their `auto_fail_height`. */
   failExpiring(height: number): void {
     for (const forward of this.#heldForwards) {
       if (forward.timeLock - this.#deps.rejectDelta > height) continue;
-      this.#deps.ledger?.payments.fail(forward, "TEMPORARY_CHANNEL_FAILURE");
+      this.#takeBack(forward)?.fail(forward, "TEMPORARY_CHANNEL_FAILURE");
     }
+  }
+
+  #repeat(forward: HeldForward): void {
+    const key = getCircuitKey(forward);
+    if (this.#expiresTooSoon(forward)) this.#takeBack(forward)?.fail(forward, "EXPIRY_TOO_SOON");
+    else if (!this.#repeats.has(key) && this.#repeats.size < maxRepeats) {
+      this.#repeats.set(key, forward);
+      this.#offer(forward);
+    }
+  }
+
+  #offer(forward: HeldForward): void {
+    // On chain, lnd reports the last height at which a preimage is of use.
+    const margin = this.#isOnChain(forward) ? 0 : this.#deps.rejectDelta;
+    this.#client.send(toRequest(forward, forward.timeLock - margin));
+  }
+
+  /** Forwards an HTLC. A repeat has been forwarded already, so lnd drops it as a duplicate. */
+  #resume(forward: HeldForward, changes?: ForwardChanges): void {
+    if (this.#repeats.delete(getCircuitKey(forward))) return;
+    this.#deps.ledger?.payments.resume(forward, changes);
+  }
+
+  /** Prepares to settle or fail an incoming HTLC, whatever becomes of its outgoing one. */
+  #takeBack(forward: HeldForward): Ledger["payments"] | undefined {
+    const payments = this.#deps.ledger?.payments;
+    this.#repeats.delete(getCircuitKey(forward));
+    payments?.split(forward);
+    return payments;
+  }
+
+  #expiresTooSoon({ timeLock }: HeldForward): boolean {
+    const { ledger, rejectDelta } = this.#deps;
+    return timeLock < (ledger?.chain.tip.height ?? 0) + rejectDelta + interceptMargin;
+  }
+
+  /** Whether an HTLC is an output of a final force close, which this node has yet to act on. */
+  #isOnChain({ channelId, htlcIndex }: HeldForward): boolean {
+    const { ledger, identity } = this.#deps;
+    const channel = ledger?.channelOf(channelId);
+    return (channel?.closing?.contracts ?? []).some(
+      ({ owner, type, state, htlcPosition = -1 }) =>
+        owner === identity &&
+        type === "INCOMING_HTLC" &&
+        state === "contested" &&
+        channel?.htlcs[htlcPosition]?.index === htlcIndex,
+    );
   }
 
   #resolve(response: InterceptResponse): void {
     const { incoming_circuit_key: key, action } = response;
     if (key === null) throw new LndError("circuitKeyMissing");
-    const payments = this.#deps.ledger?.payments;
-    const held = this.#heldForwards.find(
-      ({ channelId, htlcIndex }) => channelId === key.chan_id && String(htlcIndex) === key.htlc_id,
-    );
-    if (!payments || !held)
+    const isNamed = (forward: HeldForward) =>
+      getCircuitKey(forward) === toCircuitKey(key.chan_id, key.htlc_id);
+    const held = this.#heldForwards.find(isNamed) ?? this.#onChainForwards.find(isNamed);
+    if (held === undefined)
       throw new LndError("unknownForward", formatChannelId(BigInt(key.chan_id)), key.htlc_id);
-    if (action === "RESUME") payments.resume(held);
-    else if (action === "RESUME_MODIFIED") payments.resume(held, readChanges(response));
-    else if (action === "FAIL") payments.fail(held, readFailureCode(response));
-    else if (action === "SETTLE") payments.settle(held, verifyPreimage(response, held));
-    else throw new LndError("unknownResolveAction", action);
+    if (action === "RESUME" || action === "RESUME_MODIFIED") {
+      const changes = action === "RESUME" ? {} : readChanges(response);
+      if (this.#isOnChain(held)) throw new LndError("cannotResumeOnChain");
+      this.#resume(held, changes);
+    } else if (action === "FAIL") {
+      const code = readFailureCode(response);
+      if (this.#isOnChain(held)) throw new LndError("cannotFailOnChain");
+      this.#takeBack(held)?.fail(held, code);
+    } else if (action === "SETTLE") {
+      const preimage = verifyPreimage(response, held);
+      this.#takeBack(held)?.settle(held, preimage);
+    } else throw new LndError("unknownResolveAction", action);
   }
 }
 
@@ -148,10 +237,7 @@ function verifyPreimage(response: InterceptResponse, { hash }: HeldForward): str
   return preimage;
 }
 
-function describeForward(
-  forward: HeldForward,
-  { rejectDelta }: HtlcInterceptorDeps,
-): InterceptRequest {
+function toRequest(forward: HeldForward, autoFailHeight: number): InterceptRequest {
   const { hop, timeLock } = forward;
   return {
     incoming_circuit_key: { chan_id: forward.channelId, htlc_id: forward.htlcIndex },
@@ -164,7 +250,7 @@ function describeForward(
     custom_records: toRpcRecords(hop.records ?? {}),
     // Onions are not simulated, so only the size is right.
     onion_blob: Buffer.alloc(onionBytes),
-    auto_fail_height: timeLock - rejectDelta,
+    auto_fail_height: autoFailHeight,
     in_wire_custom_records: toRpcRecords({ ...accountableRecord, ...forward.wireRecords }),
   };
 }

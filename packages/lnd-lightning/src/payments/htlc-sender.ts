@@ -88,19 +88,41 @@ export class HtlcSender {
       const ready = this.#deps.prepareToSend(ledger.channelOf(route.hops[0]?.chanId ?? ""));
       if (ready) return ready.then(() => this.send(payment, attempt));
     }
-    return (
-      this.#toResult(ledger.payments.send(sent), delivery) ??
-      this.#withAttemptSignal((signal) => this.#awaitResult(ledger, sent, delivery, signal))
-    );
+    const result = this.#toResult(ledger.payments.send(sent), delivery);
+    if (result !== undefined && ledger.payments.getRemainder(sent) === undefined) return result;
+    return this.#awaitResult(ledger, sent, delivery);
   }
 
   /**
-   * Waits for an attempt over channels. The ledger holds the funds, so it alone determines the
-   * result.
+   * Waits for an attempt over channels. If a forwarder splits it, the payer's result no longer
+   * depends on the payee, and the remainder is delivered in the background.
    */
   async #awaitResult(
     ledger: Ledger,
     sent: SentPayment,
+    delivery: Delivery,
+  ): Promise<AttemptResult> {
+    const { payments } = ledger;
+    const follow = (getProgress: () => HtlcProgress) =>
+      this.#withAttemptSignal((signal) => this.#deliver(ledger, getProgress, delivery, signal));
+    const isSplit = () => payments.getRemainder(sent) !== undefined;
+    let unwatch = () => {};
+    const splitting = new Promise<void>((resolve) => {
+      if (isSplit()) resolve();
+      else unwatch = payments.watchSplit(sent.id, resolve);
+    });
+    const delivering = follow(() => payments.getRemainder(sent) ?? payments.send(sent));
+    const result = await Promise.race([delivering, splitting]).finally(unwatch);
+    return result && !isSplit() ? result : follow(() => payments.send(sent));
+  }
+
+  /**
+   * Hands an HTLC to its payee, and waits for the result. The ledger holds the funds, so it alone
+   * determines that.
+   */
+  async #deliver(
+    ledger: Ledger,
+    getProgress: () => HtlcProgress,
     delivery: Delivery,
     signal: AbortSignal,
   ): Promise<AttemptResult> {
@@ -108,7 +130,7 @@ export class HtlcSender {
     for (;;) {
       const receive = await this.#findPayee(delivery);
       signal.throwIfAborted();
-      const progress = ledger.payments.send(sent);
+      const progress = getProgress();
       const result = this.#toResult(progress, delivery);
       if (result !== undefined) return result;
       if (progress.status === "held" || progress.status === "onChain")

@@ -107,6 +107,8 @@ export const routingErrors = {
     (channel: string, htlc: string) =>
       `forward does not exist: (Chan ID=${channel}, HTLC ID=${htlc})`,
   ),
+  cannotResumeOnChain: goError("cannot resume held htlc in the on-chain flow"),
+  cannotFailOnChain: goError("cannot fail held htlc in the on-chain flow"),
   unknownResolveAction: codedError(
     "INVALID_ARGUMENT",
     (action: string) => `unrecognized resolve action ${action}`,

@@ -1,34 +1,7 @@
-import { pick, viewResults } from "../bug-reports/shared.ts";
 import { defineStory } from "../play-story.ts";
 import type { ChannelRef, Story } from "../story.ts";
-import { alice, b64, bob, carol, list, type NodeName, nodeNames, url64 } from "../values.ts";
-
-interface Shared {
-  ab: ChannelRef;
-  bc: ChannelRef;
-}
-
-/** The outcome of a payment, with the code and the source of each failure. */
-const failures = viewResults((payment) => [
-  ...pick(payment, "status failure_reason"),
-  list(payment, "htlcs").map((htlc) => pick(htlc, "failure.code failure.failure_source_index")),
-]);
-
-async function network(s: Story, v: Shared): Promise<void> {
-  const open = async (name: string, node: NodeName, peer: NodeName) => {
-    await s.fund(node, 1_000_000);
-    await s.ask(node, "POST", "/v1/peers", { addr: { pubkey: s.key[peer], host: s.host[peer] } });
-    await s.pause(2);
-    const body = { node_pubkey: b64(s.key[peer]), local_funding_amount: 500_000, sat_per_vbyte: 2 };
-    const channel = s.point(name, await s.ask(node, "POST", "/v1/channels", body));
-    await s.mine(6);
-    await s.untilActive(channel, [node, peer]);
-    return channel;
-  };
-  v.ab = await open("ab", alice, bob);
-  v.bc = await open("bc", bob, carol);
-  await s.untilKnown(v.bc, nodeNames);
-}
+import { alice, bob, carol, type NodeName, url64 } from "../values.ts";
+import { failures, type Line, openLine } from "./line-network.ts";
 
 /**
  * Pays a node that has just force closed its channel. It sends one payment only, because whether
@@ -67,10 +40,10 @@ async function payCloser(
 }
 
 /** Payments into a channel that the payee has force closed, before its peer knows. */
-export const stuckPaymentsStory = defineStory<Shared>({
+export const stuckPaymentsStory = defineStory<Line>({
   flags: [],
   chapters: {
-    network,
+    network: openLine,
     forwarded: (s, { bc }) => payCloser(s, bc, bob, carol),
     first_hop: (s, { ab }) => payCloser(s, ab, alice, bob),
   },
