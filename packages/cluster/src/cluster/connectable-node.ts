@@ -70,8 +70,12 @@ export abstract class ConnectableNode {
     ).toString();
   }
 
-  /** The admin macaroon in hex. Throws an error with the code ENOENT until the node has been the leader once. */
+  /**
+   * The admin macaroon in hex, or an empty string with `--no-macaroons`. Throws an error with the code
+   * ENOENT until the node has been the leader once.
+   */
   get macaroon(): string {
+    if (!this.config.macaroons.isEnabled) return "";
     const problem =
       "has no admin macaroon yet: lnd writes it only once it leads and has unlocked its wallet. Use the leader's macaroon, which every node accepts, or wait until this node serves";
     return this.#readCredential(this.macaroonPath, problem).toString("hex");
