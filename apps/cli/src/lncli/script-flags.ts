@@ -38,15 +38,23 @@ export function toNodeArguments(
   const server = name === undefined ? given.get("rpcserver") : undefined;
   const node = server === undefined ? findByName(lab, name) : findByAddress(lab, server);
   // An address that names no node may be a tunnel to the default one.
-  const { lndDir, macaroonPath } = node ?? getOwnNode(lab);
+  const target = node ?? getOwnNode(lab);
+  const { lndDir, macaroonPath } = target;
   const macaroon = given.get("macaroonpath");
   return [
     `--network=${lab.network}`,
     `--lnddir=${lndDir}`,
     `--rpcserver=${node?.grpcHost ?? server}`,
     ...(macaroon ? [`--macaroonpath=${findMacaroon(macaroon, dirname(macaroonPath))}`] : []),
+    ...(runsWithoutMacaroons(lab, target) ? ["--no-macaroons"] : []),
     ...rest,
   ];
+}
+
+/** Whether a node's wallet has served without writing a macaroon, as it does with `--no-macaroons`. */
+function runsWithoutMacaroons({ nodes }: LabAddresses, { pubkey }: NodeInfo): boolean {
+  if (!pubkey) return false;
+  return !nodes.some((node) => node.pubkey === pubkey && existsSync(node.macaroonPath));
 }
 
 /** Removes the location flags that precede the command. The command's own flags stay. */

@@ -135,7 +135,7 @@ export async function startPeer(options: PeerOptions): Promise<Peer> {
       return process.state;
     },
     get adminMacaroon() {
-      return readFileSync(config.macaroons.paths.admin, "hex");
+      return config.macaroons.isEnabled ? readFileSync(config.macaroons.paths.admin, "hex") : "";
     },
     connect: () => createRpcClient(rpcAddress, { ca: readFileSync(config.tls.certPath) }),
     start: () => process.start(),

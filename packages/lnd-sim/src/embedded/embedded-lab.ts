@@ -101,7 +101,7 @@ function toCounterpartyNode(
     isPeer,
     isServing: node.isRunning && node.process.state === "SERVER_ACTIVE",
     get adminMacaroon() {
-      return readMacaroon();
+      return node.config.macaroons.isEnabled ? readMacaroon() : "";
     },
     connect: () => createRpcClient(node.ports.rpc, { ca: Buffer.from(cert) }),
     control: {
