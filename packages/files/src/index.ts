@@ -7,6 +7,7 @@
  */
 export { FileReplacement, replaceFile } from "./file-replacement.ts";
 export { GrowingFile } from "./growing-file.ts";
+export { makeFolder } from "./make-folder.ts";
 export { type FileLock, isLocked, type LockOptions, lockForOwner } from "./owner-lock.ts";
 export { FileLimitError, readDatabaseFile, readFile, readParts } from "./read-file.ts";
 export { realPathForWriting } from "./real-path.ts";

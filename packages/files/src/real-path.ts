@@ -1,5 +1,6 @@
-import { mkdirSync, readlinkSync, realpathSync } from "node:fs";
+import { readlinkSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { makeFolder } from "./make-folder.ts";
 
 /**
  * Resolves symbolic links in the path of a file that may not exist yet. All names of a file then
@@ -7,7 +8,7 @@ import { basename, dirname, join, resolve } from "node:path";
  * with mode 0o700 if necessary. Throws Node's error.
  */
 export function realPathForWriting(path: string): string {
-  mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+  makeFolder(dirname(path), 0o700);
   try {
     return realpathSync(path);
   } catch (error) {

@@ -1,5 +1,6 @@
-import { closeSync, mkdirSync, openSync, writeSync } from "node:fs";
+import { closeSync, openSync, writeSync } from "node:fs";
 import { join } from "node:path";
+import { makeFolder } from "@leaderlab/files";
 import { InputError } from "../command-line/usage-error.ts";
 
 const maxFileBytes = 100 * 2 ** 20;
@@ -15,7 +16,7 @@ export class LogFiles {
   constructor(folder: string) {
     this.#folder = folder;
     try {
-      mkdirSync(folder, { recursive: true });
+      makeFolder(folder);
     } catch (error) {
       throw new InputError(`--logs: ${(error as Error).message}. Choose another folder.`);
     }

@@ -1,4 +1,3 @@
-import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import {
   drawSchedule,
@@ -12,7 +11,7 @@ import {
   timelineEventLine,
   timelineHeaderLine,
 } from "@leaderlab/cluster";
-import { FileReplacement, isSameFile } from "@leaderlab/files";
+import { FileReplacement, isSameFile, makeFolder } from "@leaderlab/files";
 import type { Terminal } from "../terminal/terminal.ts";
 import { SeedTotals } from "./seed-totals.ts";
 import { canRunInParallel, type SeedResult, searchSeeds } from "./seed-workers.ts";
@@ -204,7 +203,7 @@ async function writeFailingRun(
   terminal: Terminal,
 ): Promise<string> {
   const { seed, ...rest } = options;
-  mkdirSync(folder, { recursive: true });
+  makeFolder(folder);
   const defaultPath = join(folder, `leaderlab-sim-${seed}.jsonl`);
   const isInUse = timelinePath !== undefined && isSameFile(defaultPath, timelinePath);
   const path = isInUse ? join(folder, `leaderlab-sim-${seed}-shrunk.jsonl`) : defaultPath;

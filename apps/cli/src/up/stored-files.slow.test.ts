@@ -197,4 +197,8 @@ test("folder problems name the folder, the cause and a remedy", async () => {
   assert.match(explain({ code: "EACCES", port: -1 }) ?? "", /\/lab: permission denied.*Make the/);
   assert.match(explain({ code: "ENOSPC" }) ?? "", /\/lab: the disk is full.*Free some space/);
   assert.equal(explain({ code: "EACCES", port: 80 }), undefined);
+  const missing = { code: "ENOENT", path: lab.path("link/file") };
+  assert.match(explain(missing) ?? "", /: a file or folder is missing \(ENOENT on .*file\)/);
+  fs.symlinkSync(lab.path("nowhere"), lab.path("link"));
+  assert.match(explain(missing) ?? "", /link is a broken link/);
 });

@@ -1,5 +1,6 @@
 import { accessSync, constants, existsSync, statSync } from "node:fs";
-import { isPresent } from "./inspect-file.ts";
+import { dirname } from "node:path";
+import { isLink, isPresent } from "./inspect-file.ts";
 import { LabFolderError } from "./lab-paths.ts";
 
 const noPermission = [
@@ -8,8 +9,10 @@ const noPermission = [
 ] as const;
 const notAFolder = ["a part of its path is not a folder", "Move that file away"] as const;
 
+type Problem = readonly [cause: string, remedy: string];
+
 /** The cause and the remedy of each file system error, by its code. */
-const problems: Readonly<Record<string, readonly [cause: string, remedy: string]>> = {
+const problems: Readonly<Record<string, Problem>> = {
   EACCES: noPermission,
   EPERM: noPermission,
   EROFS: ["the file system is read-only", "Mount it read-write"],
@@ -20,7 +23,7 @@ const problems: Readonly<Record<string, readonly [cause: string, remedy: string]
   ENOTDIR: notAFolder,
   EEXIST: notAFolder,
   EISDIR: ["a folder is in the place of a file", "Move it away"],
-  ENOENT: ["a part of its path is missing, or is a broken link", "Repair the path"],
+  ENOENT: ["a file or folder is missing", "Restore it"],
   ELOOP: ["its symbolic links form a loop", "Repair the links"],
   ENAMETOOLONG: ["its path is too long", "Shorten it"],
 };
@@ -30,25 +33,49 @@ const problems: Readonly<Record<string, readonly [cause: string, remedy: string]
  * to do. Returns undefined for any other error.
  */
 export function toFolderError(error: unknown, dir: string): LabFolderError | undefined {
+  const found = findFileProblem(error);
+  if (found === undefined) return undefined;
+  const { cause, remedy, code, path = dir } = found;
+  const detail = path === dir ? code : `${code} on ${path}`;
+  return new LabFolderError(
+    `cannot use the lab folder ${dir}: ${cause} (${detail}). ${remedy}, or choose another --dir.`,
+    { cause: found.error },
+  );
+}
+
+interface FileProblem {
+  readonly error: Error;
+  readonly code: string;
+  readonly path: string | undefined;
+  readonly cause: string;
+  readonly remedy: string;
+}
+
+/** Explains the first file system error among an error and its causes. */
+export function findFileProblem(error: unknown): FileProblem | undefined {
   if (!(error instanceof Error)) return undefined;
   const {
-    code = findFullDiskCode(error.message),
+    code = findDiskCode(error.message),
     path,
     port = -1,
   } = error as NodeJS.ErrnoException & { port?: number };
   const problem = problems[code];
   // The folder's lock is a Unix socket, whose errors have the port -1.
-  if (problem === undefined || port !== -1) return toFolderError(error.cause, dir);
-  const [cause, remedy] = problem;
-  const detail = path === undefined || path === dir ? code : `${code} on ${path}`;
-  return new LabFolderError(
-    `cannot use the lab folder ${dir}: ${cause} (${detail}). ${remedy}, or choose another --dir.`,
-    { cause: error },
-  );
+  if (problem === undefined || port !== -1) return findFileProblem(error.cause);
+  const link = path && (code === "ENOENT" || code === "EEXIST") && findBrokenLink(path);
+  const [cause, remedy] = link ? [`${link} is a broken link`, "Repair the link"] : problem;
+  return { error, code, path, cause, remedy };
+}
+
+/** Returns the part of a path that is a symbolic link without a target, if there is one. */
+function findBrokenLink(path: string): string | undefined {
+  if (existsSync(path) || dirname(path) === path) return undefined;
+  return isLink(path) ? path : findBrokenLink(dirname(path));
 }
 
 /** A node that exits leaves only a message, in Node's words or in Go's. */
-function findFullDiskCode(message: string): string {
+function findDiskCode(message: string): string {
+  if (/read-only file system/.test(message)) return "EROFS";
   if (/no space left on device/.test(message)) return "ENOSPC";
   if (/\bEDQUOT\b|disk quota exceeded/.test(message)) return "EDQUOT";
   return /file too large/.test(message) ? "EFBIG" : "";

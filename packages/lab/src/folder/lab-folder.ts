@@ -1,7 +1,13 @@
-import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from "node:fs";
+import { existsSync, readdirSync, rmSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Clock } from "@leaderlab/clock";
-import { type FileLock, lockForOwner, realPathForWriting, replaceFile } from "@leaderlab/files";
+import {
+  type FileLock,
+  lockForOwner,
+  makeFolder,
+  realPathForWriting,
+  replaceFile,
+} from "@leaderlab/files";
 import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
 import { InputError } from "@leaderlab/options";
 import { generatedHeader, writeEnvFile } from "./env-file.ts";
@@ -56,8 +62,8 @@ export class LabFolder {
     checkFolders([paths.state, paths.nodes]);
     const { state, nodes, database, manifest, env, info } = paths;
     checkWritable([state, nodes, database, manifest, env, info]);
-    mkdirSync(paths.dir, { recursive: true });
-    mkdirSync(paths.state, { recursive: true, mode: 0o700 });
+    makeFolder(paths.dir);
+    makeFolder(paths.state, 0o700);
     const lockPath = realPathForWriting(paths.manifest);
     const lock = await lockForOwner(lockPath, { clock, timeoutMs: lockTimeoutMs });
     if (lock !== undefined) return new LabFolder(paths, lock);

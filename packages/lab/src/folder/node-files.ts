@@ -1,15 +1,7 @@
-import {
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  readdirSync,
-  rmdirSync,
-  rmSync,
-  statSync,
-} from "node:fs";
+import { existsSync, lstatSync, readdirSync, rmdirSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { walletPassword } from "@leaderlab/cluster";
-import { readFile, replaceFile } from "@leaderlab/files";
+import { makeFolder, readFile, replaceFile } from "@leaderlab/files";
 import { clusterName, type LabStore, type StoredWallet } from "@leaderlab/lnd-sim";
 import { isMacaroon, macaroonFiles, OwnFiles } from "@leaderlab/lnd-sim/real-files";
 import { classifyNodeFile, type Origin } from "./classify-node-file.ts";
@@ -239,7 +231,7 @@ export class NodeFiles {
 
   #write(file: string, content: Buffer): void {
     const path = this.#path(file);
-    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+    makeFolder(dirname(path), 0o700);
     replaceFile(path, content, credentialModes.get(file));
     this.#ownFiles.add([path]);
   }

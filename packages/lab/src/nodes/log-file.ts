@@ -1,4 +1,11 @@
-import { appendFileSync, mkdirSync, renameSync, statSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  renameSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join } from "node:path";
 import { tryReadText } from "@leaderlab/files";
 import { generatedHeader } from "../folder/env-file.ts";
@@ -57,8 +64,8 @@ function requireOwnFile(path: string): void {
 
 /** Creates the folder, unless it exists, and keeps it out of Git. */
 function createFolder(folder: string): void {
+  if (existsSync(folder)) return;
   // Bringing back a lab folder that was deleted would leave litter behind.
-  statSync(dirname(folder));
-  if (mkdirSync(folder, { recursive: true }) === undefined) return;
+  mkdirSync(folder);
   writeFileSync(join(folder, ".gitignore"), `${generatedHeader}\n*\n`);
 }

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import type { Clock, Timer } from "@leaderlab/clock";
 import { clusterName, DatabaseError, type LabStore } from "@leaderlab/lnd-sim";
-import { toFolderError } from "../folder/folder-problem.ts";
+import { findFileProblem, toFolderError } from "../folder/folder-problem.ts";
 import { LabFolder } from "../folder/lab-folder.ts";
 import type { LabInfo } from "../folder/lab-info.ts";
 import {
@@ -208,7 +208,8 @@ class OpenLab implements StoredLab {
     const { failure } = this.store;
     if (failure instanceof LabFolderError) return `stopped, because ${failure.message}`;
     if (!(failure instanceof DatabaseError)) return toFolderError(error, this.paths.dir)?.message;
-    return `stopped, because the lab cannot be saved: ${failure.message}. Nothing that was acknowledged is lost. Free some disk space, then start the lab again.`;
+    const remedy = findFileProblem(failure)?.remedy ?? "Check the disk";
+    return `stopped, because the lab cannot be saved: ${failure.message}. Nothing that was acknowledged is lost. ${remedy}, then start the lab again.`;
   }
 
   readonly close = async (): Promise<void> => {
