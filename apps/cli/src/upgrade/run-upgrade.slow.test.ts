@@ -22,8 +22,11 @@ async function useLab(env: Env): Promise<void> {
     ];
     return JSON.parse(await run("lncli", ...node, ...argv));
   };
-  const { identity_pubkey: pubkey, block_height: height } = await lncli("getinfo");
+  const { identity_pubkey: pubkey, block_height: height, alias } = await lncli("getinfo");
   assert.equal(pubkey, env["LND_PUBKEY"]);
+  const { nodes } = await lncli("describegraph");
+  const aliases = nodes.map((node: { alias: string }) => node.alias).sort();
+  assert.deepEqual([alias, aliases], ["lnd", ["alice", "lnd"]]);
   const { payment_request: invoice } = await lncli("addinvoice", "--amt=21");
   assert.match(await run("calls"), /^lnd-1 +grpc +Lightning\.AddInvoice +OK/m);
   assert.match(await run("pay", invoice, "--from=alice"), /^alice paid lnd 21 sat/);

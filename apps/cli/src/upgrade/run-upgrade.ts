@@ -77,8 +77,9 @@ async function runOnVersion(
 ): Promise<VersionRun> {
   const { options, terminal } = context;
   const { clock, random } = terminal;
+  const defaults = { ...labDefaults.test, alias: "lnd" };
   // The report explains the calls that fail, so the lab's own hints would only repeat it.
-  const labContext = { defaults: labDefaults.test, clock, random, warn() {}, isUnattended: true };
+  const labContext = { defaults, clock, random, warn() {}, isUnattended: true };
   const labOptions = {
     lndVersion: version,
     lndFlags: options.lndFlags.filter((flag) => !isSetByLab(flag)),

@@ -63,16 +63,15 @@ export class LabLayout {
 
   /** Returns the flags that the lab adds to a node's command line. */
   listFlags(settings: NodeSettings, hasChain: boolean): readonly string[] {
-    const { lndFlags } = this.#options;
     const certificateFlags = toCertificateFlags(listCertificateHosts(this.#options));
-    const flags = [...certificateFlags, ...lndFlags, ...listOwnFlags(settings)];
+    const flags = [...certificateFlags, ...this.#listLndFlags(settings)];
     if (settings.slot !== undefined) return withExternalIp(flags, settings.slot + 1);
     return hasChain ? withExternalIp(flags, 0) : flags;
   }
 
   /** Returns the alias and version that settings result in. Throws an InputError for a bad flag. */
   resolve(settings: NodeSettings): ResolvedSettings {
-    const lndFlags = [...this.#options.lndFlags, ...listOwnFlags(settings)];
+    const lndFlags = this.#listLndFlags(settings);
     // Parsing takes milliseconds, and most nodes have the same flags.
     const key = JSON.stringify(lndFlags);
     const resolved = this.#resolved.get(key) ?? this.#parse(lndFlags);
@@ -94,6 +93,13 @@ export class LabLayout {
         );
       }
     }
+  }
+
+  /** Returns the flags from the defaults, the lab and the node. Of repeated ones, lnd takes the last. */
+  #listLndFlags(settings: NodeSettings): readonly string[] {
+    const { defaults, lndFlags } = this.#options;
+    const alias = settings.slot === undefined ? defaults.alias : undefined;
+    return [...(alias ? [`--alias=${alias}`] : []), ...lndFlags, ...listOwnFlags(settings)];
   }
 
   #parse(lndFlags: readonly string[]): ResolvedSettings {

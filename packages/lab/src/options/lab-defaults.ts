@@ -20,6 +20,8 @@ export interface LabDefaults {
   /** Whether the state is in a folder, rather than in the in-memory etcd. */
   readonly isStored: boolean;
   readonly nodes: number;
+  /** The alias of the nodes, unless a flag sets one. Default: the start of their key, as in lnd. */
+  readonly alias?: string;
   /** The peers and channels of a new lab whose options name none. */
   readonly network: Pick<NetworkPlan, "peers" | "channels">;
   /** The satoshis that each new wallet receives. */
