@@ -55,14 +55,16 @@ A body is a JSON object, whatever its \`Content-Type\`. Only \`PUT /api/etcd/dum
 
 | the request has | result |
 |---|---|
-| no body, \`{}\`, \`null\`, \`[]\` or \`""\` | It has no fields, which suits a route that takes no body too. |
+| no body, \`{}\`, \`null\`, \`[]\` or \`""\` | It has no fields. |
 | any other body that is not a JSON object, such as \`blocks=6\` | 400 |
 | a field that the route does not take | 400, except as below |
-| a query parameter in its body | It applies, as in the query string. If the two differ, 400. |
 | a body field only in its query string | 400 |
 
-Routes that take no body accept unknown fields, but print a warning and send a \`Warning\` header. So do these, for a field beside their own: ${codeList(tolerantPaths)}.
+These accept an unknown field beside their own, but print a warning and send a \`Warning\` header: ${codeList(tolerantPaths)}.
 They still refuse one that looks misspelled, such as \`push\` for \`pushed\`.
+
+A route that takes no body is never refused for one. Query parameters in a JSON body apply, as in the query string. A body that is
+invalid, or contradicts the query string, is ignored as a whole, with a \`Warning\` header.
 
 ## Routes
 

@@ -35,12 +35,42 @@ before(async () => {
 after(() => lab.stop());
 
 const routes = Object.entries(describeApi().paths).flatMap(([path, operations]) =>
-  Object.keys(operations).map((method) => `${method.toUpperCase()} ${path}`),
+  Object.entries(operations).map(([method, operation]) => {
+    const template = `${method.toUpperCase()} ${path}`;
+    const route = template.replace("{action}", "start").replace(/\{\w+\}/, "lnd-1");
+    return { template, route, takesBody: "requestBody" in (operation as object) };
+  }),
 );
 
-for (const template of routes) {
+/** Bodies that 0.3.0 accepted on every route that takes none, because it did not read them. */
+const unreadBodies = [
+  ["blocks=6"],
+  ["[6]"],
+  ["6"],
+  ['{"limit":"many","force":1,"formt":"jsonl","node":5}'],
+  [`"${"x".repeat(20_000)}"`],
+  ["{}", { "content-type": "application/json; charset=unknown" }],
+  ["{}", { "content-encoding": "gzip" }],
+] as const;
+
+for (const { template, route } of routes.filter(({ takesBody }) => !takesBody)) {
+  test(`${template} takes no body, and is not refused for one`, async (t) => {
+    t.mock.method(process, "emitWarning", () => {});
+    const foreign = { origin: "http://example.com" };
+    assert.match(await send(lab.apiUrl, route, "{}", foreign), /^403 /);
+    const isFinal = route === "POST /api/lab/stop";
+    await using own = isFinal ? await startLab() : undefined;
+    const getStatus = async (body: string, headers: object = {}) =>
+      (await send((own ?? lab).apiUrl, route, body, headers)).slice(0, 3);
+    if (isFinal) return assert.equal(await getStatus("now"), "200");
+    const expected = await getStatus("");
+    for (const [body, headers] of unreadBodies)
+      assert.equal(await getStatus(body, headers), expected, body.slice(0, 60));
+  });
+}
+
+for (const { template, route } of routes.filter(({ takesBody }) => takesBody)) {
   test(`${template} refuses a body that it cannot use, however it is sent`, async () => {
-    const route = template.replace("{action}", "start").replace(/\{\w+\}/, "lnd-1");
     for (const headers of encodings) {
       for (const [body, refusal] of [
         ["blocks=6", /^400 .*not valid JSON/],
@@ -88,7 +118,6 @@ describe("a lab's API", () => {
       ["POST /api/invoices", { memo: "tea", note: 1 }, /unknown field note/],
       ["POST /api/invoices/pay", {}, /"reason":"invalid_invoice"/],
       ["POST /api/payments", { invoice: 5 }, /"reason":"invalid_invoice"/],
-      ["DELETE /api/peers/alice?force=false", { force: true }, /force differs/],
     ] as const) {
       const reply = await ask(route, body);
       assert.match(reply, /^400 /);
@@ -120,6 +149,14 @@ describe("a lab's API", () => {
     const { channelPoint } = await lab.openChannel(order);
     const reply = await ask(`DELETE /api/channels/${channelPoint}`, { force: "always" });
     assert.match(reply, /^200 .*"isForced":true/);
+  });
+
+  test("prefers the query string to a body that contradicts it, and says so", async () => {
+    const { channelPoint } = await lab.openChannel(order);
+    const url = new URL(`api/channels/${channelPoint}?force=false`, lab.apiUrl);
+    const response = await fetch(url, { method: "DELETE", body: '{"force":"always"}' });
+    assert.match(await response.text(), /"isForced":false/);
+    assert.match(response.headers.get("warning") ?? "", /^299 .*had no effect/);
   });
 
   test("names an unknown path as it was typed, and where the routes are listed", async () => {
