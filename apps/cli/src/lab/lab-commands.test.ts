@@ -120,6 +120,20 @@ test("an action on a node prints the node's status and the leader", async () => 
   }
 });
 
+test("taking down the node that .env points to mentions --proxy, unless there is one", async () => {
+  const nodes = ["lnd-1", "lnd-2"].map((name) => ({ name, status: "down" }));
+  const snapshot = { nodes, members: [], leader: null, proxy: null, node: "lnd-1" };
+  for (const action of ["kill", "stop", "pause", "restart"])
+    assert.match((await lab(`${action} lnd`, snapshot)).stdout, /\nhint: .*lnd-1.*--proxy/s);
+  for (const [command, facts] of [
+    ["start lnd-1", {}],
+    ["kill lnd-2", { node: "lnd-2" }],
+    ["kill lnd", { proxy: {} }],
+    ["kill lnd", { nodes: nodes.slice(0, 1) }],
+  ] as const)
+    assert.doesNotMatch((await lab(command, { ...snapshot, ...facts })).stdout, /--proxy/);
+});
+
 test("an action on lnd prints the lab's only node", async () => {
   const snapshot = { nodes: [{ name: "lnd-1", status: "down" }], members: [], etcdEndpoints: [] };
   await assertExchange("stop lnd", "POST nodes/lnd/stop", snapshot, "lnd-1 is down");

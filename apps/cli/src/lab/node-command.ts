@@ -39,7 +39,10 @@ export function createNodeCommand(action: string, description: string): LabComma
       const leaderText = leader === null ? "; no node leads" : `; ${leader} leads`;
       const hasElection = etcdEndpoints?.length !== 0;
       const text = `${node?.name ?? name} is ${status}${state}${hasElection ? leaderText : ""}`;
-      return { json: node, text };
+      const isEnvNode = snapshot.proxy === null && nodes.length > 1 && node === nodes[0];
+      if (!isEnvNode || action === "start" || action === "resume") return { json: node, text };
+      const hint = `hint: .env points to ${node?.name}, even after a failover. To follow the leader, start the lab with --proxy.`;
+      return { json: node, text: `${text}\n${hint}` };
     },
   };
 }

@@ -60,6 +60,10 @@ test("the banner mentions a feature only when the lab has it", async () => {
     [{ apiUrl: "http://127.0.0.1:1/" }, /leaderlab time pause --api /],
     [{ snapshot: { ...snapshot, sessionTtlSeconds: 1 } }, /TTL +2 s .*minimum; lnd asks for 1 s/],
     [{ snapshot: withProxy }, /Proxy +https:/],
+    [
+      { snapshot: { ...snapshot, nodes: [...snapshot.nodes, ...snapshot.nodes] } },
+      /lnd-1.*--proxy/,
+    ],
     [{ snapshot: { ...snapshot, postgres: "dsn" } }, /State +dsn/],
     [{ snapshot: { ...snapshot, nodes: [] } }, /No nodes.*api\/programs/s],
     [{ snapshot: { ...snapshot, time: { ...snapshot.time, speed: 0 } } }, /Time +stopped/],

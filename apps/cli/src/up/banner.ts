@@ -91,16 +91,21 @@ export function renderBanner(info: BannerInfo, style: Style, columns?: number): 
   ].join("\n");
 }
 
-function folderLines({ stored, envPath }: BannerInfo, style: Style): string[] {
+function folderLines({ stored, envPath, snapshot }: BannerInfo, style: Style): string[] {
   const line = createLineFormatter(style);
-  if (stored === undefined) return [line("Env", envPath, "connection details for your app")];
+  const [first, standby] = snapshot.nodes;
+  const isPinned = standby !== undefined && snapshot.proxy === null;
+  const remark = isPinned
+    ? `connects your app to ${first?.name} only; with --proxy, it follows the leader`
+    : `connection details for your app${stored === undefined ? "" : "; more in lab.json"}`;
+  if (stored === undefined) return [line("Env", envPath, remark)];
   return [
     line(
       "Lab",
       stored.dir,
       stored.isNew ? "created; it survives restarts" : "reopened; --fresh starts over",
     ),
-    line("Env", join(stored.dir, ".env"), "connection details for your app; more in lab.json"),
+    line("Env", join(stored.dir, ".env"), remark),
   ];
 }
 
