@@ -160,12 +160,14 @@ function describeEvents(
   { missedEvents = [], eventCounts }: Partial<LabStatus>,
   hasWaited: boolean,
 ) {
-  const { sent = 0, pending = 0, unresolved = 0 } = eventCounts ?? {};
+  const { sent = 0, pending = 0, unresolved = 0, spontaneous = 0, foreign = 0 } = eventCounts ?? {};
   const { status, message } = judgeEvents({
     missed: missedEvents,
     sentCount: sent,
     pendingCount: pending,
     unresolvedCount: unresolved,
+    spontaneousCount: spontaneous,
+    foreignCount: foreign,
   });
   const isDecided = hasWaited || status === "fail" || (status === "pass" && pending === 0);
   const lines = isDecided ? [message] : [];

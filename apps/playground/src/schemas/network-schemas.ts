@@ -81,8 +81,14 @@ const missedEvent = object({
 export const deliveryFields = {
   missedEvents: listOf({ $ref: "#/components/schemas/MissedEvent" }),
   eventCounts: described(
-    object({ sent: number, pending: number, unresolved: number }),
-    "The other changes: those sent to your app, and those that it still has time to catch up on. `unresolved` counts its held invoices and payments in flight.",
+    object({
+      sent: number,
+      pending: number,
+      unresolved: number,
+      spontaneous: number,
+      foreign: number,
+    }),
+    "The other changes: those sent to your app, and those that it still has time to catch up on. `unresolved` counts its held invoices and payments in flight. Not judged are `spontaneous` keysend and AMP payments, and `foreign` invoices and payments, which are not known as your app's.",
   ),
 };
 

@@ -29,7 +29,13 @@ export interface DeliveryReport {
   readonly sentCount: number;
   /** How many invoices and payments are held or in flight, and so have no outcome yet. */
   readonly unresolvedCount: number;
+  /** How many keysend and AMP payments arrived without an invoice. They are not judged. */
+  readonly spontaneousCount: number;
+  /** How many other paid invoices and final payments are not known as the app's, and not judged. */
+  readonly foreignCount: number;
 }
+
+type UnjudgedKind = "spontaneous" | "foreign";
 
 const toKey = (kind: ItemKind, hash: string) => `${kind} ${hash}`;
 
@@ -39,16 +45,19 @@ const toKey = (kind: ItemKind, hash: string) => `${kind} ${hash}`;
  * recorded independently.
  */
 export class DeliveryLog {
+  readonly #identity: string;
   readonly #clock: Pick<Clock, "unixNow" | "timeZone">;
   readonly #grace = { invoice: new GracePeriod(), payment: new GracePeriod() };
   readonly #items = new Map<string, TrackedItem>();
   readonly #unsent = new Map<string, TrackedItem>();
+  readonly #unjudged = new Map<string, UnjudgedKind>();
   /** The open streams for all invoices or all payments, and the latest of each kind. */
   readonly #openGlobalStreams = new Set<AppStream>();
   readonly #latestGlobalStreams: Partial<Record<ItemKind, AppStream>> = {};
   #sentCount = 0;
 
-  constructor(clock: Pick<Clock, "unixNow" | "timeZone">) {
+  constructor(identity: string, clock: Pick<Clock, "unixNow" | "timeZone">) {
+    this.#identity = identity;
     this.#clock = clock;
   }
 
@@ -72,11 +81,15 @@ export class DeliveryLog {
         ? [explainMiss(item, item.change, this.#clock)]
         : [],
     );
+    const unjudged = [...this.#unjudged.values()];
+    const spontaneousCount = unjudged.filter((kind) => kind === "spontaneous").length;
     return {
       missed,
       pendingCount: this.#unsent.size - missed.length,
       sentCount: this.#sentCount,
       unresolvedCount: this.unresolvedCount,
+      spontaneousCount,
+      foreignCount: unjudged.length - spontaneousCount,
     };
   }
 
@@ -94,6 +107,7 @@ export class DeliveryLog {
   /** Starts to follow an invoice that the app has created, or a payment that it is sending. */
   claim(kind: ItemKind, hash: string): void {
     if (this.#find(kind, hash) !== undefined) return;
+    this.#unjudged.delete(toKey(kind, hash));
     const state = { index: 0, attempts: 0, isUnresolved: false, sentProgress: 0, isOverdue: false };
     const item = { kind, hash, ...state, change: undefined, ownStream: undefined };
     setBounded(this.#items, toKey(kind, hash), item, maxItems);
@@ -107,25 +121,37 @@ export class DeliveryLog {
   /** Records an invoice as a node has stored it. */
   noteInvoice(invoice: StoredInvoice, node: string): void {
     const item = this.#find("invoice", invoice.hash);
-    if (item === undefined) return;
-    const { state, memo, settledSets, htlcs } = invoice;
-    item.isUnresolved = state === "ACCEPTED";
+    const { hash, state, memo, settledSets, htlcs } = invoice;
     const settleIndex = Math.max(invoice.settleIndex, ...Object.values(settledSets ?? {}));
+    if (item === undefined) {
+      const kind = invoice.paymentRequest === "" ? "spontaneous" : "foreign";
+      if (settleIndex > 0) setBounded(this.#unjudged, `settlement ${settleIndex}`, kind, maxItems);
+      return;
+    }
+    item.isUnresolved = state === "ACCEPTED";
     const paidMsat = htlcs
       .filter((htlc) => htlc.state !== "CANCELED")
       .reduce((total, { amountMsat }) => total + Number(amountMsat), 0);
-    const note = (state: Change["state"], progress: number, satoshis = paidMsat / 1000) =>
-      this.#noteChange(item, { state, progress, memo, satoshis, settleIndex }, node);
-    if (settledSets !== undefined) note("settled", heldProgress + settleIndex);
-    else if (state === "SETTLED") note("settled", finalProgress);
+    const note = (state: Change["state"], progress: number, details?: Partial<Change>) => {
+      const change = { state, progress, memo, satoshis: paidMsat / 1000, settleIndex, ...details };
+      this.#noteChange(item, change, node);
+    };
+    if (settledSets !== undefined) {
+      // An AMP payment's hash is its set ID. It does not reveal an earlier one that is unsent.
+      const setId = Object.keys(settledSets).find((id) => settledSets[id] === settleIndex);
+      const paidBy = this.#unsent.has(toKey("invoice", hash)) ? undefined : setId;
+      note("settled", heldProgress + settleIndex, { paidBy });
+    } else if (state === "SETTLED") note("settled", finalProgress, { paidBy: hash });
     else if (state === "ACCEPTED") note("held", heldProgress);
     else if (state === "CANCELED" && item.change?.state === "held")
-      note("canceled", finalProgress, item.change.satoshis);
+      note("canceled", finalProgress, { satoshis: item.change.satoshis });
   }
 
   /** Records a payment as a node has stored it. */
-  notePayment({ hash, index, status, valueMsat }: StoredPayment, node: string): void {
+  notePayment({ hash, destination, index, status, valueMsat }: StoredPayment, node: string): void {
     const item = this.#find("payment", hash);
+    if (item === undefined && status !== "IN_FLIGHT")
+      setBounded(this.#unjudged, toKey("payment", hash), "foreign", maxItems);
     if (item === undefined || index < item.index) return;
     if (index > item.index && status === "IN_FLIGHT") {
       // The outcome of an earlier payment with this hash no longer matters.
@@ -137,7 +163,8 @@ export class DeliveryLog {
     if (status === "IN_FLIGHT") return;
     const state = status === "SUCCEEDED" ? "settled" : "failed";
     const details = { memo: "", satoshis: Number(valueMsat) / 1000, settleIndex: 0 };
-    this.#noteChange(item, { state, progress: finalProgress, ...details }, node);
+    const isPaidToSelf = state === "settled" && destination === this.#identity;
+    this.#noteChange(item, { state, progress: finalProgress, isPaidToSelf, ...details }, node);
   }
 
   /**
@@ -151,10 +178,7 @@ export class DeliveryLog {
     const { attempts } = item;
     return () => {
       // A delayed reply says nothing about a retry that has started since.
-      if (item.attempts !== attempts) return;
-      item.sentProgress = Math.max(item.sentProgress, replyProgress);
-      const isCurrent = item.sentProgress >= (item.change?.progress ?? 0);
-      if (isCurrent && this.#unsent.delete(toKey(kind, hash))) this.#sentCount++;
+      if (item.attempts === attempts) this.#noteSent(item, replyProgress);
     };
   }
 
@@ -227,6 +251,23 @@ export class DeliveryLog {
     item.isOverdue = false;
     if (item.sentProgress >= change.progress) this.#sentCount++;
     else setBounded(this.#unsent, toKey(kind, hash), item, maxUnsent);
+    this.#noteSelfPayment(change.paidBy ?? hash);
+  }
+
+  #noteSent(item: TrackedItem, progress: number): void {
+    item.sentProgress = Math.max(item.sentProgress, progress);
+    const isCurrent = item.sentProgress >= (item.change?.progress ?? 0);
+    if (isCurrent && this.#unsent.delete(toKey(item.kind, item.hash))) this.#sentCount++;
+    if (item.kind === "payment") this.#noteSelfPayment(item.hash);
+  }
+
+  /** An app that was sent the success of a payment to itself also knows that its invoice is paid. */
+  #noteSelfPayment(hash: string): void {
+    const payment = this.#find("payment", hash);
+    if (!payment?.change?.isPaidToSelf || payment.sentProgress < finalProgress) return;
+    for (const item of this.#unsent.values()) {
+      if (item.change?.paidBy === hash) this.#noteSent(item, item.change.progress);
+    }
   }
 
   #isOverdue({ kind, change, isOverdue }: TrackedItem): boolean {
@@ -255,7 +296,7 @@ export class DeliveryTracker {
   /** Returns a wallet's log, or undefined if nothing is being recorded. */
   open(identity: string): DeliveryLog | undefined {
     if (this.#clock === undefined) return undefined;
-    if (!this.logs.has(identity)) this.logs.set(identity, new DeliveryLog(this.#clock));
+    if (!this.logs.has(identity)) this.logs.set(identity, new DeliveryLog(identity, this.#clock));
     return this.logs.get(identity);
   }
 }

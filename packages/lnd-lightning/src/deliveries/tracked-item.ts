@@ -38,6 +38,8 @@ export interface AppStream {
 export interface StoredInvoice {
   readonly hash: string;
   readonly memo: string;
+  /** Empty if a keysend or AMP payment has created the invoice. */
+  readonly paymentRequest: string;
   readonly state: "OPEN" | "ACCEPTED" | "SETTLED" | "CANCELED";
   readonly settleIndex: number;
   readonly settledSets?: Readonly<Record<string, number>>;
@@ -47,6 +49,8 @@ export interface StoredInvoice {
 /** The same for a payment record. */
 export interface StoredPayment {
   readonly hash: string;
+  /** The payee's public key in hex. */
+  readonly destination: string;
   readonly index: number;
   readonly status: "IN_FLIGHT" | "SUCCEEDED" | "FAILED";
   readonly valueMsat: string;
@@ -60,6 +64,10 @@ export interface Change extends Pick<MissedEvent, "state"> {
   readonly satoshis: number;
   /** The invoice's settle index, or 0. */
   readonly settleIndex: number;
+  /** For a paid invoice, the hash of the payment whose success is all that the app has yet to hear. */
+  readonly paidBy?: string | undefined;
+  /** Whether it is the success of a payment to the payer's own wallet. */
+  readonly isPaidToSelf?: boolean;
 }
 
 /** A change, and what the app's streams were doing when it happened. */

@@ -1,3 +1,5 @@
+import { visibleLines } from "@leaderlab/options";
+
 /** The counterparty cannot do what was asked. The message says why, and what to do. */
 export class CounterpartyError extends Error {
   override readonly name: string = "CounterpartyError";
@@ -5,7 +7,8 @@ export class CounterpartyError extends Error {
   readonly kind: "invalid" | "notFound" | "conflict";
 
   constructor(kind: CounterpartyError["kind"], message: string) {
-    super(message);
+    // Messages quote the names and invoices that a caller has passed.
+    super(visibleLines(message).join("\n"));
     this.kind = kind;
   }
 }

@@ -1,13 +1,22 @@
 import { baseGraceMs, type DeliveryReport } from "@leaderlab/lnd-lightning";
+import { escapeReport } from "../status/escape-report.ts";
 import { CounterpartyError } from "./errors.ts";
 import type { Lab } from "./lab.ts";
+
+const emptyReport: DeliveryReport = {
+  missed: [],
+  pendingCount: 0,
+  sentCount: 0,
+  unresolvedCount: 0,
+  spontaneousCount: 0,
+  foreignCount: 0,
+};
 
 /** Gives the app time to catch up, and then reports what it has and has not been sent. */
 export async function waitForDeliveries(lab: Lab, signal: AbortSignal): Promise<DeliveryReport> {
   const nodes = lab.deps.nodes();
   const appNode = nodes.find(({ isPeer }) => !isPeer) ?? nodes[0];
-  if (appNode === undefined)
-    return { missed: [], pendingCount: 0, sentCount: 0, unresolvedCount: 0 };
+  if (appNode === undefined) return emptyReport;
   const identity = await lab.identify(await lab.requireServing(appNode, signal), signal);
   const log = lab.deps.lightning.deliveries?.logs.get(identity ?? "");
   if (log === undefined) {
@@ -19,5 +28,5 @@ export async function waitForDeliveries(lab: Lab, signal: AbortSignal): Promise<
   // Later changes are not waited for, because a busy app always has some.
   const changes = new Set(log.pending);
   await lab.waitUntil(() => !log.pending.some((change) => changes.has(change)), signal);
-  return log.report();
+  return escapeReport(log.report());
 }

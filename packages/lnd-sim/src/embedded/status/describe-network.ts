@@ -1,6 +1,7 @@
 import { type Channel, type Ledger, pointText } from "@leaderlab/ledger";
 import type { LightningNetwork } from "@leaderlab/lnd-lightning";
 import { inboundMsat, outboundMsat } from "../counterparty/explain-failure.ts";
+import { escapeReport } from "./escape-report.ts";
 import { listActivity } from "./list-activity.ts";
 import type { NetworkChannel, NetworkNode, NetworkStatus } from "./network-status.ts";
 
@@ -29,11 +30,13 @@ export function describeNetwork(options: DescribeNetworkOptions): NetworkStatus 
     nodes: options.nodes.map((node) => describeNode(node, options)),
     channels: ledger ? listChannels(ledger, options) : [],
     ...listActivity(options),
-    missedEvents: report?.missed ?? [],
+    missedEvents: report ? escapeReport(report).missed : [],
     eventCounts: {
       sent: report?.sentCount ?? 0,
       pending: report?.pendingCount ?? 0,
       unresolved: report?.unresolvedCount ?? 0,
+      spontaneous: report?.spontaneousCount ?? 0,
+      foreign: report?.foreignCount ?? 0,
     },
     nextFailure: failures?.stuck.isArmed ? "IN_FLIGHT" : (failures?.next ?? null),
   };

@@ -12,7 +12,7 @@ const maxMissesShown = 10;
 
 /** Decides the verdict of `status --strict` and of the assertion in the library and the clients. */
 export function judgeEvents(report: DeliveryReport): EventVerdict {
-  const { missed, sentCount, pendingCount, unresolvedCount } = report;
+  const { missed, sentCount } = report;
   if (missed.length > 0) {
     const lines = missed
       .slice(0, maxMissesShown)
@@ -26,19 +26,30 @@ export function judgeEvents(report: DeliveryReport): EventVerdict {
       status: "inconclusive",
       message:
         "Inconclusive: there was no change of your app's invoices or payments to judge.\n" +
+        describeOmissions(report) +
         "  Pay an invoice that your app created, or let it finish a payment.",
     };
   }
-  const omissions = [
-    unresolvedCount > 0 &&
-      `the outcome of ${pluralize(unresolvedCount, "payment")} still in flight`,
-    pendingCount > 0 && `${pluralize(pendingCount, "change")} that happened during the wait`,
-  ].filter(Boolean);
   return {
     status: "pass",
     message:
       `✓ Judged ${pluralize(sentCount, "change")} of your app's invoices and payments, and it missed none.\n` +
-      (omissions.length > 0 ? `  Not judged: ${omissions.join(", and ")}.\n` : "") +
+      describeOmissions(report) +
       "  The lab sees what was sent, but not your app's own books. Compare its balance with the node's.",
   };
+}
+
+/** Returns a line that lists what a verdict does not cover, or nothing if it covers everything. */
+function describeOmissions(report: DeliveryReport): string {
+  const { unresolvedCount, pendingCount, spontaneousCount, foreignCount } = report;
+  const foreign = foreignCount === 1 ? "invoice or payment" : "invoices or payments";
+  const omissions = [
+    unresolvedCount > 0 &&
+      `the outcome of ${pluralize(unresolvedCount, "payment")} still in flight`,
+    pendingCount > 0 && `${pluralize(pendingCount, "change")} that happened during the wait`,
+    spontaneousCount > 0 &&
+      `${pluralize(spontaneousCount, "keysend or AMP payment")} that arrived without an invoice`,
+    foreignCount > 0 && `${foreignCount} ${foreign} that the lab did not see your app create`,
+  ].filter(Boolean);
+  return omissions.length > 0 ? `  Not judged: ${omissions.join(", and ")}.\n` : "";
 }
