@@ -265,7 +265,12 @@ test("a refused call does not make a payment the app's own", async () => {
   const { node, peer, log, readMissed } = await startLab();
   const { payment_request } = await peer.call(invoices.AddHoldInvoice, { hash, value: 5000 });
   await send(node, { payment_request, fee_limit_msat: 1, fee_limit_sat: 1 }).finalStatus();
-  const payment = { hash: hash.toString("hex"), index: 1, valueMsat: "5000000" };
+  const payment = {
+    hash: hash.toString("hex"),
+    destination: peer.key,
+    index: 1,
+    valueMsat: "5000000",
+  };
   log.notePayment({ ...payment, status: "SUCCEEDED" }, "lnd");
   assert.deepEqual(await readMissed(60_000), []);
 });
@@ -300,7 +305,10 @@ test("an app gets as long as the outage lasted to reconnect", async () => {
 test("the log keeps 1,000 misses, and follows the latest 10,000 invoices", async () => {
   const { log, readMissed } = await startLab();
   const noteSettled = (hash: string) =>
-    log.noteInvoice({ hash, memo: hash, state: "SETTLED", settleIndex: 1, htlcs: [] }, "lnd");
+    log.noteInvoice(
+      { hash, memo: hash, paymentRequest: "lnbcrt1", state: "SETTLED", settleIndex: 1, htlcs: [] },
+      "lnd",
+    );
   for (let index = 0; index <= 10_000; index++) log.claim("invoice", `i${index}`);
   noteSettled("i0");
   assert.deepEqual(await readMissed(20_000), []);
