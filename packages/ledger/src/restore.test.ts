@@ -16,7 +16,7 @@ const statelessFields = [
   "#faucet.script",
   "#processes.#online",
   "#processes.all",
-  "payments.#splitWatchers",
+  "payments.splits.#watchers",
   "peers.#connected",
   "peers.#redialed",
   // The lab sets it on each start, from its manifest.
@@ -70,8 +70,8 @@ const story: readonly ((network: TestNetwork) => unknown)[] = [
   (network) => send(network, "a"),
   ({ ledger: { payments } }) => {
     const forward =
-      payments.listForwarded("bob").at(-1) ?? assert.fail("bob has forwarded nothing");
-    payments.split(forward);
+      payments.splits.listForwarded("bob").at(-1) ?? assert.fail("bob has forwarded nothing");
+    payments.splits.split(forward);
     payments.fail(forward, "TEMPORARY_CHANNEL_FAILURE");
   },
   (network) => send(network, "4", "bob", "dave"),

@@ -16,6 +16,16 @@ export function formatHtlcKey({ node, channelId, htlcIndex }: Required<HtlcKey>)
   return `${node}:${channelId}:${htlcIndex}`;
 }
 
+/** Returns the key into the waiting attempts. Without a node, tries both sides of the channel. */
+export function resolveKey(
+  waiting: ReadonlyMap<string, Attempt>,
+  { node, channelId, htlcIndex }: HtlcKey,
+): string {
+  if (node !== undefined) return formatHtlcKey({ node, channelId, htlcIndex });
+  const suffix = `:${channelId}:${htlcIndex}`;
+  return [...waiting.keys()].find((key) => key.endsWith(suffix)) ?? suffix;
+}
+
 /** Returns the node at a position in the route. The payer is 0. */
 export function nodeAt({ from, route }: Attempt, position: number): string {
   return route.hops[position - 1]?.to ?? from;

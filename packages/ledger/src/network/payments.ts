@@ -26,19 +26,19 @@ import {
   isOnChain,
   nodeAt,
   recordDecision,
+  resolveKey,
   toHtlcEvent,
   zeroAmount,
 } from "./circuit.ts";
 import type { HtlcNotice, LedgerEvent } from "./events.ts";
 import { describeForwarding, type Forwarding } from "./forwardings.ts";
+import { Splits } from "./splits.ts";
 
 type Outcome = Exclude<HtlcProgress, HtlcKey>;
 type Change = HtlcNotice["change"];
 
 /** How many forwards and attempt results to keep. The oldest are evicted first. */
 const maxHistory = 100_000;
-
-const toRemainderId = (id: string, position: number) => `${id} from ${position}`;
 
 /** The ledger state and functions that `Payments` needs. */
 export interface PaymentsDeps {
@@ -66,8 +66,8 @@ export class Payments {
    * after a failover.
    */
   readonly #progress = new TrackedMap<HtlcProgress>();
-  /** The callbacks of `watchSplit`, by the ID of the payer's attempt. */
-  readonly #splitWatchers = new Map<string, Set<() => void>>();
+  /** @internal */
+  readonly splits = new Splits({ waiting: this.#waiting, progress: this.#progress });
   readonly forwardings: Forwarding[] = [];
   /** The payments that their payees do not process, keyed by the payer, a space and the hash. */
   readonly stuck: TrackedMap<StuckPayment> = new TrackedMap();
@@ -96,7 +96,7 @@ export class Payments {
 
   /** Whether an HTLC is still pending at its node. */
   has(key: HtlcKey): boolean {
-    return this.#waiting.has(this.#resolveKey(key));
+    return this.#waiting.has(resolveKey(this.#waiting, key));
   }
 
   /**
@@ -104,7 +104,7 @@ export class Payments {
    * unsubscribes.
    */
   watch(key: HtlcKey, onMoved: () => void): () => void {
-    const watchers = this.#waiting.get(this.#resolveKey(key))?.watchers.add(onMoved);
+    const watchers = this.#waiting.get(resolveKey(this.#waiting, key))?.watchers.add(onMoved);
     return () => watchers?.delete(onMoved);
   }
 
@@ -114,52 +114,6 @@ export class Payments {
       const progress = this.#progress.get(id);
       return progress?.status === "held" && progress.node === node ? [progress] : [];
     });
-  }
-
-  /** @internal Returns the incoming HTLCs that a node has forwarded, and that are still pending. */
-  listForwarded(node: string): readonly HeldForward[] {
-    return [...this.#waiting.values()].flatMap((attempt) =>
-      listForwardedLegs(attempt).flatMap(({ forward }) => (forward.node === node ? [forward] : [])),
-    );
-  }
-
-  /**
-   * Splits an attempt at an incoming HTLC that its node has already forwarded. That HTLC is held
-   * again, so that `settle` and `fail` apply to it. The later HTLCs stay pending as a remainder, whose
-   * result ends at that node. For any other HTLC, it does nothing.
-   * @internal
-   */
-  split(incoming: Required<HtlcKey>): void {
-    for (const [key, attempt] of this.#waiting) {
-      const found = listForwardedLegs(attempt).find(
-        ({ forward }) => formatHtlcKey(forward) === formatHtlcKey(incoming),
-      );
-      if (found === undefined) continue;
-      const split = { id: attempt.split?.id ?? attempt.id, position: found.index + 1 };
-      const remainder = { ...attempt, id: toRemainderId(split.id, split.position), split };
-      this.#waiting.set(key, remainder);
-      this.#progress.set(remainder.id, this.#progress.get(attempt.id) as HtlcProgress);
-      const legs = attempt.legs.slice(0, split.position);
-      this.#wait({ ...attempt, legs, watchers: new Set() }, found.forward);
-      for (const onSplit of this.#splitWatchers.get(split.id) ?? []) onSplit();
-      return;
-    }
-  }
-
-  /** @internal Returns the state of the remainder nearest the payee, if an attempt has been split. */
-  getRemainder({ id, route }: SentPayment): HtlcProgress | undefined {
-    return route.hops
-      .map((_, index) => this.#progress.get(toRemainderId(id, index)))
-      .findLast(Boolean);
-  }
-
-  /** @internal Calls `onSplit` when an attempt is split. Returns a function that unsubscribes. */
-  watchSplit(id: string, onSplit: () => void): () => void {
-    const watchers = this.#splitWatchers.get(id) ?? new Set();
-    this.#splitWatchers.set(id, watchers.add(onSplit));
-    return () => {
-      if (watchers.delete(onSplit) && watchers.size === 0) this.#splitWatchers.delete(id);
-    };
   }
 
   /** Returns the expired HTLCs that get no answer, which their offerers must take on chain. */
@@ -253,7 +207,7 @@ export class Payments {
   }
 
   #decide(key: HtlcKey, step: (attempt: Attempt) => void): void {
-    const resolvedKey = this.#resolveKey(key);
+    const resolvedKey = resolveKey(this.#waiting, key);
     const { id = "" } = this.#waiting.get(resolvedKey) ?? {};
     if (this.#progress.get(id)?.status !== "onChain") this.#advance(resolvedKey, step);
   }
@@ -343,13 +297,6 @@ export class Payments {
       return this.#refuse(attempt, refusalFromCode("FINAL_INCORRECT_CLTV_EXPIRY"));
     }
     return this.#wait(attempt, { ...received, status: "arrived" });
-  }
-
-  /** Returns the key into `#waiting`. Without a node, tries both sides of the channel. */
-  #resolveKey({ node, channelId, htlcIndex }: HtlcKey): string {
-    if (node !== undefined) return formatHtlcKey({ node, channelId, htlcIndex });
-    const suffix = `:${channelId}:${htlcIndex}`;
-    return [...this.#waiting.keys()].find((key) => key.endsWith(suffix)) ?? suffix;
   }
 
   #wait(attempt: Attempt, progress: HtlcProgress & Required<HtlcKey>): HtlcProgress {
@@ -449,12 +396,4 @@ export class Payments {
     this.forwardings.push(describeForwarding(attempt, position, this.#deps.unixNow()));
     if (this.forwardings.length > maxHistory) this.forwardings.shift();
   }
-}
-
-/** Returns the legs of an attempt whose receivers have offered the next one. */
-function listForwardedLegs(attempt: Attempt) {
-  return attempt.legs.slice(0, -1).flatMap((_, index) => {
-    const forward = index < getFirstPosition(attempt) ? undefined : describeForward(attempt, index);
-    return forward === undefined ? [] : [{ index, forward }];
-  });
 }

@@ -2,7 +2,6 @@ import type { Clock } from "@leaderlab/clock";
 import type {
   Channel,
   ChannelChange,
-  Forwarder,
   HeldForward,
   HtlcNotice,
   Ledger,
@@ -23,6 +22,7 @@ import {
 import { describeGraphChange } from "../channels/describe-graph.ts";
 import { describeTransaction, isWalletTransaction } from "../onchain/describe-transaction.ts";
 import { acceptChannel } from "../opening/accept-channel.ts";
+import type { HtlcInterceptor } from "../payments/htlc-interceptor.ts";
 import type { NodeStreams } from "../streams/node-streams.ts";
 import type { ChannelServices } from "./channel-services.ts";
 import { Inbox } from "./inbox.ts";
@@ -32,7 +32,7 @@ import type { PeerConnections } from "./peer-connections.ts";
 export interface JoinLedgerDeps extends ChannelServices {
   readonly ledger: Ledger;
   readonly identity: string;
-  readonly forwarder: Forwarder;
+  readonly forwarder: HtlcInterceptor;
   /** The ports of `--listen`. */
   readonly peerPorts: readonly number[];
   readonly network: NetworkParams;
@@ -48,8 +48,6 @@ export interface JoinLedgerDeps extends ChannelServices {
   readonly batchClock?: ChannelPersisterDeps["batchClock"];
   /** Called with each HTLC event, before it is published. */
   readonly onHtlc: (htlc: HtlcNotice) => void;
-  /** Called with each change of one of the node's channels. */
-  readonly onChannel: (change: ChannelChange, channel: Channel) => void;
   /** Called with the height of each new block. */
   readonly onBlock: (height: number) => void;
 }
@@ -135,7 +133,7 @@ function applyEvent(event: LedgerEvent, persister: ChannelPersister, deps: JoinL
     // Set on each event, so that a channel follows its funder to another version of lnd.
     if (event.channel.terms.funder === deps.identity)
       event.channel.hasFeeBuffer = deps.channelSettings.hasFeeBuffer ?? true;
-    deps.onChannel(event.change, event.channel);
+    deps.forwarder.onChannelChange(event.change, event.channel);
   }
   if (event.kind === "htlc") deps.onHtlc(event.htlc);
   if (event.kind === "block") deps.onBlock(event.block.height);

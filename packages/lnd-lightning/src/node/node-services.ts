@@ -1,5 +1,5 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import type { Channel, ChannelChange, HtlcNotice, Ledger } from "@leaderlab/ledger";
+import type { HtlcNotice, Ledger } from "@leaderlab/ledger";
 import {
   createNodeKeys,
   hasChange,
@@ -132,8 +132,6 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     batchClock: config.db.backend === "bolt" ? clock : undefined,
     onBlock: paymentServices.expireHtlcs,
     onHtlc: (htlc: HtlcNotice) => paymentServices.finalHtlcs?.record(htlc),
-    onChannel: (change: ChannelChange, channel: Channel) =>
-      paymentServices.htlcInterceptor.onChannelChange(change, channel),
     forwarder: paymentServices.htlcInterceptor,
   };
   if (ledger && connections) {

@@ -76,7 +76,7 @@ export class HtlcInterceptor implements Forwarder {
     if (ledger === undefined) return [];
     const pending = [
       ...ledger.payments.heldAt(identity),
-      ...ledger.payments.listForwarded(identity),
+      ...ledger.payments.splits.listForwarded(identity),
     ];
     return pending.filter((forward) => this.#isOnChain(forward));
   }
@@ -101,7 +101,7 @@ export class HtlcInterceptor implements Forwarder {
         this.#offer(forward);
       }
     } else if (change === "ACTIVE_CHANNEL") {
-      const forwarded = ledger?.payments.listForwarded(identity) ?? [];
+      const forwarded = ledger?.payments.splits.listForwarded(identity) ?? [];
       for (const forward of forwarded.filter(isIncoming)) this.#repeat(forward);
     }
   }
@@ -165,7 +165,7 @@ export class HtlcInterceptor implements Forwarder {
   #takeBack(forward: HeldForward): Ledger["payments"] | undefined {
     const payments = this.#deps.ledger?.payments;
     this.#repeats.delete(getCircuitKey(forward));
-    payments?.split(forward);
+    payments?.splits.split(forward);
     return payments;
   }
 

@@ -89,7 +89,8 @@ export class HtlcSender {
       if (ready) return ready.then(() => this.send(payment, attempt));
     }
     const result = this.#toResult(ledger.payments.send(sent), delivery);
-    if (result !== undefined && ledger.payments.getRemainder(sent) === undefined) return result;
+    if (result !== undefined && ledger.payments.splits.getRemainder(sent) === undefined)
+      return result;
     return this.#awaitResult(ledger, sent, delivery);
   }
 
@@ -105,13 +106,13 @@ export class HtlcSender {
     const { payments } = ledger;
     const follow = (getProgress: () => HtlcProgress) =>
       this.#withAttemptSignal((signal) => this.#deliver(ledger, getProgress, delivery, signal));
-    const isSplit = () => payments.getRemainder(sent) !== undefined;
+    const isSplit = () => payments.splits.getRemainder(sent) !== undefined;
     let unwatch = () => {};
     const splitting = new Promise<void>((resolve) => {
       if (isSplit()) resolve();
-      else unwatch = payments.watchSplit(sent.id, resolve);
+      else unwatch = payments.splits.watch(sent.id, resolve);
     });
-    const delivering = follow(() => payments.getRemainder(sent) ?? payments.send(sent));
+    const delivering = follow(() => payments.splits.getRemainder(sent) ?? payments.send(sent));
     const result = await Promise.race([delivering, splitting]).finally(unwatch);
     return result && !isSplit() ? result : follow(() => payments.send(sent));
   }
