@@ -1,6 +1,6 @@
-import type { FailedHtlc, HtlcAmount, HtlcKey } from "../htlcs/htlc-progress.ts";
+import type { FailedHtlc, HeldForward, HtlcAmount, HtlcKey } from "../htlcs/htlc-progress.ts";
 import type { WireFailure } from "../htlcs/htlc-refusal.ts";
-import { directionOf } from "../routes/route.ts";
+import { directionOf, type RouteHop } from "../routes/route.ts";
 import type { Attempt, Leg } from "./attempt-table.ts";
 import type { HtlcNotice, LedgerEvent } from "./events.ts";
 
@@ -16,9 +16,35 @@ export function formatHtlcKey({ node, channelId, htlcIndex }: Required<HtlcKey>)
   return `${node}:${channelId}:${htlcIndex}`;
 }
 
+/** Returns the key into the waiting attempts. Without a node, tries both sides of the channel. */
+export function resolveKey(
+  waiting: ReadonlyMap<string, Attempt>,
+  { node, channelId, htlcIndex }: HtlcKey,
+): string {
+  if (node !== undefined) return formatHtlcKey({ node, channelId, htlcIndex });
+  const suffix = `:${channelId}:${htlcIndex}`;
+  return [...waiting.keys()].find((key) => key.endsWith(suffix)) ?? suffix;
+}
+
 /** Returns the node at a position in the route. The payer is 0. */
 export function nodeAt({ from, route }: Attempt, position: number): string {
   return route.hops[position - 1]?.to ?? from;
+}
+
+/** Returns the position of an attempt's first own leg, which is 0 unless it is a remainder. */
+export function getFirstPosition({ split }: Attempt): number {
+  return split?.position ?? 0;
+}
+
+/** Describes the leg at an index as its receiver's interceptor sees it, unless that is the payee. */
+export function describeForward(attempt: Attempt, index: number): HeldForward | undefined {
+  const { legs, route, hash } = attempt;
+  const [leg, hop] = [legs[index] as Leg, route.hops[index] as RouteHop];
+  const nextChannel = route.hops[index + 1]?.channelId;
+  if (nextChannel === undefined) return undefined;
+  const key = { node: hop.to, channelId: leg.channel.id, htlcIndex: leg.htlc.index };
+  const { wireRecords = {} } = leg;
+  return { ...key, ...htlcAmount(leg), wireRecords, status: "held", hash, hop, nextChannel };
 }
 
 /** Returns a failure that the node at `sourceIndex` reports. */

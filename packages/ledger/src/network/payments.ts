@@ -17,18 +17,22 @@ import { listTable, type StateTables, TrackedMap } from "../state/state-table.ts
 import { type Attempt, attemptTable, evictOldest, type Leg } from "./attempt-table.ts";
 import {
   circuitAt,
+  describeForward,
   failureAt,
   formatHtlcKey,
+  getFirstPosition,
   htlcAmount,
   isBlocked,
   isOnChain,
   nodeAt,
   recordDecision,
+  resolveKey,
   toHtlcEvent,
   zeroAmount,
 } from "./circuit.ts";
 import type { HtlcNotice, LedgerEvent } from "./events.ts";
 import { describeForwarding, type Forwarding } from "./forwardings.ts";
+import { Splits } from "./splits.ts";
 
 type Outcome = Exclude<HtlcProgress, HtlcKey>;
 type Change = HtlcNotice["change"];
@@ -62,6 +66,8 @@ export class Payments {
    * after a failover.
    */
   readonly #progress = new TrackedMap<HtlcProgress>();
+  /** @internal */
+  readonly splits = new Splits({ waiting: this.#waiting, progress: this.#progress });
   readonly forwardings: Forwarding[] = [];
   /** The payments that their payees do not process, keyed by the payer, a space and the hash. */
   readonly stuck: TrackedMap<StuckPayment> = new TrackedMap();
@@ -90,7 +96,7 @@ export class Payments {
 
   /** Whether an HTLC is still pending at its node. */
   has(key: HtlcKey): boolean {
-    return this.#waiting.has(this.#resolveKey(key));
+    return this.#waiting.has(resolveKey(this.#waiting, key));
   }
 
   /**
@@ -98,7 +104,7 @@ export class Payments {
    * unsubscribes.
    */
   watch(key: HtlcKey, onMoved: () => void): () => void {
-    const watchers = this.#waiting.get(this.#resolveKey(key))?.watchers.add(onMoved);
+    const watchers = this.#waiting.get(resolveKey(this.#waiting, key))?.watchers.add(onMoved);
     return () => watchers?.delete(onMoved);
   }
 
@@ -112,7 +118,9 @@ export class Payments {
 
   /** Returns the expired HTLCs that get no answer, which their offerers must take on chain. */
   listStuck(height: number): readonly Leg[] {
-    return [...this.#waiting.values()].flatMap(({ legs, from, whole }) => {
+    return [...this.#waiting.values()].flatMap((attempt) => {
+      const { from, whole } = attempt;
+      const legs = attempt.legs.slice(getFirstPosition(attempt));
       const isIgnored = this.stuck.get(`${from} ${whole?.hash}`)?.state === "waiting";
       const unanswered = legs.filter(
         (leg) => isBlocked(leg, this.#deps.isFrozen) || (isIgnored && leg === legs.at(-1)),
@@ -169,10 +177,11 @@ export class Payments {
    * `preimage`, or else a timeout. Later HTLCs on the route that are still pending fail with it.
    */
   resolveOnChain(htlc: Htlc, preimage?: string): void {
-    for (const [key, { legs }] of this.#waiting) {
+    for (const [key, attempt] of this.#waiting) {
+      const { legs } = attempt;
       const position = legs.findIndex((leg) => leg.htlc === htlc);
-      if (position < 0) continue;
-      this.#advance(key, (attempt) => {
+      if (position < getFirstPosition(attempt)) continue;
+      this.#advance(key, () => {
         for (const leg of legs.splice(position + 1)) this.#release(leg, undefined);
         if (!isOnChain(legs[position])) this.#release(legs[position] as Leg, undefined);
         const failure = failureAt(attempt, position, "PERMANENT_CHANNEL_FAILURE");
@@ -198,7 +207,7 @@ export class Payments {
   }
 
   #decide(key: HtlcKey, step: (attempt: Attempt) => void): void {
-    const resolvedKey = this.#resolveKey(key);
+    const resolvedKey = resolveKey(this.#waiting, key);
     const { id = "" } = this.#waiting.get(resolvedKey) ?? {};
     if (this.#progress.get(id)?.status !== "onChain") this.#advance(resolvedKey, step);
   }
@@ -243,7 +252,8 @@ export class Payments {
       expiry: outgoing.timeLock,
       origin,
     });
-    legs.push({ channel, htlc });
+    const { wireRecords = {} } = changes;
+    legs.push({ channel, htlc, ...(Object.keys(wireRecords).length > 0 && { wireRecords }) });
     this.#notify(attempt, legs.length - 1, {
       kind: "forward",
       incoming: htlcAmount(previous),
@@ -266,22 +276,20 @@ export class Payments {
         position,
       );
     }
-    return this.#receive(attempt, hop, changes.wireRecords ?? {});
+    return this.#receive(attempt, hop, wireRecords);
   }
 
   /** Processes the onion payload at the node that received the newest HTLC. */
   #receive(attempt: Attempt, hop: RouteHop, wireRecords: CustomRecords): HtlcProgress {
-    const { legs, route, hash } = attempt;
-    const leg = legs.at(-1) as Leg;
-    const key = { node: hop.to, channelId: leg.channel.id, htlcIndex: leg.htlc.index };
-    const received = { ...key, ...htlcAmount(leg), wireRecords };
-    const nextChannel = route.hops[legs.length]?.channelId;
-    if (nextChannel !== undefined) {
-      const held = { ...received, status: "held", hash, hop, nextChannel } as const;
+    const held = describeForward(attempt, attempt.legs.length - 1);
+    if (held !== undefined) {
       const verdict = this.#deps.getForwarder(hop.to)?.intercept(held) ?? "resume";
       if (verdict === "resume") return this.#offer(attempt, {});
       return verdict === "hold" ? this.#wait(attempt, held) : this.#refuse(attempt, verdict);
     }
+    const leg = attempt.legs.at(-1) as Leg;
+    const key = { node: hop.to, channelId: leg.channel.id, htlcIndex: leg.htlc.index };
+    const received = { ...key, ...htlcAmount(leg), wireRecords };
     if (received.amountMsat < hop.forwardMsat) {
       return this.#refuse(attempt, refusalFromCode("FINAL_INCORRECT_HTLC_AMOUNT"));
     }
@@ -289,13 +297,6 @@ export class Payments {
       return this.#refuse(attempt, refusalFromCode("FINAL_INCORRECT_CLTV_EXPIRY"));
     }
     return this.#wait(attempt, { ...received, status: "arrived" });
-  }
-
-  /** Returns the key into `#waiting`. Without a node, tries both sides of the channel. */
-  #resolveKey({ node, channelId, htlcIndex }: HtlcKey): string {
-    if (node !== undefined) return formatHtlcKey({ node, channelId, htlcIndex });
-    const suffix = `:${channelId}:${htlcIndex}`;
-    return [...this.#waiting.keys()].find((key) => key.endsWith(suffix)) ?? suffix;
   }
 
   #wait(attempt: Attempt, progress: HtlcProgress & Required<HtlcKey>): HtlcProgress {
@@ -324,20 +325,25 @@ export class Payments {
     lastNodeChange?: Change | "reported",
     from = attempt.legs.length,
   ): HtlcProgress {
-    const { legs, watchers: _watchers, ...sent } = attempt;
+    const { legs, watchers: _watchers, split, ...sent } = attempt;
+    const first = getFirstPosition(attempt);
     const preimage = outcome.status === "settled" ? outcome.preimage : undefined;
     const isSettled = preimage !== undefined;
     const change: Change = isSettled ? { kind: "settle", preimage } : { kind: "forwardFail" };
-    // The result travels back until it meets the blocked leg `stop`, which is -1 if there is none.
-    const stop = legs.slice(0, from).findLastIndex((leg) => isBlocked(leg, this.#deps.isFrozen));
-    if (stop < 0) this.#progress.set(sent.id, outcome);
-    const isOwnLegBlocked = stop >= 0 && stop >= from - 1;
+    // The result travels back until it meets the blocked leg `stop`, or else to before the first leg.
+    const stop =
+      first + legs.slice(first, from).findLastIndex((leg) => isBlocked(leg, this.#deps.isFrozen));
+    const blocked = stop < first ? undefined : legs[stop];
+    if (blocked === undefined) this.#progress.set(sent.id, outcome);
+    const isOwnLegBlocked = blocked !== undefined && stop >= from - 1;
     // A node that has not noticed its peer's force close still takes the channel to be active.
-    const hasLink = !isOwnLegBlocked || legs[stop]?.channel.isActiveFor(nodeAt(attempt, from));
+    const hasLink = !isOwnLegBlocked || blocked.channel.isActiveFor(nodeAt(attempt, from));
     if (lastNodeChange !== "reported" && from === legs.length && hasLink) {
       this.#notify(attempt, from, lastNodeChange ?? change);
     }
     for (let position = Math.min(from, legs.length - 1); position > stop; position--) {
+      // The node that split the attempt has closed its circuit, and so reports nothing.
+      if (position === split?.position) break;
       this.#notify(attempt, position, change);
       if (isSettled && position > 0) this.#recordForward(attempt, position);
     }
@@ -347,9 +353,8 @@ export class Payments {
       const htlc = { ...circuit, type: "UNKNOWN", change: { kind: "final", isSettled } } as const;
       this.#deps.emit(nodeAt(attempt, position), { kind: "htlc", htlc });
     }
-    const blocked = legs[stop];
     if (blocked === undefined) {
-      this.onChange({ ...sent, status: outcome.status });
+      if (split === undefined) this.onChange({ ...sent, status: outcome.status });
       return outcome;
     }
     legs.length = stop + 1;
