@@ -16,20 +16,23 @@ const readVersion = (name: string) =>
   /\d+\.\d+\.\d+/.exec(execFileSync(name, ["--version"], { encoding: "utf8" }))?.[0];
 
 /**
- * Times the start of a lab and of a real cluster, and returns a section of docs/performance.md.
+ * Times the start of a lab and of a real cluster, and a virtual day, and returns a section of docs/performance.md.
  * The real cluster is left out if its programs are not installed.
  */
 export async function measureLabs(isQuick: boolean) {
   const { skip } = needs(...realPrograms);
   if (skip) console.error(`NO COMPARISON: ${skip}`);
-  const rounds: Record<"real" | "up" | "cluster" | "node" | "pay", number[]>[] = [];
+  const rounds: Record<"real" | "up" | "cold" | "cluster" | "node" | "pay" | "day", number[]>[] =
+    [];
   while (rounds.length < (isQuick ? 1 : 5)) {
     rounds.push({
       real: skip ? [] : [await timeRealCluster()],
       up: timeTask("up"),
+      cold: timeTask("cold"),
       cluster: timeTask("cluster"),
       node: timeTask("node"),
       pay: timeTask("pay"),
+      day: timeTask("day"),
     });
   }
   type Task = keyof (typeof rounds)[number];
@@ -43,11 +46,12 @@ This is the time from nothing to a funded cluster: a leader and a standby, with 
 
 | cluster | time | ratio |
 |---|---|---|
-${skip ? "" : row(`real lnd ${lnd}, btcd ${btcd} and etcd ${etcd}`, "real")}${row("`up --dir --nodes 2 --detach`", "up")}${row("`startLab({ nodes: 2 })`, after five labs in the same process", "cluster")}
+${skip ? "" : row(`real lnd ${lnd}, btcd ${btcd} and etcd ${etcd}`, "real")}${row("`up --dir --nodes 2 --detach`", "up")}${row("`startLab({ nodes: 2 })` in a new process, with the import", "cold")}${row("`startLab({ nodes: 2 })`, after five labs in the same process", "cluster")}
 \`npm run bench -- --lab\` runs them in turn; figures are medians over ${rounds.length} rounds, on ${cpus().length} cores with Node ${process.versions.node}.
 The real programs run on tmpfs, without containers, macaroons or a proxy, and are polled every 50 ms. Much of their time goes into deriving wallet keys,
 which is cheap in the lab and in lnd's \`integration\` build.
 With one node, \`startLab\` takes ${ms("node").toFixed(0)} ms. A payment through the HTTP API costs a lab ${ms("pay").toFixed(0)} ms of CPU time.
+Advancing a cluster of two nodes by a day on a virtual clock takes ${ms("day").toFixed(0)} ms.
 `;
   return { section, isComplete: !skip };
 }

@@ -6,7 +6,7 @@
  * - `--etcd` measures only etcd.
  * - `--members` measures only the three-member cluster.
  * - `--simulation` measures only simulations.
- * - `--lab` measures only the start of a lab, beside a real cluster if lnd and btcd are on the PATH.
+ * - `--lab` measures only a lab, beside a real cluster if lnd and btcd are on the PATH.
  * - `--everyday` measures only lnd, `check` and the page.
  * - `--check` prints the accuracy of `check`. It takes half an hour, so the default run skips it.
  */

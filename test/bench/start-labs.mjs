@@ -1,12 +1,15 @@
 // Prints the milliseconds that one task of lab-speed.ts takes, as a JSON array.
-//   node start-labs.mjs node|cluster|up|pay
+//   node start-labs.mjs cold|node|cluster|up|pay|day
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { startLab } from "leaderlab";
+
+const importStartMs = performance.now();
+const { startLab } = await import("leaderlab");
+const importMs = performance.now() - importStartMs;
 
 const bin = fileURLToPath(new URL("../../apps/cli/bin/leaderlab.js", import.meta.url));
 const run = (...args) => execFileSync(process.execPath, [bin, ...args]);
@@ -72,7 +75,28 @@ async function timePayments(count) {
   }
 }
 
+async function timeColdStart() {
+  const [startMs] = await timeStarts(() => startLab({ nodes: 2 }), 0, 1);
+  return [importMs + startMs];
+}
+
+async function timeAdvance(duration) {
+  const lab = await startLab({ nodes: 2, clock: "virtual" });
+  try {
+    const leader = lab.node("lnd").name;
+    const startMs = performance.now();
+    await lab.advance(duration);
+    const elapsedMs = performance.now() - startMs;
+    assert.equal(lab.node("lnd").name, leader);
+    return [elapsedMs];
+  } finally {
+    await lab.stop();
+  }
+}
+
 const tasks = {
+  cold: timeColdStart,
+  day: () => timeAdvance("24h"),
   node: () => timeStarts(() => startLab(), 5, 10),
   cluster: () => timeStarts(() => startLab({ nodes: 2 }), 5, 10),
   up: () => timeStarts(startDetached, 1, 3),
