@@ -95,11 +95,18 @@ func newLab(t testing.TB) *Lab {
 }
 
 // leaderlabCommand returns the leaderlab on PATH, or else the version that npm has installed for the current directory.
+// npx is the last resort: it exits at once on SIGTERM, so the lab would be killed before it has removed its files.
 func leaderlabCommand() []string {
-	if _, err := exec.LookPath("leaderlab"); err != nil {
-		return []string{"npx", "--no", "leaderlab"}
+	if _, err := exec.LookPath("leaderlab"); err == nil {
+		return []string{"leaderlab"}
 	}
-	return []string{"leaderlab"}
+	dir, _ := os.Getwd()
+	for previous := ""; dir != previous; previous, dir = dir, filepath.Dir(dir) {
+		if path, err := exec.LookPath(filepath.Join(dir, "node_modules", ".bin", "leaderlab")); err == nil {
+			return []string{path}
+		}
+	}
+	return []string{"npx", "--no", "leaderlab"}
 }
 
 // Address opens a named link to the server and returns its host:port. With several members it returns one address for each,

@@ -60,3 +60,8 @@ func TestLightningLab(t *testing.T) {
 	address := lab.REST("/v1/newaddress", nil)["address"].(string)
 	expect("the height", lab.MineTo(2, address).Height, height+2)
 }
+
+func TestStartsAndStops(t *testing.T) {
+	StartLightning(t)
+	Start(t)
+}

@@ -28,8 +28,13 @@ function createWorkspace(language: "go" | "python") {
   const [, install] = /^```sh install\n(.*?)^```$/ms.exec(readme) ?? [];
   assert.ok(install);
   const env = { CLONE: clone };
+  const { files } = JSON.parse(readFileSync(join(clients, "..", "package.json"), "utf8"));
+  const packedFiles = (files as string[]).filter((path) => path.startsWith(`clients/${language}/`));
   return {
-    install,
+    /** Unpacks the client as npm does, and installs it as its README says. */
+    install: `mkdir -p node_modules/leaderlab
+      (cd "$CLONE" && tar -cf - ${packedFiles.join(" ")}) | tar -xf - -C node_modules/leaderlab
+      ${install}`,
     setPath: 'export PATH="$CLONE/node_modules/.bin:$PATH"',
     async run(script: string) {
       await using child = new TestProcess(["sh", "-ec", script], { cwd: project, env });
@@ -49,6 +54,7 @@ test("the Go client installs as its README says, catches the buggy worker and pa
   using workspace = createWorkspace("go");
   const installed = await workspace.run(`go mod init example
     ${workspace.install}
+    ${workspace.setPath}
     cp "$CLONE/clients/go/example/worker_test.go" .
     cd "$CLONE/clients/go" && go test -count=1 .`);
   assert.equal(installed.code, 0, installed.output);
@@ -64,20 +70,32 @@ test("the Go client installs as its README says, catches the buggy worker and pa
   }
 });
 
+test("passing tests leave no folder when leaderlab is not on the PATH", {
+  ...needs(parts.go, parts.python),
+  timeout,
+}, async () => {
+  using workspace = createWorkspace("go");
+  const { code, output } = await workspace.run(`mkdir tmp node_modules
+    cp -R "$CLONE/node_modules/.bin" node_modules
+    cp -R "$CLONE/clients/go" "${clients}/python" .
+    export TMPDIR="$PWD/tmp" PATH="$(echo "$PATH" | tr : '\\n' | grep -v /.bin$ | tr '\\n' :)"
+    (cd go && go test -count=1 -run '^TestStartsAndStops$' .)
+    (cd python && "${parts.python.program}" -c 'import leaderlab; leaderlab.Lab().close()')
+    ls tmp`);
+  assert.equal(code, 0, output);
+  assert.doesNotMatch(output, /^leaderlab-/m);
+});
+
 test("the Python client installs as its README says, catches the buggy worker and passes the repaired one", {
   ...needs(parts.python),
   timeout,
 }, async () => {
   using workspace = createWorkspace("python");
-  const { files } = JSON.parse(readFileSync(join(clients, "..", "package.json"), "utf8"));
-  const packedFiles = (files as string[]).filter((pattern) => pattern.startsWith("clients/"));
   // Create a separate virtual environment that borrows pip, pytest and etcd3gw from the shared one.
   const sitePackages = `import sysconfig; print(sysconfig.get_path("purelib"))`;
   const installed = await workspace.run(`"${parts.python.program}" -m venv --without-pip venv
     . venv/bin/activate
     "${parts.python.program}" -c '${sitePackages}' > "$(python3 -c '${sitePackages}')/shared.pth"
-    mkdir -p node_modules/leaderlab
-    (cd "$CLONE" && tar -cf - ${packedFiles.join(" ")}) | tar -xf - -C node_modules/leaderlab
     ${workspace.install}
     ${workspace.setPath}
     cp "$CLONE/clients/python/example/test_worker.py" .

@@ -16,6 +16,7 @@ import threading
 import time
 import urllib.error
 import urllib.request
+from pathlib import Path
 from typing import Any, Callable
 
 from ._backend import BackendLink, check_reachable, split_backend_flag
@@ -359,7 +360,10 @@ class Copy:
 
 
 def _leaderlab_command() -> list[str]:
-    return ["leaderlab"] if shutil.which("leaderlab") else ["npx", "--no", "leaderlab"]
+    """npx is the last resort: it exits at once on SIGTERM, so the lab would be killed before it has removed its files."""
+    installed = (str(folder / "node_modules" / ".bin" / "leaderlab") for folder in (Path.cwd(), *Path.cwd().parents))
+    program = next(filter(shutil.which, ("leaderlab", *installed)), None)
+    return [program] if program else ["npx", "--no", "leaderlab"]
 
 
 def _wait_until(timeout: float, is_done: Callable[[], bool]) -> None:
