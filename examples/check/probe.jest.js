@@ -1,4 +1,4 @@
-// Run with NODE_OPTIONS=--experimental-vm-modules, because leaderlab is an ES module.
+// As an ES module, this file needs NODE_OPTIONS=--experimental-vm-modules. With `require`, it does not.
 import { describe, test } from "@jest/globals";
 import { probeContract } from "leaderlab/contract";
 
