@@ -2,10 +2,17 @@
 // contains the CLI and a module for each entry in `exports`. Bundled, a command loads a few files
 // instead of hundreds.
 //
-// npm packages whose types we export, or that are loaded by name, stay outside: they are the root
-// package.json's `dependencies`. The others are bundled, with their licenses in dist/LICENSES.txt.
+// npm packages whose types we export, or that are loaded by name, are the root package.json's
+// `dependencies`. The others are only bundled, with their licenses in dist/LICENSES.txt.
 import { readFileSync } from "node:fs";
-import { join, relative, sep } from "node:path";
+import { join } from "node:path";
+import { createCommonJsEntry } from "./bundle/commonjs-entry.mjs";
+import {
+  inlineEtcd3Protos,
+  keepNodeTimers,
+  rewriteSources,
+  skipDescriptors,
+} from "./bundle/plugins.mjs";
 import { collectLicenses } from "./collect-licenses.mjs";
 import { root } from "./install.mjs";
 import { replaceFiles } from "./replace-files.mjs";
@@ -16,19 +23,24 @@ const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 /** The source file and output name for each subpath that the package exports. */
 const modules = Object.values(manifest.exports)
   .filter((target) => typeof target === "object")
-  .map(({ types, default: file }) => ({
+  .map(({ require: { types }, default: { default: file } }) => ({
     in: types.replace(/^\.\/dist\/types\/((?:packages|apps)\/[^/]+)\/(.*)\.d\.ts$/, "$1/src/$2.ts"),
     out: file.replace(/^\.\/dist\/(.*)\.js$/, "$1"),
   }));
 const command = { in: "apps/cli/src/main.ts", out: "command" };
 
+/**
+ * Dependencies that are bundled too. Unbundled, zod loads a hundred files, most of them translations,
+ * and the gRPC clients would use a test's fake timers.
+ */
+const bundledDependencies = ["zod", "@grpc/grpc-js", "etcd3"];
+
 /** Bundles the source into dist/. Rejects if esbuild fails, after esbuild has printed the error. */
 export async function bundle() {
   const { build } = await import("esbuild");
   const { dependencies, peerDependencies } = manifest;
-  // zod is a dependency for its types. Unbundled, it loads a hundred files, most of them translations.
   const externals = Object.keys({ ...dependencies, ...peerDependencies }).filter(
-    (name) => name !== "zod",
+    (name) => !bundledDependencies.includes(name),
   );
   const { outputFiles, metafile } = await build({
     absWorkingDir: root,
@@ -52,30 +64,18 @@ export async function bundle() {
     banner: {
       js: 'import { createRequire as $createRequire } from "node:module";\nconst require = $createRequire(import.meta.url);',
     },
-    plugins: [preserveImportMetaUrl],
+    // Each export of these files replaces the global of the same name.
+    inject: ["packages/clock/src/unfaked/globals.ts", "scripts/bundle/realm-globals.mjs"],
+    define: { "process.env": "callerProcess.env" },
+    plugins: [rewriteSources, keepNodeTimers, inlineEtcd3Protos, skipDescriptors],
     logLevel: "warning",
   });
   replaceFiles(dist, [
     ...outputFiles,
+    ...modules.map(({ out }) => ({
+      path: join(dist, `${out}.cjs`),
+      contents: createCommonJsEntry(`${out}.js`, metafile.outputs[`dist/${out}.js`]?.exports ?? []),
+    })),
     { path: join(dist, "LICENSES.txt"), contents: collectLicenses(root, [metafile]) },
   ]);
 }
-
-/**
- * Rewrites `import.meta.url` to each module's source path. Code that reads a neighbouring file (a
- * .proto file, a scenario, the page) then still finds it, because the package ships those files at
- * their workspace paths.
- * @type {import("esbuild").Plugin}
- */
-const preserveImportMetaUrl = {
-  name: "preserve-import-meta-url",
-  setup({ onLoad }) {
-    onLoad({ filter: /[\\/](packages|apps)[\\/].*\.ts$/ }, ({ path }) => {
-      const text = readFileSync(path, "utf8");
-      if (!text.includes("import.meta.url")) return undefined;
-      const sourcePath = JSON.stringify(`../${relative(root, path).replaceAll(sep, "/")}`);
-      const url = `new URL(${sourcePath},import.meta.url).href`;
-      return { contents: text.replaceAll("import.meta.url", url), loader: "ts" };
-    });
-  },
-};

@@ -1,6 +1,6 @@
 // Copies the declarations that emit-declarations.mjs wrote to where programs look for them.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join, relative, sep } from "node:path";
+import { basename, dirname, join, relative, sep } from "node:path";
 import { declarationsFolder } from "./emit-declarations.mjs";
 import { root } from "./install.mjs";
 import { replaceFiles, updateFiles } from "./replace-files.mjs";
@@ -25,14 +25,24 @@ export function copyToWorkspaces() {
 /**
  * Writes the declarations that the npm package's exports need to dist/types. Imports of
  * `@leaderlab/…` are rewritten to relative paths, because those packages are not published.
+ *
+ * The declarations are CommonJS, which both kinds of module can import. A `.d.mts` file re-exports
+ * each entry point for ES modules.
  */
 export function copyToPackage() {
   const { exports } = readJson("package.json");
-  const queue = Object.values(exports).flatMap(({ types }) =>
-    types ? [types.replace(/^\.\/dist\/types\/((?:packages|apps)\/[^/]+)/, "$1/src")] : [],
+  const entries = Object.values(exports).filter((target) => typeof target === "object");
+  const queue = entries.map(({ require }) =>
+    require.types.replace(/^\.\/dist\/types\/((?:packages|apps)\/[^/]+)/, "$1/src"),
   );
   const seen = new Set(queue);
-  const outputs = [];
+  const outputs = [
+    { path: join(types, "package.json"), contents: '{ "type": "commonjs" }\n' },
+    ...entries.map((entry) => ({
+      path: join(root, entry.default.types),
+      contents: `export * from "./${basename(entry.require.types, ".d.ts")}.js";\n`,
+    })),
+  ];
   for (const file of queue) {
     const text = readFileSync(join(declarationsFolder, file), "utf8");
     const rewritten = text.replaceAll(specifiers, (match, specifier) => {

@@ -101,7 +101,7 @@ for tool in "$@"; do
     go) require go https://go.dev/dl ;;
     jetcd) scripts/install-jetcd.sh ;;
     loaders) install_conda loaders kubernetes-helm=4.2.0 kustomize=5.8.1 docker-compose=5.5.1 ;;
-    manual | package-checks | test-runners) scripts/install-beside.sh "$tool" ;;
+    jest-29 | manual | package-checks | test-environments | test-runners) scripts/install-beside.sh "$tool" ;;
     nodes) install_nodes ;;
     python) install_python_packages ;;
     *) [ -n "${packages[$tool]:-}" ] || { echo "There is no tool called $tool." >&2; exit 2; } ;;

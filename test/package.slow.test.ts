@@ -10,7 +10,9 @@ import { root, typeScriptFiles } from "./tidy/source-files.ts";
 type Dependencies = Readonly<Record<string, string>>;
 
 interface Manifest {
-  readonly exports: Readonly<Record<string, string | { readonly types: string }>>;
+  readonly exports: Readonly<
+    Record<string, string | { readonly require: { readonly types: string } }>
+  >;
   readonly typesVersions: { readonly "*": Readonly<Record<string, readonly string[]>> };
   readonly dependencies: Dependencies;
   readonly peerDependencies: Dependencies;
@@ -44,17 +46,19 @@ test("the package depends on the versions that the workspace is tested with", ()
   const wanted = { ...manifest.dependencies, ...manifest.peerDependencies };
   for (const [name, version] of Object.entries(wanted)) assert.equal(used[name], version, name);
   const optional = Object.entries(manifest.peerDependencies).map((row) => row.join("@"));
-  assert.deepEqual([...pglitePackages], optional);
+  assert.deepEqual([pglitePackages[0]], optional);
 });
 
 test("TypeScript finds the same types when it ignores exports, as it does for CommonJS", () => {
   const types = Object.entries(manifest.exports).flatMap(([subpath, target]) =>
-    typeof target === "string" || subpath === "." ? [] : [[subpath.slice(2), [target.types]]],
+    typeof target === "string" || subpath === "."
+      ? []
+      : [[subpath.slice(2), [target.require.types]]],
   );
   assert.deepEqual(manifest.typesVersions["*"], Object.fromEntries(types));
 });
 
-test("modules that are loaded by name are dependencies of the package, because they cannot be bundled", () => {
+test("modules that are loaded by name are dependencies of the package", () => {
   const loaded = typeScriptFiles()
     .filter(({ path }) => /^(packages|apps)\/[^/]+\/src\//.test(path) && !path.includes(".test."))
     .flatMap(({ text }) => [

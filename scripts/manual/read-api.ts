@@ -83,12 +83,11 @@ export async function readApi(folder: string): Promise<readonly ApiModule[]> {
  */
 function copyDeclarations(folder: string): readonly string[] {
   cpSync(join(root, "dist", "types"), join(folder, "dist", "types"), { recursive: true });
-  const exports: Readonly<Record<string, { readonly types?: string }>> = JSON.parse(
-    readFileSync(join(root, "package.json"), "utf8"),
-  ).exports;
-  return Object.entries(exports).flatMap(([subpath, { types }]) => {
-    if (types === undefined) return [];
-    const path = join(folder, types);
+  const exports: Readonly<Record<string, { readonly require?: { readonly types: string } }>> =
+    JSON.parse(readFileSync(join(root, "package.json"), "utf8")).exports;
+  return Object.entries(exports).flatMap(([subpath, { require }]) => {
+    if (require === undefined) return [];
+    const path = join(folder, require.types);
     const text = readFileSync(path, "utf8")
       .replace("@module", `@module leaderlab${subpath.slice(1)}`)
       .replace(/^export \* from "\.\/legacy\/.*$/m, "");

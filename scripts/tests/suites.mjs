@@ -222,7 +222,7 @@ function listInstallArea() {
   const paths = ["test/installation", "test/platforms", "test/tooling"];
   const installing = suite(
     "",
-    named("test/installation", "installation node-versions containers"),
+    named("test/installation", "installation node-versions containers environments"),
     forNpm,
   );
   return listArea([...paths, ...named("test/interop", "fish-completion")], [installing]);
@@ -246,7 +246,8 @@ export const suiteLists = {
     listSuites: () => listArea(["test/browser", "apps/playground-page"], []),
   },
   install: {
-    tools: "nodes wine haproxy shells fish python actionlint test-runners package-checks",
+    tools:
+      "nodes wine haproxy shells fish python actionlint test-runners package-checks jest-29 test-environments",
     listSuites: listInstallArea,
   },
 };

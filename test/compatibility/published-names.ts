@@ -15,10 +15,10 @@ export interface PublishedName {
 
 /** The entry points of the npm package, each with the path of its declaration file. */
 export const entryPoints: ReadonlyMap<string, string> = new Map(
-  Object.entries<{ readonly types?: string }>(
+  Object.entries<{ readonly require?: { readonly types: string } }>(
     JSON.parse(readFileSync(join(root, "package.json"), "utf8")).exports,
-  ).flatMap(([subpath, { types }]) =>
-    types ? [[`leaderlab${subpath.slice(1)}`, join(root, types)] as const] : [],
+  ).flatMap(([subpath, { require }]) =>
+    require ? [[`leaderlab${subpath.slice(1)}`, join(root, require.types)] as const] : [],
   ),
 );
 

@@ -45,10 +45,11 @@ const installedBeside = new URL("../../.cache/test-runners/node_modules/", impor
 export const requireClient = createRequire(installedBeside);
 
 /** Describes a test runner that the documentation has examples for. */
-function testRunner(name: string): Part {
+function testRunner(name: string, folder = "test-runners"): Part {
+  const program = new URL(`../../.cache/${folder}/node_modules/.bin/${name}`, import.meta.url);
   return {
-    program: fileURLToPath(new URL(`.bin/${name}`, installedBeside)),
-    install: "scripts/install-beside.sh test-runners",
+    program: fileURLToPath(program),
+    install: `scripts/install-beside.sh ${folder}`,
   };
 }
 
@@ -126,6 +127,10 @@ export const parts = {
   },
   vitest: testRunner("vitest"),
   jest: testRunner("jest"),
+  /** Installed together with ts-jest and jsdom. */
+  jest29: testRunner("jest", "jest-29"),
+  /** Installed together with ts-jest, Vitest, jsdom, happy-dom and Sinon. */
+  jest30: testRunner("jest", "test-environments"),
   /** Third-party lnd clients. Load them with `requireClient`. */
   lndClients: {
     program: fileURLToPath(new URL("ln-service", installedBeside)),

@@ -97,7 +97,7 @@ test("its types and file list pass the package linters", needs(parts.publint), a
   assert.equal(published.code, 0, published.output);
   const areTheTypesWrong = join(dirname(program), "attw");
   // It takes seconds for each module. All are built alike, and `hasTypes` compiles every one.
-  const flags = ["--profile=esm-only", "--format=ascii", "--entrypoints", "clock", "contract/lint"];
+  const flags = ["--format=ascii", "--entrypoints", "clock", "contract/lint"];
   const typed = await runToEnd([areTheTypesWrong, tarball, ...flags]);
   assert.equal(typed.code, 0, typed.output);
 });

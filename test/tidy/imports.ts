@@ -177,7 +177,7 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
   yaml: /^packages\/(etcd-server\/src\/command\/config\/read-yaml|cluster\/src\/(scenarios\/read-scenario|timing\/worst-run-file)|check\/src\/model\/files\/yaml-document)\.ts$|\/scenario-schema\.test\.ts$|^apps\/playground-page\/src\/incident\/read-probe\.ts$|^test\//,
   jose: /^packages\/etcd-server\/src\/api\/auth\/jwt-tokens\.ts$/,
   bcryptjs: /^packages\/etcd-server\/src\/api\/auth\/bcrypt-passwords\.ts$/,
-  etcd3: /^packages\/election\/src\/etcd3-client\.ts$|^test\//,
+  etcd3: /^packages\/election\/src\/(etcd3-client|load-etcd3)\.ts$|^test\//,
   pg: /^packages\/lnd-node\/src\/db\/|^test\//,
   "@electric-sql/pglite":
     /^packages\/cluster\/src\/runtimes\/sockets\/embedded-postgres\.ts$|\/testing\//,

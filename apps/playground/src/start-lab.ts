@@ -1,3 +1,4 @@
+import { requireRealNextTick } from "@leaderlab/clock";
 import {
   type CommandContext,
   type Lab,
@@ -24,7 +25,11 @@ import { type Playground, startPlayground } from "./playground.ts";
 export function startLab(options?: LabOptions): Promise<Lab>;
 /** @internal Commands pass their terminal and their defaults. */
 export function startLab(options: LabOptions, context: CommandContext): Promise<RunningLab>;
-export function startLab(options?: LabOptions, context?: CommandContext): Promise<RunningLab> {
+export async function startLab(
+  options?: LabOptions,
+  context?: CommandContext,
+): Promise<RunningLab> {
+  requireRealNextTick();
   // `array.map(startLab)` passes an index.
   return launchLab(options, serveApi, typeof context === "object" ? context : undefined);
 }

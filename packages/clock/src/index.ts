@@ -25,6 +25,7 @@ export { createScaledClock, type ScaledClock } from "./scaled-clock.ts";
 export { abortable, ignoreTimeout, TimeoutError, withTimeout } from "./timeout.ts";
 export { nextTurn, settle } from "./timer-queue.ts";
 export { itemsPerTurn, mapInTurns, partsInTurns, workInTurns } from "./turns.ts";
+export { requireRealNextTick } from "./unfaked/host-process.ts";
 export {
   createVirtualClock,
   type VirtualClock,

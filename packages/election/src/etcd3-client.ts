@@ -1,4 +1,3 @@
-import { createRequire } from "node:module";
 import { isIP } from "node:net";
 import { rootCertificates } from "node:tls";
 import type { Clock } from "@leaderlab/clock";
@@ -11,6 +10,7 @@ import type { GrpcChannel, GrpcMetadata, GrpcService } from "./grpc-calls.ts";
 import { type Connection, GrpcEtcdClient, type ServiceName } from "./grpc-etcd-client.ts";
 import { createIpChannelFactory } from "./ip-channel.ts";
 import { keepConnected } from "./keep-connected.ts";
+import { loadEtcd3, type PooledClient } from "./load-etcd3.ts";
 
 const defaultDialTimeoutMs = 5000;
 
@@ -155,7 +155,7 @@ class Etcd3Connection implements Connection {
     const { address, host, requiresTls } = this.#endpoint;
     const isTlsToIp = (requiresTls || tls !== undefined) && isIP(host) !== 0;
     const channel = () => this.#channel;
-    Etcd3 ??= loadEtcd3();
+    const Etcd3 = loadEtcd3(channelOptions);
     return new Etcd3({
       hosts: requiresTls ? `https://${address}` : address,
       faultHandling: { host: () => passThroughPolicy, global: passThroughPolicy },
@@ -180,21 +180,6 @@ class Etcd3Connection implements Connection {
       },
     });
   }
-}
-
-/** etcd3's client, extended to expose its protected connection pool. */
-type PooledClient = InstanceType<ReturnType<typeof loadEtcd3>>;
-
-let Etcd3: ReturnType<typeof loadEtcd3> | undefined;
-
-/** Loads etcd3 on demand, because it and grpc-js take about 100 ms of CPU time to load. */
-function loadEtcd3() {
-  const etcd3 = createRequire(import.meta.url)("etcd3") as typeof npmEtcd3;
-  return class extends etcd3.Etcd3 {
-    get withConnection() {
-      return this.pool.withConnection.bind(this.pool);
-    }
-  };
 }
 
 type FaultHandling = NonNullable<npmEtcd3.IOptions["faultHandling"]>;

@@ -1,3 +1,4 @@
+import { requireRealNextTick } from "@leaderlab/clock";
 import { checkOptions, type WithDurations } from "@leaderlab/options";
 import { applyFlags } from "./command/apply-flags.ts";
 import { etcdOptionTable } from "./server/etcd-option-table.ts";
@@ -27,6 +28,7 @@ export function startEtcd(
   options?: WithDurations<EtcdOptions, "autoCompaction">,
 ): Promise<EtcdServer>;
 export async function startEtcd(given?: unknown): Promise<EtcdServer | EtcdCluster> {
+  requireRealNextTick();
   const options = applyFlags(checkOptions("startEtcd", given, etcdOptionTable));
   const { members } = options;
   return members === undefined

@@ -1,7 +1,6 @@
 import { writeSync } from "node:fs";
 import { type FileHandle, open, rm } from "node:fs/promises";
 import { dirname } from "node:path";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { readDatabaseFile } from "@leaderlab/files";
 import { renameOver, syncData, syncFolder } from "@leaderlab/files/system";
 
@@ -78,7 +77,10 @@ function scratchFile(file: FileHandle): StoreFile {
   let commits = 0;
   return {
     ...inlineFile(file),
-    sync: async () => (++commits % commitsPerTurn === 0 ? nextTurn() : undefined),
+    sync: async () =>
+      ++commits % commitsPerTurn === 0
+        ? new Promise<void>((resolve) => setImmediate(resolve))
+        : undefined,
   };
 }
 

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Clock, Random } from "@leaderlab/clock";
-import { createSeededRandom, createSystemRandom } from "@leaderlab/clock";
+import { createSeededRandom, createSystemRandom, requireRealNextTick } from "@leaderlab/clock";
 import {
   createChainNetwork,
   createLightningNetwork,
@@ -132,6 +132,7 @@ export type LabLnd = Lnd;
  * console.log(lnd.restUrl, lnd.macaroon);
  */
 export async function startLnd(given: LndOptions = {}): Promise<Lnd> {
+  requireRealNextTick();
   const options = checkOptions("startLnd", given, lndOptionTable);
   const clock = createLabClock("startLnd", options.clock);
   const lightning =

@@ -1,3 +1,4 @@
+import { requireRealNextTick } from "@leaderlab/clock";
 import { createChainNetwork, type FailureReason } from "@leaderlab/lnd-lightning";
 import type { OptionTable } from "@leaderlab/options";
 import { checkOptions, is, outOfRange, type Rule } from "@leaderlab/options";
@@ -70,6 +71,7 @@ const defaultCapacity = 1_000_000;
  * const { restUrl, macaroon } = network.node("alice");
  */
 export async function startNetwork(given: StartNetworkOptions = {}): Promise<Network> {
+  requireRealNextTick();
   const options = checkOptions("startNetwork", given, networkOptionTable);
   const { nodes: names = ["alice", "bob"], seed, flags = [], ...rest } = options;
   const clock = createLabClock("startNetwork", options.clock);

@@ -203,6 +203,8 @@ function bidiCall<Request, Response>(
  */
 export function channelOptionsFor(tls: ClientTls | undefined): ClientOptions {
   return {
+    // Tells `createEtcd3Client` that this factory uses the bundle's copy of grpc-js.
+    "leaderlab.bundled_grpc": 1,
     channelFactoryOverride: (
       address: string,
       _credentials: ChannelCredentials,

@@ -8,7 +8,7 @@ export interface EmbeddedPostgres {
   stop(): Promise<void>;
 }
 
-/** The optional npm packages that provide the embedded Postgres. Users install them on demand. */
+/** The npm packages that provide the embedded Postgres. Users install the first; the second is bundled. */
 export const pglitePackages = [
   "@electric-sql/pglite@0.5.14",
   "@electric-sql/pglite-socket@0.2.17",
@@ -61,7 +61,7 @@ async function loadPglite() {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ERR_MODULE_NOT_FOUND") throw error;
     throw new MissingPackageError(
-      `a Postgres in memory needs two more packages; install them where leaderlab is: npm install ${pglitePackages.join(" ")}`,
+      `a Postgres in memory needs one more package; install it where leaderlab is: npm install ${pglitePackages[0]}`,
       { cause: error },
     );
   }
