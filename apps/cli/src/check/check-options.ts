@@ -42,7 +42,7 @@ export interface CheckOptions {
   readonly urls: readonly string[];
   readonly ignore: readonly RuleId[];
   readonly kind: string | undefined;
-  readonly contract: CheckContract;
+  readonly contract: CheckContract | undefined;
   /** The real shells to run probes in. Undefined if `--shell` was not given. */
   readonly shells: readonly Shell[] | undefined;
   readonly role: ProbeRole | undefined;
@@ -108,7 +108,7 @@ const flags = {
     help: "A Helm value. Repeatable.",
     read: anyString,
   }),
-  strict: toggle("For CI: warnings fail, and a route with an unknown link is inconclusive."),
+  strict: toggle("For CI: warnings fail, and a part that was not read is inconclusive."),
   ignore: ignoreFlag,
   kind: kindFlag(fileKinds),
   role: choice({

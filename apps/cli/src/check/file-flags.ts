@@ -19,9 +19,8 @@ export const contractFlag = choice({
 /** The `--contract` flag of commands that work on probes, which also accepts `synced`. */
 export const checkContractFlag = choice({
   placeholder: "NAME",
-  help: `${contractHelp}; synced: serving and synced to the chain.`,
+  help: `${contractHelp}; synced: serving and synced to the chain. With this flag, any breach is an error. Default: serving.`,
   names: ["serving", "leader", "synced"],
-  initial: "serving",
 });
 
 /** The `--ignore` flag of commands that apply the rules. */

@@ -137,7 +137,7 @@ function createSettings(
     clock,
     random,
     lncli: lncliInProcess({ clock, random }),
-    contract,
+    ...(contract !== undefined && { contract }),
     ...(shells !== undefined && { shells }),
     isLintOnly,
     runsAnything,

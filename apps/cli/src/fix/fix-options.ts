@@ -52,7 +52,8 @@ export const fixCommandLine: CommandLine<typeof flags, FixOptions> = {
     }
     checkFiles(files);
     const settings = {
-      contract,
+      contract: contract ?? "serving",
+      isContractRequired: contract !== undefined || role !== undefined,
       ...(ignore.length > 0 && { ignore }),
       ...(kind !== undefined && { kind }),
       ...(shell !== undefined && { shell }),

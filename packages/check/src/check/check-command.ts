@@ -11,7 +11,7 @@ export const commandFile = "command";
 /**
  * Checks a command as if a probe ran it with `sh -c`: applies the rules, runs it against every node
  * state and takes it through the scenarios. It runs on this machine only if `shells` or
- * `runsAnything` is set. Rejects with the signal's reason when it aborts.
+ * `runsAnything` is set, and then in the current folder. Rejects with the signal's reason when it aborts.
  *
  * @example
  * const report = await checkCommand("lncli state | grep -q SERVER_ACTIVE");
@@ -23,7 +23,7 @@ export async function checkCommand(
   is.string(command, "checkCommand: the command");
   const settings = readSettings("checkCommand", options);
   const { role = "readiness" } = settings;
-  const scriptSettings = { ...settings, role, kind: "script" };
+  const scriptSettings = { cwd: process.cwd(), ...settings, role, kind: "script" };
   const source = { file: commandFile, text: command };
   const report = await checkSource(source, scriptSettings, "command");
   return {

@@ -6,6 +6,7 @@ import { startHeldLab } from "../lab.ts";
 import { outcomeOf } from "../model/check-report.ts";
 import { kubernetesTimings } from "../model/deployment/probe.ts";
 import { assertRows } from "../testing/assert-rows.ts";
+import { analyzeFile } from "./analyze-file.ts";
 import { checkCommand } from "./check-command.ts";
 import { checkFiles } from "./check-files.ts";
 import type { CheckSettings } from "./check-settings.ts";
@@ -214,11 +215,15 @@ test("a proxy is linted but not started if it cannot fail over, cannot be starte
     string?,
     Partial<CheckSettings>?,
   ]) => {
+    const analyzed = await analyzeFile(
+      { file: "lnd.conf", text: "alias=a" },
+      { contract: "serving" },
+    );
     // A proxy that would be started is aborted before that.
     const signal = AbortSignal.abort(new Error("started"));
     const run = runProxyFile(
       { file: "f", text },
-      { kind, nodes },
+      { ...analyzed, kind, nodes },
       { ...settings, signal, ...more },
     );
     const {

@@ -13,7 +13,9 @@ import { yamlRoots } from "../model/files/yaml-document.ts";
 import { formatPosition } from "../model/format.ts";
 import { Redactor } from "../model/secrets/redactor.ts";
 import { explainRuns } from "../results/explain-runs.ts";
+import type { NamedMatch } from "../rules/rule.ts";
 import { runRules } from "../rules/run-rules.ts";
+import { toFinding } from "../rules/to-finding.ts";
 import type { AnalyzedFile } from "./analyze-file.ts";
 import { analyzeFile } from "./analyze-file.ts";
 import {
@@ -124,9 +126,15 @@ async function createReport(
   const { timings = [], ...run }: RunResults = settings.isLintOnly
     ? { ...emptyResult, tables }
     : await runFile(source, linted, settings, target);
+  const reportedProbes = probes.length > 0 ? probes : run.probes;
   const runs = { tables: run.tables, scenarios: [...scenarios, ...run.scenarios] };
-  const explained = explainRuns([...linted.violations, ...runRules(linted.facts, [timings])], runs);
-  const findings = [...explained.findings, ...linted.embedded];
+  const known = [...linted.violations, ...runRules(linted.facts, [timings])];
+  const explained = explainRuns(known, { ...runs, probes: reportedProbes }, linted.facts);
+  const isReported = (match: NamedMatch) =>
+    target !== "mounted-proxy" ||
+    !known.some((other) => other === match) ||
+    explained.scenarios.some(({ demands }) => demands.some(({ rule }) => rule === match.rule.id));
+  const findings = [...explained.matches.filter(isReported).map(toFinding), ...linted.embedded];
   // Fixes for a cluster that does not exist yet, or for the output of a tool, could not be applied.
   const hasNoFixes =
     settings.hasNoFixes || asCluster !== undefined || source.renderedFrom !== undefined;
@@ -134,13 +142,13 @@ async function createReport(
   const report: CheckReport = {
     ...emptyReport,
     ...run,
-    probes: probes.length > 0 ? probes : run.probes,
+    probes: reportedProbes,
     findings: hasNoFixes
       ? findings.map(({ edits: _unverified, ...finding }) => finding)
       : await abortable(withFixes(source, findings, fixSettings), signal),
     notices: [...notices, ...run.notices],
     tables: explained.tables,
-    scenarios: runs.scenarios,
+    scenarios: explained.scenarios,
     ...(survivals.length > 0 && { survivals }),
     ...(routes.length > 0 && { routes }),
   };
@@ -153,6 +161,7 @@ function toLintSettings(settings: CheckSettings) {
   const { listFiles, manifests, asCluster, isSingleNode, etcdLatencyMs } = settings;
   return {
     contract,
+    isContractRequired: settings.contract !== undefined || role !== undefined,
     kind,
     role,
     timeoutMs,

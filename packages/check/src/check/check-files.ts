@@ -3,6 +3,7 @@ import { checkOptions } from "@leaderlab/options";
 import { simulateJointDeployment } from "../facts/establish-facts.ts";
 import { fileKindOf } from "../formats/file-kinds.ts";
 import type { CheckReport } from "../model/check-report.ts";
+import { outcomeOf } from "../model/check-report.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import { mayConcernLnd, mentionsElection } from "../model/files/relevance.ts";
 import { SourceError } from "../model/files/source-error.ts";
@@ -11,15 +12,10 @@ import type { Finding } from "../model/finding.ts";
 import { isSameFinding } from "../model/finding.ts";
 import { checkText } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable, getContract } from "./check-settings.ts";
-import { readHostFile } from "./hosts/host-files.ts";
+import { joinsEtcdMembers, readHostFile, readHostProxy } from "./hosts/host-files.ts";
 import { joinHosts } from "./hosts/join-hosts.ts";
 import { findIncludedSources } from "./included-sources.ts";
-import {
-  acceptSplitTraffic,
-  findMountedSources,
-  noticeObstacles,
-  runMountedSource,
-} from "./mounted-sources.ts";
+import { findMountedSources, noticeObstacles, runMountedSource } from "./mounted-sources.ts";
 import { Silencer } from "./silence/silencer.ts";
 
 /** Computing fixes is much slower than linting, so only this many files get fixes. */
@@ -75,6 +71,10 @@ export async function checkTogether(
   const included = findIncludedSources(unmounted, getSettings);
   const hosts = await joinHosts(
     unmounted.flatMap((source) => readHostFile(source, getSettings(source)) ?? []),
+    unmounted
+      .filter((source) => !included.has(source))
+      .flatMap((source) => readHostProxy(source, getSettings(source)) ?? []),
+    sources.some(({ text }) => joinsEtcdMembers(text)),
   );
   const checked: SourceText[] = [];
   const reports: CheckReport[] = [];
@@ -82,11 +82,16 @@ export async function checkTogether(
   let filesWithFixes = 0;
   for (const source of sources) {
     settings.signal?.throwIfAborted();
-    const { obstacle, expanded, isIncluded = included.has(source) } = mounted.get(source) ?? {};
+    const {
+      obstacle,
+      expanded,
+      nodes,
+      isIncluded = included.has(source),
+    } = mounted.get(source) ?? {};
     if (obstacle !== undefined || isIncluded) continue;
     const hasNoFixes = filesWithFixes >= maxFilesWithFixes || settings.hasNoFixes === true;
     const check = mounted.has(source) ? runMountedSource : checkText;
-    const together = hosts.get(source);
+    const together = hosts.get(source) ?? nodes;
     const report = await check(
       { ...source, ...(expanded && { expanded }) },
       {
@@ -98,9 +103,7 @@ export async function checkTogether(
     if (report === undefined) continue;
     checked.push(source);
     if (hasFixes(report)) filesWithFixes++;
-    // A proxy that is checked with its nodes' files is judged as part of their deployment.
-    const judged = hosts.size > 0 ? acceptSplitTraffic(report) : report;
-    reports.push(noticeObstacles(withoutRepeatedFindings(judged, findings), source, mounted));
+    reports.push(noticeObstacles(withoutRepeatedFindings(report, findings), source, mounted));
     findings.push(...report.findings);
   }
   return skipEmptyFiles(reports, checked, settings.role !== undefined);
@@ -182,13 +185,24 @@ function skipEmptyFiles(
       ];
       return { ...report, isUnrelated: false, isUnjudged: true, problems };
     }
-    const isOptional = isScript && isInFolder && !hasRole && report.isUnjudged === true;
+    const isOptional = isScript && isInFolder && !hasRole && isUndecided(report);
     if (!(report.isEmpty || isOptional) || report.target === "-") return report;
     const { problems, isUnjudged: _isUnjudged, ...rest } = report;
-    const notices = [...report.notices, ...problems.map((message) => ({ message }))];
+    const notices = [
+      ...report.notices.map(({ message, position }) => ({
+        message,
+        ...(position && { position }),
+      })),
+      ...problems.map((message) => ({ message })),
+    ];
     return { ...rest, problems: [], notices, isEmpty: true };
   });
 }
+
+const isUndecided = (report: CheckReport) =>
+  outcomeOf(report) === "holds"
+    ? report.notices.some(({ isUnjudged }) => isUnjudged)
+    : report.isUnjudged === true;
 
 /**
  * Reads a file's Kubernetes objects. Returns undefined for other files, and for errors, which the

@@ -3,7 +3,7 @@ import { abortable, type Clock, type Random } from "@leaderlab/clock";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
 import { requirePosix } from "@leaderlab/files/system";
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
-import { evaluateScenario } from "../harness/proxies/evaluate-scenario.ts";
+import { evaluateScenario, withRecovery } from "../harness/proxies/evaluate-scenario.ts";
 import { measureLab } from "../harness/proxies/lab-health.ts";
 import {
   type LabScenario,
@@ -58,6 +58,8 @@ export interface CheckProxiesOptions {
   readonly random: Random;
   /** Number of nodes in the cluster, at most 10. Default: 3. */
   readonly nodes?: number | undefined;
+  /** @internal How long a proxy that has failed a scenario gets to find the leader after all. Default: no time. */
+  readonly recoveryMs?: number | undefined;
   /** The scenarios to run. Must not be empty. Default: all. */
   readonly scenarios?: readonly LabScenarioName[];
   /**
@@ -74,8 +76,11 @@ const restartMs = 2000;
  * process, and a leader that is too busy to answer health checks would be blamed on the proxy.
  */
 const maxConcurrentScenarios = 3;
-/** How long a proxy gets to find the leader before a scenario starts. */
-const settleTimeoutMs = 10_000;
+/** How long a proxy gets to find the leader before a scenario starts, and the consecutive responses that show it. */
+const warmUpLimits = { timeoutMs: 10_000, responses: 6 };
+
+/** So many consecutive responses from the leader are no luck, even with two nodes. */
+const recoveredResponses = 20;
 
 /**
  * Puts a proxy in front of clusters of simulated lnd nodes on real sockets, triggers each kind of
@@ -132,7 +137,7 @@ interface Stoppable {
 async function runScenario(
   name: LabScenarioName,
   proxies: readonly NamedProxy[],
-  { clock, random, signal, nodes }: CheckProxiesOptions,
+  { clock, random, signal, nodes, recoveryMs }: CheckProxiesOptions,
 ): Promise<readonly ScenarioVerdict[]> {
   signal?.throwIfAborted();
   const scenario: LabScenario = labScenarios[name];
@@ -157,15 +162,27 @@ async function runScenario(
       for (const { proxy } of proxies) {
         endpoints.push(await startProxy(proxy, lab, { scenario, started }));
       }
-      await Promise.all(endpoints.map((item) => waitForLeaderRouting(item, clock)));
+      await Promise.all(endpoints.map((item) => waitForLeaderRouting(item, clock, warmUpLimits)));
       const observations = await observe(scenario, lab, endpoints, signal);
       const stalls = await stopMeasuring();
-      return observations.map((item, index) =>
+      const verdicts = observations.map((item, index) =>
         evaluateScenario(
           scenario,
           { lab, observation: item, stalls },
           proxies[index]?.subject ?? "",
         ),
+      );
+      return await Promise.all(
+        verdicts.map(async (verdict, index) => {
+          const proxy = endpoints[index];
+          if (verdict.holds || recoveryMs === undefined || proxy === undefined) return verdict;
+          const limits = { timeoutMs: recoveryMs, responses: recoveredResponses, signal };
+          return withRecovery(
+            verdict,
+            await waitForLeaderRouting(proxy, clock, limits),
+            recoveryMs,
+          );
+        }),
       );
     } finally {
       await stopMeasuring();
@@ -231,25 +248,29 @@ async function observe(
   }
 }
 
-/** Number of consecutive responses from the leader that show that a proxy has found it. */
-const requiredLeaderResponses = 6;
-
 /**
- * Waits for a proxy to find the leader, because HAProxy treats every server as up until its first
- * health check. If the proxy never finds the leader, the scenario runs anyway.
+ * Resolves with whether a proxy finds the leader in time. Every scenario begins with this, because
+ * HAProxy treats every server as up until its first health check.
  */
-async function waitForLeaderRouting(endpoints: ProxyEndpoints, clock: Clock): Promise<void> {
+async function waitForLeaderRouting(
+  endpoints: ProxyEndpoints,
+  clock: Clock,
+  { timeoutMs, responses, signal }: typeof warmUpLimits & Pick<CheckProxiesOptions, "signal">,
+): Promise<boolean> {
   if (endpoints.grpc === undefined && endpoints.rest === undefined) {
     throw new ProxyError("the proxy listens for neither gRPC nor REST");
   }
   const warmUp = new Observation(endpoints, clock);
-  const untilMs = clock.now() + settleTimeoutMs;
+  const untilMs = clock.now() + timeoutMs;
   warmUp.start();
   const isSettled = () =>
     warmUp.protocols.every((protocol) => {
-      const last = inOrder(warmUp.responses, protocol).slice(-requiredLeaderResponses);
-      return last.length === requiredLeaderResponses && last.every(({ kind }) => kind === "leader");
+      const last = inOrder(warmUp.responses, protocol).slice(-responses);
+      return last.length === responses && last.every(({ kind }) => kind === "leader");
     });
-  while (!isSettled() && clock.now() < untilMs) await clock.sleep(100);
+  while (!isSettled() && clock.now() < untilMs && signal?.aborted !== true) await clock.sleep(100);
+  const hasSettled = isSettled();
   await warmUp.stop();
+  signal?.throwIfAborted();
+  return hasSettled;
 }

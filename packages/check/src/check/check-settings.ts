@@ -23,7 +23,10 @@ export interface RunningProxySettings {
 
 /** Options for `checkFile`, `checkFiles`, `checkCommand` and `checkUrl`. */
 export interface CheckSettings extends RunSettings {
-  /** Which nodes should get traffic. Default: `serving`. */
+  /**
+   * Which nodes should get traffic. If it or `role` is set, any breach is an error, however brief.
+   * Default: `serving`.
+   */
   readonly contract?: CheckContract;
   /**
    * Real shells to run each probe in, on this machine, in addition to the virtual shell. The rules
@@ -73,7 +76,7 @@ export interface CheckSettings extends RunSettings {
    * scripts in `shells`, and proxy configurations that run programs. Default: false.
    */
   readonly runsAnything?: boolean;
-  /** Makes a warning fail the check, and an unknown link of a route make it inconclusive. Default: false. */
+  /** Makes a warning fail the check, and a part that was not read make it inconclusive. Default: false. */
   readonly isStrict?: boolean;
   /** Skips the scenarios. Default: false. */
   readonly hasNoScenarios?: boolean;
@@ -138,6 +141,7 @@ export const checkSettingTable: OptionTable<CheckSettings> = {
   ports: { rest: is.port, rpc: is.port },
   waiterLimitMs: is.milliseconds,
   patience: is.limit,
+  cwd: is.string,
   concurrency: is.limit,
   signal: is.signal,
   contract: true,

@@ -42,7 +42,7 @@ export async function checkUrl(text: string, options: CheckOptions = {}): Promis
       return { target, contract, ...emptyResult, problems: [problem] };
     }
     const { checkRunningProxy } = await import("./run-proxy.ts");
-    const report = await checkRunningProxy(url, settings);
+    const report = new Silencer([], settings).applyToOne(await checkRunningProxy(url, settings));
     return settings.role === undefined
       ? report
       : { ...report, notices: [...report.notices, roleNotice] };
@@ -58,7 +58,12 @@ export async function checkUrl(text: string, options: CheckOptions = {}): Promis
   const metadata = { name: "lnd" };
   const pod = { apiVersion: "v1", kind: "Pod", metadata, spec: { containers: [container] } };
   const source = { file: "url", text: JSON.stringify(pod) };
-  const { role: _role, ...podSettings } = { ...settings, kind: "kubernetes", hasNoFixes: true };
+  const { role: _role, ...podSettings } = {
+    ...settings,
+    contract,
+    kind: "kubernetes",
+    hasNoFixes: true,
+  };
   const report = withoutManifest(await checkSource(source, podSettings, "lnd-file"));
   const message = "--role waiter: a URL has no loop, so it was checked as a readiness probe";
   const notices = role === "waiter" ? [...report.notices, { message }] : report.notices;

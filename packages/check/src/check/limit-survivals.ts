@@ -41,6 +41,6 @@ function findConsequence({ subject }: Survival, report: CheckReport): string | u
     .filter(
       (item) => item.severity === "error" && (isInCluster(item.subject) || isEntry(item.subject)),
     )
-    .map(({ rule }) => rulesById[rule].consequence)
+    .map(({ rule }) => rulesById[rule].survivalDetail)
     .find(Boolean);
 }

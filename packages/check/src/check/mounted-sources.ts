@@ -4,14 +4,15 @@ import { composeKind } from "../formats/manifests/compose/read-compose.ts";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { resolveDeployment } from "../harness/launch/resolve-deployment.ts";
 import type { CheckReport } from "../model/check-report.ts";
+import type { EvaluatedObjects } from "../model/cluster/evaluated-cluster.ts";
+import { noObjects } from "../model/deployment/workload.ts";
 import { type ExpandedConfig, locateWhole } from "../model/files/expanded-config.ts";
 import { mayConcernLnd } from "../model/files/relevance.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Notice } from "../model/finding.ts";
-import type { Requirement } from "../model/requirement.ts";
 import { cleanPath } from "../model/route/file-mount.ts";
-import { checkText } from "./check-file.ts";
+import { checkSource } from "./check-file.ts";
 import type { CheckSettings } from "./check-settings.ts";
 
 /** How a mounted file is used. */
@@ -22,6 +23,8 @@ interface Mount {
   readonly obstacle?: Notice | undefined;
   /** What it includes in the container, if it is a proxy's main file. */
   readonly expanded?: ExpandedConfig | undefined;
+  /** One of the nodes behind it, as `settings.together`. */
+  readonly nodes?: EvaluatedObjects;
   /** Whether a proxy reads it only as part of another file. */
   readonly isIncluded?: boolean;
 }
@@ -48,13 +51,15 @@ export async function findMountedSources(
       const configs = (deployment.hosts ?? [])
         .flatMap(({ proxies }) => proxies)
         .flatMap(({ expanded = [] }) => expanded);
+      const hostNode = deployment.nodes?.find(({ effective }) => effective?.election === "yes");
+      const nodes = { objects: noObjects, clusters: [], hostNode };
       for (const { file } of locateMountedFiles(deployment)) {
         const path = cleanPath(file);
         const expanded = configs.find(({ main }) => locateWhole(main).file === file);
         const isIncluded =
           expanded === undefined &&
           configs.some(({ included }) => included.some((part) => locateWhole(part).file === file));
-        if (!files.has(path)) files.set(path, { project, expanded, isIncluded });
+        if (!files.has(path)) files.set(path, { project, expanded, isIncluded, nodes });
       }
       for (const position of locatePeerChecks(deployment)) {
         const message = `the proxy of ${position.file} is not started: it checks lnd's peer port, which the lab's nodes do not open, so only its rules are checked`;
@@ -91,26 +96,10 @@ export async function runMountedSource(
   settings: CheckSettings,
 ): Promise<CheckReport | undefined> {
   if (settings.isLintOnly === true || !(`${detectKind(source)}` in proxyFormats)) return undefined;
-  const report = await checkText(source, { ...settings, hasNoFixes: true });
+  const report = await checkSource(source, { ...settings, hasNoFixes: true }, "mounted-proxy");
   const hasFailedToRun = report.problems.length > 0 && report.isUnjudged !== true;
   if (report.scenarios.length === 0 && !hasFailedToRun) return undefined;
-  return acceptSplitTraffic({ ...report, findings: [] });
-}
-
-/**
- * While lnd has two leaders, a Service sends clients to both, and TIME004 reports that. A
- * deployment's proxy that does the same gets a notice. By itself it must keep to one node.
- */
-export function acceptSplitTraffic(report: CheckReport): CheckReport {
-  const isSplit = ({ id, holds }: Requirement) => id === "single-leader" && !holds;
-  if (!report.scenarios.some(({ demands }) => demands.some(isSplit))) return report;
-  const scenarios = report.scenarios.map((scenario) => {
-    if (!scenario.demands.some(isSplit)) return scenario;
-    const demands = scenario.demands.filter((demand) => !isSplit(demand));
-    return { ...scenario, demands, holds: demands.every(({ holds }) => holds) };
-  });
-  const message = `${report.target}: while lnd had two leaders, the proxy alternated between them. The configurations from leaderlab generate keep clients on one`;
-  return { ...report, scenarios, notices: [...report.notices, { message }] };
+  return report;
 }
 
 function detectKind(source: SourceText): string | undefined {

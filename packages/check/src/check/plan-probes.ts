@@ -10,8 +10,8 @@ export interface ProbePlan {
   readonly notices: readonly Notice[];
 }
 
-/** What is being checked: a `--command`, a file about lnd, or a file that never mentions it. */
-export type TargetKind = "command" | "lnd-file" | "other-file";
+/** What is being checked: a `--command`, a file about lnd, a file that never mentions it, or the run of a proxy whose deployment has its findings. */
+export type TargetKind = "command" | "lnd-file" | "other-file" | "mounted-proxy";
 
 /**
  * Decides which probes run in a real shell as well as in the virtual shell.

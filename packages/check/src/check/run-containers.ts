@@ -1,6 +1,5 @@
 import { probeOverTime } from "../harness/over-time/index.ts";
 import type { ScenarioVerdict, TruthTable } from "../model/check-report.ts";
-import { breaks } from "../model/check-report.ts";
 import type { Probe, ProbedContainer } from "../model/deployment/probe.ts";
 import type { Notice } from "../model/finding.ts";
 import { type CheckSettings, getContract } from "./check-settings.ts";
@@ -33,18 +32,14 @@ export async function runContainers(
       : await (await import("./run-in-real-shells.ts")).runInRealShells(
           realShellContainers,
           simulated,
+          guessedProbes,
           settings,
         );
   const isReplaced = ({ probe }: TruthTable) =>
-    guessedProbes.includes(probe) && realResults.tables.some((table) => table.probe === probe);
+    guessedProbes.includes(probe) &&
+    realShellContainers.some(({ probes: run }) => run.some(({ name }) => name === probe));
   const kept = simulated.filter((table) => !isReplaced(table));
   const tables = mergeTables(kept, realResults.tables);
-  // If a probe relies on the user's own program and always passes, nothing shows that it queries
-  // lnd.
-  const alwaysPassingProblems = realResults.tables
-    .filter((table) => guessedProbes.includes(table.probe) && !table.rows.some(breaks))
-    .filter(({ rows }) => rows.every(({ verdict }) => verdict === "yes"))
-    .map(({ probe }) => `${probe} passes in every state, even without lnd: make it query the node`);
   const scenarios = settings.hasNoScenarios ? [] : await runScenarios(containers, tables, settings);
   return {
     ...realResults,
@@ -52,7 +47,6 @@ export async function runContainers(
     tables,
     notices: [...realResults.notices, ...containers.flatMap(trafficNotice)],
     scenarios,
-    problems: [...realResults.problems, ...alwaysPassingProblems],
   };
 }
 

@@ -1,11 +1,13 @@
 import { startHeldLab } from "../harness/lab/held-lab.ts";
 import { slownessOf } from "../harness/run/machine-speed.ts";
+import { reachesNode } from "../harness/run/reaches-node.ts";
 import { ProbeProblem } from "../harness/run/run-settings.ts";
 import { truthTable } from "../harness/run/truth-table.ts";
 import type { TruthTable } from "../model/check-report.ts";
 import type { Probe, ProbedContainer } from "../model/deployment/probe.ts";
 import type { Notice } from "../model/finding.ts";
 import { formatAction } from "../model/format.ts";
+import { shortText } from "../report/visible-text.ts";
 import type { Subject } from "../rules/subjects.ts";
 import { type CheckSettings, getContract } from "./check-settings.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
@@ -16,11 +18,12 @@ const maxProbes = 50;
 
 /**
  * Runs each probe against every state with this machine's programs. A probe that cannot run here
- * becomes a problem in the report.
+ * becomes a problem in the report, and so does one of `guessedProbes` that never contacts a node.
  */
 export async function runInRealShells(
   containers: readonly ProbedContainer[],
   simulated: readonly TruthTable[],
+  guessedProbes: readonly string[],
   settings: CheckSettings,
 ): Promise<RunResults> {
   const wasSimulated = ({ name }: Probe) => simulated.some(({ probe }) => probe === name);
@@ -30,6 +33,7 @@ export async function runInRealShells(
   const tables: TruthTable[] = [];
   const timings: Subject[] = [];
   const problems: string[] = [];
+  const unreached: string[] = [];
   const notices: Notice[] = [];
   settings.onRun?.(
     probes.slice(0, maxProbes).map(({ name, action }) => `${name}: ${formatAction(action)}`),
@@ -40,11 +44,21 @@ export async function runInRealShells(
     const env = containers.find((container) => container.probes.includes(probe))?.env;
     settings.onProgress?.(`${probe.name}, in every state`);
     try {
-      const table = await truthTable(probe, lab, {
+      const options = {
         ...settings,
         ...(env !== undefined && { env }),
         contract: getContract(settings),
-      });
+      };
+      const table = await truthTable(probe, lab, options);
+      const isConstant = table.rows.every(({ verdict }) => verdict === table.rows[0]?.verdict);
+      if (
+        isConstant &&
+        guessedProbes.includes(probe.name) &&
+        !(await reachesNode(probe, lab, options))
+      ) {
+        unreached.push(describeUnreached(table, settings));
+        continue;
+      }
       tables.push(table);
       const durationsMs = durationsOf(table);
       // On an overloaded machine, a slow run says nothing about the probe.
@@ -62,5 +76,19 @@ export async function runInRealShells(
       `there are ${probes.length} probes; at most ${maxProbes} are run at a time: split the file`,
     );
   }
-  return { ...emptyResult, tables, timings, notices, problems };
+  const isUnjudged = problems.length === 0 && unreached.length > 0;
+  return {
+    ...emptyResult,
+    tables,
+    timings,
+    notices,
+    problems: [...problems, ...unreached],
+    ...(isUnjudged && { isUnjudged }),
+  };
+}
+
+function describeUnreached({ probe, rows }: TruthTable, { ports }: CheckSettings): string {
+  const { output = "" } = rows.find(({ state }) => state === "SERVER_ACTIVE")?.runs[0] ?? {};
+  const printed = output === "" ? "" : ` (it printed: ${shortText(output, 200)})`;
+  return `${probe} never connected to a simulated node${printed}. Let it read the node's address from LND_REST_URL or LND_GRPC_HOST, and its files from LND_CERT_PATH and LND_MACAROON_PATH, or pass it an address such as localhost:${ports?.rest ?? 8080} on its command line`;
 }

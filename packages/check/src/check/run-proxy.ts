@@ -1,5 +1,6 @@
 import { UnsupportedPlatformError } from "@leaderlab/files/system";
 import { NoFreePortError } from "@leaderlab/rpc/ports";
+import type { Facts } from "../facts/establish-facts.ts";
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
 import { findLabFailure } from "../harness/proxies/lab-health.ts";
 import { detectTls, type ProxyEndpoint } from "../harness/proxies/proxy-endpoints.ts";
@@ -10,10 +11,14 @@ import { type CheckReport, collectEvidence } from "../model/check-report.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Notice } from "../model/finding.ts";
 import { redactText } from "../model/secrets/redactor.ts";
+import { explainProxyScenarios } from "../results/explain-proxy-scenarios.ts";
+import { isError } from "../rules/rule.ts";
+import { toFinding } from "../rules/to-finding.ts";
+import type { AnalyzedFile } from "./analyze-file.ts";
+import type { CheckProxiesOptions } from "./check-proxy.ts";
 import { checkProxy, type ProxyUnderTest } from "./check-proxy.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import { toRunnableSource } from "./included-sources.ts";
-import type { LintedFile } from "./linted-file.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
 
 /**
@@ -22,7 +27,7 @@ import { emptyResult, type RunResults } from "./run-results.ts";
  */
 export async function runProxyFile(
   main: SourceText,
-  { kind, nodes }: Pick<LintedFile, "kind" | "nodes">,
+  { kind, nodes, facts, violations }: Pick<AnalyzedFile, "kind" | "nodes" | "facts" | "violations">,
   settings: CheckSettings,
 ): Promise<RunResults> {
   if (settings.hasNoScenarios) return emptyResult;
@@ -45,7 +50,10 @@ export async function runProxyFile(
   settings.onRun?.([`${kind}, with a copy of ${source.file} that uses the lab's nodes`]);
   settings.onProgress?.(`${kind} in front of a cluster that fails over`);
   const proxy = { kind: "config", engine: kind, source } as const;
-  const run = await runScenarios(proxy, source.file, settings, nodes);
+  // A proxy that is known not to find the leader would only use up the time that it gets to recover.
+  const isHopeless = violations.some((match) => isError(match) && match.rule.id !== "PROXY003");
+  const recoveryMs = isHopeless ? undefined : getRecoveryMs(facts);
+  const run = await runScenarios(proxy, source.file, settings, { nodes, recoveryMs });
   // A main file that only includes lnd's site may use modules that this machine's nginx lacks.
   const unknown = /unknown directive "(\w+)"/.exec(run.problems.join())?.[1];
   const isOutsideSite =
@@ -53,6 +61,15 @@ export async function runProxyFile(
   if (!isOutsideSite || settings.isStrict === true) return run;
   const message = `${kind} in front of a cluster: the installed ${kind} has no directive ${unknown}; check the file with lnd's site by itself`;
   return { ...emptyResult, notices: [{ message }] };
+}
+
+const recoveryLimits = { minMs: 30_000, maxMs: 300_000 };
+
+/** Returns how long a proxy gets to recover: the user's TTL, or the time that its own checks need to take a node out and put another in. */
+function getRecoveryMs({ ttlSeconds, pools }: Facts): number {
+  const checkTimesMs = pools.map(({ pool }) => 2 * (pool.detectMs ?? 0));
+  const { minMs, maxMs } = recoveryLimits;
+  return Math.min(maxMs, Math.max(minMs, ttlSeconds * 1000, ...checkTimesMs));
 }
 
 const isEngine = (kind: string): kind is ProxyEngineName => kind in proxyEngines;
@@ -106,10 +123,13 @@ export async function checkRunningProxy(url: URL, settings: CheckSettings): Prom
     target,
     settings,
   );
+  const { matches, scenarios } = explainProxyScenarios([], run.scenarios, {});
   return {
     target,
     contract,
     ...run,
+    scenarios,
+    findings: matches.map(toFinding),
     notices: [lockedLeaderNotice],
     evidence: collectEvidence(run, 0, "url"),
   };
@@ -119,10 +139,10 @@ async function runScenarios(
   proxy: ProxyUnderTest,
   subject: string,
   { clock, random, signal }: CheckSettings,
-  nodes?: number,
+  options: Pick<CheckProxiesOptions, "nodes" | "recoveryMs"> = {},
 ): Promise<RunResults> {
   try {
-    const scenarios = await checkProxy({ clock, random, proxy, subject, signal, nodes });
+    const scenarios = await checkProxy({ clock, random, proxy, subject, signal, ...options });
     const causes = scenarios.flatMap((scenario) => findLabFailure(scenario) ?? []);
     if (causes.length === 0) return { ...emptyResult, scenarios };
     const problem = `${subject}: the lab itself failed in ${causes.length} of ${scenarios.length} scenarios: ${causes[0]}. Check again on an idle machine.`;

@@ -1,12 +1,11 @@
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { type CheckReport, collectEvidence, outcomeOf } from "../model/check-report.ts";
 import type { Unjudged } from "../model/file-kind.ts";
-import { formatNotice } from "../model/format.ts";
 import type { FileResults } from "./linted-file.ts";
 
 /**
- * Records what a check exercised. If nothing was checked, or a part could not be, a passing report
- * becomes inconclusive. A report that fails anyway lists the unchecked parts as notices.
+ * Records what a check exercised. A passing report becomes inconclusive if nothing was checked. Parts
+ * that could not be checked become notices, which the `Silencer` settles once it knows who vouches for them.
  */
 export function withEvidence(
   checked: CheckReport,
@@ -32,13 +31,8 @@ export function withEvidence(
   const isSettled = (part: Unjudged) =>
     wasProbeRun(part) || (wasProxyRun && part.isExternal !== true);
   const undecided = unjudged.filter((part) => !isSettled(part));
-  if (undecided.length === 0) return report;
-  if (!holds) {
-    const notices = undecided.map((part) => ({ ...part, isUnjudged: true }));
-    return { ...report, notices: [...report.notices, ...notices] };
-  }
-  const problems = undecided.map(formatNotice);
-  return { ...report, problems, isUnjudged: true };
+  const notices = undecided.map((part) => ({ ...part, isUnjudged: true }));
+  return { ...report, notices: [...report.notices, ...notices] };
 }
 
 /** Explains what a file lacks when no rule applies to anything in it. */

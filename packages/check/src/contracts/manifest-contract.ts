@@ -7,6 +7,7 @@ import { overallOutcome } from "../report/conclusion.ts";
 import { casesOf } from "../report/report-case.ts";
 import type { Contract } from "./contract.ts";
 import { ContractError, inconclusive } from "./contract.ts";
+import { reportSetupOnce } from "./report-once.ts";
 
 /** The path of a manifest, a folder of them or a chart. It is checked once per object, and all cases share the result. */
 export interface ManifestSubject {
@@ -48,7 +49,7 @@ export function manifestContract(given: ManifestContractOptions = {}): Contract<
   };
   return {
     name: `a deployment of lnd, contract "${settings.contract ?? "serving"}"`,
-    cases: [
+    cases: reportSetupOnce([
       {
         id: "rules",
         name: "it breaks no rule, and its probes are right in every state",
@@ -60,7 +61,7 @@ export function manifestContract(given: ManifestContractOptions = {}): Contract<
         run: async (subject: ManifestSubject) =>
           assertSurvives(await getReports(subject), question),
       })),
-    ],
+    ]),
   };
 }
 

@@ -11,6 +11,7 @@ import type { ProbeRole } from "../model/deployment/probe.ts";
 import { formatExpected } from "../model/format.ts";
 import { casesOf, type ReportCase } from "../report/report-case.ts";
 import { type Contract, ContractError, inconclusive } from "./contract.ts";
+import { reportSetupOnce } from "./report-once.ts";
 
 /** The probe under test. It is checked once per object, and all cases share the result. */
 export type ProbeSubject = { readonly command: string } | { readonly url: string };
@@ -33,7 +34,8 @@ const subjectRule = is.matching(
 
 /**
  * Returns the contract for a probe: it breaks no rule, gives the right result in each state, and
- * passes each scenario.
+ * passes each scenario. A command runs in the current folder, and finds its node in the variables
+ * `LND_REST_URL`, `LND_GRPC_HOST`, `LND_CERT_PATH` and `LND_MACAROON_PATH`.
  *
  * **The command runs in this machine's real shell, without a sandbox. Only pass commands that you
  * trust.**
@@ -68,7 +70,7 @@ export function probeContract(
   const scenarios = role === "waiter" ? [] : timeScenarios;
   return {
     name: `the ${role} probe of an lnd, contract "${contract}"`,
-    cases: [
+    cases: reportSetupOnce([
       createCase("rules", "it breaks no rule", (id) => !/^(states|scenarios)\//.test(id)),
       ...states.map((state) => {
         const name = `${formatExpected(role, expectedOf(role, state, contract))} in ${state}`;
@@ -79,7 +81,7 @@ export function probeContract(
         const matches = (id: string) => id.startsWith("scenarios/") && id.includes(`/${name}/`);
         return createCase(`scenarios/${name}`, `it passes the scenario: ${name}`, matches);
       }),
-    ],
+    ]),
   };
 }
 

@@ -2,6 +2,7 @@ import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { checkOptions, is, type OptionTable } from "@leaderlab/options";
 import { checkProxy, type ProxyUnderTest } from "../check/check-proxy.ts";
+import { sourceRule } from "../check/check-settings.ts";
 import { fileKindOf } from "../formats/file-kinds.ts";
 import { proxyEngines } from "../formats/proxies/proxy-formats.ts";
 import { findLabFailure } from "../harness/proxies/lab-health.ts";
@@ -15,11 +16,15 @@ import type { ProxyEndpoints } from "../harness/proxies/proxy-endpoints.ts";
 import type { NodeAddresses } from "../harness/proxies/proxy-lab.ts";
 import type { ScenarioVerdict } from "../model/check-report.ts";
 import type { SourceText } from "../model/files/source-text.ts";
+import { explainProxyScenarios } from "../results/explain-proxy-scenarios.ts";
+import { toFinding } from "../rules/to-finding.ts";
 import { type Contract, ContractError, inconclusive } from "./contract.ts";
+import { reportSetupOnce } from "./report-once.ts";
 
 /**
  * The proxy under test: a configuration for HAProxy, nginx or Caddy, or a proxy that is already
- * running.
+ * running. `entrances` are the addresses that its clients dial, and `places` the local addresses at
+ * which it expects nodes. Each case starts simulated nodes there.
  */
 export type ProxySubject =
   | { readonly config: SourceText }
@@ -32,9 +37,35 @@ export interface ProxyContractOptions {
   readonly signal?: AbortSignal;
 }
 
+const isAddress = (value: unknown, ...ports: readonly string[]) => {
+  const fields: Record<string, unknown> = Object(value);
+  const isPort = (port: unknown) =>
+    Number.isInteger(port) && Number(port) > 0 && Number(port) < 65_536;
+  return typeof fields["host"] === "string" && ports.every((name) => isPort(fields[name]));
+};
+
 const subjectRule = is.matching(
-  "a proxy such as { config: { file, text } }",
+  "a proxy such as { config: { file, text } } or { entrances, places }",
   (value) => "config" in Object(value) || "entrances" in Object(value),
+);
+
+const entrancesRule = is.matching(
+  'an object with rest, grpc or both, such as { rest: { host: "127.0.0.1", port: 8443, isTls: true } }',
+  (value) => {
+    const { rest, grpc } = Object(value);
+    const given = [rest, grpc].filter((item) => item !== undefined);
+    const isEndpoint = (item: unknown) =>
+      isAddress(item, "port") && typeof Object(item).isTls === "boolean";
+    return given.length > 0 && given.every(isEndpoint);
+  },
+);
+
+const placesRule = is.matching(
+  'a list of two or more nodes, each such as { host: "127.0.0.1", grpcPort: 10009, restPort: 8080 }',
+  (value) =>
+    Array.isArray(value) &&
+    value.length >= 2 &&
+    value.every((item) => isAddress(item, "grpcPort", "restPort")),
 );
 
 /**
@@ -51,31 +82,38 @@ export function proxyContract(options: ProxyContractOptions = {}): Contract<Prox
   validateScenarios(scenarios);
   return {
     name: "a proxy in front of an lnd cluster",
-    cases: scenarios.map((name) => ({
-      id: `scenarios/${name}`,
-      name: `it finds the leader in the scenario: ${labScenarios[name].title}`,
-      run: async (subject) => {
-        subjectRule(subject, "run: the subject");
-        const [verdict] = await checkProxy({
-          clock: createRealClock(),
-          random: createSystemRandom(),
-          proxy: toProxyUnderTest(subject),
-          subject: "config" in subject ? subject.config.file : "the proxy",
-          scenarios: [name],
-          signal,
-        });
-        if (verdict === undefined) throw inconclusive(`the scenario ${name} was not run`);
-        const labFailure = findLabFailure(verdict);
-        if (labFailure !== undefined) throw inconclusive(`the lab itself failed: ${labFailure}`);
-        assertPassed(verdict);
-      },
-    })),
+    cases: reportSetupOnce(
+      scenarios.map((name) => ({
+        id: `scenarios/${name}`,
+        name: `it finds the leader in the scenario: ${labScenarios[name].title}`,
+        run: async (subject: ProxySubject) => {
+          subjectRule(subject, "run: the subject");
+          const [verdict] = await checkProxy({
+            clock: createRealClock(),
+            random: createSystemRandom(),
+            proxy: toProxyUnderTest(subject),
+            subject: "config" in subject ? subject.config.file : "the proxy",
+            scenarios: [name],
+            signal,
+          });
+          if (verdict === undefined) throw inconclusive(`the scenario ${name} was not run`);
+          const labFailure = findLabFailure(verdict);
+          if (labFailure !== undefined) throw inconclusive(`the lab itself failed: ${labFailure}`);
+          assertPassed(verdict);
+        },
+      })),
+    ),
   };
 }
 
 function toProxyUnderTest(subject: ProxySubject): ProxyUnderTest {
-  if (!("config" in subject)) return { kind: "running", ...subject };
+  if (!("config" in subject)) {
+    entrancesRule(subject.entrances, "run: the subject's entrances");
+    placesRule(subject.places, "run: the subject's places");
+    return { kind: "running", ...subject };
+  }
   const { config } = subject;
+  sourceRule(config, "run: the subject's config");
   const { name } = fileKindOf(config);
   const engine = (Object.keys(proxyEngines) as (keyof typeof proxyEngines)[]).find(
     (engineName) => engineName === name,
@@ -84,18 +122,18 @@ function toProxyUnderTest(subject: ProxySubject): ProxyUnderTest {
   throw inconclusive(`${config.file} is a ${name} file: no proxy can be started with it here`);
 }
 
-function assertPassed({ holds: hasPassed, demands, measures }: ScenarioVerdict): void {
-  if (hasPassed) return;
-  const unmetRequirements = demands.filter((demand) => !demand.holds);
-  const exceededMeasures = measures.filter(
-    ({ value, limit }) => limit !== undefined && value > limit,
-  );
+function assertPassed(verdict: ScenarioVerdict): void {
+  if (verdict.holds) return;
+  const unmet = verdict.demands.filter(({ holds }) => !holds);
+  const exceeded = verdict.measures.filter(({ value, limit = value }) => value > limit);
+  const findings = explainProxyScenarios([], [verdict], {}).matches.map(toFinding);
   throw new ContractError(
     [
-      ...unmetRequirements.map(({ name, detail }) => `not met: ${name}: ${detail}`),
-      ...exceededMeasures.map(
+      ...unmet.map(({ name, detail }) => `not met: ${name}: ${detail}`),
+      ...exceeded.map(
         ({ name, value, limit, unit }) => `${name}: ${value} ${unit}, at most ${limit}`,
       ),
+      ...findings.map(({ rule, advice }) => `${rule}: ${advice}`),
     ].join("\n"),
   );
 }

@@ -11,7 +11,12 @@ import type { Notice } from "../model/finding.ts";
 import type { PoolFacts } from "../model/route/pool-facts.ts";
 import type { ResolvedRoute } from "../model/route/resolved-route.ts";
 import type { NodeFacts, PartitionFacts, SoundTimings } from "./nodes/node-facts.ts";
-import { findPartitionOverlap, listSoundTimings, readNodeFacts } from "./nodes/node-facts.ts";
+import {
+  findPartitionOverlap,
+  findShortestTtl,
+  listSoundTimings,
+  readNodeFacts,
+} from "./nodes/node-facts.ts";
 import { observePools } from "./pools/pool-facts.ts";
 import { buildTruthTable } from "./probes/build-truth-table.ts";
 import type { ProbeFacts } from "./probes/probe-facts.ts";
@@ -44,6 +49,8 @@ export interface Facts {
   readonly probes: readonly ProbeFacts[];
   readonly nodes: readonly NodeFacts[];
   readonly soundTimings: readonly SoundTimings[];
+  /** The shortest session TTL of the nodes that are checked with this file, or else lnd's default. */
+  readonly ttlSeconds: number;
   readonly partition: PartitionFacts | undefined;
   readonly compose: ComposeFacts | undefined;
   readonly unit: UnitFacts | undefined;
@@ -96,6 +103,12 @@ export async function establishFacts(
     probes: placeProbes(probes, joint.routes),
     nodes,
     soundTimings,
+    ttlSeconds: findShortestTtl([
+      ...lnds,
+      ...(outer?.nodes ?? []),
+      ...(hostNode ? [hostNode] : []),
+      ...joint.routes.flatMap(({ group }) => group.nodes),
+    ]),
     partition: await findPartitionOverlap(soundTimings),
     compose: project && (await observeCompose(project, listTables())),
     unit: unit && (await observeUnit(unit, listTables())),
@@ -111,7 +124,7 @@ function withHostNode(deployment: Deployment, node: DeclaredNode | undefined): D
   const closedGaps = (nodes[0]?.effective?.gaps ?? []).filter(
     (gap) => !gaps.some(({ message }) => message === gap.message),
   );
-  const isOpen = (notice: Notice) => !closedGaps.includes(notice);
+  const isOpen = (notice: Notice) => !closedGaps.some(({ message }) => message === notice.message);
   return {
     ...deployment,
     unit: { ...unit, election, lndFlags: flags },

@@ -15,6 +15,8 @@ export type Shell = (typeof shells)[number];
 /** Options for linting a file. */
 export interface LintSettings {
   readonly contract: CheckContract;
+  /** Whether the user asked for the contract, so that any breach of it is an error. Default: false. */
+  readonly isContractRequired?: boolean | undefined;
   /** The shell that provides `/bin/sh` where the probe runs. Default: the image's shell. */
   readonly shell?: Shell | undefined;
   /**

@@ -44,6 +44,11 @@ export interface Notice {
   readonly position?: Position;
   /** Whether this part would make the check inconclusive if it did not fail anyway. */
   readonly isUnjudged?: boolean;
+  /**
+   * The rule that could not be applied to this part, which then keeps `--strict` from passing.
+   * Silencing the rule at its position vouches for it.
+   */
+  readonly rule?: RuleId;
 }
 
 /** Returns whether two findings report the same rule at the same place. */

@@ -10,6 +10,7 @@ export const proxyRequirementIds = [
   "single-leader",
   "fails-fast",
   "closes-streams",
+  "recovers",
 ] as const;
 
 /** The requirements of the scenarios on Kubernetes. */

@@ -1,12 +1,13 @@
 /** What a rule is about. */
 export type RuleFamily = "probe" | "proxy" | "time" | "rollout" | "start" | "route";
 
-/** An error breaks the contract, a warning might, and a note is informational. */
+/** An error does lasting harm, a warning does so under a condition that it names, and a note is about bounded harm. */
 export type Severity = "error" | "warning" | "note";
 
 /** A known mistake in probes or proxies. */
 export interface Rule {
   readonly family: RuleFamily;
+  /** The usual severity of its findings. */
   readonly severity: Severity;
   /** What is wrong, in a few words. */
   readonly title: string;

@@ -128,7 +128,9 @@ function runTables(
 
 /** Renders any overlap in the omitted rows, and the hint to pass --verbose. */
 function omittedRowLines(reports: readonly CheckReport[], style: Style): readonly string[] {
-  const sentences = [...describeOverlap(reports), ...suggestVerbose(reports).map(style.dim)];
+  // After a failure, a remark about lnd itself would distract from the cause.
+  const overlap = overallOutcome(reports) === "broken" ? [] : describeOverlap(reports);
+  const sentences = [...overlap, ...suggestVerbose(reports).map(style.dim)];
   return sentences.length === 0 ? [] : [sentences.join(" ")];
 }
 

@@ -4,10 +4,12 @@ import type { DeclaredNode } from "../model/deployment/declared-node.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import type { LndSettings } from "../model/deployment/lnd-settings.ts";
 import { enablesElection, findLastEntry } from "../model/deployment/lnd-settings.ts";
-import type { Linted, LintSettings } from "../model/file-kind.ts";
+import type { Linted, LintSettings, Unjudged } from "../model/file-kind.ts";
 import type { Notice } from "../model/finding.ts";
+import type { RuleId } from "../model/rule-id.ts";
 import type { Violation } from "../rules/rule.ts";
 import { runRules } from "../rules/run-rules.ts";
+import { isUnjudged, toUnjudged } from "../rules/to-finding.ts";
 import { describeClusters } from "./cluster-results.ts";
 import { describePools } from "./pool-results.ts";
 import { describeProbes } from "./probe-tables.ts";
@@ -30,7 +32,8 @@ export async function analyzeDeployment(
   outer?: Deployment,
 ): Promise<Analysis> {
   const facts = await establishFacts(declared, settings, outer);
-  const violations = runRules(facts);
+  const matched = runRules(facts);
+  const violations = matched.filter((match) => !isUnjudged(match));
   const { notices, unjudged = [], nodes = [] } = facts.deployment;
   const probes = describeProbes(facts, violations);
   const starts = describeStarts(facts, violations);
@@ -53,7 +56,14 @@ export async function analyzeDeployment(
       ...notePostgres(nodes, settings.etcdLatencyMs),
       ...pools.notices,
     ],
-    unjudged: [...unjudged, ...[probes, clusters, routed, pools].flatMap((part) => part.unjudged)],
+    unjudged: [
+      ...withRule(unjudged, "ROUTE003"),
+      ...withRule(probes.unjudged, "PROBE020"),
+      ...withRule(clusters.unjudged, "ROLLOUT002"),
+      ...routed.unjudged,
+      ...withRule(pools.unjudged, "PROXY001"),
+      ...matched.filter(isUnjudged).map(toUnjudged),
+    ],
     scenarios: [...starts.scenarios, ...routed.scenarios],
     survivals,
     mounted: facts.joint.mounted,
@@ -62,6 +72,10 @@ export async function analyzeDeployment(
     ...(isSingleNode && { isSingleNode }),
   };
 }
+
+/** Names the rule with which a user vouches for parts that have no verdict. */
+const withRule = (parts: readonly Unjudged[], rule: RuleId) =>
+  parts.map((part) => ({ rule, ...part }));
 
 /** Returns whether enough is known about a node's options for the rules to say something. */
 function isJudgedNode({ isFile, entries, effective }: DeclaredNode): boolean {

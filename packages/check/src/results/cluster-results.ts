@@ -8,6 +8,7 @@ import { detectWorkloadElection } from "../model/deployment/election.ts";
 import type { Workload } from "../model/deployment/workload.ts";
 import type { Notice } from "../model/finding.ts";
 import { formatDuration } from "../model/format.ts";
+import { weigh } from "../model/policy.ts";
 import type { Requirement } from "../model/requirement.ts";
 import type { Severity } from "../model/rule.ts";
 import { joinOwners } from "../model/subject.ts";
@@ -184,7 +185,7 @@ function findViolation(
 ): Violation | undefined {
   return violations.find(
     (violation) =>
-      violation.severity === severity && violation.scenarios?.some((name) => name === key),
+      weigh(violation.impact) === severity && violation.scenarios?.some((name) => name === key),
   );
 }
 

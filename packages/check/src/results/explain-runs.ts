@@ -1,45 +1,30 @@
-import type { CheckReport, StateVerdict } from "../model/check-report.ts";
-import { breaks } from "../model/check-report.ts";
-import type { Violation } from "../rules/rule.ts";
-import { isError } from "../rules/rule.ts";
-import { toFinding } from "../rules/to-finding.ts";
-import { acceptEither } from "./probe-tables.ts";
+import type { Facts } from "../facts/establish-facts.ts";
+import type { CheckReport } from "../model/check-report.ts";
+import type { NamedMatch } from "../rules/rule.ts";
+import { explainProbeScenarios } from "./explain-probe-scenarios.ts";
+import { explainProxyScenarios } from "./explain-proxy-scenarios.ts";
+import { explainStates } from "./explain-states.ts";
 
-type Runs = Pick<CheckReport, "tables" | "scenarios">;
+type Runs = Pick<CheckReport, "probes" | "tables" | "scenarios">;
 
 /**
- * Formats the violations once all runs are known. A warning says that a probe might break the
- * contract. If a run shows that it does, and no error says why, it is reported as an error. Only a
- * waiter may continue in the early states that it is warned about.
+ * Gives every failed state and scenario a rule, and so a remedy and a severity. A result still fails
+ * only if that severity is `error`. `matches` are those that the rules have found without the runs.
  */
 export function explainRuns(
-  violations: readonly Violation[],
-  runs: Runs,
-): Pick<CheckReport, "findings" | "tables"> {
-  const errors = violations.filter(isError);
-  const warnings = violations.filter(
-    ({ severity, name }) => severity === "warning" && !errors.some((error) => error.name === name),
-  );
-  const isEarly = (row: StateVerdict) => row.expected === "no" && breaks(row);
-  const tables = runs.tables.map((table) => {
-    const isWarnedWaiter =
-      table.role === "waiter" && warnings.some(({ name }) => name === table.probe);
-    return isWarnedWaiter ? acceptEither(table, isEarly) : table;
-  });
-  const failsScenario = ({ subject }: Violation) => {
-    if (subject.kind !== "probe" || subject.probe.role === "waiter") return false;
-    const { name } = subject.container;
-    const isExplained = errors.some((error) => getContainerName(error) === name);
-    return !isExplained && runs.scenarios.some((item) => !item.holds && item.subject === name);
-  };
-  const failsState = ({ name }: Violation) =>
-    tables.some(({ probe, rows }) => probe === name && rows.some(breaks));
-  const confirmed = new Set(warnings.filter((item) => failsState(item) || failsScenario(item)));
-  const findings = violations.map((violation) =>
-    toFinding(confirmed.has(violation) ? { ...violation, severity: "error" } : violation),
-  );
-  return { tables, findings };
+  matches: readonly NamedMatch[],
+  { probes, tables, scenarios }: Runs,
+  facts: Facts,
+): Omit<Runs, "probes"> & { readonly matches: readonly NamedMatch[] } {
+  const { isContractRequired = false } = facts.settings;
+  const states = explainStates(matches, tables, { probes, isContractRequired });
+  const [pool] = facts.pools;
+  const runs =
+    pool === undefined
+      ? explainProbeScenarios(states.matches, scenarios, { probes, isContractRequired })
+      : explainProxyScenarios(states.matches, scenarios, {
+          position: pool.pool.check.position,
+          ttlSeconds: facts.ttlSeconds,
+        });
+  return { ...runs, tables: states.tables };
 }
-
-const getContainerName = ({ subject, name }: Violation) =>
-  "container" in subject ? subject.container.name : name;

@@ -4,10 +4,12 @@ import type { Survival } from "../model/check-report.ts";
 import type { Linted } from "../model/file-kind.ts";
 import type { ResolvedLink } from "../model/route/resolved-route.ts";
 import type { RouteLink } from "../model/route/route.ts";
+import { linkRules } from "../model/route/route.ts";
 import { splitOwners } from "../model/subject.ts";
 import { isError } from "../rules/rule.ts";
 import { runRules } from "../rules/run-rules.ts";
 import { listLinkSubjects } from "../rules/subjects.ts";
+import { isUnjudged } from "../rules/to-finding.ts";
 import type { JudgedLink, JudgedRoute } from "./consequences.ts";
 import { findConsequence, limitSurvival } from "./consequences.ts";
 
@@ -36,7 +38,8 @@ export async function describeRoutes(facts: Facts, claims: Claims) {
       links: links.map(toRouteLink),
       ...(isPartial && { isPartial }),
     })),
-    unjudged: unreadable.map(({ text, advice, position }) => ({
+    unjudged: unreadable.map(({ kind, text, advice, position }) => ({
+      rule: linkRules[kind],
       message: advice === undefined ? text : `${text}. ${advice}`,
       ...(position && { position }),
     })),
@@ -50,8 +53,11 @@ function judgeLink(link: ResolvedLink, facts: Facts): JudgedLink {
   const error = violations.find(isError);
   if (status !== "broken" && error !== undefined)
     return { ...breakLink(link, error.position), violations };
+  const unread = violations.find(isUnjudged);
+  if (unread !== undefined && violations.every(isUnjudged) && link.sharedIds === undefined)
+    return { ...link, status: "unknown", advice: unread.advice, violations };
   if (status === "sound" && assumption !== undefined)
-    return { ...link, status: "unknown", advice: assumption, violations };
+    return { ...link, status: "unknown", advice: assumption, isAssumed: true, violations };
   return { ...link, violations };
 }
 
@@ -93,6 +99,13 @@ async function limitClaims(
   };
 }
 
-function toRouteLink({ kind, status, text, position, advice }: ResolvedLink): RouteLink {
-  return { kind, status, text, ...(position && { position }), ...(advice && { advice }) };
+function toRouteLink({ kind, status, text, position, advice, isAssumed }: ResolvedLink): RouteLink {
+  return {
+    kind,
+    status,
+    text,
+    ...(position && { position }),
+    ...(advice && { advice }),
+    ...(isAssumed && { isAssumed }),
+  };
 }

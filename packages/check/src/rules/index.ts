@@ -1,3 +1,4 @@
+export { policy } from "../model/policy.ts";
 export type { Rule, RuleFamily, Severity } from "../model/rule.ts";
 export { type RuleId, ruleIds } from "../model/rule-id.ts";
 export { nearRules, ruleIdOf } from "./near-rules.ts";

@@ -3,6 +3,7 @@ import type { StateVerdict, TruthTable } from "../model/check-report.ts";
 import type { ScenarioName } from "../model/cluster/evaluated-cluster.ts";
 import type { ConfEntry } from "../model/deployment/lnd-settings.ts";
 import type { Edit, Position } from "../model/finding.ts";
+import { type Impact, weigh } from "../model/policy.ts";
 import type { RequirementId } from "../model/requirement.ts";
 import type { Rule, Severity } from "../model/rule.ts";
 import type { RuleId } from "../model/rule-id.ts";
@@ -10,13 +11,13 @@ import type { AdviceContext } from "./advice.ts";
 import { defaultContext } from "./advice.ts";
 import type { Subject, Subjects } from "./subjects.ts";
 
-/** What a rule's check yields. The severity and the advice default to the rule's own. */
+/** What a rule's check yields. The impact and the advice default to the rule's own. */
 export interface RuleMatch {
   readonly message: string;
   readonly position: Position | undefined;
   /** The part of the subject that has to change, such as one Service of a cluster. Default: the subject. */
   readonly about?: { readonly name: string };
-  readonly severity?: Severity | undefined;
+  readonly impact?: Impact | undefined;
   readonly advice?: string | undefined;
   /** An edit is undefined if it cannot be expressed in the file's syntax. */
   readonly edits?: readonly (Edit | undefined)[] | undefined;
@@ -26,13 +27,17 @@ export interface RuleMatch {
   readonly scenarios?: readonly ScenarioName[];
 }
 
-/** A match with its rule and its subject. */
-export interface Violation extends RuleMatch {
+/** A match with its rule, as the rules and the runs report it. */
+export interface NamedMatch extends RuleMatch {
   readonly rule: CheckRule;
-  readonly subject: Subject;
   /** The name of `about`, or else of the subject. */
   readonly name: string;
-  readonly severity: Severity;
+  readonly impact: Impact;
+}
+
+/** A rule's match with its subject. */
+export interface Violation extends NamedMatch {
+  readonly subject: Subject;
   readonly advice: string;
 }
 
@@ -52,8 +57,10 @@ export type Checks = {
 };
 
 /** A rule with its texts and its check. To add one, create a file and list it in `allRules`. */
-export interface CheckRule extends Omit<Rule, "advice"> {
+export interface CheckRule extends Omit<Rule, "advice" | "severity"> {
   readonly id: RuleId;
+  /** What the mistake usually does, from which the policy derives the severity. */
+  readonly impact: Impact;
   /** What to write instead. A function gets the commands that suit the probe's node. */
   readonly advice: string | ((probe: AdviceContext) => string);
   readonly check: Checks;
@@ -64,7 +71,7 @@ export interface CheckRule extends Omit<Rule, "advice"> {
   /** Whether the simulations run as if the mistake were not there, so that it explains none of their results. */
   readonly isUnsimulated?: boolean;
   /** Why a cluster with this error survives nothing, if its scenarios do not show that. */
-  readonly consequence?: string;
+  readonly survivalDetail?: string;
   /** Whether it is about a probe's timing, which can fail a scenario although every state is right. */
   readonly explainsTiming?: boolean;
   /** The requirements of a proxy's run that it can make fail. Silencing it excuses them. Default: all, for a proxy rule. */
@@ -73,10 +80,10 @@ export interface CheckRule extends Omit<Rule, "advice"> {
   explainsState?(row: StateVerdict, table: TruthTable, severity: Severity): boolean;
 }
 
-export const isError = ({ severity }: Violation) => severity === "error";
+export const isError = ({ impact }: NamedMatch) => weigh(impact) === "error";
 
 /** Returns whether a violation is an error that shows in the simulated results. */
-export const explainsRun = (violation: Violation) =>
+export const explainsRun = (violation: NamedMatch) =>
   isError(violation) && violation.rule.isUnsimulated !== true;
 
 /** Returns a rule's advice for a probe. Without one, it is the advice in the documentation. */

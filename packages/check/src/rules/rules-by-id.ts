@@ -1,10 +1,14 @@
+import { getSeverity } from "../model/policy.ts";
 import type { Rule } from "../model/rule.ts";
 import type { RuleId } from "../model/rule-id.ts";
 import { allRules } from "./all-rules.ts";
 import type { CheckRule } from "./rule.ts";
 import { getAdvice } from "./rule.ts";
 
-/** All rules by id, with the advice that the documentation gives. */
+/** All rules by id, with the severity and the advice that the documentation gives. */
 export const rulesById = Object.fromEntries(
-  allRules.map((rule) => [rule.id, { ...rule, advice: getAdvice(rule) }]),
+  allRules.map((rule) => [
+    rule.id,
+    { ...rule, severity: getSeverity(rule.impact), advice: getAdvice(rule) },
+  ]),
 ) as Record<RuleId, CheckRule & Rule>;

@@ -1,6 +1,7 @@
 import type { Facts } from "../facts/establish-facts.ts";
 import { describeFollowUps } from "../facts/probes/follow-ups.ts";
 import { isSamePosition } from "../model/finding.ts";
+import { type Impact, weigh } from "../model/policy.ts";
 import { allRules } from "./all-rules.ts";
 import type { CheckRule, Checks, RuleContext, RuleMatch, Violation } from "./rule.ts";
 import { getAdvice } from "./rule.ts";
@@ -33,7 +34,8 @@ function checkSubject(
 }
 
 function toViolation(rule: CheckRule, subject: Subject, match: RuleMatch, facts: Facts): Violation {
-  const { severity = rule.severity, about = subject } = match;
+  const { about = subject } = match;
+  const impact = adjustForWaiter(match.impact ?? rule.impact, subject);
   // Only the reader of a proxy's format knows how to write a fix in it.
   const fix = subject.kind === "pool" ? subject.pool.fixes[rule.id] : undefined;
   const advice =
@@ -41,7 +43,7 @@ function toViolation(rule: CheckRule, subject: Subject, match: RuleMatch, facts:
   const changesReadiness =
     subject.kind === "probe" && subject.probe.role === "readiness" && subject.standbys !== "ready";
   const followUps =
-    changesReadiness && severity !== "note"
+    changesReadiness && weigh(impact) !== "note"
       ? describeFollowUps(subject.container.name, facts.joint.clusters, facts.compose)
       : "";
   return {
@@ -49,10 +51,17 @@ function toViolation(rule: CheckRule, subject: Subject, match: RuleMatch, facts:
     ...fix,
     rule,
     subject,
-    severity,
+    impact,
     name: about.name,
     advice: advice + followUps,
   };
+}
+
+/** A wait sends no traffic itself, so what a wait that ends too early costs depends on what comes after it. */
+function adjustForWaiter(impact: Impact, subject: Subject): Impact {
+  const isWaiter = subject.kind === "probe" && subject.probe.role === "waiter";
+  if (!isWaiter || impact.consequence !== "standby-traffic") return impact;
+  return { doubt: { condition: "what follows the wait does not try again" }, ...impact };
 }
 
 function isRepeated(a: Violation, b: Violation): boolean {

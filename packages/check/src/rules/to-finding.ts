@@ -1,10 +1,11 @@
-import type { Finding } from "../model/finding.ts";
-import type { RuleMatch, Violation } from "./rule.ts";
+import type { Finding, Notice } from "../model/finding.ts";
+import { getSeverity, weigh, withDoubt } from "../model/policy.ts";
+import type { NamedMatch, RuleMatch } from "./rule.ts";
 import { getAdvice } from "./rule.ts";
 
 /** Formats a match for a report. `name` is that of its subject. */
-export function toFinding(match: RuleMatch & Pick<Violation, "rule" | "name">): Finding {
-  const { rule, name: subject, position, severity = rule.severity } = match;
+export function toFinding(match: RuleMatch & Pick<NamedMatch, "rule" | "name">): Finding {
+  const { rule, name: subject, position, impact = rule.impact } = match;
   const texts: Omit<RuleMatch, "position"> =
     match.isSecret === true
       ? { message: `${rule.title} (in lnd.conf, whose content is secret)` }
@@ -13,11 +14,20 @@ export function toFinding(match: RuleMatch & Pick<Violation, "rule" | "name">): 
   const edits = (texts.edits ?? []).filter((edit) => edit !== undefined);
   return {
     rule: rule.id,
-    severity,
-    message,
+    severity: getSeverity(impact),
+    message: withDoubt(message, impact),
     subject,
     ...(position && { position }),
     advice,
     ...(edits.length > 0 && { edits }),
   };
+}
+
+/** Returns whether a match rests on something unread, and so is a part without a verdict instead of a finding. */
+export const isUnjudged = ({ impact }: NamedMatch) => weigh(impact) === "unjudged";
+
+/** Formats a match that is not judged. */
+export function toUnjudged(match: NamedMatch): Notice {
+  const { rule, message, position } = toFinding(match);
+  return { rule, message, ...(position && { position }) };
 }

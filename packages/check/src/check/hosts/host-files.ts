@@ -1,13 +1,18 @@
 import { fileKindOf } from "../../formats/file-kinds.ts";
 import { lndConfKind } from "../../formats/manifests/lnd-conf/lnd-conf-kind.ts";
 import { systemdKind } from "../../formats/manifests/systemd/read-unit.ts";
+import { proxyFormats } from "../../formats/proxies/proxy-formats.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import type { Deployment } from "../../model/deployment/deployment.ts";
 import { toMountedFile } from "../../model/deployment/launch.ts";
+import { lndPools } from "../../model/deployment/lnd-pools.ts";
 import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
+import { mayConcernLnd } from "../../model/files/relevance.ts";
 import { SourceError } from "../../model/files/source-error.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { baseName } from "../../model/route/file-mount.ts";
 import type { CheckSettings } from "../check-settings.ts";
+import { withIncludedText } from "../included-sources.ts";
 
 /** An lnd.conf, or a systemd unit that runs lnd. */
 export interface HostFile {
@@ -18,8 +23,7 @@ export interface HostFile {
 /** Reads a host's file. Returns undefined for other files, and for errors, which the file's own report shows. */
 export function readHostFile(source: SourceText, settings: CheckSettings): HostFile | undefined {
   const mayBeOne = lndConfKind.recognises(source) || systemdKind.recognises(source);
-  const isExample = /example|sample/i.test(baseName(source.file));
-  if (!mayBeOne || isExample || source.renderedFrom !== undefined) return undefined;
+  if (!mayBeOne || isExample(source) || source.renderedFrom !== undefined) return undefined;
   try {
     const kind = fileKindOf(source, settings.kind);
     const [node] =
@@ -30,6 +34,36 @@ export function readHostFile(source: SourceText, settings: CheckSettings): HostF
     throw error;
   }
 }
+
+/** A proxy's configuration that leads to lnd, or that moves a virtual IP to it. */
+export interface HostProxy {
+  readonly source: SourceText;
+  readonly deployment: Deployment;
+}
+
+/** Reads a proxy's file. Returns undefined for other files, and for errors, which the file's own report shows. */
+export function readHostProxy(source: SourceText, settings: CheckSettings): HostProxy | undefined {
+  if (isExample(source) || source.renderedFrom !== undefined) return undefined;
+  if (!mayConcernLnd(withIncludedText(source, settings))) return undefined;
+  try {
+    const kind = fileKindOf(source, settings.kind);
+    if (!(kind.name in proxyFormats || kind.name === "keepalived")) return undefined;
+    const deployment = kind.read(source, settings);
+    const parts = lndPools(deployment.pools ?? []).length + deployment.containers.length;
+    return parts > 0 ? { source, deployment } : undefined;
+  } catch (error) {
+    if (error instanceof SourceError) return undefined;
+    throw error;
+  }
+}
+
+/** Returns whether a file lists several members of one etcd, or starts a gateway to them. */
+export const joinsEtcdMembers = (text: string) =>
+  /^[^#\n]*(?:initial[-_]cluster["']?[=: ][^\n]*,|\betcd (?:gateway|grpc-proxy) start\b)/im.test(
+    text,
+  );
+
+const isExample = ({ file }: SourceText) => /example|sample/i.test(baseName(file));
 
 /** Returns the innermost folder that has all of the files, with its trailing slash. */
 export function findCommonFolder(...files: readonly HostFile[]): string {

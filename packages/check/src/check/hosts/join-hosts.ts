@@ -1,4 +1,5 @@
 import { findRepeatedHostIds, groupHosts } from "../../facts/route/host-groups.ts";
+import type { HostSetting } from "../../facts/route/resolve-routes.ts";
 import { resolveHostRoute } from "../../facts/route/resolve-routes.ts";
 import { resolveNode } from "../../harness/launch/resolve-node.ts";
 import type { EvaluatedObjects } from "../../model/cluster/evaluated-cluster.ts";
@@ -8,7 +9,7 @@ import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import { noObjects } from "../../model/deployment/workload.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import type { ResolvedRoute } from "../../model/route/resolved-route.ts";
-import type { HostFile } from "./host-files.ts";
+import type { HostFile, HostProxy } from "./host-files.ts";
 import { findCommonFolder, findUnit, listNearest, withConf } from "./host-files.ts";
 
 /** Every file is compared with every other, so a larger folder has each of them checked by itself. */
@@ -25,24 +26,34 @@ interface HostNode {
 
 /**
  * Joins each lnd.conf with its systemd unit, and compares it with the nearest others. Returns
- * `settings.together` for the files that belong to a cluster.
+ * `settings.together` for the units, and for the other files that belong to a cluster. `hasEtcdCluster`
+ * says whether the files join several etcd addresses.
  */
 export async function joinHosts(
   files: readonly HostFile[],
+  proxies: readonly HostProxy[],
+  hasEtcdCluster: boolean,
 ): Promise<ReadonlyMap<SourceText, EvaluatedObjects>> {
   const joined = new Map<SourceText, EvaluatedObjects>();
-  if (files.length < 2 || files.length > maxHostFiles) return joined;
+  if (files.length + proxies.length < 2 || files.length > maxHostFiles) return joined;
   const hosts = await resolveHosts(files);
   const repeatedIds = findRepeatedHostIds(hosts.map(({ node }) => node));
-  for (const group of groupHosts(new Map(hosts.map(({ node, folder }) => [node, folder])))) {
+  const groups = groupHosts(new Map(hosts.map(({ node, folder }) => [node, folder])));
+  // With several clusters, the files do not say which proxy belongs to which.
+  const fronts = groups.length === 1 ? proxies : [];
+  const setting = { proxies: fronts.map(({ deployment }) => deployment), hasEtcdCluster };
+  const toCommon = (hostNode: DeclaredNode) => ({ objects: noObjects, clusters: [], hostNode });
+  for (const { node, unit } of hosts)
+    for (const { source } of unit) joined.set(source, toCommon(node));
+  for (const group of groups) {
     const members = hosts.filter(({ node }) => group.members.some((item) => item.node === node));
-    const route = resolveRoute(members, group.isGuessed);
+    const route = resolveRoute(members, group.isGuessed, setting);
     const mistake = route.links.find(({ status }) => status === "broken")?.position;
     // The route appears in one report only: that of the file with the mistake, or else the first.
     const reporter = members.find(({ conf }) => conf.source.file === mistake?.file) ?? members[0];
     for (const { node, conf, unit } of members) {
-      const common = { objects: noObjects, clusters: [], hostNode: node };
-      for (const { source } of unit) joined.set(source, common);
+      const common = toCommon(node);
+      for (const { source } of [...unit, ...fronts]) joined.set(source, common);
       joined.set(conf.source, {
         ...common,
         repeatedIds,
@@ -53,7 +64,11 @@ export async function joinHosts(
   return joined;
 }
 
-function resolveRoute(members: readonly HostNode[], isGuessed: boolean): ResolvedRoute {
+function resolveRoute(
+  members: readonly HostNode[],
+  isGuessed: boolean,
+  setting: HostSetting,
+): ResolvedRoute {
   const confs = members.map(({ conf }) => conf);
   const subject =
     confs.length > 1
@@ -63,11 +78,15 @@ function resolveRoute(members: readonly HostNode[], isGuessed: boolean): Resolve
   const route = resolveHostRoute(
     { subject, nodes, workloads: [] },
     confs[0]?.node.launch?.position,
+    setting,
   );
   if (!isGuessed) return route;
   const links = route.links.map(({ defects = [], ...link }) => ({
     ...link,
-    defects: defects.map((defect) => ({ ...defect, isUncertain: true })),
+    defects: defects.map((defect) => ({
+      ...defect,
+      doubt: defect.doubt ?? { condition: "these nodes are meant to be one cluster" },
+    })),
   }));
   return { ...route, links };
 }

@@ -48,7 +48,7 @@ export function readIgnoreComments(sources: readonly SourceText[]): IgnoreCommen
   const redact = (reason: string) => redactor.redact(reason).slice(0, maxReasonLength);
   return {
     comments: found.flatMap((item) =>
-      "rule" in item ? { ...item, reason: redact(item.reason) } : [],
+      "reason" in item ? { ...item, reason: redact(item.reason) } : [],
     ),
     errors: found.filter((item) => "message" in item),
   };

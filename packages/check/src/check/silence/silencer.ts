@@ -1,5 +1,6 @@
-import { type CheckReport, outcomeOf } from "../../model/check-report.ts";
+import type { CheckReport } from "../../model/check-report.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
+import { type Finding, isSameFinding } from "../../model/finding.ts";
 import { formatNotice, formatPosition } from "../../model/format.ts";
 import type { RuleId } from "../../model/rule-id.ts";
 import { limitSurvivals } from "../limit-survivals.ts";
@@ -12,7 +13,7 @@ import {
 } from "./ignore-comments.ts";
 import { silenceFailures } from "./silence-failures.ts";
 import { silenceFindings } from "./silence-findings.ts";
-import { listUnknownLinks, toStrictReport } from "./unknown-links.ts";
+import { listUnverified, settleUnjudged } from "./unjudged-parts.ts";
 
 type ReadFile = (path: string) => string | undefined;
 
@@ -60,19 +61,23 @@ export class Silencer {
     const { comments, errors } = this.readComments();
     const results = reports.map((report) => {
       const settled = limitSurvivals(
-        settleOutcome(silenceFindings(report, comments, this.#ignore)),
+        excuseFailures(silenceFindings(report, comments, this.#ignore)),
       );
       const { findings: unvouched, silenced } = silenceFindings(
-        { ...settled, findings: listUnknownLinks(settled) },
+        { ...settled, findings: listUnverified(settled).map(({ note }) => note) },
         comments,
         this.#ignore,
       );
-      const result = { ...settled, ...(silenced && { silenced }) };
-      return this.#isStrict ? toStrictReport(result, unvouched) : result;
+      const isVouched = (note: Finding) => !unvouched.some((other) => isSameFinding(note, other));
+      return settleUnjudged(
+        { ...settled, ...(silenced && { silenced }) },
+        isVouched,
+        this.#isStrict,
+      );
     });
     const unused = comments
       .filter((comment) => !results.some((report) => this.#isUsed(comment, report)))
-      .map((comment) => describeUnused(comment, results));
+      .map((comment) => describeUnused(comment, reports));
     const reported = new Set(results.map(({ target }) => target));
     const findOwner = (file: string) =>
       [...(this.#files.get(normalizePath(file))?.targets ?? [])].find((target) =>
@@ -118,22 +123,15 @@ export class Silencer {
   }
 }
 
-/**
- * Excuses the failures that silenced findings explain. If that leaves no failure, the parts that
- * could not be evaluated make the report inconclusive instead of a pass.
- */
-function settleOutcome(report: CheckReport): CheckReport {
+/** Excuses the failures that silenced findings explain. */
+function excuseFailures(report: CheckReport): CheckReport {
   if (report.silenced === undefined) return report;
-  const settled = { ...report, ...silenceFailures(report, report.evidence?.kind) };
-  const unjudged = report.notices.filter(({ isUnjudged }) => isUnjudged);
-  if (unjudged.length === 0 || outcomeOf(settled) !== "holds") return settled;
-  const notices = report.notices.filter(({ isUnjudged }) => !isUnjudged);
-  return { ...settled, notices, problems: unjudged.map(formatNotice), isUnjudged: true };
+  return { ...report, ...silenceFailures(report, report.evidence?.kind) };
 }
 
 function describeUnused({ rule, position }: IgnoreComment, reports: readonly CheckReport[]) {
   const elsewhere = reports
-    .flatMap((report) => [...report.findings, ...listUnknownLinks(report)])
+    .flatMap((report) => [...report.findings, ...listUnverified(report).map(({ note }) => note)])
     .find((finding) => finding.rule === rule)?.position;
   const advice =
     elsewhere === undefined

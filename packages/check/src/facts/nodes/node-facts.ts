@@ -5,6 +5,7 @@ import {
   defaultProbe,
   defaultTakeover,
   explainTimingProblem,
+  leaderDefaults,
   type TimingSettings,
   timingOf,
 } from "@leaderlab/lnd-timing";
@@ -75,6 +76,12 @@ function parseElection(
   } catch {
     return undefined;
   }
+}
+
+/** Returns the shortest session TTL of some nodes, in seconds, or else lnd's default. */
+export function findShortestTtl(nodes: readonly DeclaredNode[]): number {
+  const ttls = nodes.flatMap((node) => readNodeFacts(node).election?.timings?.ttlSeconds ?? []);
+  return ttls.length === 0 ? leaderDefaults.ttlSeconds : Math.min(...ttls);
 }
 
 /** Lists the nodes whose timings are known and consistent. */

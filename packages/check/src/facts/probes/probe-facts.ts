@@ -16,8 +16,6 @@ export interface ProbeFacts extends EvaluatedProbe {
   readonly standbys: "none" | "ready" | "waiting";
   /** For a liveness probe, the startup probe that has to pass before Kubernetes runs it. */
   readonly startup: ProbeResults | undefined;
-  /** Whether a new leader of its cluster gets its wallet unlocked without an operator. */
-  readonly unlocksItself: boolean;
 }
 
 /** Works out what depends on each probe. */
@@ -36,12 +34,10 @@ export function placeProbes(
       last: { role },
     } = probe;
     const standbys = findStandbys(container, routes) ?? "waiting";
-    const unlock = listLinks(container, routes).find(({ kind }) => kind === "unlock");
     return {
       ...probe,
       standbys: standbys === "ready" && role !== "readiness" ? "waiting" : standbys,
       startup: role === "liveness" ? startups.get(container) : undefined,
-      unlocksItself: unlock?.status === "sound",
     };
   });
 }

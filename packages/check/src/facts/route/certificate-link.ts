@@ -19,6 +19,8 @@ interface KeyPair {
   readonly ignoresPaths: boolean;
 }
 
+const clientsVerify = { condition: "clients verify the certificate" };
+
 /** Returns the option that names a member's certificate or key, or else its container, where they are mounted. */
 function locateFiles(member: Member, option = "tlscertpath"): Position | undefined {
   const entry = [option, "tlscertpath", "tlskeypath"].map((name) => getEntry(member, name));
@@ -74,7 +76,7 @@ export function resolveCertificateLink(
   const visible = pairs.filter(({ member }) => member.otherOptions !== "possible");
   const failure = visible.map((pair) => checkFiles(pair) ?? checkRefresh(pair)).find(Boolean);
   const isHidden = access?.terminatesTls === true && access.verifiesNodes !== true;
-  if (failure !== undefined && !(isHidden && failure.isRepairable))
+  if (failure !== undefined && !(isHidden && failure.doubt))
     return brokenLink("certificate", failure);
   if (isHidden) return soundLink("certificate", "the proxy's certificate", position);
   if (members.every((member) => getValue(member, "letsencryptdomain")))
@@ -85,10 +87,12 @@ export function resolveCertificateLink(
     (visible.includes(pair) || pair.cert.kind === "provided");
   const isAlone = members.length === 1 && pairs[0]?.cert.kind !== "provided";
   if (isAlone || !pairs.every(isKnown)) {
-    const advice =
-      first.program === undefined
-        ? "The files do not show that every host has the same tls.cert and tls.key."
-        : "Mount one tls.cert and tls.key on every node, and check the files that do so.";
+    // A file on a host counts as shared, like a Secret that is not in the checked files.
+    if (first.program === undefined) {
+      const assumption = "The files do not show that every host has the same tls.cert and tls.key.";
+      return { ...soundLink("certificate", "certificate", position), assumption };
+    }
+    const advice = "Mount one tls.cert and tls.key on every node, and check the files that do so.";
     return unknownLink("certificate", "certificate", advice, position);
   }
   const { odd, usual } = findOutlier(members, (member) => identities.get(member)) ?? {};
@@ -181,7 +185,7 @@ function checkFiles({
       message: `lnd ignores tlscertpath and tlskeypath when lnddir is set, and generates its own certificate at ${certPath}, which clients reject`,
       advice: `Mount the certificate and its key at ${certPath} and ${keyPath}.`,
       position: locateFiles(member, option),
-      isRepairable: true,
+      doubt: clientsVerify,
     };
   }
   const outcome = isReadOnly
@@ -193,7 +197,11 @@ function checkFiles({
     message: `lnd finds no TLS ${noun} at ${path} (${missing.reason}), and ${outcome}`,
     advice: `Mount the shared ${noun} at ${path}${getValue(member, "lnddir") ? "" : `, or set ${option} to where it is mounted`}.`,
     position: locateFiles(member, option),
-    isRepairable: !isReadOnly || (missing.isRepairable && missing.mount?.kind !== "volume"),
+    doubt: isReadOnly
+      ? missing.mount?.kind === "volume"
+        ? undefined
+        : missing.doubt
+      : clientsVerify,
   };
 }
 
@@ -214,7 +222,7 @@ function checkRefresh({ member, cert }: KeyPair): Defect | undefined {
     message: `with tlsautorefresh, each node finds the shared certificate outdated, since it does not have exactly that node's names and addresses, and ${isReadOnly ? "exits because it cannot delete the file" : "replaces it with one that clients reject"}`,
     advice: "Remove tlsautorefresh.",
     position: locateOption(member, "tlsautorefresh"),
-    isRepairable: !isReadOnly,
+    doubt: isReadOnly ? undefined : clientsVerify,
   };
 }
 
@@ -233,6 +241,10 @@ function explainSeparate(
   const cause = isEverywhere
     ? `each node generates its own TLS certificate, since they share none at ${odd.certPath}`
     : `${odd.member.name} ${describe(odd)} and ${usual.member.name} ${describe(usual)}`;
+  // Nobody supplies a certificate that clients ignore, and they are not given one that lnd generates.
+  const lacksSharedPair =
+    [odd, usual].some(({ cert }) => cert.kind === "provided") &&
+    [odd, usual].some(({ cert }) => cert.kind === "missing");
   const outcome = access?.terminatesTls
     ? "the proxy rejects a new leader unless it trusts every node's certificate"
     : "clients that trust one leader reject the next";
@@ -242,7 +254,9 @@ function explainSeparate(
     message: `${cause}, so ${outcome}`,
     advice: `Mount the same certificate and key on every node, at ${odd.certPath} and ${odd.keyPath}.`,
     position: locateFiles(odd.member),
-    isRepairable: true,
+    doubt: lacksSharedPair
+      ? undefined
+      : { condition: "clients verify the certificate, and are not given that of every node" },
   };
 }
 
@@ -290,7 +304,10 @@ function checkClients(
     message: `${subject} dials ${host}, but the TLS certificate is only valid for ${names.slice(0, 6).join(", ")}`,
     advice: `Issue the certificate for ${host} too.`,
     position: locateFiles(member),
-    isRepairable: !isProven || mayBeRenamed,
+    doubt:
+      !isProven || mayBeRenamed
+        ? { condition: `that client verifies the name ${host}` }
+        : undefined,
   };
 }
 
@@ -317,6 +334,6 @@ function checkNames(pair: KeyPair, access: ClientAccess | undefined): Defect | u
       ? `Issue the certificate for ${dialed} too.`
       : `Set tlsextradomain=${dialed} on every node, and delete the old certificate.`,
     position: locateFiles(member, isSupplied(cert) ? undefined : "tlsextradomain"),
-    isRepairable: true,
+    doubt: { condition: `clients verify the name ${dialed}` },
   };
 }

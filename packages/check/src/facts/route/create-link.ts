@@ -1,4 +1,5 @@
 import type { Position } from "../../model/finding.ts";
+import type { Doubt } from "../../model/policy.ts";
 import type { NodeWiring, ResolvedLink } from "../../model/route/resolved-route.ts";
 import type { LinkKind } from "../../model/route/route.ts";
 import type { Member } from "./members.ts";
@@ -11,17 +12,15 @@ export interface Defect {
   readonly message: string;
   readonly advice?: string | undefined;
   readonly position: Position | undefined;
-  /** Whether something outside the checked files could repair it, which makes it a warning. */
-  readonly isRepairable?: boolean | undefined;
+  /** How something outside the checked files could repair it. */
+  readonly doubt?: Doubt | undefined;
   readonly wiring?: readonly NodeWiring[] | undefined;
 }
 
 /** Creates a broken link with its defect. */
 export function brokenLink(kind: LinkKind, defect: Defect): ResolvedLink {
-  const { text, member, message, advice, position, isRepairable, wiring } = defect;
-  const defects = [
-    { subject: member.node.subject, message, advice, position, isUncertain: isRepairable },
-  ];
+  const { text, member, message, advice, position, doubt, wiring } = defect;
+  const defects = [{ subject: member.node.subject, message, advice, position, doubt }];
   return { kind, status: "broken", text, defects, wiring, ...(position && { position }) };
 }
 

@@ -7,6 +7,7 @@ import { type Dialed, dialServer } from "./dial-server.ts";
 import { dialEtcd } from "./election-link.ts";
 import type { Member } from "./members.ts";
 import {
+  doubtMissingOption,
   explainUndefinedVariable,
   findInMembers,
   findOutlier,
@@ -14,7 +15,6 @@ import {
   getValue,
   isEnabled,
   locateOption,
-  mayBeSetElsewhere,
   quoteValue,
 } from "./members.ts";
 import { isFullyVisible } from "./servers.ts";
@@ -96,19 +96,24 @@ export function resolveDatabaseLink(
     return unknownLink("database", "database", supplyOption(option), position);
   }
   const name = isPostgres ? "Postgres" : "etcd database";
+  const hasComputedName = [...databases.values()].some((item) => item?.name.includes("${!"));
   const isAmbiguous =
+    hasComputedName ||
     findOutlier(members, (member) => identifyDatabase(databases.get(member))) !== undefined ||
-    [...databases.values()].some((item) => item?.dialed?.isLocal || item?.name.includes("${!"));
+    [...databases.values()].some((item) => item?.dialed?.isLocal);
   const advice = `The files do not show that the nodes' addresses lead to one ${name}.`;
   return isAmbiguous
-    ? unknownLink("database", name, advice, position)
+    ? {
+        ...unknownLink("database", name, advice, position),
+        needsEtcdCluster: !isPostgres && !hasComputedName,
+      }
     : soundLink("database", `shared ${name}`, position);
 }
 
 /** Picks the defect to report, preferring an error to one that something outside the files could repair. */
 function pickDefect(first: Defect | undefined, second: Defect | undefined): Defect | undefined {
   if (first === undefined || second === undefined) return first ?? second;
-  const isSecondWorse = first.isRepairable && !second.isRepairable;
+  const isSecondWorse = first.doubt && !second.doubt;
   return isSecondWorse ? second : first;
 }
 
@@ -135,7 +140,7 @@ function checkLocalBackend(member: Member, members: readonly Member[]): Defect |
     message: `${isSet ? `db.backend is ${backend}` : "db.backend is not set and defaults to bolt"}, a local file, so ${other === undefined ? "a new leader" : member.name} does not have the wallet and channels of the other nodes`,
     advice: `Set db.backend=${wanted} on every node.`,
     position: locateOption(member, "db.backend", dsnOption),
-    isRepairable: mayBeSetElsewhere(member, members, "db.backend"),
+    doubt: doubtMissingOption(member, members, "db.backend"),
     wiring: members.map((item) => ({ hasOwnDatabase: isLocal(item) })),
   };
 }
@@ -179,7 +184,7 @@ function checkPostgres(member: Member, database: Database | undefined): Defect |
   if (problem === undefined) return undefined;
   const message = `${dsnOption} does not lead to a shared database`;
   return getEntry(member, dsnOption)?.isSecret
-    ? { ...base, message, isRepairable: problem.isRepairable }
+    ? { ...base, message, doubt: problem.doubt }
     : { ...base, ...problem, message: `${message}: ${problem.message}` };
 }
 
@@ -194,7 +199,8 @@ function checkLogin(member: Member, server: Program): Dialed["problem"] {
     env.has(name) &&
     given !== env.get(name) &&
     !hasPlaceholder(`${given} ${env.get(name)}`);
-  const warn = (message: string, advice: string) => ({ message, advice, isRepairable: true });
+  const doubt = { condition: "Postgres has not been set up by other means" };
+  const warn = (message: string, advice: string) => ({ message, advice, doubt });
   const created = env.get("POSTGRES_DB");
   if (target.database !== "postgres" && differs(target.database, "POSTGRES_DB"))
     return warn(
@@ -233,7 +239,10 @@ function checkSameDatabase(
     advice: `Use the same ${a.option} on every node.`,
     position: locateOption(odd, a.option, "db.backend"),
     // Two host names may lead to one server.
-    isRepairable: a.name === b.name && !isOtherServer,
+    doubt:
+      a.name === b.name && !isOtherServer
+        ? { condition: "the two names lead to different servers" }
+        : undefined,
     wiring: members.map((member) => ({ hasOwnDatabase: getKey(member) !== getKey(usual) })),
   };
 }

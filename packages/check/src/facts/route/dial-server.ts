@@ -1,4 +1,5 @@
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import type { Doubt } from "../../model/policy.ts";
 import type { NamedService, Program, Surroundings } from "../../model/route/surroundings.ts";
 import { type Address, isLocalHost } from "./addresses.ts";
 import type { Member } from "./members.ts";
@@ -27,7 +28,7 @@ interface Problem {
   readonly advice: string;
   /** Whether the connection works, but leads to a server that the nodes do not share. */
   readonly isUnshared?: boolean;
-  readonly isRepairable?: boolean;
+  readonly doubt?: Doubt | undefined;
 }
 
 interface Dial extends Address {
@@ -184,7 +185,7 @@ function explainWrongName(
   return {
     message: `${reason}; the ${kind} in these files is ${name}`,
     advice: `Use the host ${name}.`,
-    isRepairable: service !== undefined,
+    doubt: service && { condition: "no Service outside these files has that name" },
   };
 }
 
@@ -205,8 +206,11 @@ function connect(
   if (port !== undefined && ports !== undefined && !ports.includes(port)) {
     const message = `the ${kind} in ${name} serves clients on port ${ports[0]}, not ${port}`;
     // Some versions of etcd also answer clients on their peer port.
-    const isRepairable = kind === "etcd" && port === 2380;
-    return { server, problem: { message, advice: `Use port ${ports[0]}.`, isRepairable } };
+    const doubt =
+      kind === "etcd" && port === 2380
+        ? { condition: "that etcd serves no clients on its peer port" }
+        : undefined;
+    return { server, problem: { message, advice: `Use port ${ports[0]}.`, doubt } };
   }
   if (!hasIndependentReplicas(server)) return { server };
   const message = `the ${server.replicas} replicas of ${server.owner} are separate servers that share no data`;
@@ -214,6 +218,9 @@ function connect(
   // Another image, a variable or an init container may still join the replicas.
   const isPlainEtcd =
     /(?:coreos|etcd-development|k8s\.io)\/etcd\b/.test(server.image) && !server.text.includes("$");
-  const isRepairable = !isPlainEtcd || programs.some(({ runs }) => runs === "init");
-  return { server, problem: { message, advice, isRepairable, isUnshared: true } };
+  const mayBeJoined = !isPlainEtcd || programs.some(({ runs }) => runs === "init");
+  const doubt = mayBeJoined
+    ? { condition: "neither the image nor an init container joins them" }
+    : undefined;
+  return { server, problem: { message, advice, doubt, isUnshared: true } };
 }

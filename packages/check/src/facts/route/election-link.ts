@@ -1,5 +1,6 @@
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import { type ConfEntry, enablesElection } from "../../model/deployment/lnd-settings.ts";
+import type { Doubt } from "../../model/policy.ts";
 import type { ResolvedLink } from "../../model/route/resolved-route.ts";
 import type { Program, Surroundings } from "../../model/route/surroundings.ts";
 import { findRepeatedIds, findReplicatedId } from "../nodes/shared-ids.ts";
@@ -10,13 +11,13 @@ import { type Dialed, dialServer } from "./dial-server.ts";
 import { explainMissingFile, listMountedDnsNames } from "./file-origin.ts";
 import type { Member } from "./members.ts";
 import {
+  doubtMissingOption,
   explainUndefinedVariable,
   findOutlier,
   getEntry,
   getValue,
   isEnabled,
   locateOption,
-  mayBeSetElsewhere,
   quoteValue,
 } from "./members.ts";
 import { getEtcdOption, listClientUrls } from "./servers.ts";
@@ -24,6 +25,9 @@ import { getEtcdOption, listClientUrls } from "./servers.ts";
 const hostOption = "db.etcd.host";
 const prefixOption = "cluster.etcd-election-prefix";
 const namespaceOption = "db.etcd.namespace";
+
+const severalAddresses =
+  "The files do not show that the nodes' etcd addresses lead to one etcd cluster.";
 
 const getPrefix = (member: Member) => getValue(member, prefixOption) ?? "/leader/";
 
@@ -73,13 +77,17 @@ export function resolveElectionLink(
       status: "broken",
       sharedIds,
     };
-  const advice = explainUnknown(members, [...dialed.values()], split !== undefined);
   // One lnd.conf may be for any number of hosts, but containers are counted.
   const isAlone = members.length === 1 && first.program !== undefined;
-  const assumption = isAlone ? "The files define no second node that could take over." : undefined;
+  const advice =
+    explainUnknown(members, [...dialed.values()], split !== undefined) ??
+    (isAlone ? "The files define no second node that could take over." : undefined);
   return advice === undefined
-    ? { ...soundLink("election", text, position), assumption }
-    : unknownLink("election", text, advice, position);
+    ? soundLink("election", text, position)
+    : {
+        ...unknownLink("election", text, advice, position),
+        needsEtcdCluster: advice === severalAddresses,
+      };
 }
 
 /** Describes a member's election, without the values that come from a Secret. */
@@ -105,9 +113,7 @@ function explainUnknown(
     return `Write ${prefixOption} and ${namespaceOption} out, instead of computing them at startup.`;
   if (findOutlier(members, getElectionPrefix) !== undefined)
     return `Supply the values of ${prefixOption} and ${namespaceOption} for every node.`;
-  return hasSeveralHosts || dialed.some((item) => item?.isLocal)
-    ? "The files do not show that the nodes' etcd addresses lead to one etcd cluster."
-    : undefined;
+  return hasSeveralHosts || dialed.some((item) => item?.isLocal) ? severalAddresses : undefined;
 }
 
 /** Returns the flags that put members with different keys into different elections in the lab. */
@@ -133,7 +139,7 @@ function checkEnabled(members: readonly Member[]): Defect | undefined {
       : `${member.name} does not have ${option}, so it runs next to the leader`,
     advice: `Set ${option} on every node.`,
     position: locateOption(member, option, "cluster.id", prefixOption, "db.backend"),
-    isRepairable: mayBeSetElsewhere(member, members, option),
+    doubt: doubtMissingOption(member, members, option),
     wiring: wireElections(members, (item) => (isOff(item) ? item.name : "")),
   };
 }
@@ -192,18 +198,13 @@ function checkConnection(
 ): Failure | undefined {
   const entry = getEntry(member, hostOption);
   const isEmbedded = isEnabled(member, "db.etcd.embedded");
-  const fail = (
-    message: string,
-    advice: string,
-    option = hostOption,
-    isRepairable = false,
-  ): Failure => ({
+  const fail = (message: string, advice: string, option = hostOption, doubt?: Doubt): Failure => ({
     text: entry?.value ? `election at ${describeHost(entry)}` : "election without a shared etcd",
     member,
     message,
     advice,
     position: locateOption(member, option, hostOption),
-    isRepairable,
+    doubt,
     isCutOff: !isEmbedded && dialed?.problem?.isUnshared !== true,
   });
   const shareEtcd = `Set ${hostOption} to one etcd that all nodes share.`;
@@ -218,7 +219,7 @@ function checkConnection(
     const isRefused = getValue(member, "db.backend") === "etcd";
     if (isRefused || member.otherOptions === "possible") return undefined;
     const message = `${hostOption} is not set, so ${member.name} has no etcd to campaign at, and waits forever`;
-    return fail(message, shareEtcd, hostOption, mayBeSetElsewhere(member, members, hostOption));
+    return fail(message, shareEtcd, hostOption, doubtMissingOption(member, members, hostOption));
   }
   if (entry.value.includes(",")) {
     const message = `the leader elector dials the whole list in ${hostOption} as one address, and waits forever; only the database splits it`;
@@ -227,27 +228,27 @@ function checkConnection(
   const variable = explainUndefinedVariable(member, hostOption);
   if (variable !== undefined) return fail(variable.message, variable.advice);
   if (dialed.problem !== undefined) {
-    const { message, advice, isRepairable } = dialed.problem;
+    const { message, advice, doubt } = dialed.problem;
     return entry.isSecret
-      ? fail(`${hostOption} does not lead to a shared etcd`, shareEtcd, hostOption, isRepairable)
-      : fail(
-          `${hostOption} is ${quoteValue(entry)}, but ${message}`,
-          advice,
-          hostOption,
-          isRepairable,
-        );
+      ? fail(`${hostOption} does not lead to a shared etcd`, shareEtcd, hostOption, doubt)
+      : fail(`${hostOption} is ${quoteValue(entry)}, but ${message}`, advice, hostOption, doubt);
   }
   const mismatch = dialed.server && checkListener(member, dialed.server);
   if (mismatch !== undefined) {
     const { message, advice, option, lacks } = mismatch;
-    return fail(message, advice, option, !!lacks && mayBeSetElsewhere(member, members, lacks));
+    return fail(
+      message,
+      advice,
+      option,
+      lacks ? doubtMissingOption(member, members, lacks) : undefined,
+    );
   }
   const wrongName = dialed.server && checkServerName(member, dialed.server, surroundings);
   if (wrongName !== undefined)
-    return fail(wrongName.message, wrongName.advice, hostOption, wrongName.isRepairable);
+    return fail(wrongName.message, wrongName.advice, hostOption, wrongName.doubt);
   const missing = usesTls(member) ? checkClientCertificate(member, surroundings) : undefined;
   const mountFiles = "Mount etcd's client certificate and key at these paths.";
-  return missing && fail(missing.message, mountFiles, missing.option, missing.isRepairable);
+  return missing && fail(missing.message, mountFiles, missing.option, missing.doubt);
 }
 
 /** Compares the name that a member dials with the names in etcd's certificate. */
@@ -266,7 +267,10 @@ function checkServerName(member: Member, etcd: Program, surroundings: Surroundin
     message: `${member.name} dials ${dialed}, but the certificate of ${etcd.owner} is only valid for ${names.slice(0, 6).join(", ")}, so the node never joins the election`,
     advice: `Dial one of those names, or issue etcd's certificate for ${dialed} too.`,
     // Only one side may have Helm's stand-in for a namespace that is chosen at installation.
-    isRepairable: /\.default\b/.test(host) !== /\.default\b/.test(names.join()),
+    doubt:
+      /\.default\b/.test(host) === /\.default\b/.test(names.join())
+        ? undefined
+        : { condition: "the names still differ in the namespace of the release" },
   };
 }
 

@@ -1,5 +1,6 @@
 import { nearest } from "@leaderlab/options";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import type { Doubt } from "../../model/policy.ts";
 import type { FileMount, ProvidedFile, VolumeFile } from "../../model/route/file-mount.ts";
 import { baseName } from "../../model/route/file-mount.ts";
 import type { Program, Surroundings } from "../../model/route/surroundings.ts";
@@ -28,8 +29,11 @@ export interface MissingFile {
   readonly kind: "missing";
   readonly mount: FileMount | undefined;
   readonly reason: string;
-  readonly isRepairable: boolean;
+  readonly doubt: Doubt | undefined;
 }
+
+const doubtIf = (mayBeSupplied: boolean) =>
+  mayBeSupplied ? { condition: "nothing outside these files supplies that file" } : undefined;
 
 /** Finds out what supplies an absolute path in a member's container. */
 export function findFileOrigin(
@@ -43,7 +47,7 @@ export function findFileOrigin(
     return { kind: "unknown", mount: undefined };
   if (mount?.kind === "provided") return checkSecret(mount, surroundings);
   if (mount?.kind === "absent")
-    return { kind: "missing", mount, reason: mount.reason, isRepairable: !mount.isCertain };
+    return { kind: "missing", mount, reason: mount.reason, doubt: doubtIf(!mount.isCertain) };
   const writer = findWriter(member, path, mount, surroundings);
   if (writer !== undefined)
     return { kind: "written", mount, writer, isObserved: member.files[path] !== undefined };
@@ -55,9 +59,11 @@ export function findFileOrigin(
     reason: mount
       ? `nothing puts ${baseName(path)} into ${mount.source}`
       : `nothing is mounted at ${path}`,
-    isRepairable: mount
-      ? mount.lifetime === "persistent"
-      : !/lightninglabs\//.test(program.image) || mayBeInjected(path, surroundings),
+    doubt: doubtIf(
+      mount
+        ? mount.lifetime === "persistent"
+        : !/lightninglabs\//.test(program.image) || mayBeInjected(path, surroundings),
+    ),
   };
 }
 
@@ -157,8 +163,8 @@ function checkSecret(mount: ProvidedFile, surroundings: Surroundings | undefined
   if (key === undefined || !source.startsWith("Secret ")) return { kind: "provided", mount };
   const name = source.slice("Secret ".length);
   const declared = secrets.find((secret) => secret.name === name);
-  const missing = (reason: string, isRepairable: boolean): FileOrigin => {
-    return { kind: "missing", mount, reason, isRepairable };
+  const missing = (reason: string, mayBeSupplied: boolean): FileOrigin => {
+    return { kind: "missing", mount, reason, doubt: doubtIf(mayBeSupplied) };
   };
   if (declared !== undefined) {
     return declared.keys.length === 0 || declared.keys.includes(key)

@@ -3,6 +3,7 @@ import { unknownValue } from "../../model/deployment/launch.ts";
 import type { ConfEntry, StartedReplica } from "../../model/deployment/lnd-settings.ts";
 import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import type { Position } from "../../model/finding.ts";
+import type { Doubt } from "../../model/policy.ts";
 import type { FileMount } from "../../model/route/file-mount.ts";
 import { cleanPath } from "../../model/route/file-mount.ts";
 import type { Program, Surroundings } from "../../model/route/surroundings.ts";
@@ -55,17 +56,19 @@ export const getValue = (member: Member, name: string) =>
   getEntry(member, name)?.value || undefined;
 
 /**
- * Returns whether an option that a member lacks may be in an lnd.conf outside the checked files.
+ * Returns a doubt if an option that a member lacks may be in an lnd.conf outside the checked files.
  * If its peers have the option in the files, it was left out.
  */
-export function mayBeSetElsewhere(
+export function doubtMissingOption(
   member: Member,
   members: readonly Member[],
   name: string,
-): boolean {
-  return (
-    member.otherOptions !== "none" && members.every((item) => getEntry(item, name) === undefined)
-  );
+): Doubt | undefined {
+  const mayBeSetElsewhere =
+    member.otherOptions !== "none" && members.every((item) => getEntry(item, name) === undefined);
+  return mayBeSetElsewhere
+    ? { unread: `set ${name} here, or check this together with the file that sets it` }
+    : undefined;
 }
 
 /** Returns whether a boolean option is set. */

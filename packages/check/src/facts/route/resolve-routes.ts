@@ -2,7 +2,7 @@ import type { Deployment } from "../../model/deployment/deployment.ts";
 import type { Position } from "../../model/finding.ts";
 import type { NodeGroup, ResolvedLink, ResolvedRoute } from "../../model/route/resolved-route.ts";
 import type { ResultsByProbe } from "../probes/probe-results.ts";
-import { unknownLink } from "./create-link.ts";
+import { resolveHostEntry } from "./entry/host-entry.ts";
 import { createTopology } from "./entry/topology.ts";
 import { resolveEntryLinks } from "./entry-links.ts";
 import { groupNodes } from "./node-groups.ts";
@@ -27,15 +27,26 @@ export async function resolveRoutes(
   return routes;
 }
 
+/** What is checked together with nodes on plain hosts. */
+export interface HostSetting {
+  readonly proxies: readonly Deployment[];
+  /** Whether the files join several etcd addresses into one cluster. */
+  readonly hasEtcdCluster: boolean;
+}
+
 /** Resolves the links between nodes on plain hosts. Their files do not say which address is which host. */
 export function resolveHostRoute(
   group: NodeGroup,
   anchor = group.nodes[0]?.launch?.position,
+  { proxies, hasEtcdCluster }: HostSetting = { proxies: [], hasEtcdCluster: false },
 ): ResolvedRoute {
-  const advice =
-    "On plain hosts, a proxy's addresses and ports are not compared with those of the nodes.";
-  const entry = unknownLink("entry", "how clients reach them", advice, undefined);
-  return { group, links: anchorLinks(addNodeLinks([entry], group, {}), anchor), isPartial: true };
+  const links = addNodeLinks(resolveHostEntry(group.nodes, proxies), group, {}).map((link) => {
+    if (!hasEtcdCluster || link.needsEtcdCluster !== true) return link;
+    const { advice: _advice, ...rest } = link;
+    const assumption = "The files set up an etcd cluster, but do not show that the nodes dial it.";
+    return { ...rest, status: "sound" as const, assumption };
+  });
+  return { group, links: anchorLinks(links, anchor), isPartial: true };
 }
 
 /**

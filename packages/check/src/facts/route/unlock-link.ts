@@ -4,6 +4,7 @@ import { brokenLink, type Defect, soundLink, supplyOption, unknownLink } from ".
 import { describeAssumedWrite, explainMissingFile, findFileOrigin } from "./file-origin.ts";
 import type { Member } from "./members.ts";
 import {
+  doubtMissingOption,
   expandPath,
   findOutlier,
   getEntry,
@@ -83,7 +84,7 @@ function resolveMember(
     member,
     message: `nothing unlocks the wallet of ${isEverywhere ? "a new leader" : member.name}: without ${fileOption} or an unlocker, it wins the election and stays LOCKED`,
     position,
-    isRepairable: true,
+    doubt: doubtMissingOption(member, members, fileOption),
     wiring: [{ password: "none" }],
   });
 }
@@ -104,7 +105,7 @@ function resolvePasswordFile(
       message: `lnd cannot read the wallet password from ${file}, and exits: ${entry?.isSecret ? "nothing supplies that file" : origin.reason}`,
       advice: `Mount the password at ${file}, or set ${fileOption} to where it is mounted.`,
       position,
-      isRepairable: origin.isRepairable,
+      doubt: origin.doubt,
     });
   }
   // A file on the host is assumed to exist, like a Secret that is not in the checked files.
@@ -170,7 +171,7 @@ function resolveUnlocker(
         ? `Set ${fileOption} on every node instead, and mount the password at that path.`
         : "Compare the state with LOCKED.",
     position,
-    isRepairable: true,
+    doubt: { condition: "nothing else unlocks it" },
   });
 }
 

@@ -1,8 +1,10 @@
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
+import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
 import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
 import type { ParsedContainer } from "../../model/deployment/read-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
+import type { Notice } from "../../model/finding.ts";
 import { getOwnerName } from "../../model/subject.ts";
 import { resolveNode } from "./resolve-node.ts";
 
@@ -21,8 +23,8 @@ export async function resolveDeployment(
   const launched = nodes.filter(({ effective }) => effective !== undefined);
   const isCluster = ({ effective, nodes: count = 1 }: DeclaredNode) =>
     effective?.election === "yes" || (effective?.election === "unknown" && count > 1);
-  const gapsOf = (inCluster: boolean) =>
-    launched.flatMap((node) => (isCluster(node) === inCluster ? (node.effective?.gaps ?? []) : []));
+  const clustered = launched.filter(isCluster);
+  const unread = launched.filter((node) => !isCluster(node)).flatMap(listUnreadSources);
   const workloads = kubernetes?.workloads.map((workload) => {
     const lnds = workload.lnds.map((node) => resolved.get(node) ?? node);
     return { ...workload, lnds, replicas: lnds[0]?.nodes ?? workload.replicas };
@@ -46,13 +48,31 @@ export async function resolveDeployment(
     containers: deployment.containers.map((container) =>
       withStandbys(container, launched, settings),
     ),
-    notices: [...deployment.notices, ...gapsOf(false)],
-    unjudged: [...(deployment.unjudged ?? []), ...gapsOf(true)],
+    notices: [...deployment.notices, ...unread],
+    unjudged: [
+      ...(deployment.unjudged ?? []),
+      ...clustered.flatMap((node) => node.effective?.gaps ?? []),
+    ],
     ...(kubernetes && workloads && { kubernetes: { ...kubernetes, workloads } }),
     ...(services && { project: { services } }),
     ...(unit &&
       effective && { unit: { ...unit, election: effective.election, lndFlags: effective.flags } }),
   };
+}
+
+/** Lists what was not read of a node without a visible election. Any of it could switch one on, so it names that rule. */
+function listUnreadSources({ effective, launch, isFile }: DeclaredNode): readonly Notice[] {
+  const { gaps = [], optionGaps = [], replicas = [] } = effective ?? {};
+  const isContainer = launch?.image !== undefined || replicas[0]?.env.has("HOSTNAME") === true;
+  const rule = "ROUTE003";
+  const message =
+    "the entrypoint of lnd's image was not read, and may switch the election on: set the container's entrypoint or command";
+  const hasOwnEntrypoint =
+    launch?.isPartial === true && isFile !== true && isContainer && !isOfficialImage(launch.image);
+  return [
+    ...gaps.map((gap): Notice => (optionGaps.includes(gap) ? { ...gap, rule } : gap)),
+    ...(hasOwnEntrypoint ? [{ message, position: launch.position, rule } as const] : []),
+  ];
 }
 
 /** Returns the node that a container's probes query: its own, the one in its pod, or the only one. */

@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import type { TimelineEvent } from "@leaderlab/cluster";
 import type { Measure, ScenarioVerdict } from "../../model/check-report.ts";
 import type { Requirement, RequirementId } from "../../model/requirement.ts";
@@ -64,6 +65,25 @@ export function evaluateScenario(
     measures: collectMeasures(context),
     lanes: buildLanes(lab.cluster, observation, { getEventTime, terms }),
   };
+}
+
+/**
+ * Adds to a failed scenario whether its clients ended up on the leader. If they did, a lab that was
+ * slow does not make it inconclusive, but says nothing about the limits that were missed.
+ */
+export function withRecovery(
+  verdict: ScenarioVerdict,
+  hasRecovered: boolean,
+  limitMs: number,
+): ScenarioVerdict {
+  const violations = hasRecovered ? [] : [`not even ${formatSeconds(limitMs)} after the scenario`];
+  const recovery = requirement("recovers", "in the end, only the leader responds", violations, "");
+  const demands = [recovery, ...verdict.demands];
+  const hadLeader = demands.some(({ id }) => id === "reaches-new-leader" || id === "streams-start");
+  if (!hasRecovered || !hadLeader || findLabFailure(verdict) === undefined)
+    return { ...verdict, demands };
+  const measures = verdict.measures.map(({ limit: _limit, ...measure }) => measure);
+  return { ...verdict, holds: true, demands: demands.filter(({ holds }) => holds), measures };
 }
 
 /** Creates a requirement that holds if there are no violations. */

@@ -109,6 +109,14 @@ export async function validate(
   }
   if (code === 0) return;
   throw new ProxyError(
-    `${program.name} refuses ${file} (as it was rewritten for the lab): ${runningProgram.output.trim().slice(-2000)}`,
+    `${program.name} refuses ${file} (as it was rewritten for the lab): ${findCause(runningProgram.output)}`,
   );
+}
+
+/** Returns a program's output without the informational lines of its log, so that the cause comes first. */
+export function findCause(output: string): string {
+  const isRoutine = /^\{"level":"(?:debug|info|warn)"|^\[(?:NOTICE|WARNING)\]|^nginx: \[warn\]/;
+  const lines = output.trim().split("\n");
+  const causes = lines.filter((line) => !isRoutine.test(line));
+  return (causes.length > 0 ? causes : lines).join("\n").slice(0, 2000);
 }

@@ -42,6 +42,8 @@ export interface RunSettings {
    * that exceeds its real timeout then goes unnoticed. Default: 1.
    */
   readonly patience?: number;
+  /** @internal The folder in which commands run. Default: an empty temporary one. */
+  readonly cwd?: string;
   /** The maximum number of concurrent runs. Default: 4. */
   readonly concurrency?: number;
   readonly signal?: AbortSignal;

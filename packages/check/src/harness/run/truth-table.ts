@@ -138,7 +138,7 @@ function assertProgramsFound(runs: readonly ProbeRun[]): void {
   const [first] = runs;
   if (first === undefined || runs.some(({ exitCode }) => exitCode !== commandNotFound)) return;
   throw new ProbeProblem(
-    `the probe exits with 127 in every state, because a program is missing here: ${first.output}; install it`,
+    `the probe exits with 127 in every state, because a program is missing here: ${first.output}; install it, or correct its path`,
   );
 }
 

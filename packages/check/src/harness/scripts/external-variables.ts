@@ -6,6 +6,8 @@ const likelyValues: readonly (readonly [name: RegExp, value: string])[] = [
   [/^(?:LNCLI|LND?_CLI)(?:_(?:BIN|CMD|PATH))?$/, "lncli"],
   [/CERT(?:_?(?:PATH|FILE))?$/, "/root/.lnd/tls.cert"],
   [/MACAROON(?:_?(?:PATH|FILE))?$/, "/root/.lnd/data/chain/bitcoin/mainnet/admin.macaroon"],
+  [/^LND_REST_URL$/, "https://localhost:8080"],
+  [/^LND_GRPC_HOST$/, "localhost:10009"],
   [/REST.*PORT/, "8080"],
   [/PORT/, "10009"],
   [/HOST|ADDR|SERVER|(^|_)IP$/, "localhost"],

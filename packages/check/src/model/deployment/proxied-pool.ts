@@ -180,6 +180,8 @@ export interface ProxiedPool {
   readonly detectFormula?: string;
   /** Whether open connections to a server are closed when it is marked down. */
   readonly cutsSessions: boolean;
+  /** Whether the proxy has no setting for that. Default: false. */
+  readonly cannotCutSessions?: boolean;
   readonly idleLimits: readonly IdleLimit[];
   /** A way for traffic to reach a server despite its failed health check. */
   readonly leak?: { readonly message: string; readonly position: Position };

@@ -11,6 +11,8 @@ export interface SourceText {
   readonly isInLndsFile?: boolean;
   /** Whether the file was found in a folder rather than named. It is then skipped unless it deploys or probes lnd. */
   readonly isInFolder?: boolean;
+  /** The number of folders between the folder that is checked and this file. Default: 0. */
+  readonly depth?: number;
   /** The files from which helm, kustomize or compose produced this text. Findings point into them. */
   readonly renderedFrom?: readonly SourceText[];
 }

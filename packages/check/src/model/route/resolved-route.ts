@@ -2,6 +2,7 @@ import type { DeclaredNode } from "../deployment/declared-node.ts";
 import type { ConfEntry, LndSettings } from "../deployment/lnd-settings.ts";
 import type { Service, Workload } from "../deployment/workload.ts";
 import type { Position } from "../finding.ts";
+import type { Doubt } from "../policy.ts";
 import type { PoolFacts } from "./pool-facts.ts";
 import type { Route, RouteLink } from "./route.ts";
 
@@ -54,8 +55,8 @@ export interface LinkDefect {
   readonly message: string;
   readonly advice?: string | undefined;
   readonly position?: Position | undefined;
-  /** Whether the route may work anyway, because the part is spare or something outside the files repairs it. */
-  readonly isUncertain?: boolean | undefined;
+  /** Why the route may work anyway, as when the part is spare or something outside the files repairs it. */
+  readonly doubt?: Doubt | undefined;
 }
 
 /** A `cluster.id` that several nodes of one election have. */
@@ -71,7 +72,7 @@ export interface SharedId {
 /** A link, with the facts that rules and simulations need but reports leave out. */
 export interface ResolvedLink extends RouteLink {
   readonly defects?: readonly LinkDefect[];
-  /** What a sound link rests on that was only recognized by its looks, as a sentence. Reports show such a link as unknown. */
+  /** What a sound link rests on that was read but not run, as a sentence. Reports show such a link as unknown, with `isAssumed`. */
   readonly assumption?: string | undefined;
   /** The pools of the proxies on an `entry` link. */
   readonly pools?: readonly PoolFacts[];
@@ -79,6 +80,8 @@ export interface ResolvedLink extends RouteLink {
   readonly sharedIds?: readonly SharedId[];
   /** Whether it is unknown because a part of the files is not understood, which makes a pass inconclusive. */
   readonly isUnreadable?: boolean;
+  /** Whether it is unknown only because the nodes dial different or local etcd addresses. */
+  readonly needsEtcdCluster?: boolean;
   /** The wiring of each member, if the link is broken in a way that the lab can simulate. */
   readonly wiring?: readonly NodeWiring[] | undefined;
   /** Set on `entry` links. */

@@ -1,4 +1,5 @@
 import type { Position } from "../finding.ts";
+import type { RuleId } from "../rule-id.ts";
 
 /** A step on the way from a client to the leader. */
 export type LinkKind = "entry" | "listen" | "election" | "database" | "unlock" | "certificate";
@@ -15,6 +16,8 @@ export interface RouteLink {
   readonly position?: Position;
   /** Why a link is unknown, or what to supply so that it can be checked. */
   readonly advice?: string;
+  /** Whether an unknown link was read in full and looks sound, so that only a real run could tell more. It passes `--strict`. */
+  readonly isAssumed?: boolean;
 }
 
 /** How a request gets from a client to the leader of one cluster. */
@@ -26,3 +29,13 @@ export interface Route {
   /** Whether the way from clients to the nodes was not traced, as on plain hosts. Its `entry` link is then unknown. */
   readonly isPartial?: boolean;
 }
+
+/** The rule that reports each kind of link. */
+export const linkRules: { readonly [Kind in LinkKind]: RuleId } = {
+  entry: "ROUTE001",
+  listen: "ROUTE002",
+  election: "ROUTE003",
+  database: "ROUTE004",
+  unlock: "ROUTE005",
+  certificate: "ROUTE006",
+};

@@ -4,7 +4,7 @@ import type { CheckRule } from "../rule.ts";
 export const blocksStart: CheckRule = {
   id: "PROBE016",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a postStart hook that waits for the election",
   reason:
     "A container counts as started only after its postStart hook has finished. On a standby, a hook that waits for lnd to leave WAITING_TO_START blocks indefinitely, so the probes do not run and the pod does not become ready.",

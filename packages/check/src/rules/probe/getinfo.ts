@@ -28,7 +28,7 @@ function lacksMacaroon(probe: ProbeResults): boolean {
 export const getinfo: CheckRule = {
   id: "PROBE010",
   family: "probe",
-  severity: "warning",
+  impact: { consequence: "delay" },
   title: "getinfo needs a macaroon and an open wallet",
   reason:
     "GetInfo needs a macaroon. Its file exists only after the wallet has been created, in a folder named after the network. GetInfo may also succeed in RPC_ACTIVE, before SERVER_ACTIVE. The state needs no macaroon and is available in every state.",
@@ -68,7 +68,7 @@ export const getinfo: CheckRule = {
         message: alwaysFails
           ? `${request} is sent without a macaroon, so lnd refuses it in every state`
           : `${request} needs a macaroon and an open wallet, and may succeed before SERVER_ACTIVE`,
-        ...(alwaysFails && { severity: "error" as const }),
+        ...(alwaysFails && { impact: { consequence: "no-recovery" } as const }),
         position: isHttp
           ? (probe.parsed.fields.get("httpGet.path") ?? probe.position)
           : probe.positionOf(command),
@@ -80,7 +80,7 @@ export const getinfo: CheckRule = {
         yield {
           message: `${path} needs a macaroon, which the check does not send: every server is down`,
           position,
-          severity: "error",
+          impact: { consequence: "no-recovery" },
         };
       }
     },

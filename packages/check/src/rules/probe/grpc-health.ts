@@ -13,7 +13,7 @@ const unimplementedExitCodes: ReadonlyMap<string, number> = new Map([
 export const grpcHealth: CheckRule = {
   id: "PROBE011",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "lnd has no grpc.health.v1",
   reason:
     "Kubernetes' grpc probes, grpc_health_probe and the gRPC checks of proxies all call grpc.health.v1.Health/Check. lnd does not serve it and returns UNIMPLEMENTED in every state.",

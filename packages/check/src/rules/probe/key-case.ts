@@ -10,7 +10,7 @@ import { shouldPass } from "./wrong-states.ts";
 export const keyCase: CheckRule = {
   id: "PROBE001",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "the state's JSON key is capitalised",
   reason:
     'lnd returns {"state":"SERVER_ACTIVE"}, and JSON keys are case-sensitive: jq returns null for .State, and grep finds no "State".',

@@ -5,7 +5,7 @@ import { failsBeforeServing } from "./wrong-states.ts";
 export const livenessRestartsStandby: CheckRule = {
   id: "PROBE006",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a liveness probe that restarts a standby",
   reason:
     "A standby waits in WAITING_TO_START for as long as the leader runs, and is healthy. A liveness probe that fails there puts it in a restart loop. Each restart sends it to the back of the election queue, and its old key blocks the nodes behind it until the lease expires.",

@@ -5,7 +5,7 @@ import type { CheckRule } from "../rule.ts";
 export const missingProgram: CheckRule = {
   id: "PROBE004",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a program that the image does not have",
   reason:
     "An exec probe runs inside the container. lnd's own image has lnd, lncli, bash, BusyBox and jq. It had curl from 0.12 to 0.20, and has wget instead since 0.21. A missing program makes the script exit with 127 in every state.",
@@ -19,7 +19,7 @@ export const missingProgram: CheckRule = {
   },
   // The virtual shell has curl and jq.
   isUnsimulated: true,
-  consequence: "a script of its pods calls a program that the image lacks",
+  survivalDetail: "a script of its pods calls a program that the image lacks",
   check: {
     *probe({ probe }) {
       for (const { name, absence, effect } of probe.missingPrograms) {

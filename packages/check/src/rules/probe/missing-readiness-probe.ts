@@ -12,7 +12,7 @@ const advise = ({ ready }: AdvisedCommands) =>
 export const missingReadinessProbe: CheckRule = {
   id: "PROBE015",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "standby-traffic" },
   title: "a Service in front of nodes without a readiness probe",
   reason:
     "A Kubernetes Service sends traffic to every pod that is ready, and a pod without a readiness probe is ready as soon as it runs. Standbys run and answer, but refuse almost every call.",
@@ -22,7 +22,7 @@ export const missingReadinessProbe: CheckRule = {
     right:
       'readinessProbe: {exec: {command: [sh, -c, "lncli state | grep -q SERVER_ACTIVE"]}, timeoutSeconds: 5}',
   },
-  consequence: standbyTraffic,
+  survivalDetail: standbyTraffic,
   check: {
     *cluster({ traffic }, { facts: { settings, joint } }) {
       for (const { service, unprobed } of traffic) {

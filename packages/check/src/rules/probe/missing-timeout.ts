@@ -9,7 +9,7 @@ const advise = (program: string, limitMs?: number) =>
 export const missingTimeout: CheckRule = {
   id: "PROBE017",
   family: "probe",
-  severity: "note",
+  impact: { consequence: "delay" },
   title: "a command without its own timeout",
   reason:
     "When a probe times out, the container runtime kills the shell but not its child processes. If lnd hangs, for example on a stalled disk, every probe leaves another lncli behind until the pod runs out of memory.",

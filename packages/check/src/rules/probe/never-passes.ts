@@ -47,7 +47,7 @@ function explainEndlessWait(probe: ProbeResults): string | undefined {
 export const neverPasses: CheckRule = {
   id: "PROBE020",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a check that fails even when lnd serves",
   reason:
     "A readiness probe that fails in SERVER_ACTIVE gives no node traffic, and a liveness probe puts the leader in a restart loop. Either its request fails, or it looks for text that lnd does not print. lncli does not read lnd.conf: if lnd has its own lnddir, tlscertpath or rpclisten, lncli needs --lnddir, --tlscertpath or --rpcserver. The finding quotes the error, if there was one.",

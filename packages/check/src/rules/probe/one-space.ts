@@ -8,7 +8,10 @@ import { shouldPass } from "./wrong-states.ts";
 export const oneSpace: CheckRule = {
   id: "PROBE008",
   family: "probe",
-  severity: "error",
+  impact: {
+    consequence: "no-recovery",
+    doubt: { condition: "the image's lncli prints the spacing that the pattern does not expect" },
+  },
   title: "a pattern that needs exactly one space in lncli's output",
   reason:
     "lncli prints its JSON with Go's protojson, which puts one or two spaces after a colon and deliberately varies that between builds. A pattern with exactly one space works with one build and finds nothing with the next.",
@@ -38,6 +41,7 @@ export const oneSpace: CheckRule = {
       ) {
         yield {
           message: "nothing is ever found: after the colon lncli prints one space, or two",
+          impact: { consequence: "no-recovery" },
           ...location,
         };
       }

@@ -7,7 +7,7 @@ import type { CheckRule } from "../rule.ts";
 export const passesUnsynced: CheckRule = {
   id: "PROBE019",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "breach" },
   title: "a node that is not synced to the chain passes",
   reason:
     "lnd is in SERVER_ACTIVE before it has caught up with its chain: it then misses channels that were closed, and payments fail. Only GetInfo says whether it is synced. This rule applies to the contract synced.",

@@ -9,7 +9,7 @@ import { passesOnOpenPort } from "./wrong-states.ts";
 export const passesWhileLocked: CheckRule = {
   id: "PROBE022",
   family: "probe",
-  severity: "warning",
+  impact: { consequence: "delay" },
   title: "a single node that counts as ready while its wallet is locked",
   reason:
     "lnd opens its ports at once, and answers while it migrates its database or waits for its wallet password. Until it serves, it refuses almost every call. A check of the port, of the process, or of any reply passes during all of that time.",

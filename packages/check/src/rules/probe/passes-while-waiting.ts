@@ -13,7 +13,7 @@ const processCheckPrograms = /^(pidof|pgrep|ps|systemctl|service)$/;
 export const passesWhileWaiting: CheckRule = {
   id: "PROBE013",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "standby-traffic" },
   title: "an open port is treated as a leader",
   reason:
     "lnd opens its gRPC and REST ports within milliseconds of its start, and then waits for the election. A check of the port, of the process, or for WAITING_TO_START itself passes on every standby.",

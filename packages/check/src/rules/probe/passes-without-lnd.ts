@@ -15,7 +15,7 @@ const responsiveStates: readonly HeldState[] = [...lndStates, "migrating", "sync
 export const passesWithoutLnd: CheckRule = {
   id: "PROBE021",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "standby-traffic" },
   title: "a check that passes when lnd does not answer",
   reason:
     "A check that only excludes a state also passes when there is no output at all, because lnd has ended or has not started yet. A loop that waits while the state is WAITING_TO_START continues as soon as lnd does not answer. So does a check that relies on `jq -e` with jq 1.6, as in Debian 12, which exits with 0 on empty input. That is a warning, because jq 1.7 fails there.",
@@ -47,7 +47,7 @@ export const passesWithoutLnd: CheckRule = {
         yield {
           message: `jq 1.6 (Debian 12's) exits with 0 on empty input despite -e, so with it this also passes in ${formatList(probe.oldJqStates)}`,
           advice: `Use jq 1.7 or later, or do without it: ${acceptsStandbys ? pickCommand(subject) : commands.ready}.`,
-          severity: "warning",
+          impact: { consequence: "standby-traffic", doubt: { condition: "it runs with jq 1.6" } },
           position: probe.positionOf(probe.commands.findLast(({ name }) => name === "jq")),
         };
       }

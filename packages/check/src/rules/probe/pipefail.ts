@@ -8,7 +8,7 @@ import type { CheckRule } from "../rule.ts";
 export const pipefail: CheckRule = {
   id: "PROBE003",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "pipefail in a shell that does not support it",
   reason:
     "/bin/sh is dash on Debian and Ubuntu. It has no pipefail option, and a script that sets it exits with 2 before anything else runs. bash and busybox have it.",
@@ -20,7 +20,7 @@ export const pipefail: CheckRule = {
   },
   // The virtual shell has pipefail.
   isUnsimulated: true,
-  consequence: "a script of its pods can end before it asks lnd",
+  survivalDetail: "a script of its pods can end before it asks lnd",
   check: {
     *probe({ probe }) {
       const { script } = probe.parsed;
@@ -33,6 +33,9 @@ export const pipefail: CheckRule = {
           message: isDash
             ? "dash has no pipefail: the script ends here with exit code 2"
             : "/bin/sh may be dash (Debian, Ubuntu), which has no pipefail: the script then ends here with exit code 2",
+          impact: isDash
+            ? undefined
+            : { consequence: "no-recovery", doubt: { condition: "its sh is dash" } },
           position: probe.positionOf(command),
           edits: [withoutPipefail(command)],
         };

@@ -8,7 +8,10 @@ import { failsBeforeServing } from "./wrong-states.ts";
 export const restartsLockedNode: CheckRule = {
   id: "PROBE023",
   family: "probe",
-  severity: "warning",
+  impact: {
+    consequence: "no-recovery",
+    doubt: { condition: "unlocking or migrating takes longer than that" },
+  },
   title: "a liveness probe that restarts a single node before it serves",
   reason:
     "A node does not serve while it migrates its database or waits for its wallet password. A liveness probe that fails then restarts it, and the node begins again, locked.",

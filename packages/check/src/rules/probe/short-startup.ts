@@ -1,15 +1,13 @@
 import type { CheckRule } from "../rule.ts";
 
-/**
- * A startup budget of at least this many minutes is clearly deliberate, so it only gets a warning.
- */
-const generousBudgetMinutes = 30;
+/** A standby that is restarted at most once a day loses little: its place in the queue, and one TTL. */
+const generousBudgetMinutes = 24 * 60;
 
 /** PROBE007: a standby can wait indefinitely, so it outlasts any startup budget. */
 export const shortStartup: CheckRule = {
   id: "PROBE007",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a startup budget that is shorter than a standby's wait",
   reason:
     "A startup probe may fail failureThreshold times, periodSeconds apart; then the container is killed. A standby may wait for its election forever, so a startup probe that waits for SERVER_ACTIVE kills it when the budget ends, however long it is.",
@@ -32,7 +30,7 @@ export const shortStartup: CheckRule = {
       if (minutes > 525_600) return;
       yield {
         message: `it fails on a standby, which is therefore killed after ${formatMinutes(minutes)}, although it is healthy`,
-        severity: minutes >= generousBudgetMinutes ? "warning" : "error",
+        impact: minutes >= generousBudgetMinutes ? { consequence: "delay" } : undefined,
         position: probe.parsed.fields.get("failureThreshold") ?? probe.position,
       };
     },

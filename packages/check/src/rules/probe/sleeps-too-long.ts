@@ -8,7 +8,10 @@ import { shouldPass } from "./wrong-states.ts";
 export const sleepsTooLong: CheckRule = {
   id: "PROBE009",
   family: "probe",
-  severity: "warning",
+  impact: {
+    consequence: "no-recovery",
+    doubt: { condition: "the probe takes that long on a healthy node in production" },
+  },
   title: "a timeout that is shorter than the probe takes",
   reason:
     "A probe that does not finish within timeoutSeconds (1 by default; 30 in compose) has failed. One that only just finishes in time on a quiet machine fails on a busy one, and the node alternates between ready and not ready.",
@@ -29,6 +32,8 @@ export const sleepsTooLong: CheckRule = {
         if (sleepMs === undefined || sleepMs < limitMs) continue;
         yield {
           message: `it sleeps for ${formatSeconds(sleepMs)}, but times out after ${formatSeconds(limitMs)}`,
+          impact:
+            probe.verdict("SERVER_ACTIVE") === "no" ? { consequence: "no-recovery" } : undefined,
           position: probe.positionOf(command),
         };
         return;

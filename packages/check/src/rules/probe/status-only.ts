@@ -7,7 +7,7 @@ import { passesOnOpenPort } from "./wrong-states.ts";
 export const statusOnly: CheckRule = {
   id: "PROBE002",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "standby-traffic" },
   title: "only the HTTP status of /v1/state is checked",
   reason:
     "GET /v1/state returns HTTP 200 in all six states, and lncli state exits with 0 in all of them. Only the body shows the state. A check of the status alone sends traffic to every standby.",

@@ -7,7 +7,7 @@ import { shouldPass } from "./wrong-states.ts";
 export const stopsAtRpcActive: CheckRule = {
   id: "PROBE014",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a wait for RPC_ACTIVE that does not end at SERVER_ACTIVE",
   reason:
     "lnd is in RPC_ACTIVE while it syncs to the chain, and then stays in SERVER_ACTIVE. A node that is already synced can pass through between two polls, and a loop that waits for RPC_ACTIVE then never ends.",

@@ -7,10 +7,10 @@ import { shouldPass } from "./wrong-states.ts";
 export const tooEarly: CheckRule = {
   id: "PROBE012",
   family: "probe",
-  severity: "warning",
+  impact: { consequence: "delay" },
   title: "RPC_ACTIVE is treated like SERVER_ACTIVE",
   reason:
-    "A leader goes from NON_EXISTING or LOCKED through UNLOCKED and RPC_ACTIVE to SERVER_ACTIVE. Only then do calls about channels and payments work; a leader whose wallet is never unlocked stays LOCKED forever. If the probe should pass in any state of a leader, check it with --contract leader.",
+    "A leader goes from NON_EXISTING or LOCKED through UNLOCKED and RPC_ACTIVE to SERVER_ACTIVE. Only then do calls about channels and payments work; a leader whose wallet is never unlocked stays LOCKED forever. No other node could serve those clients, so this fails a check only if you ask for a contract. If the probe should pass in any state of a leader, check it with --contract leader.",
   advice: "Accept only SERVER_ACTIVE.",
   example: {
     wrong: "until lncli state | grep -qE 'RPC_ACTIVE|SERVER_ACTIVE'; do sleep 1; done",
@@ -20,9 +20,11 @@ export const tooEarly: CheckRule = {
   check: {
     *probe({ probe, standbys }) {
       const states = listEarlyStates(probe);
+      const isRequired = probe.settings.isContractRequired === true;
       if (standbys === "ready" || states.length === 0) return;
       yield {
         message: `${probe.role === "waiter" ? "it continues" : "it passes"} in ${states.join(", ")}, before lnd serves`,
+        impact: isRequired && probe.role !== "waiter" ? { consequence: "breach" } : undefined,
         position: probe.positionOf(probe.stateCommand(), probe.stateCommand()?.pipeline),
       };
     },
@@ -34,6 +36,7 @@ export const tooEarly: CheckRule = {
       const matcher = listPatterns(pool).join(", ") || "the status";
       yield {
         message: `${matcher} also matches in ${states.join(", ")}, before lnd serves`,
+        impact: facts.settings.isContractRequired ? { consequence: "breach" } : undefined,
         position: pool.check.position,
       };
     },

@@ -5,7 +5,7 @@ import type { CheckRule } from "../rule.ts";
 export const unanchoredLocked: CheckRule = {
   id: "PROBE005",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "delay" },
   title: "an unanchored LOCKED also matches UNLOCKED",
   reason:
     "UNLOCKED ends with LOCKED, so a search for LOCKED finds both. A script that unlocks the wallet when it sees LOCKED then also tries to unlock an open one.",
@@ -20,14 +20,10 @@ export const unanchoredLocked: CheckRule = {
   check: {
     *probe({ probe, standbys }) {
       if (standbys === "ready") return;
-      // These probes may pass in every state of a leader, so matching UNLOCKED is no mistake.
-      const mayPassUnlocked =
-        probe.settings.contract === "leader" ||
-        probe.role === "liveness" ||
-        probe.role === "startup";
+      // A probe that accepts every state of a leader loses nothing by matching UNLOCKED.
       const passesWhenOpen =
         probe.verdict("UNLOCKED") === "yes" && probe.verdict("SERVER_ACTIVE") === "yes";
-      if (mayPassUnlocked && passesWhenOpen && !probe.unlocksWallet) return;
+      if (passesWhenOpen && !probe.unlocksWallet) return;
       const matchingGrepRuns = (probe.script?.getRun("UNLOCKED")?.programs ?? []).filter(
         ({ name, exitCode }) => /grep$/.test(name) && exitCode === 0,
       );
@@ -39,8 +35,6 @@ export const unanchoredLocked: CheckRule = {
           continue;
         yield {
           message: `the pattern ${JSON.stringify(call.pattern)} also matches UNLOCKED, in which the wallet is open already`,
-          // Unlocking a wallet that is already unlocked fails harmlessly.
-          ...(probe.unlocksWallet && { severity: "warning" as const }),
           position: probe.positionOf(command),
         };
       }

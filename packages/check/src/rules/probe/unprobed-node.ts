@@ -9,7 +9,7 @@ const advise = ({ ready }: AdvisedCommands) =>
 export const unprobedNode: CheckRule = {
   id: "PROBE024",
   family: "probe",
-  severity: "note",
+  impact: { consequence: "delay" },
   title: "a node without a probe",
   reason:
     "Without a readiness probe or healthcheck, a container counts as ready as soon as it runs. Clients then reach lnd while its wallet is still locked.",

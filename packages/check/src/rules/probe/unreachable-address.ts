@@ -46,7 +46,7 @@ function explainMissedAddress({ port }: MissedPort, ports: ListeningPorts) {
 export const unreachableAddress: CheckRule = {
   id: "PROBE018",
   family: "probe",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a probe of an address on which lnd does not listen",
   reason:
     "httpGet, tcpSocket and grpc probes come from the kubelet, which connects to the pod's IP address. lnd listens on localhost by default, for gRPC and for REST, so such a probe always fails. So does any probe of a port other than those in rpclisten, restlisten and listen, such as lncli without --rpcserver after the gRPC port has moved, and a command that asks localhost while lnd listens only on the pod's address.",

@@ -6,7 +6,10 @@ import type { CheckRule } from "../rule.ts";
 export const idleTimeout: CheckRule = {
   id: "PROXY004",
   family: "proxy",
-  severity: "error",
+  impact: {
+    consequence: "no-recovery",
+    doubt: { condition: "a client does not subscribe again when its stream is cut" },
+  },
   title: "an idle timeout cuts SubscribeState",
   reason:
     "SubscribeState only sends a message when the state changes, and a leader can keep its state for days; SubscribeInvoices can be just as quiet. A proxy with an idle timeout cuts both. lnd's pings (once a minute) prevent that only if the proxy forwards TCP.",

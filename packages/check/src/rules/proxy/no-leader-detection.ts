@@ -7,7 +7,7 @@ import type { CheckRule } from "../rule.ts";
 export const noLeaderDetection: CheckRule = {
   id: "PROXY001",
   family: "proxy",
-  severity: "error",
+  impact: { consequence: "standby-traffic" },
   title: "only the HTTP status of a backend is checked",
   reason:
     "lnd returns 200 for GET /v1/state in all six states, and a standby's ports are open too. A check of the status, of a connection, or of failed requests treats every node as the leader.",

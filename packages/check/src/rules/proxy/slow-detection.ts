@@ -1,12 +1,11 @@
 import { formatRoundedSeconds } from "@leaderlab/clock";
-import { leaderDefaults } from "@leaderlab/lnd-timing";
 import type { CheckRule } from "../rule.ts";
 
 /** PROXY002: a dead leader still gets traffic when its successor already serves. */
 export const slowDetection: CheckRule = {
   id: "PROXY002",
   family: "proxy",
-  severity: "warning",
+  impact: { consequence: "delay" },
   title: "a failed backend is removed more slowly than a standby takes over",
   reason:
     "A dead node keeps getting traffic until it reaches the proxy's failure threshold. The next node may lead as soon as the dead one's lease has expired: after 60 to 90 s with lnd's default TTL.",
@@ -17,11 +16,11 @@ export const slowDetection: CheckRule = {
   },
   explainsRequirements: ["reaches-new-leader", "fails-fast", "closes-streams"],
   check: {
-    *pool({ pool, isLoadBalanced }) {
+    *pool({ pool, isLoadBalanced }, { facts }) {
       if (!isLoadBalanced) return;
       const { detectMs, detectPosition, detectFormula, position } = pool;
       // A standby can take over as soon as the dead leader's lease expires.
-      const { ttlSeconds } = leaderDefaults;
+      const { ttlSeconds } = facts;
       const ttlMs = ttlSeconds * 1000;
       // The last keep-alive was at most a third of the TTL ago.
       const earliestFailoverMs = ttlMs - ttlMs / 3;

@@ -4,7 +4,7 @@ import type { CheckRule } from "../rule.ts";
 export const unknownPath: CheckRule = {
   id: "PROXY006",
   family: "proxy",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a check of a path that lnd does not have",
   reason:
     "lnd serves /v1/state but returns 404 for /v1/state/, and for paths such as / and /health. A proxy that gets 404 marks every node down.",

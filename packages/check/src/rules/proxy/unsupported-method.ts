@@ -4,7 +4,7 @@ import type { CheckRule } from "../rule.ts";
 export const unsupportedMethod: CheckRule = {
   id: "PROXY005",
   family: "proxy",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a check with an HTTP method that lnd does not support",
   reason:
     "lnd's REST API supports GET and POST, and returns 501 for OPTIONS and HEAD. HAProxy's `option httpchk` uses OPTIONS by default, so every node is down.",

@@ -7,7 +7,7 @@ import type { CheckRule } from "../rule.ts";
 export const wrongTransport: CheckRule = {
   id: "PROXY007",
   family: "proxy",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a proxy that does not speak TLS with lnd, or rejects its certificate",
   reason:
     'lnd\'s ports speak TLS, with a self-signed certificate. Its REST port answers plain HTTP with 400 ("Client sent an HTTP request to an HTTPS server."), its gRPC port closes the connection, and a proxy that trusts only public CAs never connects. Plain HTTP to an lnd on the same machine is only a warning, because no-rest-tls allows it there.',
@@ -30,7 +30,9 @@ export const wrongTransport: CheckRule = {
         yield {
           message: server ? `server ${server.name}: ${problem}` : problem,
           position,
-          severity: mayHaveNoRestTls ? "warning" : "error",
+          impact: mayHaveNoRestTls
+            ? { consequence: "no-recovery", doubt: { condition: "lnd runs without no-rest-tls" } }
+            : undefined,
         };
       }
     },

@@ -7,7 +7,7 @@ const machines = { leaderDrain: "the leader's machine", standbyDrain: "a standby
 export const blockedDrain: CheckRule = {
   id: "ROLLOUT005",
   family: "rollout",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a drain that never finishes",
   reason:
     "A disruption budget counts pods that are ready. If only the leader is ready, a budget that asks for one ready pod never lets the leader's be evicted, and one that asks for more blocks the standbys too: kubectl drain retries forever.",

@@ -5,7 +5,7 @@ import { atObject } from "./objects.ts";
 export const neverAllReady: CheckRule = {
   id: "ROLLOUT008",
   family: "rollout",
-  severity: "note",
+  impact: { consequence: "unavoidable" },
   title: "tools that wait for all pods to be ready",
   reason:
     "kubectl rollout status, helm --wait and Argo CD wait until every pod is ready, and standbys never are. After progressDeadlineSeconds Kubernetes also reports that a Deployment makes no progress, and does nothing else.",

@@ -5,7 +5,10 @@ import { atObject } from "./objects.ts";
 export const outdatedLeader: CheckRule = {
   id: "ROLLOUT003",
   family: "rollout",
-  severity: "warning",
+  impact: {
+    consequence: "no-recovery",
+    doubt: { condition: "your update procedure does not delete the leader's pod" },
+  },
   title: "a rolling update that leaves the leader's pod",
   reason:
     "The update replaces every standby, and then waits for one of them to be ready. That only happens when the old leader is gone.",

@@ -5,7 +5,7 @@ import { atObject, parallelFields } from "./objects.ts";
 export const podsNeverCreated: CheckRule = {
   id: "ROLLOUT001",
   family: "rollout",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "pods that are never created",
   reason:
     "By default a StatefulSet creates a pod only when the one before it is ready. If only the leader is ready, the second pod waits as a standby, and there is never a third one.",

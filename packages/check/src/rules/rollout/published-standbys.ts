@@ -6,7 +6,7 @@ import { atObject } from "./objects.ts";
 export const publishedStandbys: CheckRule = {
   id: "ROLLOUT006",
   family: "rollout",
-  severity: "error",
+  impact: { consequence: "standby-traffic" },
   title: "a Service that sends clients to standbys",
   reason:
     "With publishNotReadyAddresses a Service sends clients to every pod that runs, whatever its readiness probe says. Standbys refuse almost every call.",
@@ -16,7 +16,7 @@ export const publishedStandbys: CheckRule = {
     wrong: "kind: Service\nspec: {publishNotReadyAddresses: true, ports: [{port: 10009}]}",
     right: "kind: Service\nspec: {ports: [{port: 10009}]}",
   },
-  consequence: standbyTraffic,
+  survivalDetail: standbyTraffic,
   check: {
     *cluster({ traffic }) {
       for (const { service, reached } of traffic) {

@@ -6,7 +6,7 @@ import { atObject, parallelFields } from "./objects.ts";
 export const stuckUpdate: CheckRule = {
   id: "ROLLOUT002",
   family: "rollout",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a rolling update that never finishes",
   reason:
     "A rolling update waits for each new pod to be ready. If only the leader is ready, a new pod is a standby: it waits for the old leader's lease, and the old leader's pod stays until the new one is ready.",

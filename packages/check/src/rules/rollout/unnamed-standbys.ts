@@ -5,7 +5,7 @@ import { atObject } from "./objects.ts";
 export const unnamedStandbys: CheckRule = {
   id: "ROLLOUT007",
   family: "rollout",
-  severity: "warning",
+  impact: { consequence: "delay" },
   title: "standbys without a DNS name",
   reason:
     "A headless Service gives a pod its DNS name only while it is ready, unless it has publishNotReadyAddresses. A proxy that knows the nodes by these names cannot find the next leader until Kubernetes has noticed it.",

@@ -12,7 +12,7 @@ const outageMs = 45_000;
 export const updateOutage: CheckRule = {
   id: "ROLLOUT004",
   family: "rollout",
-  severity: "warning",
+  impact: { consequence: "delay" },
   title: "an update that stops the whole cluster",
   reason:
     "If all pods are replaced within one session TTL, the new pods wait in the election queue behind the old pods' keys, which remain until their leases expire. That takes up to one TTL, 90 s by default.",
@@ -36,17 +36,13 @@ export const updateOutage: CheckRule = {
           yield {
             ...where,
             message: `an update replaces all pods at once, and no node serves for ${outage}`,
-            ...(isRolling && {
-              severity: "error",
-              edits: workload.write(parallelFields(workload)),
-            }),
+            ...(isRolling && { edits: workload.write(parallelFields(workload)) }),
           };
         } else if (control.update !== "OnDelete") {
           // With OnDelete the operator sets the pace, so an outage there has another cause.
           const minReadySeconds = getStaleKeySeconds(cluster.plan);
           yield {
             ...where,
-            severity: "note",
             message: `during an update no node serves for ${outage}: the pods are replaced faster than the sessions of stopped standbys expire`,
             edits:
               workload.minReadyMs < minReadySeconds * 1000

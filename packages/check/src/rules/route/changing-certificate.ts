@@ -5,7 +5,7 @@ import { checkLink } from "./check-link.ts";
 export const changingCertificate: CheckRule = {
   id: "ROUTE006",
   family: "route",
-  severity: "warning",
+  impact: { consequence: "no-recovery" },
   title: "a certificate that clients reject after a failover",
   reason:
     "lnd's clients trust one self-signed tls.cert. A node that is not given a certificate and its key generates its own, so clients that trust the old leader's reject the new leader's. So does a client that dials a name which the certificate lacks.",

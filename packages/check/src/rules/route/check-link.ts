@@ -1,3 +1,4 @@
+import type { Consequence } from "../../model/policy.ts";
 import type { LinkKind } from "../../model/route/route.ts";
 import type { RuleMatch } from "../rule.ts";
 import type { Subjects } from "../subjects.ts";
@@ -6,12 +7,11 @@ import type { Subjects } from "../subjects.ts";
  * Returns the check that reports the defects of one kind of link. They are found while the route is
  * traced, because each hop decides where the next one starts.
  */
-export function checkLink(kind: LinkKind) {
+export function checkLink(kind: LinkKind, consequence: Consequence = "no-recovery") {
   return function* ({ link }: Subjects["link"]): Iterable<RuleMatch> {
     if (link.kind !== kind) return;
-    for (const { subject, message, advice, position, isUncertain } of link.defects ?? []) {
-      const severity = isUncertain === true ? "warning" : "error";
-      yield { about: { name: subject }, message, advice, position, severity };
+    for (const { subject, message, advice, position, doubt } of link.defects ?? []) {
+      yield { about: { name: subject }, message, advice, position, impact: { consequence, doubt } };
     }
   };
 }

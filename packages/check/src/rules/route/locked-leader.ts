@@ -5,7 +5,7 @@ import { checkLink } from "./check-link.ts";
 export const lockedLeader: CheckRule = {
   id: "ROUTE005",
   family: "route",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "nothing unlocks a new leader",
   reason:
     "A node opens its wallet only after it has won the election, which can be days after it started. It then stays LOCKED, and keeps the leadership, until it gets the password. An unlocker must therefore still be running at a later failover. lnd exits at startup if its password file does not exist.",
@@ -15,6 +15,13 @@ export const lockedLeader: CheckRule = {
     right: "--wallet-unlock-password-file=/wallet/password",
   },
   check: {
-    link: checkLink("unlock"),
+    *link(subject, { facts }) {
+      // The contract `leader` says that somebody reaches a locked leader to unlock it.
+      const lacksUnlocker = subject.link.wiring?.some(({ password }) => password === "none");
+      const mayBeManual = lacksUnlocker === true && facts.settings.contract === "leader";
+      const doubt = { condition: "nobody unlocks each new leader by hand" };
+      for (const match of checkLink("unlock")(subject))
+        yield mayBeManual ? { ...match, impact: { consequence: "no-recovery", doubt } } : match;
+    },
   },
 };

@@ -6,7 +6,7 @@ import { checkLink } from "./check-link.ts";
 export const notListening: CheckRule = {
   id: "ROUTE002",
   family: "route",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "lnd does not listen where traffic arrives",
   reason:
     "By default, lnd listens for gRPC and REST on localhost only. Traffic and health checks from another container or machine are refused.",

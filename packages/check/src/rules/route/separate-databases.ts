@@ -7,7 +7,7 @@ import { checkLink } from "./check-link.ts";
 export const separateDatabases: CheckRule = {
   id: "ROUTE004",
   family: "route",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "nodes that do not share one database",
   reason:
     "The election only decides which node runs. The wallet and the channels are in the database, so a new leader with a database of its own is a different Lightning node, or one with outdated channel state. The default backend, bolt, is a local file, and so is sqlite. The read-only Services of a CloudNativePG Cluster lead to replicas, which refuse writes.",
@@ -16,7 +16,7 @@ export const separateDatabases: CheckRule = {
     wrong: "db.backend=bolt",
     right: "db.backend=postgres\ndb.postgres.dsn=postgres://lnd@postgres:5432/lnd",
   },
-  consequence: "a new leader does not have the old one's wallet and channels",
+  survivalDetail: "a new leader does not have the old one's wallet and channels",
   check: {
     link: checkLink("database"),
     // A cluster that is only assumed has no route, so its database is checked on the node.
@@ -33,7 +33,9 @@ export const separateDatabases: CheckRule = {
         message: `db.backend ${backend ? `is ${backend.value}` : "is not set here and defaults to bolt"}, a local file that a cluster's nodes cannot share`,
         advice:
           "Migrate the data to a shared database first, from bolt with lndinit migrate-db. Then set db.backend on every node: by itself, that starts an empty database.",
-        severity: backend === undefined ? "warning" : "error",
+        impact: backend
+          ? undefined
+          : { consequence: "no-recovery", doubt: { condition: "nothing else sets db.backend" } },
         position: backend?.position ?? launch?.position,
       };
     },

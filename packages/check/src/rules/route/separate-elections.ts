@@ -5,7 +5,7 @@ import { checkLink } from "./check-link.ts";
 export const separateElections: CheckRule = {
   id: "ROUTE003",
   family: "route",
-  severity: "error",
+  impact: { consequence: "split-brain" },
   title: "nodes that are not in one election",
   reason:
     "A node campaigns under db.etcd.namespace followed by cluster.etcd-election-prefix, at the etcd in db.etcd.host. Nodes that differ in any of these each win their own election, and a node without cluster.enable-leader-election does not wait at all (split brain). A node that cannot reach etcd, because of a wrong name, port or TLS setting or a NetworkPolicy, never leads.",
@@ -15,6 +15,6 @@ export const separateElections: CheckRule = {
     right: "--cluster.etcd-election-prefix=/lnd/",
   },
   check: {
-    link: checkLink("election"),
+    link: checkLink("election", "split-brain"),
   },
 };

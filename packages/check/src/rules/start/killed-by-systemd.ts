@@ -7,7 +7,7 @@ import type { CheckRule } from "../rule.ts";
 export const killedBySystemd: CheckRule = {
   id: "START004",
   family: "start",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "systemd kills healthy nodes",
   reason:
     "With Type=notify a service counts as started once it reports readiness, which lnd does only after winning the election. A standby never reports it, so systemd kills it after TimeoutStartSec. The same happens to an ExecStartPost that waits for a leader. With Type=forking systemd waits for lnd to fork, which it never does; and lnd never sends the pings that WatchdogSec expects.",
@@ -24,12 +24,14 @@ export const killedBySystemd: CheckRule = {
       );
       if (termination === undefined || (!affectsAll && unit.election === "no")) return;
       const isCertain = affectsAll || unit.election === "yes";
-      const condition = isCertain ? "" : "if lnd.conf turns on the election, ";
+      const doubt = {
+        unread: "check the unit together with its lnd.conf, which may have no election",
+      };
       const delay = formatDuration(Math.round(termination.afterMs / 1000) * 1000);
       const setting = findResponsibleSetting(termination.reason, unit);
       yield {
-        message: `${condition}systemd kills ${affectsAll ? "every node" : "each standby"} ${delay} after its start: ${reasons[termination.reason](unit)}`,
-        severity: isCertain ? "error" : "warning",
+        message: `systemd kills ${affectsAll ? "every node" : "each standby"} ${delay} after its start: ${reasons[termination.reason](unit)}`,
+        impact: isCertain ? undefined : { consequence: "no-recovery", doubt },
         position: unit.positions.get(setting) ?? unit.positions.get("ExecStart"),
         advice: adviceBySetting[setting],
       };

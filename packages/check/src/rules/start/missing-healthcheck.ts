@@ -9,7 +9,7 @@ const advise = ({ ready }: AdvisedCommands) =>
 export const missingHealthcheck: CheckRule = {
   id: "START002",
   family: "start",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a service that waits for the health of a container without a healthcheck",
   reason:
     "Compose refuses to wait for `service_healthy` when a container has no healthcheck, and lnd's own image has none.",

@@ -8,7 +8,7 @@ import type { CheckRule } from "../rule.ts";
 export const notExecutable: CheckRule = {
   id: "START009",
   family: "start",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a mounted script that is not executable",
   reason:
     'Kubernetes mounts the files of a ConfigMap or Secret with mode 0644, unless the volume sets defaultMode. Running such a file fails with "permission denied", even as root: a probe never passes, and a container never starts.',
@@ -18,7 +18,7 @@ export const notExecutable: CheckRule = {
     wrong: "volumes: [{name: probes, configMap: {name: probes}}]",
     right: "volumes: [{name: probes, configMap: {name: probes, defaultMode: 0755}}]",
   },
-  consequence: "a script of its pods cannot be executed",
+  survivalDetail: "a script of its pods cannot be executed",
   check: {
     *deployment({ deployment: { surroundings, kubernetes } }) {
       const owners = new Set(kubernetes?.workloads.map(({ name }) => name));
@@ -30,13 +30,18 @@ export const notExecutable: CheckRule = {
           const problem =
             file?.kind === "provided" ? explainFailure(file, path === argv[0]) : undefined;
           if (problem === undefined) continue;
-          // The kubelet ignores a failed preStop hook, and a command may have a fallback.
-          const mayBeHarmless = field === "preStop" || argv.some((word) => word.includes("||"));
+          const hasFallback = argv.some((word) => word.includes("||"));
           yield {
             about: { name: `${subject}, ${field}` },
             position,
             message: `it runs ${path}, which ${problem}`,
-            severity: mayBeHarmless ? "warning" : "error",
+            impact: {
+              // The kubelet ignores a failed preStop hook.
+              consequence: field === "preStop" ? "delay" : "no-recovery",
+              doubt: hasFallback
+                ? { condition: "the command after || cannot replace it" }
+                : undefined,
+            },
           };
         }
       }

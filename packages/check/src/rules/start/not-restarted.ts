@@ -4,7 +4,7 @@ import type { CheckRule } from "../rule.ts";
 export const notRestarted: CheckRule = {
   id: "START005",
   family: "start",
-  severity: "warning",
+  impact: { consequence: "no-recovery" },
   title: "a node that loses leadership is not restarted",
   reason:
     "A leader that cannot confirm that it still leads stops, with exit code 0. Neither Restart=on-failure nor Docker's on-failure starts it again. An etcd outage can therefore take down every node.",

@@ -22,13 +22,13 @@ const testOptions = /^(?:dev|hodl)\.|^protocol\.(?:anchors|script-enforced-lease
 export const refusedOption: CheckRule = {
   id: "START006",
   family: "start",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "an option that lnd refuses",
   reason:
     "lnd refuses to start when its command line or lnd.conf has an option or a section that its version does not know, an option in the wrong section, or a value that it cannot use.",
   advice: "Compare the option with `lnd --help` and sample-lnd.conf of your version.",
   example: { wrong: "db.etcd.certfile=/etcd.pem", right: "db.etcd.cert_file=/etcd.pem" },
-  consequence: "lnd does not start",
+  survivalDetail: "lnd does not start",
   check: {
     *node({ node: { entries, effective }, election }) {
       if (effective === undefined) return;
@@ -47,6 +47,11 @@ export const refusedOption: CheckRule = {
   },
 };
 
+const refusedIf = (condition: string) =>
+  ({ impact: { consequence: "no-recovery", doubt: { condition } } }) as const;
+
+const byVersion = refusedIf("the node's version lacks the option");
+
 /**
  * Explains why lnd rejects an option. If the node's version is uncertain, an option that another
  * version may accept is only a warning. A likely typo is always an error.
@@ -63,12 +68,17 @@ function explainRefusal(
     const mayBeOlderVersion = /^(?:litecoin|ltcd)/i.test(unknownSection ?? "") && !isCertain;
     return {
       message: `${lnd} refuses to start: ${message}`,
-      ...((mayBeOlderVersion || mayBeSetElsewhere === true) && { severity: "warning" }),
+      ...(mayBeOlderVersion && refusedIf("the node runs lnd 0.18 or later")),
+      ...(mayBeSetElsewhere === true &&
+        refusedIf("no flag or other file supplies what is missing")),
     };
   }
   const { name, namePosition } = unknownOption;
   if (testOptions.test(name))
-    return { message: `only builds for lnd's own tests have ${name}`, severity: "warning" };
+    return {
+      message: `only builds for lnd's own tests have ${name}`,
+      ...refusedIf("the node runs a release build"),
+    };
   const simulated = release ?? (parseLndRelease("master") as LndRelease);
   if (getReleaseFlags(simulated).rows.some((row) => row.name === name)) {
     return {
@@ -79,13 +89,13 @@ function explainRefusal(
   if (history !== undefined && isCertain)
     return { message: `${lnd} refuses to start: ${name} ${history}` };
   if (history !== undefined)
-    return { message: `${name} ${history}: check which version reads this`, severity: "warning" };
+    return { message: `${name} ${history}: check which version reads this`, ...byVersion };
   const suggestion =
     [...knownOptions].find((full) => full.endsWith(`.${name}`)) ?? nearest(name, knownOptions);
   if (suggestion === undefined) {
     return {
       message: `${version === undefined ? "lnd 0.21" : lnd} has no ${name}`,
-      ...(!isCertain && { severity: "warning" }),
+      ...(!isCertain && byVersion),
     };
   }
   // The name can be replaced only if its position covers exactly `name` or `--name`.

@@ -9,7 +9,7 @@ import type { CheckRule } from "../rule.ts";
 export const startDeadlock: CheckRule = {
   id: "START007",
   family: "start",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a pod that waits for its own lnd before it starts lnd",
   reason:
     "The kubelet starts lnd only after every init container has ended and every native sidecar has passed its startup probe. If one of them waits for that lnd, the pod never starts.",
@@ -19,7 +19,7 @@ export const startDeadlock: CheckRule = {
     right:
       "containers: [{name: lnd}, {command: [sh, -c, 'until lncli state; do sleep 1; done; …']}]",
   },
-  consequence: "lnd does not start",
+  survivalDetail: "lnd does not start",
   check: {
     *deployment({ deployment, joint, probes }) {
       for (const workload of deployment.kubernetes?.workloads ?? []) {

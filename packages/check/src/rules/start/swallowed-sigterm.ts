@@ -4,7 +4,7 @@ import type { CheckRule } from "../rule.ts";
 export const swallowedSigterm: CheckRule = {
   id: "START008",
   family: "start",
-  severity: "warning",
+  impact: { consequence: "delay" },
   title: "a shell that does not pass SIGTERM on to lnd",
   reason:
     "Only a container's main process gets SIGTERM. If that is a shell which runs lnd as its child, lnd is killed after the grace period without resigning, and the next node waits until the leader's session has expired.",

@@ -4,7 +4,7 @@ import type { CheckRule } from "../rule.ts";
 export const unescapedVariable: CheckRule = {
   id: "START001",
   family: "start",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a variable that compose replaces with an empty string",
   reason:
     "Compose substitutes $NAME from its own environment. A variable that only exists inside the container is empty there.",

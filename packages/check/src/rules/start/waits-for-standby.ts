@@ -7,7 +7,7 @@ import type { CheckRule } from "../rule.ts";
 export const waitsForStandby: CheckRule = {
   id: "START003",
   family: "start",
-  severity: "error",
+  impact: { consequence: "no-recovery" },
   title: "a service that waits for the health of a standby",
   reason:
     "Only the leader serves, so a healthcheck that asks for that fails on every standby. Compose gives up as soon as one of the containers that a service depends on is unhealthy.",
@@ -26,7 +26,12 @@ export const waitsForStandby: CheckRule = {
         yield {
           about: { name: `service ${service.name}` },
           position,
-          severity: dependsOnLeader ? "warning" : "error",
+          impact: dependsOnLeader
+            ? {
+                consequence: "no-recovery",
+                doubt: { condition: "another node leads when compose starts it" },
+              }
+            : undefined,
           message: dependsOnLeader
             ? `it only starts if ${names} leads at that moment: a standby is unhealthy, and compose gives up`
             : `it never starts: ${explainUnhealthy(service, names, services)}, and compose gives up after ${formatDuration(atMs)}`,

@@ -17,7 +17,7 @@ import { atOption } from "../rule.ts";
 export const lateLeaderCheck: CheckRule = {
   id: "TIME001",
   family: "time",
-  severity: "error",
+  impact: { consequence: "split-brain" },
   title: "the session TTL can expire before the leader health check fails",
   reason:
     "A leader regularly checks whether it still leads, and stops when all attempts have failed. If its lease expires before that, the next node becomes leader while the old one is still serving (split brain), and has not even begun to shut down. Settings that pass this rule shorten split brain; TIME004 reports what remains.",

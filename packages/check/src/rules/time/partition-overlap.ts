@@ -10,7 +10,7 @@ const maxTtlSeconds = 3600;
 export const partitionOverlap: CheckRule = {
   id: "TIME004",
   family: "time",
-  severity: "note",
+  impact: { consequence: "unavoidable" },
   title: "a partitioned leader keeps serving next to its successor",
   reason:
     "A leader that loses etcd notices at its next health check, and its shutdown then waits up to 65 s for etcd, or longer if it has channels. Its lease can expire after two thirds of the TTL. The figure is the worst run of the search that `leaderlab timing` uses, with lnd's data in etcd.",

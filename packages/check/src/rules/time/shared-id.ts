@@ -10,7 +10,7 @@ import { atOption } from "../rule.ts";
 export const sharedId: CheckRule = {
   id: "TIME002",
   family: "time",
-  severity: "error",
+  impact: { consequence: "split-brain" },
   title: "two nodes with one cluster.id",
   reason:
     "A node checks whether it leads by comparing the leader key's value with its own cluster.id. Two nodes with the same id both believe that they lead, forever. The default is the hostname, which images and clones share.",
@@ -31,7 +31,10 @@ export const sharedId: CheckRule = {
       yield {
         message:
           "cluster.id is not set: it defaults to the hostname, and two nodes with the same hostname would both lead",
-        severity: "warning",
+        impact: {
+          consequence: "split-brain",
+          doubt: { condition: "two hosts have the same name" },
+        },
         ...atOption(election.enabled),
       };
     },
@@ -70,6 +73,9 @@ export function describeSharedId(
       : `${name} has the cluster.id ${id.value} of ${other.subject}: both would believe that they lead`;
   const match = { message, about: { name: node.subject }, ...atOption(id) };
   return isUncertain
-    ? { ...match, message: `${message}, if they use the same etcd`, severity: "warning" }
+    ? {
+        ...match,
+        impact: { consequence: "split-brain", doubt: { condition: "they use the same etcd" } },
+      }
     : match;
 }

@@ -9,7 +9,7 @@ const shortOutageMs = 60_000;
 export const shortOutage: CheckRule = {
   id: "TIME003",
   family: "time",
-  severity: "note",
+  impact: { consequence: "unavoidable" },
   title: "an etcd outage of less than a minute can cause split brain",
   reason:
     "After an etcd outage, gRPC's reconnect backoff can outlast a standby's session. lnd doesn't watch its session, so it can become leader although its election key has expired. `leaderlab scenario run three-leaders` shows how. A longer TTL tolerates longer outages, but slows down failover after a crash.",

@@ -89,13 +89,15 @@ function receiveAtNode(arrival: Arrival, node: DeclaredNode): Omit<Reception, "a
     return { defect: describeWrongPort(arrival, problem, `Use port ${own[0]?.port}.`) };
   }
   const address = `${option}=0.0.0.0:${port}`;
-  const caveat = certainty === "certain" ? "" : ", unless an lnd.conf in its volume says otherwise";
   const listenDefect = {
     subject: node.subject,
-    message: `${subject} sends ${purpose} to port ${port}, but ${describeListener(api, socket, noRest !== undefined, port)}${caveat}`,
+    message: `${subject} sends ${purpose} to port ${port}, but ${describeListener(api, socket, noRest !== undefined, port)}`,
     advice: noRest ? `Remove norest, and set ${address}.` : `Set ${address}.`,
     position: (entry ?? findSibling(node) ?? node.launch)?.position,
-    isUncertain: certainty !== "certain",
+    doubt:
+      certainty === "certain"
+        ? undefined
+        : { unread: `set ${option} here, or mount the lnd.conf that sets it` },
   };
   return { listenDefect };
 }

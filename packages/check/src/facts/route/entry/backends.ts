@@ -87,7 +87,13 @@ export function findBackendDefects(
     const isSpare =
       missed.length === 0 && item.endpoints.length === 0 && !item.server.isResolvedOnce;
     const position = mistake.position ?? item.server.position;
-    return [{ ...mistake, position, ...(isSpare && { isUncertain: true }) }];
+    return [
+      {
+        ...mistake,
+        position,
+        ...(isSpare && { doubt: { condition: "that server is meant to be a node" } }),
+      },
+    ];
   });
   const isResolved = servers.every(({ endpoints }) => endpoints.length > 0);
   const isIncomplete = chooser === "pool" && isResolved && missed.length > 0;

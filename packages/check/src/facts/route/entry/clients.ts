@@ -62,7 +62,7 @@ export function applyClients(
     const front = entry.fronts.find((item) => item.service !== service)?.service;
     return {
       subject,
-      isUncertain: true,
+      doubt: { condition: "that client does not find the leader itself" },
       message: `${subject} dials ${host} (${setting}), and ${service?.name} includes standbys, which serve no requests`,
       advice: `Dial ${front?.name ?? "a Service or proxy that leads only to the leader"}.`,
       position,

@@ -123,7 +123,7 @@ function lookUpPod(
     message: `${service.name} is not headless, and Kubernetes promises the pods' DNS names only for a headless Service`,
     advice: `Set clusterIP: None in ${service.name}.`,
     position: service.position,
-    isUncertain: true,
+    doubt: { condition: "the cluster's DNS does not serve them anyway" },
   } as const;
   return { service, endpoints, mistake };
 }

@@ -3,6 +3,7 @@ import type { Deployment } from "../../../model/deployment/deployment.ts";
 import type { Host } from "../../../model/deployment/host.ts";
 import type { Service } from "../../../model/deployment/workload.ts";
 import type { Position } from "../../../model/finding.ts";
+import type { Doubt } from "../../../model/policy.ts";
 import type { NodeGroup } from "../../../model/route/resolved-route.ts";
 
 /** The parts of a deployment through which traffic can get to one group of nodes. */
@@ -36,7 +37,7 @@ export interface Mistake {
   readonly advice: string;
   /** Default: where the address is written. */
   readonly position?: Position | undefined;
-  readonly isUncertain?: boolean;
+  readonly doubt?: Doubt;
 }
 
 /** What an address resolves to. Without endpoints, a mistake or a missing Service, it is outside the deployment. */

@@ -54,7 +54,8 @@ export function traceServices(
     // If clients have another way in, this Service may be unused, or select pods outside the checked files.
     const isNeeded = isNamed || (!hasFront && !service.isHeadless);
 
-    const defect = { subject: service.name, ...mistake, isUncertain: !isNeeded };
+    const doubt = isNeeded ? undefined : { condition: "clients use this Service" };
+    const defect = { subject: service.name, ...mistake, doubt };
     return [{ service, pods: [], arrivals: [], defects: [defect] }];
   });
   return [...traced, ...astray];

@@ -49,7 +49,7 @@ function findBlockedClients(arrivals: readonly Arrival[], network: Network): rea
     return {
       ...block,
       subject,
-      isUncertain: isSpare,
+      doubt: isSpare ? { condition: "clients need that port" } : undefined,
     };
   });
 }

@@ -55,10 +55,10 @@ export function readUnit(
     const isWaitLoop = name === "ExecStart" && !isLnd && /\b(?:while|until)\b/.test(value);
     return concernsLnd && (isStartHook || isWaitLoop);
   });
-  const readBeside = (name: string) =>
-    readFile(source.file.includes(".service.d/") ? `../${name}` : name);
   const find = createSiblingLookup(source, readFile);
-  const environment = readUnitEnvironment(settings, readBeside);
+  const environment = readUnitEnvironment(settings, (path) =>
+    readInstalledFile(source, path, readFile),
+  );
   const containers = waitCommands.flatMap((item) =>
     readWaitCommand(item, describeSetting(settings, item), { environment, unjudged, find }),
   );
@@ -70,6 +70,31 @@ export function readUnit(
     nodes: node === undefined ? [] : [node],
     ...(isLnd && isCompleteUnit && { unit: buildUnit(settings, node?.entries ?? []) }),
   };
+}
+
+/**
+ * Reads a file by the path that it has once it is installed. It is looked for next to the unit, and
+ * then under ever shorter endings of that path in each checked folder above the unit.
+ */
+function readInstalledFile(
+  { file, depth = 0 }: SourceText,
+  path: string,
+  readFile: (path: string) => string | undefined,
+): string | undefined {
+  const names = path.split("/").filter((name) => name !== "" && name !== "..");
+  const endings = names.map((_, index) => names.slice(index).join("/"));
+  const unitDepth = file.includes(".service.d/") ? 1 : 0;
+  const candidates = [
+    `${"../".repeat(unitDepth)}${names.at(-1)}`,
+    ...endings.flatMap((ending) =>
+      Array.from({ length: depth + 1 }, (_, up) => "../".repeat(up) + ending),
+    ),
+  ];
+  for (const candidate of new Set(candidates)) {
+    const text = readFile(candidate);
+    if (text !== undefined) return text;
+  }
+  return undefined;
 }
 
 function buildUnit(settings: readonly UnitSetting[], entries: readonly ConfEntry[]): ServiceUnit {

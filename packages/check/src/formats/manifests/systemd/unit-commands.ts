@@ -10,7 +10,7 @@ import type { UnitSetting } from "./unit-settings.ts";
 /** The variables that systemd gives to a service's commands. */
 export type UnitEnvironment = Pick<ProcessSpec, "env" | "hasUnknownEnv">;
 
-/** Reads `Environment=` and `EnvironmentFile=`. A file is looked up by its name, next to the unit. */
+/** Reads `Environment=` and `EnvironmentFile=`. */
 export function readUnitEnvironment(
   settings: readonly UnitSetting[],
   readFile: (path: string) => string | undefined,
@@ -24,7 +24,7 @@ export function readUnitEnvironment(
     }
   }
   for (const { value } of settings.filter(({ name }) => name === "EnvironmentFile")) {
-    const text = readFile(value.replace(/^.*\/|^-/, ""));
+    const text = readFile(value.replace(/^-/, ""));
     hasUnknownEnv ||= text === undefined;
     for (const [name, content] of readEnvFile(text ?? "")) env.set(name, content);
   }

@@ -63,6 +63,7 @@ function readPool(site: CaddySite, segment: CaddySegment, file: Caddyfile): Cadd
     check: readCheck(segment, transport, file),
     ...(healthUri(segment) !== undefined && computeDetection(readSchedule(segment, file))),
     cutsSessions: false,
+    cannotCutSessions: true,
     saysLeaderProxy: isLeaderProxy(file.text.slice(from, to)),
     ownText: [...(parent?.words ?? []).map(({ text }) => text), withComment(file, from, to)].join(
       " ",

@@ -169,6 +169,7 @@ function readPool(first: NginxPass, passes: readonly NginxPass[], file: NginxFil
     ...check.detection,
     choosesElsewhere: check.kind === "unknown",
     cutsSessions: check.kind !== "passive" && isOn(directive, "proxy_session_drop"),
+    cannotCutSessions: true,
     idleLimits: passes.map((pass) => readIdleLimit(pass, isGrpc, file)),
     ownText: [upstream, ...passes.flatMap((pass) => findContext(pass.directive))]
       .map((item) => (item === undefined ? "" : withComment(file, item.from, item.to)))

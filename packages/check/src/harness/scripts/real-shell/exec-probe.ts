@@ -82,6 +82,7 @@ export async function runExec(
     clock,
     ports: known = { rest: 8080, rpc: 10_009 },
     signal,
+    cwd,
     env: containerEnv = new Map(),
   }: RunSettings,
 ): Promise<Omit<ProbeRun, "variant">> {
@@ -96,7 +97,7 @@ export async function runExec(
     const run = await runCommand({
       clock,
       argv: [launcher[0] ?? program, ...launcher.slice(1), ...args],
-      cwd: sandboxed.cwd,
+      cwd: cwd ?? sandboxed.cwd,
       // Our variables take precedence, since they point to the held node.
       env: { ...Object.fromEntries(containerEnv), ...sandboxed.env },
       limitMs,

@@ -15,6 +15,7 @@ import type { HeldNode, HeldPorts } from "../../lab/held-node.ts";
 import type { RunSettings } from "../../run/run-settings.ts";
 import { type LncliServer, startLncliServer } from "./lncli-server.ts";
 import { bashShim, type LncliServerAddress, nodeShim } from "./lncli-shim.ts";
+import { listNodeVariables } from "./node-variables.ts";
 
 /** The working directory and environment of one run. */
 export interface SandboxedRun {
@@ -95,6 +96,7 @@ export class ExecSandbox implements AsyncDisposable {
         PATH: path.join(delimiter),
         HOME: home,
         TMPDIR: tempDir,
+        ...listNodeVariables(node, ports),
         LND_DIR: node.lndDir,
         LNDDIR: node.lndDir,
         HOSTNAME: "localhost",

@@ -1,0 +1,84 @@
+import { type CheckReport, outcomeOf } from "../../model/check-report.ts";
+import type { Finding, Notice } from "../../model/finding.ts";
+import { formatNotice } from "../../model/format.ts";
+import { linkRules } from "../../model/route/route.ts";
+import type { RuleId } from "../../model/rule-id.ts";
+
+/** A part without a verdict, as a note of its rule. A user vouches for the part by silencing that note. */
+interface Unverified {
+  readonly note: Finding;
+  /** The notice that reports it. Undefined for a link of a route. */
+  readonly notice?: Notice;
+  /** Whether it passes `--strict` without a comment. */
+  readonly isAssumed?: boolean | undefined;
+}
+
+const toNote = (rule: RuleId, subject: string, { message, position }: Notice): Finding => ({
+  rule,
+  severity: "note",
+  message,
+  subject,
+  ...(position && { position }),
+  advice: "",
+});
+
+/** Lists the parts of a report that were not read, and its unknown links. */
+export function listUnverified({
+  target,
+  notices,
+  routes = [],
+}: CheckReport): readonly Unverified[] {
+  const parts = notices.flatMap((notice) =>
+    notice.rule === undefined ? [] : [{ notice, note: toNote(notice.rule, target, notice) }],
+  );
+  const links = routes.flatMap(({ subject, links: all }) =>
+    all
+      .filter(({ status }) => status === "unknown")
+      .map(({ kind, position, advice = "", isAssumed }) => {
+        const notice = {
+          message: `the ${kind} link is not verified`,
+          ...(position && { position }),
+        };
+        return { note: { ...toNote(linkRules[kind], subject, notice), advice }, isAssumed };
+      }),
+  );
+  return [...parts, ...links];
+}
+
+/**
+ * Makes a report inconclusive if a part has no verdict and nobody has vouched for it. A report that
+ * fails anyway keeps such parts as notices.
+ */
+export function settleUnjudged(
+  report: CheckReport,
+  isVouched: (note: Finding) => boolean,
+  isStrict: boolean,
+): CheckReport {
+  const all = listUnverified(report);
+  const vouched = new Set(
+    all.flatMap(({ note, notice }) => (notice && isVouched(note) ? [notice] : [])),
+  );
+  const open = report.notices.filter((notice) => !vouched.has(notice));
+  const unjudged = outcomeOf(report) === "holds" ? open.filter(({ isUnjudged }) => isUnjudged) : [];
+  const unverified = all.filter(
+    ({ note, notice, isAssumed }) =>
+      isStrict && isAssumed !== true && notice?.isUnjudged !== true && !isVouched(note),
+  );
+  const problems = [...unjudged, ...unverified.map(({ note }) => note)].map(describeProblem);
+  const isProblem = (notice: Notice) =>
+    unjudged.includes(notice) || unverified.some((item) => item.notice === notice);
+  return {
+    ...report,
+    notices: open.filter((notice) => !isProblem(notice)),
+    problems: [...report.problems, ...problems],
+    ...(isStrict && { isStrict }),
+    ...(problems.length > 0 && report.problems.length === 0 && { isUnjudged: true }),
+  };
+}
+
+function describeProblem(part: Notice): string {
+  const problem = formatNotice(part);
+  return part.rule === undefined || part.position === undefined
+    ? problem
+    : `${problem.replace(/\.$/, "")}; if you have tested it, write "# leaderlab-ignore ${part.rule}: your reason" above this line`;
+}

@@ -1,0 +1,86 @@
+import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
+import type { Deployment } from "../../../model/deployment/deployment.ts";
+import { isIpAddress, isLoopback } from "../../../model/deployment/host.ts";
+import { leadsToLeaderProxy, lndPools } from "../../../model/deployment/lnd-pools.ts";
+import type { PooledServer, ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
+import type { LinkDefect, ResolvedLink } from "../../../model/route/resolved-route.ts";
+import { breakLink, soundLink, unknownLink } from "../create-link.ts";
+import { apis, isListenerKnown, listSockets } from "./sockets.ts";
+
+const text = "how clients reach them";
+
+/**
+ * Compares nodes on plain hosts with the proxies that are checked with them. The files do not say
+ * which address is which host, so only ports, interfaces and the number of servers are compared.
+ */
+export function resolveHostEntry(
+  nodes: readonly DeclaredNode[],
+  proxies: readonly Deployment[],
+): readonly ResolvedLink[] {
+  const unknown = (advice: string) => [unknownLink("entry", text, advice, undefined)];
+  if (proxies.length === 0)
+    return unknown("Check one cluster at a time, together with the configuration of its proxy.");
+  const assumption = "The files do not say which of the proxy's addresses is which host.";
+  const entry = { ...soundLink("entry", text, undefined), assumption };
+  const pools = proxies.flatMap(({ pools: all = [] }) => lndPools(all));
+  // A proxy on the nodes' own hosts may be what the other pools dial.
+  const hasLocalHop = pools.some(({ servers }) => servers.some(({ host }) => isLoopback(host)));
+  const direct = hasLocalHop ? [] : pools.filter((pool) => !leadsToLeaderProxy(pool));
+  const servers = direct.flatMap((pool) => pool.servers);
+  const isServed = ({ port }: PooledServer) =>
+    nodes.some((node) => listSockets(node).some((socket) => (socket.port ?? port) === port));
+  const stray = servers.find((server) => server.port !== undefined && !isServed(server));
+  if (stray !== undefined)
+    return unknown(
+      `No node listens on port ${stray.port}, which the proxy dials: correct the port, or vouch for what forwards it.`,
+    );
+  const missed = findMissedNodes(direct, nodes.length);
+  const closed = nodes.flatMap((node) => findClosedPort(node, servers) ?? []);
+  const listen = soundLink("listen", "a port on localhost only", undefined);
+  return [
+    missed === undefined ? entry : breakLink({ ...entry, defects: [missed] }, missed.position),
+    ...(closed[0] ? [breakLink({ ...listen, defects: closed }, closed[0].position)] : []),
+  ];
+}
+
+/** Finds a pool with fewer servers than there are nodes, unless another pool has the others. */
+function findMissedNodes(pools: readonly ProxiedPool[], count: number): LinkDefect | undefined {
+  const isOneHost = ({ host, takes = "first" }: PooledServer) =>
+    takes === "first" || isIpAddress(host);
+  const pool = pools.find(({ servers }) => {
+    const isAlike = ({ port }: PooledServer) => servers.some((server) => server.port === port);
+    const alike = pools.flatMap((other) => other.servers).filter(isAlike);
+    const addresses = new Set(alike.map(({ host, port }) => `${host}:${port}`));
+    return servers.length > 1 && alike.every(isOneHost) && addresses.size < count;
+  });
+  return (
+    pool && {
+      subject: pool.subject,
+      message: `${pool.subject} does not name all ${count} nodes, so clients have no node while one of the others leads`,
+      advice: "Add a server for each node.",
+      position: pool.position,
+    }
+  );
+}
+
+/** Finds a port that a proxy on another host dials, and that a node opens only on loopback. */
+function findClosedPort(
+  node: DeclaredNode,
+  servers: readonly PooledServer[],
+): LinkDefect | undefined {
+  const sockets = listSockets(node);
+  const closed = sockets.find(
+    ({ port }) =>
+      servers.some((server) => server.port === port) &&
+      sockets.every((socket) => socket.port !== port || socket.scope === "loopback"),
+  );
+  if (closed === undefined) return undefined;
+  const { option } = apis[closed.api];
+  if (!isListenerKnown(node, option, [closed])) return undefined;
+  return {
+    subject: node.subject,
+    message: `the proxy dials port ${closed.port} of the host's address, but lnd serves ${closed.api} on localhost only`,
+    advice: `Set ${option}=0.0.0.0:${closed.port}.`,
+    position: (closed.entry ?? node.launch)?.position,
+  };
+}

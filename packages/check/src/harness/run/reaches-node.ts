@@ -1,0 +1,38 @@
+import type { Probe } from "../../model/deployment/probe.ts";
+import type { HeldLab } from "../lab/held-lab.ts";
+import { listenOn } from "../lab/silent-port.ts";
+import { execVariants, runExec } from "../scripts/real-shell/exec-probe.ts";
+import { ExecSandbox } from "../scripts/real-shell/exec-sandbox.ts";
+import type { RunSettings } from "./run-settings.ts";
+import { limitOf } from "./truth-table.ts";
+
+/** Runs a command once more, with a listener in place of the node, and returns whether it connected. */
+export async function reachesNode(
+  probe: Probe,
+  lab: HeldLab,
+  settings: RunSettings,
+): Promise<boolean> {
+  if (probe.action.kind !== "exec") return true;
+  const { command } = probe.action;
+  const shells = [settings.shells?.[0] ?? "dash"];
+  const [variant = { spaces: 2 }] = execVariants(command, shells, settings.lncli !== undefined);
+  const node = await lab.node("SERVER_ACTIVE");
+  await using sandbox = await ExecSandbox.open(settings);
+  let hasConnected = false;
+  const { port, stop } = await listenOn(0, (socket) => {
+    hasConnected = true;
+    socket.destroy();
+  });
+  try {
+    const target = { node, ports: { rest: port, rpc: port }, isLoop: probe.role === "waiter" };
+    await runExec(
+      sandbox,
+      command,
+      { ...target, variant, limitMs: limitOf(probe, settings) },
+      settings,
+    );
+    return hasConnected;
+  } finally {
+    await stop();
+  }
+}

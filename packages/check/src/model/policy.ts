@@ -1,0 +1,94 @@
+import type { Severity } from "./rule.ts";
+
+/** What a mistake does to a cluster. */
+export type Consequence = keyof typeof consequences;
+
+const consequences = {
+  "standby-traffic": { kind: "lasting", text: "clients keep reaching a standby or a dead node" },
+  "split-brain": { kind: "lasting", text: "two nodes lead for longer than lnd itself causes" },
+  "no-recovery": { kind: "lasting", text: "a node, a rollout or a service never recovers" },
+  breach: { kind: "breach", text: "a result breaks the contract that you asked for" },
+  delay: { kind: "bounded", text: "a delay or an outage that ends by itself" },
+  unavoidable: { kind: "bounded", text: "a weakness that no setting of that program removes" },
+} as const;
+
+/** What a consequence rests on, besides the inputs that were read. */
+export type Doubt =
+  /** Something that the files cannot settle. It completes the sentence "This does lasting harm if …". */
+  | { readonly condition: string }
+  /** A file, flag, address or image that was not read, as a clause that says how to supply it. */
+  | { readonly unread: string };
+
+/** What a rule or a run has found. Its severity follows from this alone. */
+export interface Impact {
+  readonly consequence: Consequence;
+  /** Undefined if the consequence is shown on inputs that were fully read. */
+  readonly doubt?: Doubt | undefined;
+}
+
+/** The severity of a finding, or `unjudged` for a match that is reported as a part without a verdict. */
+export type Weight = Severity | "unjudged";
+
+/** One row of the policy. */
+interface PolicyRow {
+  readonly weight: Weight;
+  /** What it covers, for the manual. */
+  readonly text: string;
+  applies(impact: Impact): boolean;
+}
+
+const isKind = (kind: string, { consequence }: Impact) => consequences[consequence].kind === kind;
+
+const listTexts = (kind: string) =>
+  Object.values(consequences)
+    .flatMap((item) => (item.kind === kind ? [item.text] : []))
+    .join("; ");
+
+/** The policy that decides every severity. The first row that applies wins. */
+export const policy: readonly PolicyRow[] = [
+  {
+    weight: "unjudged",
+    text: "Anything that rests on a file, flag, address or image that was not read",
+    applies: ({ doubt }) => doubt !== undefined && "unread" in doubt,
+  },
+  {
+    weight: "note",
+    text: `Bounded harm: ${listTexts("bounded")}`,
+    applies: (impact) => isKind("bounded", impact),
+  },
+  {
+    weight: "warning",
+    text: "Lasting harm only under a condition that the files do not settle, which the finding names",
+    applies: ({ doubt }) => doubt !== undefined,
+  },
+  {
+    weight: "error",
+    text: `Lasting harm, on inputs that were fully read: ${listTexts("lasting")}`,
+    applies: (impact) => isKind("lasting", impact),
+  },
+  {
+    weight: "error",
+    text: `Your own standard: ${listTexts("breach")}, with \`--command\`, \`--url\`, \`--contract\`, \`--role\` or a contract of the library`,
+    applies: (impact) => isKind("breach", impact),
+  },
+];
+
+/** Applies the policy. */
+export function weigh(impact: Impact): Weight {
+  return policy.find(({ applies }) => applies(impact))?.weight ?? "error";
+}
+
+/** Returns the severity with which an impact is reported or listed. One that is not judged counts as a note. */
+export function getSeverity(impact: Impact): Severity {
+  const weight = weigh(impact);
+  return weight === "unjudged" ? "note" : weight;
+}
+
+/** Appends what a finding rests on to its message. */
+export function withDoubt(message: string, impact: Impact): string {
+  const { doubt } = impact;
+  if (doubt === undefined || weigh(impact) === "note") return message;
+  return "unread" in doubt
+    ? `${message}, unless a part that was not read says otherwise: ${doubt.unread}`
+    : `${message}. This does lasting harm if ${doubt.condition}`;
+}

@@ -1,0 +1,113 @@
+import type { ScenarioVerdict } from "../model/check-report.ts";
+import type { Position } from "../model/finding.ts";
+import { type Impact, weigh } from "../model/policy.ts";
+import type { Requirement, RequirementId } from "../model/requirement.ts";
+import type { RuleId } from "../model/rule-id.ts";
+import { isError, type NamedMatch } from "../rules/rule.ts";
+import { rulesById } from "../rules/rules-by-id.ts";
+
+/** What explaining a proxy's runs depends on. */
+interface ProxyRunContext {
+  /** Where the proxy's health check is configured. */
+  readonly position?: Position;
+  /** The session TTL of the user's nodes. Without it, the lab's limits are the contract. */
+  readonly ttlSeconds?: number;
+}
+
+/** What an unmet requirement means. */
+interface Cause {
+  readonly rule: RuleId;
+  /** Default: the rule's. */
+  readonly impact?: Impact;
+  readonly advice?: string;
+}
+
+const delay: Cause = { rule: "PROXY002" };
+
+const misrouting: Cause = {
+  rule: "PROXY001",
+  advice:
+    "Send requests only to the node whose /v1/state contains SERVER_ACTIVE. The configurations from `leaderlab generate` show how.",
+};
+
+/** The cause of each requirement, if the proxy is not seen to recover. */
+const causes: { readonly [Id in RequirementId]?: Cause } = {
+  "fails-fast": delay,
+  "closes-streams": { rule: "PROXY003" },
+  "idle-streams": { rule: "PROXY004" },
+  "streams-start": {
+    rule: "PROXY004",
+    impact: { consequence: "no-recovery", doubt: { condition: "a client uses such a stream" } },
+    advice: "Pass each message on as it arrives: turn the proxy's buffering of responses off.",
+  },
+  "single-leader": {
+    rule: "TIME004",
+    advice: "Keep clients on one node, as the configurations from `leaderlab generate` do.",
+  },
+};
+
+function findCause({ id }: Requirement, hasRecovered: boolean): Cause {
+  const cause = (id && causes[id]) ?? misrouting;
+  // The rules report a proxy that never closes connections, so this one is only slower than the lab's limit.
+  return hasRecovered && (cause === misrouting || id === "closes-streams") ? delay : cause;
+}
+
+/**
+ * Gives each unmet requirement of a proxy's scenarios a rule. The lab's limits suit its own short
+ * TTL, so exceeding them is only a delay if the proxy recovers within the user's. A requirement whose
+ * cause is no error is left out: its finding reports it.
+ */
+export function explainProxyScenarios(
+  known: readonly NamedMatch[],
+  all: readonly ScenarioVerdict[],
+  { position, ttlSeconds }: ProxyRunContext,
+) {
+  const matches = [...known];
+  const explain = (demand: Requirement, verdict: ScenarioVerdict): NamedMatch => {
+    const hasRecovered = verdict.demands.some(({ id, holds }) => id === "recovers" && holds);
+    const { rule: id, ...cause } = findCause(demand, hasRecovered);
+    const rule = rulesById[id];
+    const impact: Impact =
+      ttlSeconds === undefined ? { consequence: "breach" } : (cause.impact ?? rule.impact);
+    const explaining = known.filter((match) => explainsRequirement(match, demand));
+    const found =
+      explaining.find(isError) ??
+      explaining.find((match) => match.impact.consequence === "unavoidable") ??
+      matches.find((match) => match.rule.id === id && weigh(match.impact) === weigh(impact));
+    if (found !== undefined) return found;
+    const bound =
+      id === "PROXY002" && hasRecovered
+        ? `. The proxy recovered by itself, and the nodes' session TTL is ${ttlSeconds} s`
+        : "";
+    const match: NamedMatch = {
+      rule,
+      impact,
+      name: verdict.subject,
+      message: `the scenario "${verdict.scenario}" misses the requirement "${demand.name}": ${demand.detail}${bound}`,
+      advice: cause.advice,
+      position,
+    };
+    matches.push(match);
+    return match;
+  };
+  const scenarios = all.map((verdict) => {
+    if (verdict.holds) return verdict;
+    const demands = verdict.demands.flatMap((demand) => {
+      if (demand.holds) return [demand];
+      const match = explain(demand, verdict);
+      return isError(match) ? [{ ...demand, rule: match.rule.id }] : [];
+    });
+    // An exceeded limit would count as a failure of its own.
+    const measures = verdict.measures.map(({ limit, ...measure }) =>
+      limit === undefined || (measure.value > limit && ttlSeconds !== undefined)
+        ? measure
+        : { ...measure, limit },
+    );
+    return { ...verdict, demands, measures, holds: demands.every(({ holds }) => holds) };
+  });
+  return { matches, scenarios };
+}
+
+function explainsRequirement({ rule }: NamedMatch, { id }: Requirement): boolean {
+  return rule.explainsRequirements?.some((explained) => explained === id) ?? true;
+}

@@ -1,0 +1,111 @@
+import { startingStates } from "../facts/probes/early-states.ts";
+import { breaks, type StateVerdict, type TruthTable } from "../model/check-report.ts";
+import type { Probe } from "../model/deployment/probe.ts";
+import { getSeverity } from "../model/policy.ts";
+import type { RuleId } from "../model/rule-id.ts";
+import { isPartOf } from "../model/subject.ts";
+import { explainsRun, isError, type NamedMatch } from "../rules/rule.ts";
+import { rulesById } from "../rules/rules-by-id.ts";
+
+/** What explaining a probe's runs depends on. */
+export interface ProbeRunContext {
+  readonly probes: readonly Probe[];
+  readonly isContractRequired: boolean;
+}
+
+/** Accepts either result in some rows of a table. */
+export function acceptEither(
+  table: TruthTable,
+  isAccepted: (row: StateVerdict) => boolean,
+): TruthTable {
+  const rows = table.rows.map((row) =>
+    isAccepted(row) ? { ...row, expected: "either" as const } : row,
+  );
+  return { ...table, rows };
+}
+
+/**
+ * Accepts the wrong results that only a warning or a note accounts for. A contract that the user asked
+ * for accepts none, except that a waiter may continue a little early.
+ */
+export function acceptHarmless(
+  table: TruthTable,
+  matches: readonly NamedMatch[],
+  isContractRequired: boolean,
+): TruthTable {
+  return acceptEither(table, (row) => {
+    const causes = matches.filter((match) => explainsRow(match, row, table));
+    if (causes.length === 0 || causes.some(isError)) return false;
+    const isEarlyWait = table.role === "waiter" && row.expected === "no";
+    const isBounded = causes.every(({ impact }) => getSeverity(impact) === "note");
+    return !isContractRequired || (isEarlyWait && isBounded);
+  });
+}
+
+function explainsRow({ rule, name, impact }: NamedMatch, row: StateVerdict, table: TruthTable) {
+  return (
+    breaks(row) &&
+    isPartOf(table.probe, name) &&
+    rule.explainsState?.(row, table, getSeverity(impact)) === true
+  );
+}
+
+/** Adds a match for the wrong results that no rule has explained, and settles which of them fail the check. */
+export function explainStates(
+  known: readonly NamedMatch[],
+  all: readonly TruthTable[],
+  { probes, isContractRequired }: ProbeRunContext,
+) {
+  const isExplained = ({ probe }: TruthTable) =>
+    known.some((match) => explainsRun(match) && isPartOf(probe, match.name));
+  const observed = all
+    .filter((table) => !isExplained(table))
+    .flatMap((table) => describeWrongStates(table, known, probes));
+  const matches = [...known, ...observed];
+  const tables = all.map((table) => acceptHarmless(table, matches, isContractRequired));
+  const isBreach = (match: NamedMatch) =>
+    !isError(match) &&
+    tables.some(
+      (table) => !isExplained(table) && table.rows.some((row) => explainsRow(match, row, table)),
+    );
+  return { tables, matches: matches.map((match) => (isBreach(match) ? asBreach(match) : match)) };
+}
+
+/** Marks a match as the reason why a run breaks the user's contract. */
+export const asBreach = (match: NamedMatch): NamedMatch => ({
+  ...match,
+  impact: { consequence: "breach" },
+});
+
+/** Reports what a run has shown, as for a program that the rules cannot read. */
+function describeWrongStates(
+  table: TruthTable,
+  known: readonly NamedMatch[],
+  probes: readonly Probe[],
+): readonly NamedMatch[] {
+  const rows = table.rows.filter(
+    (row) => breaks(row) && !known.some((match) => explainsRow(match, row, table)),
+  );
+  const position = probes.find(({ name }) => name === table.probe)?.position;
+  const pickRule = createRulePicker(table);
+  return [...new Set(rows.map(pickRule))].map((id) => {
+    const own = rows.filter((row) => pickRule(row) === id);
+    const verb = own[0]?.expected === "yes" ? "fails" : "passes";
+    const frequency = own.every(({ verdict }) => verdict === "mixed") ? "sometimes " : "";
+    const rule = rulesById[id];
+    const message = `it ${frequency}${verb} in ${own.map(({ state }) => state).join(", ")}`;
+    return { rule, impact: rule.impact, name: table.probe, message, position };
+  });
+}
+
+/** Returns a function that names the rule about a wrong result. */
+function createRulePicker({ role, rows }: TruthTable): (row: StateVerdict) => RuleId {
+  const isWrongIn = (name: string) => rows.some((row) => row.state === name && breaks(row));
+  return ({ state, expected }) => {
+    if (expected === "yes")
+      return role === "liveness" && !isWrongIn("SERVER_ACTIVE") ? "PROBE006" : "PROBE020";
+    if (isWrongIn("WAITING_TO_START") || state === "migrating") return "PROBE013";
+    if (state === "syncing") return "PROBE019";
+    return startingStates.includes(state) ? "PROBE012" : "PROBE021";
+  };
+}
