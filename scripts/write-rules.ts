@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { type RuleFamily, type RuleId, ruleIds, ruleTable } from "@leaderlab/check/rules";
+import { policy, type RuleFamily, type RuleId, ruleIds, ruleTable } from "@leaderlab/check/rules";
 import { generatedBy, toMarkdown } from "./reference/markdown.ts";
 
 const page = new URL("../docs/reference/rules.md", import.meta.url);
@@ -28,8 +28,7 @@ export function renderRules(): string {
 
 ${generatedBy("write-rules.ts")}
 
-These are the rules of [\`leaderlab check\`](../guides/check.md), each with its remedy. An error breaks the contract, and a warning may break it.
-The severity is the usual one: a finding's can be higher or lower. A rule's id is never reused.
+These are the rules of [\`leaderlab check\`](../guides/check.md), each with its remedy. A rule's id is never reused.
 
 \`\`\`
 leaderlab explain PROBE001                  # why the rule matters, with a wrong and a right example
@@ -37,8 +36,23 @@ leaderlab fix deploy/lnd.yaml               # prints a patch for the findings th
 leaderlab check --ignore TIME003 deploy     # silences a rule
 \`\`\`
 
+## Severity
+
+One policy decides the severity of every finding, and the first row that applies wins. Each rule below lists its usual one.
+
+| the consequence | is |
+|---|---|
+${policy.map(({ text, weight }) => `| ${text} | ${weightNames[weight]} |`).join("\n")}
+
 ${parts.join("\n")}`;
 }
+
+const weightNames = {
+  unjudged: "not judged. The report says how to supply it, and a comment can vouch for it",
+  note: "a note",
+  warning: "a warning",
+  error: "an error",
+};
 
 const severityNames = { error: "Error", warning: "Warning", note: "Note" };
 

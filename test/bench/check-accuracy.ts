@@ -8,15 +8,16 @@ import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
 
-const deployments = join(root, "test/data/deployments");
+const keptSet = join(root, "test/data/deployments");
 
 /** An edit that breaks a sound deployment. */
 interface Defect {
   readonly name: string;
   readonly deployment: string;
-  readonly file: string;
-  readonly find: string;
-  readonly replace: string;
+  /** Undefined if the deployment has the defect as it is written, and so is not sound. */
+  readonly file?: string;
+  readonly find?: string;
+  readonly replace?: string;
 }
 
 interface Result {
@@ -37,14 +38,14 @@ function runCheck(folder: string, ...flags: readonly string[]) {
 }
 
 /** Checks a copy of a deployment, with and without `--strict`. */
-function checkDeployment(deployment: string, defect?: Defect): Result {
+function checkDeployment(deployments: string, deployment: string, defect?: Defect): Result {
   using folder = temporaryFolder();
   cpSync(join(deployments, deployment), folder.path, { recursive: true });
-  if (defect) {
+  if (defect?.file !== undefined) {
     const path = join(folder.path, defect.file);
-    const pieces = readFileSync(path, "utf8").split(defect.find);
+    const pieces = readFileSync(path, "utf8").split(defect.find ?? "");
     assert.equal(pieces.length, 2, `${defect.name} must match its file exactly once`);
-    writeFileSync(path, pieces.join(defect.replace));
+    writeFileSync(path, pieces.join(defect.replace ?? ""));
   }
   const { exitCode, reports } = runCheck(folder.path);
   const findings = reports.flatMap((report) => report.findings);
@@ -65,18 +66,20 @@ function renderRow(name: string, results: readonly Result[], field: "exitCode" |
 }
 
 /**
- * Checks every deployment and defect, prints each result, and returns the table that
+ * Checks every deployment and defect of a folder with a defects.json, prints each result, and returns the table that
  * docs/performance.md quotes. Whether a finding names a defect's cause is left to the reader.
  */
-export function measureCheck(): string {
+export function measureCheck(deployments = keptSet): string {
   const { skip } = needs(parts.haproxy, parts.caddy, parts.helm, parts.kustomize);
   if (skip) throw new Error(skip);
   const defects: readonly Defect[] = JSON.parse(
     readFileSync(join(deployments, "defects.json"), "utf8"),
   );
-  const names = [...new Set(defects.map(({ deployment }) => deployment))];
-  const sound = names.map((name) => checkDeployment(name));
-  const broken = defects.map((defect) => checkDeployment(defect.deployment, defect));
+  const isSound = (name: string) =>
+    !defects.some(({ deployment, file }) => deployment === name && file === undefined);
+  const names = [...new Set(defects.map(({ deployment }) => deployment))].filter(isSound);
+  const sound = names.map((name) => checkDeployment(deployments, name));
+  const broken = defects.map((defect) => checkDeployment(deployments, defect.deployment, defect));
   return [
     "| | exit code 0 | inconclusive | broken |",
     "|---|---|---|---|",

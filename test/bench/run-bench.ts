@@ -33,7 +33,7 @@ import { measureSimulation } from "./simulation-speed.ts";
 
 const isQuick = process.argv.includes("--quick");
 if (process.argv.includes("--check")) {
-  console.log(measureCheck());
+  console.log(measureCheck(process.argv[process.argv.indexOf("--check") + 1]));
   process.exit(0);
 }
 if (process.argv.includes("--lab")) {

@@ -137,7 +137,7 @@ test("a file with nothing to judge never holds: it is unrelated, or a problem if
     [["nginx.conf", "lnd"], "could-not-run 0 nginx.conf:1:1: this directive has no ;"],
     [
       ["a.sh", unknown],
-      "could-not-run isUnjudged 0 a.sh:1:16: a.sh: its result depends on my-check, which is not known here; check the command that queries lnd with --command",
+      'could-not-run isUnjudged 0 a.sh:1:16: a.sh: its result depends on my-check, which is not known here; check the command that queries lnd with --command; if you have tested it, write "# leaderlab-ignore PROBE020: your reason" above this line',
     ],
     [
       [

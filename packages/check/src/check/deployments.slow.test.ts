@@ -34,7 +34,7 @@ const summarize = (report: CheckReport) =>
       .map(({ rule, severity }) => `${rule} ${severity}`),
   ].join(", ");
 const judge = async (options: ClusterManifestOptions) =>
-  summarize(await check("lnd.yaml", clusterManifest(options)));
+  summarize(await check("lnd.yaml", clusterManifest(options), { ignore: ["ROUTE005"] }));
 
 test("the cost of a failover follows the session TTL, the preStop hook and the way that lnd is started", async () => {
   const flags = `${clusterFlags} --noseedbackup`;
@@ -111,7 +111,7 @@ test("an option in a Secret is judged, and never quoted", async () => {
 const single = (field: string, script: string) =>
   `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: lnd}, spec: {template: {spec: {containers: [{name: lnd, image: "lightninglabs/lnd:v0.18.5-beta", args: [--bitcoin.regtest], ${field}: {exec: {${toShell(script)}}}}]}}}}`;
 
-test("a single node is warned about its locked wallet, and hears nothing of standbys", async () => {
+test("a single node gets a note about its locked wallet, and hears nothing of standbys", async () => {
   const judgeSingle = async ([field = "", script = ""]: string[]) => {
     const report = await check("lnd.yaml", single(field, script));
     assert.doesNotMatch(JSON.stringify(report.findings), /standby/);
@@ -126,8 +126,8 @@ test("a single node is warned about its locked wallet, and hears nothing of stan
       ],
       "holds",
     ],
-    [["readinessProbe", "lncli state"], "holds, PROBE022 warning"],
-    [["readinessProbe", "curl -sk https://localhost:8080/v1/getinfo"], "holds, PROBE022 warning"],
+    [["readinessProbe", "lncli state"], "holds, PROBE022 note"],
+    [["readinessProbe", "curl -sk https://localhost:8080/v1/getinfo"], "holds, PROBE022 note"],
     [["livenessProbe", "lncli -n regtest getinfo"], "holds, PROBE023 warning"],
     [["startupProbe", "lncli state | grep -q SERVER_ACTIVE"], "holds"],
     [["readinessProbe", "lncli state | grep -q READY"], "broken, PROBE020 error"],
@@ -157,9 +157,9 @@ test("a script is a probe, a waiter, a start script or none of them, and a warni
   const judgeScript = async ([file = "", text = ""]: string[]) =>
     summarize(await check(file, `#!/bin/sh\n${text}\n`));
   await assertRows(judgeScript, [
-    [["health.sh", "lncli getinfo"], "holds, PROBE010 warning"],
-    [["health.sh", "lncli state | grep -q ACTIVE"], "broken, PROBE012 error"],
-    [["a.sh", "until lncli state | grep -q ACTIVE; do sleep 1; done"], "holds, PROBE012 warning"],
+    [["health.sh", "lncli getinfo"], "holds, PROBE010 note"],
+    [["health.sh", "lncli state | grep -q ACTIVE"], "holds, PROBE012 note"],
+    [["a.sh", "until lncli state | grep -q ACTIVE; do sleep 1; done"], "holds, PROBE012 note"],
     [["a.sh", "lncli walletbalance"], "could-not-run"],
     [["a.sh", "lnd &\nuntil lncli state | grep -q SERVER_ACTIVE; do sleep 1; done\nwait"], "holds"],
     [
@@ -188,11 +188,11 @@ test("a unit is read with its sections, variables and drop-ins", async () => {
   const wait = (test: string) =>
     `Restart=always\nExecStartPre=/bin/sh -c 'until s=$$(lncli state | jq -r .state); [ "${test}" = SERVER_ACTIVE ]; do sleep 1; done'`;
   await assertRows(judgeUnit, [
-    [[""], "holds, START005 warning"],
+    [[""], "broken, START005 error"],
     [["", "9.conf"], "holds"],
-    [["[Unit]\nRestart=always"], "holds, START005 warning"],
+    [["[Unit]\nRestart=always"], "broken, START005 error"],
     [["RestartForceExitStatus=0"], "holds"],
-    [["Restart=always\nRestartPreventExitStatus=0"], "holds, START005 warning"],
+    [["Restart=always\nRestartPreventExitStatus=0"], "broken, START005 error"],
     [["Restart=always\nRuntimeMaxSec=1h"], "could-not-run"],
     [[wait("$$s")], "holds"],
     [[wait("$".concat("{s}"))], "broken, PROBE020 error"],

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { needsFix } from "../rules/needs-fix.ts";
 import { checkFiles } from "./check-files.ts";
 import { readSettings } from "./check-settings.ts";
 import { planCharts } from "./project/plan-charts.ts";
@@ -43,7 +44,7 @@ async function check(name: string, ...changes: readonly Change[]) {
     // Each finding with the line that it points at.
     findings: reports
       .flatMap(({ findings }) => findings)
-      .filter(({ severity }) => severity !== "note")
+      .filter(needsFix)
       .map(({ rule, severity, message, position }) => {
         const line = files.get(position?.file ?? "")?.split("\n")[(position?.line ?? 0) - 1];
         return `${rule} ${severity}: ${message} @ ${line?.trim()}`;
@@ -300,7 +301,7 @@ const defects: { readonly [name: string]: readonly (readonly [RegExp, ...Change[
       /^ROUTE001 error: lnd-node does not resolve/,
       [cluster, "address: lnd-nodes", "address: lnd-node"],
     ],
-    [/^ROLLOUT007 warning/, leaderOnly],
+    [/^ROLLOUT007 note/, leaderOnly],
     [
       /^ROUTE001 error: Service \S+ selects no pod: it asks for tier: api/,
       ...withoutEnvoy,

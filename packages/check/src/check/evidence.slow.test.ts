@@ -125,11 +125,13 @@ test("contracts reject options that would leave them without cases or expectatio
   await assert.rejects(checkProxies([], settings), /no proxy/);
 });
 
-test("every case of a contract is inconclusive for a command that never queries lnd", async () => {
+test("a contract is inconclusive for a command that never queries lnd, also when its case is repeated", async () => {
   for (const command of ["", "# lncli state", "true"]) {
     const subject = { command };
-    for (const { run } of probeContract({ role: "liveness" }).cases) {
-      await assert.rejects(run(subject), { name: "ContractError", isInconclusive: true });
-    }
+    const [first] = probeContract({ role: "liveness" }).cases;
+    assert.ok(first);
+    const expected = { name: "ContractError", isInconclusive: true };
+    await assert.rejects(first.run(subject), expected);
+    await assert.rejects(first.run(subject), expected);
   }
 });

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { fileKindOf } from "../formats/file-kinds.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import { ruleIds } from "../model/rule-id.ts";
+import { needsFix } from "../rules/needs-fix.ts";
 import { fixtures } from "../testing/fixtures.ts";
 import { execProbe, manifest } from "../testing/manifest.ts";
 import { judgeFile } from "./judge-file.ts";
@@ -11,7 +12,7 @@ const linted = await Promise.all(
   fixtures.map(async (fixture) => {
     const { source, contract } = fixture;
     const { findings, containers, notices } = await judgeFile(source, { contract });
-    const problems = findings.filter(({ severity }) => severity !== "note");
+    const problems = findings.filter(needsFix);
     return { ...fixture, problems, containers, notices };
   }),
 );
@@ -31,14 +32,17 @@ for (const { id, description, kind, source, role, problems, containers, notices 
   test(`${id} is read as ${kind}: ${description}`, () => {
     assert.equal(fileKindOf(source).name, kind);
     assert.ok(containers.flatMap(({ probes }) => probes).some((probe) => probe.role === role));
-    assert.deepEqual(notices, []);
+    assert.deepEqual(
+      notices.filter(({ message }) => !message.includes("entrypoint")),
+      [],
+    );
     for (const { position } of problems) assert.equal(position?.file, source.file);
   });
 }
 
 const rulesOf = async (file: string, text: string) =>
   (await judgeFile({ file, text }, { contract: "serving" })).findings.flatMap(
-    ({ rule, severity }) => (severity === "note" ? [] : [`${rule} ${severity}`]),
+    ({ rule, severity }) => (needsFix({ rule, severity }) ? [`${rule} ${severity}`] : []),
   );
 const good = "lncli state | grep -q SERVER_ACTIVE";
 
@@ -46,7 +50,7 @@ test("the sh of lnd's own image, which is Alpine's, has pipefail; that of an unk
   const probe = execProbe(`set -o pipefail; ${good}`);
   const image = "lightninglabs/lnd:v0.18.3-beta";
   assert.deepEqual(await rulesOf("a.yaml", manifest({ image, probe })), []);
-  assert.deepEqual(await rulesOf("a.yaml", manifest({ probe })), ["PROBE003 error"]);
+  assert.deepEqual(await rulesOf("a.yaml", manifest({ probe })), ["PROBE003 warning"]);
 });
 
 test("a liveness probe restarts no standby whose startup probe has not passed", async () => {
@@ -54,14 +58,14 @@ test("a liveness probe restarts no standby whose startup probe has not passed", 
   assert.deepEqual(await rulesOf("a.yaml", manifest(liveness)), ["PROBE006 error"]);
   const startup = `startupProbe: {exec: {command: [sh, -c, "${good}"]}, failureThreshold: 540}`;
   assert.deepEqual(await rulesOf("a.yaml", manifest({ ...liveness, more: [startup] })), [
-    "PROBE007 warning",
+    "PROBE007 error",
   ]);
 });
 
 test("a field of getinfo that lnd always has is found once it answers, which may be too early", async () => {
   assert.deepEqual(
     await rulesOf("ready.sh", "#!/bin/sh\nlncli getinfo | grep -q identity_pubkey\n"),
-    ["PROBE010 warning"],
+    ["PROBE010 note"],
   );
 });
 

@@ -208,6 +208,8 @@ const defaults = {
   random: createSeededRandom(1),
   isLintOnly: true,
   hasNoFixes: true,
+  // The nodes are kept short, without a password file or a restart policy.
+  ignore: ["ROUTE005", "START005"] as const,
 };
 const checks = new Map<string, ReturnType<typeof checkFiles>>();
 

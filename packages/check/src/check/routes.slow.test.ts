@@ -71,21 +71,21 @@ test("an unknown link says what to supply, and no survival is claimed", async ()
 test("a pass with a broken link says that it depends on a repair outside the files", async () => {
   const { report } = await check(wiredManifest, [
     "- --wallet-unlock-password-file=/wallet/password",
-    "- --alias=a",
+    "- --wallet-unlock-password-file=/vault/secrets/password",
   ]);
   assert.equal(outcomeOf(report), "holds");
   assert.match(conclusionOf(report), /Not verified: that something else repairs the unlock link;/);
 });
 
-test("a readiness probe that picks the leader a little early is a warning if lnd unlocks itself", async () => {
+test("a readiness probe that picks the leader a little early is only a note", async () => {
   const early: Slip = ["grep -q SERVER_ACTIVE", "grep -q ACTIVE"];
   const judge = async (...slips: readonly Slip[]) => {
     const { report } = await check(wiredManifest, early, ...slips);
     return [outcomeOf(report), report.findings.find(({ rule }) => rule === "PROBE012")?.severity];
   };
-  assert.deepEqual(await judge(), ["holds", "warning"]);
+  assert.deepEqual(await judge(), ["holds", "note"]);
   const staysLocked: Slip = ["- --wallet-unlock-password-file=/wallet/password", "- --alias=a"];
-  assert.deepEqual(await judge(staysLocked), ["broken", "error"]);
+  assert.deepEqual(await judge(staysLocked), ["broken", "note"]);
 });
 
 test("a database's probe is not lnd's because its user or database is called lnd", async () => {

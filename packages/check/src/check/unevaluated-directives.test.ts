@@ -4,9 +4,10 @@ import { generateDefaults } from "../formats/generate/generate-options.ts";
 import { generators } from "../formats/generate/generators.ts";
 import { outcomeOf, type ScenarioVerdict } from "../model/check-report.ts";
 import { type Slip, wiredCompose, withSlips } from "../testing/wired-clusters.ts";
-import { checkText } from "./check-file.ts";
 import { readSettings } from "./check-settings.ts";
 import { judgeFile } from "./judge-file.ts";
+import { checkFile } from "./project/check-paths.ts";
+import { Silencer } from "./silence/silencer.ts";
 import { withEvidence } from "./with-evidence.ts";
 
 const realServer = (host: string) => `  real_server ${host} 8080 {
@@ -145,7 +146,7 @@ for (const [file, name, ...slips] of rows) {
       ? `passes with ${JSON.stringify(slips[0]?.[1] ?? "no edit")}`
       : `is inconclusive with ${name}`;
   test(`${file} ${result}`, async () => {
-    const report = await checkText({ file, text: withSlips(sound[file], slips) }, lintOnly);
+    const report = await checkFile({ file, text: withSlips(sound[file], slips) }, lintOnly);
     const named = report.problems.map(
       (problem) =>
         /^\S+:\d+:\d+: (.*) can change routing .*: check a copy /.exec(problem)?.[1] ?? problem,
@@ -158,21 +159,22 @@ for (const [file, name, ...slips] of rows) {
 test("running the proxy settles a script, but not what depends on its environment", async () => {
   const scenario = { scenario: "kill", subject: "a", holds: true, demands: [] };
   const scenarios = [scenario as unknown as ScenarioVerdict];
-  const passed = await checkText({ file: "haproxy.cfg", text: sound["haproxy.cfg"] }, lintOnly);
+  const passed = await checkFile({ file: "haproxy.cfg", text: sound["haproxy.cfg"] }, lintOnly);
   for (const [slip, outcome] of [
     [lua, "holds"],
     [inBackend(".if defined(A)\nretries 1\n.endif"), "could-not-run"],
   ] as const) {
     const source = { file: "haproxy.cfg", text: withSlips(sound["haproxy.cfg"], [slip]) };
     const linted = await judgeFile(source, { contract: "serving" });
-    assert.equal(outcomeOf(withEvidence({ ...passed, scenarios }, linted, true)), outcome);
+    const report = withEvidence({ ...passed, scenarios }, linted, true);
+    assert.equal(outcomeOf(new Silencer([], {}).applyToOne(report)), outcome);
   }
 });
 
 test("Lua in a ConfigMap or in a mounted file keeps the check from passing", async () => {
   const config = withSlips(sound["haproxy.cfg"], [lua]);
   const configMap = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: lnd}\ndata:\n  haproxy.cfg: ${JSON.stringify(config)}\n`;
-  const embedded = await checkText({ file: "lnd.yaml", text: configMap }, lintOnly);
+  const embedded = await checkFile({ file: "lnd.yaml", text: configMap }, lintOnly);
   assert.equal(outcomeOf(embedded), "could-not-run");
 
   const proxy = `  proxy: {image: haproxy, ports: ["10009:10009"], volumes: ["./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg"]}\n`;

@@ -31,8 +31,9 @@ test("the last line claims no more than that no known mistake was found", async 
 });
 
 test("a warning fails only a strict check, and is then a failed case", async () => {
-  assert.equal((await checkFolder(edit(noPassword))).outcome, "holds");
-  const { outcome, reports } = await checkFolder(edit(noPassword), strict);
+  const files = edit(["=/wallet/password", "=/vault/secrets/password"]);
+  assert.equal((await checkFolder(files)).outcome, "holds");
+  const { outcome, reports } = await checkFolder(files, strict);
   const failed = reports.flatMap(casesOf).filter((item) => item.outcome === "failed");
   assert.deepEqual([outcome, failed.map(({ rule }) => rule)], ["broken", ["ROUTE005"]]);
 });
@@ -41,16 +42,12 @@ for (const [link, slips] of [
   ["entry", labeled("leader")],
   ["unlock", [noPassword, sidecar("while true; do echo $PW | lncli unlock --stdin; done")]],
 ] as const) {
-  test(`an ${link} link through a sidecar that was not run gets no tick, and a comment vouches for it`, async () => {
+  test(`an ${link} link through a sidecar that was not run gets no tick, but passes --strict`, async () => {
     const files = edit(...slips);
     assert.equal((await checkFolder(files)).outcome, "holds");
     const { outcome, text } = await checkFolder(files, strict);
-    assert.equal(outcome, "could-not-run");
-    const [, line, comment = ""] = /lnd\.yaml:(\d+):.* write "(.*)" above/.exec(text) ?? [];
-    const lines = files["lnd.yaml"].split("\n").toSpliced(Number(line) - 1, 0, comment);
-    const vouched = await checkFolder({ "lnd.yaml": lines.join("\n") }, strict);
-    assert.deepEqual([vouched.outcome, vouched.reports[0]?.unusedIgnores], ["holds", undefined]);
-    assert.match(vouched.text, new RegExp(`\\? +a failover[^]*Not verified: the ${link} link`));
+    assert.equal(outcome, "holds");
+    assert.match(text, new RegExp(`\\? +a failover[^]*Not verified: the ${link} link`));
   });
 }
 

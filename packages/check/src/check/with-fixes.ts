@@ -1,5 +1,6 @@
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Finding } from "../model/finding.ts";
+import { needsFix } from "../rules/needs-fix.ts";
 import { proposeFixes } from "./fix/fix-file.ts";
 import type { LintFileSettings } from "./linted-file.ts";
 
@@ -9,7 +10,7 @@ export async function withFixes(
   findings: readonly Finding[],
   settings: LintFileSettings,
 ): Promise<readonly Finding[]> {
-  const isFixable = findings.some(({ severity }) => severity !== "note");
+  const isFixable = findings.some(needsFix);
   const { mended } = isFixable ? await proposeFixes(source, settings) : { mended: [] };
   return findings.map(({ edits: _unverified, ...finding }) => {
     const { rule, subject } = finding;

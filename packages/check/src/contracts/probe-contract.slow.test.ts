@@ -40,11 +40,11 @@ test("a probe of the status alone fails in a standby's states, with a message th
   assert.ok(!found.has("states/SERVER_ACTIVE"));
 });
 
-test("a probe that cannot run fails every case with the reason", async () => {
+test("a probe that cannot run fails one case with the reason", async () => {
   const contract = probeContract();
   const found = await failures(contract, { url: "ftp://localhost/v1/state" });
-  assert.equal(found.size, contract.cases.length);
-  assert.match(found.get("states/SERVER_ACTIVE") ?? "", /could not be run: --url takes/);
+  assert.equal(found.size, 1);
+  assert.match(found.get("rules") ?? "", /could not be run: --url takes/);
 });
 
 test("a probe that is a program of the user's is run, and has to query the node", async (t) => {

@@ -37,14 +37,13 @@ test("a pass stands apart on a terminal, and stays the last line in a pipe", () 
   }
 });
 
-test("an overlap is blamed on lnd only if lnd had split brain", () => {
+test("an overlap is blamed on lnd only if lnd had split brain, and not after a failure", () => {
   const lag = overlap("SIGSTOP", 20_000, 0);
   assert.match(render({ scenarios: [lag] }), /20 s \(SIGSTOP\), within the probe's/);
-  for (const holds of [true, false])
-    assert.match(
-      render({ scenarios: [lag, { ...overlap("partition", 9000, 7000), holds }] }),
-      /lnd itself had split brain for 7 s \(partition\)/,
-    );
+  const split = (holds: boolean) =>
+    render({ scenarios: [lag, { ...overlap("partition", 9000, 7000), holds }] });
+  assert.match(split(true), /lnd itself had split brain for 7 s \(partition\)/);
+  assert.doesNotMatch(split(false), /lnd itself/);
   for (const readyMs of [0, 40_000])
     assert.doesNotMatch(render({ scenarios: [overlap("kill", readyMs, 0)] }), /were ready|itself/);
 });

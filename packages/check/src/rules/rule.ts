@@ -64,6 +64,8 @@ export interface CheckRule extends Omit<Rule, "advice" | "severity"> {
   /** What to write instead. A function gets the commands that suit the probe's node. */
   readonly advice: string | ((probe: AdviceContext) => string);
   readonly check: Checks;
+  /** Whether `fix` also works on its notes, because the remedy costs nothing. */
+  readonly isFixedAsNote?: boolean;
   /** Whether only its first match in a file is reported. */
   readonly isReportedOnce?: boolean;
   /** Whether the terminal shows only its title, in the summary, because nearly every cluster has it. */

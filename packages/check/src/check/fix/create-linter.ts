@@ -4,6 +4,7 @@ import type { Unjudged } from "../../model/file-kind.ts";
 import { SourceError } from "../../model/files/source-error.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import type { Finding } from "../../model/finding.ts";
+import { needsFix } from "../../rules/needs-fix.ts";
 import { judgeFile } from "../judge-file.ts";
 import type { LintedFile, LintFileSettings } from "../linted-file.ts";
 import { silenceFailures } from "../silence/silence-failures.ts";
@@ -37,10 +38,10 @@ export function createLinter(source: SourceText, settings: LintFileSettings) {
       throw new SourceError("the edited file cannot be judged");
     }
     const isKept = (finding: Finding) =>
-      finding.severity === "note" || edited.silenced?.some((other) => isSame(other, finding));
+      !needsFix(finding) || edited.silenced?.some((other) => isSame(other, finding));
     if (original.silenced?.every(isKept) === false)
       throw new SourceError("the edit changes a silenced finding");
-    return edited.findings.filter(({ severity }) => severity !== "note");
+    return edited.findings.filter(needsFix);
   };
   const findCommentErrors = async () => {
     // Linting reads the mounted files, which can have comments too.

@@ -4,6 +4,7 @@ import { evaluatedStates, ProbeResults } from "../../facts/probes/probe-results.
 import { readManifest } from "../../formats/manifests/kubernetes/read-manifest.ts";
 import { readScriptFile } from "../../formats/scripts/read-script-file.ts";
 import { expectedOf } from "../../model/deployment/expectations.ts";
+import { needsFix } from "../../rules/needs-fix.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { fixtures } from "../../testing/fixtures.ts";
 import { edited } from "../../testing/source-ranges.ts";
@@ -32,11 +33,7 @@ test("every check that breaks a rule is fixed, or left with the reason", async (
     assert.deepEqual([...new Set(mended.map(({ rule }) => rule))], rules);
     assert.equal(diff === "", rules.length === 0);
     const after = (await judgeFile({ ...source, text }, { contract })).findings;
-    assert.deepEqual(
-      after.filter(({ severity }) => severity !== "note"),
-      [],
-      id,
-    );
+    assert.deepEqual(after.filter(needsFix), [], id);
     assert.equal(
       (await proposeFixes({ ...source, text }, { contract })).text,
       text,

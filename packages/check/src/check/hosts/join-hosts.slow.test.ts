@@ -40,7 +40,7 @@ test("a host that differs from the others is reported, with or without its unit"
         [["db.backend=postgres", ""], "error ROUTE004 c/lnd.conf"],
         [["internal/lnd", "internal/lnd3"], "error ROUTE004 c/lnd.conf"],
         [["mainnet", "signet"], "error ROUTE004 c/lnd.conf"],
-        [["wallet-unlock", "; "], "warning ROUTE005 c/lnd.conf"],
+        [["wallet-unlock", "; "], "error ROUTE005 c/lnd.conf"],
         [["id=c", "id=a"], "error TIME002 c/lnd.conf"],
       ],
     );
@@ -71,7 +71,7 @@ test("a unit and an lnd.conf in different folders complete each other", async ()
   await assertRows(listMistakes, [
     [
       { ...hosts(), "u/lnd.service": unit.replace("always", "on-failure") },
-      "warning START005 u/lnd.service",
+      "error START005 u/lnd.service",
     ],
     [
       {

@@ -131,7 +131,7 @@ test("silencing a finding about a probe's shell or image excuses nothing else in
 
 test("a silenced finding excuses only the states that it is about", async () => {
   for (const [command, rule, excused] of [
-    ["lncli state | grep -q LOCKED", "PROBE005", ["UNLOCKED"]],
+    ["lncli state | grep -q LOCKED", "PROBE005", []],
     ["! lncli state | grep -qE 'LOCKED|NON_EX|RPC'", "PROBE013", ["WAITING_TO_START", "migrating"]],
   ] as const) {
     const report = await checkCommand(command, { ...defaults, ignore: [rule] });

@@ -95,7 +95,7 @@ test("Traefik's labels get the findings of the same service in a file", async ()
     - traefik.tcp.services.lnd.loadbalancer.healthcheck.interval=2s
 `;
   const labels = `services:\n${service("lnd-1")}${service("lnd-2")}`;
-  const rules = ["error PROXY001", "error PROXY003"];
+  const rules = ["error PROXY001", "note PROXY003"];
   assert.deepEqual(await foundIn("dynamic.yaml", file), rules);
   assert.deepEqual(await foundIn("compose.yaml", labels), rules);
 });

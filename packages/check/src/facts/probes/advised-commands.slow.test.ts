@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { proposeFixes } from "../../check/fix/fix-file.ts";
 import { judgeFile } from "../../check/judge-file.ts";
 import type { CheckContract } from "../../model/check-report.ts";
+import { needsFix } from "../../rules/needs-fix.ts";
 import { exec, probe } from "../../testing/advice/deployments.ts";
 
 const httpGet = probe("httpGet: {scheme: HTTPS, port: 8080, path: /v1/state}");
@@ -27,7 +28,7 @@ spec: {replicas: ${replicas}, template: {metadata: {labels: {app: lnd}}, spec: {
 async function listProblems(text: string, contract: CheckContract = "serving", file = "lnd.yaml") {
   const { findings, unjudged = [] } = await judgeFile({ file, text }, { contract });
   assert.deepEqual(unjudged, []);
-  return findings.filter(({ rule, severity }) => /^PROBE/.test(rule) && severity !== "note");
+  return findings.filter((finding) => /^PROBE/.test(finding.rule) && needsFix(finding));
 }
 
 const rows: readonly (readonly [readonly string[], CheckContract, string])[] = [

@@ -6,6 +6,7 @@ import { readManifest } from "../../formats/manifests/kubernetes/read-manifest.t
 import { breaks } from "../../model/check-report.ts";
 import { joinDeployments } from "../../model/deployment/join-deployments.ts";
 import { analyzeDeployment } from "../../results/analyze-deployment.ts";
+import { needsFix } from "../../rules/needs-fix.ts";
 import { toFinding } from "../../rules/to-finding.ts";
 
 const ready = `{exec: {command: [sh, -c, "timeout 4 lncli state | grep -q SERVER_ACTIVE"]}, timeoutSeconds: 5}`;
@@ -48,7 +49,7 @@ const judge = (text: string, kubernetes?: string) =>
   judgeFile({ file: "lnd.yaml", text }, { ...settings, ...(kubernetes && { kubernetes }) });
 const rulesIn = (found: { readonly findings: readonly { rule: string; severity: string }[] }) =>
   found.findings.flatMap(({ rule, severity }) =>
-    severity === "note" ? [] : [`${rule} ${severity}`],
+    needsFix({ rule, severity }) ? [`${rule} ${severity}`] : [],
   );
 
 test("a cluster that survives says how long its clients had no node", async () => {
@@ -92,7 +93,7 @@ test("a single node without an election is judged alike on Kubernetes and in com
 `;
   for (const [file, text] of Object.entries({ "lnd.yaml": manifest, "compose.yaml": compose })) {
     const { findings, tables = [] } = await judgeFile({ file, text }, settings);
-    assert.deepEqual(rulesIn({ findings }), ["PROBE022 warning"], file);
+    assert.deepEqual(rulesIn({ findings }), ["PROBE022 note"], file);
     assert.equal(tables.length, 1, file);
     assert.deepEqual(
       tables.flatMap(({ rows }) => rows.filter(breaks)),

@@ -152,9 +152,9 @@ test("an update that stalls or stops the cluster is explained, with the fields t
     [[[withTtl(180)], outage(60_000)], `${tooFast} minReadySeconds: 190`],
     [[[withTtl(60)], outage(60_000)], `${tooFast} minReadySeconds: 70`],
     [[[withTtl(60, "minReadySeconds: 80")], outage(60_000)], `${tooFast} `],
-    [[[set], outage(90_000, true)], `ROLLOUT004 error: ${atOnce} ${free}`],
-    [[[byHand], outage(90_000, true)], `ROLLOUT004 warning: ${atOnce} `],
-    [[[deployment(3)], outage(90_000, true)], `ROLLOUT004 warning: ${atOnce} `],
+    [[[set], outage(90_000, true)], `ROLLOUT004 note: ${atOnce} ${free}`],
+    [[[byHand], outage(90_000, true)], `ROLLOUT004 note: ${atOnce} `],
+    [[[deployment(3)], outage(90_000, true)], `ROLLOUT004 note: ${atOnce} `],
   ]);
   const [one, three, ofSet] = await Promise.all(
     [deployment(1), deployment(3), set].map(
@@ -194,7 +194,7 @@ test("a drain that hangs is blamed on the budget, and traffic to standbys on the
     [[service("clusterIP: None"), reached(2)], ""],
     [
       [service("clusterIP: None"), reached(0)],
-      "ROLLOUT007 warning: 2 standbys have no DNS name → publishNotReadyAddresses: true",
+      "ROLLOUT007 note: 2 standbys have no DNS name → publishNotReadyAddresses: true",
     ],
     [[service("publishNotReadyAddresses: true"), reached(0)], ""],
     [

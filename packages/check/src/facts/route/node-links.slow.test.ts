@@ -142,7 +142,7 @@ const withHook = (script: string): Slip => [
 ];
 
 testRows("unlocking on Kubernetes", wiredManifest, [
-  [/warning ROUTE005: nothing unlocks/, noPasswordFile],
+  [/error ROUTE005: nothing unlocks/, noPasswordFile],
   [/sound/, noPasswordFile, withFlag("noseedbackup")],
   [/error ROUTE005: .*has no key password, only pw/, ["{password:", "{pw:"]],
   [/error ROUTE005: .*nothing is mounted/, ["mountPath: /wallet", "mountPath: /secrets"]],
@@ -262,10 +262,10 @@ testRows("Compose", wiredCompose, [
   [/error ROUTE003: lnd1 does not have/, noElection],
   [/error ROUTE003: lnd1 does not have/, ...ownImages, noElection],
   [/error ROUTE003: .*election is not set/, ...Array<Slip>(3).fill(noElection)],
-  [/warning ROUTE003: .*election is not set/, ...ownImages, ...Array<Slip>(3).fill(noElection)],
+  [/note ROUTE003: .*election is not set/, ...ownImages, ...Array<Slip>(3).fill(noElection)],
   [/error ROUTE003: lnd1 speaks TLS/, withTls],
   [/error ROUTE003: lnd1 speaks TLS/, ...ownImages, withTls],
-  [/warning ROUTE003: lnd1 speaks TLS/, ...ownImages, ...Array<Slip>(3).fill(withTls)],
+  [/note ROUTE003: lnd1 speaks TLS/, ...ownImages, ...Array<Slip>(3).fill(withTls)],
   [/error ROUTE003: .*localhost only/, ...ownImages, ["http://0.0.0.0", "http://127.0.0.1"]],
   [/error ROUTE004: .*defaults to bolt/, ...ownImages, ["--db.backend=etcd", ""]],
   [
@@ -291,7 +291,7 @@ testRows("Compose", wiredCompose, [
     /warning ROUTE005: .*nothing is mounted/,
     ...Array<Slip>(3).fill(["    secrets: [password]\n", ""]),
   ],
-  [/warning ROUTE005: nothing unlocks the wallet of lnd1/, ...noPasswordFiles.slice(2)],
+  [/error ROUTE005: nothing unlocks the wallet of lnd1/, ...noPasswordFiles.slice(2)],
   [/sound/, ...noPasswordFiles, withService(shell(`while true; do ${unlockAll("1 2 3")}; done`))],
   [
     /warning ROUTE005: .*never unlocks lnd3/,
@@ -311,7 +311,7 @@ test("a password file on the host may be left out of a project, unless the proje
   assert.equal(await withFile("password.txt.example"), "sound");
   assert.match(
     await withFile("wallet.pw"),
-    /^warning ROUTE005: .*has wallet.pw, but no password.txt$/,
+    /^warning ROUTE005: .*has wallet.pw, but no password.txt\. .* if nothing outside/,
   );
 });
 
@@ -332,10 +332,7 @@ test("an election whose options come from a Secret is described without them", a
 test("an lnd.conf by itself is only broken by what it says", async () => {
   const conf =
     "[Application Options]\ncluster.enable-leader-election=true\ndb.etcd.host=etcd:2379\n";
-  assert.equal(
-    await describeLinks(conf, "lnd.conf"),
-    "unknown database\nunknown unlock\nunknown certificate",
-  );
+  assert.equal(await describeLinks(conf, "lnd.conf"), "unknown database\nunknown unlock");
   assert.match(await describeLinks(`${conf}db.backend=bolt\n`, "lnd.conf"), /^error ROUTE004/);
 });
 

@@ -133,9 +133,9 @@ test("a unit's finding names the node that systemd stops, and points at the sett
   await assertRows(said, [
     [
       ["yes", notified],
-      `error 2 ${standby}|warning 1 systemd does not restart a node that has lost leadership (Restart=no)|false|false`,
+      `error 2 ${standby}|error 1 systemd does not restart a node that has lost leadership (Restart=no)|false|false`,
     ],
-    [["unknown", notified], `warning 2 if lnd.conf turns on the election, ${standby}`],
+    [["unknown", notified], `note 2 ${standby}`],
     [["no", notified], ""],
     [["no", { watchdogMs: 30_000 }], "error 3 systemd kills every node 30 s after its start"],
   ]);

@@ -41,6 +41,7 @@ export const getinfo: CheckRule = {
     if (severity === "error") return shouldPass(row);
     return shouldPass(row) ? startingStates.includes(row.state) : row.state === "RPC_ACTIVE";
   },
+  isFixedAsNote: true,
   check: {
     *probe({ probe, standbys }) {
       const { action } = probe.parsed.probe;

@@ -20,6 +20,7 @@ export const passesWhileLocked: CheckRule = {
     right: "lncli state | grep -q SERVER_ACTIVE",
   },
   explainsState: passesOnOpenPort,
+  isFixedAsNote: true,
   check: {
     *probe({ probe }) {
       if (probe.wait?.isForFiles) {

@@ -112,10 +112,7 @@ test("a finding says what the probe does in its role, and marks the command that
       ["readiness", `${curl.replace("state", "getinfo")} -f`],
       `this request is sent without a macaroon @ ${curl.replace("state", "getinfo")} -f`,
     ],
-    [
-      ["readiness", `sleep 1; ${serves}`],
-      `it sleeps for 1 s @ sleep 1\nit fails in SERVER_ACTIVE @ ${serves}`,
-    ],
+    [["readiness", `sleep 1; ${serves}`], `it sleeps for 1 s @ sleep 1`],
     [["liveness", never], `it fails while a node waits for its election @ lncli state`],
     [["waiter", `until ${untrusted}; do sleep 1; done`], `it waits forever @ ${untrusted}`],
     [
@@ -125,7 +122,7 @@ test("a finding says what the probe does in its role, and marks the command that
   ]);
 });
 
-test("PROBE006 and PROBE007 compute when a standby is killed, and a long budget is only a warning", async () => {
+test("PROBE006 and PROBE007 compute when a standby is killed, and a long budget is only a note", async () => {
   const { inManifest } = createRuleLinter("PROBE006", "PROBE007", "PROBE020");
   const killed = async ([field, timings]: readonly ["livenessProbe" | "startupProbe", string]) => {
     const found = await inManifest(`{exec: {command: [sh, -c, "${serves}"]}, ${timings}}`, {
@@ -138,8 +135,8 @@ test("PROBE006 and PROBE007 compute when a standby is killed, and a long budget 
     [["livenessProbe", "initialDelaySeconds: 1000"], "error 1030 s"],
     [["startupProbe", "initialDelaySeconds: 89"], "error 119 s"],
     [["startupProbe", minutes(2)], "error 2 minutes"],
-    [["startupProbe", minutes(30)], "warning 30 minutes"],
-    [["startupProbe", minutes(525_600)], "warning 525600 minutes"],
+    [["startupProbe", minutes(30)], "error 30 minutes"],
+    [["startupProbe", minutes(525_600)], "note 525600 minutes"],
     [["startupProbe", minutes(525_601)], ""],
   ]);
   for (const field of ["livenessProbe", "startupProbe"] as const) {

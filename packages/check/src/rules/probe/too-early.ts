@@ -17,6 +17,7 @@ export const tooEarly: CheckRule = {
     right: "until lncli state | grep -q SERVER_ACTIVE; do sleep 1; done",
   },
   explainsState: (row) => !shouldPass(row) && startingStates.includes(row.state),
+  isFixedAsNote: true,
   check: {
     *probe({ probe, standbys }) {
       const states = listEarlyStates(probe);

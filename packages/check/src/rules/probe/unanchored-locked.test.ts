@@ -15,11 +15,11 @@ test("PROBE005 is silent where the pattern allows UNLOCKED on purpose, or matche
   }
 });
 
-test("PROBE005 accepts a match of UNLOCKED where the contract or the role wants one", async () => {
+test("PROBE005 accepts a match of UNLOCKED in a probe that also passes on a serving node", async () => {
   const { rules } = createRuleLinter("PROBE005");
   const script = "lncli state | grep -qE 'NON_EXISTING|LOCKED|ACTIVE'";
   assert.deepEqual(await rules(script, { contract: "leader" }), []);
-  assert.deepEqual(await rules(script), ["PROBE005"]);
+  assert.deepEqual(await rules(script), []);
   const isAlive = "lncli state | grep -qE 'WAITING|NON_EXISTING|LOCKED|ACTIVE'";
   assert.deepEqual(await rules(isAlive, { role: "liveness" }), []);
   assert.deepEqual(await rules(isAlive, { role: "startup" }), []);

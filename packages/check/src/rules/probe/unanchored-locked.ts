@@ -17,6 +17,7 @@ export const unanchoredLocked: CheckRule = {
       "until lncli state | grep -qw LOCKED; do sleep 1; done; lncli unlock --stdin </run/secrets/wallet",
   },
   explainsState: ({ state }) => state === "UNLOCKED",
+  isFixedAsNote: true,
   check: {
     *probe({ probe, standbys }) {
       if (standbys === "ready") return;

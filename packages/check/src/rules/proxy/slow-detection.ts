@@ -15,6 +15,7 @@ export const slowDetection: CheckRule = {
     right: "default-server check inter 1s fastinter 500ms fall 2",
   },
   explainsRequirements: ["reaches-new-leader", "fails-fast", "closes-streams"],
+  isFixedAsNote: true,
   check: {
     *pool({ pool, isLoadBalanced }, { facts }) {
       if (!isLoadBalanced) return;

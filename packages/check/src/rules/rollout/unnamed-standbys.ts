@@ -14,6 +14,7 @@ export const unnamedStandbys: CheckRule = {
     wrong: "kind: Service\nspec: {clusterIP: None}",
     right: "kind: Service\nspec: {clusterIP: None, publishNotReadyAddresses: true}",
   },
+  isFixedAsNote: true,
   check: {
     *cluster({ traffic }) {
       for (const { service, standbys, reached } of traffic) {

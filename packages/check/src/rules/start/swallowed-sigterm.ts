@@ -11,6 +11,7 @@ export const swallowedSigterm: CheckRule = {
   advice:
     "Start lnd with exec, and not in a pipeline or in the background. Or forward the signal with a trap.",
   example: { wrong: "sh -c 'lnd | tee lnd.log'", right: "sh -c 'exec lnd'" },
+  isFixedAsNote: true,
   check: {
     *node({ node }) {
       const position = node.effective?.shutdown.swallowedAt;

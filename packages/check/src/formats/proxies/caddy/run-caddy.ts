@@ -110,9 +110,9 @@ function proxyChanges(pool: CaddyPool, targets: RewriteTargets): Replacement[] {
   return allDirectives(pool.segment.block ?? []).flatMap(({ name, args: [value], from, to }) => {
     if (name.text === "health_port" && checksOwnPort)
       return [{ from, to, text: hasPath ? "" : "health_uri /" }];
-    // Whichever source it names, the lab's nodes have their certificates in one file.
+    // The lab's nodes have their certificates in one file, and Caddy before 2.8 knows only the older spelling.
     if (name.text === "tls_trust_pool")
-      return [{ from, to, text: `tls_trust_pool file ${nodeCertificates}` }];
+      return [{ from, to, text: `tls_trusted_ca_certs ${nodeCertificates}` }];
     const text = values[name.text];
     return value === undefined || text === undefined ? [] : [{ ...value, text }];
   });
