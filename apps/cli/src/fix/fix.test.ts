@@ -138,7 +138,7 @@ test("explain lists all rules, describes one in full, and suggests similar ids",
   assert.match(list.out, /^TIME002 /m);
   const one = await run("explain", "probe005");
   assert.equal(one.code, 0);
-  assert.match(one.out, /^PROBE005 \(error\): .*\n\nWhy\n {4}UNLOCKED ends with LOCKED/);
+  assert.match(one.out, /^PROBE005 \(note\): .*\n\nWhy\n {4}UNLOCKED ends with LOCKED/);
   assert.match(one.out, /\nWrong\n {4}.*\n\nRight\n {4}until lncli state \| grep -qw LOCKED/);
   const none = await run("explain", "time9");
   assert.equal(none.code, 2);

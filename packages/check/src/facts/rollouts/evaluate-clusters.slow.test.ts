@@ -5,6 +5,7 @@ import { judgeFile } from "../../check/judge-file.ts";
 import { readManifest } from "../../formats/manifests/kubernetes/read-manifest.ts";
 import { breaks } from "../../model/check-report.ts";
 import { joinDeployments } from "../../model/deployment/join-deployments.ts";
+import type { Finding } from "../../model/finding.ts";
 import { analyzeDeployment } from "../../results/analyze-deployment.ts";
 import { needsFix } from "../../rules/needs-fix.ts";
 import { toFinding } from "../../rules/to-finding.ts";
@@ -47,7 +48,7 @@ spec: {selector: {app: lnd}, ports: [{port: 10009}]}
 const settings = { contract: "serving" } as const;
 const judge = (text: string, kubernetes?: string) =>
   judgeFile({ file: "lnd.yaml", text }, { ...settings, ...(kubernetes && { kubernetes }) });
-const rulesIn = (found: { readonly findings: readonly { rule: string; severity: string }[] }) =>
+const rulesIn = (found: { readonly findings: readonly Finding[] }) =>
   found.findings.flatMap(({ rule, severity }) =>
     needsFix({ rule, severity }) ? [`${rule} ${severity}`] : [],
   );

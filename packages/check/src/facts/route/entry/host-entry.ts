@@ -5,7 +5,7 @@ import { leadsToLeaderProxy, lndPools } from "../../../model/deployment/lnd-pool
 import type { PooledServer, ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
 import type { LinkDefect, ResolvedLink } from "../../../model/route/resolved-route.ts";
 import { breakLink, soundLink, unknownLink } from "../create-link.ts";
-import { apis, isListenerKnown, listSockets } from "./sockets.ts";
+import { apis, isListenerKnown, listPeerAddresses, listSockets } from "./sockets.ts";
 
 const text = "how clients reach them";
 
@@ -22,7 +22,10 @@ export function resolveHostEntry(
     return unknown("Check one cluster at a time, together with the configuration of its proxy.");
   const assumption = "The files do not say which of the proxy's addresses is which host.";
   const entry = { ...soundLink("entry", text, undefined), assumption };
-  const pools = proxies.flatMap(({ pools: all = [] }) => lndPools(all));
+  const peerPorts = nodes.flatMap(listPeerAddresses).map(({ port }) => port);
+  const pools = proxies
+    .flatMap(({ pools: all = [] }) => lndPools(all))
+    .filter((pool) => !pool.servers.every(({ port }) => peerPorts.includes(port)));
   // A proxy on the nodes' own hosts may be what the other pools dial.
   const hasLocalHop = pools.some(({ servers }) => servers.some(({ host }) => isLoopback(host)));
   const direct = hasLocalHop ? [] : pools.filter((pool) => !leadsToLeaderProxy(pool));
