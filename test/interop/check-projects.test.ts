@@ -70,7 +70,7 @@ test(
   () => {
     const single = run(chart, "check .");
     assert.match(single.stderr, /helm template lnd \.\/lnd\n/);
-    assert.match(single.stdout, /^lnd\/templates\/set\.yaml:22:13: warning PROBE022/);
+    assert.match(single.stdout, /^lnd\/templates\/set\.yaml:22:13: note PROBE022/);
     assert.equal(single.status, 0);
     for (const flags of ["--values cluster.yaml --set replicas=3", "--as-cluster 3"]) {
       const cluster = run(chart, `check --no-scenarios ${flags} lnd`);

@@ -72,7 +72,7 @@ export function testUserJourney(runNode: RunNode, needed: SkipOptions): void {
     const dockerfile = "FROM lightninglabs/lnd\nHEALTHCHECK CMD lncli state | grep -q ACTIVE\n";
     writeFileSync(join(project.folder, "deploy", "lnd", "Dockerfile"), dockerfile);
     const output = await project.succeed("check", "--lint-only", "deploy");
-    assert.match(output, /^deploy\/lnd\/Dockerfile:2:17: warning PROBE012/);
+    assert.match(output, /^deploy\/lnd\/Dockerfile:2:17: note PROBE012/);
   });
 }
 

@@ -242,9 +242,7 @@ function explainSeparate(
     ? `each node generates its own TLS certificate, since they share none at ${odd.certPath}`
     : `${odd.member.name} ${describe(odd)} and ${usual.member.name} ${describe(usual)}`;
   // Nobody supplies a certificate that clients ignore, and they are not given one that lnd generates.
-  const lacksSharedPair =
-    [odd, usual].some(({ cert }) => cert.kind === "provided") &&
-    [odd, usual].some(({ cert }) => cert.kind === "missing");
+  const lacksSharedPair = (odd.cert.kind === "missing") !== (usual.cert.kind === "missing");
   const outcome = access?.terminatesTls
     ? "the proxy rejects a new leader unless it trusts every node's certificate"
     : "clients that trust one leader reject the next";
