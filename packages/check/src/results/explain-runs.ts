@@ -1,5 +1,6 @@
 import type { Facts } from "../facts/establish-facts.ts";
 import type { CheckReport } from "../model/check-report.ts";
+import { proxyRequirementIds } from "../model/requirement.ts";
 import type { NamedMatch } from "../rules/rule.ts";
 import { explainProbeScenarios } from "./explain-probe-scenarios.ts";
 import { explainProxyScenarios } from "./explain-proxy-scenarios.ts";
@@ -18,7 +19,11 @@ export function explainRuns(
 ): Omit<Runs, "probes"> & { readonly matches: readonly NamedMatch[] } {
   const { isContractRequired = false } = facts.settings;
   const states = explainStates(matches, tables, { probes, isContractRequired });
-  const [pool] = facts.pools;
+  // A deployment has pools too, such as an Ingress, but its scenarios are about its pods.
+  const isProxyRun = scenarios.some(({ demands }) =>
+    demands.some(({ id }) => proxyRequirementIds.some((other) => other === id)),
+  );
+  const pool = isProxyRun ? facts.pools[0] : undefined;
   const runs =
     pool === undefined
       ? explainProbeScenarios(states.matches, scenarios, { probes, isContractRequired })

@@ -46,7 +46,7 @@ export async function describeRoutes(facts: Facts, claims: Claims) {
   };
 }
 
-/** Settles a link's status. It is sound only if its proxy has no error, and it rests on no assumption. */
+/** Settles a link's status. It is sound only if its proxy has no error, and it rests on no assumption. A defect that is not judged leaves it unknown. */
 function judgeLink(link: ResolvedLink, facts: Facts): JudgedLink {
   const { status, assumption } = link;
   const violations = runRules(facts, [listLinkSubjects(link)]);
