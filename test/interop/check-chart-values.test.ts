@@ -58,7 +58,7 @@ test("the summary counts a chart as a chart", needs(parts.helm), async () => {
   const reports = await checkPaths([chart.path], { hasNoScenarios: true });
   const sourceOf = (file: string) => readFileSync(file, "utf8");
   const text = formatReports(reports, "table", { isBrief: true, sourceOf });
-  assert.match(text, /! No errors, but 1 warning: 1 chart checked \(1 probe\)/);
+  assert.match(text, /✓ No known mistake found: 1 chart checked \(1 probe\)/);
   assert.ok(text.includes("pass --verbose"), text);
 });
 

@@ -113,7 +113,7 @@ test(
 );
 
 const node = `    image: lightninglabs/lnd:v0.20.1-beta
-    command: --db.backend=etcd --db.etcd.host=etcd:2379 --cluster.enable-leader-election
+    command: --db.backend=etcd --db.etcd.host=etcd:2379 --cluster.enable-leader-election --noseedbackup
     restart: always
     env_file: lnd.env
     healthcheck:
