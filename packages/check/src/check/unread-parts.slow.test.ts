@@ -47,7 +47,7 @@ test("an EnvironmentFile among the files is read, also with a BOM and CRLF, and 
 
 test("the entrypoint of a built image keeps a single node from passing --strict", async (t) => {
   const compose =
-    "services:\n  lnd: {build: ., command: --bitcoin.signet --bitcoin.node=neutrino}\n";
+    "services:\n  lnd: {build: ., image: acme/lnd, command: --bitcoin.signet --bitcoin.node=neutrino}\n";
   assert.deepEqual((await check(t, { "compose.yaml": compose })).verdict, ["could-not-run"]);
 });
 
