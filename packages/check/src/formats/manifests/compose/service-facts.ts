@@ -28,6 +28,9 @@ export function runsLnd(
     /entrypoint|start|run|lnd/.test(program);
   if ((nodeAt(node, "entrypoint") !== undefined && !startsScript) || /(?:^|\/)lncli$/.test(program))
     return false;
+  // The name of a build context, such as `.`, may say nothing about its program.
+  if (nodeAt(node, "build") !== undefined && argv.some((word) => word.startsWith("--bitcoin.node")))
+    return true;
   const image =
     interpolator.at(node, "image") ??
     interpolator.at(node, "build", "context") ??
