@@ -6,6 +6,7 @@ import { startHeldLab } from "../lab.ts";
 import { outcomeOf } from "../model/check-report.ts";
 import { kubernetesTimings } from "../model/deployment/probe.ts";
 import { assertRows } from "../testing/assert-rows.ts";
+import { analyzeFile } from "./analyze-file.ts";
 import { checkCommand } from "./check-command.ts";
 import { checkFiles } from "./check-files.ts";
 import type { CheckSettings } from "./check-settings.ts";
@@ -136,7 +137,7 @@ test("a file with nothing to judge never holds: it is unrelated, or a problem if
     [["nginx.conf", "lnd"], "could-not-run 0 nginx.conf:1:1: this directive has no ;"],
     [
       ["a.sh", unknown],
-      "could-not-run isUnjudged 0 a.sh:1:16: a.sh: its result depends on my-check, which is not known here; check the command that queries lnd with --command",
+      'could-not-run isUnjudged 0 a.sh:1:16: a.sh: its result depends on my-check, which is not known here; check the command that queries lnd with --command; if you have tested it, write "# leaderlab-ignore PROBE020: your reason" above this line',
     ],
     [
       [
@@ -214,11 +215,15 @@ test("a proxy is linted but not started if it cannot fail over, cannot be starte
     string?,
     Partial<CheckSettings>?,
   ]) => {
+    const analyzed = await analyzeFile(
+      { file: "lnd.conf", text: "alias=a" },
+      { contract: "serving" },
+    );
     // A proxy that would be started is aborted before that.
     const signal = AbortSignal.abort(new Error("started"));
     const run = runProxyFile(
       { file: "f", text },
-      { kind, nodes },
+      { ...analyzed, kind, nodes },
       { ...settings, signal, ...more },
     );
     const {

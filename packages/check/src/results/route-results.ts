@@ -4,10 +4,12 @@ import type { Survival } from "../model/check-report.ts";
 import type { Linted } from "../model/file-kind.ts";
 import type { ResolvedLink } from "../model/route/resolved-route.ts";
 import type { RouteLink } from "../model/route/route.ts";
+import { linkRules } from "../model/route/route.ts";
 import { splitOwners } from "../model/subject.ts";
 import { isError } from "../rules/rule.ts";
 import { runRules } from "../rules/run-rules.ts";
 import { listLinkSubjects } from "../rules/subjects.ts";
+import { isUnjudged } from "../rules/to-finding.ts";
 import type { JudgedLink, JudgedRoute } from "./consequences.ts";
 import { findConsequence, limitSurvival } from "./consequences.ts";
 
@@ -36,22 +38,26 @@ export async function describeRoutes(facts: Facts, claims: Claims) {
       links: links.map(toRouteLink),
       ...(isPartial && { isPartial }),
     })),
-    unjudged: unreadable.map(({ text, advice, position }) => ({
+    unjudged: unreadable.map(({ kind, text, advice, position }) => ({
+      rule: linkRules[kind],
       message: advice === undefined ? text : `${text}. ${advice}`,
       ...(position && { position }),
     })),
   };
 }
 
-/** Settles a link's status. It is sound only if its proxy has no error, and it rests on no assumption. */
+/** Settles a link's status. It is sound only if its proxy has no error, and it rests on no assumption. A defect that is not judged leaves it unknown. */
 function judgeLink(link: ResolvedLink, facts: Facts): JudgedLink {
   const { status, assumption } = link;
   const violations = runRules(facts, [listLinkSubjects(link)]);
   const error = violations.find(isError);
   if (status !== "broken" && error !== undefined)
     return { ...breakLink(link, error.position), violations };
+  const unread = violations.find(isUnjudged);
+  if (unread !== undefined && violations.every(isUnjudged) && link.sharedIds === undefined)
+    return { ...link, status: "unknown", advice: unread.advice, violations };
   if (status === "sound" && assumption !== undefined)
-    return { ...link, status: "unknown", advice: assumption, violations };
+    return { ...link, status: "unknown", advice: assumption, isAssumed: true, violations };
   return { ...link, violations };
 }
 
@@ -93,6 +99,13 @@ async function limitClaims(
   };
 }
 
-function toRouteLink({ kind, status, text, position, advice }: ResolvedLink): RouteLink {
-  return { kind, status, text, ...(position && { position }), ...(advice && { advice }) };
+function toRouteLink({ kind, status, text, position, advice, isAssumed }: ResolvedLink): RouteLink {
+  return {
+    kind,
+    status,
+    text,
+    ...(position && { position }),
+    ...(advice && { advice }),
+    ...(isAssumed && { isAssumed }),
+  };
 }

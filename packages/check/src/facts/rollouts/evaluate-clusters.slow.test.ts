@@ -5,7 +5,9 @@ import { judgeFile } from "../../check/judge-file.ts";
 import { readManifest } from "../../formats/manifests/kubernetes/read-manifest.ts";
 import { breaks } from "../../model/check-report.ts";
 import { joinDeployments } from "../../model/deployment/join-deployments.ts";
+import type { Finding } from "../../model/finding.ts";
 import { analyzeDeployment } from "../../results/analyze-deployment.ts";
+import { needsFix } from "../../rules/needs-fix.ts";
 import { toFinding } from "../../rules/to-finding.ts";
 
 const ready = `{exec: {command: [sh, -c, "timeout 4 lncli state | grep -q SERVER_ACTIVE"]}, timeoutSeconds: 5}`;
@@ -46,9 +48,9 @@ spec: {selector: {app: lnd}, ports: [{port: 10009}]}
 const settings = { contract: "serving" } as const;
 const judge = (text: string, kubernetes?: string) =>
   judgeFile({ file: "lnd.yaml", text }, { ...settings, ...(kubernetes && { kubernetes }) });
-const rulesIn = (found: { readonly findings: readonly { rule: string; severity: string }[] }) =>
+const rulesIn = (found: { readonly findings: readonly Finding[] }) =>
   found.findings.flatMap(({ rule, severity }) =>
-    severity === "note" ? [] : [`${rule} ${severity}`],
+    needsFix({ rule, severity }) ? [`${rule} ${severity}`] : [],
   );
 
 test("a cluster that survives says how long its clients had no node", async () => {
@@ -92,7 +94,7 @@ test("a single node without an election is judged alike on Kubernetes and in com
 `;
   for (const [file, text] of Object.entries({ "lnd.yaml": manifest, "compose.yaml": compose })) {
     const { findings, tables = [] } = await judgeFile({ file, text }, settings);
-    assert.deepEqual(rulesIn({ findings }), ["PROBE022 warning"], file);
+    assert.deepEqual(rulesIn({ findings }), ["PROBE022 note"], file);
     assert.equal(tables.length, 1, file);
     assert.deepEqual(
       tables.flatMap(({ rows }) => rows.filter(breaks)),

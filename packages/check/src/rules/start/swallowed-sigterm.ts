@@ -4,13 +4,14 @@ import type { CheckRule } from "../rule.ts";
 export const swallowedSigterm: CheckRule = {
   id: "START008",
   family: "start",
-  severity: "warning",
+  impact: { consequence: "delay" },
   title: "a shell that does not pass SIGTERM on to lnd",
   reason:
     "Only a container's main process gets SIGTERM. If that is a shell which runs lnd as its child, lnd is killed after the grace period without resigning, and the next node waits until the leader's session has expired.",
   advice:
     "Start lnd with exec, and not in a pipeline or in the background. Or forward the signal with a trap.",
   example: { wrong: "sh -c 'lnd | tee lnd.log'", right: "sh -c 'exec lnd'" },
+  isFixedAsNote: true,
   check: {
     *node({ node }) {
       const position = node.effective?.shutdown.swallowedAt;
