@@ -1,4 +1,9 @@
-import { createScaledClock, createSeededRandom, createSystemRandom } from "@leaderlab/clock";
+import {
+  createScaledClock,
+  createSeededRandom,
+  createSystemRandom,
+  requireRealNextTick,
+} from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { checkOptions } from "@leaderlab/options";
@@ -39,6 +44,7 @@ export async function startCluster(given: StartClusterOptions = {}): Promise<Clu
 }
 
 async function startSocketsCluster(options: AllClusterOptions): Promise<Cluster> {
+  requireRealNextTick();
   if (options.clock === "virtual" && options.etcd !== undefined) {
     throw new TypeError(
       'startCluster: the leases of an external etcd run in real time. Remove etcd or clock: "virtual".',

@@ -1,4 +1,10 @@
-import { abortable, type Clock, ignoreTimeout, withTimeout } from "@leaderlab/clock";
+import {
+  abortable,
+  type Clock,
+  ignoreTimeout,
+  requireRealNextTick,
+  withTimeout,
+} from "@leaderlab/clock";
 import type { Cluster } from "@leaderlab/cluster";
 import { conflict } from "./conflict.ts";
 import { LabWaits, obstacleGraceMs } from "./lab-waits.ts";
@@ -42,6 +48,7 @@ export class LabLifecycle {
 
   /** Runs a call, synchronously if no other is acting. `description` completes "cannot …". */
   async run<T>(description: string, call: LabCall<T>): Promise<T> {
+    requireRealNextTick();
     if (this.#pendingCalls.size >= maxPendingCalls) {
       throw conflict(
         `cannot ${description}: ${maxPendingCalls} calls are pending. Await them first.`,
