@@ -149,3 +149,15 @@ for (const jumpMs of [8 * 3_600_000, -3_600_000]) {
     assert.equal(lead(), 5000);
   });
 }
+
+test("a repeating timer that is due at the end of an advance fires despite rounding", async () => {
+  const { clock } = lab();
+  clock.setSpeed(0);
+  let count = 0;
+  const timer = clock.setTimer(0.1, () => {
+    count++;
+    timer.reset(0.1);
+  });
+  await clock.advance(0.3);
+  assert.equal(count, 3);
+});

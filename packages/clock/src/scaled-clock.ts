@@ -15,6 +15,9 @@ const maxTimersPerAdvance = 10_000_000;
 /** Smaller differences between the base clock's two times are rounding, not a jump. */
 const minJumpMs = 100;
 
+/** A sum of delays can miss the end of an advance by this much, because of floating-point rounding. */
+const roundingMs = 0.001;
+
 /**
  * A clock that follows a base clock at an adjustable speed, and can be paused.
  *
@@ -138,7 +141,7 @@ class AdjustableClock implements ScaledClock {
     await waitForIdle();
     for (let fired = 0; this.#speed === 0; fired++) {
       const next = this.#timers.first;
-      if (next === undefined || next.dueMs > untilMs) break;
+      if (next === undefined || next.dueMs > untilMs + roundingMs) break;
       if (fired >= maxTimersPerAdvance) throw new Error("advance: timers keep setting timers");
       await this.#jumpToAndFire(next, waitForIdle);
     }
