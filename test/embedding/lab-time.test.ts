@@ -89,6 +89,23 @@ test("a day skips nothing of a failover or a fault", async () => {
   assert.ok(findMs("exited", "lnd-2") - findMs("faultInjected") < 120_000);
 });
 
+test("a leader that is killed during an advance is replaced on time", async () => {
+  await using lab = await startLab({ nodes: 2, clock: "virtual" });
+  // The advance decides whether to skip in one of these turns of the event loop.
+  for (let turns = 7; turns <= 11; turns++) {
+    await lab.advance("2m");
+    const leader = lab.node("lnd");
+    const listEvents = recordEvents(lab);
+    const advanced = lab.advance("1h");
+    for (let turn = 0; turn < turns; turn++) await settle();
+    await Promise.all([leader.kill(), advanced]);
+    await lab.waitForLeader();
+    const findMs = (kind: string) => Number(listEvents().find((each) => each.kind === kind)?.atMs);
+    assert.ok(findMs("elected") - findMs("killed") < 4000, `killed after ${turns} turns`);
+    await leader.start();
+  }
+});
+
 test("a call waits for a concurrent call to remove its obstacle, or else does nothing", async () => {
   await using lab = await startLab({ nodes: 2, db: "etcd", clock: "virtual", ttl: "90s" });
   const [leader, etcd] = [lab.node("lnd"), lab.node("etcd")];

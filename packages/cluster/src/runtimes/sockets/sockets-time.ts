@@ -29,8 +29,6 @@ const maxTurns = 2000;
 const maxStepMs = 120_000;
 /** How often `runUntilSettled` advances a paused clock, in real time. */
 const pollIntervalMs = 5;
-/** Smaller differences between two times are rounding errors. */
-const roundingMs = 0.001;
 
 export interface SocketsTimeOptions {
   readonly clock: Clock;
@@ -127,29 +125,23 @@ export class SocketsTime implements TimeControl {
   async advance(duration: Duration): Promise<void> {
     const ms = toMilliseconds(duration, "advance");
     await this.#advanceExclusively(async (clock) => {
-      const untilMs = clock.now() + ms;
-      do {
-        await this.#stepUntil(clock, untilMs);
+      const resumes: (() => void)[] = [];
+      const resumeHeartbeats = () => {
+        for (const resume of resumes.splice(0)) resume();
+      };
+      const prepareJump = async () => {
+        resumeHeartbeats();
         if (clock.speed === 0) await clock.advance(0, () => this.#waitForIdle());
-      } while (clock.speed === 0 && clock.now() < untilMs - roundingMs);
+        // The jump follows in the same turn of the event loop, so no fault can begin before it.
+        resumes.push(...this.#listSkippableClocks().map((skipped) => skipped.suspend()));
+      };
+      await clock.advance(ms, prepareJump).finally(resumeHeartbeats);
     });
   }
 
   /** Sets the function that returns the clocks whose timers an advance may skip at that moment. */
   skipHeartbeats(listClocks: () => readonly HeartbeatClock[]): void {
     this.#listSkippableClocks = listClocks;
-  }
-
-  /** Fires the next timer that cannot be skipped, or moves to `untilMs` if that comes first. */
-  async #stepUntil(clock: ScaledClock, untilMs: number): Promise<void> {
-    const end = clock.setTimer(untilMs - clock.now(), () => {});
-    const resumes = this.#listSkippableClocks().map((heartbeatClock) => heartbeatClock.suspend());
-    try {
-      await clock.step();
-    } finally {
-      end.cancel();
-      for (const resume of resumes) resume();
-    }
   }
 
   /**
