@@ -106,6 +106,13 @@ test("a leader that is killed during an advance is replaced on time", async () =
   }
 });
 
+test("a peer that is started while it shuts down serves afterwards", async () => {
+  await using lab = await startLab();
+  const alice = lab.node("alice");
+  await Promise.all([alice.stop(), alice.start()]);
+  assert.equal(alice.state, "SERVER_ACTIVE");
+});
+
 test("a call waits for a concurrent call to remove its obstacle, or else does nothing", async () => {
   await using lab = await startLab({ nodes: 2, db: "etcd", clock: "virtual", ttl: "90s" });
   const [leader, etcd] = [lab.node("lnd"), lab.node("etcd")];

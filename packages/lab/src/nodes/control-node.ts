@@ -97,6 +97,7 @@ export async function startPeer(
   { cluster, waits }: LabLifecycle,
   peer: ClusterNode,
 ): Promise<void> {
+  await waits.require(`start ${peer.name}`, () => peer.status !== "stopping");
   const { holdIn } = peer.overrides;
   await waits.settle(cluster.peers.startPeer(peer), {
     keepsPace: true,
