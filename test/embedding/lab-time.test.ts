@@ -140,6 +140,12 @@ test("a call waits for a concurrent call to remove its obstacle, or else does no
   assert.equal(leader.state, undefined);
 });
 
+test("the verdict on missed events needs no database", async () => {
+  await using lab = await startLab({ nodes: 2, db: "etcd", clock: "virtual" });
+  await lab.node("etcd").kill();
+  assert.deepEqual(await lab.counterparty.missedEvents(), []);
+});
+
 test("a node that is shutting down counts as offline, and is killed if it is paused", async () => {
   await using lab = await startLab({ nodes: 2, clock: "virtual" });
   const { height } = lab.status();

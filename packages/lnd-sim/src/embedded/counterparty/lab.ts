@@ -88,10 +88,16 @@ export class Lab {
   }
 
   /** Waits for a node that is starting or failing over, and throws if it is offline. */
-  async requireServing(node: CounterpartyNode, signal: AbortSignal): Promise<CounterpartyNode> {
+  async requireOnline(node: CounterpartyNode, signal: AbortSignal): Promise<CounterpartyNode> {
     await node.waitUntilStarted?.(signal);
     const current = this.node("node", node.name);
-    if (!current.isServing) throw new CounterpartyError("conflict", describeOffline(current));
+    if (current.isServing) return current;
+    throw new CounterpartyError("conflict", describeOffline(current));
+  }
+
+  /** Like `requireOnline`, but also throws if the node cannot reach its database. */
+  async requireServing(node: CounterpartyNode, signal: AbortSignal): Promise<CounterpartyNode> {
+    const current = await this.requireOnline(node, signal);
     await current.waitForDatabase?.(signal);
     return current;
   }

@@ -17,7 +17,7 @@ export async function waitForDeliveries(lab: Lab, signal: AbortSignal): Promise<
   const nodes = lab.deps.nodes();
   const appNode = nodes.find(({ isPeer }) => !isPeer) ?? nodes[0];
   if (appNode === undefined) return emptyReport;
-  const identity = await lab.identify(await lab.requireServing(appNode, signal), signal);
+  const identity = await lab.identify(await lab.requireOnline(appNode, signal), signal);
   const log = lab.deps.lightning.deliveries?.logs.get(identity ?? "");
   if (log === undefined) {
     const message = `the lab has no record of what ${appNode.name} has sent; use simulated nodes, and remove history: false`;
