@@ -89,6 +89,30 @@ test("a day skips nothing of a failover or a fault", async () => {
   assert.ok(findMs("exited", "lnd-2") - findMs("faultInjected") < 120_000);
 });
 
+test("a leader that is killed during an advance is replaced on time", async () => {
+  await using lab = await startLab({ nodes: 2, clock: "virtual" });
+  // The advance decides whether to skip in one of these turns of the event loop.
+  for (let turns = 7; turns <= 11; turns++) {
+    await lab.advance("2m");
+    const leader = lab.node("lnd");
+    const listEvents = recordEvents(lab);
+    const advanced = lab.advance("1h");
+    for (let turn = 0; turn < turns; turn++) await settle();
+    await Promise.all([leader.kill(), advanced]);
+    await lab.waitForLeader();
+    const findMs = (kind: string) => Number(listEvents().find((each) => each.kind === kind)?.atMs);
+    assert.ok(findMs("elected") - findMs("killed") < 4000, `killed after ${turns} turns`);
+    await leader.start();
+  }
+});
+
+test("a peer that is started while it shuts down serves afterwards", async () => {
+  await using lab = await startLab();
+  const alice = lab.node("alice");
+  await Promise.all([alice.stop(), alice.start()]);
+  assert.equal(alice.state, "SERVER_ACTIVE");
+});
+
 test("a call waits for a concurrent call to remove its obstacle, or else does nothing", async () => {
   await using lab = await startLab({ nodes: 2, db: "etcd", clock: "virtual", ttl: "90s" });
   const [leader, etcd] = [lab.node("lnd"), lab.node("etcd")];
@@ -114,6 +138,12 @@ test("a call waits for a concurrent call to remove its obstacle, or else does no
   await leader.pause();
   await Promise.all([leader.stop(), leader.resume()]);
   assert.equal(leader.state, undefined);
+});
+
+test("the verdict on missed events needs no database", async () => {
+  await using lab = await startLab({ nodes: 2, db: "etcd", clock: "virtual" });
+  await lab.node("etcd").kill();
+  assert.deepEqual(await lab.counterparty.missedEvents(), []);
 });
 
 test("a node that is shutting down counts as offline, and is killed if it is paused", async () => {
