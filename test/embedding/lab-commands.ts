@@ -77,7 +77,7 @@ const otherCalls: readonly Call[] = [
   pay,
   { text: "heal()", run: (lab) => lab.heal(), verify: (lab) => assert.deepEqual(lab.faults, []) },
   { text: "advance(2s)", run: (lab) => lab.advance("2s") },
-  { text: "advance(2m)", run: (lab) => lab.advance("2m") },
+  { text: "advance(70s)", run: (lab) => lab.advance("70s") },
   { text: "time.pause()", run: async (lab) => lab.time.pause() },
   { text: "time.resume()", run: async (lab) => lab.time.resume() },
   { text: "addPeer(bob)", effects: /^(bob|chain) /, run: (lab) => lab.addPeer("bob") },

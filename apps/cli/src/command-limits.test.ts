@@ -191,7 +191,7 @@ test("the flags of the other commands reach their options", async () => {
       etcd: [{ address: "a:1", isTls: true, insecureSkipVerify: false }],
     },
     "replay --at 1s f": { path: "f", atMs: 1000 },
-    "fix f": { settings: { contract: "serving" } },
+    "fix f": { settings: { contract: "serving", isContractRequired: false } },
     "fix f --kind script --shell bash --role waiter": {
       settings: { contract: "serving", kind: "script", shell: "bash", role: "waiter" },
     },

@@ -1,4 +1,4 @@
-import type { Cluster, ClusterNode, ClusterProcess, ServerProcess } from "@leaderlab/cluster";
+import type { Cluster, ClusterNode, ClusterProcess } from "@leaderlab/cluster";
 import { clusterName } from "@leaderlab/lnd-sim";
 import { conflict } from "./conflict.ts";
 import type { LabLifecycle } from "./lab-lifecycle.ts";
@@ -33,17 +33,16 @@ export async function controlProcess(
 ): Promise<void> {
   const { cluster } = lifecycle;
   const node = typeof target === "string" ? undefined : target;
-  const process = node ?? (cluster.process(target as string) as ServerProcess);
+  const process = node ?? cluster.process(target as string);
   const isPeer = node !== undefined && !cluster.nodes.includes(node);
   const description = `${action} ${process.name}`;
   // Scripts rely on a peer accepting a repeated action. A restart accepts any state too.
   const isLenient = isPeer || action === "restart";
   const control = { lifecycle, process, node, isPeer, isLenient, awaitsElection, description };
   for (const step of action === "restart" ? (["stop", "start"] as const) : [action]) {
-    // Only etcd with a single member resumes by itself when it is stopped.
-    const mustBeAwake = step === "stop" && (node !== undefined || cluster.etcd.members.length > 0);
     await lifecycle.run(description, {
-      findObstacle: () => (mustBeAwake ? findPauseObstacle(cluster, process) : undefined),
+      // A paused etcd resumes when it is stopped, but a node could then write to a stale channel.
+      findObstacle: () => (step === "stop" && node ? findPauseObstacle(cluster, node) : undefined),
       async act(endTurn) {
         if (node && findNode(cluster, node.name) !== node) {
           throw conflict(`${node.name} was removed from the lab`);
