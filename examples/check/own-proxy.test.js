@@ -60,5 +60,5 @@ const subject = { entrances, places };
 
 // Without `scenarios`, the contract has all eight.
 for (const { name, run } of proxyContract({ scenarios: ["steady", "kill"] }).cases) {
-  test(name, () => run(subject));
+  test(name, (t) => run(subject, t));
 }

@@ -7,5 +7,5 @@ const probe = {
 const contract = probeContract({ contract: "serving", timeoutMs: 3000 });
 
 describe(contract.name, () => {
-  for (const { name, run } of contract.cases) test(name, () => run(probe), 60_000);
+  for (const { name, run } of contract.cases) test(name, (t) => run(probe, t), 60_000);
 });

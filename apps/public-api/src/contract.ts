@@ -3,7 +3,7 @@
  *
  * @example
  * const probe = { command: "lncli state | grep -q SERVER_ACTIVE" };
- * for (const { name, run } of probeContract({ lncli }).cases) test(name, () => run(probe));
+ * for (const { name, run } of probeContract({ lncli }).cases) test(name, (t) => run(probe, t));
  *
  * @module
  */

@@ -6,9 +6,10 @@ export interface ContractCase<Subject> {
   readonly name: string;
   /**
    * Resolves if the case passes. Otherwise rejects with a ContractError that says what happened
-   * instead.
+   * instead. Pass the test's `context` from node:test or Vitest to make a broken setup one failure:
+   * the first case that meets it rejects, and the others are skipped.
    */
-  run(subject: Subject): Promise<void>;
+  run(subject: Subject, context?: { skip(reason: string): unknown }): Promise<void>;
 }
 
 /**

@@ -33,7 +33,7 @@ const questions = ["failover", "rollout", "drain"] as const;
  *
  * @example
  * const manifest = { path: "deploy/lnd.yaml" };
- * for (const { name, run } of manifestContract().cases) test(name, () => run(manifest));
+ * for (const { name, run } of manifestContract().cases) test(name, (t) => run(manifest, t));
  */
 export function manifestContract(given: ManifestContractOptions = {}): Contract<ManifestSubject> {
   const options = checkOptions("manifestContract", given, manifestContractTable);

@@ -40,11 +40,23 @@ test("a probe of the status alone fails in a standby's states, with a message th
   assert.ok(!found.has("states/SERVER_ACTIVE"));
 });
 
-test("a probe that cannot run fails one case with the reason", async () => {
+test("a probe that cannot run fails one case, and skips the others if the runner can", async () => {
+  const { cases } = probeContract();
+  const subject = { url: "ftp://localhost/v1/state" };
+  const skipped: string[] = [];
+  const context = { skip: (reason: string) => skipped.push(reason) };
+  const results = await Promise.allSettled(cases.map(({ run }) => run(subject, context)));
+  assert.equal(results.filter(({ status }) => status === "rejected").length, 1);
+  assert.equal(skipped.length, cases.length - 1);
+  const alone = cases.at(-1);
+  await assert.rejects(async () => alone?.run({ ...subject }, context), /could not be run/);
+});
+
+test("a probe that cannot run passes no case", async () => {
   const contract = probeContract();
   const found = await failures(contract, { url: "ftp://localhost/v1/state" });
-  assert.equal(found.size, 1);
-  assert.match(found.get("rules") ?? "", /could not be run: --url takes/);
+  assert.equal(found.size, contract.cases.length);
+  assert.match(found.get("states/SERVER_ACTIVE") ?? "", /could not be run: --url takes/);
 });
 
 test("a probe that is a program of the user's is run, and has to query the node", async (t) => {

@@ -42,7 +42,7 @@ const subjectRule = is.matching(
  *
  * @example
  * const probe = { command: "lncli state | grep -q SERVER_ACTIVE" };
- * for (const { name, run } of probeContract({ lncli }).cases) test(name, () => run(probe));
+ * for (const { name, run } of probeContract({ lncli }).cases) test(name, (t) => run(probe, t));
  */
 export function probeContract(
   given: WithDurations<ProbeContractOptions> = {},

@@ -74,7 +74,7 @@ const placesRule = is.matching(
  *
  * @example
  * const proxy = { config: { file: "haproxy.cfg", text } };
- * for (const { name, run } of proxyContract().cases) test(name, () => run(proxy));
+ * for (const { name, run } of proxyContract().cases) test(name, (t) => run(proxy, t));
  */
 export function proxyContract(options: ProxyContractOptions = {}): Contract<ProxySubject> {
   checkOptions("proxyContract", options, proxyContractTable);
