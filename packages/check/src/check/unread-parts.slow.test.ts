@@ -51,6 +51,45 @@ test("the entrypoint of a built image keeps a single node from passing --strict"
   assert.deepEqual((await check(t, { "compose.yaml": compose })).verdict, ["could-not-run"]);
 });
 
+const flags = "--bitcoin.signet --bitcoin.node=neutrino";
+const election = "--cluster.enable-leader-election --db.etcd.host=etcd.internal:2379";
+
+/** Checks a service that is built from a Dockerfile with these instructions. */
+const checkBuilt = async (t: TestContext, instructions: string, files = {}, build = "./image") => {
+  const compose = `services:\n  lnd: {build: ${build}, restart: always, command: ${flags}}\n`;
+  const dockerfile = `FROM lightninglabs/lnd:v0.19.0-beta\n${instructions}\n`;
+  const all = { "compose.yaml": compose, "image/Dockerfile": dockerfile, ...files };
+  return (await check(t, all)).verdict;
+};
+
+test("the entrypoint of a built image is read from its Dockerfile", async (t) => {
+  const copy = 'WORKDIR /app\nCOPY start.sh .\nRUN chmod +x start.sh\nENTRYPOINT ["./start.sh"]';
+  const script = { "image/start.sh": `#!/bin/sh\nexec lnd \${EXTRA:-} "$@"\n` };
+  assert.deepEqual(await checkBuilt(t, "RUN apk add jq"), ["holds"]);
+  assert.deepEqual(await checkBuilt(t, copy, script), ["holds"]);
+  const clustered = await checkBuilt(t, `${copy}\nENV EXTRA="${election}"`, script);
+  assert.ok(clustered.includes("ROUTE004"));
+  const copied = { "image/node.ini": `${election.replaceAll("--", "\n").replace(" ", "=true")}\n` };
+  assert.ok(
+    (await checkBuilt(t, "COPY node.ini /root/.lnd/lnd.conf", copied)).includes("ROUTE004"),
+  );
+});
+
+test("a built image stays unread if its Dockerfile does not settle how lnd starts", async (t) => {
+  const entrypoint = 'ENTRYPOINT ["/start.sh"]';
+  const script = { "image/start.sh": '#!/bin/sh\nexec lnd "$@"\n' };
+  for (const instructions of [
+    entrypoint,
+    `COPY --from=tools start.sh /\n${entrypoint}`,
+    `COPY start.sh /\nRUN sed -i s/a/b/ /start.sh\n${entrypoint}`,
+    "RUN generate > /root/.lnd/lnd.conf",
+    "COPY absent.conf /root/.lnd/lnd.conf",
+    "FROM acme/lnd",
+  ])
+    assert.deepEqual(await checkBuilt(t, instructions, script), ["could-not-run"], instructions);
+  assert.deepEqual(await checkBuilt(t, "", {}, "{context: image, target: dev}"), ["could-not-run"]);
+});
+
 test("nodes on plain hosts are compared with the proxy that is checked with them", async (t) => {
   const node = (id: string, listen = "0.0.0.0") =>
     `${conf}rpclisten=${listen}:10009\nrestlisten=0.0.0.0:8080\ndb.backend=etcd\ndb.etcd.host=etcd.internal:2379\ncluster.enable-leader-election=true\ncluster.id=${id}\n`;

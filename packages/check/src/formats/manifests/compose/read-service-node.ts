@@ -7,6 +7,7 @@ import type { YamlNode } from "../../../model/files/yaml-node.ts";
 import { nodeAt, textAt } from "../../../model/files/yaml-node.ts";
 import { findUnmodelledKeys } from "./compose-keys.ts";
 import type { ComposeInterpolator } from "./compose-texts.ts";
+import type { BuiltProcess } from "./read-build.ts";
 import { readVariables } from "./service-facts.ts";
 
 /** The parts of a service that `readService` has already read. */
@@ -15,13 +16,15 @@ interface ServiceParts {
   readonly mounts: Pick<ProcessSpec, "volumes" | "paths" | "readFile">;
   /** Its `entrypoint` and `command`. */
   readonly argv: readonly string[];
+  /** How its image starts lnd, if its Dockerfile shows that. */
+  readonly built: BuiltProcess | undefined;
 }
 
 /** Reads the flags that an lnd service spells out, and how Docker starts it. */
 export function readServiceNode(
   subject: string,
   node: YamlNode,
-  { interpolator, mounts, argv: words }: ServiceParts,
+  { interpolator, mounts, argv: words, built }: ServiceParts,
 ): DeclaredNode {
   const scalars = ["entrypoint", "command"].flatMap((field) => {
     const value = nodeAt(node, field);
@@ -30,12 +33,9 @@ export function readServiceNode(
     );
   });
   const scripts = scalars.map((word) => interpolator.script(word).text);
-  const image = interpolator.at(node, "image");
-  const { argv, isPartial } = withImageEntrypoint(
-    image,
-    words,
-    nodeAt(node, "entrypoint") !== undefined,
-  );
+  const image = built?.image ?? interpolator.at(node, "image");
+  const hasEntrypoint = built !== undefined || nodeAt(node, "entrypoint") !== undefined;
+  const { argv, isPartial } = withImageEntrypoint(image, built?.argv ?? words, hasEntrypoint);
   const hostname = interpolator.at(node, "hostname");
   const position = nodeAt(node, "hostname")?.position ?? node.position;
   const variables = [...readVariables(node, interpolator)];
@@ -48,10 +48,11 @@ export function readServiceNode(
       text.replace(/\{\{\s*\.(?:Task|Node)\.\w+\s*\}\}/g, String(ordinal + 1));
     const ownName = `${subject.replace("service ", "")}-${ordinal + 1}`;
     const env = new Map([
+      ...(built?.env ?? []),
       ["HOSTNAME", fill(hostname ?? ownName)],
       ...variables.map(([name, { value }]) => [name, fill(value)] as const),
     ]);
-    return { main: { argv: argv.map(fill), env, hasUnknownEnv, ...mounts } };
+    return { main: { argv: argv.map(fill), env, hasUnknownEnv, ...mounts, ...built?.files } };
   };
   const isConfigured = ["command", "entrypoint", "environment", "env_file", "volumes"].some(
     (field) => nodeAt(node, field) !== undefined,

@@ -21,6 +21,7 @@ import {
   type YamlNode,
 } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
+import { readBuiltProcess } from "./read-build.ts";
 import { type ContainerCommand, readContainerCommand } from "./read-command-field.ts";
 import { isDisabled, readHealthcheck, unknownFields } from "./read-healthcheck.ts";
 import { readServiceNode } from "./read-service-node.ts";
@@ -70,7 +71,9 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
   );
   const command = containerCommand && withScriptFile(containerCommand, find);
 
-  const isLnd = runsLnd(node, command?.argv ?? [], interpolator);
+  const argv = containerCommand?.argv ?? [];
+  const built = readBuiltProcess(node, argv, mounts, context);
+  const isLnd = built !== undefined || runsLnd(node, command?.argv ?? [], interpolator);
 
   const healthcheck = nodeAt(node, "healthcheck");
   const notices = healthcheck?.kind === "map" ? [...unknownFields(healthcheck, subject)] : [];
@@ -105,7 +108,7 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
   return {
     containers: probes.length === 0 ? [] : [{ name: subject, ...containerFields, probes }],
     settings: isLnd
-      ? readServiceNode(subject, node, { interpolator, mounts, argv: containerCommand?.argv ?? [] })
+      ? readServiceNode(subject, node, { interpolator, mounts, argv, built })
       : undefined,
     notices,
     service: {

@@ -19,6 +19,8 @@ export interface Stage {
   readonly shell: readonly string[];
   /** Its last HEALTHCHECK. */
   readonly healthcheck?: Healthcheck;
+  /** All of its instructions, in order. */
+  readonly instructions: readonly Instruction[];
 }
 
 /** A position as the parser reports it: lines and characters count from 0. */
@@ -59,7 +61,8 @@ export function readFinalStage(source: SourceText): Stage {
       stage = stages.get(image.toLowerCase()) ?? emptyStage(image);
       name = instruction.getBuildStage()?.toLowerCase() ?? "";
     } else if (name !== undefined) {
-      stage = applyInstruction(stage, instruction, positions);
+      const instructions = [...stage.instructions, instruction];
+      stage = applyInstruction({ ...stage, instructions }, instruction, positions);
     } else if (instruction instanceof Arg) {
       // Only the arguments before the first stage are in scope in FROM.
       for (const property of instruction.getProperties()) {
@@ -73,7 +76,8 @@ export function readFinalStage(source: SourceText): Stage {
 }
 
 function emptyStage(image: string): Stage {
-  return { image, runs: "", copies: [], inlineFiles: new Map(), shell: ["/bin/sh", "-c"] };
+  const shell = ["/bin/sh", "-c"];
+  return { image, runs: "", copies: [], inlineFiles: new Map(), shell, instructions: [] };
 }
 
 function applyInstruction(

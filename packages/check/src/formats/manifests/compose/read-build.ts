@@ -1,0 +1,99 @@
+import { posix } from "node:path";
+import { readSiblingScript } from "../../../harness/scripts/script-file.ts";
+import { findVolume, type ProcessSpec } from "../../../model/deployment/launch.ts";
+import { isOfficialImage } from "../../../model/deployment/lnd-image.ts";
+import { SourceError } from "../../../model/files/source-error.ts";
+import { nodeAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { readFinalStage } from "../dockerfile/final-stage.ts";
+import { readImageConfig } from "../dockerfile/image-config.ts";
+import type { MountContext } from "./service-facts.ts";
+
+/** How a service starts lnd, with what its Dockerfile adds. */
+export interface BuiltProcess extends Pick<ProcessSpec, "argv" | "env"> {
+  /** The base image, if it is lnd's own and the Dockerfile keeps its binary. */
+  readonly image: string | undefined;
+  /** The mounted files, and those that are copied into the image. */
+  readonly files: Pick<ProcessSpec, "paths" | "readFile">;
+}
+
+/** Matches a command line or a script that starts lnd. */
+const startsLnd =
+  /^(?:\S*\/)?lnd(?:\s|$)|(?:\bexec (?:\S+ ){0,2}|^[ \t]*|-c )(?:\S*\/)?lnd +["$\\-]/m;
+
+/**
+ * Completes a service's `entrypoint` and `command` from its Dockerfile. Returns undefined if the
+ * service does not start lnd, or if the files do not settle how it does.
+ */
+export function readBuiltProcess(
+  service: YamlNode,
+  words: readonly string[],
+  mounts: Pick<ProcessSpec, "volumes" | "paths" | "readFile">,
+  context: MountContext,
+): BuiltProcess | undefined {
+  const build = readBuild(service, context);
+  if (build === undefined) return undefined;
+  const { entrypoint, cmd, env, workdir, copies } = readImageConfig(build.stage);
+  const command = nodeAt(service, "command") === undefined ? cmd : words;
+  const whole = nodeAt(service, "entrypoint") ? words : entrypoint && [...entrypoint, ...command];
+  if (whole === undefined) return undefined;
+  // A RUN instruction that names a file may have changed it.
+  const edits = build.stage.runs.replace(/\b(?:chmod|chown) [^&;|\n]*/g, "");
+  const readCopy = (path: string) => {
+    if (findVolume(mounts.volumes, path) || edits.includes(posix.basename(path))) return undefined;
+    for (const { source, destination } of copies) {
+      if (path !== destination && !path.startsWith(posix.join(destination, "/"))) continue;
+      if (source === undefined && path === destination) return undefined;
+      const text = source && build.read(posix.join(source, posix.relative(destination, path)));
+      if (text) return { text };
+    }
+    return undefined;
+  };
+  const readFile = (path: string) => mounts.readFile(path) ?? readCopy(path);
+  const folders = [context.interpolator.at(service, "working_dir") ?? workdir, "/usr/local/bin"];
+  const argv = whole.map((word, index) => {
+    if (index > 0 && !/^[\w./-]+\.sh$/.test(word)) return word;
+    return folders.map((folder) => posix.resolve("/", folder, word)).find(readFile) ?? word;
+  });
+  const texts = [argv.join(" "), ...argv.map((word) => readFile(word)?.text.text ?? "")];
+  if (!texts.some((text) => startsLnd.test(text))) return undefined;
+  const confs = copies.map(({ destination }) => destination).filter(isLndConf);
+  const hasUnreadConf =
+    /lnd\.conf|cluster\./.test(edits) ||
+    copies.some(({ source, destination }) => !source && destination.endsWith("/.lnd")) ||
+    confs.some((path) => !readFile(path) && !readFile(posix.dirname(path)));
+  if (hasUnreadConf) return undefined;
+  const { image } = build.stage;
+  const replacesLnd = [edits, ...copies.map(({ destination }) => destination)].some((text) =>
+    /bin\/lnd\b/.test(text),
+  );
+  return {
+    argv,
+    env,
+    image: isOfficialImage(image) && !replacesLnd ? image : undefined,
+    files: { paths: [...mounts.paths, ...confs.filter(readFile)], readFile },
+  };
+}
+
+/** Returns whether a path is lnd's configuration, and not a path below it. */
+const isLndConf = (path: string) => /lnd[\w.-]*\.conf$/.test(path) && !path.includes(".conf/");
+
+/** Reads the Dockerfile of a service, unless it builds another stage than the last. */
+function readBuild(service: YamlNode, { interpolator, readFile }: MountContext) {
+  const build = nodeAt(service, "build");
+  if (build === undefined || nodeAt(build, "target") || nodeAt(build, "dockerfile_inline"))
+    return undefined;
+  const folder = interpolator.at(build) ?? interpolator.at(build, "context") ?? ".";
+  if (/^[/~]|[:$]/.test(folder)) return undefined;
+  const read = (path: string) =>
+    readSiblingScript(build.position, posix.join(folder, path), readFile);
+  const file = interpolator.at(build, "dockerfile") ?? "Dockerfile";
+  const text = read(file)?.text;
+  // An argument may choose another base image.
+  if (text === undefined || (nodeAt(build, "args") && /^FROM +\$/im.test(text))) return undefined;
+  try {
+    return { stage: readFinalStage({ file, text }), read };
+  } catch (error) {
+    if (error instanceof SourceError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,66 @@
+import { posix } from "node:path";
+import { Copy, Env } from "dockerfile-ast";
+import { unknownValue } from "../../../model/deployment/launch.ts";
+import { isOfficialImage } from "../../../model/deployment/lnd-image.ts";
+import { parseExecForm, type Stage } from "./final-stage.ts";
+
+/** A file or folder that COPY or ADD puts into an image. */
+interface ImageCopy {
+  /** Its path in the build context. Undefined if it comes from another stage or a here-document. */
+  readonly source: string | undefined;
+  /** The absolute path that it is copied to, or into. */
+  readonly destination: string;
+}
+
+/** What a Dockerfile says about the containers of its image. */
+export interface ImageConfig {
+  /** Undefined if it is inherited from a base image that may have any. */
+  readonly entrypoint: readonly string[] | undefined;
+  readonly cmd: readonly string[];
+  readonly env: ReadonlyMap<string, string>;
+  readonly workdir: string;
+  /** The copies, last one first. */
+  readonly copies: readonly ImageCopy[];
+}
+
+/** Base images that have no entrypoint. */
+const plainImage =
+  /^(?:docker\.io\/)?(?:library\/)?(?:alpine|debian|ubuntu|golang|scratch)(?:[:@]|$)/;
+
+/** Applies a stage's ENTRYPOINT, CMD, ENV, WORKDIR, COPY and ADD instructions. */
+export function readImageConfig({ image, instructions, shell }: Stage): ImageConfig {
+  let entrypoint: ImageConfig["entrypoint"];
+  if (isOfficialImage(image)) entrypoint = ["lnd"];
+  else if (plainImage.test(image)) entrypoint = [];
+  let cmd: readonly string[] = [];
+  let workdir = "/";
+  const env = new Map<string, string>();
+  const copies: ImageCopy[] = [];
+  for (const instruction of instructions) {
+    const keyword = instruction.getKeyword();
+    const words = instruction.getArguments().map((argument) => argument.getValue());
+    const text = words.join(" ");
+    const list = /^\[\s*\]$/.test(text) ? [] : parseExecForm(text);
+    if (keyword === "ENTRYPOINT") entrypoint = list ?? [...shell, text];
+    else if (keyword === "CMD") cmd = list ?? [...shell, text];
+    else if (keyword === "WORKDIR") workdir = posix.resolve(workdir, text);
+    else if (instruction instanceof Env) {
+      for (const property of instruction.getProperties()) {
+        const [name, value] = [property.getName(), property.getValue() ?? ""];
+        // A build argument may have any value.
+        env.set(name, value.includes("$") ? unknownValue(name) : value);
+      }
+    } else if (keyword === "COPY" || keyword === "ADD") {
+      const paths = list ?? words;
+      const destination = posix.resolve(workdir, paths.at(-1) ?? "");
+      const isForeign =
+        instruction instanceof Copy && (instruction.getFromFlag() !== null || text.includes("<<"));
+      for (const source of paths.slice(0, -1)) {
+        const inFolder = posix.join(destination, posix.basename(source));
+        const copy = { source: isForeign ? undefined : source };
+        copies.unshift({ ...copy, destination }, { ...copy, destination: inFolder });
+      }
+    }
+  }
+  return { entrypoint, cmd, env, workdir, copies };
+}
