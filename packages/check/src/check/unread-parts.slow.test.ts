@@ -75,6 +75,17 @@ test("the entrypoint of a built image is read from its Dockerfile", async (t) =>
   );
 });
 
+test("a built image that runs as another user has its lnd.conf in that user's home", async (t) => {
+  const text = `${conf}cluster.enable-leader-election=true\ndb.etcd.host=etcd.internal:2379\n`;
+  for (const copy of ["etc/lnd.conf /srv/lnd/.lnd/", "etc /home/lnd/.lnd"]) {
+    const verdict = await checkBuilt(t, `USER lnd\nCOPY ${copy}`, {
+      "image/etc/lnd.conf": text,
+      "compose.yaml": "services:\n  lnd: {build: ./image}\n",
+    });
+    assert.ok(verdict.includes("START005"), `${copy}: ${verdict}`);
+  }
+});
+
 test("a built image stays unread if its Dockerfile does not settle how lnd starts", async (t) => {
   const entrypoint = 'ENTRYPOINT ["/start.sh"]';
   const script = { "image/start.sh": '#!/bin/sh\nexec lnd "$@"\n' };

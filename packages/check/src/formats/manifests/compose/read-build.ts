@@ -32,7 +32,7 @@ export function readBuiltProcess(
 ): BuiltProcess | undefined {
   const build = readBuild(service, context);
   if (build === undefined) return undefined;
-  const { entrypoint, cmd, env, workdir, copies } = readImageConfig(build.stage);
+  const { entrypoint, cmd, env, workdir, user, copies } = readImageConfig(build.stage);
   const command = nodeAt(service, "command") === undefined ? cmd : words;
   const whole = nodeAt(service, "entrypoint") ? words : entrypoint && [...entrypoint, ...command];
   if (whole === undefined) return undefined;
@@ -56,19 +56,24 @@ export function readBuiltProcess(
   });
   const texts = [argv.join(" "), ...argv.map((word) => readFile(word)?.text.text ?? "")];
   if (!texts.some((text) => startsLnd.test(text))) return undefined;
-  const confs = copies.map(({ destination }) => destination).filter(isLndConf);
+  const destinations = copies.map(({ destination }) => destination);
+  const confs = destinations.filter(isLndConf);
   const hasUnreadConf =
     /lnd\.conf|cluster\./.test(edits) ||
     copies.some(({ source, destination }) => !source && destination.endsWith("/.lnd")) ||
     confs.some((path) => !readFile(path) && !readFile(posix.dirname(path)));
   if (hasUnreadConf) return undefined;
   const { image } = build.stage;
-  const replacesLnd = [edits, ...copies.map(({ destination }) => destination)].some((text) =>
-    /bin\/lnd\b/.test(text),
-  );
+  const replacesLnd = [edits, ...destinations].some((text) => /bin\/lnd\b/.test(text));
+  // The image's /etc/passwd is unknown, so another user's home is taken to be where .lnd is put.
+  const isRoot =
+    /^(?:root|0)\b/.test(context.interpolator.at(service, "user") ?? user) &&
+    !texts.some((text) => /\b(?:gosu|su-exec)\b/.test(text));
+  const paths = [...mounts.volumes.map(({ path }) => path), ...destinations];
+  const home = isRoot ? undefined : /^(.+?)\/\.lnd(?:\/|$)/m.exec(paths.join("\n"))?.[1];
   return {
     argv,
-    env,
+    env: home === undefined ? env : new Map([["HOME", home], ...env]),
     image: isOfficialImage(image) && !replacesLnd ? image : undefined,
     files: { paths: [...mounts.paths, ...confs.filter(readFile)], readFile },
   };

@@ -19,6 +19,7 @@ export interface ImageConfig {
   readonly cmd: readonly string[];
   readonly env: ReadonlyMap<string, string>;
   readonly workdir: string;
+  readonly user: string;
   /** The copies, last one first. */
   readonly copies: readonly ImageCopy[];
 }
@@ -27,13 +28,14 @@ export interface ImageConfig {
 const plainImage =
   /^(?:docker\.io\/)?(?:library\/)?(?:alpine|debian|ubuntu|golang|scratch)(?:[:@]|$)/;
 
-/** Applies a stage's ENTRYPOINT, CMD, ENV, WORKDIR, COPY and ADD instructions. */
+/** Applies a stage's ENTRYPOINT, CMD, ENV, WORKDIR, USER, COPY and ADD instructions. */
 export function readImageConfig({ image, instructions, shell }: Stage): ImageConfig {
   let entrypoint: ImageConfig["entrypoint"];
   if (isOfficialImage(image)) entrypoint = ["lnd"];
   else if (plainImage.test(image)) entrypoint = [];
   let cmd: readonly string[] = [];
   let workdir = "/";
+  let user = "root";
   const env = new Map<string, string>();
   const copies: ImageCopy[] = [];
   for (const instruction of instructions) {
@@ -43,6 +45,7 @@ export function readImageConfig({ image, instructions, shell }: Stage): ImageCon
     const list = /^\[\s*\]$/.test(text) ? [] : parseExecForm(text);
     if (keyword === "ENTRYPOINT") entrypoint = list ?? [...shell, text];
     else if (keyword === "CMD") cmd = list ?? [...shell, text];
+    else if (keyword === "USER") user = text;
     else if (keyword === "WORKDIR") workdir = posix.resolve(workdir, text);
     else if (instruction instanceof Env) {
       for (const property of instruction.getProperties()) {
@@ -62,5 +65,5 @@ export function readImageConfig({ image, instructions, shell }: Stage): ImageCon
       }
     }
   }
-  return { entrypoint, cmd, env, workdir, copies };
+  return { entrypoint, cmd, env, workdir, user, copies };
 }
