@@ -193,7 +193,13 @@ test("the flags of the other commands reach their options", async () => {
     "replay --at 1s f": { path: "f", atMs: 1000 },
     "fix f": { settings: { contract: "serving", isContractRequired: false } },
     "fix f --kind script --shell bash --role waiter": {
-      settings: { contract: "serving", kind: "script", shell: "bash", role: "waiter" },
+      settings: {
+        contract: "serving",
+        isContractRequired: true,
+        kind: "script",
+        shell: "bash",
+        role: "waiter",
+      },
     },
     "generate nginx --listen *:1": { "options.listen": { host: "", grpcPort: 1, restPort: 8080 } },
     [`${upgrade} --lnd-flag a --lnd-flag=--b`]: { lndFlags: ["--a", "--b"] },

@@ -79,7 +79,9 @@ export function withRecovery(
   const violations = hasRecovered ? [] : [`not even ${formatSeconds(limitMs)} after the scenario`];
   const recovery = requirement("recovers", "in the end, only the leader responds", violations, "");
   const demands = [recovery, ...verdict.demands];
-  const hadLeader = demands.some(({ id }) => id === "reaches-new-leader" || id === "streams-start");
+  const hadLeader = demands.some(
+    ({ id, holds }) => id === "reaches-new-leader" || (id === "streams-start" && holds),
+  );
   if (!hasRecovered || !hadLeader || findLabFailure(verdict) === undefined)
     return { ...verdict, demands };
   const measures = verdict.measures.map(({ limit: _limit, ...measure }) => measure);
