@@ -64,9 +64,7 @@ const listOpenChannels = (lab: Lab) => lab.status().channels.map((each) => each.
 const pay: Call = {
   text: "pay()",
   runsAlone: true,
-  async run({ counterparty, faults }) {
-    // These faults end or let data pass only as time does, and `pay` does not move a paused clock.
-    if (faults.some(({ spec, remainingMs }) => spec.kind === "latency" || remainingMs)) return;
+  async run({ counterparty }) {
     const { invoice } = await counterparty.createInvoice({ payee: "lnd", satoshis: 1 });
     assert.equal((await counterparty.pay(invoice, { from: "alice" })).status, "settled");
   },

@@ -164,6 +164,15 @@ test("a node that is shutting down counts as offline, and is killed if it is pau
   assert.equal(warning.message, "lnd-2 did not stop, so it was killed: it was paused");
 });
 
+test("on a virtual clock, the counterparty lets a node reconnect to its database", async () => {
+  await using lab = await startLab({ nodes: 2, db: "etcd", clock: "virtual", ttl: "90s" });
+  const invoice = await addInvoice(lab, 1);
+  await lab.fault({ kind: "etcdDown" });
+  await lab.advance("1s");
+  await lab.heal();
+  assert.equal((await lab.counterparty.pay(invoice)).status, "settled");
+});
+
 test("stopping the lab rejects the calls that wait, and nothing revives it", async () => {
   await using lab = await startLab({ nodes: 2, ttl: "1h" });
   const invoice = await addInvoice(lab, 1);

@@ -34,8 +34,11 @@ export function findDatabaseObstacle(
   cluster: Cluster,
   node = findLeader(cluster),
 ): string | undefined {
-  return node?.flags.includes("--db.backend=etcd") ? findEtcdObstacle(cluster, node) : undefined;
+  return node && storesInEtcd(node) ? findEtcdObstacle(cluster, node) : undefined;
 }
+
+/** Whether a node keeps its data in etcd. */
+export const storesInEtcd = ({ flags }: ClusterNode) => flags.includes("--db.backend=etcd");
 
 /** Returns an obstacle if a process is paused. */
 export function findPauseObstacle(

@@ -3,7 +3,7 @@ import { findLeader, toCounterpartyDeps } from "@leaderlab/cluster";
 import { type Counterparty, type CounterpartyNode, createCounterparty } from "@leaderlab/lnd-sim";
 import { controlProcess } from "../nodes/control-node.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
-import { findDatabaseObstacle, findLeaderObstacle } from "../nodes/obstacles.ts";
+import { findDatabaseObstacle, findLeaderObstacle, storesInEtcd } from "../nodes/obstacles.ts";
 import { takesCalls } from "../nodes/takes-calls.ts";
 
 /** How long `pay` with `wait` waits on a paused clock once the leases have expired. */
@@ -23,6 +23,8 @@ export function createLabCounterparty(
     cluster.nodes.length === 0 || isLeaderServing() ? undefined : findLeaderObstacle(cluster);
   const findObstacle = () => findDatabaseObstacle(cluster);
   const findAnyObstacle = () => findNoLeaderObstacle() ?? findObstacle();
+  // The caller may remove an obstacle at any time, so only the operation's timeout ends these waits.
+  const patience = { findObstacle: findAnyObstacle, graceMs: Infinity };
   const ownNode: Partial<CounterpartyNode> = {
     waitUntilStarted: (signal) =>
       waits.require(
@@ -54,11 +56,14 @@ export function createLabCounterparty(
         );
       }),
     findObstacle: findAnyObstacle,
-    // The caller may start a node at any time, so an obstacle does not end this wait.
+    // Requests to etcd need time to pass after an outage, and on a slow link.
+    finish: (work, operation) =>
+      operation === "missedEvents" || !cluster.nodes.some(storesInEtcd)
+        ? work
+        : waits.finish("call lnd", work, { ...patience, keepsPace: true, timeoutMs: Infinity }),
     async waitForNodes(isReady, signal) {
-      const options = { findObstacle: findAnyObstacle, signal, graceMs: Infinity };
       const timeoutMs = cluster.sessionTtlSeconds * 1000 + payTimeoutMs;
-      await waits.require("pay", isReady, { ...options, timeoutMs });
+      await waits.require("pay", isReady, { ...patience, signal, timeoutMs });
     },
   });
 }

@@ -135,7 +135,7 @@ async function runOperation<T>(
     work(done.signal).then(resolve, reject);
   });
   try {
-    return await (deps.finish?.(result) ?? result);
+    return await (deps.finish?.(result, name) ?? result);
   } catch (error) {
     throw isLabRefusal(error) ? new CounterpartyError("invalid", error.message) : error;
   } finally {

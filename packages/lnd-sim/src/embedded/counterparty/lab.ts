@@ -51,7 +51,7 @@ export interface CounterpartyDeps {
   /** @internal Returns what keeps the app's node from answering, for the message of a timeout. */
   findObstacle?(): string | undefined;
   /** Awaits an operation. A simulated lab advances its clock until the operation settles. */
-  finish?<T>(work: Promise<T>): Promise<T>;
+  finish?<T>(work: Promise<T>, operation?: string): Promise<T>;
 }
 
 /** How long an operation may take, in milliseconds. */
