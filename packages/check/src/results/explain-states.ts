@@ -1,7 +1,12 @@
 import { startingStates } from "../facts/probes/early-states.ts";
-import { breaks, type StateVerdict, type TruthTable } from "../model/check-report.ts";
+import {
+  breaks,
+  type HeldState,
+  type StateVerdict,
+  type TruthTable,
+} from "../model/check-report.ts";
 import type { Probe } from "../model/deployment/probe.ts";
-import { getSeverity } from "../model/policy.ts";
+import { getSeverity, type Impact } from "../model/policy.ts";
 import type { RuleId } from "../model/rule-id.ts";
 import { isPartOf } from "../model/subject.ts";
 import { explainsRun, isError, type NamedMatch } from "../rules/rule.ts";
@@ -60,7 +65,7 @@ export function explainStates(
     known.some((match) => explainsRun(match) && isPartOf(probe, match.name));
   const observed = all
     .filter((table) => !isExplained(table))
-    .flatMap((table) => describeWrongStates(table, known, probes));
+    .flatMap((table) => describeWrongStates(table, known, probes, all));
   const matches = [...known, ...observed];
   const tables = all.map((table) => acceptHarmless(table, matches, isContractRequired));
   const isBreach = (match: NamedMatch) =>
@@ -82,6 +87,7 @@ function describeWrongStates(
   table: TruthTable,
   known: readonly NamedMatch[],
   probes: readonly Probe[],
+  tables: readonly TruthTable[],
 ): readonly NamedMatch[] {
   const rows = table.rows.filter(
     (row) => breaks(row) && !known.some((match) => explainsRow(match, row, table)),
@@ -94,8 +100,35 @@ function describeWrongStates(
     const frequency = own.every(({ verdict }) => verdict === "mixed") ? "sometimes " : "";
     const rule = rulesById[id];
     const message = `it ${frequency}${verb} in ${own.map(({ state }) => state).join(", ")}`;
-    return { rule, impact: rule.impact, name: table.probe, message, position };
+    const match = { rule, impact: rule.impact, name: table.probe, message, position };
+    const isOnlyHung = own.every(({ state }) => hungStates.includes(state));
+    return id === "PROBE021" && isOnlyHung ? { ...match, ...describeHang(table, tables) } : match;
   });
+}
+
+/** The states in which lnd's ports are open, but it gives no usable answer. */
+const hungStates: readonly HeldState[] = ["hanging", "stopped-leader", "garbage"];
+
+/** A probe that passes on a hung node does harm only until a liveness probe restarts that node. */
+function describeHang(table: TruthTable, tables: readonly TruthTable[]) {
+  const getContainer = ({ probe }: TruthTable) => probe.replace(/, [^,]*$/, "");
+  const isRestarted = tables.some(
+    (other) =>
+      other.role === "liveness" &&
+      getContainer(other) === getContainer(table) &&
+      other.rows.some(({ state, verdict }) => state === "stopped-leader" && verdict === "no"),
+  );
+  const message = "it passes on a node that hangs with its ports open";
+  const impact: Impact = isRestarted
+    ? { consequence: "delay" }
+    : {
+        consequence: "standby-traffic",
+        doubt: { condition: "a leader hangs, and nothing restarts it" },
+      };
+  return {
+    impact,
+    message: isRestarted ? `${message}, until the liveness probe restarts it` : message,
+  };
 }
 
 /** Returns a function that names the rule about a wrong result. */
