@@ -2,6 +2,7 @@ import {
   abortable,
   type Clock,
   ignoreTimeout,
+  LinkedAbortController,
   requireRealNextTick,
   withTimeout,
 } from "@leaderlab/clock";
@@ -54,7 +55,8 @@ export class LabLifecycle {
         `cannot ${description}: ${maxPendingCalls} calls are pending. Await them first.`,
       );
     }
-    const { signal } = this.cluster.peers;
+    const stopped = new LinkedAbortController(this.cluster.peers.signal);
+    const { signal } = stopped;
     const result = this.#actInTurn(description, call);
     const forget = () => this.#pendingCalls.delete(result);
     this.#pendingCalls.add(result);
@@ -63,6 +65,8 @@ export class LabLifecycle {
       return await abortable(result, signal);
     } catch (error) {
       throw signal.aborted ? createStoppedError(description) : error;
+    } finally {
+      stopped.unlink();
     }
   }
 

@@ -1,5 +1,4 @@
-import { setMaxListeners } from "node:events";
-import type { Clock } from "@leaderlab/clock";
+import { type Clock, LinkedAbortController } from "@leaderlab/clock";
 import { type Cluster, type ClusterNode, findLeader, isHeld, isServing } from "@leaderlab/cluster";
 import { conflict } from "./conflict.ts";
 import { describeSituation, findLeaderObstacle, findStartObstacle } from "./obstacles.ts";
@@ -48,8 +47,6 @@ export class LabWaits {
     this.#cluster = cluster;
     this.#realClock = realClock;
     this.#stopSignal = cluster.peers.signal;
-    // Every pending call listens to it.
-    setMaxListeners(0, this.#stopSignal);
   }
 
   /**
@@ -83,7 +80,7 @@ export class LabWaits {
       // Time cannot remove an obstacle, so a call that fails leaves a paused clock where it was.
       const movesClock = cluster.time.speed === 0 && obstacle === undefined;
       const pace = canSkip && !keepsPace ? "fast" : "real";
-      waitedMs += await this.#delay(movesClock ? pace : "none", wakeUp ?? this.#stopSignal);
+      waitedMs += await this.#delay(movesClock ? pace : "none", wakeUp);
     }
     return undefined;
   }
@@ -143,15 +140,17 @@ export class LabWaits {
    * Waits between two polls, and moves a paused clock at this pace. Returns the time to count against
    * the timeout, which leaves out time that the nodes did not get, and a concurrent advance.
    */
-  async #delay(pace: "none" | "real" | "fast", wakeUp: AbortSignal): Promise<number> {
+  async #delay(pace: "none" | "real" | "fast", wakeUp?: AbortSignal): Promise<number> {
     const [cluster, realClock] = [this.#cluster, this.#realClock];
     const [labMs, realMs] = [cluster.clock.now(), realClock.now()];
     if (pace === "fast") {
       await cluster.advanceIfPaused(fastForwardMs);
       return Math.min(cluster.clock.now() - labMs, fastForwardMs);
     }
-    await realClock.sleep(pollIntervalMs, wakeUp).catch(() => {});
-    if (pace === "real" && !wakeUp.aborted) await cluster.advanceIfPaused(pollIntervalMs);
+    const woken = new LinkedAbortController(this.#stopSignal, wakeUp);
+    await realClock.sleep(pollIntervalMs, woken.signal).catch(() => {});
+    woken.unlink();
+    if (pace === "real" && !woken.signal.aborted) await cluster.advanceIfPaused(pollIntervalMs);
     return Math.min(cluster.clock.now() - labMs, realClock.now() - realMs);
   }
 
