@@ -69,7 +69,7 @@ test("the README quotes the whole range of etcd's measured rates", () => {
 test("the README quotes the measured times to a funded cluster", () => {
   const [section = ""] = /## Starting a lab.*?\n## /s.exec(read("docs/performance.md")) ?? [];
   const times = section.match(/(?<=\|) [\d.]+ s(?= \|)/g) ?? [];
-  assert.ok(times.length >= 3);
+  assert.equal(times.length, 4);
   for (const time of times) assert.ok(read("README.md").includes(time), `README.md lacks${time}`);
 });
 

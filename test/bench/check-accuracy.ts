@@ -8,7 +8,7 @@ import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
 
-const keptSet = join(root, "test/data/deployments");
+const keptSet = join(root, "test/data/blind-deployments");
 
 /** An edit that breaks a sound deployment. */
 interface Defect {

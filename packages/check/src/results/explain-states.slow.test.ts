@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { createRealClock, createSystemRandom } from "@leaderlab/clock";
 import { checkText } from "../check/check-file.ts";
 
 /** Returns the severity of PROBE021 for a cluster whose readiness probe connects to the peer port. */
@@ -22,7 +23,14 @@ async function weighPeerPortProbe(livenessProbe: object | undefined, contract?: 
   };
   const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "lnd" } };
   const text = JSON.stringify({ ...pod, spec: { containers: [container] } });
-  const settings = { kind: "kubernetes", hasNoScenarios: true, ...(contract && { contract }) };
+  const clock = createRealClock();
+  const settings = {
+    clock,
+    random: createSystemRandom(),
+    kind: "kubernetes",
+    hasNoScenarios: true,
+    ...(contract && { contract }),
+  };
   const { findings } = await checkText({ file: "lnd.yaml", text }, settings);
   return findings.find(({ rule }) => rule === "PROBE021")?.severity;
 }

@@ -238,3 +238,11 @@ test("nodes that share a host are each checked on their own port", async () => {
     caddyEngine.needsSharedPorts?.({ file: "f", text: caddyfile(port) });
   assert.deepEqual([8080, 10_009].map(needsSharedPorts), [false, true]);
 });
+
+test("Caddy's copy trusts the lab's nodes in place of all the files that it names", async () => {
+  for (const trust of ["tls_trusted_ca_certs /1 /2", "tls_trust_pool file /1 /2"]) {
+    const site = `:81\nreverse_proxy lnd-1:8080 lnd-2:8080 {\ntransport http {\n${trust}\n}\n}`;
+    const { text } = await rewritten(caddyEngine, site);
+    assert.match(text, /transport http \{ tls_trusted_ca_certs NODES \}/, trust);
+  }
+});

@@ -70,7 +70,6 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
     containerVariables,
   );
   const command = containerCommand && withScriptFile(containerCommand, find);
-
   const argv = containerCommand?.argv ?? [];
   const built = readBuiltProcess(node, argv, mounts, context);
   const isLnd = built !== undefined || runsLnd(node, command?.argv ?? [], interpolator);

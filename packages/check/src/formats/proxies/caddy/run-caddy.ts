@@ -101,7 +101,6 @@ function proxyChanges(pool: CaddyPool, targets: RewriteTargets): Replacement[] {
   const { leaderProxy, nodes, nodeCertificates } = targets;
   const values: { readonly [name: string]: string } = {
     health_port: String(checksLeaderProxy(pool) ? leaderProxy.adminPort : nodes[0]?.restPort),
-    tls_trusted_ca_certs: nodeCertificates,
     tls_server_name: "localhost",
   };
   const checksOwnPort = !checksLeaderProxy(pool) && detectProtocol(pool) === "rest";
@@ -111,7 +110,7 @@ function proxyChanges(pool: CaddyPool, targets: RewriteTargets): Replacement[] {
     if (name.text === "health_port" && checksOwnPort)
       return [{ from, to, text: hasPath ? "" : "health_uri /" }];
     // The lab's nodes have their certificates in one file, and Caddy before 2.8 knows only the older spelling.
-    if (name.text === "tls_trust_pool")
+    if (name.text === "tls_trust_pool" || name.text === "tls_trusted_ca_certs")
       return [{ from, to, text: `tls_trusted_ca_certs ${nodeCertificates}` }];
     const text = values[name.text];
     return value === undefined || text === undefined ? [] : [{ ...value, text }];
