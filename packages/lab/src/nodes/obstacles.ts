@@ -58,7 +58,8 @@ function findEtcdObstacle(cluster: Cluster, node: ClusterNode): string | undefin
   if (partition !== undefined) return partition;
   const mayRecover = faults.some(
     ({ spec, remainingMs }) =>
-      (spec.kind === "etcdDown" || spec.kind === "pause") && remainingMs !== undefined,
+      (spec.kind === "etcdDown" || (spec.kind === "pause" && spec.node.startsWith("etcd"))) &&
+      remainingMs !== undefined,
   );
   if (mayRecover) return undefined;
   const server = cluster.process(node.member ?? "etcd") as ServerProcess;
