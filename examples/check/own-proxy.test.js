@@ -1,5 +1,7 @@
+import { EventEmitter, once } from "node:events";
 import { get } from "node:https";
 import { connect, createServer } from "node:net";
+import { text } from "node:stream/consumers";
 import { after, test } from "node:test";
 import { proxyContract } from "leaderlab/contract";
 
@@ -9,39 +11,37 @@ const places = [
   { host: "127.0.0.1", grpcPort: 26_903, restPort: 26_904 },
 ];
 
-const isServing = ({ host, restPort }) =>
-  new Promise((resolve) => {
+const checkNodes = () =>
+  places.map(async ({ host, restPort }) => {
     const options = { rejectUnauthorized: false, signal: AbortSignal.timeout(2000) };
-    get(`https://${host}:${restPort}/v1/state`, options, (response) => {
-      response.toArray().then(
-        (chunks) => resolve(chunks.join("").includes("SERVER_ACTIVE")),
-        () => resolve(false),
-      );
-    }).on("error", () => resolve(false));
+    const request = get(`https://${host}:${restPort}/v1/state`, options).on("error", () => {});
+    const [response] = await once(request, "response");
+    return (await text(response)).includes("SERVER_ACTIVE");
   });
 
 // The proxy keeps to one leader while it serves, and closes its connections when it stops.
-let leader;
-const sockets = new Set();
+let leaderIndex = -1;
+const leadership = new EventEmitter().setMaxListeners(0);
 const poll = setInterval(async () => {
-  const results = await Promise.all(places.map(isServing));
-  const serving = places.filter((_, index) => results[index]);
-  if (serving.includes(leader)) return;
-  for (const socket of sockets) socket.destroy();
-  leader = serving[0];
+  const serving = await Promise.all(checkNodes().map((check) => check.catch(() => false)));
+  if (serving[leaderIndex]) return;
+  leadership.emit("end");
+  leaderIndex = serving.indexOf(true);
 }, 500);
 
 const proxy = createServer((client) => {
+  const leader = places[leaderIndex];
   if (leader === undefined) return client.destroy();
   const node = connect(leader.restPort, leader.host);
   for (const [from, to] of [
     [client, node],
     [node, client],
   ]) {
-    sockets.add(from);
+    const destroy = () => from.destroy();
+    leadership.on("end", destroy);
     from.on("error", () => {});
     from.on("close", () => {
-      sockets.delete(from);
+      leadership.off("end", destroy);
       to.end();
     });
     from.pipe(to);
@@ -51,7 +51,7 @@ const proxy = createServer((client) => {
 after(() => {
   clearInterval(poll);
   proxy.close();
-  for (const socket of sockets) socket.destroy();
+  leadership.emit("end");
 });
 
 // Where clients reach the proxy. Add `grpc` if it forwards that too.

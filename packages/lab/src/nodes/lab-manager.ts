@@ -1,6 +1,5 @@
-import { CounterpartyError } from "@leaderlab/cluster";
+import { CounterpartyError, findLeader } from "@leaderlab/cluster";
 import type { Ledger } from "@leaderlab/ledger";
-import { clusterName } from "@leaderlab/lnd-sim";
 import { InputError } from "@leaderlab/options";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { LabFolderError } from "../folder/lab-paths.ts";
@@ -16,7 +15,9 @@ import type {
   RemovedPeer,
 } from "./lab-status.ts";
 import { applyChanges, checkPeerName } from "./node-settings.ts";
+import { findDatabaseObstacle } from "./obstacles.ts";
 import { restartNode } from "./restart-node.ts";
+import { takesCalls } from "./takes-calls.ts";
 
 const maxPeers = 50;
 const maxWaitingChanges = 100;
@@ -164,7 +165,8 @@ export class LabManager {
     }
     const flags = deps.layout.listFlags(settings, network !== undefined);
     await restartNode(nodes.lifecycle, node, flags);
-    if (nodes.getPubkey(clusterName) !== undefined) return;
+    // A flag can make a node refuse every call, which only a call shows.
+    if (!takesCalls(findLeader(cluster)) || findDatabaseObstacle(cluster) !== undefined) return;
     await nodes.lifecycle.waits.finish("ask lnd for its key", nodes.identifyCluster());
   }
 
