@@ -53,5 +53,9 @@ export function cleanPath(path: string): string {
   return (path.startsWith("/") ? "/" : "") + parts.join("/");
 }
 
+/** Resolves `path` against a folder, unless it is absolute. */
+export const resolvePath = (folder: string, path: string) =>
+  cleanPath(path.startsWith("/") ? path : `${folder}/${path}`);
+
 /** Returns the last part of a path. */
 export const baseName = (path: string) => path.slice(path.lastIndexOf("/") + 1);

@@ -1,9 +1,9 @@
-import { posix } from "node:path";
 import { readSiblingScript } from "../../../harness/scripts/script-file.ts";
 import { findVolume, type ProcessSpec } from "../../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../../model/deployment/lnd-image.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
 import { nodeAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { baseName, cleanPath, resolvePath } from "../../../model/route/file-mount.ts";
 import { readFinalStage } from "../dockerfile/final-stage.ts";
 import { readImageConfig } from "../dockerfile/image-config.ts";
 import type { MountContext } from "./service-facts.ts";
@@ -39,11 +39,11 @@ export function readBuiltProcess(
   // A RUN instruction that names a file may have changed it.
   const edits = build.stage.runs.replace(/\b(?:chmod|chown) [^&;|\n]*/g, "");
   const readCopy = (path: string) => {
-    if (findVolume(mounts.volumes, path) || edits.includes(posix.basename(path))) return undefined;
+    if (findVolume(mounts.volumes, path) || edits.includes(baseName(path))) return undefined;
     for (const { source, destination } of copies) {
-      if (path !== destination && !path.startsWith(posix.join(destination, "/"))) continue;
+      if (path !== destination && !path.startsWith(destination.replace(/\/?$/, "/"))) continue;
       if (source === undefined && path === destination) return undefined;
-      const text = source && build.read(posix.join(source, posix.relative(destination, path)));
+      const text = source && build.read(cleanPath(`${source}/${path.slice(destination.length)}`));
       if (text) return { text };
     }
     return undefined;
@@ -52,7 +52,7 @@ export function readBuiltProcess(
   const folders = [context.interpolator.at(service, "working_dir") ?? workdir, "/usr/local/bin"];
   const argv = whole.map((word, index) => {
     if (index > 0 && !/^[\w./-]+\.sh$/.test(word)) return word;
-    return folders.map((folder) => posix.resolve("/", folder, word)).find(readFile) ?? word;
+    return folders.map((folder) => resolvePath(`/${folder}`, word)).find(readFile) ?? word;
   });
   const texts = [argv.join(" "), ...argv.map((word) => readFile(word)?.text.text ?? "")];
   if (!texts.some((text) => startsLnd.test(text))) return undefined;
@@ -61,7 +61,7 @@ export function readBuiltProcess(
   const hasUnreadConf =
     /lnd\.conf|cluster\./.test(edits) ||
     copies.some(({ source, destination }) => !source && destination.endsWith("/.lnd")) ||
-    confs.some((path) => !readFile(path) && !readFile(posix.dirname(path)));
+    confs.some((path) => !readFile(path) && !readFile(cleanPath(`${path}/..`)));
   if (hasUnreadConf) return undefined;
   const { image } = build.stage;
   const replacesLnd = [edits, ...destinations].some((text) => /bin\/lnd\b/.test(text));
@@ -90,7 +90,7 @@ function readBuild(service: YamlNode, { interpolator, readFile }: MountContext) 
   const folder = interpolator.at(build) ?? interpolator.at(build, "context") ?? ".";
   if (/^[/~]|[:$]/.test(folder)) return undefined;
   const read = (path: string) =>
-    readSiblingScript(build.position, posix.join(folder, path), readFile);
+    readSiblingScript(build.position, cleanPath(`./${folder}/${path}`), readFile);
   const file = interpolator.at(build, "dockerfile") ?? "Dockerfile";
   const text = read(file)?.text;
   // An argument may choose another base image.

@@ -1,7 +1,7 @@
-import { posix } from "node:path";
 import { Copy, Env } from "dockerfile-ast";
 import { unknownValue } from "../../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../../model/deployment/lnd-image.ts";
+import { baseName, cleanPath, resolvePath } from "../../../model/route/file-mount.ts";
 import { parseExecForm, type Stage } from "./final-stage.ts";
 
 /** A file or folder that COPY or ADD puts into an image. */
@@ -46,7 +46,7 @@ export function readImageConfig({ image, instructions, shell }: Stage): ImageCon
     if (keyword === "ENTRYPOINT") entrypoint = list ?? [...shell, text];
     else if (keyword === "CMD") cmd = list ?? [...shell, text];
     else if (keyword === "USER") user = text;
-    else if (keyword === "WORKDIR") workdir = posix.resolve(workdir, text);
+    else if (keyword === "WORKDIR") workdir = resolvePath(workdir, text);
     else if (instruction instanceof Env) {
       for (const property of instruction.getProperties()) {
         const [name, value] = [property.getName(), property.getValue() ?? ""];
@@ -55,11 +55,11 @@ export function readImageConfig({ image, instructions, shell }: Stage): ImageCon
       }
     } else if (keyword === "COPY" || keyword === "ADD") {
       const paths = list ?? words;
-      const destination = posix.resolve(workdir, paths.at(-1) ?? "");
+      const destination = resolvePath(workdir, paths.at(-1) ?? "");
       const isForeign =
         instruction instanceof Copy && (instruction.getFromFlag() !== null || text.includes("<<"));
       for (const source of paths.slice(0, -1)) {
-        const inFolder = posix.join(destination, posix.basename(source));
+        const inFolder = resolvePath(destination, baseName(cleanPath(source)));
         const copy = { source: isForeign ? undefined : source };
         copies.unshift({ ...copy, destination }, { ...copy, destination: inFolder });
       }
