@@ -87,3 +87,11 @@ test("a clock on which nothing waits counts all of its time", async () => {
   await machine.advance(60_000);
   assert.deepEqual([clock.now(), reported], [63_000, []]);
 });
+
+test("a change of speed during a stall does not set the clock back", async () => {
+  const { machine, process, clock } = lab();
+  process.pause();
+  await machine.advance(100);
+  clock.setSpeed(2);
+  assert.equal(clock.now(), 40);
+});

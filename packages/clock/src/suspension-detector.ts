@@ -28,6 +28,8 @@ export class SuspensionDetector {
 
   setSpeed(speed: number): void {
     this.#tickMs = Math.max(minTickMs, tickMs / Math.max(1, speed));
+    // A shorter tick must not apply to time that has already been counted.
+    this.unwatch();
   }
 
   /** Starts watching if necessary, and returns the delay until the next tick is due. */
