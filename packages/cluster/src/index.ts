@@ -85,7 +85,7 @@ export {
   type LinkFaultName,
   parseFaultSpec,
 } from "./faults/index.ts";
-export { isLinkMeant, parseLinkName } from "./faults/link-name.ts";
+export { selectsLink } from "./faults/link-name.ts";
 export type {
   InvariantReport,
   InvariantStatus,

@@ -8,7 +8,7 @@ import {
 import type { Probe } from "../model/deployment/probe.ts";
 import { getSeverity, type Impact } from "../model/policy.ts";
 import type { RuleId } from "../model/rule-id.ts";
-import { isPartOf } from "../model/subject.ts";
+import { getParent, isPartOf } from "../model/subject.ts";
 import { explainsRun, isError, type NamedMatch } from "../rules/rule.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 
@@ -111,11 +111,10 @@ const hungStates: readonly HeldState[] = ["hanging", "stopped-leader", "garbage"
 
 /** A probe that passes on a hung node does harm only until a liveness probe restarts that node. */
 function describeHang(table: TruthTable, tables: readonly TruthTable[]) {
-  const getContainer = ({ probe }: TruthTable) => probe.replace(/, [^,]*$/, "");
   const isRestarted = tables.some(
     (other) =>
       other.role === "liveness" &&
-      getContainer(other) === getContainer(table) &&
+      getParent(other.probe) === getParent(table.probe) &&
       other.rows.some(({ state, verdict }) => state === "stopped-leader" && verdict === "no"),
   );
   const message = "it passes on a node that hangs with its ports open";

@@ -27,10 +27,15 @@ export function isLinkMeant(link: LinkName, selector: LinkName): boolean {
   return link.to === selector.to && (selector.from === "*" || selector.from === link.from);
 }
 
+/** Returns whether a fault's selector, such as `*:etcd`, matches `link`. A malformed one does not. */
+export function selectsLink(text: string, link: LinkName): boolean {
+  const selector = parseLinkName(text);
+  return selector !== undefined && isLinkMeant(link, selector);
+}
+
 /** Whether a fault's `link`, such as `*:etcd`, selects the link from `node` to etcd. */
 export function selectsEtcdLink(link: string, node: string): boolean {
-  const selector = parseLinkName(link);
-  return selector !== undefined && isLinkMeant({ from: node, to: "etcd" }, selector);
+  return selectsLink(link, { from: node, to: "etcd" });
 }
 
 /**

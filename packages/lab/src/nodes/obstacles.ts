@@ -6,10 +6,9 @@ import {
   type Cluster,
   type ClusterNode,
   findLeader,
-  isLinkMeant,
   isServing,
-  parseLinkName,
   type ServerProcess,
+  selectsLink,
 } from "@leaderlab/cluster";
 
 /** Returns why no leader can come to serve the lab's clients, if that is certain. */
@@ -18,13 +17,12 @@ export function findLeaderObstacle(cluster: Cluster): string | undefined {
   return obstacles.includes(undefined) ? undefined : [...new Set(obstacles)].join("; ");
 }
 
-/** Returns why a node or peer cannot come to serve, if that is certain. */
+/** Returns why a cluster's node cannot start serving, or undefined if it still may. */
 export function findStartObstacle(cluster: Cluster, node: ClusterNode): string | undefined {
   const { name, state, status } = node;
   if (!node.isUp) return `${name} is ${status} (start it)`;
   if (node.isPaused) return findPauseObstacle(cluster, node);
   if (node.overrides.holdIn === state) return `${name} is held in ${state} (override its holdIn)`;
-  if (!cluster.nodes.includes(node)) return undefined;
   if (isServing(node)) return findPartition(cluster, "proxy", name);
   return node.isElected ? findDatabaseObstacle(cluster, node) : findEtcdObstacle(cluster, node);
 }
@@ -43,7 +41,7 @@ export const storesInEtcd = ({ flags }: ClusterNode) => flags.includes("--db.bac
 /** Returns an obstacle if a process is paused. */
 export function findPauseObstacle(
   { faults }: Cluster,
-  { name, isPaused }: Pick<ClusterNode, "name" | "isPaused">,
+  { name, isPaused }: ClusterNode,
 ): string | undefined {
   const resumesByItself = faults.some(
     ({ spec, remainingMs }) =>
@@ -72,10 +70,12 @@ function findEtcdObstacle(cluster: Cluster, node: ClusterNode): string | undefin
 }
 
 function findPartition({ faults }: Cluster, from: string, to: string): string | undefined {
-  const isCut = faults.some(({ spec, remainingMs }) => {
-    const link = spec.kind === "blackhole" ? parseLinkName(spec.link) : undefined;
-    return link !== undefined && isLinkMeant({ from, to }, link) && remainingMs === undefined;
-  });
+  const isCut = faults.some(
+    ({ spec, remainingMs }) =>
+      spec.kind === "blackhole" &&
+      remainingMs === undefined &&
+      selectsLink(spec.link, { from, to }),
+  );
   return isCut ? `the link ${from}:${to} is partitioned (heal it)` : undefined;
 }
 

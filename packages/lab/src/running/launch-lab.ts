@@ -101,12 +101,7 @@ async function attemptStart(
   let stored: StoredLab | undefined;
   const cleanup = new CleanupStack();
   try {
-    // Every timer of the lab is on this clock, so none outlives it.
-    const hostClock = createHostClock(context.clock);
-    cleanup.defer(() => hostClock.end());
-    // A timeout must not count time in which the lab could not run.
-    const realClock = createScaledClock(hostClock);
-    realClock.skipStandstills(() => {});
+    const { hostClock, realClock } = createClocks(context.clock, cleanup);
     const folder = createRunFolder();
     cleanup.defer(() => removeRunFolder(folder));
     await checkListenAddresses(settings);
@@ -117,7 +112,9 @@ async function attemptStart(
     const hasFolder = defaults.isStored && findExternalState(given) === undefined;
     const dir = given.dir ?? (hasFolder ? join(folder, "lab") : undefined);
     if (dir !== undefined) {
-      stored = await openStoredLab(dir, { ...settings, dir, given: { ...given, dir } }, deps);
+      // The folder's watch timer is always pending, and would keep `realClock` ticking in an idle lab.
+      const storeDeps = { ...deps, realClock: hostClock };
+      stored = await openStoredLab(dir, { ...settings, dir, given: { ...given, dir } }, storeDeps);
       cleanup.defer(stored.close);
     }
     if (isTransient && stored?.isNew) {
@@ -158,6 +155,17 @@ async function attemptStart(
     if (!isPortTaken || attempt === maxStartAttempts) throw explained;
     return attemptStart(given, serveApi, context, attempt + 1);
   }
+}
+
+/** Creates the clocks that a lab never pauses. `cleanup` cancels their timers. */
+function createClocks(base: Clock, cleanup: CleanupStack) {
+  // Every timer of the lab is on this clock, so none outlives it.
+  const hostClock = createHostClock(base);
+  cleanup.defer(() => hostClock.end());
+  // A timeout must not count time in which the lab could not run.
+  const realClock = createScaledClock(hostClock);
+  realClock.skipStandstills(() => {});
+  return { hostClock, realClock };
 }
 
 /** Decides the peers and channels of a lab that has no folder, and checks its lnd flags. */

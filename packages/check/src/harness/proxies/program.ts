@@ -109,12 +109,12 @@ export async function validate(
   }
   if (code === 0) return;
   throw new ProxyError(
-    `${program.name} refuses ${file} (as it was rewritten for the lab): ${findCause(runningProgram.output)}`,
+    `${program.name} refuses ${file} (as it was rewritten for the lab): ${dropInfoLines(runningProgram.output)}`,
   );
 }
 
 /** Returns a program's output without the informational lines of its log, so that the cause comes first. */
-export function findCause(output: string): string {
+export function dropInfoLines(output: string): string {
   const isRoutine = /^\{"level":"(?:debug|info|warn)"|^\[(?:NOTICE|WARNING)\]|^nginx: \[warn\]/;
   const lines = output.trim().split("\n");
   const causes = lines.filter((line) => !isRoutine.test(line));

@@ -2,7 +2,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import type { SourceText } from "../../model/files/source-text.ts";
-import { findCause, RunningProgram, validate } from "./program.ts";
+import { dropInfoLines, RunningProgram, validate } from "./program.ts";
 import { detectTls, listens, type ProxyEndpoints } from "./proxy-endpoints.ts";
 import type { ProxyEngine, RewriteTargets, RewrittenConfig } from "./proxy-engine.ts";
 import { ProxyError } from "./proxy-error.ts";
@@ -71,7 +71,7 @@ async function waitForEndpoints(
     const deadlineMs = clock.now() + listenTimeoutMs;
     while (!(await listens(loopback, port))) {
       if (runningProgram.hasExited || clock.now() > deadlineMs) {
-        throw new ProxyError(`the proxy does not listen: ${findCause(runningProgram.output)}`);
+        throw new ProxyError(`the proxy does not listen: ${dropInfoLines(runningProgram.output)}`);
       }
       await clock.sleep(50);
     }
