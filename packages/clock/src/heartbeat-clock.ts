@@ -3,21 +3,21 @@ import { type Clock, sleepWith, type Timer } from "./clock.ts";
 interface PendingTimer {
   dueMs: number;
   readonly callback: () => unknown;
-  /** Its timer on the base clock. There is none during a suspension. */
+  /** The underlying timer on the base clock. It is canceled while this clock is suspended. */
   base?: Timer | undefined;
 }
 
 /**
- * The clock of work that only proves that nothing has changed: keep-alives, lease deadlines and
- * health checks. While all such clocks are suspended, the base clock can jump ahead, and no lease or
- * check notices. Wall-clock time always follows the base clock.
+ * A suspendable clock for keep-alives, lease deadlines and health checks. While every heartbeat
+ * clock is suspended, the base clock can jump ahead without expiring a lease or failing a check.
+ * Wall-clock time always follows the base clock.
  */
 export class HeartbeatClock implements Clock {
   readonly #base: Clock;
   readonly #timers = new Set<PendingTimer>();
   #skippedMs = 0;
   #isSuspended = false;
-  /** A time that has been reached, so that rounding never sets the clock back. */
+  /** A lower bound for `now`, which keeps the clock monotonic despite floating-point rounding. */
   #reachedMs = Number.NEGATIVE_INFINITY;
 
   constructor(base: Clock) {

@@ -1,4 +1,4 @@
-/** How often the event loop has to prove that it runs, in milliseconds of the scaled clock. */
+/** The interval at which the event loop is sampled, in milliseconds of the scaled clock. */
 const tickMs = 20;
 /** Node's timers have no finer resolution than this, however fast the scaled clock runs. */
 const minTickMs = 2;
@@ -17,7 +17,7 @@ export class SuspensionDetector {
   #tickMs = tickMs;
   /** The base clock's time at the last tick, or undefined while no timer is pending. */
   #lastTickMs: number | undefined;
-  /** The time since the last tick that `read` has already returned. */
+  /** The stalled time that `read` has already reported since the last tick. */
   #missedMs = 0;
   /** The offset of wall-clock time from the base clock. */
   #unixOffsetMs: number;
@@ -38,13 +38,13 @@ export class SuspensionDetector {
     return this.#lastTickMs + this.#tickMs - nowMs;
   }
 
-  /** Stops watching, because nothing waits for the clock. */
+  /** Stops watching. Call it when no timer is pending. */
   unwatch(): void {
     this.#lastTickMs = undefined;
     this.#missedMs = 0;
   }
 
-  /** Returns how much of the time since the previous reading must not count. */
+  /** Returns the stalled time since the previous call, which the clock must not count. */
   read(nowMs: number): number {
     const overdueMs = nowMs - (this.#lastTickMs ?? nowMs) - 2 * this.#tickMs;
     const missedMs = Math.max(0, overdueMs - this.#missedMs);
@@ -52,7 +52,9 @@ export class SuspensionDetector {
     return missedMs;
   }
 
-  /** Records a tick. Returns the length of the suspension before it if that was long, or else 0. */
+  /**
+   * Records a tick. Returns the length of the preceding suspension if it exceeded 1 s, or else 0.
+   */
   tick(nowMs: number, unixMs: number): number {
     const offsetMs = unixMs - nowMs;
     const gapMs = nowMs - (this.#lastTickMs ?? nowMs);

@@ -51,7 +51,7 @@ export function toNodeArguments(
   ];
 }
 
-/** Whether a node's wallet has served without writing a macaroon, as it does with `--no-macaroons`. */
+/** Whether a node has served without writing a macaroon, which indicates `--no-macaroons`. */
 function runsWithoutMacaroons({ nodes }: LabAddresses, { pubkey }: NodeInfo): boolean {
   if (!pubkey) return false;
   return !nodes.some((node) => node.pubkey === pubkey && existsSync(node.macaroonPath));

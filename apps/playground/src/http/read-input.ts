@@ -68,8 +68,7 @@ function checkFieldNames(spec: InputSpec, names: string[], request: Request, bod
   const given = Object.keys(body).filter((name) => body[name] !== request.params[name]);
   const unknown = given.filter((name) => !names.includes(name));
   if (unknown.length === 0) return;
-  // Where a route takes a body, one without a known field would run with the defaults, which cannot
-  // be what its sender meant.
+  // Reject a body without any known field. Otherwise the route would silently use its defaults.
   const isTolerated =
     spec.body === undefined || (spec.unknownFields === "warn" && unknown.length < given.length);
   if (!isTolerated)

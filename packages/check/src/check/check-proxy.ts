@@ -58,7 +58,9 @@ export interface CheckProxiesOptions {
   readonly random: Random;
   /** Number of nodes in the cluster, at most 10. Default: 3. */
   readonly nodes?: number | undefined;
-  /** @internal How long a proxy that has failed a scenario gets to find the leader after all. Default: no time. */
+  /**
+   * @internal How long to wait after a failed scenario for the proxy to recover. Default: no wait.
+   */
   readonly recoveryMs?: number | undefined;
   /** The scenarios to run. Must not be empty. Default: all. */
   readonly scenarios?: readonly LabScenarioName[];
@@ -76,10 +78,10 @@ const restartMs = 2000;
  * process, and a leader that is too busy to answer health checks would be blamed on the proxy.
  */
 const maxConcurrentScenarios = 3;
-/** How long a proxy gets to find the leader before a scenario starts, and the consecutive responses that show it. */
+/** The warm-up's timeout, and how many consecutive responses from the leader complete it. */
 const warmUpLimits = { timeoutMs: 10_000, responses: 6 };
 
-/** So many consecutive responses from the leader are no luck, even with two nodes. */
+/** Consecutive responses from the leader that count as recovery. Enough to rule out chance. */
 const recoveredResponses = 20;
 
 /**

@@ -76,7 +76,10 @@ export interface CheckSettings extends RunSettings {
    * scripts in `shells`, and proxy configurations that run programs. Default: false.
    */
   readonly runsAnything?: boolean;
-  /** Makes a warning fail the check, and a part that was not read make it inconclusive. Default: false. */
+  /**
+   * Fails the check on warnings, and makes it inconclusive if any input was not read. Default:
+   * false.
+   */
   readonly isStrict?: boolean;
   /** Skips the scenarios. Default: false. */
   readonly hasNoScenarios?: boolean;

@@ -23,7 +23,7 @@ interface Mount {
   readonly obstacle?: Notice | undefined;
   /** What it includes in the container, if it is a proxy's main file. */
   readonly expanded?: ExpandedConfig | undefined;
-  /** One of the nodes behind it, as `settings.together`. */
+  /** One of the nodes behind the proxy. It is passed on as `settings.together`. */
   readonly nodes?: EvaluatedObjects;
   /** Whether a proxy reads it only as part of another file. */
   readonly isIncluded?: boolean;

@@ -10,7 +10,10 @@ export interface ProbePlan {
   readonly notices: readonly Notice[];
 }
 
-/** What is being checked: a `--command`, a file about lnd, a file that never mentions it, or the run of a proxy whose deployment has its findings. */
+/**
+ * The kind of target: a `--command`, a file that mentions lnd, a file that does not, or a proxy
+ * configuration that a deployment mounts.
+ */
 export type TargetKind = "command" | "lnd-file" | "other-file" | "mounted-proxy";
 
 /**

@@ -50,7 +50,7 @@ export async function runProxyFile(
   settings.onRun?.([`${kind}, with a copy of ${source.file} that uses the lab's nodes`]);
   settings.onProgress?.(`${kind} in front of a cluster that fails over`);
   const proxy = { kind: "config", engine: kind, source } as const;
-  // A proxy that is known not to find the leader would only use up the time that it gets to recover.
+  // Skip the recovery wait if a static error already shows that the proxy cannot find the leader.
   const isHopeless = violations.some((match) => isError(match) && match.rule.id !== "PROXY003");
   const recoveryMs = isHopeless ? undefined : getRecoveryMs(facts);
   const run = await runScenarios(proxy, source.file, settings, { nodes, recoveryMs });
@@ -65,7 +65,10 @@ export async function runProxyFile(
 
 const recoveryLimits = { minMs: 30_000, maxMs: 300_000 };
 
-/** Returns how long a proxy gets to recover: the user's TTL, or the time that its own checks need to take a node out and put another in. */
+/**
+ * Returns the recovery timeout: the user's session TTL or twice the proxy's detection time,
+ * whichever is longer, clamped to `recoveryLimits`.
+ */
 function getRecoveryMs({ ttlSeconds, pools }: Facts): number {
   const checkTimesMs = pools.map(({ pool }) => 2 * (pool.detectMs ?? 0));
   const { minMs, maxMs } = recoveryLimits;

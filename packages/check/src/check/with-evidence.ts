@@ -4,8 +4,8 @@ import type { Unjudged } from "../model/file-kind.ts";
 import type { FileResults } from "./linted-file.ts";
 
 /**
- * Records what a check exercised. A passing report becomes inconclusive if nothing was checked. Parts
- * that could not be checked become notices, which the `Silencer` settles once it knows who vouches for them.
+ * Records what a check exercised. A passing report becomes inconclusive if nothing was checked.
+ * Unchecked parts become notices, which the `Silencer` later matches against ignore comments.
  */
 export function withEvidence(
   checked: CheckReport,

@@ -45,8 +45,8 @@ export interface Notice {
   /** Whether this part would make the check inconclusive if it did not fail anyway. */
   readonly isUnjudged?: boolean;
   /**
-   * The rule that could not be applied to this part, which then keeps `--strict` from passing.
-   * Silencing the rule at its position vouches for it.
+   * The rule that could not be evaluated for this part. `--strict` does not pass unless an ignore
+   * comment for that rule covers the position.
    */
   readonly rule?: RuleId;
 }

@@ -12,27 +12,29 @@ const consequences = {
   unavoidable: { kind: "bounded", text: "a weakness that no setting of that program removes" },
 } as const;
 
-/** What a consequence rests on, besides the inputs that were read. */
+/** The reason why a consequence is uncertain. */
 export type Doubt =
-  /** Something that the files cannot settle. It completes the sentence "This does lasting harm if …". */
+  /** A condition that the files do not determine. It completes "This does lasting harm if …". */
   | { readonly condition: string }
-  /** A file, flag, address or image that was not read, as a clause that says how to supply it. */
+  /**
+   * An input that was not read (a file, flag, address or image), with advice on how to supply it.
+   */
   | { readonly unread: string };
 
-/** What a rule or a run has found. Its severity follows from this alone. */
+/** The harm that a rule or a run has found. It alone determines the severity. */
 export interface Impact {
   readonly consequence: Consequence;
-  /** Undefined if the consequence is shown on inputs that were fully read. */
+  /** Why the consequence is uncertain. Undefined if it is certain and every input was read. */
   readonly doubt?: Doubt | undefined;
 }
 
-/** The severity of a finding, or `unjudged` for a match that is reported as a part without a verdict. */
+/** A finding's severity, or `unjudged` if it depends on an input that was not read. */
 export type Weight = Severity | "unjudged";
 
 /** One row of the policy. */
 interface PolicyRow {
   readonly weight: Weight;
-  /** What it covers, for the manual. */
+  /** The row's description in the generated documentation. */
   readonly text: string;
   applies(impact: Impact): boolean;
 }
@@ -73,18 +75,18 @@ export const policy: readonly PolicyRow[] = [
   },
 ];
 
-/** Applies the policy. */
+/** Returns the weight of the first policy row that matches an impact. */
 export function weigh(impact: Impact): Weight {
   return policy.find(({ applies }) => applies(impact))?.weight ?? "error";
 }
 
-/** Returns the severity with which an impact is reported or listed. One that is not judged counts as a note. */
+/** Returns an impact's severity. An unjudged impact counts as a note. */
 export function getSeverity(impact: Impact): Severity {
   const weight = weigh(impact);
   return weight === "unjudged" ? "note" : weight;
 }
 
-/** Appends what a finding rests on to its message. */
+/** Appends an impact's condition or unread input to a finding's message. */
 export function withDoubt(message: string, impact: Impact): string {
   const { doubt } = impact;
   if (doubt === undefined || weigh(impact) === "note") return message;

@@ -128,7 +128,7 @@ function runTables(
 
 /** Renders any overlap in the omitted rows, and the hint to pass --verbose. */
 function omittedRowLines(reports: readonly CheckReport[], style: Style): readonly string[] {
-  // After a failure, a remark about lnd itself would distract from the cause.
+  // After a failure, a note about lnd's own behavior would distract from the cause.
   const overlap = overallOutcome(reports) === "broken" ? [] : describeOverlap(reports);
   const sentences = [...overlap, ...suggestVerbose(reports).map(style.dim)];
   return sentences.length === 0 ? [] : [sentences.join(" ")];

@@ -73,7 +73,7 @@ export async function analyzeDeployment(
   };
 }
 
-/** Names the rule with which a user vouches for parts that have no verdict. */
+/** Tags unverified parts with the rule that an ignore comment must name. */
 const withRule = (parts: readonly Unjudged[], rule: RuleId) =>
   parts.map((part) => ({ rule, ...part }));
 

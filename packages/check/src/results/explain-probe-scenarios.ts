@@ -6,8 +6,8 @@ import { rulesById } from "../rules/rules-by-id.ts";
 import { asBreach, type ProbeRunContext } from "./explain-states.ts";
 
 /**
- * Explains the failed scenarios of probes and pods, unless an error already does. One that fails for
- * a reason which is no error is left out: its finding reports it.
+ * Attributes each failed probe or pod scenario to a rule, unless there is already an error. A
+ * scenario whose cause is only a warning or a note is dropped, since that finding reports it.
  */
 export function explainProbeScenarios(
   known: readonly NamedMatch[],
@@ -36,7 +36,10 @@ export function explainProbeScenarios(
   return { matches, scenarios: kept };
 }
 
-/** Returns whether a match is about the observed failure, or about a probe's timing or uncertain results. */
+/**
+ * Returns whether an existing match could explain the observed failure: it has the same rule, or
+ * its rule affects the probe's timing or results.
+ */
 function mayCause({ rule, impact }: NamedMatch, observed: NamedMatch): boolean {
   const changesResults = rule.explainsState !== undefined && getSeverity(impact) !== "note";
   return rule === observed.rule || rule.explainsTiming === true || changesResults;

@@ -6,7 +6,7 @@ import type { RuleId } from "../model/rule-id.ts";
 import { isError, type NamedMatch } from "../rules/rule.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 
-/** What explaining a proxy's runs depends on. */
+/** The context for `explainProxyScenarios`. */
 interface ProxyRunContext {
   /** Where the proxy's health check is configured. */
   readonly position?: Position;
@@ -14,7 +14,7 @@ interface ProxyRunContext {
   readonly ttlSeconds?: number;
 }
 
-/** What an unmet requirement means. */
+/** The rule and impact to report for an unmet requirement. */
 interface Cause {
   readonly rule: RuleId;
   /** Default: the rule's. */
@@ -30,7 +30,7 @@ const misrouting: Cause = {
     "Send requests only to the node whose /v1/state contains SERVER_ACTIVE. The configurations from `leaderlab generate` show how.",
 };
 
-/** The cause of each requirement, if the proxy is not seen to recover. */
+/** The cause to report for each unmet requirement when the proxy does not recover. */
 const causes: { readonly [Id in RequirementId]?: Cause } = {
   "fails-fast": delay,
   "closes-streams": { rule: "PROXY003" },
@@ -48,14 +48,14 @@ const causes: { readonly [Id in RequirementId]?: Cause } = {
 
 function findCause({ id }: Requirement, hasRecovered: boolean): Cause {
   const cause = (id && causes[id]) ?? misrouting;
-  // The rules report a proxy that never closes connections, so this one is only slower than the lab's limit.
+  // A static rule reports a proxy that never closes connections, so this one is merely slow.
   return hasRecovered && (cause === misrouting || id === "closes-streams") ? delay : cause;
 }
 
 /**
- * Gives each unmet requirement of a proxy's scenarios a rule. The lab's limits suit its own short
- * TTL, so exceeding them is only a delay if the proxy recovers within the user's. A requirement whose
- * cause is no error is left out: its finding reports it.
+ * Attributes each unmet requirement of a proxy's scenarios to a rule. The lab's limits assume its
+ * own short TTL, so exceeding them counts as a delay if the proxy recovers within the user's TTL. A
+ * requirement whose cause is only a warning or a note is dropped, since that finding reports it.
  */
 export function explainProxyScenarios(
   known: readonly NamedMatch[],
@@ -97,7 +97,7 @@ export function explainProxyScenarios(
       const match = explain(demand, verdict);
       return isError(match) ? [{ ...demand, rule: match.rule.id }] : [];
     });
-    // An exceeded limit would count as a failure of its own.
+    // Drop exceeded limits, which would otherwise fail the scenario by themselves.
     const measures = verdict.measures.map(({ limit, ...measure }) =>
       limit === undefined || (measure.value > limit && ttlSeconds !== undefined)
         ? measure

@@ -9,8 +9,8 @@ import { explainStates } from "./explain-states.ts";
 type Runs = Pick<CheckReport, "probes" | "tables" | "scenarios">;
 
 /**
- * Gives every failed state and scenario a rule, and so a remedy and a severity. A result still fails
- * only if that severity is `error`. `matches` are those that the rules have found without the runs.
+ * Attributes every failed state and scenario to a rule, which supplies its advice and severity. A
+ * result still fails only if that severity is `error`. `matches` come from the static checks.
  */
 export function explainRuns(
   matches: readonly NamedMatch[],

@@ -12,13 +12,13 @@ import { getParent, isPartOf } from "../model/subject.ts";
 import { explainsRun, isError, type NamedMatch } from "../rules/rule.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 
-/** What explaining a probe's runs depends on. */
+/** The context for attributing a probe's failures to rules. */
 export interface ProbeRunContext {
   readonly probes: readonly Probe[];
   readonly isContractRequired: boolean;
 }
 
-/** Accepts either result in some rows of a table. */
+/** Marks the selected rows of a table as accepting either result. */
 export function acceptEither(
   table: TruthTable,
   isAccepted: (row: StateVerdict) => boolean,
@@ -30,8 +30,8 @@ export function acceptEither(
 }
 
 /**
- * Accepts the wrong results that only a warning or a note accounts for. A contract that the user asked
- * for accepts none, except that a waiter may continue a little early.
+ * Accepts wrong results whose causes are only warnings or notes. If the user requested a contract,
+ * the only accepted one is a waiter that continues slightly early.
  */
 export function acceptHarmless(
   table: TruthTable,
@@ -55,7 +55,7 @@ function explainsRow({ rule, name, impact }: NamedMatch, row: StateVerdict, tabl
   );
 }
 
-/** Adds a match for the wrong results that no rule has explained, and settles which of them fail the check. */
+/** Adds matches for unexplained wrong results, and decides which results fail the check. */
 export function explainStates(
   known: readonly NamedMatch[],
   all: readonly TruthTable[],
@@ -82,7 +82,7 @@ export const asBreach = (match: NamedMatch): NamedMatch => ({
   impact: { consequence: "breach" },
 });
 
-/** Reports what a run has shown, as for a program that the rules cannot read. */
+/** Creates matches for the wrong probe results that no static rule predicted. */
 function describeWrongStates(
   table: TruthTable,
   known: readonly NamedMatch[],
@@ -130,7 +130,7 @@ function describeHang(table: TruthTable, tables: readonly TruthTable[]) {
   };
 }
 
-/** Returns a function that names the rule about a wrong result. */
+/** Returns a function that maps a wrong result to the rule that reports it. */
 function createRulePicker({ role, rows }: TruthTable): (row: StateVerdict) => RuleId {
   const isWrongIn = (name: string) => rows.some((row) => row.state === name && breaks(row));
   return ({ state, expected }) => {

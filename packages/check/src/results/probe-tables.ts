@@ -39,7 +39,7 @@ function judgeProbe(probe: ProbeFacts, violations: readonly Violation[], { setti
   );
   const hasWarning = (part: ProbeResults) =>
     listViolations(part).some(({ impact }) => weigh(impact) === "warning");
-  // A script has one table: that of its first wait with an error, or else with a warning, or else of its last.
+  // A script reports one table: its first wait with an error, else with a warning, else its last.
   const shown =
     parts.find((part) => listViolations(part).some(isError)) ??
     (unjudged.length === 0 ? (parts.find(hasWarning) ?? parts.at(-1)) : undefined);

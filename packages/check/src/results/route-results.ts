@@ -46,7 +46,10 @@ export async function describeRoutes(facts: Facts, claims: Claims) {
   };
 }
 
-/** Settles a link's status. It is sound only if its proxy has no error, and it rests on no assumption. A defect that is not judged leaves it unknown. */
+/**
+ * Determines a link's status. It is sound only if its proxy has no error and nothing was assumed.
+ * An unjudged defect makes it unknown.
+ */
 function judgeLink(link: ResolvedLink, facts: Facts): JudgedLink {
   const { status, assumption } = link;
   const violations = runRules(facts, [listLinkSubjects(link)]);

@@ -27,7 +27,7 @@ export interface RuleMatch {
   readonly scenarios?: readonly ScenarioName[];
 }
 
-/** A match with its rule, as the rules and the runs report it. */
+/** A match and the rule that it belongs to. Static checks and scenario runs both produce these. */
 export interface NamedMatch extends RuleMatch {
   readonly rule: CheckRule;
   /** The name of `about`, or else of the subject. */
@@ -35,7 +35,7 @@ export interface NamedMatch extends RuleMatch {
   readonly impact: Impact;
 }
 
-/** A rule's match with its subject. */
+/** A match from a rule's static check, with the subject that was checked and the final advice. */
 export interface Violation extends NamedMatch {
   readonly subject: Subject;
   readonly advice: string;
@@ -59,12 +59,12 @@ export type Checks = {
 /** A rule with its texts and its check. To add one, create a file and list it in `allRules`. */
 export interface CheckRule extends Omit<Rule, "advice" | "severity"> {
   readonly id: RuleId;
-  /** What the mistake usually does, from which the policy derives the severity. */
+  /** The default impact, from which the policy derives the severity. */
   readonly impact: Impact;
   /** What to write instead. A function gets the commands that suit the probe's node. */
   readonly advice: string | ((probe: AdviceContext) => string);
   readonly check: Checks;
-  /** Whether `fix` also works on its notes, because the remedy costs nothing. */
+  /** Whether `fix` also applies to this rule's notes, because the change has no downside. */
   readonly isFixedAsNote?: boolean;
   /** Whether only its first match in a file is reported. */
   readonly isReportedOnce?: boolean;

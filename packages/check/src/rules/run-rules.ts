@@ -57,7 +57,10 @@ function toViolation(rule: CheckRule, subject: Subject, match: RuleMatch, facts:
   };
 }
 
-/** A wait sends no traffic itself, so what a wait that ends too early costs depends on what comes after it. */
+/**
+ * Makes the harm conditional for a waiter: it routes no traffic, so ending early matters only if
+ * the next step does not retry.
+ */
 function adjustForWaiter(impact: Impact, subject: Subject): Impact {
   const isWaiter = subject.kind === "probe" && subject.probe.role === "waiter";
   if (!isWaiter || impact.consequence !== "standby-traffic") return impact;

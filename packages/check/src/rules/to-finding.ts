@@ -23,7 +23,7 @@ export function toFinding(match: RuleMatch & Pick<NamedMatch, "rule" | "name">):
   };
 }
 
-/** Returns whether a match rests on something unread, and so is a part without a verdict instead of a finding. */
+/** Returns whether a match depends on an unread input, and so is reported as a notice. */
 export const isUnjudged = ({ impact }: NamedMatch) => weigh(impact) === "unjudged";
 
 /** Formats a match that is not judged. */

@@ -41,8 +41,8 @@ function findTimers(): Timers {
 }
 
 /**
- * Builds the timer functions from the classes behind them, because a fake need not give the
- * original back. Returns undefined in a runtime that lacks these classes.
+ * Rebuilds the timer functions from Node's internal classes, because some fakes do not expose the
+ * originals. Returns undefined in a runtime that lacks these classes.
  */
 function rebuildTimers(): Timers | undefined {
   const classes = findTimerClasses();
@@ -68,7 +68,7 @@ function rebuildTimers(): Timers | undefined {
   } as unknown as Timers;
 }
 
-/** Watches the scheduler create one timer of each kind. No library fakes its prototype. */
+/** Captures one timer of each kind through `scheduler`, whose prototype no library fakes. */
 function findTimerClasses() {
   const { createHook }: typeof import("node:async_hooks") = load("node:async_hooks");
   const { scheduler }: typeof import("node:timers/promises") = load("node:timers/promises");

@@ -25,7 +25,7 @@ export function createClusterCounterparty(
   return createCounterparty({ ...toCounterpartyDeps(cluster, chain), ...(addPeer && { addPeer }) });
 }
 
-/** Presents a cluster to its counterparty. */
+/** Adapts a cluster to the interface that the counterparty needs. */
 export function toCounterpartyDeps(cluster: Cluster, chain?: LabNetwork): CounterpartyDeps {
   const { nodes, peers, lightning, clock } = cluster;
   const isSimulated = cluster.time.mode === "virtual";

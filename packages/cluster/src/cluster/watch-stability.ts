@@ -7,8 +7,8 @@ import { findLeader, isServing } from "./find-leader.ts";
 const leaderCheckMs = 60_000;
 
 /**
- * Returns a function that tells whether keep-alives and health checks can only succeed from now on.
- * The cluster must have been calm for a TTL and a leader check, which shows that both work.
+ * Returns a predicate for whether keep-alives and health checks are safe to skip. The cluster must
+ * have been stable for one TTL and one leader check, which proves that both succeed.
  */
 export function watchStability(cluster: Cluster, etcd: ManagedEtcd | undefined): () => boolean {
   const { clock, timeline, sessionTtlSeconds } = cluster;

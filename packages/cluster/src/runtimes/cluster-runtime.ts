@@ -66,7 +66,7 @@ export interface ClusterRuntime {
   addToxic(applied: AppliedToxic): Undo | Promise<Undo>;
   /** Awaits `work`, advancing a virtual or paused clock until it settles. */
   finish<T>(work: Promise<T>): Promise<T>;
-  /** @internal Implements `Cluster.advanceIfPaused`. Default: it finishes a sleep. */
+  /** @internal Implements `Cluster.advanceIfPaused`. Default: `finish(clock.sleep(ms))`. */
   advanceIfPaused?(ms: number): Promise<void>;
   /** @internal Lets an advance skip keep-alives and health checks while `isStable` returns true. */
   skipHeartbeatsWhile?(isStable: () => boolean): void;

@@ -42,7 +42,7 @@ export async function closeChannels(
   return closed;
 }
 
-/** Returns what keeps the side that would close a channel from answering. */
+/** Returns why the closing side of a channel cannot respond, or undefined if it can. */
 export function findCloseObstacle(
   channel: Channel | undefined,
   nodes: LabNodes,

@@ -4,7 +4,7 @@ import { conflict } from "./conflict.ts";
 import type { LabLifecycle } from "./lab-lifecycle.ts";
 import { findPauseObstacle } from "./obstacles.ts";
 
-/** What can be done to a process. Each is a command, a route and a method. */
+/** The actions on a process. Each has a CLI command, an HTTP route and a method. */
 export const nodeActions = ["kill", "stop", "start", "restart", "pause", "resume"] as const;
 export type NodeAction = (typeof nodeActions)[number];
 
@@ -17,7 +17,9 @@ export function findNode(cluster: Cluster, name: string): ClusterNode | undefine
 
 /** The options of `controlProcess`. */
 export interface ControlOptions {
-  /** Whether the start of a cluster's node waits until it serves or stands by. Default: false. */
+  /**
+   * Whether starting a cluster's node waits until it is the leader or a standby. Default: false.
+   */
   readonly awaitsElection?: boolean;
 }
 
@@ -56,14 +58,14 @@ export async function controlProcess(
   }
 }
 
-/** One action on one process. */
+/** The state shared by the steps of `controlProcess`. */
 interface Control {
   readonly lifecycle: LabLifecycle;
   readonly process: ClusterProcess;
   /** Undefined for etcd and its members. */
   readonly node: ClusterNode | undefined;
   readonly isPeer: boolean;
-  /** Whether a node may already be in the state that is asked for. */
+  /** Whether it is a no-op, rather than an error, to start a running node or stop a stopped one. */
   readonly isLenient: boolean;
   readonly awaitsElection: boolean;
   readonly description: string;

@@ -95,7 +95,9 @@ export class LabLayout {
     }
   }
 
-  /** Returns the flags from the defaults, the lab and the node. Of repeated ones, lnd takes the last. */
+  /**
+   * Returns the default, lab-wide and per-node flags, in that order, so that later ones override.
+   */
   #listLndFlags(settings: NodeSettings): readonly string[] {
     const { defaults, lndFlags } = this.#options;
     const alias = settings.slot === undefined ? defaults.alias : undefined;

@@ -10,22 +10,25 @@ import type { Cluster } from "@leaderlab/cluster";
 import { conflict } from "./conflict.ts";
 import { LabWaits, obstacleGraceMs } from "./lab-waits.ts";
 
-/** How long a call that is stuck, as in an app's channel acceptor, holds up the calls behind it. */
+/**
+ * The longest that a stuck call, such as one blocked by a channel acceptor, delays queued calls.
+ */
 const maxTurnMs = 2000;
 const maxPendingCalls = 10_000;
 
-/** What a call does. */
+/** An operation that `LabLifecycle` runs. */
 export interface LabCall<T> {
-  /** Returns what keeps the call from acting, if only another call can remove it. */
+  /** Returns why the call cannot run, if only another call can unblock it. */
   readonly findObstacle?: (() => string | undefined) | undefined;
-  /** Acts. Before it waits for the nodes, it lets the next call act by calling `endTurn`. */
+  /** Performs the call. It should call `endTurn` before a long wait, to unblock the queue. */
   act(endTurn: () => void): Promise<T>;
 }
 
 /**
- * Every call that changes a lab, or waits for it, runs through here. Calls act one at a time and in
- * order, so each finds the lab as the previous one left it. A call that has an obstacle steps aside,
- * and is rejected before it has done anything unless another call removes the obstacle in time.
+ * Serializes the calls that change a lab's processes, nodes, channels or faults, so that each sees the
+ * result of the previous one. A call that has an obstacle leaves the queue, and is rejected without
+ * side effects unless another call removes the obstacle in time. The counterparty's payments and
+ * blocks, `override` and `lab.time` do not go through the queue.
  *
  *     running ──► stopping: the current call finishes acting ──► stopped: all waits reject
  */
@@ -35,7 +38,7 @@ export class LabLifecycle {
   readonly warn: (message: string) => void;
   readonly #realClock: Clock;
   readonly #pendingCalls = new Set<Promise<unknown>>();
-  /** Resolves when the last call in line has had its turn. Undefined if there is none. */
+  /** Resolves when the last queued call ends its turn. Undefined if the queue is empty. */
   #lastTurn: Promise<void> | undefined;
   #isStopping = false;
 
@@ -47,7 +50,7 @@ export class LabLifecycle {
     this.waits = new LabWaits(cluster, realClock);
   }
 
-  /** Runs a call, synchronously if no other is acting. `description` completes "cannot …". */
+  /** Runs a call, synchronously if the queue is empty. `description` completes "cannot …". */
   async run<T>(description: string, call: LabCall<T>): Promise<T> {
     requireRealNextTick();
     if (this.#pendingCalls.size >= maxPendingCalls) {
@@ -70,13 +73,13 @@ export class LabLifecycle {
     }
   }
 
-  /** Refuses further calls, and waits until the current one has finished acting. */
+  /** Rejects new calls, and waits for the current one to end its turn. */
   async close(): Promise<void> {
     this.#isStopping = true;
     await this.#lastTurn;
   }
 
-  /** Stops the cluster, which rejects the pending calls, and waits until none of their work is left. */
+  /** Stops the cluster, which rejects the pending calls, and waits up to 3 s for them to unwind. */
   async stop(): Promise<void> {
     await this.close();
     await this.cluster.stop().finally(() => {

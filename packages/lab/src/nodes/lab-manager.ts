@@ -165,7 +165,7 @@ export class LabManager {
     }
     const flags = deps.layout.listFlags(settings, network !== undefined);
     await restartNode(nodes.lifecycle, node, flags);
-    // A flag can make a node refuse every call, which only a call shows.
+    // Some flags make a node reject every RPC, so verify the node with a real call.
     if (!takesCalls(findLeader(cluster)) || findDatabaseObstacle(cluster) !== undefined) return;
     await nodes.lifecycle.waits.finish("ask lnd for its key", nodes.identifyCluster());
   }

@@ -5,8 +5,8 @@ import { describeSituation, findLeaderObstacle, findStartObstacle } from "./obst
 import { takesCalls } from "./takes-calls.ts";
 
 /**
- * How long an obstacle may stand before a wait gives up, so that a concurrent call can remove it.
- * The error still arrives within the 5 s that Jest and Vitest give a test.
+ * How long a wait tolerates an obstacle, which gives a concurrent call time to remove it. The error
+ * still arrives within the default 5 s timeout of Jest and Vitest.
  */
 export const obstacleGraceMs = 3000;
 /** How long a node may take to serve once the leases before it have expired. */
@@ -21,21 +21,24 @@ const fastForwardMs = 250;
 
 /** The options of a wait. */
 export interface WaitOptions {
-  /** Returns what keeps the wait from ending, if only another call can remove it. */
+  /** Returns why the wait cannot finish, if only another call can unblock it. */
   readonly findObstacle?: () => string | undefined;
-  /** How long an obstacle may stand. Default: 3 s. */
+  /** How long to tolerate an obstacle before giving up. Default: 3 s. */
   readonly graceMs?: number;
   /** Default: 30 s more than the TTL. */
   readonly timeoutMs?: number;
-  /** Whether a paused clock must not outrun real time, because the wait's progress is no event. */
+  /**
+   * Advances a paused clock no faster than real time. Use it for work that emits no timeline
+   * events.
+   */
   readonly keepsPace?: boolean;
-  /** Ends the wait with its reason. */
+  /** Aborts the wait, which rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
 /**
- * The one way in which a lab waits. It polls, so it cannot miss a change of state. While the lab's
- * clock is paused or virtual, it makes the time pass that the nodes need.
+ * Implements all of a lab's waits. It polls, so it cannot miss a state change. If the lab's clock
+ * is paused or virtual, it advances the clock so that the nodes make progress.
  */
 export class LabWaits {
   readonly #cluster: Cluster;
@@ -50,8 +53,8 @@ export class LabWaits {
   }
 
   /**
-   * Waits until `isDone` returns true, and resolves with undefined. If it gives up, it resolves with
-   * what was in the way. Rejects if the lab stops.
+   * Polls until `isDone` returns true, and resolves with undefined. On a timeout or an obstacle, it
+   * resolves with the reason instead. Rejects if the lab stops.
    */
   async poll(
     isDone: () => boolean | Promise<boolean>,
@@ -75,7 +78,7 @@ export class LabWaits {
       }
       if (lastEvent !== cluster.timeline.events.at(-1)) progressMs = nowMs;
       lastEvent = cluster.timeline.events.at(-1);
-      // The end of a wait is never skipped, because real I/O may still be under way.
+      // Run the last seconds before the timeout in real time, because I/O may still be in flight.
       const canSkip = nowMs - progressMs >= quietMs && waitedMs < timeoutMs - obstacleGraceMs;
       // Time cannot remove an obstacle, so a call that fails leaves a paused clock where it was.
       const movesClock = cluster.time.speed === 0 && obstacle === undefined;
@@ -137,8 +140,8 @@ export class LabWaits {
   }
 
   /**
-   * Waits between two polls, and moves a paused clock at this pace. Returns the time to count against
-   * the timeout, which leaves out time that the nodes did not get, and a concurrent advance.
+   * Sleeps between polls, and advances a paused clock at the given pace. Returns the time to count
+   * toward the timeout, which excludes stalls and concurrent advances.
    */
   async #delay(pace: "none" | "real" | "fast", wakeUp?: AbortSignal): Promise<number> {
     const [cluster, realClock] = [this.#cluster, this.#realClock];

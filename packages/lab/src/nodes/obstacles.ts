@@ -1,6 +1,7 @@
 /**
- * An obstacle is a state that keeps a call from completing, and that only another call can end. It
- * is described as what is wrong and what to do. A fault that undoes itself is no obstacle.
+ * An obstacle is a state that blocks a call until another call changes it, such as a paused node.
+ * Each function returns a message with the problem and its remedy. A fault with a duration is not
+ * an obstacle, because it ends by itself.
  */
 import {
   type Cluster,
@@ -11,7 +12,7 @@ import {
   selectsLink,
 } from "@leaderlab/cluster";
 
-/** Returns why no leader can come to serve the lab's clients, if that is certain. */
+/** Returns why no node can become a reachable leader, or undefined if one still may. */
 export function findLeaderObstacle(cluster: Cluster): string | undefined {
   const obstacles = cluster.nodes.map((node) => findStartObstacle(cluster, node));
   return obstacles.includes(undefined) ? undefined : [...new Set(obstacles)].join("; ");
@@ -27,7 +28,9 @@ export function findStartObstacle(cluster: Cluster, node: ClusterNode): string |
   return node.isElected ? findDatabaseObstacle(cluster, node) : findEtcdObstacle(cluster, node);
 }
 
-/** Returns why the leader, or another node, cannot answer the calls that need its database. */
+/**
+ * Returns why `node` (default: the leader) cannot reach its etcd database, or undefined if it can.
+ */
 export function findDatabaseObstacle(
   cluster: Cluster,
   node = findLeader(cluster),

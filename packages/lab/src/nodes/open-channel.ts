@@ -20,11 +20,11 @@ export interface OpenChannelOptions {
   readonly confirmed?: boolean;
 }
 
-/** Where to open a channel. */
+/** The lab in which to open a channel. */
 interface OpenChannelDeps {
   readonly cluster: Cluster;
   readonly network?: LabNetwork | undefined;
-  /** Default: one for this call alone. */
+  /** Default: a new instance for this call. */
   readonly lifecycle?: LabLifecycle;
 }
 

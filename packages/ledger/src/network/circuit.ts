@@ -16,7 +16,10 @@ export function formatHtlcKey({ node, channelId, htlcIndex }: Required<HtlcKey>)
   return `${node}:${channelId}:${htlcIndex}`;
 }
 
-/** Returns the key into the waiting attempts. Without a node, tries both sides of the channel. */
+/**
+ * Returns a circuit's key in the table of waiting attempts. Without a node, it tries both sides of
+ * the channel.
+ */
 export function resolveKey(
   waiting: ReadonlyMap<string, Attempt>,
   { node, channelId, htlcIndex }: HtlcKey,

@@ -330,7 +330,7 @@ export class Payments {
     const preimage = outcome.status === "settled" ? outcome.preimage : undefined;
     const isSettled = preimage !== undefined;
     const change: Change = isSettled ? { kind: "settle", preimage } : { kind: "forwardFail" };
-    // The result travels back until it meets the blocked leg `stop`, or else to before the first leg.
+    // Propagate the result backward to the blocked leg `stop`, or else all the way to the payer.
     const stop =
       first + legs.slice(first, from).findLastIndex((leg) => isBlocked(leg, this.#deps.isFrozen));
     const blocked = stop < first ? undefined : legs[stop];

@@ -13,7 +13,7 @@ interface SplitsDeps {
 /** Lets a forwarder resolve an incoming HTLC while its outgoing one is still pending. */
 export class Splits {
   readonly #deps: SplitsDeps;
-  /** The callbacks of `watch`, by the ID of the payer's attempt. */
+  /** Callbacks registered with `watch`, keyed by the ID of the payer's attempt. */
   readonly #watchers = new Map<string, Set<() => void>>();
 
   constructor(deps: SplitsDeps) {

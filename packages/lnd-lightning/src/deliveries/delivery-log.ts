@@ -137,7 +137,8 @@ export class DeliveryLog {
       this.#noteChange(item, change, node);
     };
     if (settledSets !== undefined) {
-      // An AMP payment's hash is its set ID. It does not reveal an earlier one that is unsent.
+      // An AMP payment's hash is its set ID. Skip it if an earlier settlement is still undelivered,
+      // since this payment's success tells the app nothing about that one.
       const setId = Object.keys(settledSets).find((id) => settledSets[id] === settleIndex);
       const paidBy = this.#unsent.has(toKey("invoice", hash)) ? undefined : setId;
       note("settled", heldProgress + settleIndex, { paidBy });

@@ -64,7 +64,10 @@ export interface Change extends Pick<MissedEvent, "state"> {
   readonly satoshis: number;
   /** The invoice's settle index, or 0. */
   readonly settleIndex: number;
-  /** For a paid invoice, the hash of the payment whose success is all that the app has yet to hear. */
+  /**
+   * For a paid invoice, the hash of the payment that settled it. If the app made that payment,
+   * delivering its success also counts as delivering this change.
+   */
   readonly paidBy?: string | undefined;
   /** Whether it is the success of a payment to the payer's own wallet. */
   readonly isPaidToSelf?: boolean;

@@ -150,7 +150,7 @@ export class HtlcInterceptor implements Forwarder {
   }
 
   #offer(forward: HeldForward): void {
-    // On chain, lnd reports the last height at which a preimage is of use.
+    // For an on-chain HTLC, lnd reports the last height at which the preimage can claim it.
     const margin = this.#isOnChain(forward) ? 0 : this.#deps.rejectDelta;
     this.#client.send(toRequest(forward, forward.timeLock - margin));
   }
@@ -174,7 +174,9 @@ export class HtlcInterceptor implements Forwarder {
     return timeLock < (ledger?.chain.tip.height ?? 0) + rejectDelta + interceptMargin;
   }
 
-  /** Whether an HTLC is an output of a final force close, which this node has yet to act on. */
+  /**
+   * Whether an HTLC is an output of a confirmed force close that this node has not yet resolved.
+   */
   #isOnChain({ channelId, htlcIndex }: HeldForward): boolean {
     const { ledger, identity } = this.#deps;
     const channel = ledger?.channelOf(channelId);

@@ -117,10 +117,7 @@ export class HtlcSender {
     return result && !isSplit() ? result : follow(() => payments.send(sent));
   }
 
-  /**
-   * Hands an HTLC to its payee, and waits for the result. The ledger holds the funds, so it alone
-   * determines that.
-   */
+  /** Delivers an HTLC to its payee, and waits for the ledger to resolve the attempt. */
   async #deliver(
     ledger: Ledger,
     getProgress: () => HtlcProgress,

@@ -35,13 +35,16 @@ export function readHostFile(source: SourceText, settings: CheckSettings): HostF
   }
 }
 
-/** A proxy's configuration that leads to lnd, or that moves a virtual IP to it. */
+/** A proxy configuration that forwards to lnd or assigns a virtual IP to its host. */
 export interface HostProxy {
   readonly source: SourceText;
   readonly deployment: Deployment;
 }
 
-/** Reads a proxy's file. Returns undefined for other files, and for errors, which the file's own report shows. */
+/**
+ * Parses a proxy configuration. Returns undefined for any other file, and on a parse error, which
+ * is reported when that file is checked.
+ */
 export function readHostProxy(source: SourceText, settings: CheckSettings): HostProxy | undefined {
   if (isExample(source) || source.renderedFrom !== undefined) return undefined;
   if (!mayConcernLnd(withIncludedText(source, settings))) return undefined;

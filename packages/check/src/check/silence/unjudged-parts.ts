@@ -4,7 +4,7 @@ import { formatNotice } from "../../model/format.ts";
 import { linkRules } from "../../model/route/route.ts";
 import type { RuleId } from "../../model/rule-id.ts";
 
-/** A part without a verdict, as a note of its rule. A user vouches for the part by silencing that note. */
+/** An unverified part, expressed as a note so that an ignore comment can vouch for it. */
 interface Unverified {
   readonly note: Finding;
   /** The notice that reports it. Undefined for a link of a route. */
@@ -46,8 +46,8 @@ export function listUnverified({
 }
 
 /**
- * Makes a report inconclusive if a part has no verdict and nobody has vouched for it. A report that
- * fails anyway keeps such parts as notices.
+ * Makes a report inconclusive if it has an unverified part that no ignore comment covers. If the
+ * report already fails, such parts remain notices.
  */
 export function settleUnjudged(
   report: CheckReport,

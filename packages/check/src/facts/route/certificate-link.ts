@@ -241,7 +241,8 @@ function explainSeparate(
   const cause = isEverywhere
     ? `each node generates its own TLS certificate, since they share none at ${odd.certPath}`
     : `${odd.member.name} ${describe(odd)} and ${usual.member.name} ${describe(usual)}`;
-  // Nobody supplies a certificate that clients ignore, and they are not given one that lnd generates.
+  // A mix of supplied and generated certificates is conclusive: clients trust only the supplied
+  // one.
   const lacksSharedPair = (odd.cert.kind === "missing") !== (usual.cert.kind === "missing");
   const outcome = access?.terminatesTls
     ? "the proxy rejects a new leader unless it trusts every node's certificate"

@@ -12,7 +12,7 @@ export interface Defect {
   readonly message: string;
   readonly advice?: string | undefined;
   readonly position: Position | undefined;
-  /** How something outside the checked files could repair it. */
+  /** How something outside the checked files could make the link work. */
   readonly doubt?: Doubt | undefined;
   readonly wiring?: readonly NodeWiring[] | undefined;
 }

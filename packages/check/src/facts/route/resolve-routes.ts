@@ -27,7 +27,7 @@ export async function resolveRoutes(
   return routes;
 }
 
-/** What is checked together with nodes on plain hosts. */
+/** The other files in the check, for nodes that run on plain hosts. */
 export interface HostSetting {
   readonly proxies: readonly Deployment[];
   /** Whether the files join several etcd addresses into one cluster. */

@@ -60,7 +60,10 @@ export async function resolveDeployment(
   };
 }
 
-/** Lists what was not read of a node without a visible election. Any of it could switch one on, so it names that rule. */
+/**
+ * Lists the unread configuration sources of a node that appears to have no leader election. Those
+ * that could enable it are tagged with ROUTE003.
+ */
 function listUnreadSources({ effective, launch, isFile }: DeclaredNode): readonly Notice[] {
   const { gaps = [], optionGaps = [], replicas = [] } = effective ?? {};
   const isContainer = launch?.image !== undefined || replicas[0]?.env.has("HOSTNAME") === true;

@@ -68,8 +68,8 @@ export function evaluateScenario(
 }
 
 /**
- * Adds to a failed scenario whether its clients ended up on the leader. If they did, a lab that was
- * slow does not make it inconclusive, but says nothing about the limits that were missed.
+ * Adds the `recovers` requirement to a failed scenario. If the proxy recovered but the lab ran too
+ * slowly to measure it, the unmet requirements and the limits are dropped and the scenario passes.
  */
 export function withRecovery(
   verdict: ScenarioVerdict,

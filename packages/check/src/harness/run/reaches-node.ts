@@ -6,7 +6,7 @@ import { ExecSandbox } from "../scripts/real-shell/exec-sandbox.ts";
 import type { RunSettings } from "./run-settings.ts";
 import { limitOf } from "./truth-table.ts";
 
-/** Runs a command once more, with a listener in place of the node, and returns whether it connected. */
+/** Reruns a command against a stub listener, and returns whether the command connected to it. */
 export async function reachesNode(
   probe: Probe,
   lab: HeldLab,

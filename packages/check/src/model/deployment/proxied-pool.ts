@@ -180,7 +180,7 @@ export interface ProxiedPool {
   readonly detectFormula?: string;
   /** Whether open connections to a server are closed when it is marked down. */
   readonly cutsSessions: boolean;
-  /** Whether the proxy has no setting for that. Default: false. */
+  /** Whether the proxy has no option to close open connections. Default: false. */
   readonly cannotCutSessions?: boolean;
   readonly idleLimits: readonly IdleLimit[];
   /** A way for traffic to reach a server despite its failed health check. */

@@ -55,7 +55,7 @@ export interface LinkDefect {
   readonly message: string;
   readonly advice?: string | undefined;
   readonly position?: Position | undefined;
-  /** Why the route may work anyway, as when the part is spare or something outside the files repairs it. */
+  /** Why the route may still work, for example because the part is unused or is fixed elsewhere. */
   readonly doubt?: Doubt | undefined;
 }
 
@@ -72,7 +72,10 @@ export interface SharedId {
 /** A link, with the facts that rules and simulations need but reports leave out. */
 export interface ResolvedLink extends RouteLink {
   readonly defects?: readonly LinkDefect[];
-  /** What a sound link rests on that was read but not run, as a sentence. Reports show such a link as unknown, with `isAssumed`. */
+  /**
+   * A sentence that states what was assumed but not tested. Reports show a link with an assumption
+   * as unknown, and set `isAssumed`.
+   */
   readonly assumption?: string | undefined;
   /** The pools of the proxies on an `entry` link. */
   readonly pools?: readonly PoolFacts[];

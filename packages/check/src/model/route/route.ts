@@ -16,7 +16,10 @@ export interface RouteLink {
   readonly position?: Position;
   /** Why a link is unknown, or what to supply so that it can be checked. */
   readonly advice?: string;
-  /** Whether an unknown link was read in full and looks sound, so that only a real run could tell more. It passes `--strict`. */
+  /**
+   * Whether an unknown link passed every static check and only a real run could verify it. Such a
+   * link passes `--strict`.
+   */
   readonly isAssumed?: boolean;
 }
 

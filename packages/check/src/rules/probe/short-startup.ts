@@ -1,6 +1,6 @@
 import type { CheckRule } from "../rule.ts";
 
-/** A standby that is restarted at most once a day loses little: its place in the queue, and one TTL. */
+/** Restarting a standby at most once a day costs only its position in the queue and one TTL. */
 const generousBudgetMinutes = 24 * 60;
 
 /** PROBE007: a standby can wait indefinitely, so it outlasts any startup budget. */

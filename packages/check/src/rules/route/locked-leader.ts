@@ -16,7 +16,7 @@ export const lockedLeader: CheckRule = {
   },
   check: {
     *link(subject, { facts }) {
-      // The contract `leader` says that somebody reaches a locked leader to unlock it.
+      // The `leader` contract implies that an operator connects to a locked leader to unlock it.
       const lacksUnlocker = subject.link.wiring?.some(({ password }) => password === "none");
       const mayBeManual = lacksUnlocker === true && facts.settings.contract === "leader";
       const doubt = { condition: "nobody unlocks each new leader by hand" };

@@ -48,7 +48,7 @@ export interface CounterpartyDeps {
   calls(): readonly LabCall[];
   /** @internal Waits for nodes to start, which may need a paused clock to advance. Default: it polls. */
   waitForNodes?(isReady: () => Promise<boolean>, signal: AbortSignal): Promise<void>;
-  /** @internal Returns what keeps the app's node from answering, for the message of a timeout. */
+  /** @internal Returns why the app's node cannot respond, for use in a timeout's message. */
   findObstacle?(): string | undefined;
   /** Awaits an operation. A simulated lab advances its clock until the operation settles. */
   finish?<T>(work: Promise<T>, operation?: string): Promise<T>;

@@ -26,7 +26,7 @@ export function resolveHostEntry(
   const pools = proxies
     .flatMap(({ pools: all = [] }) => lndPools(all))
     .filter((pool) => !pool.servers.every(({ port }) => peerPorts.includes(port)));
-  // A proxy on the nodes' own hosts may be what the other pools dial.
+  // With a proxy on each node's host, the other pools may dial that proxy instead of lnd.
   const hasLocalHop = pools.some(({ servers }) => servers.some(({ host }) => isLoopback(host)));
   const direct = hasLocalHop ? [] : pools.filter((pool) => !leadsToLeaderProxy(pool));
   const servers = direct.flatMap((pool) => pool.servers);
@@ -46,7 +46,10 @@ export function resolveHostEntry(
   ];
 }
 
-/** Finds a pool with fewer servers than there are nodes, unless another pool has the others. */
+/**
+ * Reports a pool that lists fewer servers than the cluster has nodes. Servers on the same port in
+ * other pools count too, since they may be backups.
+ */
 function findMissedNodes(pools: readonly ProxiedPool[], count: number): LinkDefect | undefined {
   const isOneHost = ({ host, takes = "first" }: PooledServer) =>
     takes === "first" || isIpAddress(host);
@@ -66,7 +69,7 @@ function findMissedNodes(pools: readonly ProxiedPool[], count: number): LinkDefe
   );
 }
 
-/** Finds a port that a proxy on another host dials, and that a node opens only on loopback. */
+/** Reports a port that a remote proxy dials but that the node binds only to loopback. */
 function findClosedPort(
   node: DeclaredNode,
   servers: readonly PooledServer[],

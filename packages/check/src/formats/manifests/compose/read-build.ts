@@ -8,7 +8,7 @@ import { readFinalStage } from "../dockerfile/final-stage.ts";
 import { readImageConfig } from "../dockerfile/image-config.ts";
 import type { MountContext } from "./service-facts.ts";
 
-/** How a service starts lnd, with what its Dockerfile adds. */
+/** A service's lnd command, merged with the settings from its Dockerfile. */
 export interface BuiltProcess extends Pick<ProcessSpec, "argv" | "env"> {
   /** The base image, if it is lnd's own and the Dockerfile keeps its binary. */
   readonly image: string | undefined;
@@ -21,8 +21,8 @@ const startsLnd =
   /^(?:\S*\/)?lnd(?:\s|$)|(?:\bexec (?:\S+ ){0,2}|^[ \t]*|-c )(?:\S*\/)?lnd +["$\\-]/m;
 
 /**
- * Completes a service's `entrypoint` and `command` from its Dockerfile. Returns undefined if the
- * service does not start lnd, or if the files do not settle how it does.
+ * Fills in a service's `entrypoint` and `command` from its Dockerfile. Returns undefined if the
+ * service does not start lnd, or if its command cannot be determined.
  */
 export function readBuiltProcess(
   service: YamlNode,
@@ -65,7 +65,7 @@ export function readBuiltProcess(
   if (hasUnreadConf) return undefined;
   const { image } = build.stage;
   const replacesLnd = [edits, ...destinations].some((text) => /bin\/lnd\b/.test(text));
-  // The image's /etc/passwd is unknown, so another user's home is taken to be where .lnd is put.
+  // The image's /etc/passwd is unknown, so infer a non-root user's home from the path of .lnd.
   const isRoot =
     /^(?:root|0)\b/.test(context.interpolator.at(service, "user") ?? user) &&
     !texts.some((text) => /\b(?:gosu|su-exec)\b/.test(text));
@@ -82,7 +82,9 @@ export function readBuiltProcess(
 /** Returns whether a path is lnd's configuration, and not a path below it. */
 const isLndConf = (path: string) => /lnd[\w.-]*\.conf$/.test(path) && !path.includes(".conf/");
 
-/** Reads the Dockerfile of a service, unless it builds another stage than the last. */
+/**
+ * Reads a service's Dockerfile. Returns undefined if the build targets a stage other than the last.
+ */
 function readBuild(service: YamlNode, { interpolator, readFile }: MountContext) {
   const build = nodeAt(service, "build");
   if (build === undefined || nodeAt(build, "target") || nodeAt(build, "dockerfile_inline"))
@@ -93,7 +95,7 @@ function readBuild(service: YamlNode, { interpolator, readFile }: MountContext) 
     readSiblingScript(build.position, cleanPath(`./${folder}/${path}`), readFile);
   const file = interpolator.at(build, "dockerfile") ?? "Dockerfile";
   const text = read(file)?.text;
-  // An argument may choose another base image.
+  // A build argument may select a different base image.
   if (text === undefined || (nodeAt(build, "args") && /^FROM +\$/im.test(text))) return undefined;
   try {
     return { stage: readFinalStage({ file, text }), read };

@@ -28,7 +28,7 @@ export function runsLnd(
     /entrypoint|start|run|lnd/.test(program);
   if ((nodeAt(node, "entrypoint") !== undefined && !startsScript) || /(?:^|\/)lncli$/.test(program))
     return false;
-  // The name of a build context, such as `.`, may say nothing about its program.
+  // A build context such as `.` does not identify the program.
   if (nodeAt(node, "build") !== undefined && argv.some((word) => word.startsWith("--bitcoin.node")))
     return true;
   const image =

@@ -12,15 +12,15 @@ interface ImageCopy {
   readonly destination: string;
 }
 
-/** What a Dockerfile says about the containers of its image. */
+/** The container settings that a Dockerfile defines. */
 export interface ImageConfig {
-  /** Undefined if it is inherited from a base image that may have any. */
+  /** Undefined if it is inherited from an unknown base image. */
   readonly entrypoint: readonly string[] | undefined;
   readonly cmd: readonly string[];
   readonly env: ReadonlyMap<string, string>;
   readonly workdir: string;
   readonly user: string;
-  /** The copies, last one first. */
+  /** The COPY and ADD entries, in reverse order. */
   readonly copies: readonly ImageCopy[];
 }
 

@@ -73,8 +73,8 @@ export function readUnit(
 }
 
 /**
- * Reads a file by the path that it has once it is installed. It is looked for next to the unit, and
- * then under ever shorter endings of that path in each checked folder above the unit.
+ * Reads a file that a unit refers to by its installed path. Looks next to the unit first, then
+ * tries each suffix of the path, longest first, in every checked folder above the unit.
  */
 function readInstalledFile(
   { file, depth = 0 }: SourceText,

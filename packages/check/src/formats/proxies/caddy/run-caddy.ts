@@ -109,7 +109,8 @@ function proxyChanges(pool: CaddyPool, targets: RewriteTargets): Replacement[] {
   return allDirectives(pool.segment.block ?? []).flatMap(({ name, args: [value], from, to }) => {
     if (name.text === "health_port" && checksOwnPort)
       return [{ from, to, text: hasPath ? "" : "health_uri /" }];
-    // The lab's nodes have their certificates in one file, and Caddy before 2.8 knows only the older spelling.
+    // Use the older directive, which Caddy before 2.8 requires. One file holds all node
+    // certificates.
     if (name.text === "tls_trust_pool" || name.text === "tls_trusted_ca_certs")
       return [{ from, to, text: `tls_trusted_ca_certs ${nodeCertificates}` }];
     const text = values[name.text];

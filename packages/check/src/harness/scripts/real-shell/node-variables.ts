@@ -1,7 +1,7 @@
 import { tryReadText } from "@leaderlab/files";
 import type { HeldNode, HeldPorts } from "../../lab/held-node.ts";
 
-/** Returns the variables that tell a program how to reach a node. They have the names of a lab's `.env`. */
+/** Returns the environment variables for connecting to a node, named as in a lab's `.env`. */
 export function listNodeVariables(
   { certificatePath, macaroonPath }: HeldNode,
   { rest, rpc }: HeldPorts,
