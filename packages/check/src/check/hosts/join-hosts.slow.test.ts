@@ -159,3 +159,20 @@ test("an id that repeats in an environment with its own servers is only a warnin
     ],
   ]);
 });
+
+test("a proxy that dials a loopback port on which no node listens does not pass a strict check", async () => {
+  const check = (port: number) =>
+    checkFolder(
+      {
+        ...hosts(),
+        "haproxy.cfg": `backend lnd
+  option httpchk GET /v1/state
+  http-check expect string SERVER_ACTIVE
+  server lnd 127.0.0.1:${port} check check-ssl verify none
+`,
+      },
+      { isStrict: true },
+    );
+  assert.match((await check(18080)).text, /No node listens on port 18080/);
+  assert.doesNotMatch((await check(8080)).text, /No node listens/);
+});

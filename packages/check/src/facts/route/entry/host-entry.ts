@@ -9,6 +9,8 @@ import { apis, isListenerKnown, listPeerAddresses, listSockets } from "./sockets
 
 const text = "how clients reach them";
 
+const isLocal = ({ host }: PooledServer) => isLoopback(host);
+
 /**
  * Compares nodes on plain hosts with the proxies that are checked with them. The files do not say
  * which address is which host, so only ports, interfaces and the number of servers are compared.
@@ -26,13 +28,17 @@ export function resolveHostEntry(
   const pools = proxies
     .flatMap(({ pools: all = [] }) => lndPools(all))
     .filter((pool) => !pool.servers.every(({ port }) => peerPorts.includes(port)));
+  const toNodes = pools.filter((pool) => !leadsToLeaderProxy(pool));
   // With a proxy on each node's host, the other pools may dial that proxy instead of lnd.
-  const hasLocalHop = pools.some(({ servers }) => servers.some(({ host }) => isLoopback(host)));
-  const direct = hasLocalHop ? [] : pools.filter((pool) => !leadsToLeaderProxy(pool));
+  const hasLocalHop = pools.some(({ servers }) => servers.some(isLocal));
+  const direct = hasLocalHop ? [] : toNodes;
   const servers = direct.flatMap((pool) => pool.servers);
+  const localServers = toNodes.flatMap((pool) => pool.servers).filter(isLocal);
   const isServed = ({ port }: PooledServer) =>
     nodes.some((node) => listSockets(node).some((socket) => (socket.port ?? port) === port));
-  const stray = servers.find((server) => server.port !== undefined && !isServed(server));
+  const stray = [...servers, ...localServers].find(
+    (server) => server.port !== undefined && !isServed(server),
+  );
   if (stray !== undefined)
     return unknown(
       `No node listens on port ${stray.port}, which the proxy dials: correct the port, or vouch for what forwards it.`,
