@@ -84,7 +84,7 @@ function listGate() {
       "",
       named(
         "test",
-        "package.slow embedding/embedding embedding/start-contract embedding/start-lab embedding/lab-time embedding/channel-failover embedding/paused-node",
+        "package.slow embedding/embedding embedding/start-contract embedding/start-lab embedding/lab-time embedding/channel-failover embedding/paused-node embedding/fence",
       ),
     ),
     kills(3, labCrashes),
@@ -180,7 +180,7 @@ function listClusterArea() {
       "test/embedding",
       ...named(
         "test/interop",
-        "clients ln-service/ln-service ready-file-examples scale-out terminal-keys",
+        "clients fence ln-service/ln-service ready-file-examples scale-out terminal-keys",
       ),
       ...named("test/simulation", "bundles.slow determinism.slow timing.slow"),
       ...named("test", "lnd-flag-effects.slow"),

@@ -1,5 +1,6 @@
 // The parts of the Postgres backend that other packages need. They also run in a browser.
 
+export { DatabaseFence } from "./db/database-fence.ts";
 export type { KeyValue } from "./db/key-value-store.ts";
 export { selectPaymentsStore } from "./db/native-sql.ts";
 export { openPostgresBackend } from "./db/postgres-backend.ts";

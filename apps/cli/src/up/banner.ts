@@ -36,6 +36,7 @@ export interface BannerInfo {
   readonly lightning: LightningNetwork;
   readonly isEmbeddedEtcd: boolean;
   readonly isEmbeddedPostgres: boolean;
+  readonly hasFence?: boolean;
   readonly electionPrefix: string;
   /** Whether keyboard shortcuts are available, which requires a TTY. */
   readonly hasKeys: boolean;
@@ -68,6 +69,7 @@ export function renderBanner(info: BannerInfo, style: Style, columns?: number): 
       return `  ${arrow}  ${style.bold(name)}  ${style.accent(endpoint)}  ${style.dim(kind)}`;
     }),
     ...postgresLine(snapshot, info, style),
+    ...fenceLine(info, style),
     ...proxyLines(info, style),
     ...ttlLine(snapshot, style),
     `  ${arrow}  ${style.bold("Time")}    ${describeTime(info, style)}`,
@@ -206,6 +208,11 @@ function postgresLine(
   return [
     `  ${style.good("➜")}  ${style.bold("State")}   ${style.accent(postgres)}  ${style.dim(kind)}`,
   ];
+}
+
+function fenceLine({ hasFence }: BannerInfo, style: Style): string[] {
+  const text = "the database serves only the node that opened it last";
+  return hasFence ? [`  ${style.good("➜")}  ${style.bold("Fence")}   ${text}`] : [];
 }
 
 function proxyLines({ snapshot: { proxy }, nodes }: BannerInfo, style: Style): string[] {

@@ -109,6 +109,7 @@ function printBanner(lab: RunningLab, options: UpOptions, terminal: Terminal): v
     peers,
     isEmbeddedEtcd,
     isEmbeddedPostgres,
+    hasFence: options.hasFence,
     electionPrefix,
     lightning,
     nodes: nodes.describe(),

@@ -70,9 +70,12 @@ export const upFlags = {
     help: "etcd or postgres: where the nodes store their state. The election always uses etcd. Default: etcd.",
     names: ["etcd", "postgres"],
   }),
-  postgres: flag({
+  fence: toggle(
+    "The database serves only the node that opened it last, like Postgres with the fence. A stored lab remembers it.",
+  ),
+  postgres: repeatedFlag({
     placeholder: "DSN",
-    help: "Use an external Postgres, not the in-memory one; implies --db postgres.",
+    help: "Use an external Postgres, not the in-memory one; implies --db postgres. Repeat to give each node its own login.",
     read: anyString,
   }),
   "no-election": toggle("With postgres: no election, so all nodes write to one database at once."),

@@ -123,13 +123,10 @@ test("frozen: no choice of timings saves the channel", async () => {
     for (const interval of listChoices("healthCheck.interval")) {
       const scenario = changeScenario(lesson, { ttl, "healthCheck.interval": interval });
       const { events } = await run(scenario, lesson.seed);
-      const findTime = (kind: string) => events.find((event) => event.kind === kind)?.atMs;
-      // The drawing recognizes the late write by these times being equal.
-      assert.equal(
-        findTime("channelClosed") ?? "never",
-        findTime("resumed"),
-        `${ttl}, ${interval}`,
-      );
+      const kinds: string[] = events.map(({ kind }) => kind);
+      // The drawing recognizes the late write by these events.
+      for (const kind of ["deposedWrite", "channelClosed"])
+        assert.ok(kinds.includes(kind), `${kind} with ${ttl}, ${interval}`);
     }
   }
 });

@@ -97,6 +97,8 @@ function describe(
         `${event.node} ${describeFailedCheck(event.node, state)} and began shutting down`,
         "problem",
       ];
+    case "fenced":
+      return [`The database refused ${event.node}, which began shutting down`];
     case "exited":
       return [`${event.node} exited`];
     default:

@@ -1,5 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { LightningNetwork, NodeMonitor } from "@leaderlab/lnd-sim";
+import type { DatabaseFence } from "@leaderlab/lnd-sim/postgres";
 import type { HistoryLimits } from "@leaderlab/rpc";
 import type { Host } from "../runtimes/cluster-runtime.ts";
 import type { Timeline } from "../timeline/timeline.ts";
@@ -13,6 +14,8 @@ export interface ClusterNodeDeps {
   readonly lightning: LightningNetwork;
   /** @internal Whether a partition separates the node from etcd. */
   readonly isPartitioned?: () => boolean;
+  /** @internal The fence that the nodes of a cluster share, if they have one. */
+  readonly fence?: DatabaseFence | undefined;
   readonly password: string;
   /** Returns whether to create a wallet when the node finds none. Default: always. */
   readonly createsWallet?: () => boolean;

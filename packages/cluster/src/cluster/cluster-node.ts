@@ -176,6 +176,7 @@ export class ClusterNode extends ConnectableNode {
           lightning: this.#deps.lightning,
           isPartitioned: this.#deps.isPartitioned,
         },
+        fence: this.#deps.fence,
         log: this.#deps.monitor?.log,
         onEvent: (event) => this.#report(event),
       });

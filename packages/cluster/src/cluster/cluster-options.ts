@@ -123,6 +123,7 @@ export const clusterOptionTable: OptionTable<AllClusterOptions> = {
   etcdMembers: is.number,
   etcdFlags: is.list(is.string, '["--auth-token-ttl=3"]'),
   database: is.oneOf(["etcd", "postgres"]),
+  fence: is.boolean,
   sessionTtlSeconds: wholeSeconds,
   electionPrefix: is.string,
   namespace: is.string,

@@ -5,6 +5,7 @@ import {
   requireRealNextTick,
 } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import { createMemoryStore } from "@leaderlab/lnd-sim";
 import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { checkOptions } from "@leaderlab/options";
 import { startDatabase } from "../database/start-database.ts";
@@ -40,7 +41,15 @@ export async function startCluster(given: StartClusterOptions = {}): Promise<Clu
   const options = { ...checked, history: checked.history ?? {} };
   return options.runtime === "memory"
     ? startCheckedMemoryCluster(options)
-    : startSocketsCluster(options);
+    : startSocketsCluster(withFencedDatabase(options));
+}
+
+/** Gives a fenced cluster a database in this process, unless it names one. That needs no PGlite. */
+function withFencedDatabase(options: AllClusterOptions): AllClusterOptions {
+  const { fence, database, postgres, openDatabase } = options;
+  if (!fence || (database ?? postgres ?? openDatabase) !== undefined) return options;
+  const store = createMemoryStore();
+  return { ...options, openDatabase: () => store };
 }
 
 async function startSocketsCluster(options: AllClusterOptions): Promise<Cluster> {

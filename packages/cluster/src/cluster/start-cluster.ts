@@ -7,6 +7,7 @@ import {
   createMemoryStore,
   type LightningNetwork,
 } from "@leaderlab/lnd-sim";
+import { DatabaseFence } from "@leaderlab/lnd-sim/postgres";
 import type { HistoryLimits } from "@leaderlab/rpc";
 import type { StartedDatabase } from "../database/start-database.ts";
 import { selectsEtcdLink } from "../faults/link-name.ts";
@@ -47,6 +48,11 @@ export interface CommonClusterOptions {
    * `cluster.process("postgres")` controls. Default: "etcd".
    */
   readonly database?: "etcd" | "postgres";
+  /**
+   * Makes the database serve only the node that opened it last, as Postgres does with
+   * examples/cluster/fence.sql. The data is then not in etcd. Default: false.
+   */
+  readonly fence?: boolean;
   /**
    * The election's lease TTL in seconds. Default: 3, so that failovers are quick (lnd's default is
    * 90).
@@ -120,7 +126,9 @@ export async function startClusterOn(
   const { etcd: externalEndpoints, openDatabase, watchesElection = true } = settings;
   const { canCreateNode = () => true } = settings;
   const timeline = createTimeline(runtime.clock);
-  const { database: backend = "etcd", sessionTtlSeconds = defaultSessionTtlSeconds } = options;
+  const { sessionTtlSeconds = defaultSessionTtlSeconds } = options;
+  const backend = chooseBackend(options);
+  const fence = options.fence ? new DatabaseFence() : undefined;
   const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
   const nodes: ClusterNode[] = [];
   const checks: InvariantChecks = {};
@@ -149,7 +157,7 @@ export async function startClusterOn(
     const getFaults = () => cluster?.faults ?? [];
     const sharedContext = { getFaults, endpoints, members, timeline, lightning, createsWallet };
     for (let index = 0; index < (options.nodes ?? 3) && canCreateNode(index); index++) {
-      const context = { ...sharedContext, name: `lnd-${index + 1}`, index, database };
+      const context = { ...sharedContext, name: `lnd-${index + 1}`, index, database, fence };
       nodes.push(createNode(runtime, options, context));
     }
     forwardLeaseExpiries(timeline, nodes);
@@ -181,6 +189,13 @@ export async function startClusterOn(
     );
     throw error;
   }
+}
+
+function chooseBackend({ database, fence }: CommonClusterOptions): "etcd" | "postgres" {
+  if (fence && database === "etcd") {
+    throw new TypeError('startCluster: data in etcd cannot be fenced. Remove database: "etcd".');
+  }
+  return database ?? (fence ? "postgres" : "etcd");
 }
 
 /** Creates the factory for peers. `context.index` is the index of the first peer. */
@@ -270,6 +285,7 @@ interface NodeContext {
   /** The etcd members, in the same order as `endpoints`. Empty for a single-member etcd. */
   readonly members: readonly ManagedMember[];
   readonly database: DatabaseChoice;
+  readonly fence?: DatabaseFence | undefined;
   readonly timeline: Timeline;
   readonly lightning: LightningNetwork;
   readonly createsWallet: () => boolean;
@@ -285,6 +301,7 @@ function createNode(
     endpoints,
     members,
     database,
+    fence,
     timeline,
     lightning,
     createsWallet,
@@ -313,6 +330,7 @@ function createNode(
     timeline,
     lightning,
     clock: runtime.clock,
+    fence,
     password: walletPassword,
     createsWallet,
     isPartitioned: () =>

@@ -67,6 +67,7 @@ function checkSettings(scenario: Scenario): readonly string[] {
     ...(nodes > maxNodes ? [`nodes: at most ${maxNodes} real nodes can run`] : []),
     ...(peers.length > 0 ? [`peers: ${noChain}`] : []),
     ...(channels.length > 0 ? [`channels: ${noChain}`] : []),
+    ...(scenario.fence ? ["fence: the real Postgres has one login for all nodes"] : []),
     ...checkFlags("lnd", Object.values(lnd).flat()),
     ...checkFlags("etcd", etcdFlags),
   ];

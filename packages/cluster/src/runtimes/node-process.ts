@@ -7,6 +7,7 @@ import {
   silentLog,
   startHostedNode,
 } from "@leaderlab/lnd-sim";
+import type { DatabaseFence } from "@leaderlab/lnd-sim/postgres";
 
 /** One run of lnd: a simulated node, or a real process that is observed from outside. */
 export interface NodeProcess
@@ -30,6 +31,8 @@ export interface StartNodeOptions {
   readonly config: LndConfig;
   /** The payment network and the call recorder, which only a simulated node uses. */
   readonly simulation: Omit<HostedNodeParts, keyof SimulatedEnvironment | "log" | "onEvent">;
+  /** @internal The fence in front of the database of a simulated node. Default: none. */
+  readonly fence?: DatabaseFence | undefined;
   /** The log of a simulated node. Default: it is discarded. */
   readonly log?: Log | undefined;
   readonly onEvent: (event: NodeEvent) => void;
@@ -38,7 +41,8 @@ export interface StartNodeOptions {
 /** Starts a simulated node in this process. */
 export function startSimulatedNode(
   environment: SimulatedEnvironment,
-  { config, simulation, log = silentLog, onEvent }: StartNodeOptions,
+  { config, simulation, fence, log = silentLog, onEvent }: StartNodeOptions,
 ): Promise<NodeProcess> {
-  return startHostedNode(config, { ...environment, ...simulation, log, onEvent });
+  const machine = { ...environment.machine, fence };
+  return startHostedNode(config, { ...environment, ...simulation, machine, log, onEvent });
 }

@@ -88,6 +88,7 @@ export const eventFields: EventFields = {
   killed: node,
   knobsTurned: { ...node, changes: object },
   leadershipLost: node,
+  fenced: node,
   leaseExpired: { ...nodeLease, removedBy: string },
   lockLost: { ...client, key: string },
   memberFollows: { ...member, leader: string, term: number },

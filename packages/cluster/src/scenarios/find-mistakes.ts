@@ -36,6 +36,12 @@ export function findMistakes(scenario: ParsedScenario): readonly Mistake[] {
       ["restartDelay"],
       restartDelay !== undefined && !supervised ? "needs `supervised: true`" : undefined,
     ),
+    ...toMistakes(
+      ["fence"],
+      scenario.fence && scenario.database === "etcd"
+        ? "data in etcd cannot be fenced; remove `database: etcd`"
+        : undefined,
+    ),
     ...steps.flatMap((step, index) => findStepMistakes(step, ["steps", index], scenario)),
   ];
 }

@@ -32,6 +32,7 @@ export function scenarioCluster(scenario: Scenario): CommonClusterOptions {
     ...(scenario.etcdMembers !== undefined && { etcdMembers: scenario.etcdMembers }),
     ...(scenario.etcdFlags !== undefined && { etcdFlags: scenario.etcdFlags }),
     ...(scenario.database !== undefined && { database: scenario.database }),
+    ...(scenario.fence && { fence: true }),
     ...(scenario.proxy && { proxy: { timings: { checkIntervalMs: 2000 } } }),
     lndFlags: (index) => scenarioFlags(scenario, nodeName(index)),
     ...(peers.length > 0 && { createLightning: createChainNetwork }),

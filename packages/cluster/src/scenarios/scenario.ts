@@ -171,6 +171,12 @@ export const scenarioSchema = z.strictObject({
     .enum(["etcd", "postgres"])
     .exactOptional()
     .describe("where the nodes keep their data; default etcd. The election always uses etcd"),
+  fence: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      "the database serves only the node that opened it last, as Postgres does with the fence",
+    ),
   lndVersion: lndVersions
     .exactOptional()
     .describe(

@@ -18,7 +18,7 @@ const preconditions: readonly Precondition[] = [
     advice: "no node was started; start one",
   },
   {
-    kinds: /^(failover|leadershipLost|resigned|deposedWrite|window.*)$/,
+    kinds: /^(failover|leadershipLost|fenced|resigned|deposedWrite|window.*)$/,
     isMet: (event) => event.kind === "state" && event.state === "SERVER_ACTIVE",
     advice: "no node ever served; await SERVER_ACTIVE in the first step",
   },

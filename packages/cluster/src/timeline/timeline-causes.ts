@@ -115,6 +115,7 @@ const rules: { readonly [kind: string]: Rule } = {
     const { keyDeleted, problem } = getNode(history, node);
     return keyDeleted ?? latest(problem, history.etcdStopped, history.memberProblem);
   },
+  fenced: ({ node }, history) => getNode(history, node).keyDeleted,
   deposedWrite: ({ node }, history) => getNode(history, node).keyDeleted,
   resigned: ({ node }, history) =>
     getNode(history, node).shutdown ?? getNode(history, node).lastProgress,
@@ -258,6 +259,7 @@ function recordNodeEvent(event: EventFields, name: string, history: History): vo
     }
     case "stopping":
     case "leadershipLost":
+    case "fenced":
       node.shutdown = event;
       recordProblem(event, name, history);
       return;

@@ -93,9 +93,11 @@ export type EventBody =
   | { readonly kind: "stopping"; readonly node: string }
   | { readonly kind: "resigned"; readonly node: string }
   | { readonly kind: "leadershipLost"; readonly node: string }
+  /** The fence refused a node, because another one has opened the database since. The node stops. */
+  | { readonly kind: "fenced"; readonly node: string }
   /**
-   * A node wrote to the database after losing its election key. The write succeeded because neither
-   * etcd nor Postgres fences former leaders. Recorded once per lost key.
+   * A node wrote to the database after losing its election key. No fence stopped it, or its
+   * successor had not opened the database yet. Recorded once per lost key.
    */
   | { readonly kind: "deposedWrite"; readonly node: string; readonly lease: string }
   /** A node lost its election key: its lease expired, unless `removedBy` names another cause. */

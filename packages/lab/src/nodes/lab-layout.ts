@@ -64,7 +64,9 @@ export class LabLayout {
   /** Returns the flags that the lab adds to a node's command line. */
   listFlags(settings: NodeSettings, hasChain: boolean): readonly string[] {
     const certificateFlags = toCertificateFlags(listCertificateHosts(this.#options));
-    const flags = [...certificateFlags, ...this.#listLndFlags(settings)];
+    const dsn = this.#options.nodeDsns.find((_, index) => settings.name === `lnd-${index + 1}`);
+    const dsnFlags = dsn === undefined ? [] : [`--db.postgres.dsn=${dsn}`];
+    const flags = [...certificateFlags, ...dsnFlags, ...this.#listLndFlags(settings)];
     if (settings.slot !== undefined) return withExternalIp(flags, settings.slot + 1);
     return hasChain ? withExternalIp(flags, 0) : flags;
   }

@@ -58,8 +58,13 @@ export interface LabOptions {
   readonly fresh?: boolean;
   /** Keeps your node's data in etcd or Postgres, where faults affect it. Default: in the folder. */
   readonly db?: "etcd" | "postgres";
-  /** The DSN of an external Postgres for your node's data. */
-  readonly postgres?: string;
+  /** The DSN of an external Postgres for your node's data, or one DSN for each node. */
+  readonly postgres?: string | readonly string[];
+  /**
+   * Makes the database serve only the node that opened it last, as Postgres does with the fence. An
+   * old leader then exits instead of corrupting a channel. Default: false.
+   */
+  readonly fence?: boolean;
   /** With false, all nodes write to Postgres at once. Default: true. */
   readonly election?: boolean;
   /** The URLs of an external etcd. Default: one in memory. */
@@ -137,6 +142,8 @@ export const channelRule: Rule = is.matching('a channel such as "lnd:bob=1000000
   return typeof value === "string" || (hasEnds && hasAmounts);
 });
 
+const dsnList = is.list(is.string, '["postgres://lnd_1@localhost/lnd"]');
+
 /** Checks the type and range of each option, and converts durations to numbers. */
 export const labOptionTable: OptionTable<LabOptions> = {
   nodes: is.integer(0, labLimits.maxNodes),
@@ -159,7 +166,8 @@ export const labOptionTable: OptionTable<LabOptions> = {
   dir: is.string,
   fresh: is.boolean,
   db: is.oneOf(["etcd", "postgres"]),
-  postgres: is.string,
+  postgres: (value, name) => (Array.isArray(value) ? dsnList : is.string)(value, name),
+  fence: is.boolean,
   election: is.boolean,
   etcd: is.list(is.string, '["http://127.0.0.1:2379"]'),
   etcdUser: is.string,

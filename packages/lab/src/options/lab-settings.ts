@@ -1,9 +1,10 @@
-import type { EtcdEndpoint, NetworkPlan, PostgresOptions } from "@leaderlab/cluster";
+import type { EtcdEndpoint, NetworkPlan } from "@leaderlab/cluster";
 import { clusterName } from "@leaderlab/lnd-sim/network-options";
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/release";
 import { UsageError } from "@leaderlab/options";
 import { defaultBitcoind } from "../folder/lab-info.ts";
 import { readLabDir } from "../folder/lab-paths.ts";
+import { type DatabaseSettings, readDatabaseOptions } from "./database-options.ts";
 import { parseEtcdEndpoint, parseEtcdUser } from "./etcd-endpoint.ts";
 import { defaultTtlSeconds, type LabDefaults } from "./lab-defaults.ts";
 import {
@@ -23,7 +24,7 @@ import {
 } from "./read-values.ts";
 
 /** A lab's options, parsed and completed with their defaults. */
-export interface LabSettings {
+export interface LabSettings extends DatabaseSettings {
   /** The folder that stores the lab. Undefined for a lab that is discarded on exit. */
   readonly dir: string | undefined;
   readonly isFresh: boolean;
@@ -45,8 +46,6 @@ export interface LabSettings {
   /** External etcd endpoints. If there are none, an in-memory etcd is started. */
   readonly etcd: readonly EtcdEndpoint[];
   readonly namespace: string;
-  /** Undefined if the nodes store their state in etcd. */
-  readonly postgres: PostgresOptions | undefined;
   /** The port of the page and the API. */
   readonly webPort: number;
   /** The port of the in-memory etcd. For every port option, 0 picks a free port. */
@@ -132,7 +131,7 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
       .flatMap((text) => text.split(","))
       .map((url) => ({ ...parseEtcdEndpoint(url), insecureSkipVerify, ...(user && { user }) })),
     namespace: given.namespace ?? "",
-    postgres: readPostgresOptions(given),
+    ...readDatabaseOptions(given, nodes),
     webPort: given.port ?? ports.webPort,
     etcdPort: given.etcdPort ?? ports.etcdPort,
     etcdMembers: given.etcdMembers ?? 1,
@@ -264,16 +263,4 @@ function readBitcoindAuth(
   throw new UsageError(
     "--bitcoind-port with --listen needs --bitcoind-auth, because the default password is public",
   );
-}
-
-function readPostgresOptions(given: LabOptions): PostgresOptions | undefined {
-  const {
-    postgres: dsn,
-    db = dsn === undefined ? "etcd" : "postgres",
-    election: hasElection = true,
-  } = given;
-  if (db === "postgres") return { hasElection, ...(dsn !== undefined && { dsn }) };
-  if (dsn !== undefined) throw new UsageError("--postgres requires --db postgres");
-  if (!hasElection) throw new UsageError("--no-election requires --db postgres");
-  return undefined;
 }

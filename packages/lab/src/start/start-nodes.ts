@@ -125,6 +125,7 @@ function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
     etcdMembers: options.etcdMembers,
     namespace: options.namespace,
     ...(postgres && { postgres }),
+    fence: options.hasFence,
     ...(stored && { openDatabase: () => stored.store.openDatabase(clusterName) }),
     hosts: (index) => getHostOptions(deps, toName(index), index),
     electionPrefix,

@@ -20,6 +20,7 @@ const inheritedFlags = [
   ["ttl"],
   ["etcd-members"],
   ["proxy"],
+  ["fence"],
   ["bitcoind-auth"],
 ];
 
@@ -119,9 +120,10 @@ function parseInheritedFlags(flags: LabManifest["flags"]): LabOptions {
   return checkOptions("the stored lab", Object.fromEntries(entries), labOptionTable);
 }
 
-function rejectClusterFlags({ proxy, etcdMembers, etcdListen }: LabSettings): void {
+function rejectClusterFlags({ proxy, hasFence, etcdMembers, etcdListen }: LabSettings): void {
   const flags = {
     proxy: proxy !== undefined,
+    fence: hasFence,
     "etcd-members": etcdMembers > 1,
     "etcd-listen": etcdListen !== loopback,
   };

@@ -41,6 +41,11 @@ export interface ChannelStore {
    * Stores the current state of channels and removes closed ones. Never overwrites a newer state.
    */
   save(channels: readonly Channel[]): Promise<void>;
+  /**
+   * Commits a write that changes nothing. It stands for the write of a stale copy of a channel, whose
+   * damage the ledger simulates.
+   */
+  touch(channel: Channel): Promise<void>;
 }
 
 /** Creates the channel store of a node. */
@@ -69,6 +74,8 @@ export function createChannelStore(store: KeyValueStore, identity: string): Chan
         }
       });
     },
+    touch: (channel) =>
+      updateBuckets(store, async (tx) => tx.delete(openChannels, `${channelKey(channel)}/stale`)),
   };
 }
 

@@ -1,4 +1,4 @@
-import { type Clock, untilResumed } from "@leaderlab/clock";
+import { type Clock, LinkedAbortController, untilResumed } from "@leaderlab/clock";
 
 /** The maximum number of buffered actions. Further ones are dropped. */
 const maxActions = 100_000;
@@ -14,7 +14,8 @@ export class Inbox {
   /** `signal` aborts when the node shuts down. */
   constructor(clock: Clock, signal: AbortSignal, onDrained: () => void) {
     this.#clock = clock;
-    this.#signal = signal;
+    // Node warns if the node's signal gets more than ten listeners.
+    this.#signal = new LinkedAbortController(signal).signal;
     this.#onDrained = onDrained;
   }
 

@@ -8,12 +8,12 @@ import type {
   LedgerEvent,
   LedgerNode,
 } from "@leaderlab/ledger";
-import { defaultPeerPort, type KeyValueStore } from "@leaderlab/lnd-node";
+import { defaultPeerPort } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { pendingUpdate } from "../chain/channel-point.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { ChannelPersister, type ChannelPersisterDeps } from "../channels/channel-persister.ts";
-import { createChannelStore } from "../channels/channel-store.ts";
+import type { ChannelStore } from "../channels/channel-store.ts";
 import {
   describeChannel,
   describeClosed,
@@ -41,7 +41,7 @@ export interface JoinLedgerDeps extends ChannelServices {
   readonly connections: PeerConnections;
   /** Whether the lab is still starting. If so, the node skips the dial delay of `--sim.lag`. */
   readonly isSettingUp: boolean;
-  readonly store: KeyValueStore;
+  readonly channelStore: ChannelStore;
   /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
   /** See `ChannelPersisterDeps`. */
@@ -57,12 +57,11 @@ export interface JoinLedgerDeps extends ChannelServices {
  * events to the node's streams. Events and forwards are buffered while the node is paused.
  */
 export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
-  const { ledger, identity, announcement, coins, connections, forwarder, lag } = deps;
+  const { ledger, identity, announcement, channelStore, coins, connections, forwarder, lag } = deps;
   const inbox = new Inbox(deps.clock, deps.signal, () => connections.onResumed());
   await coins.refresh();
-  const store = createChannelStore(deps.store, identity);
   const persister = new ChannelPersister({
-    store,
+    store: channelStore,
     signal: deps.signal,
     batchClock: deps.batchClock,
     onSaved: (channel, updates) => ledger.noteSaved(identity, channel, updates),
@@ -109,7 +108,7 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<void> {
       lag !== undefined &&
       !deps.isSettingUp &&
       ledger.channelsOf(identity).some(({ status }) => status !== "closed"),
-    stored: await store.read(),
+    stored: await channelStore.read(),
     onReplaced: () => connections.onReplaced(),
     onEvent(event) {
       inbox.run(() => applyEvent(event, persister, deps));

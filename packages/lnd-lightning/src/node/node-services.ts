@@ -12,6 +12,7 @@ import {
 import { selectPaymentsStore } from "@leaderlab/lnd-node/postgres";
 import { type NetworkParams, networkParams } from "../chain/network-params.ts";
 import { type ChannelReads, createChannelReads } from "../channels/channel-reads.ts";
+import { createChannelStore } from "../channels/channel-store.ts";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import type { InvoiceDependencies } from "../invoices/draft-invoice.ts";
 import { deleteCanceledInvoices } from "../invoices/invoice-gc.ts";
@@ -118,14 +119,15 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     accepting = acceptPayments(lightning, identity, paymentServices, connected);
     accepting.catch((error) => deps.log("ERR", "SRVR", `Unable to accept payments: ${error}`));
   };
-  const connections =
-    ledger && new PeerConnections({ ...deps, ledger, identity, lag: channels.lag, onConnected });
+  const channelStore = createChannelStore(store, identity);
+  const peerDeps = { ...deps, identity, channelStore, lag: channels.lag, onConnected };
+  const connections = ledger && new PeerConnections({ ...peerDeps, ledger });
   const ledgerDeps = {
     ...channels,
     identity,
     isSettingUp: deps.isSettingUp === true,
     peerPorts: config.peerPorts ?? [],
-    store,
+    channelStore,
     signal,
     clock,
     // A shared database gets every write at once, because its traffic is part of what is simulated.

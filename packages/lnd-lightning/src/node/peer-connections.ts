@@ -1,6 +1,7 @@
 import { type Clock, LinkedAbortController, untilResumed } from "@leaderlab/clock";
 import type { Channel, Ledger, LedgerNode } from "@leaderlab/ledger";
 import type { Log } from "@leaderlab/lnd-node";
+import type { ChannelStore } from "../channels/channel-store.ts";
 import type { Lag } from "../streams/lag.ts";
 
 /** How long a running node takes to detect that its peers have disconnected. */
@@ -14,6 +15,7 @@ const redialMs = 1000;
 export interface PeerConnectionsDeps {
   readonly ledger: Ledger;
   readonly identity: string;
+  readonly channelStore: ChannelStore;
   readonly clock: Clock;
   readonly log: Log;
   readonly lag: Lag | undefined;
@@ -91,11 +93,11 @@ export class PeerConnections {
   onReplaced(): void {
     const { ledger, identity } = this.#deps;
     const channels = ledger.channelsOf(identity).filter(({ isActive }) => isActive);
-    const unfinished = channels.filter((channel) => this.#isMidUpdate(channel));
+    const dueHeights = new Map(channels.map((channel) => [channel, this.#findDueHeight(channel)]));
     this.#copies = new Map(channels.map((channel) => [channel, channel.updates]));
     this.#state = "halfOpen";
     const signal = this.#startPhase();
-    this.#idle = this.#noticeHangUp(unfinished, signal);
+    this.#idle = this.#noticeHangUp(dueHeights, signal);
     this.#idle
       .then(() => this.#reconnectWhenVacant(signal))
       .catch((error) => {
@@ -109,7 +111,7 @@ export class PeerConnections {
    */
   prepareToSend(channel: Channel | undefined): Promise<void> | undefined {
     if (this.#state === "idle") this.#reconnect();
-    if (this.#state === "halfOpen" && channel) this.#writeCopy(channel);
+    if (this.#state === "halfOpen" && channel) void this.#writeCopy(channel);
     return this.#state === "halfOpen" || this.#state === "closed" ? this.#idle : undefined;
   }
 
@@ -117,6 +119,16 @@ export class PeerConnections {
   async takeBack(): Promise<void> {
     await this.#idle;
     if (this.#state === "idle") this.#reconnect();
+  }
+
+  /**
+   * Returns the block height from which the process writes its copy of a channel unasked: at once to
+   * finish an update, or else to time out an HTLC that it has offered.
+   */
+  #findDueHeight(channel: Channel): number {
+    if (this.#isMidUpdate(channel)) return 0;
+    const offered = channel.htlcs.filter(({ from }) => from === this.#deps.identity);
+    return Math.min(...offered.map(({ expiry }) => expiry));
   }
 
   /** Whether the process has yet to store an update of a channel. */
@@ -129,16 +141,22 @@ export class PeerConnections {
     );
   }
 
-  async #noticeHangUp(unfinished: readonly Channel[], signal: AbortSignal): Promise<void> {
-    const { clock, isPartitioned } = this.#deps;
+  async #noticeHangUp(
+    dueHeights: ReadonlyMap<Channel, number>,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { ledger, channelStore, clock, isPartitioned } = this.#deps;
     await (untilResumed(clock, signal) ?? clock.sleep(noticeMs, signal));
     while (isPartitioned?.()) {
       while (isPartitioned()) await clock.sleep(redialMs, signal);
       await clock.sleep(retransmitMs, signal);
     }
-    for (const channel of unfinished) this.#writeCopy(channel);
+    for (const [channel, height] of dueHeights)
+      if (ledger.chain.tip.height >= height) void this.#writeCopy(channel);
     this.#state = "closed";
-    await clock.sleep(redialMs, signal);
+    // lnd reads a peer's channels when it disconnects, which is how an idle process meets a fence.
+    const reading = this.#copies.size > 0 ? channelStore.read().catch(() => {}) : undefined;
+    await Promise.all([reading, clock.sleep(redialMs, signal)]);
     this.#state = "idle";
   }
 
@@ -150,11 +168,21 @@ export class PeerConnections {
     this.#reconnect();
   }
 
-  /** Simulates a stale write as a force close, which is one of several outcomes on real lnd. */
-  #writeCopy(channel: Channel): void {
-    const { ledger, identity, log } = this.#deps;
+  /**
+   * Writes the process's copy of a channel if it is stale. If the database accepts the write, the
+   * peer force closes, which is one of several outcomes on real lnd. Never rejects.
+   */
+  async #writeCopy(channel: Channel): Promise<void> {
+    const { ledger, identity, channelStore, log } = this.#deps;
     const updates = this.#copies.get(channel) ?? channel.updates;
-    if (updates === channel.updates || channel.status !== "open") return;
+    const isStale = () => updates !== channel.updates && channel.status === "open";
+    if (!isStale()) return;
+    try {
+      await channelStore.touch(channel);
+    } catch {
+      return;
+    }
+    if (!isStale()) return;
     const cause = `Overwrote update ${channel.updates} of channel ${channel.id} with a copy from update ${updates}`;
     log("ERR", "SRVR", `${cause}, before noticing that the peer had hung up. It force closes.`);
     ledger.closeOutdated(channel, identity);

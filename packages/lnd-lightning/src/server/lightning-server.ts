@@ -56,7 +56,7 @@ export function createLightningServer(
   options: LightningServerOptions = {},
 ): Server {
   const { lightning, counters = [], isPartitioned } = options;
-  const { config, clock, random, log } = node;
+  const { config, clock, random, log, usesPostgres } = node;
   const { release = masterRelease } = config;
   let services: NodeServices | undefined;
   let store: KeyValueStore | undefined;
@@ -64,7 +64,6 @@ export function createLightningServer(
     if (store === undefined) throw new LndError("serviceNotReady");
     return store;
   };
-  const usesPostgres = config.db.backend === "postgres";
   const shutdown = new StreamShutdown();
   const getNodeInfo = () => collectNodeInfo(node, lightning, services);
   return {
@@ -124,7 +123,7 @@ function saveBeforeReplies(lightning: LightningNetwork | undefined): readonly Cr
 
 /** Keeps channel.backup up to date, and resumes the payments that the last leader left in flight. */
 function createHooks(
-  { config, files, clock, log }: NodeContext,
+  { config, files, clock, log, usesPostgres }: NodeContext,
   { store, signal, channelBackups }: UnlockedWallet,
   services: NodeServices,
   restored: Promise<void> | undefined,
@@ -141,7 +140,7 @@ function createHooks(
     onServing() {
       services.connections?.onServing();
       services.deliveries?.noteServing(signal);
-      if (config.db.backend === "postgres") {
+      if (usesPostgres) {
         const { channelSampleIntervalMs = 60_000 } = config.db.postgres;
         void sampleChannels(channelSampleIntervalMs, { store, clock, log, signal });
       }

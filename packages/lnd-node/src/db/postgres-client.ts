@@ -86,10 +86,12 @@ function toSql(statement: PostgresStatement): pg.QueryConfig {
     case "rollback":
       return { text: "ROLLBACK" };
     case "create":
-      // Without the advisory lock, two nodes that start together would both create the table. The
-      // table lock is the one that lnd's CREATE INDEX IF NOT EXISTS takes.
+      // lnd begins with CREATE SCHEMA, which is what triggers a fence. Without the advisory lock, two
+      // nodes that start together would both create the table. The table lock is the one that lnd's
+      // CREATE INDEX IF NOT EXISTS takes.
       return {
-        text: `SELECT pg_advisory_xact_lock(${tablesLock});
+        text: `CREATE SCHEMA IF NOT EXISTS public;
+          SELECT pg_advisory_xact_lock(${tablesLock});
           CREATE TABLE IF NOT EXISTS ${statement.table} (key bytea PRIMARY KEY, value bytea NOT NULL);
           LOCK TABLE ${statement.table} IN SHARE MODE`,
       };

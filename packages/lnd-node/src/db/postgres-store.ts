@@ -109,7 +109,7 @@ export class PostgresStore implements KeyValueStore {
     statement: PostgresStatement,
     mode: TransactionMode,
   ): Promise<readonly KeyValue[]> {
-    const { clock, timeoutMs, log, requestShutdown } = this.#options;
+    const { clock, timeoutMs } = this.#options;
     let timeout: DatabaseError | undefined;
     const onTimeout = () => {
       timeout = new DatabaseError(postgresTexts.timeout, { code: "DEADLINE_EXCEEDED" });
@@ -124,9 +124,7 @@ export class PostgresStore implements KeyValueStore {
       if (this.#pool.closeReason !== undefined) throw this.#pool.closeReason;
       const error = timeout ?? toStatementError(cause);
       if (!isNative && panicsOnFailure(statement, mode) && !isConflict(error)) {
-        log?.("CRT", "SQLB", postgresTexts.panic(error.message));
-        log?.("INF", "SQLB", "Sending request for shutdown");
-        requestShutdown?.();
+        shutDownAfterFailedRead(error, this.#options);
       }
       throw toTransactionError(error);
     } finally {
@@ -137,6 +135,16 @@ export class PostgresStore implements KeyValueStore {
   #toError(cause: unknown): DatabaseError {
     return this.#pool.closeReason ?? toTransactionError(toStatementError(cause));
   }
+}
+
+/** Logs a failed read as critical, which shuts the node down. Mirrors: lnd sqlbase.catchPanic. */
+export function shutDownAfterFailedRead(
+  error: Error,
+  { log, requestShutdown }: Pick<PostgresDeps, "log" | "requestShutdown">,
+): void {
+  log?.("CRT", "SQLB", postgresTexts.panic(error.message));
+  log?.("INF", "SQLB", "Sending request for shutdown");
+  requestShutdown?.();
 }
 
 /** Returns whether a statement is a read. An update reads a bucket's own key only to create it. */

@@ -57,7 +57,7 @@ export class PostgresTx implements KeyValueTx, KeyValueView {
    * views scan.
    */
   async scan(start: Buffer, end: Buffer, options: ScanOptions): Promise<readonly KeyValue[]> {
-    const [table] = groupByTable([{ key: start }]).keys();
+    const table = findTable(start);
     return table === undefined ? [] : this.#run({ ...options, kind: "scan", table, start, end });
   }
 
@@ -97,6 +97,12 @@ export class PostgresTx implements KeyValueTx, KeyValueView {
       for (const { reject } of pendingReads) reject(error);
     }
   }
+}
+
+/** Returns the table that holds a key, or undefined if the key is in none of lnd's databases. */
+export function findTable(key: Buffer): string | undefined {
+  const [table] = groupByTable([{ key }]).keys();
+  return table;
 }
 
 function tableName(database: string): string {

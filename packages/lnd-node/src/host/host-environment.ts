@@ -3,6 +3,7 @@ import type { EtcdClient } from "@leaderlab/election";
 import type { Router } from "@leaderlab/rpc";
 import type { EtcdBackendConfig, LndConfig } from "../config/lnd-config.ts";
 import type { DeriveKey } from "../crypto/derive-key.ts";
+import type { DatabaseFence } from "../db/database-fence.ts";
 import type { KeyValueStore } from "../db/key-value-store.ts";
 import type { LocalStoreDeps } from "../db/open-local-store.ts";
 import type { LeaderCheckEvent } from "../leader/health-check.ts";
@@ -59,6 +60,11 @@ export interface HostEnvironment {
    * @internal
    */
   readonly heartbeatClock?: Clock | undefined;
+  /**
+   * The fence in front of the database that `openLocalStore` opens. Default: none.
+   * @internal
+   */
+  readonly fence?: DatabaseFence | undefined;
   /** Is told of each step of the node's leader check, for a simulation's trace. */
   readonly onLeaderCheck?: ((event: LeaderCheckEvent) => void) | undefined;
   /**

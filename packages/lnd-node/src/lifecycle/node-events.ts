@@ -8,6 +8,8 @@ export type NodeEvent =
   | { readonly kind: "state"; readonly state: WalletState }
   /** The node committed a write to its database. */
   | { readonly kind: "committed" }
+  /** The database refused the node, because another one has opened it since. */
+  | { readonly kind: "fenced" }
   /** The node is about to resign voluntarily. */
   | { readonly kind: "resigning" }
   | { readonly kind: "resigned" }

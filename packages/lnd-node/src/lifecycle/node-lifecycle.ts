@@ -85,8 +85,9 @@ export class NodeLifecycle {
     this.startedAt = Math.floor(deps.clock.unixNow() / 1000);
     this.overrides = new SimulationOverrides(config.knobs, deps.clock);
     const onCommit = () => this.#report({ kind: "committed" });
+    const onFenced = () => this.#report({ kind: "fenced" });
     const requestShutdown = () => this.requestShutdown("Received shutdown request.");
-    this.#database = new NodeDatabase(config, { ...deps, onCommit, requestShutdown });
+    this.#database = new NodeDatabase(config, { ...deps, onCommit, onFenced, requestShutdown });
     const deriveKey: DeriveKey = async (...args) => {
       await this.#deriveKeys(1);
       return deps.machine.deriveKey(...args);

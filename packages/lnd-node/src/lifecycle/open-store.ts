@@ -21,10 +21,12 @@ const databaseVersion = Buffer.from([0, 0, 0, 35]);
 export interface OpenStoreDeps {
   readonly clock: Clock;
   readonly random: Pick<Random, "nextFloat">;
-  readonly machine: Pick<HostEnvironment, "connectEtcd" | "openLocalStore">;
+  readonly machine: Pick<HostEnvironment, "connectEtcd" | "openLocalStore" | "fence">;
   readonly log?: Log;
   /** Called when a failed read from Postgres must shut the node down. */
   readonly requestShutdown?: () => void;
+  /** Called when the fence first refuses the node. */
+  readonly onFenced?: () => void;
 }
 
 /**
@@ -67,7 +69,9 @@ async function createStore(
     case "bolt":
     case "postgres":
       if (machine.openLocalStore !== undefined) {
-        return machine.openLocalStore(config, { clock, random, signal, log, requestShutdown });
+        const storeDeps = { clock, random, signal, log, requestShutdown };
+        const store = await machine.openLocalStore(config, storeDeps);
+        return machine.fence?.takeOver(store, deps) ?? store;
       }
       throw new DatabaseError(startupTexts.backendNotSimulated(config.db.backend));
     case "sqlite":

@@ -44,6 +44,8 @@ export interface NodeContext {
   readonly isSettingUp?: (() => boolean) | undefined;
   /** @internal See `HostEnvironment.trackReply`. */
   readonly trackReply?: ((peer: string, onSent: () => void) => void) | undefined;
+  /** @internal Whether the database is Postgres, or has a fence and so stands in for it. */
+  readonly usesPostgres?: boolean;
   readonly middleware: MiddlewareChain;
   readonly hub: Pick<StateHub, "state">;
   readonly overrides: SimulationOverrides;

@@ -16,14 +16,10 @@ function findCopy(name: string, { events }: DrawingInput): ChannelSide | undefin
   return findChannel(pause < 0 ? events : events.slice(0, pause));
 }
 
-/**
- * Returns the node that overwrote the channel. The write has no event of its own, but the simulator
- * force closes the channel at the instant at which the writer resumes.
- */
+/** Returns the node that has overwritten the channel, if any. */
 function findLateWriter({ events }: DrawingInput): string | undefined {
-  const close = events.find((event) => event.kind === "channelClosed" && event.isForced);
-  const resumes = events.filter((event) => event.kind === "resumed");
-  return resumes.find(({ atMs }) => atMs === close?.atMs)?.node;
+  const isLost = events.some((event) => event.kind === "channelClosed" && event.isForced);
+  return isLost ? events.find((event) => event.kind === "deposedWrite")?.node : undefined;
 }
 
 function describeBalance({ far, farBalance }: ChannelSide): string {
@@ -47,8 +43,12 @@ export function viewChannelCopy(name: string, input: DrawingInput): Part | undef
 
 /** Describes a node's link to the database once it has carried a late write. */
 export function viewLateWrite(name: string, input: DrawingInput): Part | undefined {
-  if (!input.parts.includes("channel") || findLateWriter(input) !== name) return undefined;
-  return { shows: `${name}.link`, states: ["lateWrite"], text: "late write", isProblem: true };
+  if (!input.parts.includes("channel")) return undefined;
+  const shows = `${name}.link`;
+  if (input.events.some((event) => event.kind === "fenced" && event.node === name))
+    return { shows, states: ["refused"], text: "late write refused", isProblem: false };
+  if (findLateWriter(input) !== name) return undefined;
+  return { shows, states: ["lateWrite"], text: "late write", isProblem: true };
 }
 
 /** Describes the stored channel, the channel itself, and the peer at its other end. */

@@ -308,7 +308,11 @@ test("the database falls back to a frozen leader's copy of the channel only afte
     "alice: agrees. alice has 8 sat.",
   ]);
   assert.deepEqual(
-    describeStores([...woken, { kind: "channelClosed", by: "alice", isForced: true }]),
+    describeStores([
+      ...woken,
+      { kind: "deposedWrite", node: "lnd-1", lease: "1" },
+      { kind: "channelClosed", by: "alice", isForced: true },
+    ]),
     [
       "Your database: overwritten by lnd-1. alice has 5 sat.",
       "Channel: force closed.",

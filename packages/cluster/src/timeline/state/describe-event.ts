@@ -150,6 +150,8 @@ function describeNode(event: NodeEvent): EventWords | undefined {
       return line("resigned from the election");
     case "leadershipLost":
       return line("could not confirm leadership; stopping", "bad");
+    case "fenced":
+      return line("refused by the database, which another node has opened; stopping", "good");
     case "leaseExpired":
       return line(event.removedBy === undefined ? "lease expired" : "lost its election key", "bad");
     case "callSent":

@@ -1,0 +1,43 @@
+import type { PostgresOptions } from "@leaderlab/cluster";
+import { UsageError } from "@leaderlab/options";
+import type { LabOptions } from "./lab-options.ts";
+
+/** Where the nodes keep their data. */
+export interface DatabaseSettings {
+  /** Undefined unless the nodes store their state in Postgres. */
+  readonly postgres: PostgresOptions | undefined;
+  /** The DSN of each node, if they have different ones. */
+  readonly nodeDsns: readonly string[];
+  readonly hasFence: boolean;
+}
+
+/** Reads the options that choose the database. Throws a UsageError if they contradict each other. */
+export function readDatabaseOptions(given: LabOptions, nodes: number): DatabaseSettings {
+  const dsns = [given.postgres ?? []].flat();
+  const [dsn] = dsns;
+  const { db = dsn === undefined ? "etcd" : "postgres", election: hasElection = true } = given;
+  if (db === "etcd" && dsn !== undefined) throw new UsageError("--postgres requires --db postgres");
+  if (db === "etcd" && !hasElection) throw new UsageError("--no-election requires --db postgres");
+  if (dsns.length > 1 && dsns.length !== nodes) {
+    throw new UsageError(
+      `--postgres takes one DSN, or one for each node, but there are ${dsns.length} DSNs and --nodes is ${nodes}`,
+    );
+  }
+  if (given.fence) checkFence(given, nodes);
+  return {
+    postgres: db === "postgres" ? { hasElection, ...(dsn !== undefined && { dsn }) } : undefined,
+    nodeDsns: dsns.length > 1 ? dsns : [],
+    hasFence: given.fence ?? false,
+  };
+}
+
+function checkFence({ db, postgres, dir }: LabOptions, nodes: number): void {
+  if (db === "etcd") throw new UsageError("--fence does not work with data in etcd. Remove --db.");
+  if (postgres !== undefined) {
+    throw new UsageError(
+      "--fence only simulates the fence. In your own Postgres, install examples/cluster/fence.sql instead, and give --postgres a DSN for each node.",
+    );
+  }
+  // A stored lab has its own number of nodes, so `mergeStoredOptions` checks that case.
+  if (nodes < 2 && dir === undefined) throw new UsageError("--fence needs --nodes 2 or more");
+}

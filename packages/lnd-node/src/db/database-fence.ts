@@ -1,0 +1,94 @@
+import type { DatabaseError, KeyValueStore, KeyValueTx, KeyValueView } from "./key-value-store.ts";
+import { toStatementError, toTransactionError } from "./postgres-failure.ts";
+import { type PostgresDeps, shutDownAfterFailedRead } from "./postgres-store.ts";
+import { findTable } from "./postgres-tx.ts";
+
+const sessionEnded = {
+  severity: "FATAL",
+  code: "57P01",
+  message: "terminating connection due to administrator command",
+};
+
+/** The dependencies of one process's access to a fenced database. */
+export interface FenceDeps extends Pick<PostgresDeps, "log" | "requestShutdown"> {
+  /** Called when the database first refuses the process. */
+  readonly onFenced?: (() => void) | undefined;
+}
+
+/**
+ * Simulates examples/cluster/fence.sql on any store: a cluster's database serves only the process
+ * that opened it last. Every other process gets Postgres's errors, and shuts down.
+ */
+export class DatabaseFence {
+  #holder: FencedStore | undefined;
+
+  /** Gives the fence to a process that has just opened `store`. It must then use the returned store. */
+  takeOver(store: KeyValueStore, deps: FenceDeps): KeyValueStore {
+    this.#holder?.revoke();
+    this.#holder = new FencedStore(store, deps);
+    return this.#holder;
+  }
+}
+
+/** One process's access to the database. */
+class FencedStore implements KeyValueStore {
+  readonly #store: KeyValueStore;
+  readonly #deps: FenceDeps;
+  #isRevoked = false;
+  #wasRefused = false;
+
+  constructor(store: KeyValueStore, deps: FenceDeps) {
+    this.#store = store;
+    this.#deps = deps;
+  }
+
+  /** Ends the process's sessions, which rolls back its open transactions, and denies it new ones. */
+  revoke(): void {
+    this.#isRevoked = true;
+    this.#store.close().catch(() => {});
+  }
+
+  update: KeyValueStore["update"] = (work) =>
+    this.#transact(work, (run) => this.#store.update(run));
+
+  view: KeyValueStore["view"] = (work) => this.#transact(work, (run) => this.#store.view(run));
+
+  close(): Promise<void> {
+    return this.#store.close();
+  }
+
+  async #transact<Tx, T>(
+    work: (tx: Tx | (KeyValueTx & KeyValueView)) => Promise<T>,
+    begin: (run: (tx: Tx) => Promise<T>) => Promise<T>,
+  ): Promise<T> {
+    if (this.#isRevoked) return work(this.#createDeniedTx());
+    try {
+      return await begin(async (tx) => {
+        const result = await work(tx);
+        // A store in this process has no session whose end would prevent the commit.
+        if (this.#isRevoked) throw toStatementError(sessionEnded);
+        return result;
+      });
+    } catch (error) {
+      throw this.#isRevoked ? this.#refuse(sessionEnded) : error;
+    }
+  }
+
+  #createDeniedTx(): KeyValueTx & KeyValueView {
+    const deny = (key: Buffer): never => {
+      const message = `permission denied for table ${findTable(key)}`;
+      throw this.#refuse({ severity: "ERROR", code: "42501", message });
+    };
+    const read = async (key: Buffer) => deny(key);
+    return { get: read, scan: read, put: deny, delete: deny };
+  }
+
+  /** Shuts the node down, as any failed read does, and returns the transaction's error. */
+  #refuse(response: typeof sessionEnded): DatabaseError {
+    const error = toStatementError(response);
+    if (!this.#wasRefused) this.#deps.onFenced?.();
+    this.#wasRefused = true;
+    shutDownAfterFailedRead(error, this.#deps);
+    return toTransactionError(error);
+  }
+}
