@@ -44,7 +44,8 @@ export const causes = {
   standbyStopped: {
     likelyCause:
       "It was elected and could not open its database, --stop acts on it too, or the link to it failed.",
-    repair: "Read its log, and make --stop act on $LEADER alone.",
+    repair:
+      "Read its log, and make --stop act on $LEADER alone. If the database has a fence, run `TABLE lnd_fence.status`.",
   },
   exited: {
     likelyCause:
@@ -98,7 +99,14 @@ export const causes = {
     repair: "Kill it now. Then check cluster.id and healthcheck.leader.interval.",
   },
   resumed: {
-    repair: "Kill and restart a frozen leader. One that resumes can corrupt its channels.",
+    repair:
+      "Kill and restart a frozen leader. Without a fence, one that resumes can corrupt its channels.",
+  },
+  unfenced: {
+    likelyCause:
+      "The database has no fence, the nodes share a login, or this node's login has further rights.",
+    repair:
+      "Restart the leader and check its channels, because the woken node may have overwritten one. Until the fence of docs/reference/fence.md works, make --restore kill and restart a frozen node.",
   },
   inactiveChannel: {
     likelyCause:

@@ -88,9 +88,13 @@ export function listRoutingWarnings({ failover, endMs }: Downtime, client: Monit
   return messages.flatMap((message) => (message ? warn("routing", message) : []));
 }
 
-/** Returns a warning for any two terms that served at the same time. */
-export function listSplitBrains(terms: readonly Term[]): Finding[] {
+/**
+ * Returns a warning for any two terms that served at the same time. A `fenced` node only says that it
+ * serves, so it does not count.
+ */
+export function listSplitBrains(terms: readonly Term[], fenced?: Monitor): Finding[] {
   return listPairs(terms).flatMap(([a, b]) => {
+    if (a.node === fenced) return [];
     const overlaps = a.served.flatMap((span) => {
       // Unlike `measureOverlapMs`, this counts a resumed leader that only answers the probes that waited.
       const [fromMs, untilMs] = [span.first.receivedMs, span.last.receivedMs];

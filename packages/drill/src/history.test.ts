@@ -34,10 +34,7 @@ test("a leader that serves on beside its successor is split brain, not a stream 
   };
   const report = await lab.drill();
   assert.equal(report.status, "pass");
-  assert.match(
-    listMessages(report, "warning")[0] ?? "",
-    /lnd-1 and lnd-2 both served for 29\.\d s/,
-  );
+  assert.match(listMessages(report, "warning").join(), /lnd-1 and lnd-2 both served for 29\.\d s/);
   assert.ok(Number(report.failovers[0]?.downtimeMs) < 1000, "clients were served throughout");
 });
 

@@ -1,3 +1,4 @@
+import { setMaxListeners } from "node:events";
 import { formatSeconds } from "@leaderlab/clock";
 import { causes, explainNoElection, explainRouting, explainStartup } from "./causes.ts";
 import { ChannelMonitor } from "./channels.ts";
@@ -10,6 +11,7 @@ import {
   maxMisroutingMs,
   measureDowntime,
 } from "./failover.ts";
+import { FenceProbe } from "./fence.ts";
 import { isInterrupted, listTerms, measureSpanMs, type Term } from "./history.ts";
 import { type Inspection, inspect } from "./inspect.ts";
 import { DrillEnd, type Failover, fail } from "./model.ts";
@@ -33,6 +35,7 @@ interface Succession {
 /** Stops the leader, and follows the deployment until it is steady again. */
 export class Round {
   readonly commands: RoundCommands;
+  readonly fence: FenceProbe;
   /** Undefined until the old leader has come back. */
   failover: Failover | undefined;
   readonly #observer: Observer;
@@ -48,6 +51,9 @@ export class Round {
     this.#inspections = inspections;
     this.#before = inspections.at(-1) as Inspection;
     this.commands = new RoundCommands(observer, this.#before.leader.name);
+    // Every stream and call of a round listens to this signal.
+    setMaxListeners(0, this.#ended.signal);
+    this.fence = new FenceProbe(this.#before.leader, this.#ended.signal);
     const leaders = inspections.map(({ leader }) => leader);
     const waiting = observer.nodes.filter((node) => !leaders.includes(node));
     this.#candidates = waiting.length > 0 ? waiting : leaders.slice(0, 1);
@@ -58,8 +64,18 @@ export class Round {
    * caller must then call `commands.restore`.
    */
   async run(): Promise<Inspection> {
+    const report = this.#observer.options.onFinding;
     try {
-      return await this.#failOver();
+      const inspection = await this.#failOver().catch((error) => {
+        // A missing fence may be the cause of this failure.
+        const problem = this.fence.findProblem();
+        if (problem !== undefined) report(problem);
+        throw error;
+      });
+      const problem = this.fence.findProblem();
+      if (problem?.status === "fail") throw new DrillEnd("fail", problem);
+      if (problem !== undefined) report(problem);
+      return inspection;
     } finally {
       this.#ended.abort();
     }
@@ -73,6 +89,7 @@ export class Round {
     checkStreamsOpen(observer, streams);
     await this.#stop();
     const leader = await this.#awaitTakeover();
+    this.fence.send(isInterrupted(this.#judge().old));
     const channels = this.#monitorChannels(leader);
     const downtime = await this.#awaitClients(leader);
     const { failover } = downtime;

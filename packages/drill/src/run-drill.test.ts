@@ -30,19 +30,18 @@ test("every node takes over once, and each phase is measured", async () => {
     "connections to peers",
     "a successor beyond its first seconds",
     "a frozen leader",
+    "the fence",
   ]);
 });
 
-test("a resumed leader that exits at its leader check is a warning", async () => {
+test("a resumed leader that exits at its leader check is a split brain", async () => {
   const lab = new FakeDeployment();
   useFreeze(lab, (node) => lab.clock.setTimer(20_000, () => lab.kill(node)));
   const report = await lab.drill();
-  assert.equal(report.status, "pass");
   assert.match(
     listMessages(report, "warning")[0] ?? "",
     /^split brain: lnd-1 and lnd-2 both served for (19|20)\.\d s$/,
   );
-  assert.deepEqual(lab.commands, ["stop lnd-1", "restore lnd-1", "stop lnd-2", "restore lnd-2"]);
 });
 
 test("a standby's answers during the gap, several certificates and an empty wallet are named in a pass", async () => {

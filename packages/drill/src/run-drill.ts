@@ -1,6 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { judgeInactiveChannels } from "./channels.ts";
 import { listSplitBrains } from "./failover.ts";
+import { summarizeFence } from "./fence.ts";
 import { isInterrupted, listTerms } from "./history.ts";
 import { type Inspection, inspect } from "./inspect.ts";
 import { judgeLeaderCheck } from "./leader-check.ts";
@@ -42,10 +43,10 @@ export async function runDrill(
     await failOverEveryNode(observer, rounds);
   } catch (error) {
     const finding = toFinding(error, options.signal);
-    status = finding?.status === "fail" ? "fail" : "inconclusive";
     if (finding !== undefined) onFinding(finding);
+    status = findings.some((each) => each.status === "fail") ? "fail" : "inconclusive";
     await Promise.all(rounds.map(({ commands }) => commands.restore()));
-    if (rounds.some(({ commands }) => commands.hasStopped)) await awaitRecovery(observer);
+    if (rounds.some(({ commands }) => commands.hasStopped)) await awaitRecovery(observer, rounds);
     if (finding === undefined) {
       observer.stop();
       throw error;
@@ -54,7 +55,10 @@ export async function runDrill(
   const finalState = observer.describe();
   observer.stop();
   const failovers = rounds.flatMap(({ failover }) => failover ?? []);
-  return { status, findings, failovers, notTested: listNotTested(observer, failovers), finalState };
+  const fence = summarizeFence(rounds.map((round) => round.fence));
+  if (fence.finding !== undefined && status === "pass") onFinding(fence.finding);
+  const notTested = [...listNotTested(observer, failovers), ...fence.notTested];
+  return { status, findings, failovers, notTested, finalState };
 }
 
 /** Returns undefined for an error that is a bug. */
@@ -80,7 +84,7 @@ async function failOverEveryNode(observer: Observer, rounds: Round[]): Promise<v
     const round = new Round(observer, inspections);
     rounds.push(round);
     inspection = await round.run();
-    reportSplitBrains(observer);
+    reportSplitBrains(observer, round);
     observer.forgetOld();
     reportWarnings(inspection);
     inspections.push(inspection);
@@ -126,8 +130,9 @@ function createWarningReporter({ options }: Observer): (inspection: Inspection) 
   };
 }
 
-function reportSplitBrains({ nodes, options }: Observer): void {
-  for (const warning of listSplitBrains(listTerms(nodes))) options.onFinding(warning);
+function reportSplitBrains({ nodes, options }: Observer, round: Round | undefined): void {
+  const fenced = round?.fence.outcome === "refused" ? round.fence.node : undefined;
+  for (const warning of listSplitBrains(listTerms(nodes), fenced)) options.onFinding(warning);
 }
 
 function describeStart({ nodes }: Observer, { leader, network }: Inspection): string {
@@ -203,11 +208,11 @@ function reportSameness(
 }
 
 /** Waits a little for the deployment to recover, so that the final state is not a transient one. */
-async function awaitRecovery(observer: Observer): Promise<void> {
+async function awaitRecovery(observer: Observer, rounds: readonly Round[]): Promise<void> {
   const { nodes, options } = observer;
   options.onProgress("Checking the state that the deployment is left in");
   await awaitSteady(observer, recoveryMs, undefined);
-  reportSplitBrains(observer);
+  reportSplitBrains(observer, rounds.at(-1));
   const terms = listTerms(nodes).filter((term) => !isInterrupted(term));
   const elected = nodes.filter((node) => terms.some((term) => term.node === node));
   if (elected.length < 2) return;

@@ -64,7 +64,7 @@ const flags = {
   }),
   restore: flag({
     placeholder: "COMMAND",
-    help: "A shell command that brings $LEADER back, if nothing else does. It must kill and restart a frozen node, because resuming one can corrupt its channels. It also runs after a failure or Ctrl-C.",
+    help: "A shell command that brings $LEADER back, if nothing else does. Resuming a frozen node tests the fence. Without a fence that can corrupt its channels, so kill and restart it. It also runs after a failure or Ctrl-C.",
     read: readCommand,
   }),
   timeout: flag({

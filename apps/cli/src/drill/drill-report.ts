@@ -29,9 +29,9 @@ export function renderConfirmation(
     `The drill will run this command ${nodes.length} times, first with LEADER=${leader}:\n\n  ${stop}`,
     restore !== undefined && `After each failover, it will run:\n\n  ${restore}`,
     channelCount > 0 &&
-      `${leader} has ${pluralize(channelCount, "channel")}. If you freeze it, --restore must kill and restart it.\n` +
-        "A leader that resumes can overwrite its successor's channel state, which can\n" +
-        "force close a channel or keep lnd from starting.",
+      `${leader} has ${pluralize(channelCount, "channel")}. If you freeze it, --restore must kill and restart it,\n` +
+        "unless `TABLE lnd_fence.status` shows a fence without a problem. An unfenced leader that resumes\n" +
+        "can overwrite its successor's channel state, which can force close a channel or keep lnd from starting.",
     "Each stop causes an outage, and a defect can leave the cluster down.\nContinue? [y/N] ",
   ];
   return `\n${paragraphs.filter(Boolean).join("\n\n")}`;

@@ -54,12 +54,12 @@ export function createEndpoint(options: EndpointOptions): Endpoint {
       };
       return { ended: drain().catch(() => {}) };
     },
-    read: (method, message, signal) =>
+    read: (method, message, signal, ready) =>
       withConnection(signal, async (socket, certificate) => {
         const isTrusted = [host, ...aliases].some((name) => certificate.verify(name) === undefined);
         if (!isTrusted) throw new Error(certificate.verify(host));
         try {
-          return (await (await send(socket, { method, message, macaroon })).read()) as never;
+          return (await (await send(socket, { method, message, macaroon, ready })).read()) as never;
         } catch (error) {
           // A proxy's error message may quote the request.
           if (error instanceof CallError)

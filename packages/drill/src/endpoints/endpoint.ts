@@ -29,11 +29,15 @@ export interface Endpoint {
   getState(signal: AbortSignal): Promise<{ state: LndState; certificate: Certificate }>;
   /** Calls SubscribeState. Resolves at its first message, with a promise for the end of the stream. */
   openStream(signal: AbortSignal): Promise<{ ended: Promise<void> }>;
-  /** Makes a call with the macaroon, but only after it has verified the certificate. */
+  /**
+   * Makes a call with the macaroon, but only after it has verified the certificate. With `ready`, a
+   * gRPC call sends its headers at once, and its request only when that resolves.
+   */
   read<Name extends keyof Reads>(
     method: Name,
     request: Reads[Name][0],
     signal: AbortSignal,
+    ready?: Promise<void>,
   ): Promise<Reads[Name][1]>;
 }
 

@@ -30,6 +30,8 @@ export interface Request {
   readonly authority: string;
   /** The hex-encoded macaroon to send with the request. */
   readonly macaroon?: string;
+  /** For gRPC: holds the message back until this resolves. The server runs no handler before that. */
+  readonly ready?: Promise<void> | undefined;
 }
 
 export interface Response {
@@ -43,7 +45,7 @@ const getLimit = ({ method }: Request) =>
   method === "GetDebugInfo" ? maxDebugInfoBytes : maxResponseBytes;
 
 export async function sendGrpc(socket: TLSSocket, request: Request): Promise<Response> {
-  const { method, message = {}, authority, macaroon } = request;
+  const { method, message = {}, authority, macaroon, ready } = request;
   const { path, encodeRequest, decodeResponse } = methods[method];
   // The URL is a placeholder, because some hosts that can be dialled are not valid in a URL.
   const session = connectHttp2("https://localhost", { createConnection: () => socket });
@@ -63,7 +65,8 @@ export async function sendGrpc(socket: TLSSocket, request: Request): Promise<Res
   for (const event of ["response", "trailers"])
     stream.on(event, (more) => Object.assign(headers, more));
   stream.on("error", () => {});
-  stream.end(frameMessage(encodeRequest(message as never)));
+  const frame = frameMessage(encodeRequest(message as never));
+  void Promise.resolve(ready).then(() => stream.end(frame));
   return {
     body: stream,
     async read() {

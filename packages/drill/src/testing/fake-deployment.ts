@@ -17,6 +17,7 @@ export class FakeNode {
   state: LndState | "down" | "frozen" = "WAITING_TO_START";
   /** The state in which a takeover ends. */
   finalState: FakeNode["state"] = "SERVER_ACTIVE";
+  killCount = 0;
   reachesEtcd = true;
   certificate = "shared";
   publicKey = "key";
@@ -73,6 +74,7 @@ export class FakeDeployment {
   kill(node: FakeNode): void {
     this.freeze(node);
     node.state = "down";
+    node.killCount += 1;
     this.endStreams(node);
     for (const end of node.directStreams.splice(0)) end();
     if (this.restarts) this.clock.setTimer(1000, () => this.start(node));
@@ -166,8 +168,11 @@ export class FakeDeployment {
         const streams = host === node.name ? node.directStreams : node.streams;
         return { ended: new Promise((resolve) => streams.push(resolve)) };
       },
-      read: async (method, request, signal) => {
+      read: async (method, request, signal, ready) => {
         const node = await connect(signal);
+        const { killCount } = node;
+        if (ready !== undefined) await ready.then(() => connect(signal));
+        if (node.killCount !== killCount) throw new Error("ECONNRESET");
         await node.onRead?.();
         const { name, publicKey, network, config, invoices } = node;
         if (!node.acceptsMacaroon) throw new CallError("verification failed: signature mismatch");

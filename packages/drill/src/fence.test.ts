@@ -1,0 +1,77 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { CallError } from "./endpoints/endpoint.ts";
+import { FakeDeployment, type FakeNode } from "./testing/fake-deployment.ts";
+import { listMessages, useFreeze } from "./testing/plant.ts";
+
+const denied = "ERROR: permission denied for table macaroondb_kv (SQLSTATE 42501)";
+
+/** Wakes each frozen leader. It answers its reads as `getError` says, and exits a second later. */
+function deploy(getError: (node: FakeNode) => string | undefined): FakeDeployment {
+  const lab = new FakeDeployment();
+  useFreeze(lab, (node) => {
+    const error = getError(node);
+    node.onRead = () => error !== undefined && Promise.reject(new CallError(error));
+    lab.clock.setTimer(1000, () => {
+      node.onRead = undefined;
+      lab.kill(node);
+    });
+  });
+  return lab;
+}
+
+const listFenceGaps = ({ notTested }: { notTested: readonly string[] }) =>
+  notTested.filter((text) => text.includes("fence"));
+
+test("a cluster whose database refuses every woken leader is fenced", async () => {
+  const report = await deploy(() => denied).drill();
+  assert.equal(report.status, "pass");
+  assert.equal(
+    listMessages(report, "pass").at(-1),
+    "fenced: the database refused lnd-1 and lnd-2 after their replacement",
+  );
+  assert.deepEqual([listMessages(report, "warning"), listFenceGaps(report)], [[], []]);
+});
+
+test("a woken leader that can read fails the drill, and no other is woken", async () => {
+  const lab = deploy(() => undefined);
+  const report = await lab.drill();
+  assert.equal(report.status, "fail");
+  assert.deepEqual(listMessages(report, "fail"), [
+    "not fenced: lnd-1 could still read its database after it was replaced",
+  ]);
+  assert.deepEqual(lab.commands, ["stop lnd-1", "restore lnd-1"]);
+});
+
+test("a fence that holds for only one node fails, and is not called fenced", async () => {
+  const report = await deploy(({ name }) => (name === "lnd-1" ? denied : undefined)).drill();
+  assert.match(listMessages(report, "fail").join(), /^not fenced: lnd-2/);
+  assert.doesNotMatch(listMessages(report, "pass").join(), /fenced/);
+});
+
+test("any other error proves nothing", async () => {
+  for (const error of ["sql: database is closed", "permission denied", "(SQLSTATE 57P01)"]) {
+    const report = await deploy(({ name }) => (name === "lnd-1" ? denied : error)).drill();
+    assert.match(listMessages(report, "pass").join(), /refused lnd-1 after its replacement/);
+    assert.deepEqual([report.status, listFenceGaps(report)], ["pass", ["the fence for lnd-2"]]);
+  }
+});
+
+test("the fence is not tested if the frozen leader is killed", async () => {
+  const lab = new FakeDeployment();
+  useFreeze(lab, (node) => lab.kill(node));
+  const report = await lab.drill();
+  assert.deepEqual([report.status, listFenceGaps(report)], ["pass", ["the fence"]]);
+});
+
+test("an unfenced leader that overlaps with its successor by itself is a warning", async () => {
+  const lab = new FakeDeployment();
+  lab.stop = (node) => {
+    lab.freeze(node);
+    node.state = "SERVER_ACTIVE";
+    lab.clock.setTimer(20_000, () => lab.kill(node));
+  };
+  const report = await lab.drill();
+  assert.equal(report.status, "pass");
+  assert.match(listMessages(report, "warning").join(), /not fenced: lnd-1 .*split brain/);
+});

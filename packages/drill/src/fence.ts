@@ -1,0 +1,74 @@
+/** Tests whether a replaced leader can still use its database. */
+import { causes } from "./causes.ts";
+import { CallError } from "./endpoints/endpoint.ts";
+import { type Finding, warn } from "./model.ts";
+import { listNames, type Monitor } from "./monitor.ts";
+
+/** How lnd passes on Postgres's `insufficient_privilege`. */
+const refusal = "(SQLSTATE 42501)";
+
+/** lnd keeps two idle connections. A fence has ended them, and the error of that proves nothing. */
+const callCount = 4;
+
+/**
+ * Calls of GetInfo, which reads the database. They begin while the leader is healthy, and are completed
+ * once a successor serves. So only the old process can answer them, and one that wakes from a freeze
+ * finds them waiting, ahead of any new connection.
+ */
+export class FenceProbe {
+  readonly node: Monitor;
+  /** Undefined without an answer from the database, as when the process was killed. */
+  outcome: "refused" | "served" | undefined;
+  #send = () => {};
+  #wasStopped = false;
+
+  /** Begins the calls, which last until `signal` aborts. */
+  constructor(leader: Monitor, signal: AbortSignal) {
+    this.node = leader;
+    const ready = new Promise<void>((resolve) => {
+      this.#send = resolve;
+    });
+    for (let count = 0; count < callCount; count++) void this.#call(ready, signal);
+  }
+
+  async #call(ready: Promise<void>, signal: AbortSignal): Promise<void> {
+    try {
+      await this.node.endpoint.read("GetInfo", {}, signal, ready);
+      this.outcome = "served";
+    } catch (error) {
+      if (error instanceof CallError && error.message.includes(refusal)) this.outcome ??= "refused";
+    }
+  }
+
+  /** Completes the calls. `isStopped` says whether the old leader has stopped answering. */
+  send(isStopped: boolean): void {
+    this.#wasStopped = isStopped;
+    this.#send();
+  }
+
+  /**
+   * Reports that the database served the old leader, if it did. lnd may overlap with its successor by
+   * itself, so only waking it is a failure.
+   */
+  findProblem(): Finding | undefined {
+    if (this.outcome !== "served") return undefined;
+    const message = `not fenced: ${this.node.name} could still read its database after it was replaced`;
+    if (!this.#wasStopped) return warn("fence", message);
+    return { check: "fence", status: "fail", message, ...causes.unfenced };
+  }
+}
+
+/** Returns the finding for the nodes that the fence refused, and what is left untested. */
+export function summarizeFence(probes: readonly FenceProbe[]) {
+  const listNodes = (outcome: FenceProbe["outcome"]) =>
+    probes.filter((probe) => probe.outcome === outcome).map(({ node }) => node);
+  const [refused, untested] = [listNodes("refused"), listNodes(undefined)];
+  const isFenced = refused.length > 0 && listNodes("served").length === 0;
+  const message = `fenced: the database refused ${listNames(refused)} after ${refused.length === 1 ? "its" : "their"} replacement`;
+  const finding: Finding = { check: "fence", status: "pass", message };
+  const scope = untested.length < probes.length ? ` for ${listNames(untested)}` : "";
+  return {
+    finding: isFenced ? finding : undefined,
+    notTested: untested.length > 0 || probes.length === 0 ? [`the fence${scope}`] : [],
+  };
+}
