@@ -57,6 +57,7 @@ const ids = [
   "ROUTE004",
   "ROUTE005",
   "ROUTE006",
+  "ROUTE007",
 ] as const;
 
 /** The stable ID of a rule. IDs are never reused. */

@@ -42,6 +42,7 @@ import { lockedLeader } from "./route/locked-leader.ts";
 import { notListening } from "./route/not-listening.ts";
 import { separateDatabases } from "./route/separate-databases.ts";
 import { separateElections } from "./route/separate-elections.ts";
+import { sharedLogin } from "./route/shared-login.ts";
 import { unreachedNodes } from "./route/unreached-nodes.ts";
 import type { CheckRule } from "./rule.ts";
 import { killedBySystemd } from "./start/killed-by-systemd.ts";
@@ -118,6 +119,7 @@ export const allRules: readonly CheckRule[] = [
   separateDatabases,
   lockedLeader,
   changingCertificate,
+  sharedLogin,
   // This one is last, because it reports only what no other rule explains.
   neverPasses,
 ];

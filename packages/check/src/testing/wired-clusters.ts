@@ -28,7 +28,7 @@ spec:
             - --bitcoin.node=neutrino
             - --rpclisten=0.0.0.0:10009
             - --db.backend=postgres
-            - --db.postgres.dsn=postgres://lnd:hunter2hunter2@pg:5432/lnd?sslmode=disable
+            - --db.postgres.dsn=postgres://$(POD):hunter2hunter2@pg:5432/lnd?sslmode=disable
             - --db.etcd.host=etcd:2379
             - --db.etcd.disabletls
             - --cluster.enable-leader-election

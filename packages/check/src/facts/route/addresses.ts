@@ -20,6 +20,8 @@ export function parseEtcdHost(text: string): Address & { readonly scheme: string
 
 /** The parts of a Postgres DSN that decide which tables a node uses. */
 export interface PostgresTarget extends Address {
+  /** Undefined if lnd logs in under the name of its system user. */
+  readonly user: string | undefined;
   readonly database: string;
   readonly schema: string;
   readonly requiresTls: boolean;
@@ -48,6 +50,7 @@ export function parseDsn(
   return {
     host: host.toLowerCase(),
     port: port === undefined ? defaultPort : Number(port) || undefined,
+    user: getParameter("user") ?? (user || env.get("PGUSER")),
     database: database ?? getParameter("user") ?? user ?? "",
     schema: getParameter("search_path") ?? "public",
     requiresTls: /^(?:require|verify)/.test(getParameter("sslmode") ?? ""),

@@ -1,0 +1,45 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { testAdvice } from "../../testing/advice/test-advice.ts";
+import { checkFolder } from "../../testing/check-folder.ts";
+import { wiredManifest, withSlips } from "../../testing/wired-clusters.ts";
+
+const sharedManifest = withSlips(wiredManifest, [["//$(POD):", "//lnd:"]]);
+
+testAdvice("ROUTE007", [
+  {
+    variant: "one login for all pods",
+    file: "lnd.yaml",
+    text: sharedManifest,
+    follow: { says: ["its own login"], edit: wiredManifest },
+  },
+]);
+
+const toConf = (number: number, dsn: string) =>
+  `[Application Options]\ndb.backend=postgres\ndb.postgres.dsn=${dsn}\ndb.etcd.host=10.0.0.6:2379\ncluster.enable-leader-election=true\ncluster.id=lnd-${number}\n`;
+
+test("hosts get the note only if their logins are known to be equal, and it quotes no DSN", async () => {
+  for (const [one, other, isShared] of [
+    ["postgres://lnd:hunter2@db/lnd", "postgres://lnd:hunter2@db/lnd", true],
+    ["postgres://lnd@db/lnd", "host=db dbname=lnd user=lnd password=hunter2", true],
+    ["postgres://lnd_1@db/lnd", "postgres://lnd_2@db/lnd", false],
+    ["postgres://db/lnd?user=lnd_1", "postgres://db/lnd?user=lnd_2", false],
+    ["postgres://db/lnd", "postgres://db/lnd", false],
+  ] as const) {
+    const files = { "lnd-1/lnd.conf": toConf(1, one), "lnd-2/lnd.conf": toConf(2, other) };
+    const { text } = await checkFolder(files);
+    assert.equal(/note ROUTE007/.test(text), isShared, `${one} and ${other}:\n${text}`);
+    assert.doesNotMatch(text, /hunter2/);
+  }
+});
+
+test("replicas share a DSN that comes from one Secret", async () => {
+  const text = withSlips(wiredManifest, [
+    ["postgres://$(POD):hunter2hunter2@pg:5432/lnd?sslmode=disable", "$(DSN)"],
+    [
+      "env: [{name: POD",
+      "env: [{name: DSN, valueFrom: {secretKeyRef: {name: pg, key: uri}}}, {name: POD",
+    ],
+  ]);
+  assert.match((await checkFolder({ "lnd.yaml": text })).text, /note ROUTE007/);
+});
