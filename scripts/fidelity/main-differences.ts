@@ -6,9 +6,9 @@ import type { Differences } from "./differences.ts";
  */
 export const mainDifferences: Differences = {
   "Split brain":
-    "In the lab, an old leader's [late write](reference/payments.md#split-brain) force closes the channel at once, and the nodes run on. Real lnd can also panic, fail to restart, or show no harm until its next restart. [Kill a frozen or partitioned leader](split-brain.md#what-prevents-it) before it reaches the database again.",
+    "In the lab, an old leader's [late write](reference/payments.md#split-brain) force closes the channel at once, and the nodes run on. Real lnd can also panic, fail to restart, or show no harm until its next restart, and its open transaction can block the failover. [Fence the database, or kill the old leader](split-brain.md#what-prevents-it).",
   "Shutdown without etcd":
-    "A simulated leader exits within 65 s of its failed health check, as a real one without channels does. With a channel and its data in etcd, lnd was [still active 166 s after the check failed](split-brain.md#a-partitioned-leader), so split brain can outlast the worst case that `timing` reports. Don't rely on the TTL alone: kill the old leader.",
+    "A simulated leader exits within 65 s of its failed health check, as a real one without channels does. With a channel and its data in etcd, lnd was [still active 166 s after the check failed](split-brain.md#a-partitioned-leader), so split brain can outlast the worst case that `timing` reports. Don't rely on the TTL alone: fence or kill the old leader.",
   "Peers after a failover":
     "A successor gets all peers at once, or within 2 s with `--lag`. A real peer that accepts no connections keeps dialling the dead leader (3 of 3 runs). A peer that had dialled in stayed with a frozen leader for three minutes, until a ping failed (2 of 2; lnd's source gives 30 to 90 s, tripled on Tor and loopback). It never left an old leader that kept running (3 of 3), so the successor's streams missed its payments. [Route the peer port to the leader](guides/one-node-to-cluster.md#the-peer-port), and drill with a channel.",
   "Interrupted payments":

@@ -16,7 +16,7 @@ for (const [name, facts] of readAgreedFacts()) {
     const known = differingFacts[name];
     if (known) assert.ok(known.entry in mainDifferences);
     for (const seed of seeds) {
-      const seen = await playIncident(incident, seed);
+      const { seen } = await playIncident(incident, seed);
       for (const [label, real] of Object.entries(facts)) {
         const message = `seed ${seed}, ${label}: ${JSON.stringify({ real, here: seen[label] })}`;
         assert.ok(label in seen, message);

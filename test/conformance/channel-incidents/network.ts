@@ -11,6 +11,8 @@ export interface Incident {
   readonly check?: string;
   /** Whether bob has a channel to alice. If so, the cluster's channel is private. */
   readonly hasBob?: boolean;
+  /** Further lnd flags for the nodes of the cluster. */
+  readonly flags?: readonly string[];
   readonly aliceDials?: boolean;
   readonly aliceFlags?: readonly string[];
   play(network: Network): Promise<void>;
@@ -18,8 +20,12 @@ export interface Incident {
 
 export type Network = Awaited<ReturnType<typeof createNetwork>>;
 
-/** Plays an incident in memory, on two nodes that keep their data in etcd. */
-export async function playIncident(incident: Incident, seed: number): Promise<Facts> {
+/** Plays an incident in memory, on two nodes. By default, they keep their data in etcd. */
+export async function playIncident(
+  incident: Incident,
+  seed: number,
+  storage: { readonly database?: "postgres"; readonly fence?: boolean } = {},
+) {
   const { ttl = 10, check = "1h" } = incident;
   const flags = [`--sim.lag=${seed}`, "--trickledelay=500"];
   await using cluster = await startCluster({
@@ -27,13 +33,14 @@ export async function playIncident(incident: Incident, seed: number): Promise<Fa
     seed,
     nodes: 2,
     chain: true,
+    ...storage,
     sessionTtlSeconds: ttl,
-    flags: [...flags, `--healthcheck.leader.interval=${check}`],
+    flags: [...flags, ...(incident.flags ?? []), `--healthcheck.leader.interval=${check}`],
   });
   const network = await cluster.finish(createNetwork(cluster, incident, flags));
   await cluster.finish(openChannels(network, incident));
   await cluster.finish(incident.play(network));
-  return network.seen;
+  return { seen: network.seen, events: [...cluster.timeline.events] };
 }
 
 async function createNetwork(cluster: Cluster, incident: Incident, flags: readonly string[]) {

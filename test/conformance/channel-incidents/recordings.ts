@@ -4,18 +4,24 @@ import { isDeepStrictEqual } from "node:util";
 /** What clients saw in one run, by the recording's labels. */
 export type Facts = Record<string, unknown>;
 
-/** Returns, for each incident, the facts on which all of its real runs agree. */
+/** Reads a recording, which has one run on each line. */
+export function readRuns(file: string): ReturnType<typeof JSON.parse>[] {
+  const text = readFileSync(new URL(file, import.meta.url), "utf8").trim();
+  return text.split("\n").map((line) => JSON.parse(line));
+}
+
+/** Returns the facts on which all runs agree. */
+export function findAgreedFacts(runs: readonly Facts[]): Facts {
+  const agree = ([label, value]: [string, unknown]) =>
+    runs.every((run) => isDeepStrictEqual(run[label], value));
+  return Object.fromEntries(Object.entries(runs[0] ?? {}).filter(agree));
+}
+
+/** Returns, for each incident of real.jsonl, the facts on which all of its runs agree. */
 export function readAgreedFacts(): Map<string, Facts> {
-  const agreed = new Map<string, Facts>();
-  const lines = readFileSync(new URL("real.jsonl", import.meta.url), "utf8")
-    .trim()
-    .split("\n");
-  for (const { incident, seen } of lines.map((line) => JSON.parse(line))) {
-    const facts = Object.entries(agreed.get(incident) ?? seen);
-    const kept = facts.filter(([label, value]) => isDeepStrictEqual(seen[label], value));
-    agreed.set(incident, Object.fromEntries(kept));
-  }
-  return agreed;
+  const runs = readRuns("real.jsonl");
+  const listSeen = (name: string) => runs.flatMap((run) => (run.incident === name ? run.seen : []));
+  return new Map(runs.map(({ incident }) => [incident, findAgreedFacts(listSeen(incident))]));
 }
 
 const afterTakeover = [

@@ -3,7 +3,7 @@ import { methods } from "../../harness/node-client.ts";
 import { type Incident, type Network, payOutAndIn, successorPays } from "./network.ts";
 
 /** Ends the split brain, and restarts the successor so that it reads the database again. */
-async function assessDamage(network: Network): Promise<void> {
+export async function assessDamage(network: Network): Promise<void> {
   const { old, successor, alice, seen, sleep, within, mine } = network;
   if (old.node.isUp) await old.node.kill();
   await sleep(3);
@@ -41,7 +41,7 @@ async function wakeAndPay(network: Network, isCallWaiting: boolean): Promise<voi
 }
 
 /** Starts a payment in each direction, 12 times. */
-async function startTraffic({ old, alice, sleep }: Network): Promise<void> {
+export async function startTraffic({ old, alice, sleep }: Network): Promise<void> {
   for (let count = 0; count < 24; count++) {
     const [payer, payee] = count % 2 === 0 ? [old, alice] : [alice, old];
     void payer.pay(await payee.addInvoice());
@@ -49,7 +49,7 @@ async function startTraffic({ old, alice, sleep }: Network): Promise<void> {
   }
 }
 
-async function partitionAndPay(network: Network): Promise<void> {
+export async function partitionAndPay(network: Network): Promise<void> {
   const { cluster, old, alice, seen, sleep } = network;
   const partition = await cluster.inject({ kind: "partition", link: "lnd-1:etcd" });
   await successorPays(network);
@@ -84,11 +84,12 @@ async function stayIdle(network: Network): Promise<void> {
   seen["the successor gets the channel"] = await within(150, () => successor.countActive());
 }
 
-async function payOnBoth(network: Network): Promise<void> {
+export async function payOnBoth(network: Network): Promise<void> {
   const { cluster, old, successor, alice, sleep } = network;
   await revokeLease(network);
   for (const endMs = cluster.clock.now() + 35_000; cluster.clock.now() < endMs; await sleep(0.5)) {
-    await Promise.all(
+    // A fenced node has exited, and cannot add an invoice.
+    await Promise.allSettled(
       [old, successor].flatMap((node) => [node.payTo(alice, 6), alice.payTo(node, 6)]),
     );
   }

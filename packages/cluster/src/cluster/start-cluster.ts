@@ -123,12 +123,10 @@ export async function startClusterOn(
   options: CommonClusterOptions,
   settings: RuntimeSettings = {},
 ): Promise<Cluster> {
-  const { etcd: externalEndpoints, openDatabase, watchesElection = true } = settings;
-  const { canCreateNode = () => true } = settings;
+  const { etcd: externalEndpoints, openDatabase, watchesElection = true, canCreateNode } = settings;
   const timeline = createTimeline(runtime.clock);
   const { sessionTtlSeconds = defaultSessionTtlSeconds } = options;
-  const backend = chooseBackend(options);
-  const fence = options.fence ? new DatabaseFence() : undefined;
+  const { backend, fence } = chooseStorage(options);
   const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
   const nodes: ClusterNode[] = [];
   const checks: InvariantChecks = {};
@@ -156,7 +154,7 @@ export async function startClusterOn(
     const members = etcd?.members ?? [];
     const getFaults = () => cluster?.faults ?? [];
     const sharedContext = { getFaults, endpoints, members, timeline, lightning, createsWallet };
-    for (let index = 0; index < (options.nodes ?? 3) && canCreateNode(index); index++) {
+    for (let index = 0; index < (options.nodes ?? 3) && canCreateNode?.(index) !== false; index++) {
       const context = { ...sharedContext, name: `lnd-${index + 1}`, index, database, fence };
       nodes.push(createNode(runtime, options, context));
     }
@@ -191,11 +189,12 @@ export async function startClusterOn(
   }
 }
 
-function chooseBackend({ database, fence }: CommonClusterOptions): "etcd" | "postgres" {
+function chooseStorage({ database, fence }: CommonClusterOptions) {
   if (fence && database === "etcd") {
     throw new TypeError('startCluster: data in etcd cannot be fenced. Remove database: "etcd".');
   }
-  return database ?? (fence ? "postgres" : "etcd");
+  if (!fence) return { backend: database ?? "etcd", fence: undefined };
+  return { backend: "postgres", fence: new DatabaseFence() } as const;
 }
 
 /** Creates the factory for peers. `context.index` is the index of the first peer. */

@@ -4,7 +4,7 @@ import type { ChannelStore } from "./channel-store.ts";
 
 /** The dependencies of a `ChannelPersister`. */
 export interface ChannelPersisterDeps {
-  readonly store: ChannelStore;
+  readonly store: Pick<ChannelStore, "save">;
   /** Called when a channel's state has been stored, with its update count at that time. */
   readonly onSaved: (channel: Channel, updates: number) => void;
   /** Aborts when the node shuts down. */

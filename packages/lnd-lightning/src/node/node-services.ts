@@ -111,8 +111,8 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   const addresses = createAddressBook(store, keys, network);
   const channels = createChannelServices({ ...deps, ledger, addresses, keys, network, identity });
   if (activity) activity.getBalance = () => sumBalance(channels.coins, ledger);
-  const { release, channelSettings } = config;
-  const defaultCltvDelta = channelSettings.policy.timeLockDelta;
+  const { release } = config;
+  const defaultCltvDelta = config.channelSettings.policy.timeLockDelta;
   const invoiceDeps = { keys, network, clock, random, ledger, release, defaultCltvDelta };
   let accepting: Promise<void> | undefined;
   const onConnected = (connected: AbortSignal) => {
@@ -124,12 +124,9 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   const connections = ledger && new PeerConnections({ ...peerDeps, ledger });
   const ledgerDeps = {
     ...channels,
-    identity,
+    ...peerDeps,
     isSettingUp: deps.isSettingUp === true,
     peerPorts: config.peerPorts ?? [],
-    channelStore,
-    signal,
-    clock,
     // A shared database gets every write at once, because its traffic is part of what is simulated.
     batchClock: config.db.backend === "bolt" ? clock : undefined,
     onBlock: paymentServices.expireHtlcs,

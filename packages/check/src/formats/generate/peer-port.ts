@@ -21,7 +21,7 @@ export function choosePeerListenPort({ nodes, listen }: GenerateOptions): number
 export function describeAnnouncement(nodes: readonly NamedNode[], listenPort?: number): string {
   if (listenPort !== undefined) {
     return `# Peers must dial this proxy, or they keep dialing a dead leader and their channels stay inactive. In every node's
-# lnd.conf, announce the proxy instead of the node (with externalhosts if it is a DNS name):
+# lnd.conf, announce the proxy instead of the node (with only externalhosts, lnd would keep its old address too):
 #   externalip=<public address of this proxy>:${listenPort}`;
   }
   const lines = nodes.map(
@@ -29,8 +29,8 @@ export function describeAnnouncement(nodes: readonly NamedNode[], listenPort?: n
       `#   externalip=<public address of ${node.name}>:${node.peerPort ?? `<its peer port, ${peerPort} by default>`}`,
   );
   return `# This file does not route the peer port. A peer that knows only a dead leader's address keeps dialing it, and its
-# channel stays inactive. Only the leader accepts peers, so announce all nodes in every node's lnd.conf (with
-# externalhosts for DNS names):
+# channel stays inactive. Only the leader accepts peers, so announce all nodes in every node's lnd.conf (with only
+# externalhosts, lnd would keep its old address too):
 ${lines.join("\n")}
 # That does not help a peer that gets no announcement, as when all your channels are private, or one that is still
 # connected to a frozen leader. \`leaderlab generate haproxy --listen GRPC:REST:PEER\` covers both.`;

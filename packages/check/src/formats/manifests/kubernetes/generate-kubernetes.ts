@@ -38,6 +38,8 @@ export function generateKubernetes({
 # Then remove --wallet-unlock-allow-create below, apply this file again, and replace the pods as follows.
 # After a change, delete the standbys' pods, and 3 minutes later the leader's: until then the old standbys' keys in
 # the election queue would delay the next leader.
+# This cluster keeps its data in etcd, so it is unfenced: an old leader that comes back can corrupt a channel. For a
+# fenced cluster on Postgres, see node_modules/leaderlab/docs/guides/one-node-to-cluster.md.
 # \`leaderlab drill\` refuses mainnet, so rehearse with \`leaderlab generate kubernetes --bitcoin-network signet\`.
 #
 ${buildServices(ports)}---
@@ -118,11 +120,12 @@ function buildContainer(
         - --rpclisten=0.0.0.0:${grpcPort}
         - --restlisten=0.0.0.0:${restPort}
         - --listen=:${peerPort}
-        # Announce the Service lnd-peer (with --externalhosts if it has a DNS name). Otherwise a channel to a peer that
-        # accepts no connections can stay inactive after a failover.
+        # Announce the Service lnd-peer in --externalip. Otherwise a channel to a peer that accepts no connections can
+        # stay inactive after a failover. With only --externalhosts, lnd would keep announcing its old address too.
         # - --externalip=<external address of lnd-peer>:${peerPort}
         - --tlsextradomain=lnd
         # etcd needs --max-txn-ops=16384 and --max-request-bytes=104857600. Remove disabletls if it uses TLS.
+        # lnd has no option for etcd's CA, so mount a private one, and name its file in the variable SSL_CERT_FILE.
         - --db.backend=etcd
         - --db.etcd.host=etcd:2379
         - --db.etcd.disabletls

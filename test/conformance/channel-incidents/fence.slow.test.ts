@@ -1,0 +1,70 @@
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import type { TimelineEvent } from "@leaderlab/cluster";
+import { fenceIncidents } from "./fence-incidents.ts";
+import { playIncident } from "./network.ts";
+import { type Facts, findAgreedFacts, readRuns } from "./recordings.ts";
+
+const runs = readRuns("fence.jsonl").filter(({ complete }) => complete);
+const seeds = process.env["LEADERLAB_THOROUGH"] ? [1, 2, 3, 4, 5] : [1];
+const labels = ["successor pays", "in the end, lnd can start", "in the end, the channel is open"];
+
+/** The facts that differ without a fence. "Split brain" in docs/fidelity.md explains them. */
+const differences: Record<string, readonly string[]> = {
+  "cut-off": ["in the end, lnd can start"],
+};
+
+const summarizeRun = ({ seen, measured }: (typeof runs)[number]): Facts => ({
+  ...Object.fromEntries(labels.flatMap((label) => (label in seen ? [[label, seen[label]]] : []))),
+  "the old leader wrote late": seen["late writes"] > 0,
+  "the old leader exits with 0": measured["old leader"]?.["exit code"] === 0,
+});
+
+/** Reads those two facts from the timeline. A write is late once the successor has opened the database. */
+function summarizeEvents(events: readonly TimelineEvent[]): Facts {
+  const during = events.slice(
+    0,
+    events.findIndex(({ kind }) => kind === "killed"),
+  );
+  const elected = during.findLast((event) => event.kind === "elected");
+  const opened = during.findIndex(
+    (event) => event.kind === "state" && event.node === elected?.node && event.seq > elected.seq,
+  );
+  const later = during.slice(opened);
+  return {
+    "the old leader wrote late": later.some(({ kind }) => kind === "deposedWrite"),
+    "the old leader exits with 0": later.some((event) => event.kind === "exited" && !event.code),
+  };
+}
+
+for (const [name, incident] of Object.entries(fenceIncidents)) {
+  for (const fence of [false, true]) {
+    const recorded = runs.filter((run) => run.incident === name && run.fence === fence);
+    if (recorded.length === 0) continue;
+    test(`${name} goes as on real lnd, ${fence ? "with" : "without"} the fence`, async () => {
+      const facts = findAgreedFacts(recorded.map(summarizeRun));
+      for (const seed of seeds) {
+        const { seen, events } = await playIncident(incident, seed, {
+          database: "postgres",
+          fence,
+        });
+        const here = { ...summarizeEvents(events), ...seen };
+        const differing = Object.keys(facts).filter(
+          (label) => JSON.stringify(here[label]) !== JSON.stringify(facts[label]),
+        );
+        const message = `seed ${seed}: ${JSON.stringify({ real: facts, here })}`;
+        assert.deepEqual(differing, fence ? [] : (differences[name] ?? []), message);
+      }
+    });
+  }
+}
+
+test("the fenced runs were recorded with the statements that examples/cluster/fence.sql has now", () => {
+  const sql = readFileSync(new URL("../../../examples/cluster/fence.sql", import.meta.url), "utf8");
+  const statements = sql.replace(/\s*--.*/g, "").trim();
+  const hash = createHash("sha256").update(statements).digest("hex").slice(0, 12);
+  const recorded = runs.flatMap(({ programs }) => programs["fence.sql"] ?? []);
+  assert.deepEqual([...new Set(recorded)], [hash]);
+});
