@@ -33,10 +33,12 @@ async function run(args: readonly string[]) {
 }
 
 /** Starts two simulated nodes behind a real HAProxy, whose health check expects `healthyText`. */
-async function deploy(t: test.TestContext, healthyText: string) {
+async function deploy(t: test.TestContext, healthyText: string, upFlags: readonly string[] = []) {
   const folder = temporaryFolder();
   const dir = `--dir=${join(folder.path, "lab")}`;
-  const processes = [leaderlab(["up", "--json", dir, "--nodes=2", "--ttl=5", ...freePortFlags])];
+  const processes = [
+    leaderlab(["up", "--json", dir, "--nodes=2", "--ttl=5", ...freePortFlags, ...upFlags]),
+  ];
   t.after(async () => {
     for (const child of processes) await child.kill();
     folder[Symbol.dispose]();
@@ -75,7 +77,7 @@ async function deploy(t: test.TestContext, healthyText: string) {
     ...[`--cert=${certPath}`, `--macaroon=${join(dirname(macaroonPath), "readonly.macaroon")}`],
     ...[`--stop=${control("kill")}`, `--restore=${control("start")}`],
   ];
-  return { args, dir, folder: folder.path };
+  return { args, control, dir, folder: folder.path };
 }
 
 test(
@@ -115,6 +117,23 @@ test(
     assert.match(interrupted.output, /^Inconclusive\. Now: lnd-1 is WAITING_TO_START;/m);
   },
 );
+
+for (const [upFlags, exitCode, line] of [
+  [["--fence"], 0, /^✓ fenced: the database refused lnd-1 and lnd-2 after their replacement$/m],
+  [[], 1, /^✗ not fenced: lnd-1 could still read its database/m],
+] as const) {
+  test(`waking the leaders of \`up ${upFlags}\` exits with ${exitCode}`, withHaproxy, async (t) => {
+    const { args, control } = await deploy(t, "SERVER_ACTIVE", upFlags);
+    const restore = `${control("resume")} && ${control("restart")}`;
+    const { code, output } = await run([
+      ...args,
+      `--stop=${control("pause")}`,
+      `--restore=${restore}`,
+    ]);
+    assert.match(output, line);
+    assert.equal(code, exitCode, output);
+  });
+}
 
 test(
   "a health check that accepts a standby fails before anything is stopped",

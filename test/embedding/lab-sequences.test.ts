@@ -15,6 +15,7 @@ const layouts: readonly LabOptions[] = [
   { nodes: 3, etcdMembers: 3 },
   { nodes: 1 },
   { nodes: 2, proxy: false },
+  { nodes: 2, fence: true },
 ];
 
 /** The errors that explain a refusal. Anything else is a bug. */

@@ -34,13 +34,28 @@ test("a cluster whose database refuses every woken leader is fenced", async () =
 });
 
 test("a woken leader that can read fails the drill, and no other is woken", async () => {
-  const lab = deploy(() => undefined);
-  const report = await lab.drill();
-  assert.equal(report.status, "fail");
-  assert.deepEqual(listMessages(report, "fail"), [
-    "not fenced: lnd-1 could still read its database after it was replaced",
-  ]);
-  assert.deepEqual(lab.commands, ["stop lnd-1", "restore lnd-1"]);
+  // The quick election ends before any probe of the frozen leader has timed out.
+  for (const electionMs of [10_000, 100]) {
+    const lab = Object.assign(
+      deploy(() => undefined),
+      { electionMs },
+    );
+    const report = await lab.drill();
+    assert.equal(report.status, "fail");
+    assert.deepEqual(listMessages(report, "fail"), [
+      "not fenced: lnd-1 could still read its database after it was replaced",
+    ]);
+    assert.deepEqual(lab.commands, ["stop lnd-1", "restore lnd-1"]);
+  }
+});
+
+test("a drill that fails for another reason keeps what it saw of the fence", async () => {
+  const report = await Object.assign(
+    deploy(() => denied),
+    { restarts: false },
+  ).drill();
+  assert.match(listMessages(report, "fail").join(), /^lnd-1 does not answer/);
+  assert.match(listMessages(report, "pass").join(), /refused lnd-1 after its replacement/);
 });
 
 test("a fence that holds for only one node fails, and is not called fenced", async () => {

@@ -46,6 +46,11 @@ export class FenceProbe {
     this.#send();
   }
 
+  /** Notes that the restore begins. A node that has not answered by now was stopped, however briefly. */
+  noteRestore(): void {
+    this.#wasStopped ||= this.outcome === undefined;
+  }
+
   /**
    * Reports that the database served the old leader, if it did. lnd may overlap with its successor by
    * itself, so only waking it is a failure.

@@ -248,6 +248,7 @@ export class Round {
     const { onProgress, timeoutMs, signal } = this.#observer.options;
     const { leader } = this.#before;
     await this.#waitFor(() => this.commands.stopResult, timeoutMs);
+    this.fence.noteRestore();
     await this.commands.restore();
     onProgress(`Waiting for ${leader.name} to come back`);
     const judge = () => this.#judge();

@@ -56,7 +56,7 @@ export async function runDrill(
   observer.stop();
   const failovers = rounds.flatMap(({ failover }) => failover ?? []);
   const fence = summarizeFence(rounds.map((round) => round.fence));
-  if (fence.finding !== undefined && status === "pass") onFinding(fence.finding);
+  if (fence.finding !== undefined) onFinding(fence.finding);
   const notTested = [...listNotTested(observer, failovers), ...fence.notTested];
   return { status, findings, failovers, notTested, finalState };
 }

@@ -52,6 +52,8 @@ export class FakeDeployment {
   /** The commands that have run, such as `stop lnd-1`. */
   readonly commands: string[] = [];
   restarts = true;
+  /** How long after a stop the next node is elected. */
+  electionMs = ttlMs;
   /** The methods that the macaroon does not permit. */
   denied: string[] = [];
   trusted = ["shared"];
@@ -84,7 +86,8 @@ export class FakeDeployment {
     const wasLeader = this.#queue[0] === node;
     node.state = "frozen";
     this.#queue = this.#queue.filter((other) => other !== node && other.reachesEtcd);
-    if (wasLeader) this.clock.setTimer(ttlMs, () => this.#queue[0] && this.elect(this.#queue[0]));
+    if (wasLeader)
+      this.clock.setTimer(this.electionMs, () => this.#queue[0] && this.elect(this.#queue[0]));
   }
 
   endStreams(node: FakeNode): void {

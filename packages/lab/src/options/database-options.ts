@@ -23,7 +23,7 @@ export function readDatabaseOptions(given: LabOptions, nodes: number): DatabaseS
       `--postgres takes one DSN, or one for each node, but there are ${dsns.length} DSNs and --nodes is ${nodes}`,
     );
   }
-  if (given.fence) checkFence(given, nodes);
+  if (given.fence) checkFence(given, nodes, dsn);
   return {
     postgres: db === "postgres" ? { hasElection, ...(dsn !== undefined && { dsn }) } : undefined,
     nodeDsns: dsns.length > 1 ? dsns : [],
@@ -31,9 +31,9 @@ export function readDatabaseOptions(given: LabOptions, nodes: number): DatabaseS
   };
 }
 
-function checkFence({ db, postgres, dir }: LabOptions, nodes: number): void {
+function checkFence({ db, dir }: LabOptions, nodes: number, dsn: string | undefined): void {
   if (db === "etcd") throw new UsageError("--fence does not work with data in etcd. Remove --db.");
-  if (postgres !== undefined) {
+  if (dsn !== undefined) {
     throw new UsageError(
       "--fence only simulates the fence. In your own Postgres, install examples/cluster/fence.sql instead, and give --postgres a DSN for each node.",
     );

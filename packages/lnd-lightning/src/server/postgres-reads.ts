@@ -7,7 +7,7 @@ const graph: BucketPath = ["channeldb", "graph-node"];
 const coins: BucketPath = ["walletdb", "wtxmgr"];
 
 /**
- * The databases that lnd reads for calls that a simulated node answers from memory, in order. Taken
+ * The databases that lnd reads for calls that a simulated node answers from memory, in order. Most are
  * from the statement log of a real lnd's Postgres. GetInfo's own handler reads on every backend.
  */
 const readsByMethod: Readonly<Record<string, readonly BucketPath[]>> = {
@@ -18,6 +18,10 @@ const readsByMethod: Readonly<Record<string, readonly BucketPath[]>> = {
   "/lnrpc.Lightning/ExportAllChannelBackups": [channels, coins],
   "/lnrpc.Lightning/WalletBalance": [coins, channels],
   "/lnrpc.Lightning/GetTransactions": [coins],
+  "/lnrpc.Lightning/CloseChannel": [channels],
+  "/lnrpc.Lightning/SendCoins": [coins],
+  "/lnrpc.Lightning/AbandonChannel": [channels],
+  "/lnrpc.Lightning/UpdateChannelPolicy": [graph],
   "/lnrpc.Lightning/FeeReport": [graph],
   "/lnrpc.Lightning/DescribeGraph": [graph],
   "/lnrpc.Lightning/GetNetworkInfo": [graph],

@@ -3,6 +3,9 @@ import { toStatementError, toTransactionError } from "./postgres-failure.ts";
 import { type PostgresDeps, shutDownAfterFailedRead } from "./postgres-store.ts";
 import { findTable } from "./postgres-tx.ts";
 
+/** A real lnd that is refused still answers calls for a few tenths of a second. */
+const shutdownDelayMs = 100;
+
 const sessionEnded = {
   severity: "FATAL",
   code: "57P01",
@@ -10,7 +13,7 @@ const sessionEnded = {
 };
 
 /** The dependencies of one process's access to a fenced database. */
-export interface FenceDeps extends Pick<PostgresDeps, "log" | "requestShutdown"> {
+export interface FenceDeps extends Pick<PostgresDeps, "clock" | "log" | "requestShutdown"> {
   /** Called when the database first refuses the process. */
   readonly onFenced?: (() => void) | undefined;
 }
@@ -86,9 +89,13 @@ class FencedStore implements KeyValueStore {
   /** Shuts the node down, as any failed read does, and returns the transaction's error. */
   #refuse(response: typeof sessionEnded): DatabaseError {
     const error = toStatementError(response);
-    if (!this.#wasRefused) this.#deps.onFenced?.();
+    const { clock, log, onFenced, requestShutdown } = this.#deps;
+    shutDownAfterFailedRead(error, { log });
+    if (!this.#wasRefused) {
+      onFenced?.();
+      clock.setTimer(shutdownDelayMs, () => requestShutdown?.());
+    }
     this.#wasRefused = true;
-    shutDownAfterFailedRead(error, this.#deps);
     return toTransactionError(error);
   }
 }

@@ -32,8 +32,9 @@ export function parseDsn(
   dsn: string,
   env: ReadonlyMap<string, string>,
 ): PostgresTarget | undefined {
+  // A user name can contain an @, as on Azure.
   const url =
-    /^postgres(?:ql)?:\/\/(?:([^:@]*)(?::.*)?@)?((?:\$\{[^}]*\}|[^/?])*)(?:\/((?:\$\{[^}]*\}|[^?])*))?(?:\?(.*))?$/s.exec(
+    /^postgres(?:ql)?:\/\/(?:([^:@]*(?:@[^:@/]*(?=:[^/]*@|@))?)(?::.*)?@)?((?:\$\{[^}]*\}|[^/?])*)(?:\/((?:\$\{[^}]*\}|[^?])*))?(?:\?(.*))?$/s.exec(
       dsn,
     );
   if (url === null && !/(?:^|\s)(?:host|dbname)\s*=/.test(dsn)) return undefined;

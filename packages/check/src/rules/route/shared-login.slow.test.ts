@@ -24,6 +24,9 @@ test("hosts get the note only if their logins are known to be equal, and it quot
     ["postgres://lnd@db/lnd", "host=db dbname=lnd user=lnd password=hunter2", true],
     ["postgres://lnd_1@db/lnd", "postgres://lnd_2@db/lnd", false],
     ["postgres://db/lnd?user=lnd_1", "postgres://db/lnd?user=lnd_2", false],
+    ["postgres://lnd@one:hunter2@db/lnd", "postgres://lnd@two:hunter2@db/lnd", false],
+    ["postgres://db:1/lnd?user=a&password=p@ss", "postgres://db:1/lnd?user=b&password=p@ss", false],
+    ["postgres://lnd@one:hunter2@db/lnd", "postgres://lnd@one:hunter2@db/lnd", true],
     ["postgres://db/lnd", "postgres://db/lnd", false],
   ] as const) {
     const files = { "lnd-1/lnd.conf": toConf(1, one), "lnd-2/lnd.conf": toConf(2, other) };
