@@ -88,8 +88,8 @@ frontend lnd_peer_in
     tcp-request connection reject if { date(),sub(proc.started) lt 3 }
     default_backend lnd_peer
 
-# Connections to a former leader are closed here too: a peer that had dialed in may keep its connection, and
-# turn the successor away.
+# Connections to a former leader are closed here too: a peer that had dialed in keeps its connection, and
+# turns the successor away.
 backend lnd_peer
     stick on int(1) table lnd_leader
 ${trackingServers(nodes, getPeerPort)}
