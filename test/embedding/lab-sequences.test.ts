@@ -136,8 +136,9 @@ describe("every sequence of calls ends", { concurrency: 6 }, () => {
 });
 
 test("the stopped labs hold no port, connection or timer", async () => {
-  // Node releases a closed handle at the end of a turn.
-  await settle().then(settle);
-  const held = process.getActiveResourcesInfo().filter((type) => /^(TCP|Timeout)/.test(type));
-  assert.deepEqual(held, []);
+  const listHeld = () =>
+    process.getActiveResourcesInfo().filter((type) => /^(TCP|Timeout)/.test(type));
+  // Node takes a few turns to release the handle of a socket that has been destroyed.
+  for (let turn = 0; turn < 100 && listHeld().length > 0; turn++) await settle();
+  assert.deepEqual(listHeld(), []);
 });
