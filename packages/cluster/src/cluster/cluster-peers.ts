@@ -2,7 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import type { HostOptions } from "../runtimes/cluster-runtime.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import { createTimeline, type Timeline } from "../timeline/timeline.ts";
-import type { ClusterNode } from "./cluster-node.ts";
+import { type ClusterNode, NodeStateError } from "./cluster-node.ts";
 
 export interface ClusterPeersDeps {
   readonly clock: Clock;
@@ -127,9 +127,11 @@ export class ClusterPeers {
       const isServing = event.kind === "state" && event.state === "SERVER_ACTIVE";
       return isServing || event.kind === "exited" || event.kind === "killed";
     });
-    if (event.kind === "killed") throw new Error(`${peer.name} was killed while it started`);
-    if (event.kind === "exited")
+    if (event.kind === "state") return;
+    if (event.kind === "exited" && event.code !== 0)
       throw new Error(`${peer.name} exited: ${event.message ?? event.code}`);
+    const verb = event.kind === "killed" ? "killed" : "stopped";
+    throw new NodeStateError(`${peer.name} was ${verb} while it started`);
   }
 
   /** Stops a peer if it is running. */

@@ -52,8 +52,7 @@ test("changes during a write are written together after it, and those that faile
   const saves: string[][] = [];
   const writes: { readonly resolve: () => void; readonly reject: (error: Error) => void }[] = [];
   const saved: number[] = [];
-  const store: ChannelStore = {
-    read: async () => new Map(),
+  const store: Pick<ChannelStore, "save"> = {
     save(channels) {
       saves.push(channels.map(getChannelPoint));
       return new Promise((resolve, reject) => writes.push({ resolve, reject }));
