@@ -41,8 +41,9 @@ export interface StartNodeOptions {
 /** Starts a simulated node in this process. */
 export function startSimulatedNode(
   environment: SimulatedEnvironment,
-  { config, simulation, fence, log = silentLog, onEvent }: StartNodeOptions,
+  options: StartNodeOptions,
 ): Promise<NodeProcess> {
+  const { config, simulation, fence, log = silentLog, onEvent } = options;
   const machine = { ...environment.machine, fence };
   return startHostedNode(config, { ...environment, ...simulation, machine, log, onEvent });
 }

@@ -26,7 +26,9 @@ async function describeLinks(
   const lines: string[] = [];
   for (const link of addNodeLinks([entry], group, deployment)) {
     const { findings } = await judgeFacts({ routes: [{ group, links: [link] }] });
-    lines.push(...findings.map((item) => `${item.severity} ${item.rule}: ${item.message}`));
+    // ROUTE007 is about the group, and not about a link.
+    const own = findings.filter(({ rule }) => rule !== "ROUTE007");
+    lines.push(...own.map((item) => `${item.severity} ${item.rule}: ${item.message}`));
     if (link.status === "unknown") lines.push(`unknown ${link.kind}`);
   }
   return lines.join("\n") || "sound";
@@ -100,7 +102,7 @@ testRows("election on Kubernetes", wiredManifest, [
 ]);
 
 testRows("database on Kubernetes", wiredManifest, [
-  [/sound/, ["postgres://lnd:hunter2hunter2@pg:5432/lnd?sslmode=disable", "host=pg dbname=lnd"]],
+  [/sound/, ["postgres://$(POD):hunter2hunter2@pg:5432/lnd?sslmode=disable", "host=pg dbname=lnd"]],
   [/sound/, ["sslmode=disable", "application_name=$(POD)"]],
   [/error ROUTE004: db.backend is sqlite/, ["backend=postgres", "backend=sqlite"]],
   [/error ROUTE004: .*defaults to bolt/, without("db.backend=postgres")],
