@@ -65,6 +65,7 @@ class AdjustableClock implements ScaledClock {
   #baseOffsetMs: number;
   /** The readings of both clocks when the speed last changed. */
   #anchor: { readonly baseMs: number; readonly nowMs: number };
+  #latestMs = Number.NEGATIVE_INFINITY;
   #speed = 1;
   #baseTimer: { readonly dueMs: number; readonly timer: Timer } | undefined;
   #suspensionDetector: SuspensionDetector | undefined;
@@ -90,7 +91,10 @@ class AdjustableClock implements ScaledClock {
       this.#anchor = { baseMs: this.#anchor.baseMs + suspendedMs, nowMs: this.#anchor.nowMs };
       this.#unixOffsetMs += suspendedMs;
     }
-    return this.#anchor.nowMs + (baseMs - this.#anchor.baseMs) * this.#speed;
+    const nowMs = this.#anchor.nowMs + (baseMs - this.#anchor.baseMs) * this.#speed;
+    // Time stands still during a stall, so a rounding error could set it back, which etcd refuses.
+    this.#latestMs = Math.max(this.#latestMs, nowMs);
+    return this.#latestMs;
   }
 
   get timeZone(): Clock["timeZone"] {
