@@ -4,20 +4,20 @@ import { CallError } from "./endpoints/endpoint.ts";
 import { type Finding, warn } from "./model.ts";
 import { listNames, type Monitor } from "./monitor.ts";
 
-/** How lnd passes on Postgres's `insufficient_privilege`. */
+/** Marks Postgres's `insufficient_privilege` in lnd's error messages. */
 const refusal = "(SQLSTATE 42501)";
 
-/** lnd keeps two idle connections. A fence has ended them, and the error of that proves nothing. */
+/** Exceeds lnd's two idle connections, which a fence terminates with an inconclusive error. */
 const callCount = 4;
 
 /**
- * Calls of GetInfo, which reads the database. They begin while the leader is healthy, and are completed
- * once a successor serves. So only the old process can answer them, and one that wakes from a freeze
- * finds them waiting, ahead of any new connection.
+ * Probes the fence with GetInfo calls, which read the database. The calls are opened before the stop
+ * and sent after the takeover, so only the old process can answer them. A frozen process handles
+ * them as soon as it resumes, before it accepts new connections.
  */
 export class FenceProbe {
   readonly node: Monitor;
-  /** Undefined without an answer from the database, as when the process was killed. */
+  /** The result of the calls. Undefined if none reached the database, as after a kill. */
   outcome: "refused" | "served" | undefined;
   #send = () => {};
   #wasStopped = false;
@@ -46,7 +46,7 @@ export class FenceProbe {
     this.#send();
   }
 
-  /** Notes that the restore begins. A node that has not answered by now was stopped, however briefly. */
+  /** Call this before the restore. A node that has not answered by then counts as stopped. */
   noteRestore(): void {
     this.#wasStopped ||= this.outcome === undefined;
   }

@@ -30,7 +30,7 @@ export interface Request {
   readonly authority: string;
   /** The hex-encoded macaroon to send with the request. */
   readonly macaroon?: string;
-  /** For gRPC: holds the message back until this resolves. The server runs no handler before that. */
+  /** Delays a gRPC request's message, and so its handler, until this promise resolves. */
   readonly ready?: Promise<void> | undefined;
 }
 

@@ -18,7 +18,7 @@ const maxPendingCalls = 10_000;
 
 /** An operation that `LabLifecycle` runs. */
 export interface LabCall<T> {
-  /** Returns why the call cannot run, if only another call can unblock it. */
+  /** Returns the reason if the call is blocked until another call changes the lab. */
   readonly findObstacle?: (() => string | undefined) | undefined;
   /** Performs the call. It should call `endTurn` before a long wait, to unblock the queue. */
   act(endTurn: () => void): Promise<T>;
@@ -73,7 +73,7 @@ export class LabLifecycle {
     }
   }
 
-  /** Rejects new calls, and waits for the current one to end its turn. */
+  /** Rejects new calls, and waits until the running call releases the queue. */
   async close(): Promise<void> {
     this.#isStopping = true;
     await this.#lastTurn;

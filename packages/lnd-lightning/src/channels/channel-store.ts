@@ -42,8 +42,8 @@ export interface ChannelStore {
    */
   save(channels: readonly Channel[]): Promise<void>;
   /**
-   * Commits a write that changes nothing. It stands for the write of a stale copy of a channel, whose
-   * damage the ledger simulates.
+   * Commits a no-op write, to find out whether the database would accept a stale copy of the
+   * channel. The ledger simulates the damage.
    */
   touch(channel: Channel): Promise<void>;
 }

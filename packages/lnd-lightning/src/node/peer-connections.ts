@@ -154,7 +154,7 @@ export class PeerConnections {
     for (const [channel, height] of dueHeights)
       if (ledger.chain.tip.height >= height) void this.#writeCopy(channel);
     this.#state = "closed";
-    // lnd reads a peer's channels when it disconnects, which is how an idle process meets a fence.
+    // lnd reads a peer's channels on disconnect, so even an idle process notices a fence.
     const reading = this.#copies.size > 0 ? channelStore.read().catch(() => {}) : undefined;
     await Promise.all([reading, clock.sleep(redialMs, signal)]);
     this.#state = "idle";

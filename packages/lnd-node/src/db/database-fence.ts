@@ -3,7 +3,7 @@ import { toStatementError, toTransactionError } from "./postgres-failure.ts";
 import { type PostgresDeps, shutDownAfterFailedRead } from "./postgres-store.ts";
 import { findTable } from "./postgres-tx.ts";
 
-/** A real lnd that is refused still answers calls for a few tenths of a second. */
+/** The delay from the first refusal to the shutdown. A real lnd also keeps answering briefly. */
 const shutdownDelayMs = 100;
 
 const sessionEnded = {
@@ -25,7 +25,7 @@ export interface FenceDeps extends Pick<PostgresDeps, "clock" | "log" | "request
 export class DatabaseFence {
   #holder: FencedStore | undefined;
 
-  /** Gives the fence to a process that has just opened `store`. It must then use the returned store. */
+  /** Revokes the previous holder's access, and returns a fenced wrapper around `store`. */
   takeOver(store: KeyValueStore, deps: FenceDeps): KeyValueStore {
     this.#holder?.revoke();
     this.#holder = new FencedStore(store, deps);
@@ -68,7 +68,7 @@ class FencedStore implements KeyValueStore {
     try {
       return await begin(async (tx) => {
         const result = await work(tx);
-        // A store in this process has no session whose end would prevent the commit.
+        // Closing an in-process store does not abort its transactions, so abort this one here.
         if (this.#isRevoked) throw toStatementError(sessionEnded);
         return result;
       });

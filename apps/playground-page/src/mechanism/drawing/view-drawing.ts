@@ -60,7 +60,7 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
   const hasElection = !state.nodes.some(servesWithoutElection);
   const hasKeys =
     hasElection && (input.parts.length === 0 || namesAny(input, "key", "lease", "watch"));
-  // A channel is drawn with a database of its own.
+  // The channel drawing already includes the database.
   const database = input.parts.includes("channel") ? undefined : viewDatabase(input);
   const rows = state.nodes.flatMap((node, index) => {
     const view = views[index];
