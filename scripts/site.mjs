@@ -8,9 +8,9 @@ import { root } from "./install.mjs";
 import { replaceFiles } from "./replace-files.mjs";
 
 /** @import { BuildOptions, Plugin } from "esbuild" */
-/** @import { Lesson, readLesson as ReadLesson } from "../apps/playground-page/src/lessons/lesson.ts" */
+/** @import { Lesson, readLesson as ReadLesson } from "../apps/page/src/lessons/lesson.ts" */
 
-const page = join(root, "apps", "playground-page");
+const page = join(root, "apps", "page");
 /** A temporary bundle that parses the lessons and renders the first question during the build. */
 const lessonReader = join(root, ".cache", "lesson-reader.mjs");
 
@@ -103,7 +103,7 @@ export async function buildSite({
 
 /**
  * Returns index.html with its preview tags, and a page for each link that has its own preview.
- * @param {typeof import("../apps/playground-page/src/course/share-pages.ts") & { prerenderLanding(hasManual: boolean): string }} reader
+ * @param {typeof import("../apps/page/src/course/share-pages.ts") & { prerenderLanding(hasManual: boolean): string }} reader
  * @param {Lesson[]} lessons
  * @param {string} siteUrl
  * @param {boolean} hasManual

@@ -4,9 +4,9 @@
  * test/conformance/incidents/lesson-reports.test.ts says that a report is out of date.
  */
 import { writeFileSync } from "node:fs";
-import { writeReport } from "@leaderlab/cluster/comparison";
-import { predict } from "@leaderlab/cluster/predict";
-import { realRuns, reportFileName } from "../apps/playground-page/src/course/real-runs.ts";
+import { writeReport } from "@leaderlab/experiments/comparison";
+import { predict } from "@leaderlab/experiments/predict";
+import { realRuns, reportFileName } from "../apps/page/src/course/real-runs.ts";
 import {
   buildReport,
   readRecordedIncident,

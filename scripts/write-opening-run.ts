@@ -5,17 +5,14 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { openingLesson } from "../apps/playground-page/src/course/opening-lesson.ts";
-import { readLesson } from "../apps/playground-page/src/lessons/lesson.ts";
-import { Simulation } from "../apps/playground-page/src/worker/simulation.ts";
+import { openingLesson } from "../apps/page/src/course/opening-lesson.ts";
+import { readLesson } from "../apps/page/src/lessons/lesson.ts";
+import { Simulation } from "../apps/page/src/worker/simulation.ts";
 
-const lessons = new URL("../apps/playground-page/lessons/", import.meta.url);
+const lessons = new URL("../apps/page/lessons/", import.meta.url);
 
 /** The recording, which the site's lessons.json includes. */
-export const openingRunFile = new URL(
-  "../apps/playground-page/gen/opening-run.json",
-  import.meta.url,
-);
+export const openingRunFile = new URL("../apps/page/gen/opening-run.json", import.meta.url);
 
 /** Renders the run as JSON, with one line per event. */
 export async function renderOpeningRun(): Promise<string> {

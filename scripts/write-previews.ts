@@ -6,12 +6,12 @@
  */
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { readLesson } from "../apps/playground-page/src/lessons/lesson.ts";
-import { startRun } from "../apps/playground-page/src/simulation/start-run.ts";
-import { type LaneSpan, Lanes } from "../apps/playground-page/src/view/lanes.ts";
+import { readLesson } from "../apps/page/src/lessons/lesson.ts";
+import { startRun } from "../apps/page/src/simulation/start-run.ts";
+import { type LaneSpan, Lanes } from "../apps/page/src/view/lanes.ts";
 import { openPage } from "../test/harness/browser.ts";
 
-const pageFolder = new URL("../apps/playground-page/", import.meta.url);
+const pageFolder = new URL("../apps/page/", import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, pageFolder), "utf8");
 
 const style = `${["base", "cluster", "timeline"].map((name) => read(`web/styles/${name}.css`)).join("")}

@@ -5,10 +5,10 @@
 import { writeFileSync } from "node:fs";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { startCluster, writeTimeline } from "@leaderlab/cluster";
+import { startCluster, writeTimeline } from "@leaderlab/lnd-cluster";
 import { temporaryFolder } from "../test/harness/temporary-folder.ts";
 
-const lessons = new URL("../apps/playground-page/lessons/", import.meta.url);
+const lessons = new URL("../apps/page/lessons/", import.meta.url);
 const clock = createRealClock();
 
 for (const hasElection of [false, true]) {

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { pglitePackages } from "@leaderlab/cluster";
+import { pglitePackages } from "@leaderlab/lnd-cluster";
 import { mapLinks } from "../scripts/manual/markdown.ts";
 import { root, typeScriptFiles } from "./tidy/source-files.ts";
 

@@ -122,7 +122,7 @@ test("ARCHITECTURE.md names each package with what it may import", () => {
   const rows = [...text.matchAll(/^\| \[`([\w-]+)`\]\(packages\/[\w-]+\) \|[^|]*\| ([^|]*) \|$/gm)];
   const said = rows.map(([, name, names = ""]) => [name, names === "–" ? [] : names.split(", ")]);
   const allowed = Object.entries(allowedImports).filter(
-    ([name]) => !/^(playground-page|playground|cli|public-api)$/.test(name),
+    ([name]) => !/^(page|cli|public-api)$/.test(name),
   );
   const sorted = (entries: readonly (readonly unknown[])[]) =>
     Object.fromEntries(entries.map(([name, names]) => [name, [...(names as string[])].sort()]));

@@ -64,7 +64,7 @@ function stage(source: string, files: readonly (readonly [string, string])[]): v
     "scripts/manual/markdown.ts": ".vitepress/markdown.ts",
     "scripts/manual/home.md": "index.md",
     "docs/pictures": "pictures",
-    "apps/playground-page/web/icon.svg": "public/icon.svg",
+    "apps/page/web/icon.svg": "public/icon.svg",
   })) {
     cpSync(join(root, from), join(source, to), { recursive: true });
   }
@@ -76,7 +76,7 @@ function stage(source: string, files: readonly (readonly [string, string])[]): v
 
 /** Returns the colours and fonts of the course: the rules before the first that styles anything. */
 function readTokens(): string {
-  const css = read("apps/playground-page/web/styles/base.css");
+  const css = read("apps/page/web/styles/base.css");
   return css.slice(0, css.indexOf("\n* {"));
 }
 

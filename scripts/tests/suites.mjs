@@ -62,11 +62,11 @@ const memberSweep = named("test/simulation/members", "members.slow");
  */
 function listGate() {
   const costlyOrInRealTime = [
-    ...named("apps/playground-page/src/incident", "analyze-incident.slow"),
+    ...named("apps/page/src/incident", "analyze-incident.slow"),
     ...named("apps/cli/src/race", "race.slow"),
     ...named("packages/race/src", "start-race.slow live/live-harness.slow"),
     ...named(
-      "packages/cluster/src",
+      "packages/lnd-cluster/src",
       `cluster/cluster.slow cluster/cluster-defaults.slow cluster/counterparty.slow
        cluster/deposed-write.slow cluster/invoice-failover.slow cluster/proxy-failovers.slow
        database/postgres.slow runtimes/sockets/sockets-faults.slow`,
@@ -184,9 +184,9 @@ function listClusterArea() {
       ),
       ...named("test/simulation", "bundles.slow determinism.slow timing.slow"),
       ...named("test", "lnd-flag-effects.slow"),
-      ...packages("bitcoind clock cluster drill files leader-proxy ledger lncli options secrets"),
-      ...packages("lab lnd-lightning lnd-node lnd-sim lnd-timing"),
-      ...select(["apps/cli", "apps/playground"], ["apps/cli/src/race"]),
+      ...packages("bitcoind clock drill experiments files leader-proxy ledger lncli options secrets"),
+      ...packages("lab lnd-cluster lnd-lightning lnd-node lnd-sim lnd-timing"),
+      ...select(["apps/cli"], ["apps/cli/src/race"]),
     ],
     [
       suite("etcd 3.6", [...named("test/e2e", "lnd-split-brain"), ...nodeCrashes], on36),
@@ -196,7 +196,7 @@ function listClusterArea() {
       kills(30, nodeCrashes),
       kills(25, labCrashes),
       // This test's clients and nodes share an event loop, so a busy machine stretches every takeover.
-      quietSuite("", named("packages/cluster/src/cluster", "proxy-failovers.slow")),
+      quietSuite("", named("packages/lnd-cluster/src/cluster", "proxy-failovers.slow")),
       // On a busy machine, the leader misses HAProxy's health checks.
       quietSuite("", named("test/e2e", "drill")),
     ],
@@ -246,7 +246,7 @@ export const suiteLists = {
   race: { tools: "postgres redis go", listSuites: listRaceArea },
   page: {
     tools: "chromium etcd shells go manual",
-    listSuites: () => listArea(["test/browser", "apps/playground-page"], []),
+    listSuites: () => listArea(["test/browser", "apps/page"], []),
   },
   install: {
     tools:

@@ -1,6 +1,6 @@
 // Runs one simulation with random faults against the built package and prints one line of JSON.
 // Usage: node simulate-chaos.mjs NODES HOURS
-import { drawSchedule, simulate } from "@leaderlab/cluster";
+import { drawSchedule, simulate } from "@leaderlab/experiments";
 
 const [nodes, hours] = process.argv.slice(2).map(Number);
 const options = { seed: 1, nodes, ttlSeconds: 10, durationMs: hours * 3_600_000 };

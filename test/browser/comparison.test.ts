@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { writeReport } from "@leaderlab/cluster/comparison";
+import { writeReport } from "@leaderlab/experiments/comparison";
 import {
   buildReport,
   partitionRun,
-} from "../../packages/cluster/src/comparison/testing/partition-run.ts";
+} from "../../packages/experiments/src/comparison/testing/partition-run.ts";
 import { openPage } from "../harness/browser.ts";
 import { inEveryLook } from "../harness/every-look.ts";
 import { leaderlab } from "../harness/leaderlab.ts";

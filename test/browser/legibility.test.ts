@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { formatReports } from "@leaderlab/check";
-import { writeTimeline } from "@leaderlab/cluster";
-import { writeReport } from "@leaderlab/cluster/comparison";
-import { raceRecording, raceScript } from "../../apps/playground-page/src/testing/race.ts";
-import { buildTimeline } from "../../apps/playground-page/src/testing/timelines.ts";
+import { writeReport } from "@leaderlab/experiments/comparison";
+import { writeTimeline } from "@leaderlab/lnd-cluster";
+import { raceRecording, raceScript } from "../../apps/page/src/testing/race.ts";
+import { buildTimeline } from "../../apps/page/src/testing/timelines.ts";
 import { brokenReport, sampleSource } from "../../packages/check/src/testing/sample-reports.ts";
 import {
   buildReport,
   partitionRun,
-} from "../../packages/cluster/src/comparison/testing/partition-run.ts";
+} from "../../packages/experiments/src/comparison/testing/partition-run.ts";
 import { openPage } from "../harness/browser.ts";
 import { drawn } from "../harness/every-look.ts";
 import { freePorts } from "../harness/lab-command.ts";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, test } from "node:test";
-import { type Lesson, readLesson } from "../../apps/playground-page/src/lessons/lesson.ts";
-import { getPrompt } from "../../apps/playground-page/src/lessons/prompt.ts";
+import { type Lesson, readLesson } from "../../apps/page/src/lessons/lesson.ts";
+import { getPrompt } from "../../apps/page/src/lessons/prompt.ts";
 import { drawn } from "../harness/every-look.ts";
 import {
   announced,
@@ -16,7 +16,7 @@ import { needs, parts } from "../harness/required-part.ts";
 import { compareShownParts } from "../harness/shown-parts.ts";
 import { root } from "../tidy/source-files.ts";
 
-const folder = `${root}/apps/playground-page/lessons`;
+const folder = `${root}/apps/page/lessons`;
 const lessons = readdirSync(folder)
   .filter((file) => file.endsWith(".md"))
   .map((file) => readLesson(readFileSync(`${folder}/${file}`, "utf8"), file));

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before, test } from "node:test";
-import { writeTimeline } from "@leaderlab/cluster";
+import { writeTimeline } from "@leaderlab/lnd-cluster";
 import type { Page } from "playwright-core";
 import {
   buildTimeline,
@@ -9,7 +9,7 @@ import {
   invoiceAdded,
   invoiceFails,
   leads,
-} from "../../apps/playground-page/src/testing/timelines.ts";
+} from "../../apps/page/src/testing/timelines.ts";
 import { type BrowserPage, openPage } from "../harness/browser.ts";
 import { drawn, inEveryLook } from "../harness/every-look.ts";
 import { describeInLooks } from "../harness/looks.ts";
@@ -172,10 +172,7 @@ describeInLooks("customer impact on the page", (look) => {
   });
 
   test("a dropped recording without invoices plays as recorded", async () => {
-    const text = readFileSync(
-      `${root}/apps/playground-page/lessons/postgres-election.jsonl`,
-      "utf8",
-    );
+    const text = readFileSync(`${root}/apps/page/lessons/postgres-election.jsonl`, "utf8");
     assert.equal(await drop(text), false);
     await page.locator("[data-lane=invoices]").waitFor({ state: "detached" });
     await page.locator("[data-look=leads]").waitFor();

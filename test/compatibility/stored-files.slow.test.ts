@@ -2,15 +2,16 @@ import assert from "node:assert/strict";
 import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { parseTimeline, readNetworkPlan, startCluster } from "@leaderlab/cluster";
-import { parseReport } from "@leaderlab/cluster/comparison";
 import { startEtcd } from "@leaderlab/etcd-server";
+import { parseReport } from "@leaderlab/experiments/comparison";
+import { readNetworkPlan } from "@leaderlab/experiments/scenarios";
+import { parseTimeline, startCluster } from "@leaderlab/lnd-cluster";
 import { startLnd } from "@leaderlab/lnd-sim";
 import { lightning } from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { runAt } from "../../apps/cli/src/testing/fake-terminal.ts";
-import { describeApi } from "../../apps/playground/src/openapi/describe-api.ts";
-import { readLink } from "../../apps/playground-page/src/run-link.ts";
+import { readLink } from "../../apps/page/src/run-link.ts";
+import { describeApi } from "../../packages/lab/src/api/openapi/describe-api.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import {
   missingFields,

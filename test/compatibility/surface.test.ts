@@ -3,7 +3,7 @@ import { describe, test } from "node:test";
 import { mapSpellings } from "../../apps/cli/src/command-line/command-line.ts";
 import { findCommand } from "../../apps/cli/src/command-table.ts";
 import { runAt } from "../../apps/cli/src/testing/fake-terminal.ts";
-import { describeApi } from "../../apps/playground/src/openapi/describe-api.ts";
+import { describeApi } from "../../packages/lab/src/api/openapi/describe-api.ts";
 import { programFiles, readAsInstalled } from "./old-programs.ts";
 import { olderVersions, readSurface } from "./older-versions.ts";
 import { entryPoints } from "./published-names.ts";

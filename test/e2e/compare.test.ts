@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { isDifferent, parseReport } from "@leaderlab/cluster/comparison";
+import { isDifferent, parseReport } from "@leaderlab/experiments/comparison";
 import { leaderlab, leaderlabBin } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

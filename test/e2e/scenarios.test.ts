@@ -3,14 +3,9 @@ import { join } from "node:path";
 import { describe, test } from "node:test";
 import { createScaledClock, createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import {
-  namedScenario,
-  runScenario,
-  type Scenario,
-  scenarioCluster,
-  scenarioNames,
-  startCluster,
-} from "@leaderlab/cluster";
+import { runScenario, scenarioCluster } from "@leaderlab/experiments";
+import { namedScenario, type Scenario, scenarioNames } from "@leaderlab/experiments/scenarios";
+import { startCluster } from "@leaderlab/lnd-cluster";
 import { realEtcd, startEtcdTarget, targetName } from "../harness/etcd-target.ts";
 import { startSteppedClock } from "../harness/stepped-clock.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";

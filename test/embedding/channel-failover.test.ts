@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Connection, Lab, LabNode, LabOptions } from "@leaderlab/lab";
-import { startLab } from "@leaderlab/playground";
+import { startLab } from "@leaderlab/lab";
 import { addInvoice, callRest, readBalance } from "../harness/lab-app.ts";
 
 const startCluster = (options?: LabOptions) =>

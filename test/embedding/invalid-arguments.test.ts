@@ -11,11 +11,12 @@ import {
   probeContract,
 } from "@leaderlab/check";
 import { createVirtualClock } from "@leaderlab/clock";
-import { awaitEvent, simulate, startCluster, startMemoryCluster } from "@leaderlab/cluster";
 import { Election, Mutex, openSession } from "@leaderlab/election";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import { startEtcd } from "@leaderlab/etcd-server";
+import { simulate } from "@leaderlab/experiments";
 import { startLeaderProxy } from "@leaderlab/leader-proxy";
+import { awaitEvent, startCluster, startMemoryCluster } from "@leaderlab/lnd-cluster";
 import { startLnd, startNetwork } from "@leaderlab/lnd-sim";
 import { startRace } from "@leaderlab/race";
 

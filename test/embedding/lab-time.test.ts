@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { test } from "node:test";
 import { settle } from "@leaderlab/clock";
 import type { Lab, LabOptions } from "@leaderlab/lab";
-import { startLab } from "@leaderlab/playground";
+import { startLab } from "@leaderlab/lab";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 
 const dayMs = 86_400_000;

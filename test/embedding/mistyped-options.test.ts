@@ -3,11 +3,11 @@ import { test } from "node:test";
 import { checkCommand, probeContract } from "@leaderlab/check";
 import { startHeldLab } from "@leaderlab/check/lab";
 import { createVirtualClock } from "@leaderlab/clock";
-import { startCluster } from "@leaderlab/cluster";
-import { startMemoryCluster } from "@leaderlab/cluster/memory";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { startLeaderProxy } from "@leaderlab/leader-proxy";
+import { startCluster } from "@leaderlab/lnd-cluster";
+import { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
 import { startLnd, startNetwork } from "@leaderlab/lnd-sim";
 
 /** Bypasses the type checker, as a JavaScript caller would. */

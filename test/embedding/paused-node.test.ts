@@ -3,9 +3,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { createSeededRandom, type Random } from "@leaderlab/clock";
-import { awaitCondition, type Cluster, type ClusterNode, startCluster } from "@leaderlab/cluster";
 import type { LabOptions } from "@leaderlab/lab";
-import { startLab } from "@leaderlab/playground";
+import { startLab } from "@leaderlab/lab";
+import {
+  awaitCondition,
+  type Cluster,
+  type ClusterNode,
+  startCluster,
+} from "@leaderlab/lnd-cluster";
 import { methods, NodeClient, type TestInvoice } from "../harness/node-client.ts";
 
 const isThorough = Boolean(process.env["LEADERLAB_THOROUGH"]);

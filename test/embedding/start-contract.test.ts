@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { type Clock, createRealClock, createScaledClock, type Duration } from "@leaderlab/clock";
+import { startEtcd } from "@leaderlab/etcd-server";
 import {
   type Cluster,
   type ClusterNode,
   startCluster,
   startMemoryCluster,
-} from "@leaderlab/cluster";
-import { startEtcd } from "@leaderlab/etcd-server";
+} from "@leaderlab/lnd-cluster";
 import { type Counterparty, type Lnd, startLnd, startNetwork } from "@leaderlab/lnd-sim";
 import { lightning } from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { parseEnv } from "node:util";
 import type { LabOptions } from "@leaderlab/lab";
-import { startLab } from "@leaderlab/playground";
+import { startLab } from "@leaderlab/lab";
 import { runToEnd } from "../harness/child-process.ts";
 import { addInvoice, callRest, readBalance } from "../harness/lab-app.ts";
 import { leaderlab, leaderlabBin } from "../harness/leaderlab.ts";

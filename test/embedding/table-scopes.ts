@@ -4,8 +4,8 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { Election, Mutex, observeLeader, openSession } from "@leaderlab/election";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import { startEtcd } from "@leaderlab/etcd-server";
+import { startLab } from "@leaderlab/lab";
 import { startLnd } from "@leaderlab/lnd-sim";
-import { startLab } from "@leaderlab/playground";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 
 /** What the snippets of one row can use. */

@@ -1,6 +1,6 @@
-import { awaitEvent } from "@leaderlab/cluster";
 import type { LabOptions } from "@leaderlab/lab";
-import { startLab } from "@leaderlab/playground";
+import { startLab } from "@leaderlab/lab";
+import { awaitEvent } from "@leaderlab/lnd-cluster";
 import { addInvoice, callRest } from "./lab-app.ts";
 
 /**

@@ -5,13 +5,13 @@ import { fixFile } from "@leaderlab/check";
 import { checkProxies } from "@leaderlab/check/proxy-contract";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { changeScenario, readLesson } from "../../apps/playground-page/src/lessons/lesson.ts";
-import { startRun } from "../../apps/playground-page/src/simulation/start-run.ts";
+import { changeScenario, readLesson } from "../../apps/page/src/lessons/lesson.ts";
+import { startRun } from "../../apps/page/src/simulation/start-run.ts";
 import { needs, parts } from "../harness/required-part.ts";
 
 /** The lesson's proxy is an HAProxy that checks only the HTTP status. */
 const config = readFileSync(new URL("configurations/status-only.cfg", import.meta.url), "utf8");
-const lessonFile = new URL("../../apps/playground-page/lessons/25-proxy-lies.md", import.meta.url);
+const lessonFile = new URL("../../apps/page/lessons/25-proxy-lies.md", import.meta.url);
 
 /**
  * Measures the share of requests that a real HAProxy sends to followers when there are no faults.

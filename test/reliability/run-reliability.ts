@@ -2,7 +2,7 @@
  * Measures reliability for docs/performance.md: `npm run reliability`. `-- --quick` is a short run that only prints.
  */
 import { fileURLToPath } from "node:url";
-import { drawSchedule, simulate } from "@leaderlab/cluster";
+import { drawSchedule, simulate } from "@leaderlab/experiments";
 import { writeSection } from "../bench/figures-page.ts";
 import { runToEnd } from "../harness/child-process.ts";
 import { holdConnections } from "./connections.ts";

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { test } from "node:test";
-import { type Cluster, type MemoryClusterOptions, startCluster } from "@leaderlab/cluster";
+import { type Cluster, type MemoryClusterOptions, startCluster } from "@leaderlab/lnd-cluster";
 import { build } from "esbuild";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
@@ -35,7 +35,7 @@ test("the file checker bundles for a browser, and only its shell's gzip needs No
 });
 
 test("a simulation bundles for a browser, needs only Node's Buffer, and gives the same timeline", async () => {
-  const { text, modules } = await bundleForBrowsers("@leaderlab/cluster/memory");
+  const { text, modules } = await bundleForBrowsers("../apps/public-api/src/cluster-memory.ts");
   assert.deepEqual(modules, ["buffer"]);
 
   using folder = temporaryFolder();

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { getSeeds } from "@leaderlab/clock/testing";
-import { describeScheduledFault, drawSchedule, simulate } from "@leaderlab/cluster";
+import { describeScheduledFault, drawSchedule, simulate } from "@leaderlab/experiments";
 
 const seeds = getSeeds(8);
 

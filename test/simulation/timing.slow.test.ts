@@ -2,16 +2,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
 import { getSeeds } from "@leaderlab/clock/testing";
+import { simulateTimings } from "@leaderlab/experiments";
+import { ScenarioRun } from "@leaderlab/experiments/memory";
+import { scenarioSchema } from "@leaderlab/experiments/scenarios";
 import {
   computeTimings,
   defaultProbe,
   defaultTakeover,
-  simulateTimings,
   type TimingName,
   timingOf,
-} from "@leaderlab/cluster";
-import { ScenarioRun } from "@leaderlab/cluster/memory";
-import { scenarioSchema } from "@leaderlab/cluster/scenarios";
+} from "@leaderlab/lnd-timing";
 
 const settings = {
   ttlSeconds: 15,

@@ -8,15 +8,12 @@
  * @module
  */
 
-export { simulate, startMemoryCluster } from "@leaderlab/cluster/memory";
+export { simulate } from "@leaderlab/experiments/memory";
+export { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
 
 // The types of their arguments and results.
 
-export type {
-  Cluster,
-  MemoryClusterOptions,
-  SimulationOptions,
-  SimulationResult,
-} from "@leaderlab/cluster/memory";
+export type { SimulationOptions, SimulationResult } from "@leaderlab/experiments/memory";
+export type { Cluster, MemoryClusterOptions } from "@leaderlab/lnd-cluster/memory";
 
 export * from "./legacy/cluster-memory.ts";

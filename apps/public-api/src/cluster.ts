@@ -8,32 +8,52 @@
  */
 
 export {
+  recordedRun,
+  replay,
+  runScenario,
+  scenarioCluster,
+  simulate,
+} from "@leaderlab/experiments";
+export { namedScenario, readScenario, ScenarioError } from "@leaderlab/experiments/scenarios";
+export {
   awaitEvent,
   CounterpartyError,
   FaultError,
   MissingPackageError,
   NodeStateError,
-  namedScenario,
   OverrideError,
   PaymentError,
   parseTimeline,
-  readScenario,
-  recordedRun,
-  replay,
-  runScenario,
-  ScenarioError,
-  scenarioCluster,
-  simulate,
   startCluster,
   startInvoiceWorkload,
   startMemoryCluster,
   startReadinessProbes,
   TimeError,
   TimelineFileError,
-} from "@leaderlab/cluster";
+} from "@leaderlab/lnd-cluster";
 
 // The types of their arguments and results.
 
+export type {
+  FaultProfile,
+  RecordedRun,
+  ReplayOutcome,
+  ScenarioEvidence,
+  ScenarioOutcome,
+  ScheduledFault,
+  SimulationEvidence,
+  SimulationHooks,
+  SimulationOptions,
+  SimulationResult,
+  Violation,
+  WindowTotals,
+} from "@leaderlab/experiments";
+export type {
+  EventPattern,
+  ExpectationResult,
+  ParsedScenario,
+  Scenario,
+} from "@leaderlab/experiments/scenarios";
 export type {
   AcknowledgedInvoice,
   ActiveFault,
@@ -50,11 +70,8 @@ export type {
   Counterparty,
   EtcdProcess,
   EventBody,
-  EventPattern,
-  ExpectationResult,
   FailedInvoice,
   FaultName,
-  FaultProfile,
   FaultSnapshot,
   FaultSpec,
   InjectOptions,
@@ -73,31 +90,19 @@ export type {
   NodeSnapshot,
   NodeStatus,
   OverrideSettings,
-  ParsedScenario,
   Payment,
   PayOptions,
   PeerSnapshot,
   PeerStatus,
   PostgresOptions,
-  ProbeSettings,
   ProxySettings,
   ProxySnapshot,
   QueuedKey,
   ReadinessChange,
   ReadinessProbes,
   ReadinessProbesParts,
-  RecordedRun,
-  ReplayOutcome,
   ReportedViolation,
   RunVerdict,
-  Scenario,
-  ScenarioEvidence,
-  ScenarioOutcome,
-  ScheduledFault,
-  SimulationEvidence,
-  SimulationHooks,
-  SimulationOptions,
-  SimulationResult,
   SocketsClusterOptions,
   TimeControl,
   Timeline,
@@ -106,10 +111,9 @@ export type {
   TimelineHeader,
   TimelineReading,
   TimeMode,
-  Violation,
   WindowName,
   WindowSummary,
-  WindowTotals,
-} from "@leaderlab/cluster";
+} from "@leaderlab/lnd-cluster";
+export type { ProbeSettings } from "@leaderlab/lnd-timing";
 
 export * from "./legacy/cluster.ts";

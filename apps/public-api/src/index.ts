@@ -4,7 +4,7 @@
  * @module
  */
 
-export { startLab } from "@leaderlab/playground/start-lab";
+export { startLab } from "@leaderlab/lab";
 
 // The types of its argument and result.
 

@@ -1,5 +1,5 @@
 import { createRealClock } from "@leaderlab/clock/real";
-import type { Cluster, ClusterNode } from "@leaderlab/cluster";
+import type { Cluster, ClusterNode } from "@leaderlab/lnd-cluster";
 import { controlProcess, type NodeAction } from "./nodes/control-node.ts";
 import { LabLifecycle } from "./nodes/lab-lifecycle.ts";
 

@@ -30,4 +30,5 @@ export { type CommandContext, launchLab } from "./running/launch-lab.ts";
 export type { RunningLab } from "./running/running-lab.ts";
 export { explainListenError } from "./start/listen-error.ts";
 export { electionPrefix } from "./start/start-nodes.ts";
+export { startLab } from "./start-lab.ts";
 export { openStoredLab } from "./storage/stored-lab.ts";

@@ -1,4 +1,4 @@
-export { killAllGroups, ProcessGroup } from "@leaderlab/cluster/processes";
+export { killAllGroups, ProcessGroup } from "@leaderlab/lnd-cluster/processes";
 export { followOnTimeline } from "./live/follow-on-timeline.ts";
 export { placeholders } from "./live/placeholders.ts";
 export type { RacedProgram, Template } from "./live/raced-program.ts";

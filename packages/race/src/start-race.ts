@@ -1,8 +1,8 @@
 import { types } from "node:util";
 import { type Clock, formatSeconds } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import type { Cluster, ClusterLink } from "@leaderlab/cluster";
-import { killAllGroups } from "@leaderlab/cluster/processes";
+import type { Cluster, ClusterLink } from "@leaderlab/lnd-cluster";
+import { killAllGroups } from "@leaderlab/lnd-cluster/processes";
 import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderlab/options";
 import { type LiveHarness, startLiveHarness } from "./live/live-harness.ts";
 import { type ProgramCopy, toWorkEvent } from "./live/program-copy.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import type { TimelineEvent } from "@leaderlab/cluster";
+import type { TimelineEvent } from "@leaderlab/lnd-cluster";
 import { fenceIncidents } from "./fence-incidents.ts";
 import { playIncident } from "./network.ts";
 import { type Facts, findAgreedFacts, readRuns } from "./recordings.ts";

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { runScenario, scenarioCluster, startCluster } from "@leaderlab/cluster";
-import { readScenario } from "@leaderlab/cluster/scenarios";
+import { runScenario, scenarioCluster } from "@leaderlab/experiments";
+import { readScenario } from "@leaderlab/experiments/scenarios";
+import { startCluster } from "@leaderlab/lnd-cluster";
 
 const folder = new URL("held-out/", import.meta.url);
 

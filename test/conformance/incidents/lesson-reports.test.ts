@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { observeRun, parseReport } from "@leaderlab/cluster/comparison";
+import { observeRun, parseReport } from "@leaderlab/experiments/comparison";
 import {
   describeDifferences,
   readRunSettings,
   realRuns,
   reportFileName,
-} from "../../../apps/playground-page/src/course/real-runs.ts";
-import { readLesson } from "../../../apps/playground-page/src/lessons/lesson.ts";
+} from "../../../apps/page/src/course/real-runs.ts";
+import { readLesson } from "../../../apps/page/src/lessons/lesson.ts";
 import { readRecordedIncident, reportFolder } from "./lesson-reports.ts";
 import { readPolls } from "./read-polls.ts";
 import { toTimeline } from "./to-timeline.ts";

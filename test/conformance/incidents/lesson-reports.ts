@@ -8,14 +8,14 @@ import {
   isDifferent,
   observeRun,
   type Prediction,
-} from "@leaderlab/cluster/comparison";
-import { type ParsedScenario, readScenario } from "@leaderlab/cluster/scenarios";
+} from "@leaderlab/experiments/comparison";
+import { type ParsedScenario, readScenario } from "@leaderlab/experiments/scenarios";
 import { readPolls } from "./read-polls.ts";
 import { readRecordings } from "./recordings.ts";
 import { toTimeline } from "./to-timeline.ts";
 
 /** The folder of the reports that lessons link to. `npm run build` copies them next to the page. */
-export const reportFolder = new URL("../../../apps/playground-page/recordings/", import.meta.url);
+export const reportFolder = new URL("../../../apps/page/recordings/", import.meta.url);
 
 /** One recorded run of an incident, ready to be compared with its prediction. */
 export interface RecordedIncident {

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { type ParsedScenario, readScenario } from "@leaderlab/cluster/scenarios";
+import { type ParsedScenario, readScenario } from "@leaderlab/experiments/scenarios";
 
 /** One line of a run. `t` is in seconds since the incident began. README.md describes the kinds. */
 export interface RecordedEvent {

@@ -1,9 +1,9 @@
 import { createVirtualClock } from "@leaderlab/clock";
-import type { FinishedRun } from "@leaderlab/cluster/comparison";
-import type { ParsedScenario } from "@leaderlab/cluster/scenarios";
-import { observeWindows } from "../../../packages/cluster/src/invariants/windows.ts";
-import { createTimeline } from "../../../packages/cluster/src/timeline/timeline.ts";
-import type { EventBody } from "../../../packages/cluster/src/timeline/timeline-event.ts";
+import type { FinishedRun } from "@leaderlab/experiments/comparison";
+import type { ParsedScenario } from "@leaderlab/experiments/scenarios";
+import { observeWindows } from "../../../packages/lnd-cluster/src/invariants/windows.ts";
+import { createTimeline } from "../../../packages/lnd-cluster/src/timeline/timeline.ts";
+import type { EventBody } from "../../../packages/lnd-cluster/src/timeline/timeline-event.ts";
 import type { RecordedEvent, Run } from "./recordings.ts";
 
 /**

@@ -13,7 +13,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import tls from "node:tls";
 import { createSiblingReader, expandPath } from "@leaderlab/check/check";
-import { createRunFolder } from "@leaderlab/cluster/run-folder";
+import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import {
   createFakeTerminal,
   type FakeTerminalOptions,

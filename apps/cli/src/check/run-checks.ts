@@ -15,8 +15,8 @@ import {
   logLines,
   overallOutcome,
 } from "@leaderlab/check/check";
-import { removeRunFolders } from "@leaderlab/cluster/run-folder";
 import { writeOutput } from "@leaderlab/files";
+import { removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import { wrapText } from "@leaderlab/options";
 import { InputError } from "../command-line/usage-error.ts";
 import { lncliInProcess } from "../lncli/lncli-in-process.ts";

@@ -1,4 +1,4 @@
-import type { SearchedTimings } from "@leaderlab/cluster/worst-case";
+import type { SearchedTimings } from "@leaderlab/experiments/worst-case";
 import {
   computeTimings,
   noticesInTime,
@@ -54,7 +54,7 @@ interface NodeResult extends Suggestions {
 }
 
 async function analyzeNodes(options: TimingOptions): Promise<readonly NodeResult[]> {
-  const { searchTimings } = await import("@leaderlab/cluster/worst-case");
+  const { searchTimings } = await import("@leaderlab/experiments/worst-case");
   tuneJitForShortRun();
   const { nodes, seeds } = options;
   const results: NodeResult[] = [];
@@ -74,7 +74,7 @@ async function findSuggestions(
 ): Promise<Suggestions> {
   const hasTarget = Object.keys(target).length > 0;
   if (!hasTarget && noticesInTime(settings)) return {};
-  const { simulateSuggestion } = await import("@leaderlab/cluster/worst-case");
+  const { simulateSuggestion } = await import("@leaderlab/experiments/worst-case");
   const suggest = async (limits: TimingTarget) => {
     const verified = await simulateSuggestion(settings, limits);
     if (isJson || isVerbose || !verified.isMet) return verified;

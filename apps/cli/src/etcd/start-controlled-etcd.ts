@@ -1,7 +1,7 @@
-import { controlEtcd } from "@leaderlab/cluster";
-import { removeRunFolders } from "@leaderlab/cluster/run-folder";
 import type { ControllableEtcd, ControlledEtcd } from "@leaderlab/etcd-server";
-import { startPlayground } from "@leaderlab/playground";
+import { startApiServer } from "@leaderlab/lab/api";
+import { controlEtcd } from "@leaderlab/lnd-cluster";
+import { removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import type { Terminal } from "../terminal/terminal.ts";
 
 /**
@@ -16,7 +16,7 @@ export async function startControlledEtcd(
   const cluster = await controlEtcd(etcd, random);
   try {
     const options = { cluster, clock, port: etcd.controlPort, hasPage: false };
-    const control = await startPlayground(options);
+    const control = await startApiServer(options);
     return {
       endpoints: cluster.etcdEndpoints,
       control: control.url.replace(/\/$/, ""),

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { parseTimeline, type Timeline, type TimelineEvent } from "@leaderlab/cluster";
+import { parseTimeline, type Timeline, type TimelineEvent } from "@leaderlab/lnd-cluster";
 import { checkTimelineFile, recordTimeline } from "./record-timeline.ts";
 
 const posixOnly = {

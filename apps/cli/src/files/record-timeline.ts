@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
-import { type Timeline, timelineEventLine, timelineHeaderLine } from "@leaderlab/cluster";
 import { FileReplacement, GrowingFile, isStream, StreamWriter } from "@leaderlab/files";
+import { type Timeline, timelineEventLine, timelineHeaderLine } from "@leaderlab/lnd-cluster";
 
 /**
  * Checks that a timeline can be written to `path`, without changing the file. Returns an error

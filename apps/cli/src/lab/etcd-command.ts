@@ -1,4 +1,4 @@
-import type { ClusterSnapshot } from "@leaderlab/cluster";
+import type { ClusterSnapshot } from "@leaderlab/lnd-cluster";
 import { UsageError } from "../command-line/usage-error.ts";
 import type { LabApi } from "./lab-api.ts";
 import type { LabCommand, LabCommandResult } from "./lab-command.ts";

@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import type { FaultSnapshot } from "@leaderlab/cluster";
+import type { FaultSnapshot } from "@leaderlab/lnd-cluster";
 import { toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import type { LabCommand } from "./lab-command.ts";

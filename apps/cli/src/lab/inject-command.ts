@@ -1,4 +1,4 @@
-import type { FaultSnapshot } from "@leaderlab/cluster";
+import type { FaultSnapshot } from "@leaderlab/lnd-cluster";
 import {
   type FaultField,
   type FaultName,
@@ -8,7 +8,7 @@ import {
   parseFaultSpec,
   preferredFaultName,
   resolveFaultName,
-} from "@leaderlab/cluster/faults";
+} from "@leaderlab/lnd-cluster/faults";
 import { parseMs } from "../command-line/duration.ts";
 import { duration, type Flag, flag } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";

@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import type { InvariantReport, InvariantStatus, WindowSummary } from "@leaderlab/cluster";
+import type { InvariantReport, InvariantStatus, WindowSummary } from "@leaderlab/lnd-cluster";
 import { pluralize } from "@leaderlab/options";
 import { toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";

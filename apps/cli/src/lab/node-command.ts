@@ -1,5 +1,5 @@
-import type { ClusterSnapshot } from "@leaderlab/cluster";
-import { leadingMember } from "@leaderlab/cluster/state";
+import type { ClusterSnapshot } from "@leaderlab/lnd-cluster";
+import { leadingMember } from "@leaderlab/lnd-cluster/state";
 import { UsageError } from "../command-line/usage-error.ts";
 import { controlEtcd } from "./etcd-command.ts";
 import { LabError } from "./lab-api.ts";

@@ -6,7 +6,7 @@ import {
   type NodeAppearance,
   nextState,
   type TimelineEvent,
-} from "@leaderlab/cluster/state";
+} from "@leaderlab/lnd-cluster/state";
 import type { Style } from "../terminal/style.ts";
 import type { LabApi } from "./lab-api.ts";
 

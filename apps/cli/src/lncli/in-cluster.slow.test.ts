@@ -4,8 +4,13 @@ import { dirname } from "node:path";
 import { after, before, test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { type Cluster, type ClusterNode, startCluster, walletPassword } from "@leaderlab/cluster";
 import { startSimulatedNode, temporaryFolder } from "@leaderlab/lncli/testing";
+import {
+  type Cluster,
+  type ClusterNode,
+  startCluster,
+  walletPassword,
+} from "@leaderlab/lnd-cluster";
 import { runCommand } from "../run-command.ts";
 import { createFakeTerminal, type FakeTerminalOptions, runAt } from "../testing/fake-terminal.ts";
 

@@ -1,5 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { type ReplayOutcome, readTimeline, replay } from "@leaderlab/cluster";
+import { type ReplayOutcome, replay } from "@leaderlab/experiments";
+import { readTimeline } from "@leaderlab/lnd-cluster";
 import { InputError } from "../command-line/usage-error.ts";
 import { readLines } from "../files/read-file.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";

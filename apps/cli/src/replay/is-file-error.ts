@@ -1,4 +1,4 @@
-import { TimelineFileError } from "@leaderlab/cluster";
+import { TimelineFileError } from "@leaderlab/lnd-cluster";
 import { InputError } from "../command-line/usage-error.ts";
 
 /**

@@ -1,5 +1,5 @@
 import { statSync } from "node:fs";
-import { isReport } from "@leaderlab/cluster/comparison";
+import { isReport } from "@leaderlab/experiments/comparison";
 import { readParts } from "@leaderlab/files";
 
 /** Returns true if a file is meant to be a report of `scenario run --compare`. */

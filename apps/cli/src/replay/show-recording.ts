@@ -1,7 +1,7 @@
-import { parseTimeline } from "@leaderlab/cluster";
-import { isReport, parseReport, summarizeComparison } from "@leaderlab/cluster/comparison";
+import { isReport, parseReport, summarizeComparison } from "@leaderlab/experiments/comparison";
 import { decodeText } from "@leaderlab/files";
-import { startRecordingPage } from "@leaderlab/playground";
+import { startRecordingPage } from "@leaderlab/lab/api";
+import { parseTimeline } from "@leaderlab/lnd-cluster";
 import { CommandError } from "../command-line/usage-error.ts";
 import { readInputFile } from "../files/read-file.ts";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { startCluster, writeTimeline } from "@leaderlab/cluster";
+import { startCluster, writeTimeline } from "@leaderlab/lnd-cluster";
 import { runCommand } from "../run-command.ts";
 import { createFakeTerminal } from "../testing/fake-terminal.ts";
 

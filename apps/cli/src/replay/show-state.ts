@@ -1,7 +1,12 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { describeFault, FaultError, parseTimeline } from "@leaderlab/cluster";
-import { type ClusterState, type NodeState, placeOf, StateHistory } from "@leaderlab/cluster/state";
 import { decodeText } from "@leaderlab/files";
+import { describeFault, FaultError, parseTimeline } from "@leaderlab/lnd-cluster";
+import {
+  type ClusterState,
+  type NodeState,
+  placeOf,
+  StateHistory,
+} from "@leaderlab/lnd-cluster/state";
 import { InputError } from "../command-line/usage-error.ts";
 import { readInputFile } from "../files/read-file.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";

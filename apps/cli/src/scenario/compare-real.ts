@@ -10,10 +10,15 @@ import {
   observeRun,
   type ReportedRun,
   writeReport,
-} from "@leaderlab/cluster/comparison";
-import { predict, predictionRuns, simulateRun, toFinishedRun } from "@leaderlab/cluster/predict";
-import { checkRealScenario, type RealRun, RealRunError } from "@leaderlab/cluster/real";
-import type { Scenario } from "@leaderlab/cluster/scenarios";
+} from "@leaderlab/experiments/comparison";
+import {
+  predict,
+  predictionRuns,
+  simulateRun,
+  toFinishedRun,
+} from "@leaderlab/experiments/predict";
+import { checkRealScenario, type RealRun, RealRunError } from "@leaderlab/experiments/real";
+import type { Scenario } from "@leaderlab/experiments/scenarios";
 import { writeOutput } from "@leaderlab/files";
 import { parseLndRelease } from "@leaderlab/lnd-sim/release";
 import { wrapText } from "@leaderlab/options";

@@ -1,4 +1,4 @@
-import type { ScenarioEvidence } from "@leaderlab/cluster";
+import type { ScenarioEvidence } from "@leaderlab/experiments";
 import { pluralize } from "@leaderlab/options";
 import { formatFaultEvidence, formatInvariantEvidence } from "../terminal/verdict-text.ts";
 

@@ -1,5 +1,6 @@
-import type { ScenarioOutcome, TimelineEvent } from "@leaderlab/cluster";
-import { longestWindowMs } from "@leaderlab/cluster/worst-case";
+import type { ScenarioOutcome } from "@leaderlab/experiments";
+import { longestWindowMs } from "@leaderlab/experiments/worst-case";
+import type { TimelineEvent } from "@leaderlab/lnd-cluster";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import type { createStyle } from "../terminal/style.ts";
 import { formatMissing, formatSplitBrain } from "../terminal/verdict-text.ts";

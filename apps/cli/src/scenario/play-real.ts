@@ -1,5 +1,4 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { killAllGroups } from "@leaderlab/cluster/processes";
 import {
   checkRealScenario,
   estimateDurationMs,
@@ -9,8 +8,9 @@ import {
   RealRunError,
   type RealRunOptions,
   runRealScenario,
-} from "@leaderlab/cluster/real";
-import type { Scenario } from "@leaderlab/cluster/scenarios";
+} from "@leaderlab/experiments/real";
+import type { Scenario } from "@leaderlab/experiments/scenarios";
+import { killAllGroups } from "@leaderlab/lnd-cluster/processes";
 import { removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import { InputError } from "../command-line/usage-error.ts";
 import {

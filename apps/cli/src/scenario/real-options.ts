@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import type { ProgramCommands } from "@leaderlab/cluster/real";
+import type { ProgramCommands } from "@leaderlab/experiments/real";
 import { anyString, type FlagValues, flag, toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { compareRuns, writeReport } from "@leaderlab/cluster/comparison";
+import { compareRuns, writeReport } from "@leaderlab/experiments/comparison";
 import { runAt } from "../testing/fake-terminal.ts";
 import { checkReportPath, defaultReportPath } from "./report-path.ts";
 

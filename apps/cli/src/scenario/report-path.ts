@@ -1,6 +1,6 @@
 import { statSync } from "node:fs";
 import { basename } from "node:path";
-import { maxReportBytes, parseReport } from "@leaderlab/cluster/comparison";
+import { maxReportBytes, parseReport } from "@leaderlab/experiments/comparison";
 import { decodeText, FileReplacement, isStream } from "@leaderlab/files";
 import { InputError } from "../command-line/usage-error.ts";
 import { readFile } from "../files/read-file.ts";

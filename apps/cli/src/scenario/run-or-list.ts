@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
-import type { Cluster } from "@leaderlab/cluster";
-import { createRunFolder } from "@leaderlab/cluster/run-folder";
-import { namedScenario, scenarioJsonSchema, scenarioNames } from "@leaderlab/cluster/scenarios";
+import { namedScenario, scenarioJsonSchema, scenarioNames } from "@leaderlab/experiments/scenarios";
+import type { Cluster } from "@leaderlab/lnd-cluster";
+import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { InputError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
@@ -57,7 +57,7 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
   const style = createStyle(terminal.hasColor);
   const wrap = (text: string) => wrapColumns(text, terminal.columns);
   // Imported lazily so that `scenario list` does not load the cluster.
-  const { runScenario } = await import("@leaderlab/cluster");
+  const { runScenario } = await import("@leaderlab/experiments");
   const { renderEvent } = await import("../terminal/event-line.ts");
   let cluster: Cluster | undefined;
   try {
@@ -108,7 +108,8 @@ async function start(
   folder: string | undefined,
   terminal: Terminal,
 ): Promise<Cluster> {
-  const { scenarioCluster, startCluster } = await import("@leaderlab/cluster");
+  const { scenarioCluster } = await import("@leaderlab/experiments");
+  const { startCluster } = await import("@leaderlab/lnd-cluster");
   const { scenario, runtime, etcd, seed } = options;
   const clusterOptions = scenarioCluster(scenario);
   if (folder === undefined || runtime === "memory")

@@ -1,7 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { ScenarioError } from "@leaderlab/cluster/scenarios";
-import { type Harm, harmKinds, harmWords, worstHarm } from "@leaderlab/cluster/state";
-import { type SearchRun, WorstCaseSearch } from "@leaderlab/cluster/worst-case";
+import { ScenarioError } from "@leaderlab/experiments/scenarios";
+import { type SearchRun, WorstCaseSearch } from "@leaderlab/experiments/worst-case";
+import { type Harm, harmKinds, harmWords, worstHarm } from "@leaderlab/lnd-cluster/state";
 import { pluralize } from "@leaderlab/options";
 import { InputError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";

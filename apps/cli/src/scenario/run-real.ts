@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import type { RealRun } from "@leaderlab/cluster/real";
+import type { RealRun } from "@leaderlab/experiments/real";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { renderEvent } from "../terminal/event-line.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";

@@ -1,4 +1,3 @@
-import type { EtcdEndpoint } from "@leaderlab/cluster";
 import {
   explainUnsupported,
   maxScenarioBytes,
@@ -7,10 +6,11 @@ import {
   type Scenario,
   ScenarioError,
   scenarioNames,
-} from "@leaderlab/cluster/scenarios";
+} from "@leaderlab/experiments/scenarios";
 import { decodeText } from "@leaderlab/files";
 import { goErrorReason } from "@leaderlab/golang";
 import { parseEtcdEndpoint } from "@leaderlab/lab/options";
+import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyString,

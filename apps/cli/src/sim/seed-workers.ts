@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
-import type { FaultProfile, SimulationOptions, SimulationResult } from "@leaderlab/cluster";
+import type { FaultProfile, SimulationOptions, SimulationResult } from "@leaderlab/experiments";
 
 /** A range of consecutive seeds to simulate. */
 export interface SeedSearch {

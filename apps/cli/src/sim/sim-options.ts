@@ -1,4 +1,4 @@
-import { type FaultProfile, faultProfiles } from "@leaderlab/cluster/fault-profiles";
+import { type FaultProfile, faultProfiles } from "@leaderlab/experiments/fault-profiles";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseMs } from "../command-line/duration.ts";
 import {

@@ -2,16 +2,18 @@ import { join } from "node:path";
 import {
   drawSchedule,
   type FailingRun,
-  type RunVerdict,
   type ScheduledFault,
   type SimulationResult,
   shrink,
   simulate,
+} from "@leaderlab/experiments";
+import { FileReplacement, isSameFile, makeFolder } from "@leaderlab/files";
+import {
+  type RunVerdict,
   type TimelineEvent,
   timelineEventLine,
   timelineHeaderLine,
-} from "@leaderlab/cluster";
-import { FileReplacement, isSameFile, makeFolder } from "@leaderlab/files";
+} from "@leaderlab/lnd-cluster";
 import type { Terminal } from "../terminal/terminal.ts";
 import { SeedTotals } from "./seed-totals.ts";
 import { canRunInParallel, type SeedResult, searchSeeds } from "./seed-workers.ts";

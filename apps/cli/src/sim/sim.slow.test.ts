@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, type TestContext, test } from "node:test";
 import workerThreads from "node:worker_threads";
 import { createVirtualClock, settle } from "@leaderlab/clock";
-import { type SimulationResult, simulate } from "@leaderlab/cluster";
+import { type SimulationResult, simulate } from "@leaderlab/experiments";
 import { runCommand } from "../run-command.ts";
 import { createFakeTerminal, runAt, startAt } from "../testing/fake-terminal.ts";
 import { replaceBuiltin, tempFolder } from "../testing/fixtures.ts";

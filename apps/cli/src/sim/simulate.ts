@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { describeScheduledFault, type SimulationResult } from "@leaderlab/cluster";
+import { describeScheduledFault, type SimulationResult } from "@leaderlab/experiments";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
 import { pluralize } from "@leaderlab/options";
 import { formatCommand } from "../terminal/format-command.ts";

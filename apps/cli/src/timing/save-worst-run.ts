@@ -1,6 +1,6 @@
-import { findWorstRun } from "@leaderlab/cluster/state";
-import { formatRunFile, type SearchRun } from "@leaderlab/cluster/worst-case";
+import { formatRunFile, type SearchRun } from "@leaderlab/experiments/worst-case";
 import { writeOutput } from "@leaderlab/files";
+import { findWorstRun } from "@leaderlab/lnd-cluster/state";
 import { SaveError } from "../command-line/usage-error.ts";
 import { formatCommand } from "../terminal/format-command.ts";
 import type { Terminal } from "../terminal/terminal.ts";

@@ -2,13 +2,6 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { ConfiguredNode } from "@leaderlab/check/check";
-import {
-  defaultProbe,
-  defaultTakeover,
-  explainBadCheck,
-  type TimingSettings,
-  type TimingTarget,
-} from "@leaderlab/cluster/timing";
 import { goReadError } from "@leaderlab/golang";
 import { parseLndRelease } from "@leaderlab/lnd-sim";
 import {
@@ -16,7 +9,14 @@ import {
   readConfSettings,
   readLeaderSettings,
 } from "@leaderlab/lnd-sim/leader-settings";
-import { takeoverUpTo } from "@leaderlab/lnd-timing";
+import {
+  defaultProbe,
+  defaultTakeover,
+  explainBadCheck,
+  type TimingSettings,
+  type TimingTarget,
+  takeoverUpTo,
+} from "@leaderlab/lnd-timing";
 import type { CommandLine, GivenFlags } from "../command-line/command-line.ts";
 import {
   duration,

@@ -1,4 +1,4 @@
-import type { SimulatedTimings } from "@leaderlab/cluster";
+import type { SimulatedTimings } from "@leaderlab/experiments";
 import { computeTimings, grantedTtlMs, seconds, type TimingName } from "@leaderlab/lnd-timing";
 import type { Style } from "../terminal/style.ts";
 import type { TimedNode } from "./timing-options.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Peer } from "@leaderlab/cluster";
-import { startMemoryCluster } from "@leaderlab/cluster/memory";
+import type { Peer } from "@leaderlab/lnd-cluster";
+import { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
 import { createChainNetwork, createLightningNetwork } from "@leaderlab/lnd-sim";
 import { createStyle } from "../terminal/style.ts";
 import { type BannerInfo, renderBanner } from "./banner.ts";

@@ -1,8 +1,8 @@
 import { dirname, join } from "node:path";
-import type { ClusterNode, ClusterSnapshot } from "@leaderlab/cluster";
 import type { NodeDetails } from "@leaderlab/lab";
 import { quote } from "@leaderlab/lab/folder";
 import { defaultWebPort, loopback } from "@leaderlab/lab/options";
+import type { ClusterNode, ClusterSnapshot } from "@leaderlab/lnd-cluster";
 import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-sim";
 import { masterRelease } from "@leaderlab/lnd-sim/versions";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";

@@ -1,9 +1,8 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Cluster, ClusterNode, TimelineEvent } from "@leaderlab/cluster";
-import { removeRunFolders } from "@leaderlab/cluster/run-folder";
-import { electionPrefix, LogFile, type RunningLab } from "@leaderlab/lab";
-import { startLab } from "@leaderlab/playground";
+import { electionPrefix, LogFile, type RunningLab, startLab } from "@leaderlab/lab";
+import type { Cluster, ClusterNode, TimelineEvent } from "@leaderlab/lnd-cluster";
+import { removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { CommandError, InputError, UsageError } from "../command-line/usage-error.ts";
 import { addFolderToError } from "../files/folder-error.ts";

@@ -1,5 +1,5 @@
+import { startLab } from "@leaderlab/lab";
 import { labDefaults } from "@leaderlab/lab/options";
-import { startLab } from "@leaderlab/playground";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 

@@ -1,4 +1,4 @@
-import type { ClusterNode } from "@leaderlab/cluster";
+import type { ClusterNode } from "@leaderlab/lnd-cluster";
 import { toGrpcHost } from "@leaderlab/rpc";
 
 const placeholders = new Map<string, (node: ClusterNode) => string>([

@@ -1,11 +1,10 @@
 import { rm } from "node:fs/promises";
-import { killAllGroups, ProcessGroup, SpawnError } from "@leaderlab/cluster/processes";
-import { isSetByLab } from "@leaderlab/lab";
+import { isSetByLab, startLab } from "@leaderlab/lab";
 import { labDefaults } from "@leaderlab/lab/options";
+import { killAllGroups, ProcessGroup, SpawnError } from "@leaderlab/lnd-cluster/processes";
 import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import { readUsage, usageVariable, versionVariable } from "@leaderlab/lnd-sim/versions";
 import { wrapText } from "@leaderlab/options";
-import { startLab } from "@leaderlab/playground";
 import { InputError } from "../command-line/usage-error.ts";
 import type { ChosenVersion } from "../lnd/version-flag.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";

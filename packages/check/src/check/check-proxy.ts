@@ -1,7 +1,7 @@
 import { rm } from "node:fs/promises";
 import { abortable, type Clock, type Random } from "@leaderlab/clock";
-import { createRunFolder } from "@leaderlab/cluster/run-folder";
 import { requirePosix } from "@leaderlab/files/system";
+import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
 import { evaluateScenario, withRecovery } from "../harness/proxies/evaluate-scenario.ts";
 import { measureLab } from "../harness/proxies/lab-health.ts";

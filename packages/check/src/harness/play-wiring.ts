@@ -1,5 +1,5 @@
-import type { Cluster, ClusterNode } from "@leaderlab/cluster";
-import { startMemoryClusterWith } from "@leaderlab/cluster/memory";
+import type { Cluster, ClusterNode } from "@leaderlab/lnd-cluster";
+import { startMemoryClusterWith } from "@leaderlab/lnd-cluster/memory";
 import { predictionFlags } from "@leaderlab/lnd-timing";
 import type { Lane } from "../model/check-report.ts";
 import { getSessionTtl } from "../model/cluster/session-ttl.ts";

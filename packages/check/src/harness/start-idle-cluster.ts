@@ -1,5 +1,5 @@
-import type { Cluster } from "@leaderlab/cluster";
-import { startMemoryClusterWith } from "@leaderlab/cluster/memory";
+import type { Cluster } from "@leaderlab/lnd-cluster";
+import { startMemoryClusterWith } from "@leaderlab/lnd-cluster/memory";
 import { leaderDefaults, predictionFlags } from "@leaderlab/lnd-timing";
 
 /**

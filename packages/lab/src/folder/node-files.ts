@@ -1,7 +1,7 @@
 import { existsSync, lstatSync, readdirSync, rmdirSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { walletPassword } from "@leaderlab/cluster";
 import { makeFolder, readFile, replaceFile } from "@leaderlab/files";
+import { walletPassword } from "@leaderlab/lnd-cluster";
 import { clusterName, type LabStore, type StoredWallet } from "@leaderlab/lnd-sim";
 import { isMacaroon, macaroonFiles, OwnFiles } from "@leaderlab/lnd-sim/real-files";
 import { classifyNodeFile, type Origin } from "./classify-node-file.ts";

@@ -1,5 +1,5 @@
-import { CounterpartyError, findLeader, isLabRefusal } from "@leaderlab/cluster";
 import { type Channel, pointText } from "@leaderlab/ledger";
+import { CounterpartyError, findLeader, isLabRefusal } from "@leaderlab/lnd-cluster";
 import { clusterName } from "@leaderlab/lnd-sim";
 import { conflict } from "./conflict.ts";
 import type { LabNodes } from "./lab-nodes.ts";

@@ -1,4 +1,4 @@
-import { CounterpartyError } from "@leaderlab/cluster";
+import { CounterpartyError } from "@leaderlab/lnd-cluster";
 
 /** Creates the error for a change that the lab's current state does not allow. The API answers 409. */
 export function conflict(message: string): CounterpartyError {

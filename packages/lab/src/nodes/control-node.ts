@@ -1,4 +1,4 @@
-import type { Cluster, ClusterNode, ClusterProcess } from "@leaderlab/cluster";
+import type { Cluster, ClusterNode, ClusterProcess } from "@leaderlab/lnd-cluster";
 import { clusterName } from "@leaderlab/lnd-sim";
 import { conflict } from "./conflict.ts";
 import type { LabLifecycle } from "./lab-lifecycle.ts";

@@ -1,4 +1,4 @@
-import { CounterpartyError, isServing, type NetworkStatus } from "@leaderlab/cluster";
+import { CounterpartyError, isServing, type NetworkStatus } from "@leaderlab/lnd-cluster";
 import { clusterName, describeNetwork, type NamedNode } from "@leaderlab/lnd-sim";
 import type { LabNodes } from "./lab-nodes.ts";
 

@@ -6,7 +6,7 @@ import {
   requireRealNextTick,
   withTimeout,
 } from "@leaderlab/clock";
-import type { Cluster } from "@leaderlab/cluster";
+import type { Cluster } from "@leaderlab/lnd-cluster";
 import { conflict } from "./conflict.ts";
 import { LabWaits, obstacleGraceMs } from "./lab-waits.ts";
 

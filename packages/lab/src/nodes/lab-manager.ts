@@ -1,5 +1,5 @@
-import { CounterpartyError, findLeader } from "@leaderlab/cluster";
 import type { Ledger } from "@leaderlab/ledger";
+import { CounterpartyError, findLeader } from "@leaderlab/lnd-cluster";
 import { InputError } from "@leaderlab/options";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { LabFolderError } from "../folder/lab-paths.ts";

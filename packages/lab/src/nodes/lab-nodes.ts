@@ -11,7 +11,7 @@ import {
   toLabNode,
   watchLedger,
   watchPayments,
-} from "@leaderlab/cluster";
+} from "@leaderlab/lnd-cluster";
 import {
   allowsDirectPayments,
   clusterName,

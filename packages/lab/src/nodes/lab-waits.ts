@@ -1,5 +1,11 @@
 import { type Clock, LinkedAbortController } from "@leaderlab/clock";
-import { type Cluster, type ClusterNode, findLeader, isHeld, isServing } from "@leaderlab/cluster";
+import {
+  type Cluster,
+  type ClusterNode,
+  findLeader,
+  isHeld,
+  isServing,
+} from "@leaderlab/lnd-cluster";
 import { conflict } from "./conflict.ts";
 import { describeSituation, findLeaderObstacle, findStartObstacle } from "./obstacles.ts";
 import { takesCalls } from "./takes-calls.ts";

@@ -1,4 +1,4 @@
-import type { Cluster } from "@leaderlab/cluster";
+import type { Cluster } from "@leaderlab/lnd-cluster";
 import { clusterName } from "@leaderlab/lnd-sim";
 import type { NodeLogs } from "./node-logs.ts";
 

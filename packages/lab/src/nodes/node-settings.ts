@@ -1,4 +1,4 @@
-import { CounterpartyError } from "@leaderlab/cluster";
+import { CounterpartyError } from "@leaderlab/lnd-cluster";
 import { clusterName } from "@leaderlab/lnd-sim";
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/versions";
 import type { NodeSettings } from "../folder/lab-manifest.ts";

@@ -10,7 +10,7 @@ import {
   isServing,
   type ServerProcess,
   selectsLink,
-} from "@leaderlab/cluster";
+} from "@leaderlab/lnd-cluster";
 
 /** Returns why no node can become a reachable leader, or undefined if one still may. */
 export function findLeaderObstacle(cluster: Cluster): string | undefined {

@@ -1,5 +1,5 @@
 import { createRealClock } from "@leaderlab/clock/real";
-import { type Cluster, findLeader } from "@leaderlab/cluster";
+import { type Cluster, findLeader } from "@leaderlab/lnd-cluster";
 import {
   type ChannelOrder,
   CounterpartyError,

@@ -1,4 +1,4 @@
-import type { ClusterNode } from "@leaderlab/cluster";
+import type { ClusterNode } from "@leaderlab/lnd-cluster";
 import type { LabLifecycle } from "./lab-lifecycle.ts";
 import { findLeaderObstacle } from "./obstacles.ts";
 

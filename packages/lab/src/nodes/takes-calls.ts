@@ -1,4 +1,4 @@
-import { type ClusterNode, isServing } from "@leaderlab/cluster";
+import { type ClusterNode, isServing } from "@leaderlab/lnd-cluster";
 
 /** Whether a node serves and is not shutting down. lnd reports SERVER_ACTIVE until it exits. */
 export function takesCalls(

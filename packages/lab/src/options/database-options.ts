@@ -1,4 +1,4 @@
-import type { PostgresOptions } from "@leaderlab/cluster";
+import type { PostgresOptions } from "@leaderlab/lnd-cluster";
 import { UsageError } from "@leaderlab/options";
 import type { LabOptions } from "./lab-options.ts";
 

@@ -1,4 +1,4 @@
-import type { NetworkPlan } from "@leaderlab/cluster";
+import type { NetworkPlan } from "@leaderlab/experiments/scenarios";
 import { defaultBitcoindPort } from "../folder/lab-info.ts";
 import { defaultWebPort } from "./lab-options.ts";
 

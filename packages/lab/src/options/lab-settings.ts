@@ -1,4 +1,5 @@
-import type { EtcdEndpoint, NetworkPlan } from "@leaderlab/cluster";
+import type { NetworkPlan } from "@leaderlab/experiments/scenarios";
+import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
 import { clusterName } from "@leaderlab/lnd-sim/network-options";
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/release";
 import { UsageError } from "@leaderlab/options";

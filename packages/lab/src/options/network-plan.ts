@@ -1,5 +1,9 @@
-import { type NetworkPlan, readNetworkPlan, shortestPeriodMs } from "@leaderlab/cluster";
-import { ScenarioError } from "@leaderlab/cluster/scenarios";
+import {
+  type NetworkPlan,
+  readNetworkPlan,
+  ScenarioError,
+  shortestPeriodMs,
+} from "@leaderlab/experiments/scenarios";
 import { decodeText, FileLimitError, readFile } from "@leaderlab/files";
 import { goErrorReason } from "@leaderlab/golang";
 import { clusterName, isLabRefusal, type LabNetwork } from "@leaderlab/lnd-sim";

@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import { findLeader, toCounterpartyDeps } from "@leaderlab/cluster";
+import { findLeader, toCounterpartyDeps } from "@leaderlab/lnd-cluster";
 import { type Counterparty, type CounterpartyNode, createCounterparty } from "@leaderlab/lnd-sim";
 import { controlProcess } from "../nodes/control-node.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";

@@ -1,4 +1,4 @@
-import type { ClusterNode } from "@leaderlab/cluster";
+import type { ClusterNode } from "@leaderlab/lnd-cluster";
 import { clusterName } from "@leaderlab/lnd-sim";
 import { controlProcess, type NodeAction } from "../nodes/control-node.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";

@@ -1,5 +1,5 @@
 import type { Duration } from "@leaderlab/clock";
-import type { Cluster, ClusterNode } from "@leaderlab/cluster";
+import type { Cluster, ClusterNode } from "@leaderlab/lnd-cluster";
 import type { ChannelOrder, Counterparty } from "@leaderlab/lnd-sim";
 import type { ClosedChannel, CloseOptions, LabStatus, RemovedPeer } from "../nodes/lab-status.ts";
 import type { OpenChannelOptions } from "../nodes/open-channel.ts";

@@ -7,7 +7,7 @@ import {
   type Random,
 } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { MissingPackageError } from "@leaderlab/cluster";
+import { MissingPackageError } from "@leaderlab/lnd-cluster";
 import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { CommandError, checkOptions } from "@leaderlab/options";
 import { writeEnvFile } from "../folder/env-file.ts";

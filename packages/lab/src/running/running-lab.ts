@@ -1,6 +1,6 @@
 import type { Clock, Duration } from "@leaderlab/clock";
-import { type Cluster, type ClusterNode, findLeader, withLeaderName } from "@leaderlab/cluster";
-import { nextState } from "@leaderlab/cluster/state";
+import { type Cluster, type ClusterNode, findLeader, withLeaderName } from "@leaderlab/lnd-cluster";
+import { nextState } from "@leaderlab/lnd-cluster/state";
 import {
   type ChannelOrder,
   type Counterparty,

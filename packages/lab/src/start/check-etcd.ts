@@ -1,7 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
-import type { EtcdEndpoint } from "@leaderlab/cluster";
 import { withDeadline } from "@leaderlab/election";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
+import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
 import { channelOptionsFor } from "@leaderlab/rpc/client";
 
 const timeoutMs = 5000;

@@ -1,5 +1,5 @@
 import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
-import { awaitEvent, type Cluster, isServing, type TimelineEvent } from "@leaderlab/cluster";
+import { awaitEvent, type Cluster, isServing, type TimelineEvent } from "@leaderlab/lnd-cluster";
 import { LabFolderError } from "../folder/lab-paths.ts";
 import type { LabLifecycle } from "../nodes/lab-lifecycle.ts";
 import type { LabSettings } from "../options/lab-settings.ts";

@@ -1,4 +1,4 @@
-import { CounterpartyError } from "@leaderlab/cluster";
+import { CounterpartyError } from "@leaderlab/lnd-cluster";
 import type { ChannelOrder } from "@leaderlab/lnd-sim";
 import { InputError } from "@leaderlab/options";
 import { isLive } from "../nodes/close-channels.ts";

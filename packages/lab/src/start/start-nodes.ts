@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
-import { type Cluster, startCluster } from "@leaderlab/cluster";
+import { type Cluster, startCluster } from "@leaderlab/lnd-cluster";
 import {
   clusterName,
   createChainNetwork,

@@ -4,7 +4,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { findFreePort } from "@leaderlab/cluster/processes";
+import { findFreePort } from "@leaderlab/lnd-cluster/processes";
 import { RaceRecord } from "../schedule/race-record.ts";
 import { type Row, toEvents } from "../testing/events.ts";
 import { followOnTimeline } from "./follow-on-timeline.ts";

@@ -1,4 +1,4 @@
-import { type Cluster, startCluster } from "@leaderlab/cluster";
+import { type Cluster, startCluster } from "@leaderlab/lnd-cluster";
 import { EtcdObserver } from "./etcd-observer.ts";
 import { LeaseOwners } from "./lease-owners.ts";
 import { type LockServer, type OwnedLease, unavailable } from "./lock-server.ts";

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { type Clock, createSystemRandom, formatSeconds } from "@leaderlab/clock";
-import { createBackendLinks } from "@leaderlab/cluster";
+import { createBackendLinks } from "@leaderlab/lnd-cluster";
 import { RaceError } from "../model/race-error.ts";
 import type { LockServer } from "./lock-server.ts";
 

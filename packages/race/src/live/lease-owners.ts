@@ -1,4 +1,4 @@
-import type { ProgramLink } from "@leaderlab/cluster";
+import type { ProgramLink } from "@leaderlab/lnd-cluster";
 
 /** A copy renews its lease every few seconds, so the lease's ID is always in this much of its latest traffic. */
 const maxBytesPerCopy = 256 * 1024;

@@ -1,4 +1,4 @@
-import type { BackendLinks, Cluster } from "@leaderlab/cluster";
+import type { BackendLinks, Cluster } from "@leaderlab/lnd-cluster";
 import type { EtcdVersion } from "../model/copy-event.ts";
 import type { EtcdControl } from "../schedule/harness.ts";
 

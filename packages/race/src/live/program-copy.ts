@@ -1,12 +1,12 @@
 import type { Clock } from "@leaderlab/clock";
-import type { ActiveFault, ClusterLink, ProgramLink } from "@leaderlab/cluster";
+import type { ActiveFault, ClusterLink, ProgramLink } from "@leaderlab/lnd-cluster";
 import {
   allocatePort,
   ProcessGroup,
   type ProcessInfo,
   SpawnError,
   stillExists,
-} from "@leaderlab/cluster/processes";
+} from "@leaderlab/lnd-cluster/processes";
 import type { CopyEvent, EtcdVersion } from "../model/copy-event.ts";
 import { RaceError } from "../model/race-error.ts";
 import { classifyLine, matches, type WorkMarkers } from "../model/work-lines.ts";

@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import type { RecordedRaceFault } from "@leaderlab/cluster";
+import type { RecordedRaceFault } from "@leaderlab/lnd-cluster";
 import type { PlayedFault } from "../model/race-fault.ts";
 import { type CopySpan, continuousWorkMs } from "../verdict/spans.ts";
 import type { Violation } from "../verdict/violations.ts";

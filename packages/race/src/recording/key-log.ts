@@ -1,4 +1,4 @@
-import type { RecordedRaceKey } from "@leaderlab/cluster";
+import type { RecordedRaceKey } from "@leaderlab/lnd-cluster";
 import type { OwnedLease } from "../live/lock-server.ts";
 
 const maxKeys = 2000;

@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import { type RaceRecording, writeTimeline } from "@leaderlab/cluster";
+import { type RaceRecording, writeTimeline } from "@leaderlab/lnd-cluster";
 import { quoteForShell } from "@leaderlab/options";
 import type { SecretMasker } from "@leaderlab/secrets";
 import { followOnTimeline } from "../live/follow-on-timeline.ts";

@@ -1,4 +1,4 @@
-import type { ExitStatus } from "@leaderlab/cluster/processes";
+import type { ExitStatus } from "@leaderlab/lnd-cluster/processes";
 import type { RaceRecord } from "./race-record.ts";
 
 export type { ExitStatus };

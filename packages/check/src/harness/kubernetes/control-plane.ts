@@ -1,5 +1,5 @@
 import { createSeededRandom, type Random, type Timer } from "@leaderlab/clock";
-import type { Cluster } from "@leaderlab/cluster";
+import type { Cluster } from "@leaderlab/lnd-cluster";
 import type {
   ClusterPlan,
   PlannedProbe,

@@ -1,6 +1,6 @@
 import type { Clock, Random, Timer } from "@leaderlab/clock";
-import type { ClusterNode, ProbeAnswer } from "@leaderlab/cluster";
-import { Kubelet } from "@leaderlab/cluster/memory";
+import type { ClusterNode, ProbeAnswer } from "@leaderlab/lnd-cluster";
+import { Kubelet } from "@leaderlab/lnd-cluster/memory";
 import type { HeldState } from "../../model/check-report.ts";
 import type { PlannedProbe, PlannedWorkload } from "../../model/cluster/cluster-plan.ts";
 import type { KubernetesVersion } from "../../model/cluster/kubernetes-version.ts";

@@ -1,5 +1,5 @@
 import type { Random } from "@leaderlab/clock";
-import type { ProbeAnswer } from "@leaderlab/cluster";
+import type { ProbeAnswer } from "@leaderlab/lnd-cluster";
 import type { HeldState, TruthTable } from "../../model/check-report.ts";
 
 /**

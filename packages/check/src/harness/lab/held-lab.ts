@@ -2,7 +2,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Clock, Random } from "@leaderlab/clock";
 import { createRealClock, createSystemRandom } from "@leaderlab/clock";
-import { createRunFolder } from "@leaderlab/cluster/run-folder";
+import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderlab/options";
 import type { HeldState } from "../../model/check-report.ts";
 import { heldStates } from "../../model/check-report.ts";

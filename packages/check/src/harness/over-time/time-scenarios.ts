@@ -1,4 +1,4 @@
-import type { ClusterNode } from "@leaderlab/cluster";
+import type { ClusterNode } from "@leaderlab/lnd-cluster";
 import type { ClusterPlan } from "../../model/cluster/cluster-plan.ts";
 import { getSessionTtl } from "../../model/cluster/session-ttl.ts";
 import type { ControlPlane } from "../kubernetes/control-plane.ts";

@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import type { TimelineEvent } from "@leaderlab/cluster";
+import type { TimelineEvent } from "@leaderlab/lnd-cluster";
 import type { Measure, ScenarioVerdict } from "../../model/check-report.ts";
 import type { Requirement, RequirementId } from "../../model/requirement.ts";
 import { explainLabFailure, findLabFailure, type Stalls } from "./lab-health.ts";

@@ -1,5 +1,5 @@
 import { type Clock, formatSeconds } from "@leaderlab/clock";
-import type { TimelineEvent } from "@leaderlab/cluster";
+import type { TimelineEvent } from "@leaderlab/lnd-cluster";
 import type { ScenarioVerdict } from "../../model/check-report.ts";
 import type { LabScenario } from "./lab-scenarios.ts";
 import type { ProxyLab } from "./proxy-lab.ts";

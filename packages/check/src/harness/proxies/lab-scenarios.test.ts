@@ -5,7 +5,7 @@ import { createServer as createHttp2Server } from "node:http2";
 import type { AddressInfo, Socket } from "node:net";
 import { type TestContext, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { startMemoryCluster } from "@leaderlab/cluster/memory";
+import { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
 import { listenOn } from "../lab/silent-port.ts";
 import { ConcurrencyLimit } from "../run/concurrency-limit.ts";
 import { type LabScenarioName, labScenarios } from "./lab-scenarios.ts";

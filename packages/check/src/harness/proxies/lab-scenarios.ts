@@ -1,5 +1,5 @@
 import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
-import { awaitEvent, type Cluster, type TimelineEvent } from "@leaderlab/cluster";
+import { awaitEvent, type Cluster, type TimelineEvent } from "@leaderlab/lnd-cluster";
 import type { Observation } from "./observation.ts";
 import { ProxyError } from "./proxy-error.ts";
 import type { ProxyLab } from "./proxy-lab.ts";

@@ -1,4 +1,4 @@
-import type { Cluster, TimelineEvent } from "@leaderlab/cluster";
+import type { Cluster, TimelineEvent } from "@leaderlab/lnd-cluster";
 import type { Lane } from "../../model/check-report.ts";
 import { type LaneChange, LaneRecorder } from "../lane-recorder.ts";
 import { inOrder, type LeaderTerm, newestLeaderAt } from "./leader-terms.ts";

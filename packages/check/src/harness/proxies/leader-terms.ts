@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import type { Cluster, TimelineEvent } from "@leaderlab/cluster";
+import type { Cluster, TimelineEvent } from "@leaderlab/lnd-cluster";
 import type { Protocol, RequestResult } from "./requests.ts";
 
 /** The start of a node's term as leader, on the same clock as the responses. */

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { type Clock, formatSeconds } from "@leaderlab/clock";
-import { ProcessGroup } from "@leaderlab/cluster/processes";
 import { getInstallHint } from "@leaderlab/files/system";
+import { ProcessGroup } from "@leaderlab/lnd-cluster/processes";
 import { ProxyError } from "./proxy-error.ts";
 
 /** A proxy executable on this machine. */

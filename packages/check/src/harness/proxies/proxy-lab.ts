@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type Clock, ignoreTimeout, type Random, withTimeout } from "@leaderlab/clock";
-import { awaitEvent, type Cluster, startCluster, type TimelineEvent } from "@leaderlab/cluster";
+import { awaitEvent, type Cluster, startCluster, type TimelineEvent } from "@leaderlab/lnd-cluster";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import { ProxyError } from "./proxy-error.ts";
 

@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import type { Cluster } from "@leaderlab/cluster";
+import type { Cluster } from "@leaderlab/lnd-cluster";
 
 /** Restarts nodes whose process has exited. */
 export interface Supervisor {

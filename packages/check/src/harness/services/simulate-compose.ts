@@ -1,4 +1,4 @@
-import type { ClusterNode } from "@leaderlab/cluster";
+import type { ClusterNode } from "@leaderlab/lnd-cluster";
 import type { HeldState, Lane } from "../../model/check-report.ts";
 import type { StartCondition } from "../../model/deployment/compose-project.ts";
 import type { ProbeTimings } from "../../model/deployment/probe.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import type { ClusterNode } from "@leaderlab/cluster";
+import type { ClusterNode } from "@leaderlab/lnd-cluster";
 import { observeUnit } from "../../facts/starts/unit-facts.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { judgeFacts } from "../../testing/judge-facts.ts";

@@ -1,5 +1,5 @@
 import type { Clock, Timer } from "@leaderlab/clock";
-import type { ClusterNode } from "@leaderlab/cluster";
+import type { ClusterNode } from "@leaderlab/lnd-cluster";
 import type { Supervision } from "../../model/deployment/service-unit.ts";
 
 /** How a node is supervised. It holds only plain values, so equal plans are simulated only once. */

@@ -9,8 +9,8 @@ import {
   writeFileSync,
 } from "node:fs";
 import { delimiter, join } from "node:path";
-import { createRunFolder } from "@leaderlab/cluster/run-folder";
 import { findProgram } from "@leaderlab/files/system";
+import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import type { HeldNode, HeldPorts } from "../../lab/held-node.ts";
 import type { RunSettings } from "../../run/run-settings.ts";
 import { type LncliServer, startLncliServer } from "./lncli-server.ts";

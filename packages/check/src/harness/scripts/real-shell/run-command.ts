@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import type { Clock } from "@leaderlab/clock";
-import { startWatchdog } from "@leaderlab/cluster/processes";
+import { startWatchdog } from "@leaderlab/lnd-cluster/processes";
 import type { ProbeRun } from "../../../model/check-report.ts";
 
 /** A command with its environment and limits. */

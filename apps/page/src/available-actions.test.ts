@@ -1,0 +1,86 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startCluster } from "@leaderlab/lnd-cluster";
+import { StateHistory } from "@leaderlab/lnd-cluster/state";
+import { listAvailableActions, suggestAction } from "./available-actions.ts";
+import { buildFault, isFaultType } from "./faults.ts";
+import {
+  cut,
+  etcdStops,
+  expires,
+  leads,
+  members,
+  type Script,
+  stateAfter,
+  waits,
+} from "./testing/timelines.ts";
+
+test("a member of etcd is cut off and reconnected, frozen, killed and started with the keys of a node", async () => {
+  await using cluster = await startCluster({
+    runtime: "memory",
+    seed: 1,
+    nodes: 1,
+    etcdMembers: 3,
+  });
+  const offers = () =>
+    listAvailableActions(new StateHistory(cluster.timeline.events).last, "etcd-2");
+  const said = (key: string) => offers().find((offer) => offer.key === key);
+  assert.deepEqual(
+    offers().map(({ key }) => key),
+    ["K", "C", "F"],
+  );
+  const cut = said("C")?.action;
+  const spec = cut && isFaultType(cut.verb) ? buildFault(cut.verb, cut.on) : undefined;
+  assert.ok(spec !== undefined);
+  const fault = await cluster.inject(spec);
+  assert.deepEqual(said("C")?.action, { verb: "heal", on: "*:etcd-2" });
+  assert.equal(said("C")?.caption, "Reconnect etcd-2");
+  await fault.undo();
+  await using link = await cluster.inject({ kind: "blackhole", link: "etcd-2:etcd-3" });
+  assert.deepEqual(said("C")?.action, { verb: "heal", on: "etcd-2:etcd-3" });
+  assert.equal(said("C")?.caption, "Reconnect to etcd-3");
+  await link.undo();
+  await cluster.process("etcd-2").pause();
+  assert.equal(said("F")?.caption, "Unfreeze");
+  await cluster.process("etcd-2").kill();
+  assert.deepEqual(
+    offers().map(({ caption }) => caption),
+    ["Start etcd-2"],
+  );
+});
+
+const deedsFor = (name: string, ...script: Script) =>
+  listAvailableActions(stateAfter(members(3), waits("b"), leads("a"), ...script), name)
+    .map(({ key, action }) => `${key} ${action.verb} ${action.on}`)
+    .join(", ");
+
+test("each key undoes what it did to a node, and a frozen node cannot be stopped", () => {
+  assert.equal(deedsFor("a"), "K kill a, S stop a, C cut a:etcd, F pause a");
+  assert.equal(deedsFor("a", cut("a:etcd")), "K kill a, S stop a, C heal a:etcd, F pause a");
+  assert.equal(deedsFor("a", { kind: "paused", node: "a" }), "K kill a, C cut a:etcd, F resume a");
+  assert.equal(deedsFor("a", { kind: "killed", node: "a" }), "K start a");
+  assert.equal(deedsFor("unknown"), "");
+});
+
+test("killing the member that leads etcd is announced as an election", () => {
+  const effectOn = (name: string) => listAvailableActions(stateAfter(members(3)), name)[0]?.effect;
+  assert.deepEqual(["etcd-1", "etcd-2"].map(effectOn), ["forces an election", "like a power cut"]);
+  assert.equal(deedsFor("etcd-1"), "K kill etcd-1, C cut *:etcd-1, F pause etcd-1");
+});
+
+test("the suggested action repairs what is broken, and otherwise kills the leader", () => {
+  const suggest = (...script: Script) => {
+    const { action, isDisabled } =
+      suggestAction(stateAfter(leads("lnd-1"), waits("lnd-2"), ...script)) ?? assert.fail();
+    return `${action.verb} ${action.on}${isDisabled ? ", not yet" : ""}`;
+  };
+  const killed = { kind: "killed", node: "lnd-1" } as const;
+  assert.equal(suggest(), "kill lnd-1");
+  assert.equal(suggest(killed), "start lnd-1, not yet");
+  assert.equal(suggest(killed, expires("lnd-1")), "start lnd-1");
+  assert.equal(suggest({ kind: "paused", node: "lnd-2" }), "resume lnd-2");
+  assert.equal(suggest(cut("lnd-1:etcd")), "heal lnd-1:etcd");
+  assert.equal(suggest(killed, etcdStops), "heal etcd");
+  const memberStops = { kind: "memberStopped", member: "etcd-2" } as const;
+  assert.equal(suggest(members(2), memberStops, killed), "start etcd-2");
+});

@@ -1,0 +1,197 @@
+import {
+  type ClusterState,
+  findPartition,
+  isPartitioned,
+  type MemberView,
+  viewMembers,
+} from "@leaderlab/lnd-cluster/state";
+import { getFaultId } from "./faults.ts";
+import type { Action } from "./run-link.ts";
+import { actsAsLeader, type DisplayedState, type NodeView, viewNodes } from "./view/node-view.ts";
+
+/** An action that can currently be taken on a node or an etcd member. */
+export interface AvailableAction {
+  readonly action: Action;
+  readonly caption: string;
+  readonly effect: string;
+  /** Its keyboard shortcut. */
+  readonly key: string;
+}
+
+/** Returns the actions available for a node or member in this state. */
+export function listAvailableActions(
+  state: DisplayedState,
+  name: string,
+): readonly AvailableAction[] {
+  const start = listStartActions(state).find(({ action }) => action.on === name);
+  return start ? [start] : listFaultButtons(state, name).filter(({ isDisabled }) => !isDisabled);
+}
+
+/** An action with a fixed place in the panel, which it keeps while it does not apply. */
+export interface FaultButton extends AvailableAction {
+  readonly isDisabled?: boolean;
+}
+
+/** Returns the buttons for a node, member or program. Their number is the same in every state. */
+export function listFaultButtons(state: DisplayedState, name: string): readonly FaultButton[] {
+  if (state.programs?.includes(name)) return [linkAction(name, isPartitioned(state, name))];
+  const node = viewNodes(state).find((view) => view.name === name);
+  const member = viewMembers(state).find((view) => view.name === name);
+  const buttons = node ? nodeActions(node, state) : member ? memberActions(member, state) : [];
+  const isDead = (node ?? member)?.appearance === "dead";
+  return isDead ? buttons.map((button) => ({ ...button, isDisabled: true })) : buttons;
+}
+
+/** Returns an action for each node and member that is down. */
+export function listStartActions(state: DisplayedState): readonly AvailableAction[] {
+  const start = (views: readonly (NodeView | MemberView)[], effect: string) =>
+    views
+      .filter(({ appearance }) => appearance === "dead")
+      .map(
+        ({ name }): AvailableAction => ({
+          action: { verb: "start", on: name },
+          caption: `Start ${name}`,
+          effect,
+          key: "K",
+        }),
+      );
+  return [
+    ...start(viewNodes(state), state.isStandalone ? "" : "joins the queue"),
+    ...start(viewMembers(state), "catches up"),
+  ];
+}
+
+/** Returns the action that stops or starts etcd as a whole, if the lab has one. */
+export function listEtcdActions(state: DisplayedState): readonly AvailableAction[] {
+  if (state.isStandalone) return [];
+  const [verb, caption, effect] = state.isEtcdRunning
+    ? (["cut", "Stop etcd", "leases can't be renewed"] as const)
+    : (["heal", "Start etcd", ""] as const);
+  return [{ action: { verb, on: "etcd" }, caption, effect, key: "E" }];
+}
+
+/** Returns the one action to offer a newcomer: undo whatever is broken, or else kill the leader. */
+export function suggestAction(state: DisplayedState): FaultButton | undefined {
+  if (!state.isEtcdRunning && !state.isStandalone) return listEtcdActions(state)[0];
+  const nodes = viewNodes(state);
+  const [fault] = state.faults.filter(({ spec }) => ["blackhole", "reset"].includes(spec.kind));
+  if (fault !== undefined) {
+    const on = getFaultId(fault.spec) ?? fault.id;
+    return { action: { verb: "heal", on }, caption: "Heal the partition", effect: "", key: "C" };
+  }
+  // Members come first, because a dead leader's lease never runs out without a quorum.
+  const repair = [...state.members, ...nodes]
+    .flatMap(({ name }) => listAvailableActions(state, name))
+    .find(({ action }) => action.verb === "resume" || action.verb === "start");
+  if (repair !== undefined) {
+    // While a dead leader's lease runs out, the second half of a double click must not start it.
+    const isFailingOver =
+      repair.action.verb === "start" &&
+      nodes.length > 1 &&
+      state.queue[0]?.node === repair.action.on;
+    return { ...repair, isDisabled: isFailingOver };
+  }
+  const leader = nodes.find(actsAsLeader);
+  const [kill] = listFaultButtons(state, (leader ?? nodes[0])?.name ?? "");
+  return kill && { ...kill, isDisabled: leader === undefined };
+}
+
+/** Only a leader resigns, and a fault may keep its request from succeeding. */
+function describeStop({ appearance, queuePosition }: NodeView, { faults }: ClusterState): string {
+  if (appearance === "waits") return "its key stays in line";
+  const canResign = appearance === "leads" && queuePosition > 0 && faults.length === 0;
+  return canResign ? "resigns first" : "like SIGTERM";
+}
+
+function nodeActions(node: NodeView, state: DisplayedState): readonly FaultButton[] {
+  const { name, appearance, isPartitioned } = node;
+  const isStopping = state.nodes.some((each) => each.name === name && each.status === "stopping");
+  const isFrozen = appearance === "frozen";
+  return [
+    {
+      action: { verb: "kill", on: name },
+      caption: `Kill ${name}`,
+      effect: "like a power cut",
+      key: "K",
+    },
+    {
+      action: { verb: "stop", on: name },
+      caption: `Stop ${name}`,
+      effect: describeStop(node, state),
+      key: "S",
+      ...((isFrozen || isStopping) && { isDisabled: true }),
+    },
+    ...(state.isStandalone ? [] : [linkAction(name, isPartitioned)]),
+    isFrozen
+      ? {
+          action: { verb: "resume", on: name },
+          caption: "Unfreeze",
+          effect: "like SIGCONT",
+          key: "F",
+        }
+      : {
+          action: { verb: "pause", on: name },
+          caption: "Freeze",
+          effect: "like SIGSTOP",
+          key: "F",
+        },
+  ];
+}
+
+function linkAction(name: string, isCut: boolean): AvailableAction {
+  const on = `${name}:etcd`;
+  return isCut
+    ? { action: { verb: "heal", on }, caption: "Heal the partition", effect: "", key: "C" }
+    : {
+        action: { verb: "cut", on },
+        caption: "Partition from etcd",
+        effect: "keeps running",
+        key: "C",
+      };
+}
+
+function memberActions(
+  { name, appearance, partitionedFrom }: MemberView,
+  state: ClusterState,
+): readonly AvailableAction[] {
+  const isLeader = appearance === "leads";
+  const [partitionedPeer] = partitionedFrom;
+  const fault =
+    partitionedPeer === undefined ? undefined : findPartition(state, name, partitionedPeer);
+  const faultId = fault && getFaultId(fault);
+  return [
+    {
+      action: { verb: "kill", on: name },
+      caption: `Kill ${name}`,
+      effect: isLeader ? "forces an election" : "like a power cut",
+      key: "K",
+    },
+    faultId === undefined
+      ? {
+          action: { verb: "cut", on: `*:${name}` },
+          caption: "Partition from its peers",
+          effect: "",
+          key: "C",
+        }
+      : {
+          action: { verb: "heal", on: faultId },
+          ...(faultId.endsWith(`*:${name}`)
+            ? { caption: `Reconnect ${name}`, effect: "catches up" }
+            : { caption: `Reconnect to ${partitionedPeer}`, effect: "" }),
+          key: "C",
+        },
+    appearance === "frozen"
+      ? {
+          action: { verb: "resume", on: name },
+          caption: "Unfreeze",
+          effect: "catches up",
+          key: "F",
+        }
+      : {
+          action: { verb: "pause", on: name },
+          caption: "Freeze",
+          effect: "like SIGSTOP",
+          key: "F",
+        },
+  ];
+}

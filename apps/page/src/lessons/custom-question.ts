@@ -1,0 +1,128 @@
+import { type EventPattern, matches } from "@leaderlab/experiments/scenarios";
+import { measureService, StateHistory, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { QuestionRun, QuestionWithRun } from "./prompt.ts";
+
+/** The maximum length of the description in a question's link. */
+export const maxSentenceLength = 200;
+/** The answer must occur within this time after the question. */
+export const answerWithinMs = 600_000;
+/** How much virtual time to simulate between checks for the answer. */
+const stepMs = 25_000;
+
+interface Topic {
+  readonly ask: string;
+  readonly answerIsNode?: boolean;
+  /** Finds the event that answers the question. */
+  readonly find: (events: readonly TimelineEvent[], stopMs: number) => TimelineEvent | undefined;
+}
+
+const findNextEvent =
+  (pattern: EventPattern): Topic["find"] =>
+  (events, stopMs) =>
+    events.find((event) => event.atMs > stopMs && matches(event, pattern));
+
+const findOutageEnd: Topic["find"] = (events, stopMs) => {
+  const outage = measureService(events).outages.find(({ toMs }) => (toMs ?? 0) > stopMs);
+  return events.find(({ kind, atMs }) => kind === "invoiceAdded" && atMs === outage?.toMs);
+};
+
+/** The questions that can be asked about any run, keyed by their name in links. */
+export const questionTopics: ReadonlyMap<string, Topic> = new Map<string, Topic>([
+  ["invoice", { ask: "How long until the service recovers?", find: findOutageEnd }],
+  [
+    "election",
+    { ask: "How long until the next node is elected?", find: findNextEvent({ kind: "elected" }) },
+  ],
+  [
+    "one-leader",
+    {
+      ask: "How long until the split brain ends?",
+      find: findNextEvent({ kind: "windowClosed", window: "overlap" }),
+    },
+  ],
+  [
+    "expiry",
+    { ask: "How long until a lease expires?", find: findNextEvent({ kind: "leaseExpired" }) },
+  ],
+  [
+    "who-leads",
+    {
+      ask: "Which node becomes leader next?",
+      answerIsNode: true,
+      find: findNextEvent({ kind: "elected" }),
+    },
+  ],
+  [
+    "who-exits",
+    { ask: "Which node exits next?", answerIsNode: true, find: findNextEvent({ kind: "exited" }) },
+  ],
+]);
+
+/** A question that a user created from a run. */
+export interface CustomQuestion {
+  readonly topic: string;
+  /** The author's description of what has happened so far. */
+  readonly sentence: string;
+}
+
+/**
+ * Returns the question with its answer, and the run trimmed to end shortly after the answer.
+ * Returns undefined if the run does not answer the question.
+ */
+export function buildQuestion(
+  { topic: name, sentence }: CustomQuestion,
+  run: Omit<QuestionRun, "answer">,
+): QuestionWithRun | undefined {
+  const { stopMs } = run;
+  const topic = questionTopics.get(name);
+  const answerEvent = topic?.find(run.events, stopMs);
+  if (topic === undefined || answerEvent === undefined) return undefined;
+  const elapsedMs = answerEvent.atMs - stopMs;
+  if (elapsedMs > answerWithinMs) return undefined;
+  const nowMs = Math.min(run.nowMs, stopMs + Math.max(2 * run.ttlMs, 1.3 * elapsedMs));
+  const events = run.events.filter(({ atMs }) => atMs <= nowMs);
+  const ask = `${sentence} ${topic.ask}`.trim();
+  if (topic.answerIsNode && "node" in answerEvent) {
+    const choices = new StateHistory(events).last.nodes.map((node) => node.name);
+    return { prompt: { ask, choices }, run: { ...run, events, nowMs, answer: answerEvent.node } };
+  }
+  const time = { closeMs: Math.max(1000, elapsedMs / 5) };
+  return { prompt: { ask, choices: [], time }, run: { ...run, events, nowMs, answer: elapsedMs } };
+}
+
+/**
+ * Like `buildQuestion`, but simulates only as far as needed. `simulateTo` advances the run and
+ * resolves to the events since its previous call.
+ */
+export async function simulateUntilAnswered(
+  question: CustomQuestion,
+  times: Pick<QuestionRun, "stopMs" | "ttlMs">,
+  simulateTo: (untilMs: number) => Promise<readonly TimelineEvent[]>,
+): Promise<QuestionWithRun | undefined> {
+  let events: readonly TimelineEvent[] = [];
+  for (let aheadMs = stepMs; ; aheadMs += stepMs) {
+    const nowMs = times.stopMs + aheadMs;
+    events = events.concat(await simulateTo(nowMs));
+    const result = buildQuestion(question, { ...times, events, nowMs });
+    const isComplete = result !== undefined && result.run.nowMs < nowMs;
+    if (isComplete || aheadMs >= answerWithinMs) return result;
+  }
+}
+
+/** Appends a question to a run's link. */
+export function writeQuestionLink(runLink: string, { topic, sentence }: CustomQuestion): string {
+  return `${runLink}&${new URLSearchParams({ ask: topic, ...(sentence !== "" && { say: sentence }) })}`;
+}
+
+/** Parses a link from `writeQuestionLink`. Returns undefined if it has no question. */
+export function readQuestionLink(
+  hash: string,
+): (CustomQuestion & { readonly runLink: string }) | undefined {
+  const fields = new URLSearchParams(hash.replace(/^#/, ""));
+  const topic = fields.get("ask");
+  if (topic === null) return undefined;
+  const sentence = (fields.get("say") ?? "").slice(0, maxSentenceLength);
+  fields.delete("ask");
+  fields.delete("say");
+  return { topic, sentence, runLink: fields.toString() };
+}

@@ -1,0 +1,82 @@
+import { reachesEtcd, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import { formatTick } from "../../view/format-time.ts";
+import { type DisplayedState, viewNodes } from "../../view/node-view.ts";
+import type { Countdown, MechanismView } from "../mechanism-view.ts";
+
+/** Everything that the drawing of a lesson with lnd nodes is made from. */
+export interface DrawingInput {
+  readonly state: DisplayedState;
+  /** The run's events up to `atMs`. */
+  readonly events: readonly TimelineEvent[];
+  /** Undefined for a recording, which has no trace. */
+  readonly mechanism: MechanismView | undefined;
+  readonly atMs: number;
+  /** The time from which displayed times are measured. */
+  readonly zeroMs: number;
+  /** The parts that any moment of the lesson names. Most others are left out. */
+  readonly parts: readonly string[];
+  /** Hides countdowns and results, which would give away the answer. */
+  readonly isGuessing: boolean;
+  readonly labels?:
+    | {
+        readonly clients?: string;
+        readonly nodes?: string;
+        readonly notes?: Readonly<Record<string, string>>;
+        readonly showsProbe?: boolean;
+      }
+    | undefined;
+}
+
+/** A part of the drawing that a moment can name. */
+export interface Part {
+  /** Its name, such as `lnd-2.session`. */
+  readonly shows: string;
+  /** Every word that describes its state. */
+  readonly states: readonly string[];
+  readonly text: string;
+  readonly isProblem?: boolean;
+  /** How much of its bar or ring is left, from 0 to 1. Undefined if nothing counts down. */
+  readonly fraction?: number | undefined;
+}
+
+/** A box beside the rows, such as the clients, the wallet or the database. */
+export interface ServiceBox extends Part {
+  readonly title: string;
+  /** What it holds, one line each. */
+  readonly entries?: readonly string[];
+}
+
+/** Whether the lesson names one of these kinds of part, for any owner. */
+export function namesAny({ parts }: Pick<DrawingInput, "parts">, ...kinds: string[]): boolean {
+  return parts.some((part) => kinds.includes(part.split(".")[1] ?? ""));
+}
+
+/** Returns the words whose condition holds. */
+export function listStates(conditions: Readonly<Record<string, boolean>>): readonly string[] {
+  return Object.keys(conditions).filter((word) => conditions[word]);
+}
+
+/** Formats a countdown in whole seconds. It only reads `0 s` once it has run out. */
+export function formatLeft(leftMs: number): string {
+  return `${Math.ceil(Math.round(leftMs) / 1000)} s`;
+}
+
+/** Formats a time like the ticks of the timeline, such as `+38 s`. */
+export function formatOffset(atMs: number, { zeroMs }: DrawingInput): string {
+  return formatTick(atMs - zeroMs, 1000);
+}
+
+/** Returns the share of a countdown that is left. */
+export function fractionLeft({ leftMs, totalMs }: Countdown): number {
+  return totalMs > 0 ? Math.min(1, leftMs / totalMs) : 0;
+}
+
+export function isNodeDown(name: string, { state }: DrawingInput): boolean {
+  return viewNodes(state).some((node) => node.name === name && node.appearance === "dead");
+}
+
+/** Whether etcd can answer a node. One that is backing off stays without it after it has returned. */
+export function hasEtcd(name: string, { state, mechanism }: DrawingInput): boolean {
+  const participant = mechanism?.participants.find((each) => each.name === name);
+  return participant?.connection?.state !== "backoff" && reachesEtcd(state, name);
+}

@@ -1,0 +1,148 @@
+import {
+  type ClusterState,
+  formatSatoshis,
+  isShuttingDown,
+  type MemberAppearance,
+  type StateHistory,
+  viewMembers,
+} from "@leaderlab/lnd-cluster/state";
+import { formatDuration } from "./format-time.ts";
+import { displayName } from "./money-view.ts";
+import {
+  actsAsLeader,
+  type DisplayedState,
+  losesKeepAlives,
+  type NodeView,
+  servesWithoutElection,
+  viewNodes,
+} from "./node-view.ts";
+import { explainSplitBrain } from "./split-brain.ts";
+import { describeNextInLine, describeSuccessor, describeThreat } from "./succession.ts";
+
+/** The status line at the top of the page: who leads, and what that means. */
+export interface Headline {
+  /**
+   * The main sentence. It never contains a running timer, because screen readers announce every
+   * change.
+   */
+  readonly title: string;
+  readonly detail: string;
+  readonly isProblem: boolean;
+  /** The lesson that explains a split brain. */
+  readonly lesson?: string;
+}
+
+/** Builds the headline for a point in time. */
+export function buildHeadline(
+  state: DisplayedState,
+  atMs: number,
+  history: StateHistory,
+): Headline {
+  const nodes = viewNodes(state);
+  // Until the first event arrives, nothing is known about the cluster.
+  if (nodes.length === 0 && state.isEtcdRunning) return noNodesHeadline;
+  const actingLeaders = nodes.filter(actsAsLeader);
+  const downtime = state.outage && `Downtime: ${formatDuration(atMs - state.outage.fromMs)}.`;
+  if (actingLeaders.length > 1) {
+    const names = actingLeaders.map(({ name }) => name);
+    const title =
+      names.length === 2
+        ? `Split brain: ${names.join(" and ")} are both acting as leader.`
+        : `Split brain: ${names.length} leaders, one wallet.`;
+    return { title, ...explainSplitBrain(state, history), isProblem: true };
+  }
+  const [leader] = actingLeaders;
+  const isFailing = leader !== undefined && state.failingNodes?.includes(leader.name) === true;
+  if (state.isStandalone && nodes[0] !== undefined && (leader === undefined || isFailing)) {
+    const { name } = nodes[0];
+    const title = leader ? `Invoices are failing on ${name}.` : `${name} isn't serving.`;
+    return { title, detail: downtime ?? "", isProblem: true };
+  }
+  if (leader === undefined) return describeNoLeader(state, atMs);
+  const { name } = leader;
+  if (state.nodes.some((node) => node.name === name && isShuttingDown(node)))
+    return { title: `${name} is shutting down.`, detail: downtime ?? "", isProblem: true };
+  if (leader.appearance === "keyless") {
+    const detail = downtime ?? "Its key is gone, and it hasn't noticed.";
+    return { title: `${name} is acting as leader without a key.`, detail, isProblem: true };
+  }
+  if (downtime !== undefined) return describeOutage(leader, isFailing, state, downtime);
+  if (state.isStandalone || state.nodes.some(servesWithoutElection))
+    return {
+      title: `${name} is serving.`,
+      detail: describePayments(state) ?? "",
+      isProblem: false,
+    };
+  const detail =
+    describeThreat(state) ??
+    describeIsolation(leader, state) ??
+    describePayments(state) ??
+    describeNextInLine(state);
+  return { title: `${name} is the leader.`, detail, isProblem: false };
+}
+
+/** Describes an outage during which one node leads, which need not be the one that fails. */
+function describeOutage(
+  { name }: NodeView,
+  isFailing: boolean,
+  { proxyTarget, ready, isStandalone }: DisplayedState,
+  detail: string,
+): Headline {
+  if (isFailing) {
+    return { title: `${name} is the leader, but invoices are failing.`, detail, isProblem: true };
+  }
+  const getsTraffic =
+    proxyTarget === undefined ? (ready?.includes(name) ?? true) : proxyTarget === name;
+  if (!getsTraffic) {
+    return { title: `${name} is the leader, but gets no traffic.`, detail, isProblem: true };
+  }
+  const title = isStandalone ? `${name} is serving.` : `${name} is the leader.`;
+  return { title, detail: "Waiting for an invoice to succeed.", isProblem: false };
+}
+
+const noNodesHeadline: Headline = {
+  title: "etcd is running.",
+  detail: "No programs are connected yet.",
+  isProblem: false,
+};
+
+const memberProblems: Partial<Record<MemberAppearance, string>> = {
+  cut: "is cut off from etcd's leader",
+  dead: "is down",
+  frozen: "is frozen",
+};
+
+/** Says what keeps the leader from renewing its lease, if anything does. */
+function describeIsolation(leader: NodeView, state: ClusterState): string | undefined {
+  if (leader.isPartitioned) return "But it is partitioned from etcd, so its lease is running out.";
+  const member = viewMembers(state).find(({ name }) => name === leader.member);
+  const problem = member && memberProblems[member.appearance];
+  if (problem) return `But its etcd member ${problem}, so its lease is running out.`;
+  return losesKeepAlives(leader, state)
+    ? "But its keep-alives are being dropped, so its lease is running out."
+    : undefined;
+}
+
+function describePayments(state: ClusterState): string | undefined {
+  const [first] = state.payments;
+  if (first === undefined) return undefined;
+  const { satoshis, from, to } = first;
+  return `${formatSatoshis(satoshis)} sat are in flight from ${displayName(from, state)} to ${displayName(to, state)}.`;
+}
+
+function describeNoLeader(state: DisplayedState, atMs: number): Headline {
+  const { outage, windows } = state;
+  const next = describeSuccessor(state);
+  const noLeaderWindow = windows.find(({ window }) => window === "noLeader");
+  if (noLeaderWindow === undefined)
+    return { title: "No leader yet.", detail: next, isProblem: false };
+  const durationText =
+    outage === undefined
+      ? `No leader for ${formatDuration(atMs - noLeaderWindow.sinceMs)}.`
+      : `Downtime: ${formatDuration(atMs - outage.fromMs)}.`;
+  return {
+    title: "No leader: the service is down.",
+    detail: `${durationText} ${next}`,
+    isProblem: true,
+  };
+}

@@ -1,0 +1,139 @@
+import {
+  type ClusterState,
+  describeRole,
+  isPartitioned,
+  type NodeAppearance,
+  type NodeState,
+  type Outage,
+  placeOf,
+  reachesEtcd,
+  roleNames,
+  selectsEtcdLink,
+} from "@leaderlab/lnd-cluster/state";
+
+/** The cluster's state at one point in time, with the ongoing outage, if any. */
+export type DisplayedState = ClusterState & {
+  readonly outage?: Outage | undefined;
+  /** The nodes that failed their latest request. A leader is not to blame for those of others. */
+  readonly failingNodes?: readonly string[];
+  /** The user's programs that have their own link to a live lab's etcd. */
+  readonly programs?: readonly string[];
+  /** Whether the lab runs a single node without an election, and so without etcd. */
+  readonly isStandalone?: boolean;
+};
+
+/** A node, as displayed. */
+export interface NodeView {
+  readonly name: string;
+  readonly appearance: NodeAppearance;
+  readonly caption: string;
+  /** Its key's 1-based position in the election queue, or 0 if it has no key. */
+  readonly queuePosition: number;
+  readonly isPartitioned: boolean;
+  /** The etcd member that it uses. Undefined for a single-member etcd. */
+  readonly member: string | undefined;
+  /** Whether etcd deleted its last key because the lease expired. */
+  readonly hasLostKey: boolean;
+}
+
+/** Returns the view of each node. */
+export function viewNodes(state: DisplayedState): readonly NodeView[] {
+  return state.nodes.map((node) => viewNode(state, node));
+}
+
+/** Whether a node acts as the leader, legitimately or not. */
+export function actsAsLeader({ appearance }: NodeView): boolean {
+  return appearance === "leads" || appearance === "failing" || appearance === "keyless";
+}
+
+/** Whether a fault drops a node's keep-alives. */
+export function losesKeepAlives({ name }: Pick<NodeState, "name">, state: ClusterState): boolean {
+  const lease = state.nodes.find((node) => node.name === name)?.lease;
+  return state.faults.some(
+    ({ spec }) =>
+      spec.kind === "dropKeepAlives" &&
+      selectsEtcdLink(spec.link, name) &&
+      (spec.lease === undefined || spec.lease === lease),
+  );
+}
+
+/** Whether none of a node's keep-alives can reach etcd. */
+export function isSilent(node: NodeView, state: ClusterState): boolean {
+  const isHalted = node.appearance === "dead" || node.appearance === "frozen";
+  return isHalted || losesKeepAlives(node, state) || !reachesEtcd(state, node.name);
+}
+
+/** Whether a node serves without ever having campaigned, because leader election is turned off. */
+export function servesWithoutElection({ state, lease }: NodeState): boolean {
+  return state === "SERVER_ACTIVE" && !lease;
+}
+
+function viewNode(state: DisplayedState, node: NodeState): NodeView {
+  const queuePosition = placeOf(node, state);
+  const isFailing = state.failingNodes?.includes(node.name);
+  const { appearance, role } = describeRole(node, state, { isFailing });
+  return {
+    name: node.name,
+    appearance,
+    caption: addDetail(role, node, queuePosition),
+    queuePosition,
+    isPartitioned: isPartitioned(state, node.name),
+    member: node.member,
+    hasLostKey: node.hasLostKey ?? false,
+  };
+}
+
+/** Adds a standby's place in line, or how far a startup has come. */
+function addDetail(role: string, { state }: NodeState, queuePosition: number): string {
+  if (role === roleNames.waits)
+    return `${role}, ${queuePosition === 1 ? "first" : ordinal(queuePosition)} in line`;
+  const isStarting = role === roleNames.starting || role === roleNames.runs;
+  return isStarting && state !== "WAITING_TO_START" ? `${role}: ${state}` : role;
+}
+
+/** Formats an ordinal such as `2nd`, `3rd` or `11th`. */
+export function ordinal(queuePosition: number): string {
+  const isTeen = Math.floor((queuePosition % 100) / 10) === 1;
+  const suffix = isTeen ? undefined : ["th", "st", "nd", "rd"][queuePosition % 10];
+  return `${queuePosition}${suffix ?? "th"}`;
+}
+
+/** The maximum number of nodes that get their own row. */
+const maxRows = 5;
+
+/**
+ * Chooses the nodes that get their own row. If there are too many, it prefers leaders, nodes with a
+ * problem, the selected node, and the next in line.
+ */
+export function selectVisibleNodes(
+  nodes: readonly NodeView[],
+  ...wanted: readonly (string | undefined)[]
+): readonly NodeView[] {
+  if (nodes.length <= maxRows) return nodes;
+  const rank = ({ name, appearance, queuePosition, isPartitioned, hasLostKey }: NodeView) => {
+    if (appearance !== "waits" && appearance !== "dead") return 0;
+    if (wanted.includes(name) || isPartitioned) return 1;
+    if (appearance !== "dead" || queuePosition > 0) return 1 + queuePosition;
+    // A node whose lease expired explains a failover, so it ranks just below the first standbys.
+    return hasLostKey ? 4.5 : 100;
+  };
+  const visibleNodes = new Set(nodes.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxRows));
+  return nodes.filter((node) => visibleNodes.has(node));
+}
+
+/** Summarizes the nodes without a row: `and 25 more: 3 waiting, 22 down`. */
+export function describeOthers(others: readonly NodeView[]): string {
+  const caption: Partial<Record<NodeAppearance, string>> = {
+    waits: "on standby",
+    dead: "down",
+    frozen: "frozen",
+    stranded: "without a key",
+  };
+  const states = others.map(
+    (node) => caption[node.appearance] ?? (actsAsLeader(node) ? "acting as leader" : "starting"),
+  );
+  const kinds = [...new Set(states)];
+  if (kinds.length === 1) return `and ${others.length} more, ${kinds[0]}`;
+  const counts = kinds.map((kind) => `${states.filter((state) => state === kind).length} ${kind}`);
+  return `and ${others.length} more: ${counts.join(", ")}`;
+}

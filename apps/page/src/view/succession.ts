@@ -1,0 +1,75 @@
+import {
+  type ClusterState,
+  isShuttingDown,
+  type KeyState,
+  type NodeAppearance,
+  reachesEtcd,
+} from "@leaderlab/lnd-cluster/state";
+import { etcdStatus } from "./etcd-status.ts";
+import { actsAsLeader, viewNodes } from "./node-view.ts";
+
+/** Says what threatens the next failover, if anything does. */
+export function describeThreat(state: ClusterState): string | undefined {
+  const starting = findNode(state, "starting");
+  if (starting !== undefined) {
+    return `${starting.name} is taking over${starting.queuePosition === 0 ? " without a key" : ""}.`;
+  }
+  const etcdOutage = describeEtcdOutage(state);
+  if (etcdOutage !== undefined) return etcdOutage;
+  const stranded = findNode(state, "stranded");
+  return stranded && `${stranded.name} has lost its key, but may still take over without one.`;
+}
+
+/** Says who is behind the leader in the election. */
+export function describeNextInLine(state: ClusterState): string {
+  const key = state.queue[1];
+  if (key === undefined) return emptyLine;
+  const problem = describeOwnerProblem(key, state);
+  return problem
+    ? `${key.node}'s key is next in line, but ${problem}.`
+    : `${key.node} is next in line.`;
+}
+
+/** Says which node leads next, or what a failover is waiting for. */
+export function describeSuccessor(state: ClusterState): string {
+  const threat = describeThreat(state);
+  if (threat !== undefined) return threat;
+  const [first] = state.queue;
+  const hasCandidate = viewNodes(state).some(
+    (node) => node.appearance !== "dead" && !actsAsLeader(node),
+  );
+  if (!hasCandidate) return "No standby is running.";
+  if (first === undefined) return emptyLine;
+  const problem = describeOwnerProblem(first, state);
+  return problem
+    ? `${first.node}'s key stays first in line until its lease expires, although ${problem}.`
+    : `${first.node} is first in line.`;
+}
+
+const emptyLine = "No standby is in line.";
+
+/** Returns the first node with this appearance that is not shutting down. */
+function findNode(state: ClusterState, appearance: NodeAppearance) {
+  const nodes = state.nodes.filter((node) => !isShuttingDown(node));
+  return viewNodes({ ...state, nodes }).find((node) => node.appearance === appearance);
+}
+
+/** Says that etcd can't elect anyone, if that is so. */
+function describeEtcdOutage(state: ClusterState): string | undefined {
+  if (state.nodes.length === 0) return undefined;
+  if (!state.isEtcdRunning) return "Failover is impossible while etcd is down.";
+  const lacksLeader = state.members.length > 0 && etcdStatus(state).isProblem;
+  return lacksLeader ? "Failover is impossible while etcd has no leader." : undefined;
+}
+
+/** Says why the node that wrote a key isn't renewing it. Nothing is known about other programs. */
+function describeOwnerProblem(key: KeyState, state: ClusterState): string | undefined {
+  const node =
+    state.nodes.find(({ lease }) => lease === key.lease) ??
+    state.nodes.find(({ name }) => name === key.node);
+  if (node === undefined) return undefined;
+  if (node.state === null) return "the node is down";
+  if (node.lease !== key.lease) return "the node has restarted";
+  if (node.isPaused) return "the node is frozen";
+  return reachesEtcd(state, node.name) ? undefined : "the node is cut off from etcd";
+}

@@ -1,0 +1,88 @@
+/** The requests that change the lab's network. Each resolves with a confirmation. */
+
+import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import type { ChannelView, NodeView } from "../../src/develop/network-view.ts";
+import { parseSatoshis } from "../../src/develop/parse-satoshis.ts";
+import { request } from "./lab-api.ts";
+
+/** A new channel, with the amounts as they were typed. */
+export interface ChannelDraft {
+  readonly from: string;
+  readonly to: string;
+  readonly capacity: string;
+  readonly pushed: string;
+  readonly isPrivate: boolean;
+  readonly isConfirmed: boolean;
+}
+
+export async function mine(blocks: number): Promise<string> {
+  const { height } = await request<{ readonly height: number }>("chain/mine", { blocks });
+  return `Mined block ${height}.`;
+}
+
+export async function fund(to: string, amount: string, confirmed: boolean): Promise<string> {
+  const satoshis = readAmount("an amount", amount);
+  if (satoshis === 0) throw new Error("Enter an amount above 0.");
+  await request("chain/fund", { to, satoshis, confirmed });
+  const next = confirmed ? ", and mined a block" : ". Mine a block to confirm it";
+  return `Sent ${formatSatoshis(satoshis)} sat to ${to}${next}.`;
+}
+
+export async function openChannel(draft: ChannelDraft): Promise<string> {
+  const { from, to, isPrivate, isConfirmed } = draft;
+  if (from === to) throw new Error("Choose two different nodes.");
+  const capacity = readAmount("a capacity", draft.capacity);
+  const pushed = readAmount("an amount to push", draft.pushed.trim() || "0");
+  const options = { private: isPrivate, confirmed: isConfirmed };
+  await request("channels", { from, to, capacity, pushed, ...options });
+  return isConfirmed
+    ? `Opened a channel from ${from} to ${to}.`
+    : `${from} has funded a channel to ${to}. Mine blocks to confirm it.`;
+}
+
+/** Starts to close a channel, and mines nothing. `by` is the side that closes it, if that matters. */
+export async function closeChannel(channel: ChannelView, isForced: boolean, by?: string) {
+  const query = new URLSearchParams({ force: isForced ? "always" : "false", confirmed: "false" });
+  if (by !== undefined) query.set("by", by);
+  const path = `channels/${encodeURIComponent(channel.channelPoint)}?${query}`;
+  await request(path, undefined, "DELETE").catch(dropFlagAdvice);
+  const state = isForced ? "force-closing" : "closing";
+  return `The channel between ${channel.from} and ${channel.to} is ${state}. Mine blocks to finish.`;
+}
+
+export async function addNode(name: string, version: string): Promise<string> {
+  if (name === "") throw new Error("Enter a name for the node.");
+  await request("peers", { name, ...(version !== "" && { version }) });
+  return `Added ${name}.`;
+}
+
+export async function removeNode(name: string): Promise<string> {
+  await request(`peers/${encodeURIComponent(name)}`, undefined, "DELETE").catch(dropFlagAdvice);
+  return `Removed ${name}.`;
+}
+
+/** Stops every instance of a node. Standbys go first, so that none of them takes over. */
+export async function stopNode({ name, instances }: NodeView): Promise<string> {
+  const standbys = instances.filter(({ state }) => state === "WAITING_TO_START");
+  const others = instances.filter((each) => each.state !== null && !standbys.includes(each));
+  for (const instance of [...standbys, ...others]) await request(`nodes/${instance.name}/stop`, {});
+  return `Stopped ${name}.`;
+}
+
+export async function startNode({ name, instances }: NodeView): Promise<string> {
+  const stopped = instances.filter(({ state }) => state === null);
+  for (const instance of stopped) await request(`nodes/${instance.name}/start`, {});
+  return `Started ${name}.`;
+}
+
+function readAmount(what: string, text: string): number {
+  const satoshis = parseSatoshis(text, what);
+  if (satoshis === undefined) throw new Error(`Enter ${what} in whole satoshis, such as 250,000.`);
+  return satoshis;
+}
+
+/** Rethrows the lab's refusal without its mention of a command-line flag. */
+function dropFlagAdvice(error: Error): never {
+  error.message = error.message.replace("pass --force to ", "");
+  throw error;
+}

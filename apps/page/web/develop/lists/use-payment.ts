@@ -1,0 +1,54 @@
+import type { Invoice, Payment } from "@leaderlab/lnd-cluster";
+import { useCallback, useLayoutEffect, useState } from "preact/hooks";
+import { describeFee, describeTerms } from "../../../src/develop/format.ts";
+import { parseSatoshis } from "../../../src/develop/parse-satoshis.ts";
+import { useFields } from "../../ui/use-fields.ts";
+import { useLatest } from "../../ui/use-latest.ts";
+import { request } from "../lab-api.ts";
+
+/** Shorter text cannot be an invoice, so it is not decoded while the user types. */
+const minInvoiceLength = 100;
+
+/** Holds an invoice as it is typed, decodes it, and has the commands that pay or expire it. */
+export function usePayment(initialInvoice: string) {
+  const [{ invoice, amount }, bind] = useFields({ invoice: initialInvoice, amount: "" });
+  const [decoded, setDecoded] = useState<Invoice>();
+  const [attempt, setAttempt] = useState<{
+    satoshis?: number | undefined;
+    preimage?: string | null;
+  }>({});
+  const typed = useLatest(invoice);
+  const decode = useCallback(async () => {
+    if (invoice.length < minInvoiceLength) return;
+    // Paying reports what is wrong with an invoice that cannot be decoded.
+    const result = await request<Invoice>("invoices/lookup", { invoice }).catch(() => undefined);
+    if (invoice === typed.current) setDecoded(result);
+  }, [invoice, typed]);
+  useLayoutEffect(() => {
+    setDecoded(undefined);
+    void decode();
+  }, [decode]);
+
+  const pay = async (from: string) => {
+    if (invoice.trim() === "") throw new RangeError("Paste the invoice that you want to pay.");
+    const needsAmount = decoded?.satoshis === null;
+    const satoshis = needsAmount ? parseSatoshis(amount) : undefined;
+    if (needsAmount && !satoshis)
+      throw new RangeError("This invoice has no amount. Enter how much to pay.");
+    setAttempt({ satoshis });
+    const body = { invoice, from: from || undefined, satoshis };
+    const payment = await request<Payment>("invoices/pay", body).finally(decode);
+    setAttempt({ preimage: payment.preimage });
+    const route = `${payment.from ?? "a customer"} → ${payment.to ?? "the payee"}`;
+    return payment.status === "held"
+      ? `Sent ${describeTerms(payment)}: ${route}. The payee is holding it.`
+      : `Paid ${describeTerms(payment)}: ${route}, ${describeFee(payment.feeMsat)}.`;
+  };
+  const expire = async () => {
+    setAttempt({});
+    setDecoded(await request<Invoice>("invoices/expire", { invoice }));
+    return "The invoice has expired.";
+  };
+  const satoshis = attempt.satoshis ?? decoded?.satoshis ?? 0;
+  return { bind, decoded, satoshis, preimage: attempt.preimage, pay, expire };
+}

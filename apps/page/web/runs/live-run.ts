@@ -1,0 +1,174 @@
+import type { ClusterState, TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import { grantedTtlMs } from "@leaderlab/lnd-timing";
+import { buildFault, getFaultId, isFaultType } from "../../src/faults.ts";
+import type { Action } from "../../src/run-link.ts";
+import { findShortfall } from "../../src/top-up.ts";
+import { clusterName } from "../../src/view/money-view.ts";
+import { Player } from "../player/player.ts";
+import { apiAddress, liveHash } from "../screens/host.ts";
+import { Store } from "../ui/store.ts";
+import { callApi, type LiveSnapshot, shellCommands } from "./live-lab.ts";
+import { LivePrograms } from "./live-programs.ts";
+import type { RunSource } from "./run-source.ts";
+
+const offlineMessage = `Can't reach the lab. If it has stopped, start it as before, for example with ${
+  liveHash === "#develop" ? "`leaderlab up --dir FOLDER`" : "`npm start` or `leaderlab up`"
+}, and this page will reconnect.`;
+
+/** Follows a running cluster. `leaderlab up` serves this page alongside its API. */
+export class LiveRun extends Store implements RunSource {
+  readonly name = "Live";
+  readonly isLive = true;
+  readonly player = new Player();
+  readonly #programs = new LivePrograms(this.player);
+  #snapshot: LiveSnapshot | undefined;
+  /** The browser's time when the snapshot arrived. */
+  #receivedMs = 0;
+  /** The lab's wall-clock time at the start of its timeline. */
+  #startUnixMs = 0;
+  #lastSeq = 0;
+  problem = "";
+
+  /** Undefined until the lab has sent its first. */
+  get snapshot(): LiveSnapshot | undefined {
+    return this.#snapshot;
+  }
+
+  get ttlMs(): number {
+    return grantedTtlMs({ ttlSeconds: this.#snapshot?.sessionTtlSeconds ?? 60 });
+  }
+
+  get story() {
+    return this.#programs.story;
+  }
+
+  get canAct(): boolean {
+    return !this.player.isPast && this.problem !== offlineMessage;
+  }
+
+  /** Loads the timeline so far, and follows new events until the signal aborts. */
+  async start(signal: AbortSignal): Promise<void> {
+    try {
+      await this.#loadTimeline(signal);
+    } catch {
+      this.problem =
+        apiAddress === undefined
+          ? "This page isn't served by a running lab. Start one with `leaderlab up`."
+          : offlineMessage;
+      this.player.isOffline = true;
+      this.notify();
+    }
+    if (apiAddress === undefined || signal.aborted) return;
+    const eventSource = new EventSource(`${apiAddress}events?measure=service`);
+    signal.addEventListener("abort", () => eventSource.close());
+    eventSource.addEventListener("timeline", ({ data }) =>
+      this.#onEvent(JSON.parse(data) as TimelineEvent),
+    );
+    eventSource.addEventListener("snapshot", ({ data }) => {
+      this.#snapshot = JSON.parse(data) as LiveSnapshot;
+      this.#receivedMs = performance.now();
+      if (this.problem === offlineMessage) this.problem = "";
+      this.player.isOffline = false;
+      const { unixMs, queue } = this.#snapshot;
+      const atMs = unixMs - this.#startUnixMs;
+      this.#programs.update(this.#snapshot, atMs);
+      this.player.recordLeaseExpiries(
+        queue.map(
+          ({ lease, leaseRemainingMs }) => [lease, atMs + (leaseRemainingMs ?? 0)] as const,
+        ),
+      );
+    });
+    eventSource.addEventListener("error", () => {
+      this.problem = offlineMessage;
+      this.player.isOffline = true;
+      this.notify();
+    });
+  }
+
+  prefetch(): void {
+    if (this.#snapshot === undefined || this.problem === offlineMessage) return;
+    const { unixMs, time } = this.#snapshot;
+    const atMs = unixMs - this.#startUnixMs + (performance.now() - this.#receivedMs) * time.speed;
+    this.player.extend([], atMs);
+    this.player.movePresent(atMs);
+  }
+
+  commandsFor(node: string): readonly (readonly [name: string, command: string])[] {
+    const member = this.#snapshot?.members.find(({ name }) => name === node);
+    if (member !== undefined) {
+      return [["status", `etcdctl --endpoints=${member.endpoint} endpoint status -w table`]];
+    }
+    const liveNode = this.#snapshot?.nodes.find(({ name }) => name === node);
+    return liveNode === undefined
+      ? []
+      : shellCommands(liveNode, this.#snapshot?.etcdEndpoints ?? []);
+  }
+
+  async act({ verb, on }: Action): Promise<void> {
+    if (on === "etcd" && (verb === "cut" || verb === "heal")) {
+      return this.send("POST", `etcd/${verb === "cut" ? "stop" : "start"}`);
+    }
+    if (verb === "heal") {
+      const fault = this.#snapshot?.faults.find(
+        ({ id, spec }) => id === on || getFaultId(spec) === on,
+      );
+      return this.send("DELETE", `faults/${encodeURIComponent(fault?.id ?? on)}`);
+    }
+    if (verb === "pay") return this.#pay(on);
+    if (isFaultType(verb)) return this.send("POST", "faults", buildFault(verb, on));
+    return this.send("POST", `nodes/${encodeURIComponent(on)}/${verb}`);
+  }
+
+  /** Makes a payment. A peer that has too little in its channel first gets the difference. */
+  async #pay(on: string): Promise<void> {
+    const [from = "", to = "", amount] = on.split(":");
+    const order = { from, to, satoshis: Number(amount) };
+    const satoshis = from === clusterName ? 0 : findShortfall(this.player.state.channels, order);
+    if (satoshis > 0) await this.send("POST", "payments", { from: to, to: from, satoshis });
+    await this.send("POST", "payments", order);
+  }
+
+  /** Sends a request to the lab's API. A refusal becomes the run's `problem`. */
+  async send(method: string, path: string, body?: object): Promise<void> {
+    this.problem = await callApi(method, path, body);
+    this.notify();
+  }
+
+  /** Loads the timeline, with the state before the oldest event that the lab retains. */
+  async #loadTimeline(signal: AbortSignal): Promise<void> {
+    const response = await fetch(`${apiAddress}timeline?format=state`, { signal });
+    const { before, events } = (await response.json()) as {
+      readonly before: ClusterState;
+      readonly events: readonly TimelineEvent[];
+    };
+    this.#begin(events, before);
+  }
+
+  #begin(events: readonly TimelineEvent[], before?: ClusterState): void {
+    const [first] = events;
+    this.#startUnixMs = first === undefined ? 0 : first.unixMs - first.atMs;
+    this.#lastSeq = events.at(-1)?.seq ?? 0;
+    const lastMs = events.at(-1)?.atMs ?? 0;
+    this.#programs.reset();
+    this.player.load(events, lastMs, lastMs, before);
+    // The first snapshot says whether the lab has an etcd. Until then, go by the timeline.
+    this.player.isStandalone =
+      events.length > 0 &&
+      !before?.isEtcdRunning &&
+      !events.some(({ kind }) => kind === "etcdStarted");
+    this.player.speed = 1;
+    this.player.setPlaying(true);
+  }
+
+  #onEvent(event: TimelineEvent): void {
+    // The lab replays its events to each new connection. If they differ, the lab has restarted.
+    const knownEvent = this.player.eventBySeq(event.seq);
+    const hasRestarted = knownEvent !== undefined && knownEvent.unixMs !== event.unixMs;
+    const isFirst = this.#lastSeq === 0;
+    if (isFirst || hasRestarted) this.#begin([event]);
+    else if (event.seq > this.#lastSeq) {
+      this.#lastSeq = event.seq;
+      this.player.extend([event], event.atMs);
+    }
+  }
+}

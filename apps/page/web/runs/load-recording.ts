@@ -1,0 +1,55 @@
+import type { ComparisonReport } from "@leaderlab/experiments/comparison";
+import { RaceCast } from "../../src/scene/race-cast.ts";
+import type { RaceReport } from "../../src/scene/race-report.ts";
+import type { SimulationClient } from "../../src/worker/simulation-client.ts";
+import { TimelineBatches } from "../../src/worker/timeline-batches.ts";
+import { Player } from "../player/player.ts";
+import type { RunSource } from "./run-source.ts";
+
+/** A run loaded from a file. */
+export interface Recording extends RunSource {
+  /** Set if the file is the recording of a race. */
+  readonly race?: RaceReport | undefined;
+  /** Set if the file is the report of `scenario run --compare`. */
+  readonly comparison?: ComparisonReport | undefined;
+}
+
+const defaultTtlMs = 60_000;
+
+/**
+ * Loads a file, or the one of this name next to the page. If there is a worker, it parses the file and
+ * sends the events in batches, so that the page stays responsive. An invalid file sets `problem`.
+ */
+export async function loadRecording(
+  source: File | string,
+  simulation: SimulationClient | undefined,
+  signal: AbortSignal,
+): Promise<Recording> {
+  const name = typeof source === "string" ? source : source.name;
+  const player = new Player();
+  try {
+    const file =
+      typeof source === "string" ? await (await fetch(source, { signal })).blob() : source;
+    const batches = new TimelineBatches();
+    const { race, comparison, ttlMs, endMs, count } = await (simulation?.request("timeline", {
+      file,
+      name,
+    }) ?? batches.read(await file.text(), name));
+    player.load([], endMs, 0);
+    for (let from = 0; from < count; ) {
+      const batch = await (simulation?.request("timelinePart", { from }) ??
+        batches.batchFrom(from));
+      from += batch.length;
+      player.append(batch);
+    }
+    player.reveal();
+    if (race !== undefined) {
+      player.setCast(new RaceCast(race));
+      player.anchorAt(0);
+      player.setSpeed(1);
+    }
+    return { name, player, race, comparison, ttlMs: ttlMs ?? defaultTtlMs, problem: "" };
+  } catch (error) {
+    return { name, player, ttlMs: defaultTtlMs, problem: (error as Error).message };
+  }
+}

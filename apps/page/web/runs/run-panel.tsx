@@ -1,0 +1,135 @@
+import { placeOf, viewMembers } from "@leaderlab/lnd-cluster/state";
+import type { ComponentChildren } from "preact";
+import { formatTime } from "../../src/view/format-time.ts";
+import { isSavedPage } from "../screens/save.ts";
+import { Button } from "../ui/button.tsx";
+import { classes } from "../ui/classes.ts";
+import { Command } from "../ui/copy-button.tsx";
+import { Fact } from "../ui/fact.tsx";
+import { EventList } from "./event-list.tsx";
+import { FaultButtons } from "./fault-buttons.tsx";
+import { MoneyPanel } from "./money-panel.tsx";
+import type { RunSource } from "./run-source.ts";
+import type { RunView } from "./use-run.ts";
+
+/** The maximum number of story lines. The rest are on the timeline. */
+const maxLines = 10;
+
+interface RunPanelProps {
+  readonly view: RunView;
+  readonly opening: ComponentChildren;
+  /** The controls that are specific to the run's source. */
+  readonly children: ComponentChildren;
+}
+
+/** A run's side panel. Whatever grows comes after the buttons, so that they never move. */
+export function RunPanel({ view, opening, children }: RunPanelProps) {
+  return (
+    <aside class="panel" aria-label="Explanation">
+      <div class="opening">{opening}</div>
+      <FaultButtons view={view} />
+      <RunProblem message={view.run.problem} />
+      <MoneyPanel view={view} />
+      <WhatHappened run={view.run} />
+      {!view.isOffline && <SelectedDetails view={view} />}
+      {children}
+      <EventList player={view.player} />
+      {!isSavedPage && (
+        <Button class="teaser" onClick={() => location.assign("#lessons")}>
+          <strong>Take the 15-minute course</strong>
+          <span class="quiet">Guess, watch, then fix it</span>
+        </Button>
+      )}
+    </aside>
+  );
+}
+
+/** An error message, if there is one, with whatever it has in backticks as code. */
+export function RunProblem({ message }: { message: string }) {
+  if (message === "") return null;
+  const pieces = message.split(/`([^`]+)`/);
+  return (
+    <p class="problem" role="alert">
+      {pieces.map((piece, index) => (index % 2 === 0 ? piece : <code key={index}>{piece}</code>))}
+    </p>
+  );
+}
+
+/** The last action, followed by its consequences. */
+function WhatHappened({ run }: { run: RunSource }) {
+  const { anchor, story, outages, cursorMs, jump } = run.player;
+  const anchorMs = anchor?.event.atMs;
+  const own = story
+    .filter(({ event }) => anchorMs !== undefined && event.atMs >= anchorMs)
+    .map(({ event: { atMs }, caption }) => ({ atMs, caption }));
+  // Downtime counts from the last success, which usually precedes the action.
+  const starts = outages
+    .filter(
+      ({ fromMs, failedMs, toMs = Infinity }) => fromMs < failedMs && toMs > (anchorMs ?? Infinity),
+    )
+    .map(({ fromMs }) => ({ atMs: fromMs, caption: "Last success before the downtime" }));
+  // A lab's programs act on their own, so their latest lines matter, not those after an action.
+  const others = run.story ?? [];
+  const all = [...own, ...starts, ...others].sort((a, b) => a.atMs - b.atMs);
+  const lines = others.length > 0 ? all.slice(-maxLines) : all.slice(0, maxLines);
+  if (lines.length === 0) return null;
+  const current = lines.findLastIndex(({ atMs }) => atMs <= cursorMs + 0.5);
+  return (
+    <div>
+      <h3>What happened</h3>
+      <ol class="story">
+        {lines.map(({ atMs, caption }, index) => (
+          <li key={`${atMs} ${caption}`}>
+            <Button
+              aria-current={index === current ? "step" : undefined}
+              class={classes(index > current && "later")}
+              onClick={() => jump(atMs)}
+            >
+              <span class="moment">{formatTime(atMs, anchorMs)}</span>
+              <span>{caption}</span>
+            </Button>
+          </li>
+        ))}
+      </ol>
+      {all.length > maxLines && (
+        <p class="quiet">… and {all.length - maxLines} more on the timeline</p>
+      )}
+    </div>
+  );
+}
+
+/** What the selected node or member reports, and the commands that query it. */
+function SelectedDetails({ view: { run, state, selected } }: { view: RunView }) {
+  const node = state.nodes.find(({ name }) => name === selected);
+  const member = state.members.find(({ name }) => name === selected);
+  if (!node && !member) return null;
+  const place = node && placeOf(node, state);
+  const answer = node?.state ? `{"state":"${node.state}"}` : "no response";
+  const clients = viewMembers(state).find(({ name }) => name === selected)?.clientNodes;
+  return (
+    <>
+      <h3>
+        {selected} <span class="quiet">selected</span>
+      </h3>
+      <dl class="facts">
+        {node && <Fact name="/v1/state">{node.isPaused ? "no response (times out)" : answer}</Fact>}
+        {node && !state.isStandalone && (
+          <Fact name="its key">{place ? `${place} of ${state.queue.length}` : "none"}</Fact>
+        )}
+        {member && <Fact name="its leader">{member.leader ?? "none known"}</Fact>}
+        {member && <Fact name="term">{member.term} (increases with each election)</Fact>}
+        {member && <Fact name="used by">{clients?.join(", ") || "no node"}</Fact>}
+        {run.commandsFor?.(selected).map(([name, command]) => (
+          <Fact key={command} name={name}>
+            <Command text={command} />
+          </Fact>
+        ))}
+        {node?.exit && (
+          <Fact name="last exit">
+            {node.exit.code} {node.exit.message}
+          </Fact>
+        )}
+      </dl>
+    </>
+  );
+}

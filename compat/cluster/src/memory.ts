@@ -1,0 +1,2 @@
+export * from "@leaderlab/experiments/memory";
+export * from "@leaderlab/lnd-cluster/memory";

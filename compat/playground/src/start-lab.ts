@@ -1,0 +1,1 @@
+export { startLab } from "@leaderlab/lab";

@@ -1,0 +1,29 @@
+/**
+ * Parses and evaluates scenarios without loading the cluster. To run one, use `runScenario` from
+ * the package's main entry point.
+ *
+ * @example
+ * const scenario = readScenario(text, "outage.yaml");
+ */
+
+export { parseSpan, shortestPeriodMs, spanSchema } from "@leaderlab/lnd-cluster/time";
+export { explainUnsupported, type ScenarioEnvironment } from "./explain-unsupported.ts";
+export {
+  type ExpectationResult,
+  judgeExpectations,
+  matches,
+  walletStates,
+} from "./judge-expectation.ts";
+export { namedScenario, scenarioNames } from "./named-scenarios.ts";
+export { type NetworkPlan, readNetworkPlan } from "./network-file.ts";
+export { maxScenarioBytes, readScenario, readYaml, ScenarioError } from "./read-scenario.ts";
+export {
+  type EventPattern,
+  type Expectation,
+  eventPatternSchema,
+  expectationSchema,
+  type ParsedScenario,
+  type Scenario,
+  scenarioJsonSchema,
+  scenarioSchema,
+} from "./scenario.ts";

@@ -1,0 +1,109 @@
+import { PaymentError } from "@leaderlab/lnd-cluster";
+import * as z from "zod";
+import { flag, fromDigits } from "../http/read-input.ts";
+import { listOf, object, oneOf, text } from "../schemas/json-schema.ts";
+import { ref } from "../schemas/schemas.ts";
+import { route } from "./route.ts";
+
+/** An invoice. Clients get the same `reason` for a missing one as for a malformed one. */
+const invoice = z.preprocess((value) => {
+  if (typeof value === "string") return value;
+  throw new PaymentError("invalid_invoice", "invoice must be a BOLT 11 payment request");
+}, z.string());
+
+export const payInvoiceRoute = route("POST /api/invoices/pay", {
+  summary: "Pays an invoice. If the payment fails, the error has a reason and a code.",
+  body: z.object({
+    invoice: invoice.describe("A BOLT 11 payment request, or a lightning: URI."),
+    from: z
+      .string()
+      .optional()
+      .describe("Default: the peer that is best placed to reach the payee."),
+    satoshis: z.number().optional().describe("Required if the invoice has no amount."),
+    wait: z.boolean().optional().describe("Waits until your node serves. Default false."),
+  }),
+  bodyName: "InvoicePayment",
+  reply: ref("Payment"),
+  errors: [404, 409],
+  handle: ({ counterparty }, { invoice, ...options }) => counterparty.pay(invoice, options),
+});
+
+const invoiceRoute = (action: "lookup" | "settle" | "cancel" | "expire", summary: string) =>
+  route(`POST /api/invoices/${action}`, {
+    summary,
+    body: z.object({ invoice }),
+    reply: ref("Invoice"),
+    errors: [404, 409],
+    handle: ({ counterparty }, { invoice }) => counterparty[`${action}Invoice`](invoice),
+  });
+
+/** The routes with which a user acts as the other party. The counterparty checks the ranges. */
+export const counterpartyRoutes = [
+  route("POST /api/payments/fail-next", {
+    summary:
+      "Makes the next payment fail, by default with no_route. With stuck, it stays in flight until its invoice or its hash is settled or canceled.",
+    body: z.object({ reason: z.string().optional() }),
+    reply: object({ code: text }),
+    handle: ({ counterparty }, { reason }) => counterparty.failNextPayment(reason),
+  }),
+  route("POST /api/invoices", {
+    summary: "Creates an invoice for your app to pay.",
+    body: z.object({
+      satoshis: z.number().optional().describe("Default: the payer chooses."),
+      memo: z.string().optional(),
+      outcome: z.enum(["settle", "hold", "fail"]).optional().describe("Default settle."),
+      payee: z.string().optional().describe("Default: the first running peer."),
+      expirySeconds: z
+        .union([z.number(), z.string()], 'a number, or a duration such as "1h"')
+        .meta({ type: "number" })
+        .optional(),
+    }),
+    bodyName: "InvoiceOptions",
+    reply: ref("Invoice"),
+    errors: [404, 409],
+    handle: ({ counterparty }, options) => counterparty.createInvoice(options),
+  }),
+  payInvoiceRoute,
+  invoiceRoute("lookup", "Decodes an invoice, and asks its payee for its state."),
+  invoiceRoute("settle", "Settles an invoice with the outcome hold, once it is paid."),
+  invoiceRoute("cancel", "Cancels an open or held invoice."),
+  invoiceRoute("expire", "Expires an open invoice now, without moving the clock."),
+  route("POST /api/peers/{name}/{action}", {
+    summary: "Stops or starts a peer.",
+    params: { name: "A peer, such as alice.", action: "stop or start." },
+    actions: ["stop", "start"],
+    reply: ref("PeerStatus"),
+    errors: [404, 409],
+    handle: ({ counterparty, params: { name, action } }) =>
+      action === "stop" ? counterparty.stopPeer(name) : counterparty.startPeer(name),
+  }),
+  route("GET /api/calls", {
+    summary: "Your app's latest RPC calls, oldest first, without secrets.",
+    query: z.object({
+      method: z.string().optional().describe("Only this method, such as AddInvoice."),
+      node: z.string().optional().describe("Only calls to this node."),
+      failed: flag
+        .optional()
+        .describe("With true, only failed calls and payments. The limit drops repeats first."),
+      limit: fromDigits(z.number("a whole number"))
+        .optional()
+        .describe("The maximum number of calls, up to 1000. Default 100."),
+    }),
+    reply: listOf(ref("Call")),
+    errors: [404],
+    handle: ({ counterparty }, filter) => counterparty.calls(filter),
+  }),
+  route("GET /api/missed-events", {
+    summary:
+      "The changes of your app's invoices and payments that were never sent to it. It waits for your app to catch up.",
+    reply: listOf(ref("MissedEvent")),
+    errors: [409],
+    handle: ({ counterparty }) => counterparty.missedEvents(),
+  }),
+  route("GET /api/missed-events/verdict", {
+    summary: "The verdict of `status --strict`. It waits for your app to catch up.",
+    reply: object({ status: oneOf("pass", "fail", "inconclusive"), message: text }),
+    errors: [409],
+    handle: ({ counterparty }) => counterparty.eventVerdict(),
+  }),
+];

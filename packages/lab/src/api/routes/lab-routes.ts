@@ -1,0 +1,131 @@
+import * as z from "zod";
+import type { NodeChanges } from "../../nodes/lab-status.ts";
+import type { LabNode } from "../../running/lab.ts";
+import type { RunningLab } from "../../running/running-lab.ts";
+import { BadRequestError } from "../http/bad-request-error.ts";
+import { ConflictError } from "../http/conflict-error.ts";
+import { flag } from "../http/read-input.ts";
+import { boolean, object } from "../schemas/json-schema.ts";
+import { ref } from "../schemas/schemas.ts";
+import { route } from "./route.ts";
+
+const nodeSettings = {
+  alias: z.string().optional().describe("Empty for the default."),
+  version: z
+    .string()
+    .optional()
+    .describe("An lnd version, such as 0.19. Empty for the lab's version."),
+  flags: z
+    .array(z.string(), 'a list of strings, such as ["--accept-keysend"]')
+    .optional()
+    .describe("lnd flags, which replace the node's own earlier ones."),
+};
+const forceText =
+  "With true, force closes a channel that has payments in flight or a side that is offline.";
+
+/** The routes that describe, change and stop the lab. A server without a lab returns 409. */
+export const labRoutes = [
+  route("GET /api/lab", {
+    summary: "The nodes with their settings and logs, the channels, and hints.",
+    reply: ref("Lab"),
+    errors: [409],
+    handle({ lab, response }) {
+      response.setHeader("Cache-Control", "no-store");
+      return requireLab(lab).status();
+    },
+  }),
+  route("GET /api/network", {
+    summary:
+      "The nodes with their balances in satoshis, up to 500 channels that are not fully closed, and a node's latest invoices and payments.",
+    query: z.object({
+      node: z
+        .string()
+        .optional()
+        .describe("The node of your app. Default: the cluster, or the first peer."),
+    }),
+    reply: ref("Network"),
+    errors: [404, 409],
+    handle({ lab, response }, { node }) {
+      response.setHeader("Cache-Control", "no-store");
+      return requireLab(lab).describeNetwork(node);
+    },
+  }),
+  route("POST /api/lab/stop", {
+    summary: "Shuts the lab down after it has replied.",
+    reply: object({ isRunning: boolean }),
+    errors: [409],
+    handle({ lab, response }) {
+      const { stop } = requireLab(lab);
+      response.on("close", () => stop().catch(() => {}));
+      return { isRunning: false };
+    },
+  }),
+  route("POST /api/peers", {
+    summary: "Adds a peer with a new wallet. A stored lab keeps it, and funds it above height 0.",
+    body: z.object({
+      name: z.string('a name, such as "bob"').describe("Made of a-z, 0-9, _ and -."),
+      ...nodeSettings,
+    }),
+    bodyName: "NewPeer",
+    reply: ref("NodeDetails"),
+    status: 201,
+    errors: [409],
+    handle: async ({ lab }, { name, ...settings }) =>
+      describeNode(lab, await requireLab(lab).addPeer(name, toNodeOptions(settings))),
+  }),
+  route("DELETE /api/peers/{name}", {
+    summary: "Closes a peer's channels, and removes the peer with its credentials.",
+    params: { name: "A peer, such as alice." },
+    query: z.object({ force: flag.default(false).describe(forceText) }),
+    reply: ref("RemovedPeer"),
+    errors: [404, 409],
+    handle: ({ lab, params }, options) => requireLab(lab).removePeer(params.name, options),
+  }),
+  route("PATCH /api/nodes/{name}", {
+    summary: "Restarts a node or peer with new settings. A stored lab keeps them.",
+    params: { name: "A node or peer, such as lnd-1 or alice." },
+    body: z.object(nodeSettings),
+    bodyName: "NodeChanges",
+    reply: ref("NodeDetails"),
+    errors: [404, 409],
+    async handle({ lab, params }, changes) {
+      if (Object.keys(changes).length === 0) {
+        throw new BadRequestError("expected at least one of alias, version and flags");
+      }
+      return describeNode(lab, await requireLab(lab).setNode(params.name, toNodeOptions(changes)));
+    },
+  }),
+  route("DELETE /api/channels/{point}", {
+    summary: "Closes a channel, and mines the blocks that confirm the close.",
+    params: { point: "The channel point, TXID:INDEX." },
+    query: z.object({
+      force: z
+        .union([flag, z.literal("always")], "true, false or always")
+        .default(false)
+        .describe(`${forceText} With always, force closes any channel.`),
+      by: z
+        .string()
+        .optional()
+        .describe("The side that closes it. Default: the funder, if it is online."),
+      confirmed: flag
+        .default(true)
+        .describe("With false, the channel stays closing until someone mines."),
+    }),
+    reply: ref("ClosedChannel"),
+    errors: [404, 409],
+    handle: ({ lab, params }, options) => requireLab(lab).closeChannel(params.point, options),
+  }),
+];
+
+function requireLab(lab: RunningLab | undefined): RunningLab {
+  if (lab !== undefined) return lab;
+  throw new ConflictError("this route needs a lab that was started with `leaderlab up`");
+}
+
+function describeNode(lab: RunningLab | undefined, { name }: LabNode) {
+  return lab?.nodes.describe().find((node) => node.name === name);
+}
+
+function toNodeOptions({ alias, version, flags }: NodeChanges) {
+  return { alias, lndVersion: version, lndFlags: flags };
+}

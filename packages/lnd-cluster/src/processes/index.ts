@@ -1,0 +1,16 @@
+export { SpawnError } from "./explain-spawn-error.ts";
+export { allocatePort, findFreePort } from "./ports.ts";
+export {
+  type ExitStatus,
+  killAllGroups,
+  ProcessGroup,
+  type ProcessGroupOptions,
+  startWatchdog,
+} from "./process-group.ts";
+export {
+  findDetachedDescendants,
+  type ProcessInfo,
+  readThreadCpuWaitsMs,
+  stillExists,
+  waitUntilGone,
+} from "./process-tree.ts";
