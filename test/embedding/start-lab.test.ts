@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { parseEnv } from "node:util";
-import type { LabOptions } from "@leaderlab/lab";
 import { startLab } from "@leaderlab/lab";
 import { runToEnd } from "../harness/child-process.ts";
 import { addInvoice, callRest, readBalance } from "../harness/lab-app.ts";
@@ -128,18 +127,6 @@ test("a lab with a dir reopens with its settings, and env is its .env", async ()
   );
   await lab.advance("1m");
   assert.equal(lab.status().height, Number(height) + 1);
-});
-
-test("an error names the option, not the flag", async () => {
-  for (const [options, message] of [
-    [{ node: 2 }, /there is no option node; did you mean nodes/],
-    [{ nodes: 51 }, /startLab: nodes must be a whole number from 0 to 50/],
-    [{ channels: ["lnd:bob=50000"] }, /startLab: `channels` names bob; add it to `peers`/],
-    [{ proxy: true }, /startLab: `proxy` needs a cluster/],
-    [{ lndVersion: "9" }, /startLab: `lndVersion` takes/],
-  ] as const) {
-    await assert.rejects(startLab(options as LabOptions), message);
-  }
 });
 
 test("a stopped lab, and one that failed to start, leave no file, port or timer", async () => {

@@ -6,6 +6,15 @@
 
 export { startLab } from "@leaderlab/lab";
 
-// The types of its argument and result.
+// The types of its argument and result, and of what the lab's methods return.
 
-export type { Lab, LabNode, LabOptions } from "@leaderlab/lab";
+export type {
+  ClosedChannel,
+  Lab,
+  LabNode,
+  LabOptions,
+  LabProcess,
+  LabStatus,
+  RemovedPeer,
+} from "@leaderlab/lab";
+export type { ActiveFault, InvariantReport } from "@leaderlab/lnd-cluster";

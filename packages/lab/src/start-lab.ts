@@ -1,10 +1,11 @@
-import { requireRealNextTick } from "@leaderlab/clock";
-import { type ApiServer, startApiServer } from "./api/api-server.ts";
+import { createSystemRandom, requireRealNextTick } from "@leaderlab/clock";
+import { createRealClock } from "@leaderlab/clock/real";
+import { launchLab } from "./launch-lab.ts";
+import { LabError, OptionError } from "./messages/lab-error.ts";
+import { spellOption } from "./messages/lab-message.ts";
+import { labDefaults } from "./options/lab-defaults.ts";
 import type { LabOptions } from "./options/lab-options.ts";
-import { listCertificateHosts } from "./options/listen-hosts.ts";
 import type { Lab } from "./running/lab.ts";
-import { type CommandContext, launchLab } from "./running/launch-lab.ts";
-import type { RunningLab } from "./running/running-lab.ts";
 
 /**
  * Starts a lab in this process, and resolves when it serves. By default it is what `leaderlab up
@@ -19,43 +20,20 @@ import type { RunningLab } from "./running/running-lab.ts";
  * await lab.node("lnd").kill();
  * await lab.counterparty.pay(invoice, { wait: true });
  */
-export function startLab(options?: LabOptions): Promise<Lab>;
-/** @internal Commands pass their terminal and their defaults. */
-export function startLab(options: LabOptions, context: CommandContext): Promise<RunningLab>;
-export async function startLab(
-  options?: LabOptions,
-  context?: CommandContext,
-): Promise<RunningLab> {
+export async function startLab(options?: LabOptions): Promise<Lab> {
   requireRealNextTick();
-  // `array.map(startLab)` passes an index.
-  return launchLab(options, serveApi, typeof context === "object" ? context : undefined);
-}
-
-async function serveApi(lab: RunningLab): Promise<ApiServer> {
-  const { cluster, nodes, settings, deps } = lab;
-  const { webPort, hasWeb: hasPage, apiListen: host, listen, isTransient, given } = settings;
-  const dir = nodes.deps.stored?.paths.dir;
-  const connection = {
-    listen,
-    dir,
-    hosts: listCertificateHosts(settings),
-    bitcoind: deps.bitcoind,
-  };
-  const options = {
-    cluster,
-    network: nodes.network,
-    lab,
-    clock: deps.realClock,
-    hasPage,
-    host,
-    connection,
-  };
-  try {
-    return await startApiServer({ ...options, port: isTransient ? 0 : webPort });
-  } catch (error) {
-    const isInUse = (error as NodeJS.ErrnoException).code === "EADDRINUSE";
-    // Without a page or a chosen port, any port will do, so that several labs can run at once.
-    if (!isInUse || hasPage || given.port !== undefined || dir !== undefined) throw error;
-    return startApiServer({ ...options, port: 0 });
-  }
+  const warn = (message: string) => process.emitWarning(message, "leaderlab");
+  const lab = await launchLab(options, {
+    defaults: labDefaults.test,
+    clock: createRealClock(),
+    random: createSystemRandom(),
+    spell: spellOption,
+    warn,
+    isUnattended: true,
+  }).catch((error) => {
+    if (!(error instanceof LabError)) throw error;
+    throw new (error instanceof OptionError ? TypeError : Error)(`startLab: ${error.message}`);
+  });
+  void lab.stopping.then((error) => error instanceof Error && warn(error.message));
+  return lab;
 }

@@ -56,6 +56,7 @@ export type { ClusterProxy, ProxySnapshot } from "./cluster/cluster-proxy.ts";
 export { controlEtcd } from "./cluster/control-etcd.ts";
 export type { EtcdProcess } from "./cluster/etcd-process.ts";
 export { findLeader, isServing, toLabNode } from "./cluster/find-leader.ts";
+export { toNodeName } from "./cluster/node-name.ts";
 export { isHeld } from "./cluster/pause-when-serving.ts";
 export {
   type ClusterSnapshot,

@@ -30,6 +30,7 @@ export { type ClusterNode, NodeStateError } from "./cluster/cluster-node.ts";
 export type { MemoryClusterOptions } from "./cluster/cluster-options.ts";
 export type { ServerProcess } from "./cluster/cluster-process.ts";
 export { findLeader } from "./cluster/find-leader.ts";
+export { toNodeName } from "./cluster/node-name.ts";
 export type { CommonClusterOptions } from "./cluster/start-cluster.ts";
 export { startInTurn } from "./cluster/start-in-turn.ts";
 export {

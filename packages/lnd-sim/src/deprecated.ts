@@ -18,3 +18,7 @@ export {
   /** @deprecated Use `SimulationOverrides`. */
   SimulationOverrides as Knobs,
 } from "@leaderlab/lnd-node";
+export type {
+  /** @deprecated Use `CallableNode`. */
+  CallableNode as LabNode,
+} from "./embedded/lab-network.ts";

@@ -77,6 +77,7 @@ export {
   KnobError,
   type KnobSettings,
   Knobs,
+  type LabNode,
   parseKnobChanges,
   plainKnobs,
   type StretchSecret,
@@ -108,10 +109,10 @@ export {
 } from "./embedded/counterparty/errors.ts";
 export type { CounterpartyDeps, CounterpartyNode } from "./embedded/counterparty/lab.ts";
 export {
+  type CallableNode,
   type ChannelOrder,
   isLabRefusal,
   LabNetwork,
-  type LabNode,
 } from "./embedded/lab-network.ts";
 export type { LndHistory } from "./embedded/lnd-history.ts";
 export { nodeOptionTable } from "./embedded/option-tables.ts";

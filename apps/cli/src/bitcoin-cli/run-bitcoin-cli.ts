@@ -7,7 +7,7 @@ import {
   LabFolderError,
   readRunningLab,
 } from "@leaderlab/lab/folder";
-import { CommandError } from "../command-line/usage-error.ts";
+import { CommandError, toCommandError } from "../command-line/usage-error.ts";
 import { getApiUrl, LabApi } from "../lab/lab-api.ts";
 import { takeFlags } from "../lab/take-flags.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
@@ -26,7 +26,8 @@ export async function runBitcoinCliCommand(
   try {
     const defaults = dir === undefined ? await findBitcoind(api, rest, terminal) : watchLab(dir);
     return { code: await runBitcoinCli(rest, { ...terminal, defaults }) };
-  } catch (error) {
+  } catch (thrown) {
+    const error = toCommandError(thrown);
     if (!(error instanceof CommandError)) throw error;
     terminal.err(`error: ${error.message}\n`);
     return { code: 1 };
@@ -68,7 +69,7 @@ function readEnvironment({ env }: Terminal): BitcoindInfo {
 
 /** Returns a function that reads the lab's connection, or says why the lab is not ready. */
 function watchLab(dir: string): () => Promise<BitcoindInfo | string> {
-  if (dir === "") throw new LabFolderError("expected --dir FOLDER, such as --dir .lab");
+  if (dir === "") throw new CommandError("expected --dir FOLDER, such as --dir .lab");
   return async () => {
     const lab = await readRunningLab(dir).catch((error: unknown) => {
       if (error instanceof LabFolderError) return error.message;
@@ -76,7 +77,7 @@ function watchLab(dir: string): () => Promise<BitcoindInfo | string> {
     });
     if (typeof lab === "string") return lab;
     if (lab.bitcoind) return lab.bitcoind;
-    throw new LabFolderError(
+    throw new CommandError(
       `the lab in ${dir} serves no JSON-RPC; restart it without --no-bitcoind`,
     );
   };

@@ -3,7 +3,7 @@ import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { type Flag, type Flags, type FlagValues, listVisibleFlags } from "./flag.ts";
 import { type CommandHelp, formatHelp, formatShortUsage } from "./format-help.ts";
 import { findSimilarWord } from "./suggestion.ts";
-import { InputError, UsageError } from "./usage-error.ts";
+import { InputError, toCommandError, UsageError } from "./usage-error.ts";
 
 /**
  * Defines a command's arguments. Parsing, `--help`, shell completion and usage errors are all
@@ -41,7 +41,7 @@ export function defineCommand<FlagSet extends Flags, Options>(
       if (error instanceof UsageError && !(error instanceof InputError)) {
         error.usage = formatShortUsage(line);
       }
-      throw error;
+      throw toCommandError(error);
     }
   };
   return Object.assign(command, { line: line as unknown as CommandLine<Flags, unknown> });
@@ -68,10 +68,14 @@ export function readFlagValues<FlagSet extends Flags, Options>(
   positionals: readonly string[] = [],
   spellings?: ReadonlyMap<string, string>,
 ): Options {
-  const entries = Object.entries(flags).map(([name, flag]) => {
-    return [name, flag.read(values.get(name) ?? [], spellings?.get(name) ?? name)] as const;
-  });
-  return read(Object.fromEntries(entries) as FlagValues<FlagSet>, positionals, values);
+  try {
+    const entries = Object.entries(flags).map(([name, flag]) => {
+      return [name, flag.read(values.get(name) ?? [], spellings?.get(name) ?? name)] as const;
+    });
+    return read(Object.fromEntries(entries) as FlagValues<FlagSet>, positionals, values);
+  } catch (error) {
+    throw toCommandError(error, UsageError);
+  }
 }
 
 /** Throws a UsageError with a suggestion if an unknown flag resembles a flag or an argument. */

@@ -1,4 +1,5 @@
-import { InputError } from "@leaderlab/options";
+import { LabError, OptionError, spellFlag } from "@leaderlab/lab/messages";
+import { CommandError, InputError } from "@leaderlab/options";
 
 export { CommandError, InputError, UsageError } from "@leaderlab/options";
 
@@ -8,4 +9,10 @@ export { CommandError, InputError, UsageError } from "@leaderlab/options";
  */
 export class SaveError extends InputError {
   override readonly name = "SaveError";
+}
+
+/** Converts a lab's error, whose options become flags. Any other error is returned as it is. */
+export function toCommandError(error: unknown, BadInput = InputError): unknown {
+  if (!(error instanceof LabError)) return error;
+  return new (error instanceof OptionError ? BadInput : CommandError)(error.describe(spellFlag));
 }

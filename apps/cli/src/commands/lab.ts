@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { getLabPaths, LabFolderError, LabInUseError, readLabDir } from "@leaderlab/lab/folder";
+import { spellFlag } from "@leaderlab/lab/messages";
 import { type Command, defineCommand } from "../command-line/command-line.ts";
 import { anyString, type Flags, type FlagValues, flag, toggle } from "../command-line/flag.ts";
 import { CommandError, UsageError } from "../command-line/usage-error.ts";
@@ -103,6 +104,6 @@ async function runInFolder(
   } catch (error) {
     if (!(error instanceof LabFolderError)) throw error;
     const { state } = getLabPaths(dir);
-    throw new CommandError(error.message, existsSync(state) ? undefined : 2);
+    throw new CommandError(error.describe(spellFlag), existsSync(state) ? undefined : 2);
   }
 }

@@ -5,7 +5,6 @@ import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 import { type Clock, createVirtualClock, settle, type Timer } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { buildNetworkPlan, explainListenError } from "@leaderlab/lab";
 import { parseTimeline, timelineHeaderLine } from "@leaderlab/lnd-cluster";
 import { parseLndConfig, type WalletState } from "@leaderlab/lnd-sim";
 import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
@@ -13,7 +12,6 @@ import { ProcessGroup } from "@leaderlab/race/run";
 import { isReady, splitReadyFile } from "../lnd/ready-node.ts";
 import { runAt, startAt } from "../testing/fake-terminal.ts";
 import { occupyPort, tempFolder } from "../testing/fixtures.ts";
-import type { UpOptions } from "../up/up-options.ts";
 
 const real = createRealClock();
 const timers: Timer[] = [];
@@ -100,7 +98,11 @@ test("up names what keeps it from starting, and the flag to change", async (t) =
     [`--etcd-port=${port}`, taken("--etcd-port"), 1],
     [`--timeline=${tempFolder(t)}/none/run.jsonl`, "--timeline: ", 2],
     [`--etcd=127.0.0.1:${port}`, `etcd at 127.0.0.1:${port} does not answer: `, 1],
-    ["--lnd-flag=nonsense", "--lnd-flag: failed to load config: unknown flag `nonsense'", 2],
+    [
+      "--lnd-flag=nonsense",
+      "lnd rejects its flags: failed to load config: unknown flag `nonsense'",
+      2,
+    ],
   ] as const) {
     const virtual = createVirtualClock();
     const { terminal, ended } = startAt(up(`--nodes=0 ${flags}`), { clock: virtual });
@@ -251,33 +253,20 @@ test("upgrade runs a program on a fresh node of each version, kills it at its ti
   assert.equal(existsSync(folder), false);
 });
 
-test("a port of the proxy or of a node that cannot be opened is named with its own flag", async (t) => {
-  const options = { proxy: { grpcPort: 1, restPort: 2, adminPort: 3 } } as UpOptions;
-  assert.equal(
-    explainListenError({ code: "EACCES", port: 2 }, options),
-    "cannot listen on port 2 (EACCES); choose another one with --proxy-ports",
-  );
-  assert.equal(explainListenError({ code: "ENOSPC" }, options), undefined);
+test("a node's port that is in use is named with its own flag", async (t) => {
   const port = await occupyPort(t);
   const { stderr } = await runAt(up(`--nodes=1 --rest-port=${port}`), { clock });
   assert.match(stderr, new RegExp(`port ${port} is in use; choose another one with --rest-port`));
 });
 
-test("a network file adds to the peers and channels of the command line", (t) => {
-  const file = join(tempFolder(t), "network.yaml");
-  const channel = { from: "lnd", to: "bob", capacity: 100_000, pushed: 0 };
-  const given = { peers: ["alice"], channels: [channel], mineEveryMs: undefined, file };
-  assert.throws(() => buildNetworkPlan(given), { name: "InputError", message: /cannot read/ });
-  writeFileSync(file, "peers: 7");
-  assert.throws(() => buildNetworkPlan(given), { name: "InputError", message: /network\.yaml:1/ });
-  writeFileSync(file, "peers: [carol]");
-  assert.throws(() => buildNetworkPlan(given), /a channel names bob, which is not among the peers/);
-  writeFileSync(file, "peers: [alice, bob]\nmineEvery: 1s");
-  const plan = { peers: ["alice", "bob"], channels: [channel], mineEveryMs: 1000 };
-  assert.deepEqual(buildNetworkPlan(given), plan);
-  assert.deepEqual(buildNetworkPlan({ ...given, mineEveryMs: 10 }), { ...plan, mineEveryMs: 10 });
-  assert.throws(
-    () => buildNetworkPlan({ ...given, mineEveryMs: 9 }),
-    /--mine-every takes 10ms or longer/,
-  );
+test("a lab's errors name flags, whether they arise before or during its start", async () => {
+  for (const [flags, message] of [
+    ["--fence --nodes=1", /--fence needs --nodes 2 or more\n\nusage/i],
+    ["--no-election", /--no-election requires --db postgres/],
+    ["--peer --lnd-flag=--lnddir=shared", /share their files.*use --dir\.\n$/],
+  ] as const) {
+    const { ending, stderr } = await runAt(up(flags), { clock });
+    assert.deepEqual(ending, { code: 2 });
+    assert.match(stderr, message);
+  }
 });

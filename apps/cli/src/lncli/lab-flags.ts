@@ -1,5 +1,6 @@
 import type { LabStatus } from "@leaderlab/lab";
-import { LabFolderError, readRunningLab } from "@leaderlab/lab/folder";
+import { readRunningLab } from "@leaderlab/lab/folder";
+import { CommandError } from "../command-line/usage-error.ts";
 import { tryReadStatus } from "../lab/find-lab.ts";
 import { getApiUrl, LabApi } from "../lab/lab-api.ts";
 import { takeFlags } from "../lab/take-flags.ts";
@@ -10,7 +11,7 @@ const macaroonTimeoutSeconds = 10 * 365 * 24 * 3600;
 
 /**
  * Replaces `--dir FOLDER`, `--api URL` and `--node NAME`, which lncli does not have, with lncli's own
- * connection flags. Rejects with a CommandError.
+ * connection flags. Rejects with a CommandError or a LabFolderError.
  */
 export async function expandLabFlags(
   argv: readonly string[],
@@ -20,7 +21,7 @@ export async function expandLabFlags(
   // A lab's clock may have been advanced far beyond the minute for which lncli binds its macaroon.
   const rest = [`--macaroontimeout=${macaroonTimeoutSeconds}`, ...given];
   const { dir, api = getApiUrl(env), node } = values;
-  if (dir === "") throw new LabFolderError("expected --dir FOLDER, such as --dir .lab");
+  if (dir === "") throw new CommandError("expected --dir FOLDER, such as --dir .lab");
   if (dir === undefined) {
     const { nodes, leader } = await new LabApi(api).get<LabStatus>("lab");
     return toNodeArguments({ network: "regtest", proxy: null, nodes, leader }, node, rest);

@@ -1,6 +1,6 @@
 import { runLncli as run } from "@leaderlab/lncli";
 import { thisMachine } from "@leaderlab/lncli/this-machine";
-import { CommandError } from "../command-line/usage-error.ts";
+import { CommandError, toCommandError } from "../command-line/usage-error.ts";
 import { type ExitStatus, exitBySignal, firstSignal, type Terminal } from "../terminal/terminal.ts";
 
 /** Follows lncli's own help, which does not know these flags. */
@@ -35,7 +35,8 @@ export async function runLncliCommand(
   const { expandLabFlags } = await import("./lab-flags.ts");
   try {
     return await runLncli(await expandLabFlags(argv, terminal), terminal);
-  } catch (error) {
+  } catch (thrown) {
+    const error = toCommandError(thrown);
     if (!(error instanceof CommandError)) throw error;
     terminal.err(`[lncli] ${error.message}\n`);
     return { code: 1 };

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { getDefaultNode, LabFolderError, type LabInfo, type NodeInfo } from "@leaderlab/lab/folder";
+import { getDefaultNode, type LabInfo, type NodeInfo } from "@leaderlab/lab/folder";
+import { CommandError } from "../command-line/usage-error.ts";
 
 /** The global flags of lncli that say where a node and its files are. */
 const locationFlags = /^(rpcserver|lnddir|tlscertpath|macaroonpath|network|n)$/;
@@ -16,14 +17,14 @@ interface LabAddresses extends Pick<LabInfo, "network" | "nodes" | "proxy"> {
 /** Returns the leader, through the proxy if there is one, or else the first node. */
 function getOwnNode(lab: LabAddresses): NodeInfo {
   if (lab.nodes.length === 0)
-    throw new LabFolderError("this lab has no nodes; add one with `leaderlab add-peer`");
+    throw new CommandError("this lab has no nodes; add one with `leaderlab add-peer`");
   return lab.nodes.find(({ name }) => name === lab.leader) ?? getDefaultNode(lab);
 }
 
 /**
  * Returns the arguments with which lncli calls a node of a lab. A script that was written for
  * containers passes its own `--lnddir`, `--rpcserver` and so on, which the lab's values replace.
- * Throws a LabFolderError.
+ * Throws a CommandError.
  */
 export function toNodeArguments(
   lab: LabAddresses,
@@ -33,7 +34,7 @@ export function toNodeArguments(
   const { given, rest } = takeLocationFlags(argv);
   const network = given.get("network") ?? lab.network;
   if (network.toLowerCase() !== lab.network) {
-    throw new LabFolderError(`a lab runs on ${lab.network}, not ${network}; leave out --network`);
+    throw new CommandError(`a lab runs on ${lab.network}, not ${network}; leave out --network`);
   }
   const server = name === undefined ? given.get("rpcserver") : undefined;
   const node = server === undefined ? findByName(lab, name) : findByAddress(lab, server);
@@ -76,7 +77,7 @@ function findByName(lab: LabAddresses, name: string | undefined): NodeInfo {
   const node = isDefault ? getOwnNode(lab) : lab.nodes.find((other) => other.name === name);
   if (node !== undefined) return node;
   const names = lab.nodes.map((other) => other.name).join(", ");
-  throw new LabFolderError(`there is no node ${name}; the nodes are ${names}`);
+  throw new CommandError(`there is no node ${name}; the nodes are ${names}`);
 }
 
 /** Finds the node that `--rpcserver` means: by its name as the host, or by its port on loopback. */

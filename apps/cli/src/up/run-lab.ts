@@ -1,10 +1,16 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { electionPrefix, LogFile, type RunningLab, startLab } from "@leaderlab/lab";
+import { electionPrefix, type LaunchedLab, LogFile, launchLab } from "@leaderlab/lab";
+import { spellFlag } from "@leaderlab/lab/messages";
 import type { Cluster, ClusterNode, TimelineEvent } from "@leaderlab/lnd-cluster";
 import { removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import { toGrpcHost } from "@leaderlab/rpc";
-import { CommandError, InputError, UsageError } from "../command-line/usage-error.ts";
+import {
+  CommandError,
+  InputError,
+  toCommandError,
+  UsageError,
+} from "../command-line/usage-error.ts";
 import { addFolderToError } from "../files/folder-error.ts";
 import { checkTimelineFile, recordTimeline } from "../files/record-timeline.ts";
 import { version } from "../process/version.ts";
@@ -34,25 +40,27 @@ export async function runLab(
   const interrupted = firstSignal(terminal).then(() => undefined);
   const warn = (problem: string) => terminal.err(`leaderlab up: ${escapeStrings(problem)}\n`);
   terminal.onExit(removeRunFolders);
-  let lab: RunningLab | undefined;
+  let lab: LaunchedLab | undefined;
   try {
-    lab = await startLab(given, { defaults, clock, random, warn, isUnattended, interrupted });
+    const context = { defaults, clock, random, spell: spellFlag, warn, isUnattended, interrupted };
+    lab = await launchLab(given, context);
     const { cluster } = lab;
     if (timelinePath !== undefined)
       recordTimeline(cluster.timeline, { path: timelinePath, clock, onProblem: warn });
     printBanner(lab, options, terminal);
     // A peer's log ends with .log, so none can have this name.
-    onReady(new LogFile(join(lab.nodes.deps.paths.logs, "leaderlab.out"), warn));
+    onReady(new LogFile(join(lab.logsFolder, "leaderlab.out"), warn));
     printEvents(cluster, options, terminal);
     if (keys !== undefined && !options.isJson) {
       const webUrl = options.hasWeb ? lab.apiUrl : undefined;
       terminal.onExit(listenToKeys(keys, { cluster, webUrl, openPage, out }));
     }
-    const failure = await Promise.race([interrupted, lab.deps.stopping]);
+    const failure = await Promise.race([interrupted, lab.stopping]);
     if (failure !== undefined) throw failure;
     if (!options.isJson) out("\n  stopping …\n");
     return { code: 0 };
-  } catch (error) {
+  } catch (thrown) {
+    const error = toCommandError(thrown);
     if (error instanceof UsageError) throw error;
     if (error instanceof CommandError) throw new CommandError(escapeStrings(error.message));
     throw addFolderToError(error, given.dir ?? tmpdir());
@@ -62,11 +70,10 @@ export async function runLab(
 }
 
 /** Prints the startup banner, or with `--json` the `ready` line. */
-function printBanner(lab: RunningLab, options: UpOptions, terminal: Terminal): void {
-  const { cluster, nodes, apiUrl } = lab;
-  const { peers } = nodes;
-  const { lightning, stored, paths } = nodes.deps;
-  const bitcoindUrl = lab.deps.bitcoind?.url;
+function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): void {
+  const { cluster, apiUrl, bitcoindUrl, logsFolder, isNew } = lab;
+  const { dir, envPath, nodes } = lab.status();
+  const peers = cluster.peers.nodes;
   const snapshot = cluster.snapshot();
   const readyInMs = terminal.clock.now() - terminal.startedMs;
   const webUrl = options.hasWeb ? apiUrl : undefined;
@@ -80,8 +87,8 @@ function printBanner(lab: RunningLab, options: UpOptions, terminal: Terminal): v
       webUrl,
       apiUrl,
       bitcoindUrl,
-      dir: stored?.paths.dir,
-      envPath: paths.env,
+      dir: dir ?? undefined,
+      envPath,
       ...snapshot,
       nodes: snapshot.nodes.map((node) => ({ ...node, grpcHost: toGrpcHost(node.rpcAddress) })),
       proxy: snapshot.proxy && {
@@ -110,13 +117,13 @@ function printBanner(lab: RunningLab, options: UpOptions, terminal: Terminal): v
     isEmbeddedPostgres,
     hasFence: options.hasFence,
     electionPrefix,
-    lightning,
-    nodes: nodes.describe(),
-    logsFolder: paths.logs,
-    envPath: paths.env,
+    lightning: cluster.lightning,
+    nodes,
+    logsFolder,
+    envPath,
     isDetached: options.isDetached,
     listen: options.listen,
-    ...(stored && { stored: { dir: options.dir ?? "", isNew: stored.isNew } }),
+    ...(options.dir !== undefined && { stored: { dir: options.dir, isNew } }),
     hasKeys: terminal.keys !== undefined,
   };
   terminal.out(renderBanner(info, style, terminal.columns));

@@ -1,4 +1,5 @@
-import { startLab } from "@leaderlab/lab";
+import { launchLab } from "@leaderlab/lab";
+import { spellFlag } from "@leaderlab/lab/messages";
 import { labDefaults } from "@leaderlab/lab/options";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -13,8 +14,8 @@ export async function withTransientLab<T>(
   work: (apiUrl: string) => Promise<T>,
 ): Promise<T> {
   const warn = (problem: string) => err(`leaderlab: ${escapeStrings(problem)}\n`);
-  const context = { defaults: labDefaults.stored, clock, random, warn };
-  const lab = await startLab(
+  const context = { defaults: labDefaults.stored, clock, random, spell: spellFlag, warn };
+  const lab = await launchLab(
     { dir, web: false },
     { ...context, isUnattended: false, isTransient: true },
   );

@@ -1,11 +1,12 @@
 import { rm } from "node:fs/promises";
-import { isSetByLab, startLab } from "@leaderlab/lab";
+import { isSetByLab, launchLab } from "@leaderlab/lab";
+import { spellFlag } from "@leaderlab/lab/messages";
 import { labDefaults } from "@leaderlab/lab/options";
 import { killAllGroups, ProcessGroup, SpawnError } from "@leaderlab/lnd-cluster/processes";
 import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import { readUsage, usageVariable, versionVariable } from "@leaderlab/lnd-sim/versions";
 import { wrapText } from "@leaderlab/options";
-import { InputError } from "../command-line/usage-error.ts";
+import { InputError, toCommandError } from "../command-line/usage-error.ts";
 import type { ChosenVersion } from "../lnd/version-flag.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import {
@@ -78,12 +79,13 @@ async function runOnVersion(
   const { clock, random } = terminal;
   const defaults = { ...labDefaults.test, alias: "lnd" };
   // The report explains the calls that fail, so the lab's own hints would only repeat it.
-  const labContext = { defaults, clock, random, warn() {}, isUnattended: true };
+  const labContext = { defaults, clock, random, spell: spellFlag, warn() {}, isUnattended: true };
   const labOptions = {
     lndVersion: version,
     lndFlags: options.lndFlags.filter((flag) => !isSetByLab(flag)),
   };
-  const lab = await startLab(labOptions, labContext).catch(({ message }: Error) => {
+  const lab = await launchLab(labOptions, labContext).catch((error) => {
+    const { message } = toCommandError(error) as Error;
     const [reason] = /failed to load config.*/s.exec(message) ?? [];
     if (reason !== undefined) return reason;
     throw new InputError(`cannot start lnd: ${message}`);
@@ -107,7 +109,7 @@ async function runOnVersion(
     };
     terminal.err(`Running ${options.command[0]} against lnd ${version} …\n`);
     const failure = await runProgram(env, context);
-    const providedNodeUsage = [...new Set([...nodes, ...lab.nodes.peers])].map((node) =>
+    const providedNodeUsage = [...new Set([...nodes, ...lab.cluster.peers.nodes])].map((node) =>
       node.history.usage(),
     );
     try {

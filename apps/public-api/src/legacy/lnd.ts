@@ -70,7 +70,7 @@ export {
   type LabLndNetwork,
   /** @deprecated Internal to leaderlab. */
   LabNetwork,
-  /** @deprecated Internal to leaderlab. */
+  /** @deprecated Internal to leaderlab. For a node of `startLab`, import `LabNode` from `leaderlab`. */
   type LabNode,
   /** @deprecated Internal to leaderlab. */
   LabStore,

@@ -1,5 +1,6 @@
 import { basename } from "node:path";
 import { faultKind, isPeerLink, parseLinkName } from "@leaderlab/lnd-cluster/faults";
+import { toNodeName } from "@leaderlab/lnd-cluster/memory";
 import {
   type EventPattern,
   type Expectation,
@@ -111,7 +112,7 @@ function hasLink(text: string, { nodes, proxy, database, etcdMembers = 1 }: Scen
   const link = parseLinkName(text);
   if (link === undefined) return false;
   if (isPeerLink(link)) return etcdMembers > 1;
-  const names = ["lnd", ...Array.from({ length: nodes }, (_value, index) => `lnd-${index + 1}`)];
+  const names = ["lnd", ...Array.from({ length: nodes }, (_value, index) => toNodeName(index))];
   const proxies = proxy ? ["proxy"] : [];
   const clientsByServer = new Map([
     ["etcd", [...names, ...proxies]],

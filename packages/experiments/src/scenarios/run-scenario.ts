@@ -1,7 +1,13 @@
 import { formatSeconds, parseDuration } from "@leaderlab/clock";
 import type { ActiveFault, FaultSpec } from "@leaderlab/lnd-cluster/faults";
 import type { Cluster, CommonClusterOptions } from "@leaderlab/lnd-cluster/memory";
-import { EtcdPrograms, findLeader, NodeCalls, withLeaderName } from "@leaderlab/lnd-cluster/memory";
+import {
+  EtcdPrograms,
+  findLeader,
+  NodeCalls,
+  toNodeName,
+  withLeaderName,
+} from "@leaderlab/lnd-cluster/memory";
 import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { awaitEvent } from "@leaderlab/lnd-cluster/state";
 import { clusterName, createChainNetwork } from "@leaderlab/lnd-sim";
@@ -19,7 +25,6 @@ const defaultAwaitTimeoutMs = 120_000;
 /** Returns the cluster options that a scenario needs, for either runtime. */
 export function scenarioCluster(scenario: Scenario): CommonClusterOptions {
   const { wrongPassword = [], noPasswordFile = [], peers = [] } = scenario;
-  const nodeName = (index: number) => `lnd-${index + 1}`;
   return {
     nodes: scenario.nodes,
     sessionTtlSeconds: Math.round((parseDuration(scenario.ttl) ?? 0) / 1000),
@@ -29,11 +34,11 @@ export function scenarioCluster(scenario: Scenario): CommonClusterOptions {
     ...(scenario.database !== undefined && { database: scenario.database }),
     ...(scenario.fence && { fence: true }),
     ...(scenario.proxy && { proxy: { timings: { checkIntervalMs: 2000 } } }),
-    lndFlags: (index) => scenarioFlags(scenario, nodeName(index)),
+    lndFlags: (index) => scenarioFlags(scenario, toNodeName(index)),
     ...(peers.length > 0 && { createLightning: createChainNetwork }),
     hosts: (index) => ({
-      ...(wrongPassword.includes(nodeName(index)) && { unlockPassword: "mistyped" }),
-      ...(noPasswordFile.includes(nodeName(index)) && { hasPasswordFile: false }),
+      ...(wrongPassword.includes(toNodeName(index)) && { unlockPassword: "mistyped" }),
+      ...(noPasswordFile.includes(toNodeName(index)) && { hasPasswordFile: false }),
     }),
   };
 }

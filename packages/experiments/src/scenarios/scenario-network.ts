@@ -2,7 +2,7 @@ import type { Cluster } from "@leaderlab/lnd-cluster/memory";
 import { callNode, NodeStateError, networkOf, watchLedger } from "@leaderlab/lnd-cluster/memory";
 import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { awaitEvent } from "@leaderlab/lnd-cluster/state";
-import { clusterName, type LabNetwork, type LabNode } from "@leaderlab/lnd-sim";
+import { type CallableNode, clusterName, type LabNetwork } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { ParsedScenario, ScenarioStep } from "./scenario.ts";
 
@@ -87,7 +87,7 @@ export class ScenarioNetwork {
   }
 
   /** Looks up a node by name. The name `lnd` means the current leader. */
-  #node(name: string): LabNode {
+  #node(name: string): CallableNode {
     const allNodes = [...this.#network.nodes, ...this.#cluster.nodes];
     const found = allNodes.find((node) => node.name === name);
     if (found !== undefined) return found;

@@ -38,7 +38,8 @@ export function toFolderError(error: unknown, dir: string): LabFolderError | und
   const { cause, remedy, code, path = dir } = found;
   const detail = path === dir ? code : `${code} on ${path}`;
   return new LabFolderError(
-    `cannot use the lab folder ${dir}: ${cause} (${detail}). ${remedy}, or choose another --dir.`,
+    (spell) =>
+      `cannot use the lab folder ${dir}: ${cause} (${detail}). ${remedy}, or choose another ${spell("dir")}.`,
     { cause: found.error },
   );
 }
@@ -87,7 +88,9 @@ export function checkFolders(folders: readonly string[]): void {
     (path) => isPresent(path) && !statSync(path, { throwIfNoEntry: false })?.isDirectory(),
   );
   if (other === undefined) return;
-  throw new LabFolderError(`${other} is not a folder. Move it away, or choose another --dir.`);
+  throw new LabFolderError(
+    (spell) => `${other} is not a folder. Move it away, or choose another ${spell("dir")}.`,
+  );
 }
 
 /** Throws Node's error unless this process may read and write those of the paths that exist. */

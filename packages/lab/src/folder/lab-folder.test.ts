@@ -10,7 +10,7 @@ test("a new lab is refused if lnd would expand a variable in its path, and an ol
   const parent = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
   t.after(() => rmSync(parent, { recursive: true }));
   const dir = join(parent, "my lab$x");
-  await assert.rejects(LabFolder.claim(dir, createRealClock()), /Choose a --dir without \$/);
+  await assert.rejects(LabFolder.claim(dir, createRealClock()), /Choose a `dir` without \$/);
   assert.deepEqual(readdirSync(parent), []);
 
   const plain = await LabFolder.claim(join(parent, "price in $"), createRealClock());

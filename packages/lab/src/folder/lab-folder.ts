@@ -9,7 +9,7 @@ import {
   replaceFile,
 } from "@leaderlab/files";
 import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
-import { InputError } from "@leaderlab/options";
+import { OptionError } from "../messages/lab-error.ts";
 import { generatedHeader, writeEnvFile } from "./env-file.ts";
 import { checkFolders, checkWritable } from "./folder-problem.ts";
 import {
@@ -70,7 +70,8 @@ export class LabFolder {
     const { pid } = existsSync(paths.info) ? readJsonObject(paths.info) : {};
     const owner = typeof pid === "number" ? ` as process ${pid}` : "";
     throw new LabInUseError(
-      `the lab in ${paths.dir} is already running${owner}. Stop it first, or choose another --dir.`,
+      (spell) =>
+        `the lab in ${paths.dir} is already running${owner}. Stop it first, or choose another ${spell("dir")}.`,
     );
   }
 
@@ -123,12 +124,14 @@ export class LabFolder {
   }
 }
 
-/** Throws an InputError if `dir`, or a part of its path, is a file. */
+/** Throws an OptionError if `dir`, or a part of its path, is a file. */
 function rejectFile(dir: string): void {
   let path = dir;
   while (!existsSync(path) && dirname(path) !== path) path = dirname(path);
   if (!existsSync(path) || isFolder(path)) return;
-  throw new InputError(`${path} is not a folder. Move it away, or choose another --dir.`);
+  throw new OptionError(
+    (spell) => `${path} is not a folder. Move it away, or choose another ${spell("dir")}.`,
+  );
 }
 
 /**
@@ -139,7 +142,8 @@ function rejectVariables({ dir, manifest, database }: LabPaths): void {
   const isExpanded = cleanAndExpandPath(dir, { homeDir: "", variables: {} }) !== dir;
   if (!isExpanded || existsSync(manifest) || existsSync(database)) return;
   throw new LabFolderError(
-    `lnd would read the $ in ${dir} as a variable, and write its keys to another folder. Choose a --dir without $ in its path.`,
+    (spell) =>
+      `lnd would read the $ in ${dir} as a variable, and write its keys to another folder. Choose a ${spell("dir")} without $ in its path.`,
   );
 }
 
@@ -160,10 +164,10 @@ function rejectForeignFiles(paths: LabPaths): void {
   ];
   const [foreign] = checks.find(([path, isOurs]) => existsSync(path) && !isOurs()) ?? [];
   if (foreign === undefined) return;
-  const advice = isLab
-    ? "Move it away."
-    : "Move it away, or choose a new folder, such as --dir .lab.";
-  throw new LabFolderError(`${foreign} was not written by a lab, and is in the way. ${advice}`);
+  const problem = `${foreign} was not written by a lab, and is in the way. Move it away`;
+  throw new LabFolderError((spell) =>
+    isLab ? `${problem}.` : `${problem}, or choose a new folder, such as ${spell("dir", ".lab")}.`,
+  );
 }
 
 /** Only comments may precede the header. Anything else is a user's file with ours appended. */

@@ -1,7 +1,7 @@
 import { statSync } from "node:fs";
 import { decodeText, FileLimitError, readFile, replaceFile } from "@leaderlab/files";
 import type { ChannelOrder, LabStore } from "@leaderlab/lnd-sim";
-import { InputError } from "@leaderlab/options";
+import { OptionError } from "../messages/lab-error.ts";
 import { hasSignature, isPresent, readStart, setAside } from "./inspect-file.ts";
 import { LabFolderError, type LabPaths } from "./lab-paths.ts";
 
@@ -71,7 +71,8 @@ function parseManifest(
 ): LabManifest | undefined {
   if (typeof version === "number" && version > formatVersion) {
     throw new LabFolderError(
-      `the lab in ${dir} has format version ${version}, and this leaderlab reads up to ${formatVersion}. Upgrade leaderlab, or pass --fresh to delete the lab and start over.`,
+      (spell) =>
+        `the lab in ${dir} has format version ${version}, and this leaderlab reads up to ${formatVersion}. Upgrade leaderlab, or pass ${spell("fresh", true)} to delete the lab and start over.`,
     );
   }
   return version === formatVersion && isManifest(manifest) ? manifest : undefined;
@@ -119,7 +120,7 @@ export function readJsonObject(path: string): Readonly<Record<string, unknown>> 
     return { ...JSON.parse(decodeText(readFile(path, maxBytes))) };
   } catch (error) {
     if (error instanceof SyntaxError) return {};
-    throw error instanceof FileLimitError ? new InputError(`${path} is ${error.message}`) : error;
+    throw error instanceof FileLimitError ? new OptionError(`${path} is ${error.message}`) : error;
   }
 }
 

@@ -1,5 +1,5 @@
 import { join, resolve } from "node:path";
-import { CommandError, UsageError } from "@leaderlab/options";
+import { LabError, OptionError } from "../messages/lab-error.ts";
 
 /** The files of a lab folder, as absolute paths. */
 export interface LabPaths {
@@ -34,23 +34,19 @@ export function getLabPaths(dir: string): LabPaths {
 }
 
 /** A lab folder that cannot be used. The message says what to do. */
-export class LabFolderError extends CommandError {
+export class LabFolderError extends LabError {
   override readonly name = "LabFolderError";
-
-  constructor(message: string, options?: ErrorOptions) {
-    super(message);
-    this.cause = options?.cause;
-  }
 }
 
 /** Another process owns the lab folder. */
 export class LabInUseError extends LabFolderError {}
 
-/** Parses the value of `--dir`. */
+/** Parses the option `dir`. */
 export function readLabDir(text: string): string {
   // `.env` could not hold a path with a line break.
   if (text !== "" && !/\p{Cc}/u.test(resolve(text))) return text;
-  throw new UsageError(
-    "--dir takes a folder, such as .lab, without control characters in its path",
+  throw new OptionError(
+    (spell) =>
+      `${spell("dir")} takes a folder, such as .lab, without control characters in its path`,
   );
 }

@@ -86,7 +86,9 @@ function planClose(channel: Channel, nodes: LabNodes, { force, by }: CloseOption
     names.find((name) => !closers.includes(name)),
   );
   if (obstacle === undefined || force) return { closer, isForced: obstacle !== undefined };
-  throw conflict(`${subject} ${obstacle}, or pass --force to force close it.`);
+  throw conflict(
+    (spell) => `${subject} ${obstacle}, or pass ${spell("force", true)} to force close it.`,
+  );
 }
 
 /** Says why a channel cannot close cooperatively, and what to do about it. */

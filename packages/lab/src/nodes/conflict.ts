@@ -1,6 +1,13 @@
-import { CounterpartyError } from "@leaderlab/lnd-cluster";
+import { CounterpartyError } from "@leaderlab/lnd-sim";
+import { LabError } from "../messages/lab-error.ts";
+import type { LabMessage } from "../messages/lab-message.ts";
 
-/** Creates the error for a change that the lab's current state does not allow. The API answers 409. */
-export function conflict(message: string): CounterpartyError {
-  return new CounterpartyError("conflict", message);
+/**
+ * Creates the error for a change that the lab's state does not allow. Its cause lets the HTTP API
+ * spell the options in it as flags.
+ */
+export function conflict(message: LabMessage): CounterpartyError {
+  const cause = new LabError(message);
+  const error = new CounterpartyError("conflict", cause.message);
+  return typeof message === "string" ? error : Object.assign(error, { cause });
 }

@@ -1,7 +1,8 @@
+import { toNodeName } from "@leaderlab/lnd-cluster";
 import { formatRelease, masterRelease } from "@leaderlab/lnd-sim/versions";
-import { InputError } from "@leaderlab/options";
 import { tryListen } from "@leaderlab/rpc/ports";
 import { getPeerSlot, type LabManifest, type NodeSettings } from "../folder/lab-manifest.ts";
+import { OptionError } from "../messages/lab-error.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 import { listCertificateHosts, toCertificateFlags } from "../options/listen-hosts.ts";
 import { checkLndFlags, withExternalIp } from "../options/lnd-flags.ts";
@@ -64,14 +65,14 @@ export class LabLayout {
   /** Returns the flags that the lab adds to a node's command line. */
   listFlags(settings: NodeSettings, hasChain: boolean): readonly string[] {
     const certificateFlags = toCertificateFlags(listCertificateHosts(this.#options));
-    const dsn = this.#options.nodeDsns.find((_, index) => settings.name === `lnd-${index + 1}`);
+    const dsn = this.#options.nodeDsns.find((_, index) => settings.name === toNodeName(index));
     const dsnFlags = dsn === undefined ? [] : [`--db.postgres.dsn=${dsn}`];
     const flags = [...certificateFlags, ...dsnFlags, ...this.#listLndFlags(settings)];
     if (settings.slot !== undefined) return withExternalIp(flags, settings.slot + 1);
     return hasChain ? withExternalIp(flags, 0) : flags;
   }
 
-  /** Returns the alias and version that settings result in. Throws an InputError for a bad flag. */
+  /** Returns the alias and version that settings result in. Throws an OptionError for a bad flag. */
   resolve(settings: NodeSettings): ResolvedSettings {
     const lndFlags = this.#listLndFlags(settings);
     // Parsing takes milliseconds, and most nodes have the same flags.
@@ -83,15 +84,16 @@ export class LabLayout {
     return { ...resolved, alias: resolved.alias || (isPeer ? settings.name : "") };
   }
 
-  /** Throws an InputError if a node's own settings do not work with the lab's flags or version. */
+  /** Throws an OptionError if a node's own settings do not work with the lab's flags or version. */
   checkSettings(): void {
     for (const settings of this.#layout.nodeSettings ?? []) {
       try {
         this.resolve(settings);
       } catch (error) {
-        if (!(error instanceof InputError)) throw error;
-        throw new InputError(
-          `${error.message}. ${settings.name} has its own version or flags; change them with \`leaderlab set-node\`.`,
+        if (!(error instanceof OptionError)) throw error;
+        throw new OptionError(
+          (spell) =>
+            `${error.describe(spell)}. ${settings.name} has its own version or flags; change them with \`leaderlab set-node\`.`,
         );
       }
     }

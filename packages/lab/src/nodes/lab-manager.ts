@@ -1,8 +1,8 @@
 import type { Ledger } from "@leaderlab/ledger";
 import { CounterpartyError, findLeader } from "@leaderlab/lnd-cluster";
-import { InputError } from "@leaderlab/options";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { LabFolderError } from "../folder/lab-paths.ts";
+import { OptionError } from "../messages/lab-error.ts";
 import { checkCloser, closeChannels, findCloseObstacle, isLive } from "./close-channels.ts";
 import { conflict } from "./conflict.ts";
 import { findNode, startPeer } from "./control-node.ts";
@@ -48,13 +48,14 @@ export class LabManager {
       const slot = await layout.findFreeSlot();
       if (slot === undefined) {
         throw conflict(
-          "the ports after the lab's are in use. Move it with --rpc-port and --rest-port.",
+          (spell) =>
+            `the ports after the lab's are in use. Move it with ${spell("rpcPort")} and ${spell("restPort")}.`,
         );
       }
       const settings = this.#applyChanges({ name, slot }, changes);
       // A crash may have left the wallet of an earlier peer of this name.
       await stored?.discardPeer(name, { isReused: true }).catch((error) => {
-        throw error instanceof LabFolderError ? conflict(error.message) : error;
+        throw error instanceof LabFolderError ? conflict(error.describe) : error;
       });
       try {
         await nodes.startPeer(settings);
@@ -175,7 +176,7 @@ export class LabManager {
     try {
       this.#nodes.deps.layout.resolve(changed);
     } catch (error) {
-      throw error instanceof InputError ? new CounterpartyError("invalid", error.message) : error;
+      throw error instanceof OptionError ? new CounterpartyError("invalid", error.message) : error;
     }
     return changed;
   }

@@ -14,8 +14,8 @@ import {
 } from "@leaderlab/lnd-cluster";
 import {
   allowsDirectPayments,
+  type CallableNode,
   clusterName,
-  type LabNode,
   type LightningNetwork,
   setupCallKey,
 } from "@leaderlab/lnd-sim";
@@ -222,7 +222,7 @@ export class LabNodes {
   }
 }
 
-async function readPubkey(node: LabNode): Promise<string> {
+async function readPubkey(node: CallableNode): Promise<string> {
   const client = node.connect();
   try {
     const metadata = { macaroon: node.adminMacaroon, [setupCallKey]: "true" };

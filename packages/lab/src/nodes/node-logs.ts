@@ -9,6 +9,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import { visibleText } from "@leaderlab/options";
 import { quote } from "../folder/env-file.ts";
+import type { Spelling } from "../messages/lab-message.ts";
 import { LogFile } from "./log-file.ts";
 
 const maxLineLength = 2000;
@@ -22,6 +23,7 @@ export interface NodeLogsOptions {
   readonly clock: Pick<Clock, "unixNow">;
   /** Tells the user a hint or a problem. */
   readonly warn: (message: string) => void;
+  readonly spell: Spelling;
 }
 
 /** Writes a log file for each node, and tells the user once when a setting makes a call fail. */
@@ -52,11 +54,16 @@ export class NodeLogs {
 
   createMonitor(name: string): NodeMonitor {
     const write = this.#open(name);
+    const { spell } = this.#options;
     return {
       log: (level, subsystem, text) => {
         write(level, subsystem, text);
         if (text !== keysendOffText) return;
-        const fix = this.#describeFix(name, "--accept-keysend", "--lnd-flag=--accept-keysend");
+        const fix = this.#describeFix(
+          name,
+          spell("acceptKeysend", true),
+          "--lnd-flag=--accept-keysend",
+        );
         this.#hint(
           name,
           `${name} refused a keysend payment, as lnd does by default. ${fix}`,
@@ -67,9 +74,13 @@ export class NodeLogs {
         write(isFailure(call) ? "ERR" : "INF", "RPCS", formatCall(call));
         const { method, notice, olderVersion } = call;
         if (notice === null || olderVersion === undefined) return;
-        const flag = `--lnd-version ${olderVersion}`;
+        const fix = this.#describeFix(
+          name,
+          spell("lndVersion", olderVersion),
+          `--lnd-version ${olderVersion}`,
+        );
         const problem = `a client called ${method}, which ${name} does not have. ${notice.text}`;
-        this.#hint(name, `${problem} ${this.#describeFix(name, flag, flag)}`, write);
+        this.#hint(name, `${problem} ${fix}`, write);
       },
     };
   }
@@ -93,10 +104,10 @@ export class NodeLogs {
       log(level, subsystem, visibleText(text.slice(0, maxLineLength)));
   }
 
-  #describeFix(name: string, upFlag: string, nodeFlag: string): string {
+  #describeFix(name: string, labOption: string, nodeFlag: string): string {
     const { dir } = this.#options;
     const dirFlag = dir === undefined ? "" : ` --dir ${quote(dir)}`;
-    return `To allow it, start the lab with ${upFlag}, or run \`leaderlab set-node ${name} ${nodeFlag}${dirFlag}\`.`;
+    return `To allow it, start the lab with ${labOption}, or run \`leaderlab set-node ${name} ${nodeFlag}${dirFlag}\`.`;
   }
 
   #hint(name: string, text: string, log: Log): void {

@@ -65,7 +65,7 @@ const namesCluster = ({ nodes }: Cluster, name: string) =>
 export function requireChain(network: LabNetwork | undefined): LabNetwork {
   if (network !== undefined) return network;
   throw conflict(
-    "this lab has no chain; start it with `leaderlab up`, without --lightning-network",
+    (spell) => `this lab has no chain; start one without ${spell("lightningNetwork")}`,
   );
 }
 

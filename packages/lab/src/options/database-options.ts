@@ -1,5 +1,5 @@
 import type { PostgresOptions } from "@leaderlab/lnd-cluster";
-import { UsageError } from "@leaderlab/options";
+import { OptionError } from "../messages/lab-error.ts";
 import type { LabOptions } from "./lab-options.ts";
 
 /** Where the nodes keep their data. */
@@ -11,16 +11,21 @@ export interface DatabaseSettings {
   readonly hasFence: boolean;
 }
 
-/** Reads the options that choose the database. Throws a UsageError if they contradict each other. */
+/** Reads the options that choose the database. Throws an OptionError if they contradict each other. */
 export function readDatabaseOptions(given: LabOptions, nodes: number): DatabaseSettings {
   const dsns = [given.postgres ?? []].flat();
   const [dsn] = dsns;
   const { db = dsn === undefined ? "etcd" : "postgres", election: hasElection = true } = given;
-  if (db === "etcd" && dsn !== undefined) throw new UsageError("--postgres requires --db postgres");
-  if (db === "etcd" && !hasElection) throw new UsageError("--no-election requires --db postgres");
+  if (db === "etcd" && dsn !== undefined)
+    throw new OptionError((spell) => `${spell("postgres")} requires ${spell("db", "postgres")}`);
+  if (db === "etcd" && !hasElection)
+    throw new OptionError(
+      (spell) => `${spell("election", false)} requires ${spell("db", "postgres")}`,
+    );
   if (dsns.length > 1 && dsns.length !== nodes) {
-    throw new UsageError(
-      `--postgres takes one DSN, or one for each node, but there are ${dsns.length} DSNs and --nodes is ${nodes}`,
+    throw new OptionError(
+      (spell) =>
+        `${spell("postgres")} takes one DSN, or one for each node, but there are ${dsns.length} DSNs and ${spell("nodes")} is ${nodes}`,
     );
   }
   if (given.fence) checkFence(given, nodes, dsn);
@@ -32,12 +37,17 @@ export function readDatabaseOptions(given: LabOptions, nodes: number): DatabaseS
 }
 
 function checkFence({ db, dir }: LabOptions, nodes: number, dsn: string | undefined): void {
-  if (db === "etcd") throw new UsageError("--fence does not work with data in etcd. Remove --db.");
+  if (db === "etcd")
+    throw new OptionError(
+      (spell) => `${spell("fence")} does not work with data in etcd. Remove ${spell("db")}.`,
+    );
   if (dsn !== undefined) {
-    throw new UsageError(
-      "--fence only simulates the fence. In your own Postgres, install examples/cluster/fence.sql instead, and give --postgres a DSN for each node.",
+    throw new OptionError(
+      (spell) =>
+        `${spell("fence")} only simulates the fence. In your own Postgres, install examples/cluster/fence.sql instead, and give ${spell("postgres")} a DSN for each node.`,
     );
   }
   // A stored lab has its own number of nodes, so `mergeStoredOptions` checks that case.
-  if (nodes < 2 && dir === undefined) throw new UsageError("--fence needs --nodes 2 or more");
+  if (nodes < 2 && dir === undefined)
+    throw new OptionError((spell) => `${spell("fence")} needs ${spell("nodes", 2)} or more`);
 }

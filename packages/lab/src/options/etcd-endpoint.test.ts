@@ -5,6 +5,6 @@ import { parseEtcdEndpoint } from "./etcd-endpoint.ts";
 test("a URL with credentials is rejected without printing the password", () => {
   assert.throws(
     () => parseEtcdEndpoint("http://root:hunter2@127.0.0.1:2379"),
-    ({ message }: Error) => message.includes("--etcd-user") && !message.includes("hunter2"),
+    ({ message }: Error) => message.includes("etcdUser") && !message.includes("hunter2"),
   );
 });

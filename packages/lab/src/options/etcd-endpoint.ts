@@ -1,26 +1,31 @@
-import { UsageError } from "@leaderlab/options";
+import { OptionError } from "../messages/lab-error.ts";
 
 const maxPort = 65_535;
 
-/** Parses an etcd URL into `host:port` and whether it uses TLS. Throws a UsageError. */
+/** Parses an etcd URL into `host:port` and whether it uses TLS. Throws an OptionError. */
 export function parseEtcdEndpoint(url: string): { address: string; isTls: boolean } {
   const [, scheme = "http", host, port] =
     /^(?:(https?):\/\/)?(\[[0-9a-fA-F:]+\]|[A-Za-z0-9._-]+):(\d{1,5})\/?$/.exec(url.trim()) ?? [];
   if (host === undefined || Number(port) > maxPort) {
     // The URL must not be echoed if it may contain a password.
     if (url.includes("@"))
-      throw new UsageError("--etcd takes a URL without credentials; pass them with --etcd-user");
-    throw new UsageError(`--etcd takes a URL such as http://127.0.0.1:2379, not "${url}"`);
+      throw new OptionError(
+        (spell) =>
+          `${spell("etcd")} takes a URL without credentials; pass them with ${spell("etcdUser")}`,
+      );
+    throw new OptionError(
+      (spell) => `${spell("etcd")} takes a URL such as http://127.0.0.1:2379, not "${url}"`,
+    );
   }
   return { address: `${host}:${port}`, isTls: scheme === "https" };
 }
 
-/** Parses `NAME:PASSWORD`. Throws a UsageError. */
+/** Parses `NAME:PASSWORD`. Throws an OptionError. */
 export function parseEtcdUser(
   text: string | undefined,
 ): { name: string; password: string } | undefined {
   if (text === undefined) return undefined;
   const colon = text.indexOf(":");
-  if (colon < 1) throw new UsageError("--etcd-user takes NAME:PASSWORD");
+  if (colon < 1) throw new OptionError((spell) => `${spell("etcdUser")} takes NAME:PASSWORD`);
   return { name: text.slice(0, colon), password: text.slice(colon + 1) };
 }

@@ -1,5 +1,6 @@
 import type { ChannelOrder } from "@leaderlab/lnd-sim";
 import { is, type OptionTable, type Rule } from "@leaderlab/options";
+import { toFlagName } from "../messages/lab-message.ts";
 
 /** The options of `startLab`. Each is the flag of `leaderlab up` with the same name. */
 export interface LabOptions {
@@ -194,19 +195,10 @@ export const labOptionTable: OptionTable<LabOptions> = {
   lightningNetwork: is.string,
 };
 
-const pluralNames: Readonly<Record<string, string>> = { channel: "channels", lndFlag: "lndFlags" };
-
 /** Returns the option for a flag of `up`, such as `rpcPort` for `rpc-port` and `web` for `no-web`. */
 export function toOptionName(flag: string): keyof LabOptions | undefined {
-  const camelCase = flag.replace(/^no-/, "").replace(/-(.)/g, (_, letter) => letter.toUpperCase());
-  const name = pluralNames[camelCase] ?? camelCase;
-  return Object.hasOwn(labOptionTable, name) ? (name as keyof LabOptions) : undefined;
-}
-
-/** Whether the option for this flag of `up` has a value. */
-export function isGiven(options: LabOptions, flag: string): boolean {
-  const name = toOptionName(flag);
-  return name !== undefined && options[name] !== undefined;
+  const names = Object.keys(labOptionTable) as (keyof LabOptions)[];
+  return names.find((name) => toFlagName(name) === flag.replace(/^no-/, ""));
 }
 
 /** Adds the dashes that `--lnd-flag` lets users leave out. */

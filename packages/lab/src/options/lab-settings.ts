@@ -2,20 +2,13 @@ import type { NetworkPlan } from "@leaderlab/experiments/scenarios";
 import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
 import { clusterName } from "@leaderlab/lnd-sim/network-options";
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/release";
-import { UsageError } from "@leaderlab/options";
 import { defaultBitcoind } from "../folder/lab-info.ts";
 import { readLabDir } from "../folder/lab-paths.ts";
+import { OptionError } from "../messages/lab-error.ts";
 import { type DatabaseSettings, readDatabaseOptions } from "./database-options.ts";
 import { parseEtcdEndpoint, parseEtcdUser } from "./etcd-endpoint.ts";
 import { defaultTtlSeconds, type LabDefaults } from "./lab-defaults.ts";
-import {
-  isGiven,
-  type LabOptions,
-  labLimits,
-  loopback,
-  type ProxyPorts,
-  toLndFlag,
-} from "./lab-options.ts";
+import { type LabOptions, labLimits, loopback, type ProxyPorts, toLndFlag } from "./lab-options.ts";
 import {
   readChannel,
   readCredentials,
@@ -84,22 +77,23 @@ export interface PeersOptions extends NetworkPlan {
   readonly file: string | undefined;
 }
 
-/** The flags that describe the network. An existing lab gains what they name and it lacks. */
-const networkFlags = ["peer", "peers", "channel", "network"];
+/** The options that describe the network. An existing lab gains what they name and it lacks. */
+const networkOptions = ["peer", "peers", "channels", "network"] as const;
 
 /** Whether the options name any peers or channels. */
 export const hasNetworkOptions = (given: LabOptions) =>
-  networkFlags.some((flag) => isGiven(given, flag));
+  networkOptions.some((option) => given[option] !== undefined);
 
-/** Returns a flag that keeps part of the lab's state outside its folder, if there is one. */
-export function findExternalState(given: LabOptions): string | undefined {
-  if (given.election === false) return "no-election";
-  return ["etcd", "db", "postgres", "lightning-network"].find((flag) => isGiven(given, flag));
+/** Returns an option that keeps part of the lab's state outside its folder, if there is one. */
+export function findExternalState(given: LabOptions): keyof LabOptions | undefined {
+  if (given.election === false) return "election";
+  const options = ["etcd", "db", "postgres", "lightningNetwork"] as const;
+  return options.find((option) => given[option] !== undefined);
 }
 
 /**
- * Completes options that have passed `labOptionTable`. Throws a UsageError, which names them by
- * their flags, if they contradict each other.
+ * Completes options that have passed `labOptionTable`. Throws an OptionError if they
+ * contradict each other.
  */
 export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSettings {
   const { ports } = defaults;
@@ -109,10 +103,10 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
   checkCombinations(given);
   if (nodes === 0) checkWithoutNodes(given, network);
   const user = parseEtcdUser(given.etcdUser);
-  const checkRoom = (flag: string, first: number) => {
+  const checkRoom = (option: string, first: number) => {
     const count = nodes + network.peers.length;
     if (first === 0 || first + count - 1 <= labLimits.maxPort) return first;
-    throw new UsageError(`--${flag}=${first} leaves no room for ${count} ports`);
+    throw new OptionError((spell) => `${spell(option, first)} leaves no room for ${count} ports`);
   };
   const hasProxy = given.proxy ?? (defaults.hasProxy && nodes > 1);
   return {
@@ -123,8 +117,8 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
     isEmpty: given.empty ?? false,
     isTransient: false,
     listen,
-    apiListen: readListenAddress(given.apiListen ?? loopback, "api-listen"),
-    etcdListen: readListenAddress(given.etcdListen ?? loopback, "etcd-listen"),
+    apiListen: readListenAddress(given.apiListen ?? loopback, "apiListen"),
+    etcdListen: readListenAddress(given.etcdListen ?? loopback, "etcdListen"),
     nodes,
     speed: given.clock === "virtual" ? 0 : (given.speed ?? 1),
     ttlSeconds: Number(given.ttl ?? defaultTtlSeconds),
@@ -136,8 +130,8 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
     webPort: given.port ?? ports.webPort,
     etcdPort: given.etcdPort ?? ports.etcdPort,
     etcdMembers: given.etcdMembers ?? 1,
-    restPort: checkRoom("rest-port", given.restPort ?? ports.restPort),
-    rpcPort: checkRoom("rpc-port", given.rpcPort ?? ports.rpcPort),
+    restPort: checkRoom("restPort", given.restPort ?? ports.restPort),
+    rpcPort: checkRoom("rpcPort", given.rpcPort ?? ports.rpcPort),
     bitcoindPort: readBitcoindPort(given, defaults),
     bitcoindAuth: readBitcoindAuth(given, defaults, listen),
     feeRate: given.feeRate,
@@ -153,59 +147,72 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
 function checkCombinations(given: LabOptions): void {
   const { dir, etcd = [], etcdMembers = 1, speed = 1 } = given;
   if (given.fresh && dir === undefined) {
-    throw new UsageError("--fresh needs --dir; without it, every start is fresh");
+    throw new OptionError(
+      (spell) => `${spell("fresh")} needs ${spell("dir")}; without it, every start is fresh`,
+    );
   }
   const external = findExternalState(given);
   if (dir !== undefined && external !== undefined) {
-    throw new UsageError(
-      `--${external} cannot be combined with --dir, which keeps the whole lab in its folder`,
+    throw new OptionError(
+      (spell) =>
+        `${spell(external, external === "election" ? false : undefined)} cannot be combined with ${spell("dir")}, which keeps the whole lab in its folder`,
     );
   }
-  const chainFlag = ["channel", "bitcoind-port", "fee-rate", "empty"].find((flag) =>
-    isGiven(given, flag),
+  const chainOption = (["channels", "bitcoindPort", "feeRate", "empty"] as const).find(
+    (option) => given[option] !== undefined,
   );
-  if (chainFlag !== undefined && given.lightningNetwork) {
-    throw new UsageError(
-      `--${chainFlag} cannot be combined with --lightning-network: its nodes share no chain`,
+  if (chainOption !== undefined && given.lightningNetwork) {
+    throw new OptionError(
+      (spell) =>
+        `${spell(chainOption)} cannot be combined with ${spell("lightningNetwork")}: its nodes share no chain`,
     );
   }
   if (given.clock === "virtual" && (speed !== 1 || etcd.length > 0)) {
-    throw new UsageError("a virtual clock cannot be combined with --speed or --etcd");
+    throw new OptionError(
+      (spell) => `a virtual clock cannot be combined with ${spell("speed")} or ${spell("etcd")}`,
+    );
   }
   if (etcd.length === 0) return;
   if (speed !== 1) {
-    throw new UsageError(
-      "--speed cannot be combined with --etcd: the leases of that etcd run in real time",
+    throw new OptionError(
+      (spell) =>
+        `${spell("speed")} cannot be combined with ${spell("etcd")}: the leases of that etcd run in real time`,
     );
   }
   if (etcdMembers > 1) {
-    throw new UsageError(
-      "--etcd-members applies only to the in-memory etcd; with --etcd, list each member",
+    throw new OptionError(
+      (spell) =>
+        `${spell("etcdMembers")} applies only to the in-memory etcd; with ${spell("etcd")}, list each member`,
     );
   }
   if (given.etcdListen !== undefined)
-    throw new UsageError("--etcd-listen applies only to the in-memory etcd");
+    throw new OptionError((spell) => `${spell("etcdListen")} applies only to the in-memory etcd`);
 }
 
-/** Rejects flags that make no sense with `--nodes 0`. */
+/** Rejects options that make no sense without nodes. */
 function checkWithoutNodes(given: LabOptions, { peers, channels, file }: PeersOptions): void {
   // A file or a stored lab may have further peers, and `buildNetworkPlan` checks those.
   const mayBePeer = peers.includes(clusterName) || (file ?? given.dir) !== undefined;
   const namesCluster = channels.some(({ from, to }) => [from, to].includes(clusterName));
-  const nodeFlags = [
-    ["--proxy", given.proxy || given.proxyPorts !== undefined],
-    ["--db postgres", given.db === "postgres" || given.postgres !== undefined],
-    ["--channel", namesCluster && !mayBePeer],
+  const nodeOptions = [
+    [["proxy"], given.proxy || given.proxyPorts !== undefined],
+    [["db", "postgres"], given.db === "postgres" || given.postgres !== undefined],
+    [["channels"], namesCluster && !mayBePeer],
   ] as const;
-  const invalid = nodeFlags.find(([, isUsed]) => isUsed);
-  if (invalid === undefined) return;
-  throw new UsageError(`${invalid[0]} needs nodes: leave it out, or use --nodes 1 or more`);
+  const [[option, value] = []] = nodeOptions.find(([, isUsed]) => isUsed) ?? [];
+  if (option === undefined) return;
+  throw new OptionError(
+    (spell) =>
+      `${spell(option, value)} needs nodes: leave it out, or use ${spell("nodes", 1)} or more`,
+  );
 }
 
 function collectLndFlags(given: LabOptions): readonly string[] {
   const { lndVersion, lag, lndFlags = [] } = given;
   if (lndVersion !== undefined && parseLndRelease(lndVersion) === undefined) {
-    throw new UsageError(`--lnd-version takes ${versionChoices}, not "${lndVersion}"`);
+    throw new OptionError(
+      (spell) => `${spell("lndVersion")} takes ${versionChoices}, not "${lndVersion}"`,
+    );
   }
   return [
     ...(given.acceptKeysend ? ["accept-keysend"] : []),
@@ -220,10 +227,13 @@ function collectLndFlags(given: LabOptions): readonly string[] {
 function readNetworkOptions(given: LabOptions, nodes: number): PeersOptions {
   const { dir, network: file } = given;
   const peers = [...new Set([...(given.peer ? ["alice"] : []), ...readPeers(given.peers ?? [])])];
-  const channels = (given.channels ?? []).map((channel) => readChannel(channel, "--channel"));
+  const channels = (given.channels ?? []).map(readChannel);
   // A stored lab has its own number of nodes, so `buildNetworkPlan` checks that case.
   if (dir === undefined && nodes > 0 && peers.includes(clusterName)) {
-    throw new UsageError(`--peers takes names other than ${clusterName}, unless --nodes is 0`);
+    throw new OptionError(
+      (spell) =>
+        `${spell("peers")} takes names other than ${clusterName}, unless ${spell("nodes")} is 0`,
+    );
   }
   const nodeNames = [clusterName, ...peers];
   const unknownName = channels
@@ -231,7 +241,9 @@ function readNetworkOptions(given: LabOptions, nodes: number): PeersOptions {
     .find((item) => !nodeNames.includes(item));
   // A file or a stored lab may have further peers.
   if (unknownName !== undefined && (file ?? dir) === undefined) {
-    throw new UsageError(`--channel names ${unknownName}; add it to --peers`);
+    throw new OptionError(
+      (spell) => `${spell("channels")} names ${unknownName}; add it to ${spell("peers")}`,
+    );
   }
   return { peers, channels, file, mineEveryMs: Number(given.mineEvery) || undefined };
 }
@@ -250,7 +262,9 @@ function readBitcoindPort(
   // A lab whose nodes are off their default ports probably runs beside another one.
   if (bitcoind) return bitcoindPort ?? (rpcPort === undefined ? ports.bitcoindPort : 0);
   if (bitcoindPort === undefined) return undefined;
-  throw new UsageError("--bitcoind-port cannot be combined with --no-bitcoind");
+  throw new OptionError(
+    (spell) => `${spell("bitcoindPort")} cannot be combined with ${spell("bitcoind", false)}`,
+  );
 }
 
 function readBitcoindAuth(
@@ -258,10 +272,11 @@ function readBitcoindAuth(
   defaults: LabDefaults,
   listen: string,
 ): LabSettings["bitcoindAuth"] {
-  if (given.bitcoindAuth !== undefined) return readCredentials(given.bitcoindAuth, "bitcoind-auth");
+  if (given.bitcoindAuth !== undefined) return readCredentials(given.bitcoindAuth, "bitcoindAuth");
   if (!defaults.hasPublicPassword || given.bitcoindPort === undefined) return undefined;
   if (listen === loopback) return defaultBitcoind;
-  throw new UsageError(
-    "--bitcoind-port with --listen needs --bitcoind-auth, because the default password is public",
+  throw new OptionError(
+    (spell) =>
+      `${spell("bitcoindPort")} with ${spell("listen")} needs ${spell("bitcoindAuth")}, because the default password is public`,
   );
 }

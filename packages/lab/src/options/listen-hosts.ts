@@ -1,25 +1,26 @@
 import { isIP } from "node:net";
 import { networkInterfaces } from "node:os";
-import { InputError } from "@leaderlab/options";
 import { tryListen } from "@leaderlab/rpc/ports";
+import { OptionError } from "../messages/lab-error.ts";
 import { loopback } from "./lab-options.ts";
 import type { LabSettings } from "./lab-settings.ts";
 
 /** The names under which Docker, Podman and the Android emulator reach their host. */
 const guestNames = ["host.docker.internal", "host.containers.internal", "10.0.2.2"];
 
-/** Rejects with an InputError if this machine cannot listen on one of the requested addresses. */
+/** Rejects with an OptionError if this machine cannot listen on one of the requested addresses. */
 export async function checkListenAddresses({
   listen,
   apiListen,
   etcdListen,
 }: LabSettings): Promise<void> {
-  const addresses = { listen, "api-listen": apiListen, "etcd-listen": etcdListen };
-  for (const [flag, host] of Object.entries(addresses)) {
+  const addresses = { listen, apiListen, etcdListen };
+  for (const [option, host] of Object.entries(addresses)) {
     const code = host === loopback ? undefined : await tryListen(0, host);
     if (code === undefined) continue;
-    throw new InputError(
-      `--${flag}: cannot listen on ${host} (${code}). Pass an address of this machine, or 0.0.0.0 for all of them.`,
+    throw new OptionError(
+      (spell) =>
+        `${spell(option)}: cannot listen on ${host} (${code}). Pass an address of this machine, or 0.0.0.0 for all of them.`,
     );
   }
 }

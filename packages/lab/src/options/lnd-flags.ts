@@ -1,5 +1,5 @@
 import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-sim";
-import { InputError } from "@leaderlab/options";
+import { OptionError } from "../messages/lab-error.ts";
 import type { LabSettings } from "./lab-settings.ts";
 
 /** Flags that name one wallet's files. Wallets that shared them would overwrite each other's. */
@@ -9,7 +9,7 @@ const storedFlags =
   /^(configfile|C|(rpc|rest)listen|norest|noseedbackup|wallet-unlock-.*|db\.backend|cluster\..*|bitcoin\.(mainnet|testnet4?|simnet|signet)|sim\.lightning-network)$/;
 
 /**
- * Parses the lnd flags that every node and peer gets. Throws an InputError if lnd would reject them,
+ * Parses the lnd flags that every node and peer gets. Throws an OptionError if lnd would reject them,
  * or if they cannot apply to this lab.
  */
 export function checkLndFlags({ lndFlags, dir, network }: LabSettings, folder: string): LndConfig {
@@ -18,19 +18,23 @@ export function checkLndFlags({ lndFlags, dir, network }: LabSettings, folder: s
     const name = long ?? short ?? "";
     const text = long === undefined ? `-${name}` : `--${name}`;
     if (dir !== undefined && (pathFlags.test(name) || storedFlags.test(name))) {
-      throw new InputError(
-        `--lnd-flag: ${text} cannot be combined with --dir, because the lab sets it for each node. Leave it out.`,
+      throw new OptionError(
+        (spell) =>
+          `lnd's ${text} cannot be combined with ${spell("dir")}, because the lab sets it for each node. Leave it out.`,
       );
     }
     if (network.peers.length > 0 && pathFlags.test(name)) {
-      throw new InputError(
-        `--lnd-flag: ${text} would make the nodes and peers share their files. Leave it out; to keep the files, use --dir.`,
+      throw new OptionError(
+        (spell) =>
+          `lnd's ${text} would make the nodes and peers share their files. Leave it out; to keep the files, use ${spell("dir")}.`,
       );
     }
   }
   const parsed = parseLndConfig([`--lnddir=${folder}`, "--bitcoin.regtest", ...lndFlags]);
   if (parsed.outcome === "config") return parsed.config;
-  throw new InputError(`--lnd-flag: ${parsed.stderr.at(-1) ?? "lnd exits at once with it"}`);
+  throw new OptionError(
+    `lnd rejects its flags: ${parsed.stderr.at(-1) ?? "it exits at once with them"}`,
+  );
 }
 
 /** Whether a flag sets one of a node's files, ports or databases, which the lab determines. */

@@ -7,14 +7,14 @@ import {
 import { decodeText, FileLimitError, readFile } from "@leaderlab/files";
 import { goErrorReason } from "@leaderlab/golang";
 import { clusterName, isLabRefusal, type LabNetwork } from "@leaderlab/lnd-sim";
-import { InputError } from "@leaderlab/options";
+import { OptionError } from "../messages/lab-error.ts";
 import type { LabSettings } from "./lab-settings.ts";
 
-/** The size limit for the `--network` file. */
+/** The size limit for the file in the `network` option. */
 const maxPlanBytes = 1024 * 1024;
 
 /**
- * Merges the command line with the `--network` file. Throws an InputError if the result is invalid.
+ * Merges the options with the `network` file. Throws an OptionError if the result is invalid.
  * Channels may also name `storedPeers`.
  */
 export function buildNetworkPlan(
@@ -29,27 +29,30 @@ export function buildNetworkPlan(
   const endpoints = plan.channels.flatMap(({ from, to }) => [from, to]);
   const unknownName = endpoints.find((name) => !nodeNames.includes(name));
   if (unknownName !== undefined) {
-    throw new InputError(
+    throw new OptionError(
       network.file === undefined
-        ? `--channel names ${unknownName}; add it to --peers`
+        ? (spell) => `${spell("channels")} names ${unknownName}; add it to ${spell("peers")}`
         : `${network.file}: a channel names ${unknownName}, which is not among the peers`,
     );
   }
   if (isEmpty && plan.channels.length > 0) {
-    throw new InputError(
-      "--empty starts a lab without channels. Leave out the channels or --empty.",
+    throw new OptionError(
+      (spell) =>
+        `${spell("empty")} starts a lab without channels. Leave out the channels or ${spell("empty")}.`,
     );
   }
   const clash = plan.peers.find((name) => Number(/^lnd-([1-9]\d*)$/.exec(name)?.[1]) <= nodes);
-  if (clash !== undefined) throw new InputError(`${clash} is a node; give the peer another name`);
+  if (clash !== undefined) throw new OptionError(`${clash} is a node; give the peer another name`);
   if (nodes > 0 && plan.peers.includes(clusterName)) {
-    throw new InputError(
-      `${clusterName} stands for the lab's own nodes. Give the peer a name other than ${clusterName}, or use --nodes 0.`,
+    throw new OptionError(
+      (spell) =>
+        `${clusterName} stands for the lab's own nodes. Give the peer a name other than ${clusterName}, or use ${spell("nodes", 0)}.`,
     );
   }
   if (nodes === 0 && endpoints.includes(clusterName) && !peers.includes(clusterName)) {
-    throw new InputError(
-      `a channel with ${clusterName} needs nodes: leave it out, or use --nodes 1 or more`,
+    throw new OptionError(
+      (spell) =>
+        `a channel with ${clusterName} needs nodes: leave it out, or use ${spell("nodes", 1)} or more`,
     );
   }
   return plan;
@@ -57,7 +60,9 @@ export function buildNetworkPlan(
 
 function mergePlans({ file, ...flagPlan }: LabSettings["network"]): NetworkPlan {
   if ((flagPlan.mineEveryMs ?? shortestPeriodMs) < shortestPeriodMs) {
-    throw new InputError(`--mine-every takes ${shortestPeriodMs}ms or longer, such as 10s`);
+    throw new OptionError(
+      (spell) => `${spell("mineEvery")} takes ${shortestPeriodMs}ms or longer, such as 10s`,
+    );
   }
   if (file === undefined) return flagPlan;
   const filePlan = readPlan(file);
@@ -73,7 +78,7 @@ export function getDefaultNetwork({ defaults: { network }, isEmpty }: LabSetting
   return isEmpty ? { ...network, channels: [] } : network;
 }
 
-/** Opens channels. Rejects with an InputError if a node refuses one. */
+/** Opens channels. Rejects with an OptionError if a node refuses one. */
 export async function openPlannedChannels(
   network: LabNetwork,
   channels: NetworkPlan["channels"],
@@ -81,7 +86,7 @@ export async function openPlannedChannels(
   try {
     await network.openChannels(channels);
   } catch (error) {
-    throw isLabRefusal(error) ? new InputError(`a channel was refused: ${error.message}`) : error;
+    throw isLabRefusal(error) ? new OptionError(`a channel was refused: ${error.message}`) : error;
   }
 }
 
@@ -89,10 +94,10 @@ function readPlan(file: string): NetworkPlan {
   try {
     return readNetworkPlan(decodeText(readFile(file, maxPlanBytes)), file);
   } catch (error) {
-    if (error instanceof FileLimitError) throw new InputError(`${file} is ${error.message}`);
+    if (error instanceof FileLimitError) throw new OptionError(`${file} is ${error.message}`);
     if (error instanceof Error && "syscall" in error) {
-      throw new InputError(`cannot read ${file}: ${goErrorReason(error)}. Pass a readable file.`);
+      throw new OptionError(`cannot read ${file}: ${goErrorReason(error)}. Pass a readable file.`);
     }
-    throw error instanceof ScenarioError ? new InputError(error.message) : error;
+    throw error instanceof ScenarioError ? new OptionError(error.message) : error;
   }
 }

@@ -1,11 +1,12 @@
-/** Parses the options that are text in a notation of their own. Each function throws a UsageError. */
+/** Parses the options that are text in a notation of their own. Each function throws an OptionError. */
+
 import { isIP } from "node:net";
 import {
   type ChannelOrder,
   maxFolderBytes,
   parseChannelOrder,
 } from "@leaderlab/lnd-sim/network-options";
-import { UsageError } from "@leaderlab/options";
+import { OptionError } from "../messages/lab-error.ts";
 import { loopback, peerNamePattern } from "./lab-options.ts";
 
 const maxPeers = 10;
@@ -13,35 +14,43 @@ const maxPeers = 10;
 export function readPeers(names: readonly string[]): readonly string[] {
   const invalid = names.find((name) => !peerNamePattern.test(name));
   if (invalid !== undefined) {
-    throw new UsageError(
-      `--peers takes names made of a-z, 0-9, _ and -, starting with a letter: "${invalid}". Choose another name; it need not match a container's.`,
+    throw new OptionError(
+      (spell) =>
+        `${spell("peers")} takes names made of a-z, 0-9, _ and -, starting with a letter: "${invalid}". Choose another name; it need not match a container's.`,
     );
   }
-  if (names.length > maxPeers) throw new UsageError(`--peers takes ${maxPeers} names at most`);
+  if (names.length > maxPeers)
+    throw new OptionError((spell) => `${spell("peers")} takes ${maxPeers} names at most`);
   return names;
 }
 
-export function readChannel(text: string | ChannelOrder, name: string): ChannelOrder {
+export function readChannel(text: string | ChannelOrder): ChannelOrder {
   const order = typeof text === "string" ? parseChannelOrder(text) : text;
   if (order !== undefined) return order;
-  throw new UsageError(`${name} takes FROM:TO=SATOSHIS, such as lnd:bob=1000000, not "${text}"`);
+  throw new OptionError(
+    (spell) =>
+      `${spell("channels")} takes FROM:TO=SATOSHIS, such as lnd:bob=1000000, not "${text}"`,
+  );
 }
 
 export function readFolder(path: string): string {
   if (Buffer.byteLength(path) <= maxFolderBytes) return path;
-  throw new UsageError(`--lightning-network takes a path of at most ${maxFolderBytes} bytes`);
+  throw new OptionError(
+    (spell) => `${spell("lightningNetwork")} takes a path of at most ${maxFolderBytes} bytes`,
+  );
 }
 
 export function readListenAddress(text: string, name: string): string {
   const host = text === "localhost" ? loopback : text.replace(/^\[(.*)\]$/, "$1");
   if (isIP(host) !== 0 && !host.includes("%")) return host;
-  throw new UsageError(
-    `--${name} takes an IP address without a port, such as 0.0.0.0 or 192.168.1.20, not "${text}"`,
+  throw new OptionError(
+    (spell) =>
+      `${spell(name)} takes an IP address without a port, such as 0.0.0.0 or 192.168.1.20, not "${text}"`,
   );
 }
 
 export function readCredentials(text: string, name: string) {
   const [, user, password] = /^([^:\p{Cc}]+):(\P{Cc}+)$/u.exec(text) ?? [];
   if (user !== undefined && password !== undefined) return { user, password };
-  throw new UsageError(`--${name} takes USER:PASSWORD, and neither may be empty`);
+  throw new OptionError((spell) => `${spell(name)} takes USER:PASSWORD, and neither may be empty`);
 }

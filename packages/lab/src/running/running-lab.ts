@@ -7,8 +7,9 @@ import {
   CounterpartyError,
   clusterName,
   type NetworkStatus,
+  parseChannelOrder,
 } from "@leaderlab/lnd-sim";
-import { checkOptions, is, type OptionTable } from "@leaderlab/options";
+import { checkOptions, is, type OptionTable, wrongType } from "@leaderlab/options";
 import { toEnvironment } from "../folder/env-file.ts";
 import type { BitcoindInfo, LabInfo } from "../folder/lab-info.ts";
 import { controlProcess, findNode } from "../nodes/control-node.ts";
@@ -20,12 +21,12 @@ import type { CloseOptions, LabStatus, NodeChanges } from "../nodes/lab-status.t
 import { type OpenChannelOptions, openChannel } from "../nodes/open-channel.ts";
 import { channelRule } from "../options/lab-options.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
-import { readChannel } from "../options/read-values.ts";
 import { describeLab } from "../start/describe-lab.ts";
 import type { StartedLab } from "../start/start-nodes.ts";
 import type { Lab, LabNode, LabProcess, NodeOptions } from "./lab.ts";
 import { createLabCounterparty } from "./lab-counterparty.ts";
 import { createLabNode, createLabProcess } from "./lab-node.ts";
+import type { LaunchedLab } from "./launched-lab.ts";
 
 /** The dependencies of `RunningLab`. */
 export interface RunningLabDeps {
@@ -37,8 +38,8 @@ export interface RunningLabDeps {
   stop(): Promise<void>;
 }
 
-/** Implements `Lab`. Its other members are for the HTTP API and the commands. */
-export class RunningLab implements Lab {
+/** Implements `LaunchedLab`. Its other members are for the HTTP API. */
+export class RunningLab implements LaunchedLab {
   /** Set once the API listens. */
   apiUrl = "";
   readonly settings: LabSettings;
@@ -46,8 +47,12 @@ export class RunningLab implements Lab {
   readonly nodes: LabNodes;
   readonly counterparty: Counterparty;
   readonly deps: RunningLabDeps;
-  readonly #manager: LabManager;
   readonly lifecycle: LabLifecycle;
+  readonly isNew: boolean;
+  readonly logsFolder: string;
+  readonly bitcoindUrl: string | undefined;
+  readonly stopping: Promise<unknown>;
+  readonly #manager: LabManager;
   readonly #handles = new WeakMap<ClusterNode, LabNode>();
 
   constructor({ cluster, nodes, manager }: StartedLab, deps: RunningLabDeps) {
@@ -57,6 +62,10 @@ export class RunningLab implements Lab {
     this.deps = deps;
     this.#manager = manager;
     this.lifecycle = nodes.lifecycle;
+    this.isNew = nodes.deps.stored?.isNew ?? true;
+    this.logsFolder = nodes.deps.paths.logs;
+    this.bitcoindUrl = deps.bitcoind?.url;
+    this.stopping = deps.stopping;
     this.counterparty = createLabCounterparty(nodes, deps.realClock, (name) => this.addPeer(name));
   }
 
@@ -196,11 +205,15 @@ export class RunningLab implements Lab {
   }
 
   async openChannel(channel: string | ChannelOrder, options?: OpenChannelOptions) {
-    channelRule(channel, "openChannel: the channel");
+    const name = "openChannel: the channel";
+    channelRule(channel, name);
+    const order = typeof channel === "string" ? parseChannelOrder(channel) : channel;
+    if (order === undefined)
+      throw wrongType(name, 'FROM:TO=SATOSHIS, such as "lnd:bob=1000000"', channel);
     const table = { private: is.boolean, confirmed: is.boolean };
     return openChannel(
       this.nodes,
-      readChannel(channel, "openChannel"),
+      order,
       checkOptions<OpenChannelOptions>("openChannel", options, table),
     );
   }

@@ -71,7 +71,7 @@ export async function waitForFirstLeader(
   const problem = `no node became SERVER_ACTIVE within ${limitMs / 1000} s`;
   if (isUnattended && !isExternal && !isHeld(cluster)) {
     throw new LabFolderError(
-      `${problem}: ${states}. Run \`leaderlab up\` without --detach to see why.`,
+      `${problem}: ${states}. Run \`leaderlab up\` in the foreground to see why.`,
     );
   }
   warn(problem);

@@ -1,6 +1,6 @@
 import { CounterpartyError } from "@leaderlab/lnd-cluster";
 import type { ChannelOrder } from "@leaderlab/lnd-sim";
-import { InputError } from "@leaderlab/options";
+import { OptionError } from "../messages/lab-error.ts";
 import { isLive } from "../nodes/close-channels.ts";
 import type { LabManager } from "../nodes/lab-manager.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
@@ -23,7 +23,7 @@ export async function growNetwork(
   }
   for (const name of peers.filter((peer) => !layout.peers.includes(peer))) {
     await manager.addPeer(name, {}).catch((error) => {
-      throw error instanceof CounterpartyError ? new InputError(error.message) : error;
+      throw error instanceof CounterpartyError ? new OptionError(error.message) : error;
     });
     tell(`added the peer ${name}`);
   }

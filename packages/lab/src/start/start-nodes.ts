@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
-import { type Cluster, startCluster } from "@leaderlab/lnd-cluster";
+import { type Cluster, startCluster, toNodeName } from "@leaderlab/lnd-cluster";
 import {
   clusterName,
   createChainNetwork,
@@ -9,7 +9,8 @@ import {
   type LabNetwork,
   type LightningNetwork,
 } from "@leaderlab/lnd-sim";
-import { InputError } from "@leaderlab/options";
+import { OptionError } from "../messages/lab-error.ts";
+import type { Spelling } from "../messages/lab-message.ts";
 import { LabLayout } from "../nodes/lab-layout.ts";
 import { LabLifecycle } from "../nodes/lab-lifecycle.ts";
 import { LabManager } from "../nodes/lab-manager.ts";
@@ -32,6 +33,7 @@ export interface StartNodesDeps
     FirstLeaderDeps {
   /** A clock that is never paused. */
   readonly realClock: Clock;
+  readonly spell: Spelling;
 }
 
 /** A running cluster with its peers. */
@@ -47,7 +49,7 @@ export interface StartedLab {
  * stopped.
  */
 export async function startNodes(options: LabSettings, deps: StartNodesDeps): Promise<StartedLab> {
-  const { stored, folder, clock, warn } = deps;
+  const { stored, folder, clock, warn, spell } = deps;
   const lightning = await createNetwork(options, deps);
   const layout = new LabLayout(options, stored, folder);
   layout.checkSettings();
@@ -57,7 +59,7 @@ export async function startNodes(options: LabSettings, deps: StartNodesDeps): Pr
     logs: join(folder, "_logs"),
     env: join(folder, ".env"),
   };
-  const logs = new NodeLogs({ folder: paths.logs, dir: options.dir, clock, warn });
+  const logs = new NodeLogs({ folder: paths.logs, dir: options.dir, clock, warn, spell });
   let isReady = false;
   const nodeDeps = {
     ...deps,
@@ -112,7 +114,6 @@ async function createNetwork(
 function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
   const { options, layout, lightning, clock, random, folder, stored } = deps;
   const { etcd, listen: host, postgres, proxy, isTransient } = options;
-  const toName = (index: number) => `lnd-${index + 1}`;
   return startCluster({
     clock,
     random,
@@ -127,10 +128,10 @@ function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
     ...(postgres && { postgres }),
     fence: options.hasFence,
     ...(stored && { openDatabase: () => stored.store.openDatabase(clusterName) }),
-    hosts: (index) => getHostOptions(deps, toName(index), index),
+    hosts: (index) => getHostOptions(deps, toNodeName(index), index),
     electionPrefix,
     flags: (index) =>
-      layout.listFlags(layout.getSettings(toName(index)), lightning.ledger !== undefined),
+      layout.listFlags(layout.getSettings(toNodeName(index)), lightning.ledger !== undefined),
     ...(proxy && !isTransient && { proxy: { ...proxy, host } }),
     lightning,
   });
@@ -153,7 +154,7 @@ async function setUpNetwork(
   await nodes.identifyCluster().catch(() => {});
   if (network === undefined) return;
   if (stored?.isNew !== false) {
-    if (!isServing && plan.channels.length > 0) throw new InputError(noLeaderText);
+    if (!isServing && plan.channels.length > 0) throw new OptionError(noLeaderText);
     if (defaults.funds > 0 && !options.isEmpty) {
       for (const { name } of network.nodes) await network.fund(name, defaults.funds);
     }
@@ -170,7 +171,7 @@ function mineEvery(everyMs: number, network: LabNetwork, deps: StartNodesDeps): 
       network.mine();
     } catch (error) {
       if (!isLabRefusal(error)) throw error;
-      return deps.warn(`--mine-every has stopped: ${error.message}`);
+      return deps.warn(`${deps.spell("mineEvery")} has stopped: ${error.message}`);
     }
     // The store reports its own failure.
     deps.stored?.store.save()?.catch(() => {});

@@ -1,14 +1,16 @@
 import type { Random } from "@leaderlab/clock";
 import { findFreePort, tryListen } from "@leaderlab/rpc/ports";
 import { LabFolderError } from "../folder/lab-paths.ts";
+import type { Spelling } from "../messages/lab-message.ts";
+import type { LabOptions } from "../options/lab-options.ts";
 
 /** Ports that a lab needs, and that move together. */
 export interface PortRange {
   /** The key under which the first port is stored. */
   readonly name: string;
-  /** The flag that sets the first port, without its dashes. */
-  readonly flag: string;
-  /** The flag's value or default. */
+  /** The option that sets the first port. */
+  readonly option: keyof LabOptions;
+  /** The option's value or default. */
   readonly first: number;
   /** The distance of each port from `first`. */
   readonly offsets: readonly number[];
@@ -17,30 +19,30 @@ export interface PortRange {
 
 /** The inputs of `choosePorts`. */
 export interface PortChoiceOptions {
-  /** The names of the flags on the command line. */
-  readonly givenFlags: { has(name: string): boolean };
+  /** Whether the user has chosen this port. */
+  readonly isGiven: (option: keyof LabOptions) => boolean;
   /** The ports of the lab's last start. */
   readonly stored: Readonly<Record<string, number>>;
   readonly random: Pick<Random, "nextFloat">;
 }
 
 /**
- * Chooses the first port of each range. A port in a flag wins, then the stored port, then the
- * default. A free port replaces one that is in use only if it is a mere default, or if the flag
+ * Chooses the first port of each range. A port in an option wins, then the stored port, then the
+ * default. A free port replaces one that is in use only if it is a mere default, or if the option
  * is 0. Otherwise this rejects with a LabFolderError that lists every port in use.
  */
 export async function choosePorts(
   ranges: readonly PortRange[],
-  { givenFlags, stored, random }: PortChoiceOptions,
+  { isGiven, stored, random }: PortChoiceOptions,
 ): Promise<Readonly<Record<string, number>>> {
   const chosen = { ...stored };
   const taken = new Set<number>();
-  const problems: string[] = [];
+  const problems: ((spell: Spelling) => string)[] = [];
   for (const range of ranges) {
-    const { name, flag, offsets } = range;
+    const { name, option, offsets } = range;
     const count = Math.max(0, ...offsets) + 1;
-    const isExplicit = givenFlags.has(flag) && range.first !== 0;
-    const mayMove = givenFlags.has(flag) ? !isExplicit : stored[name] === undefined;
+    const isExplicit = isGiven(option) && range.first !== 0;
+    const mayMove = isGiven(option) ? !isExplicit : stored[name] === undefined;
     const wanted = isExplicit ? range.first : (stored[name] ?? range.first);
     const problem =
       wanted === 0 ? undefined : await findProblem({ ...range, first: wanted }, taken);
@@ -48,13 +50,14 @@ export async function choosePorts(
     const first = moves
       ? await findFreePort({ hosts: [range.host], count, excluded: taken, random })
       : wanted;
-    if (problem !== undefined && !moves) problems.push(`${problem} (--${flag})`);
+    if (problem !== undefined && !moves) problems.push((spell) => `${problem} (${spell(option)})`);
     chosen[name] = first;
     for (const offset of offsets) taken.add(first + offset);
   }
   if (problems.length === 0) return chosen;
   throw new LabFolderError(
-    `${problems.join(", ")}. Stop the other program, or pass the flag to move the lab (0 picks a free port).`,
+    (spell) =>
+      `${problems.map((describe) => describe(spell)).join(", ")}. Stop the other program, or choose another port (0 picks a free port).`,
   );
 }
 

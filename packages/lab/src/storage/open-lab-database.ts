@@ -6,6 +6,7 @@ import type { LabFolder } from "../folder/lab-folder.ts";
 import { type LabManifest, readManifest, readManifestRecord } from "../folder/lab-manifest.ts";
 import { LabFolderError } from "../folder/lab-paths.ts";
 import { recoverManifest } from "../folder/recover-manifest.ts";
+import type { LabMessage } from "../messages/lab-message.ts";
 
 /** The dependencies for opening a stored lab. */
 export interface StoredLabDeps {
@@ -26,7 +27,10 @@ export interface ExistingLab {
   readonly manifest: LabManifest | undefined;
 }
 
-const restoreAdvice = "Restore it from a backup, or pass --fresh to delete the lab and start over.";
+const withRestoreAdvice =
+  (problem: string): LabMessage =>
+  (spell) =>
+    `${problem}. Restore it from a backup, or pass ${spell("fresh", true)} to delete the lab and start over.`;
 
 /**
  * Opens the folder's database, if there is one, and finds the manifest. Rejects with a
@@ -41,7 +45,7 @@ export async function openExistingLab(
   if (!existsSync(paths.database)) {
     const hasRemains = existsSync(paths.manifest) || existsSync(paths.nodes);
     const wasComplete = copy?.isComplete ?? (hasRemains && existsSync(paths.info));
-    if (wasComplete) throw new LabFolderError(`${paths.database} is missing. ${restoreAdvice}`);
+    if (wasComplete) throw new LabFolderError(withRestoreAdvice(`${paths.database} is missing`));
     return { store: undefined, manifest: copy };
   }
   const store = await openStore(folder, deps).catch((error) => {
@@ -54,7 +58,7 @@ export async function openExistingLab(
     const wallets = (await store?.listDatabases()) ?? [];
     if (manifest !== undefined || wallets.length === 0) return { store, manifest };
     deps.warn(
-      `${paths.manifest} is missing or damaged, and is rebuilt from the database. An earlier release kept flags such as --lnd-version only there, so pass them again.`,
+      `${paths.manifest} is missing or damaged, and is rebuilt from the database. An earlier release kept settings such as the lnd version only there, so pass them again.`,
     );
     return { store, manifest: recoverManifest(paths, wallets) };
   } catch (error) {
@@ -104,7 +108,7 @@ export async function openStore(
     const { cause } = error;
     const isDamaged = cause instanceof Error && cause.name === "CorruptLogError";
     const message = isDamaged
-      ? `${database} is damaged: ${cause.message}. ${restoreAdvice}`
+      ? withRestoreAdvice(`${database} is damaged: ${cause.message}`)
       : error.message;
     throw toFolderError(error, dir) ?? new LabFolderError(message, { cause: error });
   }

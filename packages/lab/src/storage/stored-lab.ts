@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import type { Clock, Timer } from "@leaderlab/clock";
+import { toNodeName } from "@leaderlab/lnd-cluster";
 import { clusterName, DatabaseError, type LabStore } from "@leaderlab/lnd-sim";
 import { findFileProblem, toFolderError } from "../folder/folder-problem.ts";
 import { LabFolder } from "../folder/lab-folder.ts";
@@ -12,7 +13,7 @@ import {
 } from "../folder/lab-manifest.ts";
 import { getLabPaths, LabFolderError, type LabPaths } from "../folder/lab-paths.ts";
 import { NodeFiles } from "../folder/node-files.ts";
-import { isGiven } from "../options/lab-options.ts";
+import type { LabMessage } from "../messages/lab-message.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 import { listCertificateHosts } from "../options/listen-hosts.ts";
 import { checkLndFlags } from "../options/lnd-flags.ts";
@@ -31,7 +32,7 @@ const watchIntervalMs = 1000;
 
 /** A lab folder that is locked and open, ready for its nodes to start. */
 export interface StoredLab {
-  /** The command line's options, completed with the stored ones. */
+  /** The given options, completed with the stored ones. */
   readonly options: LabSettings;
   readonly paths: LabPaths;
   readonly store: LabStore;
@@ -56,13 +57,13 @@ export interface StoredLab {
   /** Rejects once a write has failed, or the folder has been deleted or moved. */
   waitForFailure(): Promise<never>;
   /** Returns a message for the user if a write has failed, or if the folder caused `error`. */
-  explainFailure(error?: unknown): string | undefined;
+  explainFailure(error?: unknown): LabMessage | undefined;
   /** Closes the database and unlocks the folder. */
   close(): Promise<void>;
 }
 
 /**
- * Opens or creates the lab in `dir`. Rejects with a LabFolderError or an InputError. Nothing is
+ * Opens or creates the lab in `dir`. Rejects with a LabFolderError or an OptionError. Nothing is
  * deleted until the flags, the ports and the files in the way have been checked.
  */
 export async function openStoredLab(
@@ -85,10 +86,9 @@ export async function openStoredLab(
     // A transient lab listens on free ports, and leaves its own as they are.
     const ranges = requested.isTransient ? [] : listPortRanges(options, slots);
     const ports = await choosePorts(ranges, {
-      // Free ports by default count as a flag of 0, so that they may move.
-      givenFlags: {
-        has: (flag) => isGiven(requested.given, flag) || requested.defaults.ports.rpcPort === 0,
-      },
+      // Free ports by default count as an option of 0, so that they may move.
+      isGiven: (option) =>
+        requested.given[option] !== undefined || requested.defaults.ports.rpcPort === 0,
       stored: stored?.ports ?? {},
       random: deps.random,
     });
@@ -204,10 +204,11 @@ class OpenLab implements StoredLab {
     });
   }
 
-  explainFailure(error?: unknown): string | undefined {
+  explainFailure(error?: unknown): LabMessage | undefined {
     const { failure } = this.store;
-    if (failure instanceof LabFolderError) return `stopped, because ${failure.message}`;
-    if (!(failure instanceof DatabaseError)) return toFolderError(error, this.paths.dir)?.message;
+    if (failure instanceof LabFolderError)
+      return (spell) => `stopped, because ${failure.describe(spell)}`;
+    if (!(failure instanceof DatabaseError)) return toFolderError(error, this.paths.dir)?.describe;
     const remedy = findFileProblem(failure)?.remedy ?? "Check the disk";
     return `stopped, because the lab cannot be saved: ${failure.message}. Nothing that was acknowledged is lost. ${remedy}, then start the lab again.`;
   }
@@ -234,7 +235,7 @@ class OpenLab implements StoredLab {
 
 /** Lists the folders under `nodes/` that belong to a lab. */
 function listNames({ nodes, peers }: Pick<LabManifest, "nodes" | "peers">): readonly string[] {
-  return [...Array.from({ length: nodes }, (_, index) => `lnd-${index + 1}`), ...peers];
+  return [...Array.from({ length: nodes }, (_, index) => toNodeName(index)), ...peers];
 }
 
 /**

@@ -1,28 +1,24 @@
-import { checkOptions, InputError } from "@leaderlab/options";
+import { checkOptions } from "@leaderlab/options";
 import type { LabManifest } from "../folder/lab-manifest.ts";
-import {
-  isGiven,
-  type LabOptions,
-  labOptionTable,
-  loopback,
-  toOptionName,
-} from "../options/lab-options.ts";
+import { OptionError } from "../messages/lab-error.ts";
+import { toFlagName } from "../messages/lab-message.ts";
+import { type LabOptions, labOptionTable, loopback, toOptionName } from "../options/lab-options.ts";
 import { hasNetworkOptions, type LabSettings, resolveSettings } from "../options/lab-settings.ts";
 import { buildNetworkPlan, getDefaultNetwork } from "../options/network-plan.ts";
 import type { PortRange } from "./lab-ports.ts";
 
-/** The flags that later starts inherit. Passing any flag of a group replaces the whole group. */
-const inheritedFlags = [
-  ["lnd-flag", "accept-keysend", "accept-amp"],
-  ["lnd-version"],
+/** The options that later starts inherit. Passing any option of a group replaces the whole group. */
+const inheritedOptions = [
+  ["lndFlags", "acceptKeysend", "acceptAmp"],
+  ["lndVersion"],
   ["lag"],
-  ["mine-every"],
+  ["mineEvery"],
   ["ttl"],
-  ["etcd-members"],
+  ["etcdMembers"],
   ["proxy"],
   ["fence"],
-  ["bitcoind-auth"],
-];
+  ["bitcoindAuth"],
+] as const;
 
 /** The options of a lab in a folder, and the part of them that is stored. */
 export interface StoredOptions {
@@ -35,7 +31,7 @@ export interface StoredOptions {
 
 /**
  * Combines the options with the stored lab, or with the defaults for a new one. Throws an
- * InputError if they contradict each other.
+ * OptionError if they contradict each other.
  */
 export function mergeStoredOptions(
   requested: LabSettings,
@@ -44,8 +40,9 @@ export function mergeStoredOptions(
   const { given, defaults, isEmpty } = requested;
   const nodes = given.nodes ?? stored?.nodes ?? defaults.nodes;
   if (stored !== undefined && nodes !== stored.nodes) {
-    throw new InputError(
-      `the lab in ${given.dir} was created with --nodes ${stored.nodes}, which cannot change. Leave the flag out, pass --fresh to delete the lab and start over, or choose another --dir.`,
+    throw new OptionError(
+      (spell) =>
+        `the lab in ${given.dir} was created with ${spell("nodes", stored.nodes)}, which cannot change. Leave it out, pass ${spell("fresh", true)} to delete the lab and start over, or choose another ${spell("dir")}.`,
     );
   }
   const plan = hasNetworkOptions(given)
@@ -53,7 +50,10 @@ export function mergeStoredOptions(
     : undefined;
   const { peers, channels } = stored ?? plan ?? getDefaultNetwork(requested);
   if (nodes === 0 && stored === undefined && (plan?.peers.length ?? 0) === 0) {
-    throw new InputError("--nodes 0 leaves the lab empty. Add peers, such as --peers alice,bob.");
+    throw new OptionError(
+      (spell) =>
+        `${spell("nodes", 0)} leaves the lab empty. Add peers, such as ${spell("peers", ["alice", "bob"])}.`,
+    );
   }
   const current = {
     ...given,
@@ -62,7 +62,7 @@ export function mergeStoredOptions(
   };
   const flags = mergeInheritedFlags(current, stored?.flags ?? {});
   const options = resolveSettings({ ...current, ...parseInheritedFlags(flags), nodes }, defaults);
-  if (nodes < 2) rejectClusterFlags(options);
+  if (nodes < 2) rejectClusterOptions(options);
   const network = { ...options.network, peers, channels };
   // Only a lab that was created with --empty ignores peer ports, and --peer does not change its payments.
   const isRequested = stored?.ignoresPeerPorts ? !given.directPayments : requested.requiresChannels;
@@ -95,19 +95,19 @@ function mergeInheritedFlags(
   given: LabOptions,
   stored: LabManifest["flags"],
 ): LabManifest["flags"] {
-  const entries = inheritedFlags.flatMap((group) => {
-    const isReplaced = group.some((flag) => isGiven(given, flag));
-    return group.map(
-      (flag) => [flag, isReplaced ? formatFlag(given, flag) : (stored[flag] ?? [])] as const,
-    );
+  const entries = inheritedOptions.flatMap((group) => {
+    const isReplaced = group.some((name) => given[name] !== undefined);
+    return group.map((name) => {
+      const flag = toFlagName(name);
+      return [flag, isReplaced ? formatFlag(given, name) : (stored[flag] ?? [])] as const;
+    });
   });
   return Object.fromEntries(entries.filter(([, values]) => values.length > 0));
 }
 
 /** Returns an option as the values of its flag, which is how the manifest stores it. */
-function formatFlag(given: LabOptions, flag: string): readonly string[] {
-  const name = toOptionName(flag);
-  const value = (name && given[name]) ?? false;
+function formatFlag(given: LabOptions, name: keyof LabOptions): readonly string[] {
+  const value = given[name] ?? false;
   if (value === false) return [];
   return name === "mineEvery" ? [`${value}ms`] : [value].flat().map(String);
 }
@@ -120,17 +120,18 @@ function parseInheritedFlags(flags: LabManifest["flags"]): LabOptions {
   return checkOptions("the stored lab", Object.fromEntries(entries), labOptionTable);
 }
 
-function rejectClusterFlags({ proxy, hasFence, etcdMembers, etcdListen }: LabSettings): void {
-  const flags = {
+function rejectClusterOptions({ proxy, hasFence, etcdMembers, etcdListen }: LabSettings): void {
+  const options = {
     proxy: proxy !== undefined,
     fence: hasFence,
-    "etcd-members": etcdMembers > 1,
-    "etcd-listen": etcdListen !== loopback,
+    etcdMembers: etcdMembers > 1,
+    etcdListen: etcdListen !== loopback,
   };
-  const [name] = Object.entries(flags).find(([, isUsed]) => isUsed) ?? [];
+  const [name] = Object.entries(options).find(([, isUsed]) => isUsed) ?? [];
   if (name === undefined) return;
-  throw new InputError(
-    `--${name} needs a cluster, and a lab with --dir has neither etcd nor an election unless it is created with --nodes 2 or more.`,
+  throw new OptionError(
+    (spell) =>
+      `${spell(name)} needs a cluster, and a lab with ${spell("dir")} has neither etcd nor an election unless it is created with ${spell("nodes", 2)} or more.`,
   );
 }
 
@@ -141,13 +142,13 @@ export function listPortRanges(
 ): readonly PortRange[] {
   const { nodes, proxy, listen: host } = options;
   const offsets = [...countTo(nodes), ...slots.map((slot) => nodes + slot)];
-  const proxyRange = { flag: "proxy-ports", offsets: [0], host };
+  const proxyRange = { option: "proxyPorts", offsets: [0], host } as const;
   return [
-    { name: "rpc", flag: "rpc-port", first: options.rpcPort, offsets, host },
-    { name: "rest", flag: "rest-port", first: options.restPort, offsets, host },
+    { name: "rpc", option: "rpcPort", first: options.rpcPort, offsets, host },
+    { name: "rest", option: "restPort", first: options.restPort, offsets, host },
     {
       name: "api",
-      flag: "port",
+      option: "port",
       first: options.webPort,
       offsets: [0],
       host: options.apiListen,
@@ -158,7 +159,7 @@ export function listPortRanges(
       : [
           {
             name: "etcd",
-            flag: "etcd-port",
+            option: "etcdPort" as const,
             first: options.etcdPort,
             offsets: countTo(options.etcdMembers),
             host: options.etcdListen,
@@ -183,9 +184,9 @@ function listBitcoindPort({
   listen: host,
 }: LabSettings): readonly PortRange[] {
   if (first === undefined) return [];
-  // If the nodes may move to free ports, so may bitcoind, unless it has its own flag.
-  const flag = rpcPort === 0 && given.bitcoindPort === undefined ? "rpc-port" : "bitcoind-port";
-  return [{ name: "bitcoind", flag, first, offsets: [0], host }];
+  // If the nodes may move to free ports, so may bitcoind, unless it has its own option.
+  const option = rpcPort === 0 && given.bitcoindPort === undefined ? "rpcPort" : "bitcoindPort";
+  return [{ name: "bitcoind", option, first, offsets: [0], host }];
 }
 
 /** Applies the ports that were chosen for the ranges of `listPortRanges`. */

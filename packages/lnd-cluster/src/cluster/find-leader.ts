@@ -1,4 +1,4 @@
-import type { LabNode } from "@leaderlab/lnd-sim";
+import type { CallableNode } from "@leaderlab/lnd-sim";
 import { ClusterNode } from "./cluster-node.ts";
 
 /** Whether a node answers calls: it is SERVER_ACTIVE, and not paused. */
@@ -26,7 +26,7 @@ export function findLeader({
 }
 
 /** Returns a node as the lab itself calls it, which no fault on the app's link affects. */
-export function toLabNode(node: LabNode, name = node.name): LabNode {
+export function toLabNode(node: CallableNode, name = node.name): CallableNode {
   return {
     name,
     get adminMacaroon() {

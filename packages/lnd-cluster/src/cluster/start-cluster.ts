@@ -27,6 +27,7 @@ import type { Cluster } from "./cluster-api.ts";
 import { ClusterNode } from "./cluster-node.ts";
 import { ClusterPeers, type PeerSettings } from "./cluster-peers.ts";
 import { getNodeFlags } from "./get-node-flags.ts";
+import { toNodeName } from "./node-name.ts";
 import { type ClusterDatabase, openClusterDatabase } from "./open-cluster-database.ts";
 import { RunningCluster } from "./running-cluster.ts";
 import { startInTurn } from "./start-in-turn.ts";
@@ -155,7 +156,7 @@ export async function startClusterOn(
     const getFaults = () => cluster?.faults ?? [];
     const sharedContext = { getFaults, endpoints, members, timeline, lightning, createsWallet };
     for (let index = 0; index < (options.nodes ?? 3) && canCreateNode?.(index) !== false; index++) {
-      const context = { ...sharedContext, name: `lnd-${index + 1}`, index, database, fence };
+      const context = { ...sharedContext, name: toNodeName(index), index, database, fence };
       nodes.push(createNode(runtime, options, context));
     }
     forwardLeaseExpiries(timeline, nodes);

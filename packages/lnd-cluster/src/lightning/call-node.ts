@@ -1,11 +1,11 @@
-import { type LabNode, setupCallKey } from "@leaderlab/lnd-sim";
+import { type CallableNode, setupCallKey } from "@leaderlab/lnd-sim";
 import type { RpcClient } from "@leaderlab/rpc/client";
 
 type CallSettings = { readonly metadata: { readonly macaroon: string } };
 
 /** Connects to a node with its admin macaroon, runs `request`, and closes the connection. */
 export async function callNode<T>(
-  node: LabNode,
+  node: CallableNode,
   request: (client: RpcClient, settings: CallSettings) => Promise<T>,
 ): Promise<T> {
   const client = node.connect();

@@ -1,10 +1,14 @@
 import type { Ledger } from "@leaderlab/ledger";
-import { clusterName, LabNetwork, type LabNode } from "@leaderlab/lnd-sim";
+import { type CallableNode, clusterName, LabNetwork } from "@leaderlab/lnd-sim";
 import type { Cluster } from "../cluster/cluster-api.ts";
 import { findLeader, isServing, toLabNode } from "../cluster/find-leader.ts";
 
 /** Creates the Lightning network (chain and channels) of a cluster and its peers. */
-export function networkOf(ledger: Ledger, cluster: Cluster, peers: readonly LabNode[]): LabNetwork {
+export function networkOf(
+  ledger: Ledger,
+  cluster: Cluster,
+  peers: readonly CallableNode[],
+): LabNetwork {
   return new LabNetwork(ledger, () => {
     const leader = findLeader(cluster);
     const own = leader && isServing(leader) ? [toLabNode(leader, clusterName)] : [];

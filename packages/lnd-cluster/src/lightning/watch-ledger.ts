@@ -1,6 +1,6 @@
 import type { Timer } from "@leaderlab/clock";
 import type { AttemptChange, Channel, Ledger, LedgerEvent } from "@leaderlab/ledger";
-import { clusterName, type LabNode } from "@leaderlab/lnd-sim";
+import { type CallableNode, clusterName } from "@leaderlab/lnd-sim";
 import { lightning } from "@leaderlab/proto/lnd";
 import type { Cluster } from "../cluster/cluster-api.ts";
 import type { ChannelBalances } from "../timeline/state/ledger-events.ts";
@@ -19,7 +19,7 @@ const retryWindowMs = 500;
 export async function watchLedger(
   ledger: Ledger,
   cluster: Recorder,
-  peers: readonly LabNode[],
+  peers: readonly CallableNode[],
   names = new Map<string, string>(),
 ): Promise<void> {
   for (const peer of peers) {

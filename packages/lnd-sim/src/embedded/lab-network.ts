@@ -5,7 +5,7 @@ import * as lnd from "@leaderlab/proto/lnd";
 import type { RpcClient } from "@leaderlab/rpc/client";
 
 /** A node in a lab that can be called over gRPC. */
-export interface LabNode {
+export interface CallableNode {
   readonly name: string;
   /** The admin macaroon in hex. */
   readonly adminMacaroon: string;
@@ -56,14 +56,14 @@ type CallNode = <T>(
 /** Controls a lab's chain and channels, and addresses its nodes by name. */
 export class LabNetwork {
   readonly #ledger: Ledger;
-  readonly #nodes: () => readonly LabNode[];
-  constructor(ledger: Ledger, nodes: () => readonly LabNode[]) {
+  readonly #nodes: () => readonly CallableNode[];
+  constructor(ledger: Ledger, nodes: () => readonly CallableNode[]) {
     this.#ledger = ledger;
     this.#nodes = nodes;
   }
 
   /** The nodes that are currently reachable. */
-  get nodes(): readonly LabNode[] {
+  get nodes(): readonly CallableNode[] {
     return this.#nodes();
   }
 
@@ -108,7 +108,8 @@ export class LabNetwork {
   /** Returns the hex public key of each reachable node, by name. */
   readPubkeys(): Promise<ReadonlyMap<string, string>> {
     return this.#withClients(async (callNode) => {
-      const read = async ({ name }: LabNode) => [name, await readPubkey(name, callNode)] as const;
+      const read = async ({ name }: CallableNode) =>
+        [name, await readPubkey(name, callNode)] as const;
       return new Map(await Promise.all(this.nodes.map(read)));
     });
   }

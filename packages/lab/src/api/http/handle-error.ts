@@ -6,7 +6,10 @@ import {
   PaymentError,
   TimeError,
 } from "@leaderlab/lnd-cluster";
+import { visibleLines } from "@leaderlab/options";
 import type { ErrorRequestHandler } from "express";
+import { LabError } from "../../messages/lab-error.ts";
+import { spellFlag } from "../../messages/lab-message.ts";
 import { BadRequestError } from "./bad-request-error.ts";
 import { ConflictError } from "./conflict-error.ts";
 import { NotFoundError } from "./not-found-error.ts";
@@ -18,10 +21,15 @@ export const handleError: ErrorRequestHandler = (error, _request, response, _nex
     return;
   }
   response.status(toHttpStatus(error)).json({
-    error: error instanceof Error ? error.message : "failed",
+    error: error instanceof Error ? describeError(error) : "failed",
     ...(error instanceof PaymentError && { reason: error.reason, code: error.code }),
   });
 };
+
+/** The commands print these messages, so options are spelled as flags. */
+function describeError({ cause, message }: Error): string {
+  return cause instanceof LabError ? visibleLines(cause.describe(spellFlag)).join("\n") : message;
+}
 
 const counterpartyStatuses = { invalid: 400, notFound: 404, conflict: 409 };
 

@@ -4,12 +4,12 @@ import type { Network } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { CallSettings, RpcClient } from "@leaderlab/rpc/client";
 import type { LabCall } from "../call-log.ts";
-import type { LabNetwork, LabNode } from "../lab-network.ts";
+import type { CallableNode, LabNetwork } from "../lab-network.ts";
 import { requireString } from "./arguments.ts";
 import { CounterpartyError } from "./errors.ts";
 
 /** A Lightning node that the counterparty can act on. A cluster counts as one node. */
-export interface CounterpartyNode extends LabNode {
+export interface CounterpartyNode extends CallableNode {
   /** Other names for the same wallet, such as those of a cluster's nodes. */
   readonly aliases?: readonly string[];
   /** Tells the node from a removed one that had the same name. Default: the name. */
@@ -156,7 +156,7 @@ export class Lab {
 }
 
 /** Returns a node's admin macaroon, or an empty string if it runs with `--no-macaroons`. */
-export function readMacaroon(node: LabNode): string {
+export function readMacaroon(node: CallableNode): string {
   try {
     return node.adminMacaroon;
   } catch {

@@ -1,42 +1,41 @@
 import { join } from "node:path";
-import {
-  type Clock,
-  createHostClock,
-  createScaledClock,
-  createSystemRandom,
-  type Random,
-} from "@leaderlab/clock";
-import { createRealClock } from "@leaderlab/clock/real";
+import { type Clock, createHostClock, createScaledClock, type Random } from "@leaderlab/clock";
 import { MissingPackageError } from "@leaderlab/lnd-cluster";
 import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-sim/run-folder";
-import { CommandError, checkOptions } from "@leaderlab/options";
-import { writeEnvFile } from "../folder/env-file.ts";
-import { readLabInfo } from "../folder/lab-info.ts";
-import { LabFolderError } from "../folder/lab-paths.ts";
-import { type LabDefaults, labDefaults } from "../options/lab-defaults.ts";
-import { type LabOptions, labOptionTable, toOptionName } from "../options/lab-options.ts";
+import { checkOptions } from "@leaderlab/options";
+import { serveLabApi } from "./api/serve-lab-api.ts";
+import { writeEnvFile } from "./folder/env-file.ts";
+import { readLabInfo } from "./folder/lab-info.ts";
+import { LabFolderError } from "./folder/lab-paths.ts";
+import { LabError } from "./messages/lab-error.ts";
+import type { Spelling } from "./messages/lab-message.ts";
+import type { LabDefaults } from "./options/lab-defaults.ts";
+import { type LabOptions, labOptionTable } from "./options/lab-options.ts";
 import {
   findExternalState,
   hasNetworkOptions,
   type LabSettings,
   resolveSettings,
-} from "../options/lab-settings.ts";
-import { checkListenAddresses } from "../options/listen-hosts.ts";
-import { checkLndFlags } from "../options/lnd-flags.ts";
-import { buildNetworkPlan, getDefaultNetwork } from "../options/network-plan.ts";
-import { checkEtcd } from "../start/check-etcd.ts";
-import { explainListenError } from "../start/listen-error.ts";
-import { serveBitcoind } from "../start/serve-bitcoind.ts";
-import { startNodes } from "../start/start-nodes.ts";
-import { openStoredLab, type StoredLab } from "../storage/stored-lab.ts";
-import { CleanupStack } from "./cleanup-stack.ts";
-import { RunningLab } from "./running-lab.ts";
+} from "./options/lab-settings.ts";
+import { checkListenAddresses } from "./options/listen-hosts.ts";
+import { checkLndFlags } from "./options/lnd-flags.ts";
+import { buildNetworkPlan, getDefaultNetwork } from "./options/network-plan.ts";
+import { CleanupStack } from "./running/cleanup-stack.ts";
+import type { LaunchedLab } from "./running/launched-lab.ts";
+import { RunningLab } from "./running/running-lab.ts";
+import { checkEtcd } from "./start/check-etcd.ts";
+import { explainListenError } from "./start/listen-error.ts";
+import { serveBitcoind } from "./start/serve-bitcoind.ts";
+import { startNodes } from "./start/start-nodes.ts";
+import { openStoredLab, type StoredLab } from "./storage/stored-lab.ts";
 
-/** What a command gives a lab besides its options. A test gives none of this. */
-export interface CommandContext {
+/** What a front end, such as `startLab` or `leaderlab up`, gives a lab besides its options. */
+export interface LaunchContext {
   readonly defaults: LabDefaults;
   readonly clock: Clock;
   readonly random: Random;
+  /** Spells the options in warnings and hints. */
+  readonly spell: Spelling;
   readonly warn: (message: string) => void;
   /** Whether nobody reads the warnings, so that a start without a leader has to fail. */
   readonly isUnattended: boolean;
@@ -46,54 +45,20 @@ export interface CommandContext {
   readonly interrupted?: Promise<unknown>;
 }
 
-/** Serves a lab's HTTP API. Rejects with Node's error if it cannot listen. */
-export type ServeApi = (
-  lab: RunningLab,
-) => Promise<{ readonly url: string; stop(): Promise<void> }>;
-
 /** Another program may take a port between its choice and its use. */
 const maxStartAttempts = 3;
 
-/** Implements `startLab`. If it rejects, it leaves nothing running. */
+/** Starts a lab for a test or a command. If it rejects, it leaves nothing running. */
 export async function launchLab(
   options: LabOptions | undefined,
-  serveApi: ServeApi,
-  context?: CommandContext,
-): Promise<RunningLab> {
-  const given = checkOptions("startLab", options, labOptionTable);
-  if (context !== undefined) return attemptStart(given, serveApi, context, 1);
-  const testContext = {
-    defaults: labDefaults.test,
-    clock: createRealClock(),
-    random: createSystemRandom(),
-    warn: (message: string) => process.emitWarning(nameOptions(message), "leaderlab"),
-    isUnattended: true,
-  };
-  try {
-    const lab = await attemptStart(given, serveApi, testContext, 1);
-    void lab.deps.stopping.then(
-      (error) => error instanceof Error && testContext.warn(error.message),
-    );
-    return lab;
-  } catch (error) {
-    if (!(error instanceof CommandError)) throw error;
-    throw new (error.exitCode === 2 ? TypeError : Error)(`startLab: ${nameOptions(error.message)}`);
-  }
-}
-
-/** Rewrites the flags in a message as options, except in a quoted command or value. */
-function nameOptions(message: string): string {
-  return message.replace(/`.*?`|".*?"|--([a-z-]+)(?![\w.])/g, (text, flag = "") => {
-    const name = toOptionName(flag);
-    if (name === undefined) return text;
-    return flag.startsWith("no-") ? `\`${name}: false\`` : `\`${name}\``;
-  });
+  context: LaunchContext,
+): Promise<LaunchedLab> {
+  return attemptStart(checkOptions("startLab", options, labOptionTable), context, 1);
 }
 
 async function attemptStart(
   given: LabOptions,
-  serveApi: ServeApi,
-  context: CommandContext,
+  context: LaunchContext,
   attempt: number,
 ): Promise<RunningLab> {
   const { defaults, isTransient = false } = context;
@@ -106,7 +71,7 @@ async function attemptStart(
     cleanup.defer(() => removeRunFolder(folder));
     await checkListenAddresses(settings);
     const etcdProblem = await checkEtcd(settings.etcd, realClock);
-    if (etcdProblem !== undefined) throw new CommandError(etcdProblem);
+    if (etcdProblem !== undefined) throw new LabError(etcdProblem);
 
     const deps = { ...context, realClock, clock: createScaledClock(hostClock), folder };
     const hasFolder = defaults.isStored && findExternalState(given) === undefined;
@@ -136,7 +101,7 @@ async function attemptStart(
       stopping: cleanup.started,
       stop: () => cleanup.run(),
     });
-    const api = await serveApi(lab);
+    const api = await serveLabApi(lab);
     cleanup.defer(api.stop);
     cleanup.defer(() => lab.lifecycle.close());
     lab.apiUrl = api.url;
@@ -153,7 +118,7 @@ async function attemptStart(
     await cleanup.run().catch(() => {});
     const isPortTaken = stored !== undefined && explainListenError(error, settings) !== undefined;
     if (!isPortTaken || attempt === maxStartAttempts) throw explained;
-    return attemptStart(given, serveApi, context, attempt + 1);
+    return attemptStart(given, context, attempt + 1);
   }
 }
 
@@ -204,7 +169,7 @@ function publishFirstMacaroon(lab: RunningLab): void {
   });
 }
 
-/** Turns a failure that the user can fix into a CommandError. */
+/** Turns a failure that the user can fix into a LabError. */
 function explainError(
   error: unknown,
   settings: LabSettings,
@@ -212,5 +177,5 @@ function explainError(
 ): unknown {
   const problem = stored?.explainFailure(error) ?? explainListenError(error, settings);
   if (problem !== undefined) return new LabFolderError(problem);
-  return error instanceof MissingPackageError ? new CommandError(error.message) : error;
+  return error instanceof MissingPackageError ? new LabError(error.message) : error;
 }

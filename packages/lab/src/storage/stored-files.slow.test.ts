@@ -3,16 +3,13 @@ import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, before, test } from "node:test";
-import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { openStoredLab } from "@leaderlab/lab";
-import { toFolderError } from "@leaderlab/lab/folder";
 import { OwnFiles } from "@leaderlab/lnd-sim/real-files";
-import { readCommandLine } from "../command-line/command-line.ts";
-import { startAt } from "../testing/fake-terminal.ts";
-import { type UpOptions, upCommandLine } from "./up-options.ts";
+import { toFolderError } from "../folder/folder-problem.ts";
+import type { LabOptions } from "../options/lab-options.ts";
+import { startLab } from "../start-lab.ts";
+import { freePorts, openFolder } from "../testing/open-folder.ts";
 
-const freePorts = ["--port=0", "--etcd-port=0", "--rest-port=0", "--rpc-port=0"];
 const network = "data/chain/bitcoin/regtest";
 const [cert, key] = ["nodes/bob/tls.cert", "nodes/bob/tls.key"];
 const admin = `nodes/bob/${network}/admin.macaroon`;
@@ -23,15 +20,11 @@ const clock = createRealClock();
 const root = fs.mkdtempSync(join(tmpdir(), "leaderlab-test-"));
 const template = join(root, "template");
 
-async function runLab(dir: string, ...flags: readonly string[]): Promise<void> {
-  const run = startAt(["up", "--json", "--no-web", "--dir", dir, ...freePorts, ...flags], {
-    clock,
-  });
-  await run.shows('"kind":"ready"');
-  assert.deepEqual(await run.interrupt(), { code: 0 });
+async function runLab(dir: string, options?: LabOptions): Promise<void> {
+  await (await startLab({ dir, web: false, proxy: false, ...options })).stop();
 }
 
-before(() => runLab(template, "--nodes=2", "--peers=bob", "--lnd-version=0.19"));
+before(() => runLab(template, { nodes: 2, peers: ["bob"], lndVersion: "0.19" }));
 after(() => fs.rmSync(root, { recursive: true }));
 
 /** Copies the template. With `isOld`, the copy lacks the records that earlier releases did not keep. */
@@ -40,16 +33,8 @@ async function copyLab(isOld = false) {
   fs.cpSync(template, dir, { recursive: true });
   const warnings: string[] = [];
   const path = (name: string) => join(dir, name);
-  const open = (flags: readonly string[] = [], wallClock = clock) => {
-    const given = readCommandLine(upCommandLine, ["--dir", dir, ...freePorts, ...flags]);
-    const warn = (text: string) => warnings.push(text);
-    return openStoredLab(dir, given as UpOptions, {
-      realClock: wallClock,
-      random: createSystemRandom(),
-      clock,
-      warn,
-    });
-  };
+  const open = (options?: LabOptions, wallClock = clock) =>
+    openFolder({ ...freePorts, ...options, dir }, warnings, wallClock);
   if (isOld) {
     const lab = await open();
     for (const name of names) fs.rmSync(path(`nodes/${name}/.leaderlab-files`));
@@ -62,8 +47,8 @@ async function copyLab(isOld = false) {
     dir,
     warnings,
     path,
-    async reopen(flags: readonly string[] = [], wallClock = clock) {
-      const lab = await open(flags, wallClock);
+    async reopen(options?: LabOptions, wallClock = clock) {
+      const lab = await open(options, wallClock);
       await lab.close();
       return lab;
     },
@@ -112,16 +97,16 @@ test("an earlier release's lab starts with its identities when all its other fil
   }
   await runLab(lab.dir);
   assert.deepEqual(readPubkeys(), pubkeys);
-  assert.deepEqual((await lab.reopen(["--peers=bob", "--nodes=2"])).manifest.peers, ["bob"]);
+  assert.deepEqual((await lab.reopen({ peers: ["bob"], nodes: 2 })).manifest.peers, ["bob"]);
 });
 
 for (const isOld of [false, true]) {
   const which = isOld ? "an earlier release's lab" : "a lab";
 
-  test(`--fresh deletes all files of ${which}, and no others`, async () => {
+  test(`a fresh start deletes all files of ${which}, and no others`, async () => {
     const lab = await copyLab(isOld);
     const own = lab.listNodeFiles();
-    await assert.rejects(lab.reopen(["--fresh", "--lnd-flag=--no-such-flag"]), /unknown flag/);
+    await assert.rejects(lab.reopen({ fresh: true, lndFlags: ["--no-such-flag"] }), /unknown flag/);
     assert.deepEqual(lab.listNodeFiles(), own);
     fs.cpSync(lab.path("nodes/bob"), lab.path("nodes/staging"), { recursive: true });
     const copies = lab.listNodeFiles().filter((name) => name.startsWith("nodes/staging/"));
@@ -138,7 +123,7 @@ for (const isOld of [false, true]) {
       `nodes/lnd-1/${network}/baked.macaroon`,
     ];
     for (const name of [...added, "state/backup.db"]) lab.write(name, "mine");
-    assert.equal((await lab.reopen(["--fresh"])).isNew, true);
+    assert.equal((await lab.reopen({ fresh: true })).isNew, true);
     assert.deepEqual(
       lab.listNodeFiles().filter((name) => !/(lnd-1|alice)\/\.leaderlab-files/.test(name)),
       [...copies, ...added, admin, backup, invoice, key].toSorted(),
@@ -152,7 +137,7 @@ for (const isOld of [false, true]) {
       lab.write(name, "mine\n");
       const [files, database] = [lab.listNodeFiles(), lab.read("state/lab.db")];
       const message = new RegExp(`${name} was not written by this lab`);
-      await assert.rejects(lab.reopen(["--fresh", "--peers=bob"]), message);
+      await assert.rejects(lab.reopen({ fresh: true, peers: ["bob"] }), message);
       assert.deepEqual([lab.listNodeFiles(), lab.read("state/lab.db")], [files, database]);
       await assert.rejects(lab.reopen(), /was not written by this lab/);
       assert.equal(String(lab.read(name)), "mine\n");
@@ -160,15 +145,15 @@ for (const isOld of [false, true]) {
   });
 }
 
-test("--fresh keeps what it cannot identify, and follows no link to a database", async () => {
+test("a fresh start keeps what it cannot identify, and follows no link to a database", async () => {
   const lab = await copyLab(true);
   const macaroon = lab.read(admin);
   fs.renameSync(lab.path("state/lab.db"), lab.path("moved.db"));
   fs.symlinkSync(lab.path("moved.db"), lab.path("state/lab.db"));
-  await assert.rejects(lab.reopen(["--fresh"]), /lab\.db is a symbolic link/);
+  await assert.rejects(lab.reopen({ fresh: true }), /lab\.db is a symbolic link/);
   fs.rmSync(lab.path("state/lab.db"));
   lab.write("state/lab.db", "SQLite format 3");
-  await lab.reopen(["--fresh", "--peers=bob"]);
+  await lab.reopen({ fresh: true, peers: ["bob"] });
   assert.deepEqual(lab.read(`${admin}.old`), macaroon);
   assert.equal(String(lab.read("state/lab.db.old")), "SQLite format 3");
 });
@@ -182,7 +167,7 @@ test("a follower may replace the macaroons that were copied to it", () => {
 
 test("a certificate from the future is replaced after the clock was set back", async () => {
   const lab = await copyLab();
-  await lab.reopen([], { ...clock, unixNow: () => clock.unixNow() - 3 * 86_400_000 });
+  await lab.reopen({}, { ...clock, unixNow: () => clock.unixNow() - 3 * 86_400_000 });
   assert.equal(fs.existsSync(lab.path(cert)), false);
   assert.match(lab.warnings.join(), /certificate of bob, which is not valid yet/);
 });

@@ -1,45 +1,39 @@
-/** Follows one stored lab through `GET /api/network`, as the Develop view does. */
+/** Follows a stored lab through `GET /api/network`, as the Develop view does. */
+
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { afterEach, beforeEach, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
-import { createRealClock } from "@leaderlab/clock/real";
-import type { LabStatus } from "@leaderlab/lab";
 import type { LabCall, NetworkStatus } from "@leaderlab/lnd-cluster";
 import { invoices, lightning, router } from "@leaderlab/proto/lnd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
-import { startAt } from "../testing/fake-terminal.ts";
+import type { LabOptions } from "../options/lab-options.ts";
+import type { Lab } from "../running/lab.ts";
+import { startLab } from "../start-lab.ts";
 
-const dir = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
-let lab: ReturnType<typeof startAt>;
-let apiUrl: string;
+let dir: string;
+let lab: Lab;
 let app: RpcClient;
 let auth: { readonly metadata: { readonly macaroon: string } };
 
-async function up(...flags: readonly string[]): Promise<void> {
-  const ports = ["--port=0", "--rest-port=0", "--rpc-port=0", "--no-bitcoind"];
-  lab = startAt(["up", "--no-web", `--dir=${dir}`, ...ports, ...flags], {
-    clock: createRealClock(),
-  });
-  await lab.shows("Try next");
-  apiUrl = JSON.parse(readFileSync(join(dir, "lab.json"), "utf8")).apiUrl;
-  const [node = assert.fail()] = ((await api("GET lab")) as LabStatus).nodes;
-  app = createRpcClient(node.grpcHost, { ca: readFileSync(node.certPath) });
-  auth = { metadata: { macaroon: readFileSync(node.macaroonPath, "hex") } };
+async function up(options: LabOptions): Promise<void> {
+  lab = await startLab({ web: false, bitcoind: false, ...options });
+  app = createRpcClient(lab.grpcHost, { ca: Buffer.from(lab.cert) });
+  auth = { metadata: { macaroon: lab.macaroon } };
 }
 
 async function down(): Promise<void> {
   app.close();
-  await lab.interrupt();
+  await lab.stop();
 }
 
 /** Sends a request such as `GET lab`, and checks the response's status. */
 async function api(line: string, body?: object, status = /^20/) {
   const [method = "", path] = line.split(" ");
-  const response = await fetch(new URL(`/api/${path}`, apiUrl), {
+  const response = await fetch(new URL(`/api/${path}`, lab.apiUrl), {
     method,
     ...(body && { headers: { "content-type": "application/json" }, body: JSON.stringify(body) }),
   });
@@ -76,15 +70,12 @@ function assertHas<T extends object>(actual: T | undefined, expected: Partial<T>
   assert.deepEqual(actual, { ...actual, ...expected });
 }
 
-before(() =>
-  up(
-    "--peers=bob,carol,dave,erin",
-    "--channel=lnd:bob=1000000,200000",
-    "--channel=bob:carol=500000,100000",
-    "--channel=dave:erin=5000000",
-  ),
-);
-after(async () => {
+beforeEach(() => {
+  dir = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
+  const channels = ["lnd:bob=1000000,200000", "bob:carol=500000,100000", "dave:erin=5000000"];
+  return up({ dir, peers: ["bob", "carol", "dave", "erin"], channels });
+});
+afterEach(async () => {
   await down();
   rmSync(dir, { recursive: true });
 });
@@ -124,7 +115,6 @@ test("an invoice is open, paid or expired, and a peer with a route pays it", asy
   const { invoice } = await api("POST invoices", { payee: "bob", satoshis: 1000 });
   await api("POST peers/carol/stop", {});
   assert.equal((await api("POST invoices/pay", { invoice })).from, "frank");
-  await api("POST peers/carol/start", {});
 });
 
 test("a failed payment has its reason, and its call is among the failed ones", async () => {
@@ -168,7 +158,7 @@ test("a held payment outlasts newer invoices and a restart, and is then settled"
   assert.deepEqual(channels[1]?.htlcs, [{ from: "bob", count: 1, satoshis: 40_000 }]);
   assert.equal(before.length, 100 + 20 + 1);
   await down();
-  await up();
+  await up({ dir });
   assertHas(await poll(findHeld), { invoice, to: "carol", via: ["bob"], feeMsat: null });
   // The nodes read their invoices once they serve.
   const byHash = (all: typeof before) => new Map(all.map((each) => [each.paymentHash, each]));
@@ -206,21 +196,18 @@ test("a channel is listed from its funding until its force close has been swept"
 });
 
 test("a stopped node keeps its invoices, and its channels are inactive", async () => {
+  await addInvoice(7);
   await api("POST nodes/lnd-1/kill", {});
   const { nodes, channels, invoices: listed } = await readNetwork();
   assertHas(nodes[0], { isOnline: false, onChain: null, canSend: 0, peers: [] });
   assertHas(channels[0], { status: "open", isActive: false });
-  assert.equal(listed.filter(({ payee }) => payee === "lnd").length, 100);
+  assert.equal(listed.filter(({ payee }) => payee === "lnd").length, 1);
 });
 
-test("a cluster without a chain is one node, whose invoices outlast a failover", async () => {
+test("a cluster without peers is one node, whose invoices outlast a failover", async () => {
   await down();
-  const ports = ["--port=0", "--rest-port=0", "--rpc-port=0", "--etcd-port=0"];
   // With the default of 3 s, the standby could lose its session on a busy machine.
-  const flags = ["--no-web", "--json", "--nodes=2", "--ttl=10m", ...ports];
-  lab = startAt(["up", ...flags], { clock: createRealClock() });
-  await lab.shows('"kind":"ready"');
-  apiUrl = /"apiUrl":"([^"]+)"/.exec(lab.terminal.stdout)?.[1] ?? assert.fail();
+  await up({ nodes: 2, ttl: "10m", db: "etcd", peers: [] });
   await api("POST invoices", { payee: "lnd", memo: "before" });
   await api("POST nodes/lnd-1/stop", {});
   await api("POST invoices", { payee: "lnd", memo: "after" });

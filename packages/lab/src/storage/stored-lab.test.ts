@@ -6,15 +6,11 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { parseEnv } from "node:util";
-import { createSystemRandom } from "@leaderlab/clock";
-import { createRealClock } from "@leaderlab/clock/real";
-import { openStoredLab } from "@leaderlab/lab";
-import { formatEnvFile, infoFormat, type LabInfo, readRunningLab } from "@leaderlab/lab/folder";
-import { readCommandLine } from "../command-line/command-line.ts";
-import { runAt } from "../testing/fake-terminal.ts";
-import { type UpOptions, upCommandLine } from "./up-options.ts";
+import { formatEnvFile } from "../folder/env-file.ts";
+import { infoFormat, type LabInfo, readRunningLab } from "../folder/lab-info.ts";
+import type { LabOptions } from "../options/lab-options.ts";
+import { freePorts, openFolder } from "../testing/open-folder.ts";
 
-const freePorts = ["--port=0", "--etcd-port=0", "--rest-port=0", "--rpc-port=0"];
 const info = {
   format: infoFormat,
   apiUrl: "",
@@ -26,20 +22,11 @@ const info = {
 function createFolder(context: TestContext) {
   const dir = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
   context.after(() => rmSync(dir, { recursive: true }));
-  const clock = createRealClock();
   const warnings: string[] = [];
-  const open = (flags = "", ports = freePorts) => {
-    const argv = ["--dir", dir, ...ports, ...flags.split(" ").filter(Boolean)];
-    const options = readCommandLine(upCommandLine, argv) as UpOptions;
-    return openStoredLab(dir, options, {
-      realClock: clock,
-      random: createSystemRandom(),
-      clock,
-      warn: (text) => warnings.push(text),
-    });
-  };
-  const complete = async (flags = "", ports = freePorts) => {
-    const lab = await open(flags, ports);
+  const open = (options: LabOptions = {}, ports: LabOptions = freePorts) =>
+    openFolder({ ...ports, ...options, dir }, warnings);
+  const complete = async (options?: LabOptions, ports?: LabOptions) => {
+    const lab = await open(options, ports);
     await lab.publish(info).finally(lab.close);
     return lab;
   };
@@ -51,73 +38,76 @@ function createFolder(context: TestContext) {
   return { dir, warnings, open, complete, write, read };
 }
 
-test("the same flags, in any order, or none reopen a lab; impossible ones are refused", async (context) => {
+test("the same options, in any order, or none reopen a lab; impossible ones are refused", async (context) => {
   const { complete } = createFolder(context);
-  const created = await complete("--peers a,b --channel a:b=50000 --channel lnd:a=60000,100");
+  const created = await complete({ peers: ["a", "b"], channels: ["a:b=50000", "lnd:a=60000,100"] });
   assert.deepEqual([created.isNew, created.options.nodes], [true, 1]);
-  for (const flags of [
-    "",
-    "--nodes 1",
-    "--peers b,a",
-    "--peers b,a --channel lnd:a=60000,100 --channel a:b=50000,0",
+  for (const given of [
+    {},
+    { nodes: 1 },
+    { peers: ["b", "a"] },
+    { peers: ["b", "a"], channels: ["lnd:a=60000,100", "a:b=50000,0"] },
   ]) {
-    const { isNew, options } = await complete(flags);
-    assert.deepEqual([isNew, options.network.peers], [false, ["a", "b"]], flags);
+    const { isNew, options } = await complete(given);
+    assert.deepEqual([isNew, options.network.peers], [false, ["a", "b"]], JSON.stringify(given));
   }
-  const contradictions = {
-    "--nodes 3": /created with --nodes 1, which cannot change.*--fresh/,
-    "--channel a:c=50000": /--channel names c; add it to --peers/,
-    "--proxy": /--proxy needs a cluster/,
-    "--lnd-flag=--rpclisten=:1": /--rpclisten cannot be combined with --dir/,
-    "--lnd-flag=-b/data": /-b cannot be combined with --dir/,
-  };
-  for (const [flags, message] of Object.entries(contradictions))
-    await assert.rejects(complete(flags), message);
+  for (const [given, message] of [
+    [{ nodes: 3 }, /created with `nodes: 1`, which cannot change.*`fresh: true`/],
+    [{ channels: ["a:c=50000"] }, /`channels` names c; add it to `peers`/],
+    [{ proxy: true }, /`proxy` needs a cluster/],
+    [{ lndFlags: ["--rpclisten=:1"] }, /--rpclisten cannot be combined with `dir`/],
+    [{ lndFlags: ["-b/data"] }, /-b cannot be combined with `dir`/],
+  ] as const) {
+    await assert.rejects(complete(given), message);
+  }
 });
 
 test("settings are remembered until they are given again", async (context) => {
   const { complete } = createFolder(context);
-  const reopen = async (flags: string) => {
-    const { lndFlags, network } = (await complete(flags)).options;
+  const reopen = async () => {
+    const { lndFlags, network } = (await complete()).options;
     return [lndFlags, network.mineEveryMs];
   };
-  await complete("--accept-keysend --lnd-version 0.19 --mine-every 10s");
-  assert.deepEqual(await reopen(""), [["--accept-keysend", "--sim.version=0.19"], 10_000]);
-  await complete("--lnd-flag= --mine-every 0");
-  assert.deepEqual(await reopen(""), [["--sim.version=0.19"], undefined]);
+  await complete({ acceptKeysend: true, lndVersion: "0.19", mineEvery: 10_000 });
+  assert.deepEqual(await reopen(), [["--accept-keysend", "--sim.version=0.19"], 10_000]);
+  await complete({ lndFlags: [], mineEvery: 0 });
+  assert.deepEqual(await reopen(), [["--sim.version=0.19"], undefined]);
 });
 
-test("a new lab requires channels, until --direct-payments is passed once", async (context) => {
+test("a new lab requires channels, until directPayments is passed once", async (context) => {
   const { complete } = createFolder(context);
   const seen = [];
-  for (const flags of ["--no-bitcoind", "", "--direct-payments", "", "--fresh"])
-    seen.push((await complete(flags)).options.requiresChannels);
+  for (const given of [{ bitcoind: false }, {}, { directPayments: true }, {}, { fresh: true }])
+    seen.push((await complete(given)).options.requiresChannels);
   assert.deepEqual(seen, [true, true, false, false, true]);
 });
 
-test("--empty creates a lab at height 0 without a channel, and it reopens that way", async (context) => {
+test("an empty lab starts at height 0 without a channel, and it reopens that way", async (context) => {
   const { open, complete } = createFolder(context);
-  await assert.rejects(open("--empty --peer --channel lnd:alice=50000"), /without channels/);
-  for (const flags of ["--empty", ""]) {
-    const { store, options } = await complete(flags);
+  await assert.rejects(
+    open({ empty: true, peer: true, channels: ["lnd:alice=50000"] }),
+    /without channels/,
+  );
+  for (const given of [{ empty: true }, {}]) {
+    const { store, options } = await complete(given);
     assert.deepEqual([store.lightning.ledger.chain.tip.height, options.network.channels], [0, []]);
   }
 });
 
-test("a stored port that is in use is reported, and moves only when a flag says so", async (context) => {
+test("a stored port that is in use is reported, and moves only when an option says so", async (context) => {
   const { complete } = createFolder(context);
   const { rpcPort } = (await complete()).options;
   const squatter = createServer().listen(rpcPort + 1, "127.0.0.1");
   // If another program has taken the port in the meantime, that serves as well.
   await once(squatter, "listening").catch(() => {});
   context.after(() => squatter.close());
-  await assert.rejects(complete("", []), /port \d+ is in use \(--rpc-port\)/);
+  await assert.rejects(complete({}, {}), /port \d+ is in use \(`rpcPort`\)/);
   assert.notEqual((await complete()).options.rpcPort, rpcPort);
 });
 
 test("a lab whose first start did not finish is created again", async (context) => {
   const { open, complete } = createFolder(context);
-  const interrupted = await open("--peers a");
+  const interrupted = await open({ peers: ["a"] });
   interrupted.store.lightning.ledger.mine(1);
   await interrupted.close();
   const { isNew, store, options } = await complete();
@@ -127,11 +117,11 @@ test("a lab whose first start did not finish is created again", async (context) 
   );
 });
 
-test("a project's own files are never replaced, not even by --fresh", async (context) => {
+test("a project's own files are never replaced, not even by a fresh start", async (context) => {
   for (const name of [".env", "lab.json", "state/app.ts", "nodes"]) {
     const { complete, write, read } = createFolder(context);
     write(name, "mine");
-    await assert.rejects(complete("--fresh"), /was not written by a lab, and is in the way/);
+    await assert.rejects(complete({ fresh: true }), /was not written by a lab, and is in the way/);
     assert.equal(read(name), "mine");
   }
   const { complete, write, read, warnings } = createFolder(context);
@@ -162,22 +152,22 @@ test("a newer, damaged or incomplete folder is refused and left as it is", async
   }
   rmSync(join(dir, "state/lab.db"));
   await assert.rejects(complete(), /lab\.db is missing/);
-  assert.equal((await complete("--fresh")).isNew, true);
+  assert.equal((await complete({ fresh: true })).isNew, true);
 });
 
-test("a lab whose state folder was deleted says so, and --fresh starts over", async (context) => {
+test("a lab whose state folder was deleted says so, and a fresh start replaces it", async (context) => {
   const { dir, complete, write, read } = createFolder(context);
   await complete();
   write("nodes/lnd-1/notes.txt", "mine");
   rmSync(join(dir, "state"), { recursive: true });
-  await assert.rejects(complete(), /lab\.db is missing\. Restore it .* or pass --fresh/);
-  assert.equal((await complete("--fresh")).isNew, true);
+  await assert.rejects(complete(), /lab\.db is missing\. Restore it .* or pass `fresh: true`/);
+  assert.equal((await complete({ fresh: true })).isNew, true);
   assert.equal(read("nodes/lnd-1/notes.txt"), "mine");
 });
 
 test("a manifest with a typing error is rebuilt, and the edited file is kept", async (context) => {
   const { complete, write, read } = createFolder(context);
-  await complete("--peers a");
+  await complete({ peers: ["a"] });
   const edited = read("state/leaderlab.json").replace('"a"', '"a",');
   write("state/leaderlab.json", edited);
   await complete();
@@ -201,8 +191,7 @@ test("commands find a lab only while it runs", async (context) => {
   await lab.publish(info);
   assert.deepEqual(await readRunningLab(dir), info);
   await lab.close();
-  const { ending, stderr } = await runAt(["lncli", `--dir=${dir}`, "getinfo"]);
-  assert.deepEqual([ending, /is not running/.test(stderr)], [{ code: 1 }, true]);
+  await assert.rejects(readRunningLab(dir), /is not running/);
 });
 
 test(".env keeps paths with spaces, quotes and comment signs", () => {
@@ -213,15 +202,4 @@ test(".env keeps paths with spaces, quotes and comment signs", () => {
     EMPTY: "",
   };
   assert.deepEqual({ ...parseEnv(formatEnvFile(variables)) }, variables);
-});
-
-test("without --dir, a flag that makes wallets share their files is refused by name", async () => {
-  const { ending, stderr } = await runAt([
-    "up",
-    "--peer",
-    "--lnd-flag=--lnddir=shared",
-    ...freePorts,
-  ]);
-  assert.deepEqual(ending, { code: 2 });
-  assert.match(stderr, /--lnddir would make the nodes and peers share their files/);
 });

@@ -1,0 +1,34 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { LabOptions } from "./options/lab-options.ts";
+import { startLab } from "./start-lab.ts";
+
+test("an error names the option, not the flag", async () => {
+  for (const [options, message] of [
+    [{ node: 2 }, /there is no option node; did you mean nodes/],
+    [{ nodes: 51 }, /startLab: nodes must be a whole number from 0 to 50/],
+    [{ channels: ["lnd:bob=50000"] }, /startLab: `channels` names bob; add it to `peers`/],
+    [{ proxy: true }, /startLab: `proxy` needs a cluster/],
+    [{ lndVersion: "9" }, /startLab: `lndVersion` takes/],
+    [{ nodes: 0 }, /`nodes: 0` leaves the lab empty.*such as `peers: \["alice", "bob"\]`/],
+    [{ election: false }, /`election: false` requires `db: "postgres"`/],
+  ] as const) {
+    await assert.rejects(startLab(options as LabOptions), message);
+  }
+});
+
+test("a method's error names no flag of the command, but its route's error does", async () => {
+  await using lab = await startLab({ web: false });
+  await assert.rejects(lab.openChannel("lnd-alice"), {
+    name: "TypeError",
+    message: /^openChannel: the channel must be FROM:TO=SATOSHIS/,
+  });
+  await assert.rejects(lab.setNode("alice", { lndFlags: ["--no-such-flag"] }), {
+    name: "CounterpartyError",
+    message: /^lnd rejects its flags: .*no-such-flag/,
+  });
+  await lab.node("lnd").kill();
+  await assert.rejects(lab.removePeer("alice"), /or pass `force: true` to force close it/);
+  const response = await fetch(`${lab.apiUrl}api/peers/alice`, { method: "DELETE" });
+  assert.match(await response.text(), /or pass --force to force close it/);
+});
