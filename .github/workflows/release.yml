@@ -9,8 +9,9 @@ permissions: {}
 
 jobs:
   pack:
-    runs-on: ubuntu-latest
-    timeout-minutes: 25
+    # The gate needs the etcd 3.4 of this release of Ubuntu.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
     permissions:
       contents: read
     steps:
@@ -29,8 +30,7 @@ jobs:
             exit 1
           fi
       - run: npm ci
-      - run: npm test
-      - run: node scripts/run-tests.mjs --slow test/package.slow.test.ts test/compatibility
+      - run: .ci/run
       - run: npm pack
       - uses: actions/upload-artifact@v7
         with:

@@ -29,9 +29,35 @@ test("every job has a timeout, and no workflow lets all of its jobs write", () =
   }
 });
 
-test("the scheduled workflow runs every area", () => {
-  const { area } = readYaml(join(folder, "nightly.yml")).jobs.full.strategy.matrix;
-  assert.deepEqual(["gate", ...area], Object.keys(suiteLists));
+interface Job {
+  readonly if?: string;
+  readonly steps: readonly { readonly run?: string; readonly if?: string }[];
+  readonly strategy?: { readonly matrix: { readonly area?: readonly string[] } };
+}
+
+/** Returns the lists of suites.mjs that always run in the workflows which a trigger starts. */
+function listSuitesRun(isTrigger: (on: Record<string, { tags?: unknown } | null>) => boolean) {
+  const workflows = paths.map(readYaml).filter(({ on }) => isTrigger(on));
+  return workflows
+    .flatMap(({ jobs }) => Object.values<Job>(jobs))
+    .filter((job) => job.if === undefined)
+    .flatMap(({ steps, strategy }) =>
+      steps.flatMap(({ run = "", if: condition }) => {
+        if (condition !== undefined) return [];
+        if (run === ".ci/run") return ["gate"];
+        return /^\.ci\/run --full \$\{\{ matrix\.area \}\}$/.test(run)
+          ? (strategy?.matrix.area ?? [])
+          : [];
+      }),
+    );
+}
+
+test("pull requests and tags run the gate, and the schedule runs every other list", () => {
+  const onPullRequests = listSuitesRun((on) => "pull_request" in on);
+  const onTags = listSuitesRun((on) => on["push"]?.tags !== undefined);
+  assert.deepEqual({ onPullRequests, onTags }, { onPullRequests: ["gate"], onTags: ["gate"] });
+  const scheduled = listSuitesRun((on) => "schedule" in on);
+  assert.deepEqual([...onPullRequests, ...scheduled], Object.keys(suiteLists));
 });
 
 test("npm test runs on the oldest supported Node, and on each later one that the package is tested on", () => {
