@@ -80,7 +80,7 @@ steps:
 
 ## Faults
 
-The same objects work in \`inject\`, \`cluster.inject()\` and \`POST /api/faults\`. \`leaderlab fault KIND\` takes the fields as flags:
+The same objects work in \`inject\`, \`cluster.fault()\` and \`POST /api/faults\`. \`leaderlab fault KIND\` takes the fields as flags:
 \`latencyMs: 200\` is \`--latency 200ms\`.
 
 - \`link\` is \`FROM:TO\`, such as \`lnd-1:etcd\`, \`client:lnd-1\` or \`*:etcd\`. A fault with a link also takes a \`direction\`: \`both\` (the default), \`toServer\` or \`toClient\`.

@@ -2,14 +2,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../tidy/source-files.ts";
 
-/**
- * The baselines whose functions, flags, routes and files must keep working: a release and later commits.
- * Those up to f69a990f include the workspaces' exports. Since then only the npm package's entry points
- * gain public names, so a new baseline lists only `leaderlab/…`.
- */
+/** The baselines of which old programs, types and tables are kept: the first release and later commits. */
 export const olderVersions = ["0.1.0", "bfb3d79", "425fbad", "21be8df7", "f69a990f"] as const;
-/** A baseline, or a later release of which only stored files are kept. */
-export type OlderVersion = (typeof olderVersions)[number] | "0.2.0" | "0.3.0";
+/** Every version whose exports, flags and routes are listed. */
+export const listedVersions = [...olderVersions, "0.2.0", "0.3.0", "0.4.0"] as const;
+export type OlderVersion = (typeof listedVersions)[number];
 
 /** Names each commit's files in `test/data` and `programs/` after the feature that it was the first baseline to have. */
 const fileNames: Readonly<Record<OlderVersion, string>> = {
@@ -20,6 +17,7 @@ const fileNames: Readonly<Record<OlderVersion, string>> = {
   f69a990f: "with-real-lnd",
   "0.2.0": "0.2.0",
   "0.3.0": "0.3.0",
+  "0.4.0": "0.4.0",
 };
 
 /** A version's public surface: exported values by module, flags by command, and playground API routes. */
@@ -29,7 +27,7 @@ export interface Surface {
   readonly routes?: readonly string[];
 }
 
-export function readSurface(version: (typeof olderVersions)[number]): Surface {
+export function readSurface(version: OlderVersion): Surface {
   return JSON.parse(
     readFileSync(join(root, `test/data/surface-${fileNames[version]}.json`), "utf8"),
   );

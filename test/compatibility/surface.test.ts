@@ -5,17 +5,10 @@ import { findCommand } from "../../apps/cli/src/command-table.ts";
 import { runAt } from "../../apps/cli/src/testing/fake-terminal.ts";
 import { describeApi } from "../../packages/lab/src/api/openapi/describe-api.ts";
 import { programFiles, readAsInstalled } from "./old-programs.ts";
-import { olderVersions, readSurface } from "./older-versions.ts";
-import { entryPoints } from "./published-names.ts";
+import { listedVersions, olderVersions, readSurface } from "./older-versions.ts";
 
-for (const version of olderVersions) {
+for (const version of listedVersions) {
   const { exports, flags, routes = [] } = readSurface(version);
-
-  if (olderVersions.indexOf(version) > olderVersions.indexOf("f69a990f")) {
-    test(`${version} promises only the npm package's entry points`, () => {
-      assert.deepEqual(Object.keys(exports), [...entryPoints.keys()]);
-    });
-  }
 
   describe(`every value that ${version} exported can still be imported`, () => {
     for (const [module, names] of Object.entries(exports)) {

@@ -12,6 +12,7 @@ import type { Race, RaceCopy } from "@leaderlab/race";
 /** Objects that only leaderlab creates. Programs just read them, so they may gain required members. */
 type ReturnedTypes =
   | cluster.ActiveFault
+  | cluster.BackendLinks
   | cluster.Cluster
   | cluster.ClusterLink
   | cluster.ClusterProcess

@@ -1,8 +1,10 @@
 /** What every `start…` function promises, checked with the same assertions on each. */
+
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { type Clock, createRealClock, createScaledClock, type Duration } from "@leaderlab/clock";
 import { startEtcd } from "@leaderlab/etcd-server";
+import { startLab } from "@leaderlab/lab";
 import {
   type Cluster,
   type ClusterNode,
@@ -86,7 +88,7 @@ for (const { name, start, node, isInMemory = false } of subjects) {
     let lab: Lab;
     before(async () => {
       const own = node
-        ? { version: "0.19", flags: ["--alias=zed"] }
+        ? { lndVersion: "0.19", lndFlags: ["--alias=zed"] }
         : { version: "3.6", flags: ["--quota-backend-bytes=123456"] };
       lab = await start({ clock: "virtual", seed: 7, history: { maxMessages: 10 }, ...own });
       if (isInMemory) await lab.advance("10s");
@@ -222,15 +224,37 @@ test("an old spelling works alone or with the same value, but not with another",
     assert.equal(cluster.time.mode, "virtual");
     assert.equal(cluster.node("lnd-1").flags.at(-1), "--alias=old");
   }
-  await assert.rejects(startCluster({ ...base, flags: [] }), /Pass only flags\./);
+  await assert.rejects(startCluster({ ...base, flags: [] }), /Pass only lndFlags\./);
   await assert.rejects(
     startCluster({ ...base, runtime: "sockets" } as never),
     /Pass only runtime\./,
   );
 });
 
+test("a lab and a cluster take the same names, and the same old ones", async () => {
+  for (const options of [
+    { ttl: "30s", lndVersion: "0.19", lndFlags: ["--alias=zed"], db: "etcd" },
+    { sessionTtlSeconds: 30, version: "0.19", flags: ["--alias=zed"], database: "etcd" },
+  ] as const) {
+    await using lab = await startLab({ nodes: 2, peers: [], web: false, ...options });
+    const { sessionTtlSeconds } = Object(await (await fetch(`${lab.apiUrl}api/snapshot`)).json());
+    const { version, alias } = lab.status().nodes[0] ?? assert.fail();
+    assert.deepEqual([sessionTtlSeconds, version.slice(0, 4), alias], [30, "0.19", "zed"]);
+
+    await using cluster = await startMemoryCluster({ nodes: 1, ...options });
+    assert.equal(cluster.sessionTtlSeconds, 30);
+    assert.deepEqual(cluster.node("lnd-1").flags.slice(-2), ["--sim.version=0.19", "--alias=zed"]);
+    await cluster.fault({ kind: "partition", link: "lnd-1:etcd" });
+    await cluster.inject({ kind: "reset", link: "lnd-1:etcd" });
+    assert.equal(cluster.faults.length, 2);
+  }
+  const postgres = await startMemoryCluster({ nodes: 1, db: "postgres" });
+  assert.equal(postgres.process("postgres").name, "postgres");
+  await postgres.stop();
+});
+
 test("a cluster takes its TTL, its faults' delays and their limit as text", async () => {
-  await using cluster = await startMemoryCluster({ nodes: 1, sessionTtlSeconds: "1m" });
+  await using cluster = await startMemoryCluster({ nodes: 1, ttl: "1m" });
   const fault = await cluster.link("lnd-1", "etcd").latency({ latencyMs: "0.2s" }, { forMs: "1m" });
   assert.equal(cluster.sessionTtlSeconds, 60);
   assert.deepEqual(fault.spec, { kind: "latency", link: "lnd-1:etcd", latencyMs: 200 });

@@ -65,7 +65,7 @@ async function disturb(cluster: Cluster, random: Random, faults: ActiveFault[]):
     { kind: "etcdDown" },
   ];
   const verb = pick(["kill", "pause", "restart", "fault", "fault", "fault"] as const);
-  if (verb === "fault") faults.push(await cluster.inject(pick(specs)));
+  if (verb === "fault") faults.push(await cluster.fault(pick(specs)));
   else if (verb === "restart") await cluster.finish(node.restart());
   else await node[verb]();
 }

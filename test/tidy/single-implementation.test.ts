@@ -15,6 +15,11 @@ const helpers = [
     sign: /(?:function|const) (?:withTimeout|abortable|unlessAborted|waitAtMost)\b/,
   },
   {
+    home: "packages/clock/src/poll.ts",
+    use: "poll from @leaderlab/clock",
+    sign: /function poll(?:Until)?[<(]|(?:while|for) \(.*clock\.now\(\) < (?:deadline|until)Ms.*\)(?: \{\s+.*\s+| )await clock\.sleep/,
+  },
+  {
     home: "packages/rpc/src/ports.ts",
     use: "findFreePort or tryListen from @leaderlab/rpc/ports",
     sign: /function (?:tryListen|isFree|allocatePort|\w*(?:[fF]ree|[uU]nused)Port)\(/,

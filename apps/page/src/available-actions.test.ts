@@ -32,11 +32,11 @@ test("a member of etcd is cut off and reconnected, frozen, killed and started wi
   const cut = said("C")?.action;
   const spec = cut && isFaultType(cut.verb) ? buildFault(cut.verb, cut.on) : undefined;
   assert.ok(spec !== undefined);
-  const fault = await cluster.inject(spec);
+  const fault = await cluster.fault(spec);
   assert.deepEqual(said("C")?.action, { verb: "heal", on: "*:etcd-2" });
   assert.equal(said("C")?.caption, "Reconnect etcd-2");
   await fault.undo();
-  await using link = await cluster.inject({ kind: "blackhole", link: "etcd-2:etcd-3" });
+  await using link = await cluster.fault({ kind: "blackhole", link: "etcd-2:etcd-3" });
   assert.deepEqual(said("C")?.action, { verb: "heal", on: "etcd-2:etcd-3" });
   assert.equal(said("C")?.caption, "Reconnect to etcd-3");
   await link.undo();

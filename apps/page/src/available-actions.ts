@@ -1,6 +1,7 @@
 import {
   type ClusterState,
   findPartition,
+  isPartition,
   isPartitioned,
   type MemberView,
   viewMembers,
@@ -74,7 +75,7 @@ export function listEtcdActions(state: DisplayedState): readonly AvailableAction
 export function suggestAction(state: DisplayedState): FaultButton | undefined {
   if (!state.isEtcdRunning && !state.isStandalone) return listEtcdActions(state)[0];
   const nodes = viewNodes(state);
-  const [fault] = state.faults.filter(({ spec }) => ["blackhole", "reset"].includes(spec.kind));
+  const [fault] = state.faults.filter(({ spec }) => isPartition(spec));
   if (fault !== undefined) {
     const on = getFaultId(fault.spec) ?? fault.id;
     return { action: { verb: "heal", on }, caption: "Heal the partition", effect: "", key: "C" };

@@ -32,7 +32,7 @@ test("every fault that the page offers can be injected, and looked up by name", 
         const spec = buildFault(type, on);
         assert.ok(spec !== undefined, `${type}.${on}`);
         assert.equal(getFaultId(spec), formatFaultId(type, on));
-        const fault = await cluster.inject(spec);
+        const fault = await cluster.fault(spec);
         await fault.undo();
       }
     }

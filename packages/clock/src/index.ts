@@ -20,6 +20,7 @@ export {
 } from "./host-clock.ts";
 export { LinkedAbortController } from "./linked-abort-controller.ts";
 export { type Duration, parseDuration, toMilliseconds } from "./parse-duration.ts";
+export { poll } from "./poll.ts";
 export { createSeededRandom, createSystemRandom, type Random } from "./random.ts";
 export { createRealClock } from "./real-clock.ts";
 export { createScaledClock, type ScaledClock } from "./scaled-clock.ts";

@@ -1,5 +1,5 @@
 import { setMaxListeners } from "node:events";
-import { LinkedAbortController, withTimeout } from "@leaderlab/clock";
+import { LinkedAbortController, poll, withTimeout } from "@leaderlab/clock";
 import type { Endpoint, Reads } from "./endpoints/endpoint.ts";
 import type { Deployment, DrillOptions } from "./model.ts";
 import { Monitor, probeIntervalMs, type Sample } from "./monitor.ts";
@@ -67,17 +67,12 @@ export class Observer {
   }
 
   /** Waits until `find` returns something, for up to `timeoutMs`. */
-  async waitFor<T>(
+  waitFor<T>(
     find: () => T | undefined | false,
     timeoutMs: number,
     signal: AbortSignal | undefined,
   ): Promise<T | undefined> {
-    const { clock } = this.options;
-    for (const endMs = clock.now() + timeoutMs; ; await clock.sleep(probeIntervalMs, signal)) {
-      const found = find();
-      if (found) return found;
-      if (clock.now() >= endMs) return undefined;
-    }
+    return poll(this.options.clock, find, { timeoutMs, intervalMs: probeIntervalMs, signal });
   }
 
   read<Name extends keyof Reads>(

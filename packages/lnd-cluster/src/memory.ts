@@ -36,7 +36,6 @@ export { startInTurn } from "./cluster/start-in-turn.ts";
 export {
   startMemoryCluster,
   startMemoryClusterWith,
-  startScenarioCluster,
 } from "./cluster/start-memory-cluster.ts";
 export { withLeaderName } from "./cluster/with-leader-name.ts";
 export { countChecks } from "./invariants/invariant-report.ts";

@@ -3,6 +3,7 @@
  * @module
  */
 
+export { clusterOptionTable } from "./cluster/cluster-options.ts";
 export { createSerializer } from "./cluster/create-serializer.ts";
 export { defaultElectionPrefix, startClusterOn } from "./cluster/start-cluster.ts";
 export { type CheckInvariantsOptions, createReporter } from "./invariants/check-invariants.ts";

@@ -80,7 +80,9 @@ function check(context: Context, original: Values, table: AnyTable): Values {
   let result = renamed;
   for (const [name, entry] of Object.entries(table)) {
     if (entry === true) continue;
-    const label = `${context.functionName}: ${context.path}${name}`;
+    // An error names the option as the caller wrote it.
+    const written = given.find((other) => getNewName(table[other]) === name) ?? name;
+    const label = `${context.functionName}: ${context.path}${written}`;
     const value = readOption(entry, renamed[name] ?? undefined, label);
     if (Object.is(value, renamed[name])) continue;
     result = { ...result, [name]: value };
@@ -150,7 +152,7 @@ function report(
 
 /**
  * Returns the name most similar to `typed`. Failing that, returns the only name that contains it,
- * such as `sessionTtlSeconds` for `ttl`.
+ * such as `etcdMembers` for `members`.
  */
 function suggestName(typed: string, names: readonly string[]): string | undefined {
   const part = typed.toLowerCase();

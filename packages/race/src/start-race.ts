@@ -27,9 +27,14 @@ export interface StartRaceOptions {
   readonly backend?: string;
   /** Config files that are rendered into each copy's `{folder}`. `{template}` is the path of the first one. */
   readonly templates?: readonly Template[];
-  /** How long a copy may take to notice that it has lost its lock, after `halfOpen` or an allowed freeze. Default: 3,000. */
+  /**
+   * How long a copy may take to notice that it has lost its lock, after `halfOpen` or an allowed freeze. It is in
+   * seconds, or a duration such as "500ms". Default: 3.
+   */
+  readonly ttl?: number | string;
+  /** @deprecated Use `ttl`. */
   readonly ttlMs?: number;
-  /** Accepts a copy that works on for up to `ttlMs` after `resume`, as client-go's leader does. Default: false. */
+  /** Accepts a copy that works on for up to `ttl` after `resume`, as client-go's leader does. Default: false. */
   readonly allowFreezeOverlap?: boolean;
 }
 
@@ -73,7 +78,7 @@ export interface RaceCopy {
   start(): Promise<void>;
   /**
    * Closes only the server's side of its open connections, which releases a session lock without notice. With a
-   * backend, `neverTwo` then gives the copy `ttlMs` to stop.
+   * backend, `neverTwo` then gives the copy `ttl` to stop.
    */
   halfOpen(): Promise<void>;
   /** Its link, for other faults such as `link.latency({ latencyMs: 200 })`. */
@@ -117,6 +122,7 @@ const optionTable: OptionTable<StartRaceOptions> = {
   env: is.object,
   backend: is.string,
   templates: is.list(is.object),
+  ttl: is.seconds,
   ttlMs: is.milliseconds,
   allowFreezeOverlap: is.boolean,
 };
@@ -143,15 +149,9 @@ const defaultLineTimeoutMs = 30_000;
 export async function startRace(given: WithDurations<StartRaceOptions> = {}): Promise<Race> {
   const options = checkOptions("startRace", given, optionTable);
   const clock = createRealClock();
-  const {
-    etcdMembers = 1,
-    env = {},
-    backend,
-    templates,
-    ttlMs = defaultTtlMs,
-    allowFreezeOverlap,
-  } = options;
-  const tolerances = { ttlMs, allowFreezeOverlap };
+  const { etcdMembers = 1, env = {}, backend, templates, allowFreezeOverlap } = options;
+  const ttlMs = options.ttl === undefined ? options.ttlMs : Number(options.ttl) * 1000;
+  const tolerances = { ttlMs: ttlMs ?? defaultTtlMs, allowFreezeOverlap };
   if (!process.listeners("exit").includes(killAllGroups)) process.on("exit", killAllGroups);
   const harness = await startLiveHarness({ etcdMembers, backend, clock });
   let evidence: string | undefined;

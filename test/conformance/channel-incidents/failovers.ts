@@ -111,7 +111,7 @@ export const failovers: Record<string, Incident> = {
   "stop-etcd-20ms": {
     hasBob: true,
     async play(network) {
-      await network.cluster.inject({ kind: "latency", link: "lnd-2:etcd", latencyMs: 10 });
+      await network.cluster.fault({ kind: "latency", link: "lnd-2:etcd", latencyMs: 10 });
       await callAtTakeover(network, "stop");
     },
   },

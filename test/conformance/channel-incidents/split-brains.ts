@@ -51,7 +51,7 @@ export async function startTraffic({ old, alice, sleep }: Network): Promise<void
 
 export async function partitionAndPay(network: Network): Promise<void> {
   const { cluster, old, alice, seen, sleep } = network;
-  const partition = await cluster.inject({ kind: "partition", link: "lnd-1:etcd" });
+  const partition = await cluster.fault({ kind: "partition", link: "lnd-1:etcd" });
   await successorPays(network);
   await partition.undo();
   seen["old leader pays"] = await old.payTo(alice, 5);

@@ -1,5 +1,5 @@
 import { existsSync, realpathSync } from "node:fs";
-import { type Clock, withTimeout } from "@leaderlab/clock";
+import { type Clock, poll, withTimeout } from "@leaderlab/clock";
 import type { LabStatus } from "@leaderlab/lab";
 import {
   getLabPaths,
@@ -10,9 +10,9 @@ import {
 } from "@leaderlab/lab/folder";
 import { LabApi } from "./lab-api.ts";
 
-const timeoutMs = 30_000;
+/** How long a lab may take to start or stop. */
+export const timeoutMs = 30_000;
 const requestTimeoutMs = 5000;
-const pollMs = 50;
 
 /**
  * Returns the API URL of the lab in `dir`, or undefined if it is stopped. It waits for a lab that is
@@ -21,14 +21,18 @@ const pollMs = 50;
 export async function findLab(dir: string, clock: Clock): Promise<string | undefined> {
   const paths = getLabPaths(dir);
   let apiUrl: string | undefined;
-  const isSettled = await pollUntil(clock, async () => {
-    apiUrl = undefined;
-    if (!(await isLabRunning(dir))) return true;
-    apiUrl = readLabInfo(paths)?.apiUrl;
-    const status =
-      apiUrl === undefined ? undefined : await tryReadStatus(new LabApi(apiUrl), clock);
-    return isSameFolder(status?.dir, paths.dir);
-  });
+  const isSettled = await poll(
+    clock,
+    async () => {
+      apiUrl = undefined;
+      if (!(await isLabRunning(dir))) return true;
+      apiUrl = readLabInfo(paths)?.apiUrl;
+      const status =
+        apiUrl === undefined ? undefined : await tryReadStatus(new LabApi(apiUrl), clock);
+      return isSameFolder(status?.dir, paths.dir);
+    },
+    { timeoutMs },
+  );
   if (isSettled) return apiUrl;
   throw new LabFolderError(
     `the lab in ${paths.dir} is running, but has not answered for ${timeoutMs / 1000} s. It may be suspended, or run by an earlier release; stop it where it was started.`,
@@ -53,15 +57,6 @@ export async function requireRunningLab(dir: string, clock: Clock): Promise<stri
 export function tryReadStatus(api: LabApi, clock: Clock): Promise<LabStatus | undefined> {
   const request = (signal: AbortSignal) => api.get<LabStatus>("lab", signal);
   return withTimeout(clock, requestTimeoutMs, request).catch(() => undefined);
-}
-
-/** Repeats `check` until it returns true. Returns false on timeout. */
-export async function pollUntil(clock: Clock, check: () => Promise<boolean>): Promise<boolean> {
-  for (const deadlineMs = clock.now() + timeoutMs; clock.now() < deadlineMs; ) {
-    if (await check()) return true;
-    await clock.sleep(pollMs);
-  }
-  return false;
 }
 
 function isSameFolder(other: unknown, dir: string): boolean {

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
+import { poll } from "@leaderlab/clock";
 import type { LabStatus, NodeDetails } from "@leaderlab/lab";
 import {
   getLabPaths,
@@ -14,7 +15,7 @@ import { toggle } from "../command-line/flag.ts";
 import { CommandError, UsageError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
-import { pollUntil, tryReadStatus } from "./find-lab.ts";
+import { timeoutMs, tryReadStatus } from "./find-lab.ts";
 import type { LabCommand, LabCommandResult } from "./lab-command.ts";
 import { readRoles } from "./read-roles.ts";
 
@@ -92,11 +93,15 @@ export const downCommand: LabCommand = {
     rejectArguments(args);
     const { pid, dir } = await api.get<LabStatus>("lab");
     await api.post("lab/stop");
-    const hasStopped = await pollUntil(clock, async () => {
-      if ((await tryReadStatus(api, clock))?.pid === pid) return false;
-      // The folder may have been deleted, or be on another machine.
-      return dir === null || !(await isLabRunning(dir).catch(() => false));
-    });
+    const hasStopped = await poll(
+      clock,
+      async () => {
+        if ((await tryReadStatus(api, clock))?.pid === pid) return false;
+        // The folder may have been deleted, or be on another machine.
+        return dir === null || !(await isLabRunning(dir).catch(() => false));
+      },
+      { timeoutMs },
+    );
     if (!hasStopped) throw new CommandError(`the lab, process ${pid}, is still stopping`);
     return { json: { isRunning: false, dir }, text: `the lab${formatFolder(dir)} has stopped` };
   },

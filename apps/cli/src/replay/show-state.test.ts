@@ -19,7 +19,7 @@ async function replay(...argv: string[]) {
 test("a recording is shown as it was at a moment", async () => {
   await using cluster = await startCluster({ runtime: "memory", seed: 1, nodes: 2 });
   await cluster.time.advance(5000);
-  await cluster.inject({ kind: "latency", link: "lnd-2:etcd", latencyMs: 20 });
+  await cluster.fault({ kind: "latency", link: "lnd-2:etcd", latencyMs: 20 });
   await cluster.node("lnd-1").kill();
   await cluster.time.advance(10_000);
   const file = join(folder, "run.jsonl");

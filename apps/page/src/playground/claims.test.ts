@@ -190,7 +190,7 @@ async function act(cluster: Cluster, { verb, on }: Action): Promise<unknown> {
   if (on === "etcd" && verb === "cut") return cluster.etcd.stop();
   if (on === "etcd" && verb === "heal") return cluster.etcd.start();
   if (verb === "heal") return cluster.faults.find(({ spec }) => getFaultId(spec) === on)?.undo();
-  if (isFaultType(verb)) return cluster.inject(buildFault(verb, on) ?? assert.fail());
+  if (isFaultType(verb)) return cluster.fault(buildFault(verb, on) ?? assert.fail());
   assert.ok(verb !== "pay");
   return cluster.process(on)[verb]();
 }

@@ -1,4 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
+import { isPartition } from "@leaderlab/lnd-cluster/state";
 import { pluralize } from "@leaderlab/options";
 import { formatDuration } from "../view/format-time.ts";
 import type { Headline } from "../view/headline.ts";
@@ -95,8 +96,7 @@ export class RaceCast implements Cast {
   ): ProcessView {
     const { output, work } = this.#report;
     const isPartitioned = faults.some(
-      ({ spec }) =>
-        spec.kind === "blackhole" && [name, "*"].includes(spec.link.split(":")[0] ?? ""),
+      ({ spec }) => isPartition(spec) && [name, "*"].includes(spec.link.split(":")[0] ?? ""),
     );
     const note = output.findLast((entry) => entry.copy === name && entry.atMs <= atMs)?.text;
     const base = { name, note, isPartitioned };

@@ -1,5 +1,5 @@
 import { rm } from "node:fs/promises";
-import { abortable, type Clock, type Random } from "@leaderlab/clock";
+import { abortable, type Clock, poll, type Random } from "@leaderlab/clock";
 import { requirePosix } from "@leaderlab/files/system";
 import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
@@ -263,16 +263,15 @@ async function waitForLeaderRouting(
     throw new ProxyError("the proxy listens for neither gRPC nor REST");
   }
   const warmUp = new Observation(endpoints, clock);
-  const untilMs = clock.now() + timeoutMs;
   warmUp.start();
   const isSettled = () =>
     warmUp.protocols.every((protocol) => {
       const last = inOrder(warmUp.responses, protocol).slice(-responses);
       return last.length === responses && last.every(({ kind }) => kind === "leader");
     });
-  while (!isSettled() && clock.now() < untilMs && signal?.aborted !== true) await clock.sleep(100);
-  const hasSettled = isSettled();
-  await warmUp.stop();
+  const hasSettled = await poll(clock, isSettled, { timeoutMs, signal }).finally(() =>
+    warmUp.stop(),
+  );
   signal?.throwIfAborted();
-  return hasSettled;
+  return hasSettled === true;
 }

@@ -34,8 +34,8 @@ export async function playWiring(nodes: readonly WiredNode[]): Promise<WiringRes
     seed: 1,
     nodes: nodes.length,
     startsNodes: false,
-    sessionTtlSeconds: getSessionTtl(),
-    flags: (index) => [...predictionFlags, ...toFlags(nodes[index], index)],
+    ttl: getSessionTtl(),
+    lndFlags: (index) => [...predictionFlags, ...toFlags(nodes[index], index)],
     hosts: (index) => ({
       ...(nodes[index]?.password === "none" && { hasPasswordFile: false }),
       ...(nodes[index]?.password === "wrong" && { unlockPassword: "another password" }),
@@ -46,7 +46,7 @@ export async function playWiring(nodes: readonly WiredNode[]): Promise<WiringRes
   const fromMs = cluster.clock.now();
   for (const [index, node] of cluster.nodes.entries()) {
     if (nodes[index]?.isCutOff)
-      await cluster.inject({ kind: "partition", link: `${node.name}:etcd` });
+      await cluster.fault({ kind: "partition", link: `${node.name}:etcd` });
     void node.start().catch(() => {});
     await cluster.advance(startMs);
   }

@@ -12,7 +12,7 @@ export function startIdleCluster(
   lndFlags: (index: number) => readonly string[] = () => [],
   etcdLatencyMs = 0,
 ): Promise<Cluster> {
-  const sessionTtlSeconds = leaderDefaults.ttlSeconds;
+  const ttl = leaderDefaults.ttlSeconds;
   return startMemoryClusterWith({
     runtime: "memory",
     seed,
@@ -20,7 +20,7 @@ export function startIdleCluster(
     startsNodes: false,
     // With a distant etcd, a start takes long enough for faults to interrupt it.
     abridgesStartup: etcdLatencyMs === 0,
-    sessionTtlSeconds,
-    flags: (index) => [...predictionFlags, ...lndFlags(index)],
+    ttl,
+    lndFlags: (index) => [...predictionFlags, ...lndFlags(index)],
   });
 }

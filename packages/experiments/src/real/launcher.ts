@@ -1,9 +1,9 @@
 import { constants } from "node:os";
-import { type Clock, ignoreTimeout, withTimeout } from "@leaderlab/clock";
+import { type Clock, ignoreTimeout, poll, withTimeout } from "@leaderlab/clock";
 import { ProcessGroup, type ProcessGroupOptions } from "@leaderlab/lnd-cluster/processes";
 import { CpuMeter } from "./cpu-meter.ts";
 import { RealRunError } from "./real-run-error.ts";
-import { poll, startTimeoutMs } from "./wait.ts";
+import { startTimeoutMs } from "./wait.ts";
 
 /** Environment variables. */
 export type Environment = ProcessGroupOptions["env"];
@@ -115,7 +115,7 @@ export class Launcher {
     isReady: () => boolean | Promise<boolean>,
   ): Promise<void> {
     const isDone = () => program.hasExited || isReady();
-    const isInTime = await poll(this.#options.clock, startTimeoutMs, isDone);
+    const isInTime = await poll(this.#options.clock, isDone, { timeoutMs: startTimeoutMs });
     if (!isInTime || program.hasExited) throw toFailure(`${name} did not start`, program);
   }
 

@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
-import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
+import { ignoreTimeout, poll, withTimeout } from "@leaderlab/clock";
 import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
 import { FaultError } from "@leaderlab/lnd-cluster/faults";
 import type { ManagedMember } from "@leaderlab/lnd-cluster/runtime";
@@ -11,7 +11,6 @@ import { type Program, toFailure } from "./launcher.ts";
 import { type MemberCall, MemberClient } from "./member-client.ts";
 import { type Peer, type PeerLinks, toPeerUrl } from "./peer-links.ts";
 import { loopback, type RealDeps, type ServerHooks } from "./real-deps.ts";
-import { poll } from "./wait.ts";
 
 export interface RealMemberOptions extends Peer, ServerHooks {
   readonly clientPort: number;
@@ -139,7 +138,7 @@ export class RealMember implements ManagedMember {
     const { clock } = this.#deps;
     const findLeader = () =>
       this.#options.members.find((member) => member.leader === member.name && !member.isPaused);
-    if (this.isRunning) await poll(clock, actionTimeoutMs, () => findLeader() !== undefined);
+    if (this.isRunning) await poll(clock, findLeader, { timeoutMs: actionTimeoutMs });
     const leader = findLeader();
     if (!this.isRunning || leader === undefined)
       throw new FaultError(`${this.name} cannot become the leader: it is down, or has no quorum`);

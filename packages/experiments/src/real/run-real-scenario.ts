@@ -3,9 +3,14 @@ import { join } from "node:path";
 import { createHostClock, createSystemRandom, formatSeconds } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import type { Cluster } from "@leaderlab/lnd-cluster";
-import { defaultElectionPrefix, startClusterOn } from "@leaderlab/lnd-cluster/runtime";
+import {
+  clusterOptionTable,
+  defaultElectionPrefix,
+  startClusterOn,
+} from "@leaderlab/lnd-cluster/runtime";
 import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import { checkOptions } from "@leaderlab/options";
 import { walletStates } from "../scenarios/judge-expectation.ts";
 import type { ScenarioOutcome } from "../scenarios/judge-scenario.ts";
 import { runScenario, scenarioCluster } from "../scenarios/run-scenario.ts";
@@ -156,7 +161,12 @@ class RealSession {
   #startCluster(): Promise<Cluster> {
     const { monitor, clock } = this.#deps;
     this.#startMs = clock.now();
-    return startClusterOn(this.#runtime, scenarioCluster(this.#scenario), {
+    const options = checkOptions(
+      "startCluster",
+      scenarioCluster(this.#scenario),
+      clusterOptionTable,
+    );
+    return startClusterOn(this.#runtime, options, {
       checkFromOutside: (options) => {
         checkElection(options, monitor, clock);
         options.timeline.onEvent((event) => {

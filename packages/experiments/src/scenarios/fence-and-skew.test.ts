@@ -37,7 +37,7 @@ test("a node whose clock is ahead dates its invoices ahead, also after a restart
     client.close();
     return Math.floor((Number(creation_date) + 30 - cluster.clock.unixNow() / 1000) / 60);
   };
-  const fault = await cluster.inject({
+  const fault = await cluster.fault({
     kind: "clockDrift",
     node: node.name,
     partsPerMillion: 0,

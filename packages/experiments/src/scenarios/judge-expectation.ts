@@ -23,6 +23,8 @@ export interface ScenarioRecord {
   readonly slackMs: number;
   /** Whether the nodes had readiness probes. Default: true. */
   readonly hasProbes?: boolean;
+  /** Whether the database was fenced. Default: true. */
+  readonly hasFence?: boolean;
 }
 
 type RecordedEvents = Pick<ScenarioRecord, "events" | "endMs">;
@@ -118,6 +120,9 @@ function explainVacuous(expectation: Expectation, record: ScenarioRecord): strin
   if ("never" in expectation) {
     if (expectation.never.kind === "readinessChanged" && record.hasProbes === false) {
       return "there were no readiness probes; set `probes: true`";
+    }
+    if (expectation.never.kind === "fenced" && record.hasFence === false) {
+      return "there was no fence; set `fence: true`";
     }
     return explainUnmatchable(expectation.never, events);
   }

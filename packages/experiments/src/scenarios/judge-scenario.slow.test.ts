@@ -44,6 +44,12 @@ test("a scenario without a real expectation is inconclusive", async () => {
   await assertInconclusive({ steps: [serving, wait], expect: [{ state: {} }] }, /names no node/);
 });
 
+test("`never: fenced` is inconclusive without a fence", async () => {
+  const fields = { steps: [serving, wait], expect: [{ never: { kind: "fenced" } }] };
+  await assertInconclusive(fields, /there was no fence; set `fence: true`/);
+  assert.equal((await run({ ...fields, fence: true })).verdict, "pass");
+});
+
 test("`never` is inconclusive if its pattern could not have matched", async () => {
   const cases = [
     [{ kind: "exited", nod: "lnd-1" }, /no field "nod"; did you mean node/],

@@ -23,7 +23,10 @@ import { startSupervisor } from "./scenario-supervisor.ts";
 const defaultAwaitTimeoutMs = 120_000;
 
 /** Returns the cluster options that a scenario needs, for either runtime. */
-export function scenarioCluster(scenario: Scenario): CommonClusterOptions {
+export function scenarioCluster(
+  scenario: Scenario,
+): CommonClusterOptions & { readonly lndFlags?: (index: number) => readonly string[] } {
+  // It keeps the old names of `ttl` and `db`, because programs read and override them.
   const { wrongPassword = [], noPasswordFile = [], peers = [] } = scenario;
   return {
     nodes: scenario.nodes,
@@ -87,6 +90,7 @@ export async function runScenario(
     slackMs,
     endMs,
     hasProbes: scenario.probes,
+    hasFence: scenario.fence === true,
   };
   const results = judgeExpectations(scenario.expect, record);
   return judgeScenario({ scenario, cluster, events, log, problems, results });
@@ -266,7 +270,7 @@ async function performActions(
   if (step.unlock !== undefined) calls.send({ node: step.unlock, method: "UnlockWallet" });
   if (step.call !== undefined) calls.send(step.call);
   if (step.etcd !== undefined) programs.send(step.etcd);
-  const injectedFault = step.inject && (await cluster.inject(step.inject as FaultSpec));
+  const injectedFault = step.inject && (await cluster.fault(step.inject as FaultSpec));
   if (injectedFault !== undefined) faults.set(step.as ?? injectedFault.id, injectedFault);
   if (step.undo !== undefined) {
     const fault = faults.get(step.undo);

@@ -69,6 +69,7 @@ function addInvoices(
    */
   const target = () => {
     if (proxy !== undefined) return proxy;
+    // A client knows nothing of the election, so in a split brain it stays with the first node.
     if (readiness === undefined) return nodes.find(({ state }) => state === "SERVER_ACTIVE");
     const ready = nodes.filter(({ name }) => readiness.isReady(name));
     return ready[nextIndex++ % Math.max(1, ready.length)];

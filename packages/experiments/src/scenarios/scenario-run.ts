@@ -5,7 +5,7 @@ import {
   type EtcdSample,
   NodeCalls,
   sampleEtcd,
-  startScenarioCluster,
+  startMemoryClusterWith,
   Tracer,
 } from "@leaderlab/lnd-cluster/memory";
 import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
@@ -104,10 +104,12 @@ export class ScenarioRun {
   static async start(options: ScenarioRunOptions): Promise<ScenarioRun> {
     const { scenario, seed, abridgesStartup = false } = options;
     const tracer = options.traces || options.tracesEtcd ? new Tracer() : undefined;
-    const cluster = await startScenarioCluster(
-      { seed, ...scenarioCluster(scenario) },
-      { tracer, abridgesStartup },
-    );
+    const cluster = await startMemoryClusterWith({
+      seed,
+      ...scenarioCluster(scenario),
+      tracer,
+      abridgesStartup,
+    });
     return new ScenarioRun(cluster, options, tracer);
   }
 
@@ -154,6 +156,7 @@ export class ScenarioRun {
       slackMs: 0,
       endMs: this.nowMs,
       hasProbes: this.#scenario.probes,
+      hasFence: this.#scenario.fence === true,
     };
     return judgeExpectations(expectations, record);
   }

@@ -15,7 +15,7 @@ test("a supervisor keeps restarting a node whose port is in use", async (t) => {
     }, attempt);
   }
   t.after(supervise(cluster, 1000));
-  const partition = await cluster.inject({ kind: "partition", link: "lnd-1:etcd" });
+  const partition = await cluster.fault({ kind: "partition", link: "lnd-1:etcd" });
   await cluster.advance("10s");
   await partition.undo();
   await cluster.advance("5m");

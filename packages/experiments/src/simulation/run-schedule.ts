@@ -71,7 +71,7 @@ async function runEntry(
   if ("fault" in entry) {
     const spec = resolveLeader(entry.fault, cluster);
     if (spec === undefined) return;
-    const fault: ActiveFault = await cluster.inject(spec);
+    const fault: ActiveFault = await cluster.fault(spec);
     appliedEntries.push(fault);
     await clock.sleep(entry.lastsMs);
     await fault.undo();
@@ -79,7 +79,7 @@ async function runEntry(
     return;
   }
   const name = "kill" in entry ? entry.kill : entry.stop;
-  const node = name === leaderPlaceholder ? findLeader(cluster) : cluster.node(name);
+  const node = name === leaderPlaceholder ? findFirstServing(cluster) : cluster.node(name);
   if (node === undefined) return;
   if ("kill" in entry ? node.isUp : node.status === "running") appliedEntries.push({ hits: 1 });
   if ("kill" in entry) await node.kill();
@@ -93,11 +93,15 @@ async function runEntry(
  * event would be lost forever, which cannot happen with a real etcd and network.
  */
 async function resetConnections(cluster: Cluster, link: string): Promise<void> {
-  const fault = await cluster.inject({ kind: "reset", link });
+  const fault = await cluster.fault({ kind: "reset", link });
   await fault.undo();
 }
 
-function findLeader({ nodes }: Cluster) {
+/**
+ * Returns the node that `@leader` means. It is not `findLeader`, because every recorded seed would
+ * then play another run.
+ */
+function findFirstServing({ nodes }: Cluster) {
   return nodes.find((node) => node.state === "SERVER_ACTIVE" && node.status === "running");
 }
 
@@ -105,7 +109,7 @@ function findLeader({ nodes }: Cluster) {
 function resolveLeader(fault: FaultSpec, cluster: Cluster): FaultSpec | undefined {
   const text = JSON.stringify(fault);
   if (!text.includes(leaderPlaceholder)) return fault;
-  const leader = findLeader(cluster);
+  const leader = findFirstServing(cluster);
   if (leader === undefined) return undefined;
   return JSON.parse(text.replaceAll(leaderPlaceholder, leader.name)) as FaultSpec;
 }

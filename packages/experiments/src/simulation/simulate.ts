@@ -122,7 +122,7 @@ export async function simulate(
       runtime: "memory",
       seed,
       nodes,
-      sessionTtlSeconds: ttlSeconds,
+      ttl: ttlSeconds,
       flags: predictionFlags,
       abridgesStartup: true,
       startsNodes: false,

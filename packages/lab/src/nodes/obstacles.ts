@@ -3,6 +3,7 @@
  * Each function returns a message with the problem and its remedy. A fault with a duration is not
  * an obstacle, because it ends by itself.
  */
+
 import {
   type Cluster,
   type ClusterNode,
@@ -11,6 +12,7 @@ import {
   type ServerProcess,
   selectsLink,
 } from "@leaderlab/lnd-cluster";
+import { isPartition } from "@leaderlab/lnd-cluster/state";
 
 /** Returns why no node can become a reachable leader, or undefined if one still may. */
 export function findLeaderObstacle(cluster: Cluster): string | undefined {
@@ -75,9 +77,7 @@ function findEtcdObstacle(cluster: Cluster, node: ClusterNode): string | undefin
 function findPartition({ faults }: Cluster, from: string, to: string): string | undefined {
   const isCut = faults.some(
     ({ spec, remainingMs }) =>
-      spec.kind === "blackhole" &&
-      remainingMs === undefined &&
-      selectsLink(spec.link, { from, to }),
+      isPartition(spec) && remainingMs === undefined && selectsLink(spec.link, { from, to }),
   );
   return isCut ? `the link ${from}:${to} is partitioned (heal it)` : undefined;
 }

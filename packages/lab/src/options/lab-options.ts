@@ -104,6 +104,15 @@ export interface LabOptions {
   /** Whether to serve the page at `apiUrl`. Default: true. */
   readonly web?: boolean;
 
+  /** @deprecated Use `ttl`. */
+  readonly sessionTtlSeconds?: number | string;
+  /** @deprecated Use `lndVersion`. */
+  readonly version?: string;
+  /** @deprecated Use `lndFlags`. */
+  readonly flags?: readonly string[];
+  /** @deprecated Use `db`. */
+  readonly database?: "etcd" | "postgres";
+
   /** @internal Adds alice without a channel, and allows direct payments. */
   readonly peer?: boolean;
   /** @internal A folder through which the nodes of other processes are paid, in place of a chain. */
@@ -191,6 +200,10 @@ export const labOptionTable: OptionTable<LabOptions> = {
   bitcoindPort: is.port,
   bitcoindAuth: is.string,
   web: is.boolean,
+  sessionTtlSeconds: is.renamedTo("ttl"),
+  version: is.renamedTo("lndVersion"),
+  flags: is.renamedTo("lndFlags"),
+  database: is.renamedTo("db"),
   peer: is.boolean,
   lightningNetwork: is.string,
 };

@@ -1,5 +1,5 @@
 import type { Duration } from "@leaderlab/clock";
-import type { Cluster, ClusterNode } from "@leaderlab/lnd-cluster";
+import type { ActiveFault, Cluster, ClusterNode } from "@leaderlab/lnd-cluster";
 import type { ChannelOrder, Counterparty } from "@leaderlab/lnd-sim";
 import type { ClosedChannel, CloseOptions, LabStatus, RemovedPeer } from "../nodes/lab-status.ts";
 import type { OpenChannelOptions } from "../nodes/open-channel.ts";
@@ -123,7 +123,7 @@ export interface Lab
    * @example
    * await lab.fault({ kind: "partition", link: "lnd:etcd" });
    */
-  fault(...args: Parameters<Cluster["inject"]>): ReturnType<Cluster["inject"]>;
+  fault(...args: Parameters<Cluster["fault"]>): Promise<ActiveFault>;
   /** Undoes all faults, newest first. */
   heal(): Promise<void>;
 

@@ -230,7 +230,7 @@ export class RunningLab implements LaunchedLab {
     const description = "inject the fault";
     return lifecycle.run(description, {
       act: () =>
-        lifecycle.waits.finish(description, cluster.inject(withLeaderName(spec, cluster), options)),
+        lifecycle.waits.finish(description, cluster.fault(withLeaderName(spec, cluster), options)),
     });
   }
 

@@ -119,7 +119,7 @@ function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
     random,
     folder,
     nodes: options.nodes,
-    sessionTtlSeconds: options.ttlSeconds,
+    ttl: options.ttlSeconds,
     ...(etcd.length > 0 && { etcd }),
     etcdHost: options.etcdListen,
     etcdPort: isTransient ? 0 : options.etcdPort,
@@ -130,7 +130,7 @@ function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
     ...(stored && { openDatabase: () => stored.store.openDatabase(clusterName) }),
     hosts: (index) => getHostOptions(deps, toNodeName(index), index),
     electionPrefix,
-    flags: (index) =>
+    lndFlags: (index) =>
       layout.listFlags(layout.getSettings(toNodeName(index)), lightning.ledger !== undefined),
     ...(proxy && !isTransient && { proxy: { ...proxy, host } }),
     lightning,

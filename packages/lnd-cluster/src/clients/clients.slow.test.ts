@@ -31,7 +31,7 @@ test("a frozen node, or one behind a blackhole, does not answer its probe in tim
   const settings = { periodMs: 1000, failureThreshold: 1 };
   const probes = startReadinessProbes({ nodes, clock, settings });
   await cluster.time.advance(3 * second);
-  const fault = await cluster.inject({ kind: "blackhole", link: "client:lnd-1" });
+  const fault = await cluster.fault({ kind: "blackhole", link: "client:lnd-1" });
   await cluster.time.advance(3 * second);
   assert.deepEqual(probes.ready, []);
   await fault.undo();

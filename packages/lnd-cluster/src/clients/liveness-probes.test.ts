@@ -21,7 +21,7 @@ async function probe(cluster: Cluster): Promise<readonly string[]> {
 test("a node that hangs on shutdown is killed after the grace period, and restarted", async () => {
   await using cluster = await startMemoryCluster({ seed: 1, nodes: 1 });
   const log = await probe(cluster);
-  await cluster.inject({ kind: "pause", node: "lnd-1" });
+  await cluster.fault({ kind: "pause", node: "lnd-1" });
   await cluster.time.advance(60_000);
   assert.deepEqual(log, ["21 stopping", "51 killed", "52 nodeStarted"]);
 });
@@ -34,7 +34,7 @@ test("a node that a scenario kills stays down until it starts it, and is then pr
     await cluster.time.advance(downSeconds * 1000);
     await cluster.node("lnd-1").start();
     await cluster.time.advance((95 - downSeconds) * 1000);
-    await cluster.inject({ kind: "pause", node: "lnd-1" });
+    await cluster.fault({ kind: "pause", node: "lnd-1" });
     await cluster.time.advance(30_000);
     assert.deepEqual(log, ["0 killed", `${downSeconds} nodeStarted`, "121 stopping"]);
   }

@@ -21,7 +21,10 @@ import type { ClusterSnapshot } from "./snapshot.ts";
 export interface Cluster extends AsyncDisposable {
   readonly timeline: Timeline;
   readonly nodes: readonly ClusterNode[];
-  /** The node that considers itself elected, if any. In a split brain, it is the first of them. */
+  /**
+   * The node that considers itself elected, if any. In a split brain, it is the first of them, which
+   * may be the deposed one. `node("lnd")` returns the one that etcd has elected last.
+   */
   readonly leader: ClusterNode | undefined;
   /** Lightning nodes outside the cluster that it has started. */
   readonly peers: ClusterPeers;
@@ -85,10 +88,12 @@ export interface Cluster extends AsyncDisposable {
    * Injects a fault, which stays active until it is undone. Rejects with a FaultError if the spec
    * is invalid.
    */
-  inject(
+  fault(
     spec: WithDurations<FaultInput>,
     options?: WithDurations<InjectOptions>,
   ): Promise<ActiveFault>;
+  /** @deprecated Use `fault`. */
+  inject(...args: Parameters<Cluster["fault"]>): Promise<ActiveFault>;
   /**
    * Returns a link with a method for each kind of link fault.
    *

@@ -101,7 +101,7 @@ const maxNodes = 100_000;
 
 /** Accepts the flags of all nodes, or a function that returns those of one. */
 const flags: Rule = (value, name) =>
-  typeof value === "function" ? value : nodeOptionTable.flags(value, name);
+  typeof value === "function" ? value : nodeOptionTable.lndFlags(value, name);
 
 /** lnd takes its TTL in whole seconds. */
 const wholeSeconds: Rule = (value, name) => {
@@ -122,9 +122,11 @@ export const clusterOptionTable: OptionTable<AllClusterOptions> = {
   nodes: is.integer(0, maxNodes),
   etcdMembers: is.number,
   etcdFlags: is.list(is.string, '["--auth-token-ttl=3"]'),
-  database: is.oneOf(["etcd", "postgres"]),
+  db: is.oneOf(["etcd", "postgres"]),
+  database: is.renamedTo("db"),
   fence: is.boolean,
-  sessionTtlSeconds: wholeSeconds,
+  ttl: wholeSeconds,
+  sessionTtlSeconds: is.renamedTo("ttl"),
   electionPrefix: is.string,
   namespace: is.string,
   lightning: is.objectWith("a network from createLightningNetwork()", "join"),

@@ -46,8 +46,8 @@ export async function startCluster(given: StartClusterOptions = {}): Promise<Clu
 
 /** Gives a fenced cluster a database in this process, unless it names one. That needs no PGlite. */
 function withFencedDatabase(options: AllClusterOptions): AllClusterOptions {
-  const { fence, database, postgres, openDatabase } = options;
-  if (!fence || (database ?? postgres ?? openDatabase) !== undefined) return options;
+  const { fence, db, postgres, openDatabase } = options;
+  if (!fence || (db ?? postgres ?? openDatabase) !== undefined) return options;
   const store = createMemoryStore();
   return { ...options, openDatabase: () => store };
 }
@@ -62,8 +62,8 @@ async function startSocketsCluster(options: AllClusterOptions): Promise<Cluster>
   if (options.postgres !== undefined && options.openDatabase !== undefined) {
     throw new TypeError("startCluster: pass either postgres or openDatabase, not both");
   }
-  if (options.database !== undefined && (options.postgres ?? options.openDatabase) !== undefined) {
-    throw new TypeError("startCluster: database cannot be combined with postgres or openDatabase");
+  if (options.db !== undefined && (options.postgres ?? options.openDatabase) !== undefined) {
+    throw new TypeError("startCluster: db cannot be combined with postgres or openDatabase");
   }
   const {
     clock = "real",

@@ -97,7 +97,7 @@ test("a frozen leader is dropped in bounded time, and gets no traffic again when
 test("a leader cut off from etcd is dropped as soon as another one is elected, before that one serves", async () => {
   await using cluster = await simulate();
   await cluster.time.advance(5 * second);
-  await cluster.inject({ kind: "blackhole", link: "lnd-1:etcd" });
+  await cluster.fault({ kind: "blackhole", link: "lnd-1:etcd" });
   await cluster.time.advance(20 * second);
   const elected = cluster.timeline.events.findLast(({ kind }) => kind === "elected");
   const away = turnsOf(cluster).at(-2);
@@ -109,7 +109,7 @@ test("faults on the proxy's links affect only the proxy: it loses a node that ot
   await using cluster = await simulate();
   const ask = () => askThrough(cluster);
   await cluster.time.advance(5 * second);
-  const fault = await cluster.inject({ kind: "blackhole", link: "proxy:lnd-1" });
+  const fault = await cluster.fault({ kind: "blackhole", link: "proxy:lnd-1" });
   await cluster.time.advance(5 * second);
   assert.equal(cluster.proxy?.leader, null);
   assert.equal(await ask(), "UNAVAILABLE");
@@ -123,7 +123,7 @@ test("faults on the proxy's links affect only the proxy: it loses a node that ot
 test("the same seed gives the same timeline with a proxy, byte for byte", async () => {
   const run = async () => {
     await using cluster = await simulate({}, 11);
-    await cluster.inject({ kind: "loss", link: "proxy:lnd-1", rate: 0.2 });
+    await cluster.fault({ kind: "loss", link: "proxy:lnd-1", rate: 0.2 });
     await cluster.time.advance(10 * second);
     await cluster.node("lnd-1").kill();
     await cluster.time.advance(20 * second);

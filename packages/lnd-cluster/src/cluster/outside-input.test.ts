@@ -86,7 +86,7 @@ test("concurrent loads, stops and starts of etcd run in order, and the queue fol
 
 test("stop() stops everything although a member cannot restart or a node fails to stop", async (t) => {
   const cluster = await startCluster({ nodes: 1, etcdMembers: 3, startsNodes: false });
-  await cluster.inject({ kind: "etcdDown", member: "etcd-3" });
+  await cluster.fault({ kind: "etcdDown", member: "etcd-3" });
   t.mock.method(cluster.etcd.member("etcd-3"), "start", () => Promise.reject(new Error("removed")));
   t.mock.method(cluster.node("lnd-1"), "end", () => Promise.reject(new Error("stuck")));
   await assert.rejects(cluster.stop(), { message: "stuck" });
@@ -130,7 +130,7 @@ test("faults on real sockets count their hits", async () => {
     { kind: "latency", link, latencyMs: 1 },
     { kind: "rpcError", method: "Range", code: "INTERNAL" },
   ] as const) {
-    await using fault = await cluster.inject(spec);
+    await using fault = await cluster.fault(spec);
     await read();
     assert.ok(Number(fault.hits) > 0, spec.kind);
   }

@@ -2,6 +2,7 @@ import { performance } from "node:perf_hooks";
 import { awaitEvent } from "../timeline/await-event.ts";
 import type { Cluster } from "./cluster-api.ts";
 import type { ClusterNode } from "./cluster-node.ts";
+import { findLeader } from "./find-leader.ts";
 
 /**
  * How long the event loop may be idle before a start counts as stuck. Busy time is not counted,
@@ -50,7 +51,7 @@ function warnNotServing({ nodes }: Cluster): void {
 }
 
 function isStarting({ nodes, proxy }: Cluster): boolean {
-  const first = nodes.find(({ isElected }) => isElected) ?? nodes.find(({ isUp }) => isUp);
+  const first = findLeader({ nodes }) ?? nodes.find(({ isUp }) => isUp);
   if (first === undefined) return false;
   if (first.state === "SERVER_ACTIVE") return proxy?.leader === null;
   return !isHeld(first);

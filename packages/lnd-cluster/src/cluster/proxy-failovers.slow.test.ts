@@ -110,7 +110,7 @@ async function failOver(index: number): Promise<void> {
     () => leader.kill(),
     () => leader.stop(),
     () => leader.pause(),
-    () => cluster.inject({ kind: "blackhole", link: `${leader.name}:etcd` }),
+    () => cluster.fault({ kind: "blackhole", link: `${leader.name}:etcd` }),
   ];
   const fault = await ways[index % ways.length]?.();
   await successor();

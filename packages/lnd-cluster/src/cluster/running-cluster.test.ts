@@ -26,7 +26,7 @@ const kindsOf = ({ timeline }: Cluster, pattern: RegExp) =>
 
 test("a snapshot shows the leader, the queue with its leases, and each fault with its remaining time", async () => {
   await using cluster = await serving({ namespace: "ns/", electionPrefix: "vote" });
-  await cluster.inject({ kind: "pause", node: "lnd-2" }, { forMs: 500 });
+  await cluster.fault({ kind: "pause", node: "lnd-2" }, { forMs: 500 });
   await cluster.time.advance(100);
   const { nodes, queue, faults, ...rest } = cluster.snapshot();
   assert.deepEqual(rest, {
@@ -112,7 +112,7 @@ test("overrides are recorded and survive a restart, and so does a clock's drift 
   node.turn({});
   assert.deepEqual(kindsOf(cluster, /^knobs/).length, 2);
   node.drift(5);
-  const fault = await cluster.inject({ kind: "clockDrift", node: "lnd-1", partsPerMillion: 900 });
+  const fault = await cluster.fault({ kind: "clockDrift", node: "lnd-1", partsPerMillion: 900 });
   await node.start();
   assert.deepEqual([node.driftPartsPerMillion, node.overrides], [900, before]);
   await fault.undo();
@@ -156,7 +156,7 @@ test("etcd stops and starts once however often it is asked, and not before its o
     /a simulated cluster has no network addresses; use the sockets runtime/,
   );
   await etcd.start();
-  const fault = await cluster.inject({ kind: "etcdDown", stopMs: 7000 });
+  const fault = await cluster.fault({ kind: "etcdDown", stopMs: 7000 });
   await etcd.stop();
   assert.throws(() => etcd.store, /etcd is down/);
   await cluster.time.advance(2000);
@@ -194,14 +194,14 @@ test("a member can be made the leader, hands over when it stops, and is frozen o
   await cluster.time.advance(50);
   assert.match(String(first.leader), /^etcd-[13]$/);
   assert.equal(second.isRunning, true);
-  const frozen = await cluster.inject({ kind: "pause", node: "etcd-2" });
+  const frozen = await cluster.fault({ kind: "pause", node: "etcd-2" });
   assert.equal(second.isPaused, true);
   await frozen.undo();
   await cluster.process("etcd-2").pause();
   await cluster.process("etcd-2").resume();
   assert.equal(second.isPaused, false);
   second.pause();
-  await cluster.inject({ kind: "etcdDown", member: "etcd-2" });
+  await cluster.fault({ kind: "etcdDown", member: "etcd-2" });
   assert.deepEqual([first.isRunning, second.isRunning, second.isPaused], [true, false, false]);
   assert.deepEqual([second.leader, second.term], [null, 0]);
   await cluster.etcd.stop();
@@ -212,7 +212,7 @@ test("every member refuses what a fault names until it is undone, and an externa
   await using cluster = await withoutNodes(3);
   const client = cluster.connectEtcd("app", { member: "etcd-3" });
   const refusal = { kind: "rpcError", method: "Lease/*", code: "INTERNAL", message: "no" } as const;
-  const fault = await cluster.inject(refusal);
+  const fault = await cluster.fault(refusal);
   await assert.rejects(cluster.finish(client.grant(2)), { code: "INTERNAL", message: "no" });
   await fault.undo();
   const { id: lease } = await cluster.finish(client.grant(2));
@@ -240,7 +240,7 @@ test("only links that are used take a fault, and a refusal names the first three
     const nodes = proxy ? 4 : 3;
     await using cluster = await startMemoryCluster({ seed: 1, nodes, startsNodes: false, proxy });
     for (const link of [...links, ...ofProxy, ...never]) {
-      await cluster.inject({ kind: "blackhole", link }).catch(() => {});
+      await cluster.fault({ kind: "blackhole", link }).catch(() => {});
     }
     assert.deepEqual(
       cluster.faults.map(({ spec }) => "link" in spec && spec.link),
@@ -292,7 +292,7 @@ test("a snapshot lists the links of the cluster, and each of them accepts a faul
     const { links } = cluster.snapshot();
     const always = ["client:lnd-1", "client:proxy", "lnd-1:etcd", "proxy:lnd-1"];
     assert.deepEqual(new Set(links), new Set(looksIntoEtcd ? [...always, "proxy:etcd"] : always));
-    for (const link of links) await (await cluster.inject({ kind: "blackhole", link })).undo();
+    for (const link of links) await (await cluster.fault({ kind: "blackhole", link })).undo();
   }
 });
 

@@ -166,6 +166,7 @@ export class RunningCluster implements Cluster {
   }
 
   get leader(): ClusterNode | undefined {
+    // This differs from `findLeader` in a split brain, because earlier releases documented it so.
     return this.nodes.find((node) => node.isElected);
   }
 
@@ -224,7 +225,11 @@ export class RunningCluster implements Cluster {
     return this.#runtime.connectClient(client, endpoint, options);
   };
 
-  inject(
+  inject(...args: Parameters<Cluster["fault"]>): Promise<ActiveFault> {
+    return this.fault(...args);
+  }
+
+  fault(
     spec: WithDurations<FaultInput>,
     options?: WithDurations<InjectOptions>,
   ): Promise<ActiveFault> {
@@ -242,7 +247,7 @@ export class RunningCluster implements Cluster {
   link(from: string, to: string): ClusterLink {
     is.string(from, "link: the first name");
     is.string(to, "link: the second name");
-    return createLinkShorthand(from, to, (spec, options) => this.inject(spec, options));
+    return createLinkShorthand(from, to, (spec, options) => this.fault(spec, options));
   }
 
   async openProgramLink(name: string): Promise<ProgramLink> {

@@ -48,6 +48,8 @@ export interface CommonClusterOptions {
    * Where the nodes keep their data. With "postgres", the cluster starts a server that
    * `cluster.process("postgres")` controls. Default: "etcd".
    */
+  readonly db?: "etcd" | "postgres";
+  /** @deprecated Use `db`. */
   readonly database?: "etcd" | "postgres";
   /**
    * Makes the database serve only the node that opened it last, as Postgres does with
@@ -55,9 +57,11 @@ export interface CommonClusterOptions {
    */
   readonly fence?: boolean;
   /**
-   * The election's lease TTL in seconds. Default: 3, so that failovers are quick (lnd's default is
-   * 90).
+   * The election's lease TTL, in seconds or as a duration such as "90s". Default: 3, so that
+   * failovers are quick (lnd's default is 90).
    */
+  readonly ttl?: number | string;
+  /** @deprecated Use `ttl`. */
   readonly sessionTtlSeconds?: number;
   /** The election's key prefix. Default: `cluster-leader`, as in lnd's guide. */
   readonly electionPrefix?: string;
@@ -75,14 +79,16 @@ export interface CommonClusterOptions {
    */
   readonly history?: HistoryLimits | false;
   /** The lnd version to simulate, such as "0.19". Default: $LEADERLAB_LND_VERSION, or "master". */
+  readonly lndVersion?: string;
+  /** @deprecated Use `lndVersion`. */
   readonly version?: string;
   /**
    * Extra lnd flags for every node, or a function that returns those of the node at `index`. They
-   * override the lab's flags and `version`.
+   * override the lab's flags and `lndVersion`.
    */
+  readonly lndFlags?: readonly string[] | ((index: number) => readonly string[]);
+  /** @deprecated Use `lndFlags`. */
   readonly flags?: readonly string[] | ((index: number) => readonly string[]);
-  /** @deprecated Use `flags`. */
-  readonly lndFlags?: (index: number) => readonly string[];
   /** Starts a leader-aware proxy in front of the nodes. Default: no proxy. */
   readonly proxy?: ProxySettings | undefined;
   /** Returns host settings for the node at `index`. */
@@ -98,7 +104,7 @@ export const walletPassword = "leaderlab";
 
 /** The election's key prefix in lnd's guide. */
 export const defaultElectionPrefix = "cluster-leader";
-const defaultSessionTtlSeconds = 3;
+const getTtlSeconds = ({ ttl = 3 }: CommonClusterOptions) => Number(ttl);
 
 /** Runtime-specific settings. */
 export interface RuntimeSettings {
@@ -118,6 +124,7 @@ export interface RuntimeSettings {
 
 /**
  * Starts etcd and then the nodes on `runtime`, in order, so that the first node becomes the leader.
+ * `options` must be in the form that `checkOptions` returns.
  */
 export async function startClusterOn(
   runtime: ClusterRuntime,
@@ -126,7 +133,7 @@ export async function startClusterOn(
 ): Promise<Cluster> {
   const { etcd: externalEndpoints, openDatabase, watchesElection = true, canCreateNode } = settings;
   const timeline = createTimeline(runtime.clock);
-  const { sessionTtlSeconds = defaultSessionTtlSeconds } = options;
+  const sessionTtlSeconds = getTtlSeconds(options);
   const { backend, fence } = chooseStorage(options);
   const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
   const nodes: ClusterNode[] = [];
@@ -190,11 +197,11 @@ export async function startClusterOn(
   }
 }
 
-function chooseStorage({ database, fence }: CommonClusterOptions) {
-  if (fence && database === "etcd") {
-    throw new TypeError('startCluster: data in etcd cannot be fenced. Remove database: "etcd".');
+function chooseStorage({ db, fence }: CommonClusterOptions) {
+  if (fence && db === "etcd") {
+    throw new TypeError('startCluster: data in etcd cannot be fenced. Remove db: "etcd".');
   }
-  if (!fence) return { backend: database ?? "etcd", fence: undefined };
+  if (!fence) return { backend: db ?? "etcd", fence: undefined };
   return { backend: "postgres", fence: new DatabaseFence() } as const;
 }
 
@@ -319,7 +326,7 @@ function createNode(
     database,
     namespace: options.namespace ?? "",
     electionPrefix: options.electionPrefix ?? defaultElectionPrefix,
-    sessionTtlSeconds: options.sessionTtlSeconds ?? defaultSessionTtlSeconds,
+    sessionTtlSeconds: getTtlSeconds(options),
     rpcAddress: host.rpcAddress,
     restAddress: host.restAddress,
     furtherFlags: getNodeFlags(options, index),
@@ -333,6 +340,7 @@ function createNode(
     fence,
     password: walletPassword,
     createsWallet,
+    // This is narrower than `isPartition`, because a node notices a connection that is reset.
     isPartitioned: () =>
       getFaults().some(({ spec }) => spec.kind === "blackhole" && selectsEtcdLink(spec.link, name)),
     ...(runtime.autoFinish && { finish: (work) => runtime.finish(work) }),

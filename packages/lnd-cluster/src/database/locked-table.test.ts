@@ -19,7 +19,7 @@ async function startLocked(flags: readonly string[] = [], table = "channeldb_kv"
     awaitEvent(timeline, (event) => event.kind === "state" && event.state === "SERVER_ACTIVE"),
   );
   await cluster.finish(cluster.clock.sleep(1000));
-  await cluster.inject({ kind: "tableLock", table });
+  await cluster.fault({ kind: "tableLock", table });
   return cluster;
 }
 

@@ -1,6 +1,6 @@
 import type { FaultSpec } from "./fault-table.ts";
 
-/** A fault that is active until it is undone: `await using fault = await cluster.inject({ … })`. */
+/** A fault that is active until it is undone: `await using fault = await cluster.fault({ … })`. */
 export interface ActiveFault extends AsyncDisposable {
   /** The fault's ID. IDs are assigned in injection order: `fault-1`, `fault-2` and so on. */
   readonly id: string;

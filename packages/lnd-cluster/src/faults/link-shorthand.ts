@@ -33,7 +33,7 @@ export type InjectLinkFault<Name extends LinkFaultName> =
  * A link of a cluster, with a method for each kind of link fault.
  *
  * @example
- * // Short for cluster.inject({ kind: "partition", link: "lnd-1:etcd" })
+ * // Short for cluster.fault({ kind: "partition", link: "lnd-1:etcd" })
  * await using partition = await cluster.link("lnd-1", "etcd").partition();
  */
 export type ClusterLink = {

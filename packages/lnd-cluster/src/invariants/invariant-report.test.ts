@@ -19,7 +19,7 @@ test("a report lists what holds, and all windows", async () => {
   const shape = { runtime: "memory", seed: 1, nodes: 2, sessionTtlSeconds: 5 } as const;
   await using cluster = await startCluster(shape);
   await cluster.time.advance(2000);
-  await cluster.inject({ kind: "blackhole", link: "lnd-1:etcd" });
+  await cluster.fault({ kind: "blackhole", link: "lnd-1:etcd" });
   await cluster.time.advance(20_000);
   const { invariants, windows } = cluster.invariants();
   assert.deepEqual(

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import type { Clock } from "@leaderlab/clock";
+import { poll } from "@leaderlab/clock";
 
 const reapTimeoutMs = 3000;
 const pollIntervalMs = 20;
@@ -44,8 +45,8 @@ export async function waitUntilGone(
   processes: readonly ProcessInfo[],
   clock: Clock,
 ): Promise<void> {
-  const deadlineMs = clock.now() + reapTimeoutMs;
-  while (processes.some(stillExists) && clock.now() < deadlineMs) await clock.sleep(pollIntervalMs);
+  const areGone = () => !processes.some(stillExists);
+  await poll(clock, areGone, { timeoutMs: reapTimeoutMs, intervalMs: pollIntervalMs });
 }
 
 /** Returns how long a process's main thread has waited for a processor in total, in milliseconds. It is 0 without /proc. */

@@ -12,10 +12,12 @@ const version: Rule<string> = (value, name) => {
 
 /** The options that `startLnd`, `startNetwork` and `startCluster` have in common. */
 export const nodeOptionTable = {
-  version,
+  lndVersion: version,
+  version: is.renamedTo("lndVersion"),
   clock: is.clockOption,
   seed: is.finite,
   random: is.random,
-  flags: is.list(is.string, '["--accept-keysend"]'),
+  lndFlags: is.list(is.string, '["--accept-keysend"]'),
+  flags: is.renamedTo("lndFlags"),
   history: is.history,
 } as const;

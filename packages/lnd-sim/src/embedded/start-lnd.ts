@@ -40,6 +40,8 @@ import { type NodePorts, RestartableNode } from "./restartable-node.ts";
 
 export interface LndOptions {
   /** The lnd version to simulate, such as "0.19". Default: $LEADERLAB_LND_VERSION, or "master". */
+  readonly lndVersion?: string;
+  /** @deprecated Use `lndVersion`. */
   readonly version?: string;
   /**
    * With "virtual", the clock starts paused and only `advance` moves it. Several labs can share a
@@ -55,6 +57,8 @@ export interface LndOptions {
   /** Holds the node in this state until `release` is called. */
   readonly holdIn?: WalletState;
   /** Extra lnd flags, such as `--alias=alice`. */
+  readonly lndFlags?: readonly string[];
+  /** @deprecated Use `lndFlags`. */
   readonly flags?: readonly string[];
   /**
    * A network shared with other nodes, so that they can pay each other. Default: a private network.
@@ -128,7 +132,7 @@ export type LabLnd = Lnd;
  * is serving or held, and rejects if a flag is invalid.
  *
  * @example
- * await using lnd = await startLnd({ flags: ["--alias=alice"] });
+ * await using lnd = await startLnd({ lndFlags: ["--alias=alice"] });
  * console.log(lnd.restUrl, lnd.macaroon);
  */
 export async function startLnd(given: LndOptions = {}): Promise<Lnd> {
@@ -151,7 +155,7 @@ export async function startLnd(given: LndOptions = {}): Promise<Lnd> {
 
 /** Returns the options of a peer that the counterparty starts when the lab has none. */
 export function peerOptions(name: string, { seed }: Pick<LndOptions, "seed">): LndOptions {
-  return { flags: [`--alias=${name}`], ...(seed !== undefined && { seed: seed + 1 }) };
+  return { lndFlags: [`--alias=${name}`], ...(seed !== undefined && { seed: seed + 1 }) };
 }
 
 /** Starts a node and adds it to a lab. */
@@ -247,7 +251,7 @@ function readAmount(amountMsat: bigint | undefined): bigint | undefined {
 function readFlags(
   lndDir: string,
   { rpc, rest }: NodePorts,
-  { flags = [], version, holdIn, alias }: LndOptions,
+  { lndFlags = [], lndVersion: version, holdIn, alias }: LndOptions,
 ): LndConfig {
   const outcome = parseLndConfig([
     `--lnddir=${lndDir}`,
@@ -259,7 +263,7 @@ function readFlags(
     ...(holdIn === undefined ? ["--sim.synced-to-chain"] : [`--sim.hold-in=${holdIn}`]),
     ...(version === undefined ? [] : [`--sim.version=${version}`]),
     ...(alias === undefined ? [] : [`--alias=${alias}`]),
-    ...flags,
+    ...lndFlags,
   ]);
   if (outcome.outcome === "config") return outcome.config;
   const { stderr, hint = "" } = outcome;

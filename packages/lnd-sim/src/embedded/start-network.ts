@@ -18,7 +18,10 @@ import { type Lnd, type LndOptions, peerOptions, startLabNode } from "./start-ln
 
 /** Options of `startNetwork`. */
 export interface NetworkOptions
-  extends Pick<LndOptions, "version" | "clock" | "seed" | "random" | "flags" | "history"> {
+  extends Pick<
+    LndOptions,
+    "lndVersion" | "version" | "clock" | "seed" | "random" | "lndFlags" | "flags" | "history"
+  > {
   /** The node names. Default: alice and bob. */
   readonly nodes?: readonly string[];
   /**
@@ -73,7 +76,7 @@ const defaultCapacity = 1_000_000;
 export async function startNetwork(given: StartNetworkOptions = {}): Promise<Network> {
   requireRealNextTick();
   const options = checkOptions("startNetwork", given, networkOptionTable);
-  const { nodes: names = ["alice", "bob"], seed, flags = [], ...rest } = options;
+  const { nodes: names = ["alice", "bob"], seed, lndFlags = [], ...rest } = options;
   const clock = createLabClock("startNetwork", options.clock);
   const lightning = await createChainNetwork(clock);
   const nodes = new Map<string, Lnd>();
@@ -88,7 +91,7 @@ export async function startNetwork(given: StartNetworkOptions = {}): Promise<Net
   const lab = new LabNetwork(lightning.ledger, () => embedded.nodes);
   const start = async () => {
     const started = names.map(async (name, index) => {
-      const nodeOptions = { ...rest, flags: [`--alias=${name}`, ...flags] };
+      const nodeOptions = { ...rest, lndFlags: [`--alias=${name}`, ...lndFlags] };
       const seeded = seed === undefined ? nodeOptions : { ...nodeOptions, seed: seed + index };
       nodes.set(name, await startLabNode(name, seeded, embedded));
     });

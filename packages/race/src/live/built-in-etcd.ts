@@ -22,7 +22,7 @@ export async function startBuiltInEtcd(etcdMembers: number): Promise<LockServer>
     timeline: cluster.timeline,
     etcd: controlEtcd(cluster, { observer, owners }),
     readVersion: () => observer.readVersion(),
-    inject: (spec, options) => cluster.inject(spec, options),
+    fault: (spec, options) => cluster.fault(spec, options),
     link: (from, to) => cluster.link(from, to),
     async openProgramLink(name) {
       const link = await cluster.openProgramLink(name);
@@ -78,7 +78,7 @@ function controlEtcd(
     },
     async failRequests() {
       const { method, code, text } = unavailable;
-      const fault = await cluster.inject({ kind: "rpcError", method, code, message: text });
+      const fault = await cluster.fault({ kind: "rpcError", method, code, message: text });
       return () => fault.undo();
     },
   };

@@ -20,7 +20,7 @@ export interface OwnedLease {
 }
 
 /** The server that holds the lock: the built-in etcd, or the user's backend. */
-export interface LockServer extends BackendLinks {
+export interface LockServer extends Omit<BackendLinks, "inject"> {
   /** The second half of a link's name, and the name of the server's placeholder. */
   readonly name: "etcd" | "backend";
   /** Undefined for a backend. */

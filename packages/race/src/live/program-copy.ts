@@ -199,7 +199,7 @@ export class ProgramCopy implements Copy {
   }
 
   async halfOpen(): Promise<Undo> {
-    const fault = await this.#options.server.inject({ kind: "halfOpen", link: this.link.name });
+    const fault = await this.#options.server.fault({ kind: "halfOpen", link: this.link.name });
     return () => fault.undo();
   }
 

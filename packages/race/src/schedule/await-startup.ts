@@ -1,4 +1,4 @@
-import { type Clock, formatSeconds } from "@leaderlab/clock";
+import { type Clock, formatSeconds, poll } from "@leaderlab/clock";
 import { isWorkSignal } from "../model/copy-event.ts";
 import { RaceError } from "../model/race-error.ts";
 import { quoteLastLines } from "../model/work-lines.ts";
@@ -45,11 +45,15 @@ export async function awaitStartup(
     for (const leaseTtlMs of etcd.listLeaseTtls())
       ttlMs = Math.max(ttlMs ?? leaseTtlMs, leaseTtlMs);
   };
-  const waitUntil = async (isDone: () => boolean, deadlineMs: number) => {
-    for (sampleLeases(); !isDone() && record.nowMs < deadlineMs; sampleLeases()) {
-      if (signal.aborted) return;
-      await clock.sleep(pollIntervalMs);
-    }
+  const waitUntil = (isDone: () => boolean, deadlineMs: number) => {
+    const sample = () => {
+      sampleLeases();
+      return isDone() || signal.aborted;
+    };
+    return poll(clock, sample, {
+      timeoutMs: deadlineMs - record.nowMs,
+      intervalMs: pollIntervalMs,
+    });
   };
   // A lock that is held only during a job would be missed by polling.
   const unsubscribe = record.onEvent(sampleLeases);

@@ -83,7 +83,7 @@ export class ControlPlane implements AsyncDisposable {
       plan.etcdLatencyMs,
     );
     const latencyMs = (plan.etcdLatencyMs ?? 0) / 2;
-    if (latencyMs > 0) await cluster.inject({ kind: "latency", link: "*:etcd", latencyMs });
+    if (latencyMs > 0) await cluster.fault({ kind: "latency", link: "*:etcd", latencyMs });
     return new ControlPlane(plan, cluster, options);
   }
 

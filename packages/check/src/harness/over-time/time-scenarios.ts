@@ -49,7 +49,7 @@ export const timeScenarios: readonly TimeScenario[] = [
     hasFailover: true,
     async run(controlPlane, leader) {
       const link = `${leader.name}:etcd` as const;
-      const fault = await controlPlane.cluster.inject({ kind: "blackhole", link });
+      const fault = await controlPlane.cluster.fault({ kind: "blackhole", link });
       await controlPlane.advance(5 * minute + getExtraTtlMs(controlPlane.plan));
       await fault.undo();
       await controlPlane.advance(3 * minute);

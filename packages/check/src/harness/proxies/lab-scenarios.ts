@@ -1,5 +1,11 @@
-import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
-import { awaitEvent, type Cluster, type TimelineEvent } from "@leaderlab/lnd-cluster";
+import { ignoreTimeout, poll, withTimeout } from "@leaderlab/clock";
+import {
+  awaitEvent,
+  type Cluster,
+  findLeader,
+  isServing,
+  type TimelineEvent,
+} from "@leaderlab/lnd-cluster";
 import type { Observation } from "./observation.ts";
 import { ProxyError } from "./proxy-error.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
@@ -88,7 +94,7 @@ export const labScenarios = {
     closesStreams: false,
     async run({ lab, observations }) {
       const firstLeader = await waitForLeader(lab);
-      const partitionFault = await lab.cluster.inject({
+      const partitionFault = await lab.cluster.fault({
         kind: "blackhole",
         link: `${firstLeader.name}:etcd`,
       });
@@ -151,13 +157,9 @@ export function validateScenarios(names: readonly string[]): void {
  * ProxyError on timeout.
  */
 async function waitForLeader({ cluster, clock }: ProxyLab) {
-  const deadlineMs = clock.now() + eventTimeoutMs;
-  for (;;) {
-    const leader = cluster.nodes.find(({ state }) => state === "SERVER_ACTIVE");
-    if (leader !== undefined) return leader;
-    if (clock.now() > deadlineMs) throw new ProxyError("no node of the lab serves");
-    await clock.sleep(50);
-  }
+  const isLeaderServing = () => isServing(findLeader(cluster));
+  if (await poll(clock, isLeaderServing, { timeoutMs: eventTimeoutMs })) return cluster.node("lnd");
+  throw new ProxyError("no node of the lab serves");
 }
 
 function lastSeq({ timeline }: Cluster): number {
@@ -201,10 +203,9 @@ async function waitForStreamsToClose(
   { clock }: ProxyLab,
   observations: readonly Observation[],
 ): Promise<void> {
-  const deadlineMs = clock.now() + proxyLimits.closeStreamsMs;
-  const hasOpenStream = () =>
-    observations.some(({ streams }) => streams.some(({ endedMs }) => endedMs === undefined));
-  while (hasOpenStream() && clock.now() < deadlineMs) await clock.sleep(100);
+  const haveEnded = () =>
+    observations.every(({ streams }) => streams.every(({ endedMs }) => endedMs !== undefined));
+  await poll(clock, haveEnded, { timeoutMs: proxyLimits.closeStreamsMs });
 }
 
 /** Waits until the supervisor has restarted a node. */

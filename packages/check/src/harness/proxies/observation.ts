@@ -1,4 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
+import { poll } from "@leaderlab/clock";
 import type { ProxyEndpoints } from "./proxy-endpoints.ts";
 import { type Protocol, type RequestResult, requestGetInfo } from "./requests.ts";
 import { type OpenStream, openStreams } from "./streams.ts";
@@ -69,18 +70,13 @@ export class Observation {
     predicate: (response: RequestResult) => boolean,
     { sinceMs, limitMs }: { readonly sinceMs: number; readonly limitMs: number },
   ): Promise<boolean> {
-    const { clock } = this;
-    const deadlineMs = clock.now() + limitMs;
     const hasMatch = (protocol: Protocol) =>
       this.responses.some(
         (response) =>
           response.protocol === protocol && response.fromMs >= sinceMs && predicate(response),
       );
-    while (!this.protocols.every(hasMatch)) {
-      if (clock.now() >= deadlineMs) return false;
-      await clock.sleep(50);
-    }
-    return true;
+    const isDone = () => this.protocols.every(hasMatch);
+    return (await poll(this.clock, isDone, { timeoutMs: limitMs })) === true;
   }
 
   /** Stops the requests, waits for pending ones, and closes the remaining streams. */

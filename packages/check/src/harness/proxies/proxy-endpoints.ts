@@ -1,6 +1,7 @@
 import { connect as connectTcp } from "node:net";
 import { connect as connectTls } from "node:tls";
 import type { Clock } from "@leaderlab/clock";
+import { poll } from "@leaderlab/clock";
 import { noCaContext } from "./no-ca-context.ts";
 
 /** An address at which clients reach lnd through a proxy. */
@@ -39,13 +40,11 @@ export async function detectTls(
   clock: Clock,
   limitMs: number,
 ): Promise<boolean> {
-  const deadlineMs = clock.now() + limitMs;
-  while (clock.now() < deadlineMs) {
+  const attempt = async () => {
     const isTls = await tryTls(host, port, clock);
-    if (isTls !== undefined) return isTls;
-    await clock.sleep(100);
-  }
-  return true;
+    return isTls !== undefined && { isTls };
+  };
+  return (await poll(clock, attempt, { timeoutMs: limitMs, intervalMs: 100 }))?.isTls ?? true;
 }
 
 function tryTls(host: string, port: number, clock: Clock): Promise<boolean | undefined> {

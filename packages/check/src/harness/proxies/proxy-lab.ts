@@ -61,7 +61,7 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
     random,
     folder: join(folder, "nodes"),
     nodes: places.length,
-    sessionTtlSeconds: labTimings.ttlSeconds,
+    ttl: labTimings.ttlSeconds,
     hosts: (index) => ({ listen: getListenAddress(places, index) }),
     flags: (index) => [
       "--no-macaroons",

@@ -1,5 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { poll } from "@leaderlab/clock";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { dropInfoLines, RunningProgram, validate } from "./program.ts";
@@ -68,12 +69,10 @@ async function waitForEndpoints(
   { clock }: ProxyLab,
 ): Promise<ProxyEndpoints> {
   const waitForEndpoint = async (port: number) => {
-    const deadlineMs = clock.now() + listenTimeoutMs;
-    while (!(await listens(loopback, port))) {
-      if (runningProgram.hasExited || clock.now() > deadlineMs) {
-        throw new ProxyError(`the proxy does not listen: ${dropInfoLines(runningProgram.output)}`);
-      }
-      await clock.sleep(50);
+    const findOutcome = async () =>
+      (await listens(loopback, port)) ? "listens" : runningProgram.hasExited && "exited";
+    if ((await poll(clock, findOutcome, { timeoutMs: listenTimeoutMs })) !== "listens") {
+      throw new ProxyError(`the proxy does not listen: ${dropInfoLines(runningProgram.output)}`);
     }
     const isTls = await detectTls({ host: loopback, port }, clock, tlsDetectionTimeoutMs);
     return { host: loopback, port, isTls };

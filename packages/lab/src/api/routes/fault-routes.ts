@@ -35,7 +35,7 @@ export const faultRoutes = [
     errors: [409],
     async handle({ cluster }, { forMs, ...fields }) {
       const spec = withLeaderName(parseFaultSpec(fields), cluster);
-      return describeActive(await cluster.inject(spec, forMs === undefined ? {} : { forMs }));
+      return describeActive(await cluster.fault(spec, forMs === undefined ? {} : { forMs }));
     },
   }),
   route("DELETE /api/faults", {

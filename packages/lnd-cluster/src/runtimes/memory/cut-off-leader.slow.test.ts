@@ -16,7 +16,7 @@ async function cutOff(): Promise<Cluster> {
     lndFlags: () => ["--healthcheck.leader.interval=10s"],
   });
   await cluster.time.advance(2 * second);
-  await cluster.finish(cluster.inject({ kind: "blackhole", link: "lnd-1:etcd" }));
+  await cluster.finish(cluster.fault({ kind: "blackhole", link: "lnd-1:etcd" }));
   return cluster;
 }
 

@@ -53,7 +53,7 @@ function getInfo(cluster: Cluster, name: string): Promise<string> {
 
 /** Slows lnd-2's link to a round trip of 100 ms, and makes lnd-2 take over. */
 async function takeOverSlowly(cluster: Cluster): Promise<void> {
-  await cluster.inject({ kind: "latency", link: "lnd-2:etcd", latencyMs: 49.5 });
+  await cluster.fault({ kind: "latency", link: "lnd-2:etcd", latencyMs: 49.5 });
   await cluster.finish(cluster.node("lnd-1").stop());
 }
 
@@ -108,7 +108,7 @@ test("a node that is cut off while it loads its wallet panics after two timeouts
   await using cluster = await start();
   await takeOverSlowly(cluster);
   await cluster.time.advance(15_000);
-  await cluster.inject({ kind: "blackhole", link: "lnd-2:etcd" });
+  await cluster.fault({ kind: "blackhole", link: "lnd-2:etcd" });
   await cluster.time.advance(64_000);
   assert.equal(cluster.node("lnd-2").isUp, true);
   await cluster.time.advance(2000);
@@ -120,14 +120,14 @@ test("a node that is cut off as it is elected gives up on its database after thr
   await using cluster = await start();
   await takeOverSlowly(cluster);
   await cluster.time.advance(200);
-  await cluster.inject({ kind: "blackhole", link: "lnd-2:etcd" });
+  await cluster.fault({ kind: "blackhole", link: "lnd-2:etcd" });
   await cluster.time.advance(100_000);
   assertNear(between(cluster, "lnd-2", "elected", "exited"), 3 * 30_000 + 5000, 500);
 });
 
 test("a shutdown waits for the calls that are reading their macaroon, and later calls fail", async () => {
   await using cluster = await start();
-  await cluster.inject({ kind: "blackhole", link: "lnd-1:etcd" });
+  await cluster.fault({ kind: "blackhole", link: "lnd-1:etcd" });
   void cluster.node("lnd-1").stop();
   await cluster.time.advance(29_000);
   const early = getInfo(cluster, "lnd-1");
@@ -141,9 +141,9 @@ test("a shutdown waits for the calls that are reading their macaroon, and later 
 
 test("the leader check keeps to its grid, and still runs while the server stops", async () => {
   await using cluster = await start({}, ["--healthcheck.leader.interval=20s"]);
-  await cluster.inject({ kind: "latency", link: "lnd-1:etcd", latencyMs: 500 });
+  await cluster.fault({ kind: "latency", link: "lnd-1:etcd", latencyMs: 500 });
   await cluster.time.advance(100_000);
-  await cluster.inject({ kind: "blackhole", link: "lnd-1:etcd" });
+  await cluster.fault({ kind: "blackhole", link: "lnd-1:etcd" });
   await cluster.finish(cluster.node("lnd-1").stop());
   assertNear(between(cluster, "lnd-1", "RPC_ACTIVE", "leadershipLost"), 6 * 20_000 + 5000, 1);
 });
@@ -151,7 +151,7 @@ test("the leader check keeps to its grid, and still runs while the server stops"
 test("an idle node backs off during an outage, so a call soon after it waits", async () => {
   const flags = ["--healthcheck.leader.interval=10m"];
   await using cluster = await start({ nodes: 1, sessionTtlSeconds: 300 }, flags);
-  const outage = await cluster.inject({ kind: "etcdDown" });
+  const outage = await cluster.fault({ kind: "etcdDown" });
   await cluster.time.advance(32_000);
   await outage.undo();
   const sentMs = cluster.clock.now();
@@ -163,7 +163,7 @@ test("a node with an etcd user gives up after 10 s without etcd, and one without
   const user = ["--db.etcd.user=lnd", "--db.etcd.pass=secret"];
   const lndFlags = (index: number) => (index === 0 ? user : []);
   await using cluster = await start({ startsNodes: false, lndFlags });
-  await cluster.inject({ kind: "etcdDown" });
+  await cluster.fault({ kind: "etcdDown" });
   for (const node of cluster.nodes) await node.start();
   await cluster.time.advance(60_000);
   const exits = cluster.timeline.events.filter((event) => event.kind === "exited");

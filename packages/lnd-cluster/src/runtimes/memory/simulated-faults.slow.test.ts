@@ -13,7 +13,7 @@ async function serving(sessionTtlSeconds = 5): Promise<Cluster> {
   return cluster;
 }
 
-const inject = (cluster: Cluster, spec: FaultSpec) => cluster.finish(cluster.inject(spec));
+const inject = (cluster: Cluster, spec: FaultSpec) => cluster.finish(cluster.fault(spec));
 
 const storyOf = (cluster: Cluster, from = 0) =>
   cluster.timeline.events

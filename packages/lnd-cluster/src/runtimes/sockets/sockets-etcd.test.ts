@@ -102,8 +102,8 @@ test("etcd keeps its port and its faults over a restart, and loads a dump only o
   await cluster.link("app", "etcd").dropKeepAlives();
   const empty = etcd.store.dump();
   const refusal = { kind: "rpcError", method: "LeaseGrant", code: "INTERNAL" } as const;
-  const fault = await cluster.inject(refusal);
-  await assert.rejects(cluster.inject({ ...refusal, method: "Nothing" }), { name: "FaultError" });
+  const fault = await cluster.fault(refusal);
+  await assert.rejects(cluster.fault({ ...refusal, method: "Nothing" }), { name: "FaultError" });
   await assert.rejects(etcd.load("no dump"), { name: "FaultError" });
   await etcd.load(empty);
   const client = cluster.connectEtcd("app", { member: "etcd" });
@@ -112,7 +112,7 @@ test("etcd keeps its port and its faults over a restart, and loads a dump only o
   const { id } = await client.grant(600);
   client.close();
   await etcd.stop();
-  await assert.rejects(cluster.inject(refusal), /etcd is stopped/);
+  await assert.rejects(cluster.fault(refusal), /etcd is stopped/);
   assert.equal(await accepts(program.endpoints[0]), false);
   await etcd.start();
   assert.equal(await accepts(program.endpoints[0]), true);
@@ -136,7 +136,7 @@ test("members on sockets agree on a write, and a program's address of a member c
   const client = cluster.connectEtcd("app", { member: leader.name });
   const request = { key: toBytes("k"), value: toBytes("v") };
   await client.txn({ compare: [], success: [{ kind: "put", request }], failure: [] });
-  const fault = await cluster.inject({ kind: "rpcError", method: "LeaseGrant", code: "INTERNAL" });
+  const fault = await cluster.fault({ kind: "rpcError", method: "LeaseGrant", code: "INTERNAL" });
   await assert.rejects(client.grant(600), { code: "INTERNAL" });
   await fault.undo();
   await client.grant(600);

@@ -75,7 +75,7 @@ async function probeState(name: string) {
 test("a leader that is cut off from etcd is replaced, and keeps serving beside the next one", {
   timeout,
 }, async () => {
-  await using _cut = await cluster.inject({ kind: "blackhole", link: "lnd-1:etcd" });
+  await using _cut = await cluster.fault({ kind: "blackhole", link: "lnd-1:etcd" });
   await happened((event) => event.kind === "leaseExpired" && event.node === "lnd-1");
   await happened(serves("lnd-2"));
   assert.equal(cluster.node("lnd-1").state, "SERVER_ACTIVE");
@@ -85,7 +85,7 @@ test("a leader that is cut off from etcd is replaced, and keeps serving beside t
 test("a leader whose keep-alives get lost loses its lease, while it keeps reading and writing", {
   timeout,
 }, async () => {
-  await using _lost = await cluster.inject({ kind: "dropKeepAlives", link: "lnd-1:etcd" });
+  await using _lost = await cluster.fault({ kind: "dropKeepAlives", link: "lnd-1:etcd" });
   await happened((event) => event.kind === "leaseExpired" && event.node === "lnd-1");
   await happened(serves("lnd-2"));
   assert.equal(cluster.node("lnd-1").state, "SERVER_ACTIVE");
@@ -94,7 +94,7 @@ test("a leader whose keep-alives get lost loses its lease, while it keeps readin
 test("a follower that receives no watch events does not see its predecessor go", {
   timeout,
 }, async () => {
-  const fault = await cluster.inject({ kind: "dropWatchEvents", link: "lnd-2:etcd" });
+  const fault = await cluster.fault({ kind: "dropWatchEvents", link: "lnd-2:etcd" });
   await cluster.node("lnd-1").stop();
   const lease = cluster.node("lnd-2").leaseId;
   await pass(4000);
@@ -106,7 +106,7 @@ test("a follower that receives no watch events does not see its predecessor go",
 });
 
 test("a reset of its link costs a node no more than a new connection", { timeout }, async () => {
-  const fault = await cluster.inject({ kind: "reset", link: "*:etcd" });
+  const fault = await cluster.fault({ kind: "reset", link: "*:etcd" });
   await fault.undo();
   const seq = seqNow();
   await pass(4000);
@@ -138,7 +138,7 @@ test("a paused node can be killed, and after a new start it is like every other 
 test("a link to a node's clients can be cut, and the node does not notice", {
   timeout,
 }, async () => {
-  const cut = await cluster.inject({ kind: "blackhole", link: "client:lnd-1" });
+  const cut = await cluster.fault({ kind: "blackhole", link: "client:lnd-1" });
   const asked = probeState("lnd-1");
   assert.equal(await probeState("lnd-2"), "WAITING_TO_START");
   await cut.undo();
@@ -155,7 +155,7 @@ test("etcd that is back before the first redial has lost nothing: leases have th
     cluster.snapshot().queue.length === 2 &&
     cluster.snapshot().queue.every(({ leaseRemainingMs }) => (leaseRemainingMs ?? 0) > 1500);
   while (!isFresh()) await cluster.time.advance(50);
-  const down = await cluster.inject({ kind: "etcdDown" });
+  const down = await cluster.fault({ kind: "etcdDown" });
   // The clients redial after 1 s. If etcd were still down, their sessions could die before the next try.
   await cluster.time.advance(800);
   await down.undo();
@@ -171,7 +171,7 @@ test("etcd that is back before the first redial has lost nothing: leases have th
 });
 
 test("an error of etcd's own reaches the nodes, as often as configured", { timeout }, async () => {
-  await using fault = await cluster.inject({
+  await using fault = await cluster.fault({
     kind: "rpcError",
     method: "LeaseKeepAlive",
     code: "UNAVAILABLE",
@@ -183,7 +183,7 @@ test("an error of etcd's own reaches the nodes, as often as configured", { timeo
 
 test("what this cluster does not have is refused by name", { timeout }, async () => {
   const refused = (spec: Parameters<Cluster["inject"]>[0], message: RegExp) =>
-    assert.rejects(cluster.inject(spec), { name: /FaultError|NodeStateError/, message });
+    assert.rejects(cluster.fault(spec), { name: /FaultError|NodeStateError/, message });
   await refused(
     { kind: "blackhole", link: "lnd-9:etcd" },
     /unknown link lnd-9:etcd; there are client:lnd-1, lnd-1:etcd, client:lnd-2, lnd-2:etcd/,

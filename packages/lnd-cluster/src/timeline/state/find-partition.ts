@@ -1,4 +1,4 @@
-import type { FaultSpec } from "../../faults/fault-table.ts";
+import { type FaultSpec, isPartition } from "../../faults/fault-table.ts";
 import type { ClusterState } from "./cluster-state.ts";
 
 /** Returns the fault that partitions two members, if there is one. */
@@ -9,7 +9,5 @@ export function findPartition(
 ): FaultSpec | undefined {
   if (a === b) return undefined;
   const links = [`${a}:${b}`, `${b}:${a}`, `*:${a}`, `*:${b}`];
-  return faults.find(
-    ({ spec }) => (spec.kind === "blackhole" || spec.kind === "reset") && links.includes(spec.link),
-  )?.spec;
+  return faults.find(({ spec }) => isPartition(spec) && links.includes(spec.link))?.spec;
 }

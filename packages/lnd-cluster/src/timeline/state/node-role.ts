@@ -1,4 +1,5 @@
 /** Names a node's state, in the same words for the playground, the lessons and `leaderlab status`. */
+import { isPartition } from "../../faults/fault-table.ts";
 import { selectsEtcdLink } from "../../faults/link-name.ts";
 import { type ClusterState, type NodeState, placeOf } from "./cluster-state.ts";
 import { viewMembers } from "./member-view.ts";
@@ -103,10 +104,7 @@ function describeExit({ status, exit }: NodeState): string {
 
 /** Whether a node is partitioned from etcd. */
 export function isPartitioned({ faults }: ClusterState, node: string): boolean {
-  return faults.some(({ spec }) => {
-    const cutsLink = spec.kind === "blackhole" || spec.kind === "reset";
-    return cutsLink && selectsEtcdLink(spec.link, node);
-  });
+  return faults.some(({ spec }) => isPartition(spec) && selectsEtcdLink(spec.link, node));
 }
 
 /** Whether a node still reaches its member, but that member has no quorum behind it. */

@@ -1,0 +1,29 @@
+import type { Clock } from "./clock.ts";
+
+/** The options of `poll`. */
+export interface PollOptions {
+  readonly timeoutMs: number;
+  /** The pause between two attempts. Default: 50. */
+  readonly intervalMs?: number;
+  /** Ends the wait early, with the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/**
+ * Calls `find` until it returns something other than false or undefined, and resolves with that.
+ * Resolves with undefined if the first attempt after the timeout fails too.
+ *
+ * @example
+ * const isUp = await poll(clock, () => listens(port), { timeoutMs: 5000 });
+ */
+export async function poll<T>(
+  clock: Pick<Clock, "now" | "sleep">,
+  find: () => T | false | undefined | Promise<T | false | undefined>,
+  { timeoutMs, intervalMs = 50, signal }: PollOptions,
+): Promise<T | undefined> {
+  for (const endMs = clock.now() + timeoutMs; ; await clock.sleep(intervalMs, signal)) {
+    const found = await find();
+    if (found !== false && found !== undefined) return found;
+    if (clock.now() >= endMs) return undefined;
+  }
+}
