@@ -27,18 +27,30 @@ export interface PostgresTarget extends Address {
   readonly requiresTls: boolean;
 }
 
+/**
+ * Returns the index of the `?` that starts a URL's parameters, or else the length of the DSN. It must
+ * follow a valid host and port: otherwise it is part of an unescaped password.
+ */
+function findQuery(dsn: string): number {
+  // Placeholders and IPv6 addresses can contain a URL's delimiters.
+  const masked = dsn.replace(/\$\{[^}]*\}|\[[\w:]*\]/g, (text) => "0".repeat(text.length));
+  const beforeQuery = /^\w+:\/\/(?:[^?]*@)?(?:[^:/?@]|:(?=\d+[,/?]|\$))*(?:\/[^?]*)?(?=\?\w+=)/;
+  return (beforeQuery.exec(masked)?.[0] ?? dsn).length;
+}
+
 /** Parses a DSN that is a URL or has `name=value` pairs. Returns undefined for anything else, such as a placeholder. */
 export function parseDsn(
   dsn: string,
   env: ReadonlyMap<string, string>,
 ): PostgresTarget | undefined {
+  const queryIndex = findQuery(dsn);
   // A user name can contain an @, as on Azure.
   const url =
     /^postgres(?:ql)?:\/\/(?:([^:@]*(?:@[^:@/]*(?=:[^/]*@|@))?)(?::.*)?@)?((?:\$\{[^}]*\}|[^/?])*)(?:\/((?:\$\{[^}]*\}|[^?])*))?(?:\?(.*))?$/s.exec(
-      dsn,
+      dsn.slice(0, queryIndex),
     );
   if (url === null && !/(?:^|\s)(?:host|dbname)\s*=/.test(dsn)) return undefined;
-  const [, user, authority = "", path, query = ""] = url ?? [];
+  const [, user, authority = "", path, query = dsn.slice(queryIndex + 1)] = url ?? [];
   const pairs = url === null ? dsn.replace(/password\s*=\s*(?:'[^']*'|\S*)/, "") : query;
   const getParameter = (name: string) =>
     new RegExp(`(?:^|[\\s&]|-c ?)${name}\\s*=\\s*'?([^\\s&']+)`).exec(pairs)?.[1];

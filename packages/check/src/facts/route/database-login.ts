@@ -13,8 +13,6 @@ export function findSharedLogin(members: readonly Member[]): readonly Member[] {
 function identifyLogin(member: Member): string | undefined {
   const dsn = getValue(member, "db.postgres.dsn");
   if (dsn === undefined || getValue(member, "db.backend") !== "postgres") return undefined;
-  // With an @ in a parameter, `parseDsn` may take other text for the user.
-  if (/\?\w+=.*@/.test(dsn)) return undefined;
   const target = parseDsn(dsn, member.env);
   // A DSN that was not read may leave the login to PGUSER.
   if (target === undefined && member.env.has("PGUSER")) return undefined;

@@ -27,6 +27,7 @@ test("hosts get the note only if their logins are known to be equal, and it quot
     ["postgres://lnd@one:hunter2@db/lnd", "postgres://lnd@two:hunter2@db/lnd", false],
     ["postgres://db:1/lnd?user=a&password=p@ss", "postgres://db:1/lnd?user=b&password=p@ss", false],
     ["postgres://lnd@one:hunter2@db/lnd", "postgres://lnd@one:hunter2@db/lnd", true],
+    ["postgres://db/lnd?user=a@one", "postgres://db/lnd?user=a@one", true],
     ["postgres://db/lnd", "postgres://db/lnd", false],
   ] as const) {
     const files = { "lnd-1/lnd.conf": toConf(1, one), "lnd-2/lnd.conf": toConf(2, other) };
