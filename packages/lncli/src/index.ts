@@ -7,7 +7,7 @@
  */
 export { connectInMemory, type NodeInMemory, type PortInMemory } from "./connect-in-memory.ts";
 export type { Connection, ConnectionOptions } from "./core/connection.ts";
-export { networks } from "./core/global-flags.ts";
+export { networks, splitGlobalFlags } from "./core/global-flags.ts";
 export type { LncliMachine, LncliTerminal } from "./core/lncli-terminal.ts";
 export { withOneSpace } from "./one-space.ts";
 export { runLncli } from "./run-lncli.ts";

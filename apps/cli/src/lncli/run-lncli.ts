@@ -1,4 +1,4 @@
-import { runLncli as run } from "@leaderlab/lncli";
+import { runLncli as run, splitGlobalFlags } from "@leaderlab/lncli";
 import { thisMachine } from "@leaderlab/lncli/this-machine";
 import { CommandError, toCommandError } from "../command-line/usage-error.ts";
 import { type ExitStatus, exitBySignal, firstSignal, type Terminal } from "../terminal/terminal.ts";
@@ -23,14 +23,10 @@ export async function runLncliCommand(
     return status;
   }
   const ownArgs = argv.includes("--") ? argv.slice(0, argv.indexOf("--")) : argv;
-  const commandIndex = argv.findIndex(
-    (text, index) => !text.startsWith("-") && !/^-[^=]+$/.test(argv[index - 1] ?? ""),
-  );
-  const globalFlags = commandIndex < 0 ? argv : argv.slice(0, commandIndex);
   // Without --dir, a later --node is a mistyped flag of the subcommand, which lncli reports.
   const namesLab =
     ownArgs.some((text) => /^--(dir|api)(=|$)/.test(text)) ||
-    globalFlags.some((text) => /^--node(=|$)/.test(text));
+    splitGlobalFlags(argv).flags.some(({ words: [text = ""] }) => /^--node(=|$)/.test(text));
   if (!namesLab) return runLncli(argv, terminal);
   const { expandLabFlags } = await import("./lab-flags.ts");
   try {

@@ -1,12 +1,11 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { getDefaultNode, type LabInfo, type NodeInfo } from "@leaderlab/lab/folder";
+import { splitGlobalFlags } from "@leaderlab/lncli";
 import { CommandError } from "../command-line/usage-error.ts";
 
 /** The global flags of lncli that say where a node and its files are. */
-const locationFlags = /^(rpcserver|lnddir|tlscertpath|macaroonpath|network|n)$/;
-/** The global flags of lncli that take no value. */
-const switches = /^(no-macaroons|insecure|help|h|version|v)$/;
+const locationFlags = ["rpcserver", "lnddir", "tlscertpath", "macaroonpath", "network"];
 const defaultRpcPort = "10009";
 
 /** Where a lab's nodes are, and which of them leads, if that is known. */
@@ -31,7 +30,11 @@ export function toNodeArguments(
   name: string | undefined,
   argv: readonly string[],
 ): readonly string[] {
-  const { given, rest } = takeLocationFlags(argv);
+  const { flags, rest } = splitGlobalFlags(argv);
+  const replaced = flags.filter(
+    (flag) => locationFlags.includes(flag.name) && flag.value !== undefined,
+  );
+  const given = new Map(replaced.map((flag) => [flag.name, flag.value]));
   const network = given.get("network") ?? lab.network;
   if (network.toLowerCase() !== lab.network) {
     throw new CommandError(`a lab runs on ${lab.network}, not ${network}; leave out --network`);
@@ -48,6 +51,7 @@ export function toNodeArguments(
     `--rpcserver=${node?.grpcHost ?? server}`,
     ...(macaroon ? [`--macaroonpath=${findMacaroon(macaroon, dirname(macaroonPath))}`] : []),
     ...(runsWithoutMacaroons(lab, target) ? ["--no-macaroons"] : []),
+    ...flags.flatMap((flag) => (replaced.includes(flag) ? [] : flag.words)),
     ...rest,
   ];
 }
@@ -56,20 +60,6 @@ export function toNodeArguments(
 function runsWithoutMacaroons({ nodes }: LabAddresses, { pubkey }: NodeInfo): boolean {
   if (!pubkey) return false;
   return !nodes.some((node) => node.pubkey === pubkey && existsSync(node.macaroonPath));
-}
-
-/** Removes the location flags that precede the command. The command's own flags stay. */
-function takeLocationFlags(argv: readonly string[]) {
-  const given = new Map<string, string>();
-  const [kept, unread] = [[] as string[], [...argv]];
-  for (;;) {
-    const [, flag, attached] = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(unread[0] ?? "") ?? [];
-    if (flag === undefined) return { given, rest: [...kept, ...unread] };
-    const words = unread.splice(0, attached !== undefined || switches.test(flag) ? 1 : 2);
-    const value = attached ?? words[1];
-    if (value === undefined || !locationFlags.test(flag)) kept.push(...words);
-    else given.set(flag === "n" ? "network" : flag, value);
-  }
 }
 
 function findByName(lab: LabAddresses, name: string | undefined): NodeInfo {

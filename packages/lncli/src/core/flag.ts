@@ -23,6 +23,9 @@ export interface Flag {
   readonly isHidden?: true;
 }
 
+/** Matches a flag on the command line, and captures its name and the value after `=`. */
+export const flagPattern = /^--?([^-=][^=]*)(?:=(.*))?$/s;
+
 /** Defines a string flag. */
 export function stringFlag(names: string, usage: string): Flag {
   return { names: split(names), kind: "string", usage };

@@ -1,4 +1,4 @@
-import { type Flag, helpFlag } from "./flag.ts";
+import { type Flag, flagPattern, helpFlag } from "./flag.ts";
 import type { LncliTerminal } from "./lncli-terminal.ts";
 
 /** The networks that lncli accepts. The network determines the macaroon folder. */
@@ -12,7 +12,27 @@ export function globalFlags({
   env,
   machine,
 }: Pick<LncliTerminal, "env" | "machine">): readonly Flag[] {
-  const lndFolder = machine.environment(env).appDir("lnd");
+  return defineFlags(machine.environment(env).appDir("lnd"));
+}
+
+/**
+ * Splits a command line into the flags that precede the command, by their long names, and the rest.
+ * It validates nothing, and assumes that an unknown flag takes a value, so that a wrapper can add flags.
+ */
+export function splitGlobalFlags(argv: readonly string[]) {
+  const known = defineFlags("");
+  const flags: { name: string; value: string | undefined; words: readonly string[] }[] = [];
+  const rest = [...argv];
+  for (;;) {
+    const [, name, inlineValue] = flagPattern.exec(rest[0] ?? "") ?? [];
+    if (name === undefined) return { flags, rest };
+    const flag = known.find(({ names }) => names.includes(name));
+    const words = rest.splice(0, inlineValue !== undefined || flag?.kind === "boolean" ? 1 : 2);
+    flags.push({ name: flag?.names[0] ?? name, value: inlineValue ?? words[1], words });
+  }
+}
+
+function defineFlags(lndFolder: string): readonly Flag[] {
   return [
     envFlag("rpcserver", "The node's gRPC address: host:port, a port, or unix:/path.", {
       defaultValue: "localhost:10009",

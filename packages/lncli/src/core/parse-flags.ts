@@ -7,7 +7,7 @@ import {
   parseGoFloat,
   parseGoInteger,
 } from "@leaderlab/golang";
-import { type Flag, type FlagKind, type FlagValue, FlagValues } from "./flag.ts";
+import { type Flag, type FlagKind, type FlagValue, FlagValues, flagPattern } from "./flag.ts";
 import type { LncliTerminal } from "./lncli-terminal.ts";
 import { lncliTexts } from "./lncli-texts.ts";
 
@@ -72,7 +72,7 @@ class FlagReader {
 
   /** Parses one flag, and returns true if it consumed the next argument as its value. */
   take(argument: string, next: string | undefined): boolean {
-    const [, name = "", inlineValue] = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(argument) ?? [];
+    const [, name = "", inlineValue] = flagPattern.exec(argument) ?? [];
     if (name === "") throw new FlagError(goTexts.badFlagSyntax(argument), "argument");
     const flag = this.#flags.find(({ names }) => names.includes(name));
     if (flag === undefined) throw new FlagError(goTexts.unknownFlag(name), "argument");
