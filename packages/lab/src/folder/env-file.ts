@@ -1,6 +1,6 @@
 import { replaceFile, tryReadText } from "@leaderlab/files";
-import { toPortablePath } from "@leaderlab/files/system";
-import { type BitcoindInfo, getDefaultNode, type LabInfo, type NodeInfo } from "./lab-info.ts";
+import { toNodeVariables } from "@leaderlab/lnd-sim/real-files";
+import { type BitcoindInfo, getDefaultNode, type LabInfo } from "./lab-info.ts";
 
 /** The first line of the text files that a lab writes. A file without it is never replaced. */
 export const generatedHeader = "# Written by leaderlab.";
@@ -9,28 +9,11 @@ export const generatedHeader = "# Written by leaderlab.";
 export function toEnvironment(
   info: Pick<LabInfo, "nodes" | "proxy" | "network" | "apiUrl" | "bitcoind">,
 ): Readonly<Record<string, string>> {
+  const node = info.nodes.length > 0 && getDefaultNode(info);
   return {
-    ...(info.nodes.length > 0 && toNodeVariables(getDefaultNode(info), info.network)),
+    ...(node && toNodeVariables({ ...node, network: info.network, pubkey: node.pubkey ?? "" })),
     LEADERLAB_API: info.apiUrl,
     ...(info.bitcoind && toBitcoindVariables(info.bitcoind)),
-  };
-}
-
-function toNodeVariables(node: NodeInfo, network: string) {
-  const read = (path: string) => Buffer.from(tryReadText(path, "hex") ?? "", "hex");
-  const [cert, macaroon] = [read(node.certPath), read(node.macaroonPath)];
-  return {
-    LND_GRPC_HOST: node.grpcHost,
-    LND_REST_URL: node.restUrl,
-    // Dotenv libraries would read the `\n` of `\nodes` as a line break.
-    LND_CERT_PATH: toPortablePath(node.certPath),
-    LND_MACAROON_PATH: toPortablePath(node.macaroonPath),
-    LND_NETWORK: network,
-    LND_PUBKEY: node.pubkey ?? "",
-    LND_CERT_HEX: cert.toString("hex"),
-    LND_CERT_BASE64: cert.toString("base64"),
-    LND_MACAROON_HEX: macaroon.toString("hex"),
-    LND_MACAROON_BASE64: macaroon.toString("base64"),
   };
 }
 

@@ -10,12 +10,12 @@ import {
 } from "node:fs";
 import { delimiter, join } from "node:path";
 import { findProgram } from "@leaderlab/files/system";
+import { toNodeVariables } from "@leaderlab/lnd-sim/real-files";
 import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import type { HeldNode, HeldPorts } from "../../lab/held-node.ts";
 import type { RunSettings } from "../../run/run-settings.ts";
 import { type LncliServer, startLncliServer } from "./lncli-server.ts";
 import { bashShim, type LncliServerAddress, nodeShim } from "./lncli-shim.ts";
-import { listNodeVariables } from "./node-variables.ts";
 
 /** The working directory and environment of one run. */
 export interface SandboxedRun {
@@ -96,7 +96,13 @@ export class ExecSandbox implements AsyncDisposable {
         PATH: path.join(delimiter),
         HOME: home,
         TMPDIR: tempDir,
-        ...listNodeVariables(node, ports),
+        ...toNodeVariables({
+          grpcHost: `127.0.0.1:${ports.rpc}`,
+          restUrl: `https://127.0.0.1:${ports.rest}`,
+          certPath: node.certificatePath,
+          macaroonPath: node.macaroonPath,
+          network: "regtest",
+        }),
         LND_DIR: node.lndDir,
         LNDDIR: node.lndDir,
         HOSTNAME: "localhost",
