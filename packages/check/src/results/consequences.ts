@@ -7,9 +7,7 @@ import type { Violation } from "../rules/rule.ts";
 import { isError } from "../rules/rule.ts";
 
 /** A link, with the violations that the rules found in it and in its proxies. */
-export interface JudgedLink extends ResolvedLink {
-  readonly violations: readonly Violation[];
-}
+export type JudgedLink = ResolvedLink & { readonly violations: readonly Violation[] };
 
 /** A route whose links have been judged by the rules. */
 export interface JudgedRoute extends ResolvedRoute {

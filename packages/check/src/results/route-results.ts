@@ -29,7 +29,7 @@ export async function describeRoutes(facts: Facts, claims: Claims) {
     limited = await limitClaims(limited, judged, isReportedHere);
   }
   const unreadable = reported.flatMap(({ links }) =>
-    links.filter(({ isUnreadable }) => isUnreadable),
+    links.filter((link) => link.kind === "entry" && link.isUnreadable),
   );
   return {
     ...limited,
@@ -57,7 +57,8 @@ function judgeLink(link: ResolvedLink, facts: Facts): JudgedLink {
   if (status !== "broken" && error !== undefined)
     return { ...breakLink(link, error.position), violations };
   const unread = violations.find(isUnjudged);
-  if (unread !== undefined && violations.every(isUnjudged) && link.sharedIds === undefined)
+  const hasSharedIds = link.kind === "election" && link.sharedIds !== undefined;
+  if (unread !== undefined && violations.every(isUnjudged) && !hasSharedIds)
     return { ...link, status: "unknown", advice: unread.advice, violations };
   if (status === "sound" && assumption !== undefined)
     return { ...link, status: "unknown", advice: assumption, isAssumed: true, violations };

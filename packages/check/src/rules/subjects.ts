@@ -64,7 +64,8 @@ export function listSubjects(facts: Facts): readonly SubjectGroup[] {
 
 /** Lists a link of a route, followed by the pools on it. */
 export function listLinkSubjects(link: ResolvedLink): SubjectGroup {
-  return [{ link, kind: "link", name: link.text }, ...(link.pools ?? []).map(toPoolSubject)];
+  const pools = link.kind === "entry" ? (link.pools ?? []) : [];
+  return [{ link, kind: "link", name: link.text }, ...pools.map(toPoolSubject)];
 }
 
 const toPoolSubject = (facts: PoolFacts): Subject => ({

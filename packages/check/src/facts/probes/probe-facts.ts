@@ -47,12 +47,7 @@ export function findStandbys(
   container: ParsedContainer,
   routes: readonly ResolvedRoute[],
 ): ProbedContainer["standbys"] {
-  const [entry] = listLinks(container, routes);
-  return container.standbys ?? (entry?.findsLeader === true ? "ready" : undefined);
-}
-
-/** Lists the links of the route to the node that a container runs next to. */
-function listLinks({ name }: ParsedContainer, routes: readonly ResolvedRoute[]) {
-  const isNeighbor = (node: DeclaredNode) => getOwner(node) === getOwnerName(name);
-  return routes.find(({ group }) => group.nodes.some(isNeighbor))?.links ?? [];
+  const isNeighbor = (node: DeclaredNode) => getOwner(node) === getOwnerName(container.name);
+  const route = routes.find(({ group }) => group.nodes.some(isNeighbor));
+  return container.standbys ?? (route?.findsLeader === true ? "ready" : undefined);
 }

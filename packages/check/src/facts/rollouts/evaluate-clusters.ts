@@ -14,7 +14,7 @@ export async function evaluateClusters(
   settings: LintSettings,
   routes: readonly ResolvedRoute[] = [],
 ): Promise<EvaluatedObjects> {
-  const internal = routes.flatMap(({ links }) => links[0]?.internalServices ?? []);
+  const internal = routes.flatMap((route) => route.internalServices ?? []);
   const services = objects.services.filter((service) => !internal.includes(service));
   const clusters: EvaluatedCluster[] = [];
   for (const cluster of planClusters({ ...objects, services }, probeResults, settings)) {

@@ -1,6 +1,6 @@
 import type { Position } from "../../model/finding.ts";
 import type { Doubt } from "../../model/policy.ts";
-import type { NodeWiring, ResolvedLink } from "../../model/route/resolved-route.ts";
+import type { BaseLink, NodeWiring, ResolvedLink } from "../../model/route/resolved-route.ts";
 import type { LinkKind } from "../../model/route/route.ts";
 import type { Member } from "./members.ts";
 
@@ -18,28 +18,28 @@ export interface Defect {
 }
 
 /** Creates a broken link with its defect. */
-export function brokenLink(kind: LinkKind, defect: Defect): ResolvedLink {
+export function brokenLink<Kind extends LinkKind>(kind: Kind, defect: Defect): BaseLink<Kind> {
   const { text, member, message, advice, position, doubt, wiring } = defect;
   const defects = [{ subject: member.node.subject, message, advice, position, doubt }];
   return { kind, status: "broken", text, defects, wiring, ...(position && { position }) };
 }
 
 /** Creates a sound link. */
-export function soundLink(
-  kind: LinkKind,
+export function soundLink<Kind extends LinkKind>(
+  kind: Kind,
   text: string,
   position: Position | undefined,
-): ResolvedLink {
+): BaseLink<Kind> {
   return { kind, status: "sound", text, ...(position && { position }) };
 }
 
 /** Creates an unknown link. `advice` says what to supply. */
-export function unknownLink(
-  kind: LinkKind,
+export function unknownLink<Kind extends LinkKind>(
+  kind: Kind,
   text: string,
   advice: string,
   position: Position | undefined,
-): ResolvedLink {
+): BaseLink<Kind> {
   return { ...soundLink(kind, text, position), status: "unknown", advice };
 }
 
@@ -49,10 +49,15 @@ export const supplyOption = (name: string) =>
 
 /** Marks a link as broken by a mistake at `position`. */
 export function breakLink(
-  { kind, text, status: _status, position: _position, advice, ...facts }: ResolvedLink,
+  { position: _position, advice, ...link }: ResolvedLink,
   position: Position | undefined,
 ): ResolvedLink {
   // A warning does not fail the check, so what was not understood must still keep it from passing.
-  const keptAdvice = facts.isUnreadable === true && advice !== undefined && { advice };
-  return { kind, status: "broken", text, ...(position && { position }), ...facts, ...keptAdvice };
+  const keepsAdvice = link.kind === "entry" && link.isUnreadable === true && advice !== undefined;
+  return {
+    ...link,
+    status: "broken",
+    ...(position && { position }),
+    ...(keepsAdvice && { advice }),
+  };
 }

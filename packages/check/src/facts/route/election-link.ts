@@ -26,9 +26,6 @@ const hostOption = "db.etcd.host";
 const prefixOption = "cluster.etcd-election-prefix";
 const namespaceOption = "db.etcd.namespace";
 
-const severalAddresses =
-  "The files do not show that the nodes' etcd addresses lead to one etcd cluster.";
-
 const getPrefix = (member: Member) => getValue(member, prefixOption) ?? "/leader/";
 
 /** Returns the etcd key prefix under which a member campaigns. lnd prepends the namespace as it is. */
@@ -77,17 +74,17 @@ export function resolveElectionLink(
       status: "broken",
       sharedIds,
     };
+  const advice = explainUnknown(members, [...dialed.values()]);
+  const unknown = (reason: string) => unknownLink("election", text, reason, position);
+  if (advice !== undefined) return unknown(advice);
+  if (split !== undefined || [...dialed.values()].some((item) => item?.isLocal)) {
+    const reason = "The files do not show that the nodes' etcd addresses lead to one etcd cluster.";
+    return { ...unknown(reason), needsEtcdCluster: true };
+  }
   // One lnd.conf may be for any number of hosts, but containers are counted.
-  const isAlone = members.length === 1 && first.program !== undefined;
-  const advice =
-    explainUnknown(members, [...dialed.values()], split !== undefined) ??
-    (isAlone ? "The files define no second node that could take over." : undefined);
-  return advice === undefined
-    ? soundLink("election", text, position)
-    : {
-        ...unknownLink("election", text, advice, position),
-        needsEtcdCluster: advice === severalAddresses,
-      };
+  return members.length === 1 && first.program !== undefined
+    ? unknown("The files define no second node that could take over.")
+    : soundLink("election", text, position);
 }
 
 /** Describes a member's election, without the values that come from a Secret. */
@@ -104,7 +101,6 @@ const describeHost = (host: ConfEntry) => (host.isSecret ? "etcd" : quoteValue(h
 function explainUnknown(
   members: readonly Member[],
   dialed: readonly (Dialed | undefined)[],
-  hasSeveralHosts: boolean,
 ): string | undefined {
   if (!members.every(({ entries }) => enablesElection(entries)))
     return supplyOption("cluster.enable-leader-election on every node");
@@ -113,7 +109,7 @@ function explainUnknown(
     return `Write ${prefixOption} and ${namespaceOption} out, instead of computing them at startup.`;
   if (findOutlier(members, getElectionPrefix) !== undefined)
     return `Supply the values of ${prefixOption} and ${namespaceOption} for every node.`;
-  return hasSeveralHosts || dialed.some((item) => item?.isLocal) ? severalAddresses : undefined;
+  return undefined;
 }
 
 /** Returns the flags that put members with different keys into different elections in the lab. */

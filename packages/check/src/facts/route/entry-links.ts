@@ -5,7 +5,12 @@ import { lndPools } from "../../model/deployment/lnd-pools.ts";
 import type { Workload } from "../../model/deployment/workload.ts";
 import { isSamePosition } from "../../model/finding.ts";
 import { formatList } from "../../model/format.ts";
-import type { LinkDefect, NodeGroup, ResolvedLink } from "../../model/route/resolved-route.ts";
+import type {
+  EntryLink,
+  LinkDefect,
+  NodeGroup,
+  ResolvedLink,
+} from "../../model/route/resolved-route.ts";
 import { listUnevaluated, noticeUnknownCheck } from "../pools/unknown-checks.ts";
 import type { ResultsByProbe } from "../probes/probe-results.ts";
 import { breakLink } from "./create-link.ts";
@@ -24,7 +29,7 @@ export async function resolveEntryLinks(
   group: NodeGroup,
   deployment: Deployment,
   probeResults: ResultsByProbe,
-): Promise<readonly ResolvedLink[]> {
+) {
   const topology = createTopology(group, deployment);
   const context: EntryContext = {
     ...topology,
@@ -58,8 +63,9 @@ export async function resolveEntryLinks(
     (proxy !== undefined || isLabeled || isHealthUnused(group, deployment));
   const hasOnlySingleNodePools =
     entry.pools.size > 0 && [...entry.pools.values()].every((chooser) => chooser === "none");
-  const facts = {
-    assumption: first.assumption ?? describeLabelAssumption(entry, context),
+  const assumption = first.assumption ?? describeLabelAssumption(entry, context);
+  return {
+    links: [{ ...first, assumption }, ...others, ...(listen ? [listen] : [])],
     access: describeAccess(entry, context),
     findsLeader: ignoresReadiness && !hasOnlySingleNodePools,
     internalServices: (deployment.kubernetes?.services ?? []).filter(
@@ -69,7 +75,6 @@ export async function resolveEntryLinks(
         !keptServices.some(({ name }) => name === service.name),
     ),
   };
-  return [{ ...first, ...facts }, ...others, ...(listen ? [listen] : [])];
 }
 
 function isReadyAsStandby({ containers }: Workload, results: ResultsByProbe): boolean {
@@ -97,7 +102,7 @@ function isHealthUnused({ nodes }: NodeGroup, { project, pools = [] }: Deploymen
 
 /** Creates an entry link, which any defect breaks. */
 function createLink(
-  link: Omit<ResolvedLink, "kind" | "defects">,
+  link: Omit<EntryLink, "kind" | "defects">,
   all: readonly LinkDefect[],
 ): ResolvedLink {
   // The servers of a pool, and the pools of a proxy, often share a mistake.

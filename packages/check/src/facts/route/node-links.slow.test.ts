@@ -10,7 +10,7 @@ import { groupNodes } from "./node-groups.ts";
 import { addNodeLinks } from "./node-links.ts";
 
 const access = { names: ["lnd", "lnd.pay.svc"], namespace: "pay", terminatesTls: false };
-const entry = { kind: "entry", status: "sound", text: "Service lnd", access } as const;
+const entry = { kind: "entry", status: "sound", text: "Service lnd" } as const;
 
 /** Describes the links that are not sound, or returns `sound`. */
 async function describeLinks(
@@ -24,7 +24,7 @@ async function describeLinks(
   if (groups.length !== 1) return `${groups.length} clusters`;
   const [group = assert.fail()] = groups;
   const lines: string[] = [];
-  for (const link of addNodeLinks([entry], group, deployment)) {
+  for (const link of addNodeLinks([entry], group, deployment, access)) {
     const { findings } = await judgeFacts({ routes: [{ group, links: [link] }] });
     // ROUTE007 is about the group, and not about a link.
     const own = findings.filter(({ rule }) => rule !== "ROUTE007");

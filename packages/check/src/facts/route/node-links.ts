@@ -1,5 +1,5 @@
 import type { Deployment } from "../../model/deployment/deployment.ts";
-import type { NodeGroup, ResolvedLink } from "../../model/route/resolved-route.ts";
+import type { ClientAccess, NodeGroup, ResolvedLink } from "../../model/route/resolved-route.ts";
 import { resolveCertificateLink } from "./certificate-link.ts";
 import { resolveDatabaseLink } from "./database-link.ts";
 import { resolveElectionLink } from "./election-link.ts";
@@ -12,11 +12,11 @@ export function addNodeLinks(
   entryLinks: readonly ResolvedLink[],
   { nodes }: NodeGroup,
   { surroundings }: Pick<Deployment, "surroundings">,
+  access?: ClientAccess,
 ): readonly ResolvedLink[] {
   const [first, ...rest] = listMembers(nodes, surroundings);
   if (first === undefined) return entryLinks;
   const members = [first, ...rest] as const;
-  const access = entryLinks.find((link) => link.access)?.access;
   return [
     ...entryLinks,
     applyNodePolicies(resolveElectionLink(members, surroundings), members, surroundings),

@@ -17,12 +17,10 @@ export async function resolveRoutes(
   if (deployment.surroundings === undefined) return groups.map((group) => resolveHostRoute(group));
   const routes: ResolvedRoute[] = [];
   for (const group of groups) {
-    const entryLinks = await resolveEntryLinks(group, deployment, probeResults);
+    const { links, access, ...entry } = await resolveEntryLinks(group, deployment, probeResults);
     const [host] = createTopology(group, deployment).nodes.keys();
-    routes.push({
-      group,
-      links: anchorLinks(addNodeLinks(entryLinks, group, deployment), host?.position),
-    });
+    const allLinks = addNodeLinks(links, group, deployment, access);
+    routes.push({ ...entry, group, links: anchorLinks(allLinks, host?.position) });
   }
   return routes;
 }
@@ -41,7 +39,8 @@ export function resolveHostRoute(
   { proxies, hasEtcdCluster }: HostSetting = { proxies: [], hasEtcdCluster: false },
 ): ResolvedRoute {
   const links = addNodeLinks(resolveHostEntry(group.nodes, proxies), group, {}).map((link) => {
-    if (!hasEtcdCluster || link.needsEtcdCluster !== true) return link;
+    const dialsEtcd = link.kind === "election" || link.kind === "database";
+    if (!hasEtcdCluster || !dialsEtcd || link.needsEtcdCluster !== true) return link;
     const { advice: _advice, ...rest } = link;
     const assumption = "The files set up an etcd cluster, but do not show that the nodes dial it.";
     return { ...rest, status: "sound" as const, assumption };

@@ -4,7 +4,7 @@ import type { Service, Workload } from "../deployment/workload.ts";
 import type { Position } from "../finding.ts";
 import type { Doubt } from "../policy.ts";
 import type { PoolFacts } from "./pool-facts.ts";
-import type { Route, RouteLink } from "./route.ts";
+import type { LinkKind, Route, RouteLink } from "./route.ts";
 
 /** The nodes that are meant to be one cluster, whether or not their wiring makes them one. */
 export interface NodeGroup {
@@ -70,33 +70,48 @@ export interface SharedId {
 }
 
 /** A link, with the facts that rules and simulations need but reports leave out. */
-export interface ResolvedLink extends RouteLink {
+export interface BaseLink<Kind extends LinkKind> extends RouteLink {
+  readonly kind: Kind;
   readonly defects?: readonly LinkDefect[];
-  /**
-   * A sentence that states what was assumed but not tested. Reports show a link with an assumption
-   * as unknown, and set `isAssumed`.
-   */
+  /** A sentence that says what was assumed but not tested. Reports then show the link as unknown. */
   readonly assumption?: string | undefined;
-  /** The pools of the proxies on an `entry` link. */
-  readonly pools?: readonly PoolFacts[];
-  /** Set on an `election` link that is broken by nothing else. */
-  readonly sharedIds?: readonly SharedId[];
-  /** Whether it is unknown because a part of the files is not understood, which makes a pass inconclusive. */
-  readonly isUnreadable?: boolean;
-  /** Whether it is unknown only because the nodes dial different or local etcd addresses. */
-  readonly needsEtcdCluster?: boolean;
-  /** The wiring of each member, if the link is broken in a way that the lab can simulate. */
+  /** How each node is misconfigured, if the lab can simulate what breaks the link. */
   readonly wiring?: readonly NodeWiring[] | undefined;
-  /** Set on `entry` links. */
-  readonly access?: ClientAccess;
-  /** Whether something other than the nodes' readiness finds the leader, so that standbys may be ready. Set on the first link. */
-  readonly findsLeader?: boolean;
-  /** The Services that select the nodes, and in which their readiness does not matter. Set on the first link. */
-  readonly internalServices?: readonly Service[];
 }
+
+/** A Service, published port or proxy between the clients and the nodes. */
+export interface EntryLink extends BaseLink<"entry"> {
+  /** The proxy's pools, if the link is a proxy. */
+  readonly pools?: readonly PoolFacts[];
+  /** Whether the proxy's configuration was not fully understood, which makes a pass inconclusive. */
+  readonly isUnreadable?: boolean;
+}
+
+/** The nodes' connection to etcd or Postgres. */
+interface ServerLink<Kind extends LinkKind> extends BaseLink<Kind> {
+  /** Whether the link would be sound if the nodes' etcd addresses were known to be one cluster. */
+  readonly needsEtcdCluster?: boolean;
+}
+
+/** The election in which the nodes campaign. */
+interface ElectionLink extends ServerLink<"election"> {
+  /** The ids that several nodes have. They are only compared if the link has no other defect. */
+  readonly sharedIds?: readonly SharedId[];
+}
+
+/** A link of any kind. */
+export type ResolvedLink =
+  | EntryLink
+  | ElectionLink
+  | ServerLink<"database">
+  | BaseLink<"listen" | "unlock" | "certificate">;
 
 /** The route of one group of nodes. */
 export interface ResolvedRoute extends Pick<Route, "isPartial"> {
   readonly group: NodeGroup;
   readonly links: readonly ResolvedLink[];
+  /** Whether clients reach the leader without relying on readiness, so that standbys may be ready. */
+  readonly findsLeader?: boolean;
+  /** The Services that select the nodes, but do not rely on their readiness to find the leader. */
+  readonly internalServices?: readonly Service[];
 }

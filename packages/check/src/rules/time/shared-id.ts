@@ -45,13 +45,14 @@ export const sharedId: CheckRule = {
         yield describeSharedId(shared);
     },
     // A route also compares nodes that are in different files, or that name one etcd differently.
-    *link({ link: { sharedIds = [] } }, { facts }) {
+    *link({ link }, { facts }) {
+      if (link.kind !== "election") return;
       const known = [
         ...facts.nodes.flatMap(({ node }) => findReplicatedId(node) ?? []),
         ...findRepeatedInFile(facts),
         ...facts.joint.repeatedIds,
       ];
-      for (const shared of sharedIds) {
+      for (const shared of link.sharedIds ?? []) {
         const isReported = known.some(({ id }) => isSamePosition(id.position, shared.id.position));
         if (!isReported) yield describeSharedId(shared);
       }

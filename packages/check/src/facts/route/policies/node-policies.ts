@@ -26,7 +26,8 @@ export function applyNodePolicies(
   const { kind, defects = [] } = link;
   if (kind !== "election" && kind !== "database") return link;
   const isAlreadyBroken =
-    link.sharedIds !== undefined || defects.some(({ doubt }) => doubt === undefined);
+    (kind === "election" && link.sharedIds !== undefined) ||
+    defects.some(({ doubt }) => doubt === undefined);
   if (surroundings === undefined || isAlreadyBroken) return link;
   const server = kind === "election" ? "etcd" : "Postgres";
   const blocks = members.map((member) => findServerBlock(member, server, surroundings));
