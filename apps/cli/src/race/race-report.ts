@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { pluralize, wrapText } from "@leaderlab/options";
+import { formatTable, pluralize, wrapText } from "@leaderlab/options";
 import {
   causeOf,
   describeInjection,
@@ -173,11 +173,9 @@ function renderViolations(
           : withoutCause,
     };
   });
-  const width = Math.max(...rows.map(({ description }) => description.length));
   const omitted = moments.length - rows.length;
-  const table = rows.map(
-    ({ time, description, reason }) => `${time}  ${description.padEnd(width)}  ${reason}`,
-  );
+  const cells = rows.map(({ time, description, reason }) => [time, description, reason]);
+  const table = formatTable([], cells);
   const stacked = rows.flatMap(({ time, description, reason }) => [
     `${time}  ${description}`,
     `${" ".repeat(time.length)}  ${reason}`,

@@ -7,6 +7,7 @@ import {
   placeOf,
   StateHistory,
 } from "@leaderlab/lnd-cluster/state";
+import { formatTable } from "@leaderlab/options";
 import { InputError } from "../command-line/usage-error.ts";
 import { readInputFile } from "../files/read-file.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
@@ -48,9 +49,9 @@ export function showState({ path, atMs, isJson }: StateOptions, terminal: Termin
 }
 
 function describeState(state: ClusterState, atMs: number): readonly string[] {
-  const width = Math.max(...state.nodes.map(({ name }) => name.length), 0);
+  const rows = state.nodes.map((node) => [node.name, describeNode(node, state)]);
   return [
-    ...state.nodes.map((node) => `  ${node.name.padEnd(width)}  ${describeNode(node, state)}`),
+    ...formatTable([], rows).map((line) => `  ${line}`),
     ...(state.isEtcdRunning ? [] : ["  etcd is down"]),
     ...state.faults.map(({ spec }) => `  ${describeFault(spec)}`),
     ...state.windows.map(({ window, nodes, sinceMs }) => {

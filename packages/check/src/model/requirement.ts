@@ -33,6 +33,11 @@ export type RequirementId =
   | "one-node-serves"
   | "lab-health";
 
+/** Returns whether a requirement is unmet because of a finding, and has its message as the detail. */
+export function quotesFinding({ id, rule }: Requirement): boolean {
+  return rule !== undefined && [...podRequirementIds, "unit-waits"].some((other) => other === id);
+}
+
 /** Something that a scenario requires, and whether it was met. */
 export interface Requirement {
   /** Absent in the reports of 0.3.0 and earlier. */

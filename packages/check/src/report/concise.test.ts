@@ -49,7 +49,9 @@ test("an overlap is blamed on lnd only if lnd had split brain, and not after a f
 });
 
 test("a failed scenario is left out only if a finding says all of it", () => {
-  const demands = [{ id: "leader-ready", name: "N", holds: false, detail: "M" }] as const;
+  const demands = [
+    { id: "pods-start", name: "N", holds: false, detail: "M", rule: finding.rule },
+  ] as const;
   const failed = (ms: number) => [{ ...overlap("kill", ms, 0), holds: false, demands }];
   assert.match(render({ scenarios: failed(0) }), /✗ kill: M/);
   assert.doesNotMatch(render({ scenarios: failed(0), findings: [finding] }), /over time/);

@@ -9,7 +9,7 @@ import { formatMarkdown } from "./markdown.ts";
 import { maskSources } from "./mask-sources.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { formatSarif } from "./sarif.ts";
-import { formatTable } from "./table.ts";
+import { formatTerminal } from "./table.ts";
 import { formatTap } from "./tap.ts";
 
 export {
@@ -27,7 +27,7 @@ export { casesOf, type ReportCase } from "./report-case.ts";
 export type { ReportContext, ReportFormat } from "./report-format.ts";
 
 const formats = {
-  table: formatTable,
+  table: formatTerminal,
   json: formatJson,
   junit: formatJunit,
   tap: formatTap,

@@ -1,8 +1,8 @@
-import { displayWidth } from "@leaderlab/options";
+import { displayWidth, formatTable } from "@leaderlab/options";
 import type { Measure, ScenarioVerdict } from "../model/check-report.ts";
 import { formatAmount, formatMeasure, isWithinLimit } from "./report-case.ts";
 import { markSilenced } from "./silenced.ts";
-import { columns, type Style } from "./style.ts";
+import type { Style } from "./style.ts";
 import { visibleText } from "./visible-text.ts";
 
 /** A wider table is rendered as a list instead. */
@@ -62,7 +62,7 @@ function renderTable(scenarios: readonly ScenarioVerdict[], style: Style): reado
       ),
     ),
   ]);
-  const [first = "", ...rest] = columns([head, ...rows]);
+  const [first = "", ...rest] = formatTable(head, rows);
   return [style.dim(first), ...rest];
 }
 

@@ -1,5 +1,5 @@
 import { styleText } from "node:util";
-import { displayWidth, wrapText } from "@leaderlab/options";
+import { wrapText } from "@leaderlab/options";
 
 /** Functions that colour and wrap text. They return it unchanged if that is disabled. */
 export interface Style {
@@ -25,19 +25,4 @@ export function createStyle(hasColor: boolean, width = Infinity): Style {
     bad: colorize("red"),
     warn: colorize("yellow"),
   };
-}
-
-/** Aligns rows into columns that are two spaces apart. Cells may contain colour codes. */
-export function columns(rows: readonly (readonly string[])[]): readonly string[] {
-  const widths: number[] = [];
-  for (const row of rows) {
-    for (const [at, cell] of row.entries())
-      widths[at] = Math.max(widths[at] ?? 0, displayWidth(cell));
-  }
-  return rows.map((row) =>
-    row
-      .map((cell, at) => cell + " ".repeat((widths[at] ?? 0) - displayWidth(cell)))
-      .join("  ")
-      .trimEnd(),
-  );
 }

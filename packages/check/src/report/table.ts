@@ -1,4 +1,4 @@
-import { displayWidth, pluralize } from "@leaderlab/options";
+import { displayWidth, formatTable, pluralize } from "@leaderlab/options";
 import {
   breaks,
   type CheckReport,
@@ -11,6 +11,7 @@ import {
 import type { Finding } from "../model/finding.ts";
 import { isSameFinding } from "../model/finding.ts";
 import { formatPosition, slowestMs } from "../model/format.ts";
+import { quotesFinding, type Requirement } from "../model/requirement.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 import {
   conclusionOf,
@@ -28,14 +29,14 @@ import { scenarioTables } from "./scenario-tables.ts";
 import { describeSilencing } from "./silenced.ts";
 import { getExcerpt } from "./source-excerpt.ts";
 import { stateTable } from "./state-table.ts";
-import { columns, createStyle, type Style } from "./style.ts";
+import { createStyle, type Style } from "./style.ts";
 import { shortText, visibleText } from "./visible-text.ts";
 
 /**
  * Formats reports for a terminal: findings with source excerpts, truth tables, scenarios and a
  * one-line conclusion.
  */
-export const formatTable: ReportFormat = (reports, context) => {
+export const formatTerminal: ReportFormat = (reports, context) => {
   const style = createStyle(context.hasColor, context.width);
   if (context.isBrief === true) return renderBrief(reports, context, style);
   const related = reports.filter((report) => report.isUnrelated !== true);
@@ -106,22 +107,21 @@ function runTables(
   style: Style,
 ): readonly string[] {
   const { tables, scenarios, findings } = report;
+  const isReported = (demand: Requirement) =>
+    quotesFinding(demand) &&
+    findings.some((item) => item.rule === demand.rule && isFailure(item, report));
   // A scenario adds nothing if a finding has already said the same.
-  const failed = scenarios.filter(({ holds, demands, measures }) => {
+  const failed = scenarios.filter(({ holds, demands, measures, isSilenced }) => {
     const unmet = demands.filter((demand) => !demand.holds);
     const isRepeat =
-      unmet.length > 0 &&
-      measures.every(isWithinLimit) &&
-      unmet.every(({ detail }) =>
-        findings.some((finding) => isFailure(finding, report) && finding.message === detail),
-      );
+      unmet.length > 0 && !isSilenced && measures.every(isWithinLimit) && unmet.every(isReported);
     return !holds && !isRepeat;
   });
   return [
     ...tables
       .map((table) => (isConcise ? { ...table, rows: table.rows.filter(breaks) } : table))
       .filter(({ rows }) => rows.length > 0)
-      .map((table) => tableLines(table, report, style, isConcise).join("\n")),
+      .map((table) => truthTableLines(table, report, style, isConcise).join("\n")),
     ...scenarioTables(scenarios, style, isConcise ? failed : undefined),
   ];
 }
@@ -196,7 +196,7 @@ function survivalLines(
   ]);
   return [
     style.wrap(`Does ${visibleText(subject)}${where} survive …`),
-    ...columns(rows).map((row) => style.wrap(`  ${row}`, "✓  a failover  ".length)),
+    ...formatTable([], rows).map((row) => style.wrap(`  ${row}`, "✓  a failover  ".length)),
   ];
 }
 
@@ -243,23 +243,21 @@ function caretUnder(text: string, at: number, length: number, tone: Style["bad"]
   return " ".repeat(measure(text.slice(0, at))) + tone("^".repeat(carets));
 }
 
-function tableLines(
+function truthTableLines(
   table: TruthTable,
   { contract }: CheckReport,
   style: Style,
   isConcise = false,
 ): readonly string[] {
   const { head, rows } = stateTable(table, contract);
+  const showsTime = !isConcise || rows.some(({ runs }) => slowestMs(runs) > 0);
   const cells = rows.map(({ isBroken, state, verdict, others }) => [
     isBroken ? style.bad("✗") : style.good("✓"),
     state,
     isBroken ? style.bad(verdict) : verdict,
-    ...others,
+    ...(showsTime ? others : others.slice(0, -1)),
   ]);
-  const showsTime = !isConcise || rows.some(({ runs }) => slowestMs(runs) > 0);
-  const [first = "", ...rest] = columns(
-    [["", ...head], ...cells].map((row) => (showsTime ? row : row.slice(0, -1))),
-  );
+  const [first = "", ...rest] = formatTable(["", ...head], cells);
   const outputColumn = Math.max(...[first, ...rest].map(displayWidth)) + 2;
   const rowLines = rows.flatMap(({ state, runs }, index) => {
     const line = rest[index] ?? "";
