@@ -27,14 +27,22 @@ const minTimeoutMs = 10;
  * Explains why no leader could stay up with these health check settings. Returns undefined if they
  * are usable.
  */
-export function explainBadCheck({
+export function explainBadCheck(settings: Pick<TimingSettings, "leaderCheck" | "etcdLatencyMs">) {
+  const found = findBadCheck(settings);
+  return found && `${found.option} ${found.reason}`;
+}
+
+/** Returns the health check option with which no leader could stay up, if there is one. */
+export function findBadCheck({
   leaderCheck,
   etcdLatencyMs = 0,
 }: Pick<TimingSettings, "leaderCheck" | "etcdLatencyMs">) {
   const { intervalMs, attempts, timeoutMs } = leaderCheck;
-  if (intervalMs <= 0) return "healthcheck.leader.interval must be more than 0";
+  if (intervalMs <= 0)
+    return { option: "healthcheck.leader.interval", reason: "must be more than 0" };
   if (attempts <= 0 || timeoutMs >= minTimeoutMs + etcdLatencyMs) return undefined;
-  return `healthcheck.leader.timeout must be at least ${minTimeoutMs + etcdLatencyMs}ms: otherwise every check fails, and the leader stops`;
+  const reason = `must be at least ${minTimeoutMs + etcdLatencyMs}ms: otherwise every check fails, and the leader stops`;
+  return { option: "healthcheck.leader.timeout", reason };
 }
 
 /** Explains, with numbers, why a leader would not notice a partition in time. */

@@ -36,6 +36,7 @@ export {
   explainBadCheck,
   explainLateNotice,
   explainTimingProblem,
+  findBadCheck,
   noticeMs,
   noticesInTime,
   parseElectionOptions,

@@ -1,6 +1,6 @@
 import type { CheckReport } from "../model/check-report.ts";
 import { conclusionOf } from "./conclusion.ts";
-import { casesOf, type ReportCase } from "./report-case.ts";
+import { listRatedCases, type RatedCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
 import { visibleText } from "./visible-text.ts";
 
@@ -8,13 +8,13 @@ import { visibleText } from "./visible-text.ts";
 export const formatGithub: ReportFormat = (reports) =>
   reports
     .flatMap((report) => [
-      ...casesOf(report).flatMap((item) => annotation(report, item)),
+      ...listRatedCases(report).flatMap((item) => annotation(report, item)),
       `leaderlab: ${visibleText(report.target)}: ${conclusionOf(report)}`,
     ])
     .map((line) => `${line}\n`)
     .join("");
 
-function annotation(report: CheckReport, item: ReportCase): readonly string[] {
+function annotation(report: CheckReport, item: RatedCase): readonly string[] {
   const level = annotationLevel(item);
   // The conclusion counts what was silenced. An annotation would put it back on the line.
   if (level === undefined || item.isSilenced === true) return [];
@@ -42,12 +42,12 @@ function annotation(report: CheckReport, item: ReportCase): readonly string[] {
 
 function annotationLevel({
   outcome,
-  message,
-}: ReportCase): "error" | "warning" | "notice" | undefined {
+  severity,
+}: RatedCase): "error" | "warning" | "notice" | undefined {
   if (outcome === "failed" || outcome === "errored") return "error";
   if (outcome === "skipped") return "notice";
-  if (message.startsWith("warning:")) return "warning";
-  return message.startsWith("note:") ? "notice" : undefined;
+  if (severity === "warning") return "warning";
+  return severity === "note" ? "notice" : undefined;
 }
 
 function escapeData(text: string): string {

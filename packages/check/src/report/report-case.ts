@@ -43,8 +43,16 @@ export interface ReportCase {
   readonly position?: Position;
 }
 
+/** A case, with the severity of its finding or warning. Reports do not store the severity. */
+export type RatedCase = ReportCase & Partial<Pick<Finding, "severity">>;
+
 /** Flattens a report into cases: rules, states and scenarios, followed by notices and problems. */
 export function casesOf(report: CheckReport): readonly ReportCase[] {
+  return listRatedCases(report).map(({ severity: _severity, ...item }) => item);
+}
+
+/** Returns the same cases as `casesOf`, with their severities. */
+export function listRatedCases(report: CheckReport): readonly RatedCase[] {
   return withUniqueIds([
     ...ruleCases(report),
     ...report.tables.flatMap((table) =>
@@ -76,7 +84,7 @@ export function casesOf(report: CheckReport): readonly ReportCase[] {
 }
 
 /** Returns a case for each finding, and a passing case for each subject without findings. */
-function ruleCases(report: CheckReport): readonly ReportCase[] {
+function ruleCases(report: CheckReport): readonly RatedCase[] {
   const { target, probes, findings, tables, silenced = [] } = report;
   const all = [...findings, ...silenced];
   const subjectsWithFindings = new Set(all.map(({ subject }) => subject));
@@ -117,13 +125,14 @@ function routeCases({ routes = [] }: CheckReport): readonly ReportCase[] {
 function findingCase(
   { rule, severity, message, subject, advice, position }: Finding,
   outcome: ReportCase["outcome"],
-): ReportCase {
+): RatedCase {
   return {
     id: `rules/${subject}/${rule}`,
     group: "rules",
     name: `${subject}: ${rule}, ${ruleTable[rule].title}`,
     outcome,
     message: `${severity}: ${message}`,
+    severity,
     detail: [advice],
     rule,
     ...(position !== undefined && { position }),
@@ -131,7 +140,7 @@ function findingCase(
 }
 
 /** Returns a skipped case for each silenced finding, and a warning for each comment that silences nothing. */
-function silencingCases({ silenced = [], unusedIgnores = [] }: CheckReport): readonly ReportCase[] {
+function silencingCases({ silenced = [], unusedIgnores = [] }: CheckReport): readonly RatedCase[] {
   return [
     ...silenced.map((finding) => ({
       ...findingCase(finding, "skipped"),
@@ -144,6 +153,7 @@ function silencingCases({ silenced = [], unusedIgnores = [] }: CheckReport): rea
       name: "an unused leaderlab-ignore comment",
       outcome: "passed" as const,
       message: `warning: ${message}`,
+      severity: "warning" as const,
       detail: [],
       position,
     })),
@@ -228,7 +238,7 @@ export function formatAmount({ value, unit }: Pick<Measure, "value" | "unit">): 
   return unit === "ms" ? formatDuration(value) : String(value);
 }
 
-function withUniqueIds(cases: readonly ReportCase[]): readonly ReportCase[] {
+function withUniqueIds(cases: readonly RatedCase[]): readonly RatedCase[] {
   const seen = new Map<string, number>();
   return cases.map((item) => {
     const count = (seen.get(item.id) ?? 0) + 1;

@@ -150,8 +150,7 @@ function identify({ member, cert, key }: KeyPair): string | undefined {
     return cert.mount.text?.trim() || cert.mount.id;
   if (cert.kind === "written" && isSupplied(key)) {
     const isOwnWork = member.pod.includes(cert.writer) && generatesCertificate(cert);
-    if (!isOwnWork)
-      return `copied by ${cert.writer.subject.replace(`${cert.writer.owner}, `, "").replace(/^service .*/, "a service")}`;
+    if (!isOwnWork) return `copied by ${cert.writer.container ?? "a service"}`;
   }
   if (mount?.kind === "volume" && mount.isShared) {
     const isKeyShared = key.mount?.kind === "volume" && key.mount.isShared;

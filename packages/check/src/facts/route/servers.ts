@@ -5,8 +5,8 @@ import type { Program } from "../../model/route/surroundings.ts";
 export type ServerKind = "etcd" | "Postgres";
 
 /** Returns which server a container runs, or undefined for proxies, clients and exporters. */
-export function detectServer({ image, text, runs, subject }: Program): ServerKind | undefined {
-  if (runs === "init" || runs === "hook" || /^(?:Cron)?Job /.test(subject)) return undefined;
+export function detectServer({ image, text, runs, isJob }: Program): ServerKind | undefined {
+  if (runs === "init" || runs === "hook" || isJob) return undefined;
   const name =
     image
       .replace(/[:@][^/]*$/, "")

@@ -1,5 +1,6 @@
 import type { ResolvedLink } from "../../model/route/resolved-route.ts";
 import type { Program, Surroundings } from "../../model/route/surroundings.ts";
+import { getParent } from "../../model/subject.ts";
 import { brokenLink, type Defect, soundLink, supplyOption, unknownLink } from "./create-link.ts";
 import { describeAssumedWrite, explainMissingFile, findFileOrigin } from "./file-origin.ts";
 import type { Member } from "./members.ts";
@@ -132,7 +133,8 @@ function resolveUnlocker(
   surroundings: Surroundings | undefined,
 ): ResolvedLink {
   const { subject, position } = unlocker;
-  const isInNode = subject.replace(/, postStart$/, "") === member.node.subject;
+  const isInNode =
+    (unlocker.runs === "hook" ? getParent(subject) : subject) === member.node.subject;
   const named = listMissedReplicas(unlocker, members);
   const missed = named ?? [];
   const isMissed =

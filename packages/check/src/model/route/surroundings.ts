@@ -18,6 +18,10 @@ export interface Program {
   readonly subject: string;
   /** Its workload or compose service. */
   readonly owner: string;
+  /** Its role and name in a pod, such as `init container setup`. Undefined outside Kubernetes. */
+  readonly container?: string;
+  /** Whether its workload is a Job or CronJob. */
+  readonly isJob?: boolean;
   readonly namespace?: string | undefined;
   /**
    * `init` runs before the other containers of its pod, `hook` at each start of its container, `once`

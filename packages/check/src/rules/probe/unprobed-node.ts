@@ -23,7 +23,7 @@ export const unprobedNode: CheckRule = {
   check: {
     *deployment({ deployment: { nodes = [], containers }, settings }) {
       for (const node of nodes) {
-        const isContainer = node.isFile !== true && node.subject !== "ExecStart";
+        const isContainer = node.isFile !== true && node.isUnit !== true;
         const probes = containers.flatMap((item) =>
           item.name === node.subject ? item.probes : [],
         );

@@ -1,7 +1,7 @@
 import {
   electionOptions,
-  explainBadCheck,
   explainTimingProblem,
+  findBadCheck,
   listCosts,
   suggestSettings,
   type TimingSettings,
@@ -66,8 +66,9 @@ function* checkTimings(
   const anchor = findLastEntry(options, suspect) ?? checks.at(-1) ?? enabled;
   const message = explainTimingProblem(timings);
   if (message === undefined) return;
-  if (explainBadCheck(timings) !== undefined) {
-    const culprit = checks.find(({ name }) => message.startsWith(name)) ?? anchor;
+  const badCheck = findBadCheck(timings);
+  if (badCheck !== undefined) {
+    const culprit = checks.find(({ name }) => name === badCheck.option) ?? anchor;
     // This message quotes no value, so it can be shown for a Secret too.
     yield { message, position: culprit.position };
   } else yield { message, ...atOption(anchor), ...suggestFix(timings, node, anchor) };

@@ -105,8 +105,8 @@ function tracePool(
   const count = (api: Api) => reached.filter((item) => item === api).length;
   const [commonest] = reached.toSorted((a, b) => count(b) - count(a));
   const isGrpc = pool.servers.some(({ port }) => isGrpcPort(port));
-  // Caddy sites and nginx `*_pass` pools are named after an address, which says nothing about the API.
-  const name = /^(?:site|\w+_pass) /.test(pool.subject) ? "" : pool.subject;
+  // An address says nothing about the API.
+  const name = pool.isAnonymous ? "" : pool.subject;
   const api = guessApi(name) ?? commonest ?? (isGrpc ? "gRPC" : undefined);
   return { host, proxy, pool, servers, api };
 }

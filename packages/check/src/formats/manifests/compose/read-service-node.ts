@@ -22,7 +22,7 @@ interface ServiceParts {
 
 /** Reads the flags that an lnd service spells out, and how Docker starts it. */
 export function readServiceNode(
-  subject: string,
+  service: string,
   node: YamlNode,
   { interpolator, mounts, argv: words, built }: ServiceParts,
 ): DeclaredNode {
@@ -46,7 +46,7 @@ export function readServiceNode(
     // Swarm fills in templates such as {{.Task.Slot}} for each replica.
     const fill = (text: string) =>
       text.replace(/\{\{\s*\.(?:Task|Node)\.\w+\s*\}\}/g, String(ordinal + 1));
-    const ownName = `${subject.replace("service ", "")}-${ordinal + 1}`;
+    const ownName = `${service}-${ordinal + 1}`;
     const env = new Map([
       ...(built?.env ?? []),
       ["HOSTNAME", fill(hostname ?? ownName)],
@@ -58,7 +58,7 @@ export function readServiceNode(
     (field) => nodeAt(node, field) !== undefined,
   );
   return {
-    subject,
+    subject: `service ${service}`,
     entries: flagEntries(scripts),
     nodes:
       Number(interpolator.at(node, "deploy", "replicas") ?? interpolator.at(node, "scale") ?? 1) ||

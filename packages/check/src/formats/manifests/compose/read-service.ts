@@ -107,7 +107,7 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
   return {
     containers: probes.length === 0 ? [] : [{ name: subject, ...containerFields, probes }],
     settings: isLnd
-      ? readServiceNode(subject, node, { interpolator, mounts, argv, built })
+      ? readServiceNode(name, node, { interpolator, mounts, argv, built })
       : undefined,
     notices,
     service: {

@@ -117,7 +117,7 @@ function readPod(
   const isBarePod = pod === owner;
   if (isBarePod) checkFields(spec, "podSpec", "Pod.spec", unknownFields);
   const labels = textsAt(pod, "metadata", "labels");
-  return [{ name, kind: name.split(" ")[0] ?? "", owner, podSpec: spec, replicas, labels }];
+  return [{ name, kind: textAt(owner, "kind") ?? "", owner, podSpec: spec, replicas, labels }];
 }
 
 /** Reads a map of strings, such as labels. */

@@ -44,9 +44,12 @@ function readPrograms(pod: PodSource, findConfig: FindConfig): readonly Program[
     const { readFile, volumes } = resolveMounts(node, { podSpec, findConfig });
     const argv = readContainerCommand(node).map(({ text }) => expandReferences(text, env));
     const { text, isPartial } = readProgramText({ argv, env, readFile });
+    const container = `${role} ${textAt(node, "name") ?? "without a name"}`;
     const program: Program = {
-      subject: `${owner}, ${role} ${textAt(node, "name") ?? "without a name"}`,
+      subject: `${owner}, ${container}`,
       owner,
+      container,
+      isJob: kind === "Job" || kind === "CronJob",
       namespace: textAt(pod.owner, "metadata", "namespace"),
       runs,
       image: readImage(node).image ?? "",

@@ -178,7 +178,7 @@ function readNode(
   // Specifiers such as %H differ between machines.
   const entries = flagEntries(scripts, (value) => /%[HliImn]|\$\{?HOSTNAME/.test(value));
   const words = readUnitCommand(execStart, environment)?.argv ?? [];
-  if (!isLnd) return { subject: "ExecStart", entries };
+  if (!isLnd) return { subject: "ExecStart", isUnit: true, entries };
   // With `docker run … IMAGE FLAGS`, lnd's flags follow the image.
   const imageIndex = /(?:^|\/)(?:docker|podman)$/.test(words[0] ?? "")
     ? words.findLastIndex((word) => /(?:^|\/)lnd(?:[:@]\S+)?$/.test(word) && !word.startsWith("-"))
@@ -203,7 +203,7 @@ function readNode(
     unmodelled: findUnmodelledSettings(settings),
     processes: () => ({ main }),
   };
-  return { subject: "ExecStart", entries, launch };
+  return { subject: "ExecStart", isUnit: true, entries, launch };
 }
 
 function readWaitCommand(

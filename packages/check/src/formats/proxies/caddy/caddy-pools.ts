@@ -47,6 +47,7 @@ function readPool(site: CaddySite, segment: CaddySegment, file: Caddyfile): Cadd
   const idle = idleSegments(segment, file);
   return {
     subject: `site ${site.addresses[0]?.text ?? ""}, reverse_proxy`,
+    isAnonymous: true,
     position: file.at(from, words.at(-1)?.to ?? to),
     site,
     segment,

@@ -96,6 +96,10 @@ function expandVariables(
 const isOn = (directive: NginxDirective, name: string) =>
   findInherited(directive, name)?.args[0]?.text === "on";
 
+const forwardAdvice =
+  "open-source nginx can neither check servers nor close open connections to them: let it forward to " +
+  "`leaderlab proxy`, as `leaderlab generate nginx` writes it.";
+
 /** Returns a pool for each distinct `proxy_pass` or `grpc_pass` target. */
 export function nginxPools(file: NginxFile, notices: Notice[]): readonly NginxPool[] {
   const byTarget = new Map<string, NginxPass[]>();
@@ -144,15 +148,13 @@ function readPool(first: NginxPass, passes: readonly NginxPass[], file: NginxFil
         );
   const isGrpc = servers.some(({ port }) => isGrpcPort(port));
   const plainPasses = passes.filter((pass) => detectTransport(pass) === "plain");
-  const advice =
-    "open-source nginx can neither check servers nor close open connections to them: let it forward to " +
-    "`leaderlab proxy`, as `leaderlab generate nginx` writes it.";
   const names = new Set(passes.map(({ kind }) => `\`${timeouts[kind].name} 24h;\``));
   const transport = plainPasses.length > 0 ? "plain" : detectTransport(first);
   const check = readHealthCheck(passes, file, position);
   const anchor = (plainPasses[0] ?? first).directive;
   return {
     subject: `${upstream === undefined ? directive.name.text : "upstream"} ${target}`,
+    isAnonymous: upstream === undefined,
     position,
     upstream,
     passes,
@@ -176,8 +178,8 @@ function readPool(first: NginxPass, passes: readonly NginxPass[], file: NginxFil
       .join("\n"),
     fileText: file.text,
     fixes: {
-      PROXY001: { advice },
-      PROXY003: { advice },
+      PROXY001: { advice: forwardAdvice },
+      PROXY003: { advice: forwardAdvice },
       PROXY004: {
         advice: `Set ${[...names].join(" and ")}.`,
         edits: passes.flatMap((pass) => idleEdits(pass, file, "24h")),
@@ -186,7 +188,7 @@ function readPool(first: NginxPass, passes: readonly NginxPass[], file: NginxFil
         // With TLS passthrough, a stream's health checks cannot use TLS.
         advice:
           plainPasses.length === 0
-            ? advice
+            ? forwardAdvice
             : "Write `https://` in proxy_pass, `grpcs://` in grpc_pass, and `proxy_ssl on;` in a stream.",
         edits: plainPasses.flatMap((pass) => tlsEdits(pass, file)),
       },
