@@ -69,44 +69,45 @@ const maxInvoices = 100_000;
  * the next request. It connects over the link `client:NAME` or `client:proxy`.
  */
 export function startInvoiceWorkload(options: InvoiceWorkloadParts): InvoiceWorkload {
-  const workload = new PeriodicInvoices(options, hasInvoice);
-  void workload.run();
-  return workload;
+  return new PeriodicInvoices(options, options.isDryRun ? hasInvoice : undefined);
 }
 
 /** Starts dry runs that also commit an empty transaction, so they fail if commits are rejected. */
-export function startEmptyCommits(
-  options: Omit<InvoiceWorkloadParts, "isDryRun">,
-): InvoiceWorkload {
-  const workload = new PeriodicInvoices({ ...options, isDryRun: true }, cancelMissingInvoice);
-  void workload.run();
-  return workload;
+export function startEmptyCommits(options: WorkloadOptions): InvoiceWorkload {
+  return new PeriodicInvoices(options, cancelMissingInvoice);
 }
 
-type DryRun = typeof hasInvoice | typeof cancelMissingInvoice;
+type WorkloadOptions = Omit<InvoiceWorkloadParts, "isDryRun">;
+type CallOptions = Parameters<RpcClient["unary"]>[2];
+/** A call that replaces AddInvoice. It reaches the database, but stores nothing. */
+type DryRun = (client: RpcClient, hash: Buffer, options: CallOptions) => Promise<unknown>;
 
 class PeriodicInvoices implements InvoiceWorkload {
   readonly acknowledged: AcknowledgedInvoice[] = [];
   readonly failed: FailedInvoice[] = [];
-  readonly #options: InvoiceWorkloadParts;
-  readonly #dryRun: DryRun;
+  readonly #options: WorkloadOptions;
+  readonly #dryRun: DryRun | undefined;
   readonly #stopController = new AbortController();
 
-  constructor(options: InvoiceWorkloadParts, dryRun: DryRun) {
+  constructor(options: WorkloadOptions, dryRun: DryRun | undefined) {
     this.#options = options;
     this.#dryRun = dryRun;
+    void this.#run();
   }
 
   /** Runs until `stop` is called. Never rejects. */
-  async run(): Promise<void> {
-    const { clock, periodMs = 1000, timeoutMs = 5000, isDryRun, onResult } = this.#options;
+  async #run(): Promise<void> {
+    const { clock, periodMs = 1000, timeoutMs = 5000, onResult } = this.#options;
     const { signal } = this.#stopController;
     let dueMs = clock.now();
     while (!signal.aborted && this.acknowledged.length + this.failed.length < maxInvoices) {
       const sentMs = clock.now();
       const result = await this.#attempt(timeoutMs);
       const tookMs = result.atMs - sentMs;
-      if (!isDryRun) this.#record(result);
+      if (!this.#dryRun) {
+        if ("reason" in result) this.failed.push(result);
+        else this.acknowledged.push(result);
+      }
       onResult?.(result, tookMs >= Math.min(periodMs, timeoutMs) ? tookMs : undefined);
       dueMs = Math.max(dueMs + periodMs, clock.now());
       await clock.sleep(dueMs - clock.now(), signal).catch(() => {});
@@ -133,7 +134,7 @@ class PeriodicInvoices implements InvoiceWorkload {
   }
 
   async #attempt(timeoutMs: number): Promise<AcknowledgedInvoice | FailedInvoice> {
-    const { clock, target, isDryRun } = this.#options;
+    const { clock, target } = this.#options;
     const node = target();
     if (node === undefined) return { node: null, reason: "no node to call", atMs: clock.now() };
     const timeout = new AbortController();
@@ -141,16 +142,13 @@ class PeriodicInvoices implements InvoiceWorkload {
     let client: RpcClient | undefined;
     try {
       client = node.connect();
-      const metadata = {
-        macaroon: node.adminMacaroon,
-        [labClientKey]: "invoices",
-        ...(isDryRun && { [setupCallKey]: "probe" }),
-      };
+      const metadata = { macaroon: node.adminMacaroon, [labClientKey]: "invoices" };
       const callOptions = { metadata, signal: timeout.signal };
-      if (isDryRun) {
+      if (this.#dryRun) {
         // Changes to one invoice wait for each other, so each attempt has its own hash.
         const hash = Buffer.alloc(32, `${clock.now()} `);
-        await this.#dryRun(client, hash, callOptions);
+        const probeMetadata = { ...metadata, [setupCallKey]: "probe" };
+        await this.#dryRun(client, hash, { ...callOptions, metadata: probeMetadata });
         return { node: node.name, hash: "", atMs: clock.now() };
       }
       const { AddInvoice } = lnd.lightning.methods;
@@ -164,21 +162,16 @@ class PeriodicInvoices implements InvoiceWorkload {
       client?.close();
     }
   }
-
-  #record(result: AcknowledgedInvoice | FailedInvoice): void {
-    if ("reason" in result) this.failed.push(result);
-    else this.acknowledged.push(result);
-  }
 }
 
 /** Returns true if the node has the invoice. Rejects on any error other than NOT_FOUND. */
 async function hasInvoice(
   client: RpcClient,
   r_hash: Buffer,
-  callOptions: Parameters<RpcClient["unary"]>[2],
+  options: CallOptions,
 ): Promise<boolean> {
   try {
-    await client.unary(lnd.lightning.methods.LookupInvoice, { r_hash }, callOptions);
+    await client.unary(lnd.lightning.methods.LookupInvoice, { r_hash }, options);
     return true;
   } catch (error) {
     if (error instanceof RpcError && error.code === "NOT_FOUND") return false;
@@ -190,10 +183,10 @@ async function hasInvoice(
 async function cancelMissingInvoice(
   client: RpcClient,
   payment_hash: Buffer,
-  callOptions: Parameters<RpcClient["unary"]>[2],
+  options: CallOptions,
 ): Promise<void> {
   try {
-    await client.unary(lnd.invoices.methods.CancelInvoice, { payment_hash }, callOptions);
+    await client.unary(lnd.invoices.methods.CancelInvoice, { payment_hash }, options);
   } catch (error) {
     if (!(error instanceof RpcError && error.message.includes("unable to locate invoice")))
       throw error;

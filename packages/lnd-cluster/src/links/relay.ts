@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
 import type { Clock, Random } from "@leaderlab/clock";
 import { resetSocket } from "@leaderlab/leader-proxy/reset-socket";
@@ -31,7 +32,7 @@ export interface RelayOptions {
 export interface Relay extends AsyncDisposable {
   /** The address that clients connect to. The port stays the same across `shut` and `open`. */
   readonly address: Address;
-  /** The number of connections. */
+  /** The number of open connections. */
   readonly connections: number;
   /** The number of received bytes, in both directions. */
   readonly traffic: number;
@@ -48,9 +49,9 @@ export interface Relay extends AsyncDisposable {
    * Adds a toxic to new and open connections. Throws a FaultError if it needs to read messages and
    * the relay cannot.
    */
-  addToxic(applied: DirectedToxic): Undo;
+  addToxic(directed: DirectedToxic): Undo;
   /** @deprecated Use `addToxic`. */
-  poison(applied: DirectedToxic): Undo;
+  poison(directed: DirectedToxic): Undo;
   /** Throws a FaultError if the relay cannot parse its traffic. */
   requireReadable(): void;
   /** Closes the listener, so that new connections are refused. Open connections are not affected. */
@@ -89,12 +90,12 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
 
 class SocketRelay implements Relay {
   readonly address: Address;
+  traffic = 0;
+  acceptedConnections = 0;
   readonly #reservations: PortReservations;
   readonly #options: RelayOptions;
   readonly #toxics: LinkToxics;
   readonly #connections = new Set<RelayedConnection>();
-  #traffic = 0;
-  #acceptedCount = 0;
   #server: Server | undefined;
 
   constructor(options: RelayOptions, address: Address, reservations: PortReservations) {
@@ -108,14 +109,6 @@ class SocketRelay implements Relay {
     return this.#connections.size;
   }
 
-  get traffic(): number {
-    return this.#traffic;
-  }
-
-  get acceptedConnections(): number {
-    return this.#acceptedCount;
-  }
-
   isUpstreamPeer(peer: string): boolean {
     return this.findConnection(peer) !== undefined;
   }
@@ -126,13 +119,13 @@ class SocketRelay implements Relay {
     return [...this.#connections].find(({ upstreamAddress }) => upstreamAddress === address);
   }
 
-  addToxic(applied: DirectedToxic): Undo {
-    if (applied.toxic.readsContent === true) this.requireReadable();
-    return this.#toxics.add(applied);
+  addToxic(directed: DirectedToxic): Undo {
+    if (directed.toxic.readsContent === true) this.requireReadable();
+    return this.#toxics.add(directed);
   }
 
-  poison(applied: DirectedToxic): Undo {
-    return this.addToxic(applied);
+  poison(directed: DirectedToxic): Undo {
+    return this.addToxic(directed);
   }
 
   requireReadable(): void {
@@ -147,11 +140,12 @@ class SocketRelay implements Relay {
 
   async open(): Promise<void> {
     if (this.#server !== undefined) return;
-    this.#server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, (client) =>
-      this.#accept(client),
-    );
+    const server = createServer({ allowHalfOpen: true, pauseOnConnect: true });
+    server.on("connection", (client) => this.#accept(client)).on("error", () => {});
+    this.#server = server;
     try {
-      await startListening(this.#server, this.address);
+      const { host, port } = this.address;
+      await once(server.listen({ host, port }), "listening");
     } catch (error) {
       this.#server = undefined;
       throw error;
@@ -179,7 +173,7 @@ class SocketRelay implements Relay {
   }
 
   #accept(client: Socket): void {
-    this.#acceptedCount += 1;
+    this.acceptedConnections += 1;
     if (this.#connections.size >= maxConnections) {
       client.on("error", () => {});
       resetSocket(client);
@@ -188,22 +182,11 @@ class SocketRelay implements Relay {
     const { clock, random, to, readsGrpc = false } = this.#options;
     const toxics = this.#toxics;
     const onBytes = (bytes: number) => {
-      this.#traffic += bytes;
+      this.traffic += bytes;
     };
     const options = { client, to: to(), clock, random, toxics, readsGrpc, onBytes };
     const connection = new RelayedConnection(options);
     this.#connections.add(connection);
     void connection.closed.then(() => this.#connections.delete(connection));
   }
-}
-
-function startListening(server: Server, { host, port }: Address): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once("error", reject);
-    server.listen({ host, port }, () => {
-      server.off("error", reject);
-      server.on("error", () => {});
-      resolve();
-    });
-  });
 }
