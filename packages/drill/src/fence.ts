@@ -40,15 +40,14 @@ export class FenceProbe {
     }
   }
 
-  /** Completes the calls. `isStopped` says whether the old leader has stopped answering. */
-  send(isStopped: boolean): void {
-    this.#wasStopped = isStopped;
+  /** Completes the calls. */
+  send(): void {
     this.#send();
   }
 
-  /** Call this before the restore. A node that has not answered by then counts as stopped. */
-  noteRestore(): void {
-    this.#wasStopped ||= this.outcome === undefined;
+  /** Records that the old leader stopped answering, so that a served call means it woke up. */
+  markStopped(): void {
+    this.#wasStopped = true;
   }
 
   /**

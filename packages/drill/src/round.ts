@@ -89,7 +89,8 @@ export class Round {
     checkStreamsOpen(observer, streams);
     await this.#stop();
     const leader = await this.#awaitTakeover();
-    this.fence.send(isInterrupted(this.#judge().old));
+    if (isInterrupted(this.#judge().old)) this.fence.markStopped();
+    this.fence.send();
     const channels = this.#monitorChannels(leader);
     const downtime = await this.#awaitClients(leader);
     const { failover } = downtime;
@@ -248,7 +249,7 @@ export class Round {
     const { onProgress, timeoutMs, signal } = this.#observer.options;
     const { leader } = this.#before;
     await this.#waitFor(() => this.commands.stopResult, timeoutMs);
-    this.fence.noteRestore();
+    if (this.fence.outcome === undefined) this.fence.markStopped();
     await this.commands.restore();
     onProgress(`Waiting for ${leader.name} to come back`);
     const judge = () => this.#judge();

@@ -10,4 +10,5 @@ export type {
   PostgresError,
   PostgresStatement,
 } from "./db/postgres-connection.ts";
+export { adminShutdownError } from "./db/postgres-failure.ts";
 export { scanMap } from "./db/scan-map.ts";

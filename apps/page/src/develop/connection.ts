@@ -73,7 +73,10 @@ export function describeConnection(
   return all.filter((each) => each.kind !== "peer").length > 1 ? `lnd (${name})` : "lnd";
 }
 
-/** Describes one process of a cluster, such as `lnd-2: standby`. */
+/**
+ * Describes one process of a cluster, such as `lnd-2: standby`. `describeRole` needs the timeline,
+ * whereas this view polls only each process's state and whether it leads.
+ */
 export function describeInstance({ name, state, isLeader }: NodeConnection): string {
   const roles: Readonly<Record<string, string>> = {
     SERVER_ACTIVE: isLeader ? "leader" : "no key",

@@ -26,9 +26,3 @@ export interface ManagedPostgres {
   /** Shuts the server down permanently, in whichever state it is. */
   close(): Promise<void>;
 }
-
-/** The FATAL error with which a fast shutdown ends each session. */
-export const fastShutdownError = {
-  code: "57P01",
-  message: "terminating connection due to administrator command",
-} as const;

@@ -57,7 +57,8 @@ export function createAddressBook(
 ): AddressBook {
   const deriveAddress = createDeriver(keys, network);
   const lastIndexes = new Map<string, number>();
-  /** Each counter as this process first read it, which is when it started. */
+  // `advance` continues from a counter as it was first read. Unlike `lastIndexes`, this does not
+  // answer `getLastIndex`, which must see other nodes' addresses until this process issues one.
   const loadedIndexes = new Map<string, number>();
   let queue: Promise<unknown> = Promise.resolve();
   /** Advances a counter by `step`, but to at least `min`, and returns the new index. */

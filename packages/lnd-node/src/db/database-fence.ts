@@ -1,16 +1,10 @@
 import type { DatabaseError, KeyValueStore, KeyValueTx, KeyValueView } from "./key-value-store.ts";
-import { toStatementError, toTransactionError } from "./postgres-failure.ts";
-import { type PostgresDeps, shutDownAfterFailedRead } from "./postgres-store.ts";
+import { adminShutdownError, toStatementError, toTransactionError } from "./postgres-failure.ts";
+import { logFailedRead, type PostgresDeps } from "./postgres-store.ts";
 import { findTable } from "./postgres-tx.ts";
 
 /** The delay from the first refusal to the shutdown. A real lnd also keeps answering briefly. */
 const shutdownDelayMs = 100;
-
-const sessionEnded = {
-  severity: "FATAL",
-  code: "57P01",
-  message: "terminating connection due to administrator command",
-};
 
 /** The dependencies of one process's access to a fenced database. */
 export interface FenceDeps extends Pick<PostgresDeps, "clock" | "log" | "requestShutdown"> {
@@ -69,11 +63,11 @@ class FencedStore implements KeyValueStore {
       return await begin(async (tx) => {
         const result = await work(tx);
         // Closing an in-process store does not abort its transactions, so abort this one here.
-        if (this.#isRevoked) throw toStatementError(sessionEnded);
+        if (this.#isRevoked) throw toStatementError(adminShutdownError);
         return result;
       });
     } catch (error) {
-      throw this.#isRevoked ? this.#refuse(sessionEnded) : error;
+      throw this.#isRevoked ? this.#refuse(adminShutdownError) : error;
     }
   }
 
@@ -87,10 +81,10 @@ class FencedStore implements KeyValueStore {
   }
 
   /** Shuts the node down, as any failed read does, and returns the transaction's error. */
-  #refuse(response: typeof sessionEnded): DatabaseError {
+  #refuse(response: typeof adminShutdownError): DatabaseError {
     const error = toStatementError(response);
     const { clock, log, onFenced, requestShutdown } = this.#deps;
-    shutDownAfterFailedRead(error, { log });
+    logFailedRead(error, log);
     if (!this.#wasRefused) {
       onFenced?.();
       clock.setTimer(shutdownDelayMs, () => requestShutdown?.());

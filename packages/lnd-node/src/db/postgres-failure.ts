@@ -13,6 +13,13 @@ const invalidPasswordCode = "28P01";
 /** The code of the error for a server that `target_session_attrs` rules out. */
 export const wrongSessionCode = "WRONG_SESSION";
 
+/** The error with which a fast shutdown or `pg_terminate_backend` ends a session. */
+export const adminShutdownError = {
+  severity: "FATAL",
+  code: "57P01",
+  message: "terminating connection due to administrator command",
+};
+
 /** Returns whether a transaction failed only because of a concurrent one. */
 export function isConflict(error: unknown): boolean {
   return retryableCodes.has(getServerError(error)?.code ?? "");

@@ -124,7 +124,8 @@ export class PostgresStore implements KeyValueStore {
       if (this.#pool.closeReason !== undefined) throw this.#pool.closeReason;
       const error = timeout ?? toStatementError(cause);
       if (!isNative && panicsOnFailure(statement, mode) && !isConflict(error)) {
-        shutDownAfterFailedRead(error, this.#options);
+        logFailedRead(error, this.#options.log);
+        this.#options.requestShutdown?.();
       }
       throw toTransactionError(error);
     } finally {
@@ -137,14 +138,10 @@ export class PostgresStore implements KeyValueStore {
   }
 }
 
-/** Logs a failed read as critical, which shuts the node down. Mirrors: lnd sqlbase.catchPanic. */
-export function shutDownAfterFailedRead(
-  error: Error,
-  { log, requestShutdown }: Pick<PostgresDeps, "log" | "requestShutdown">,
-): void {
+/** Logs a failed read, after which the node must shut down. Mirrors: lnd sqlbase.catchPanic. */
+export function logFailedRead(error: Error, log: PostgresDeps["log"]): void {
   log?.("CRT", "SQLB", postgresTexts.panic(error.message));
   log?.("INF", "SQLB", "Sending request for shutdown");
-  requestShutdown?.();
 }
 
 /** Returns whether a statement is a read. An update reads a bucket's own key only to create it. */

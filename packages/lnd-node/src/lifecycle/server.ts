@@ -3,6 +3,7 @@ import type { Endpoint, RouterOptions } from "@leaderlab/rpc";
 import type { ResolvedLndConfig } from "../config/lnd-config.ts";
 import type { KeyValueStore } from "../db/key-value-store.ts";
 import type { Files } from "../host/files.ts";
+import type { HostEnvironment } from "../host/host-environment.ts";
 import type { Log } from "../log/log.ts";
 import type { LogLevels } from "../log/log-levels.ts";
 import type { MiddlewareChain } from "../middleware/middleware-chain.ts";
@@ -40,10 +41,10 @@ export interface NodeContext {
   /** Returns the last lines of the node's log, oldest first. */
   readonly readLog?: () => readonly string[];
   readonly files: Files;
-  /** @internal See `HostEnvironment.isSettingUp`. */
-  readonly isSettingUp?: (() => boolean) | undefined;
-  /** @internal See `HostEnvironment.trackReply`. */
-  readonly trackReply?: ((peer: string, onSent: () => void) => void) | undefined;
+  /** @internal */
+  readonly isSettingUp?: HostEnvironment["isSettingUp"];
+  /** @internal */
+  readonly trackReply?: HostEnvironment["trackReply"];
   /** @internal Whether the database is Postgres, or has a fence and so stands in for it. */
   readonly usesPostgres?: boolean;
   readonly middleware: MiddlewareChain;

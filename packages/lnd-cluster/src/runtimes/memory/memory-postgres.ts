@@ -1,7 +1,11 @@
 import { type Clock, createHostClock } from "@leaderlab/clock";
-import type { KeyValue, PostgresStatement } from "@leaderlab/lnd-sim/postgres";
+import {
+  adminShutdownError,
+  type KeyValue,
+  type PostgresStatement,
+} from "@leaderlab/lnd-sim/postgres";
 import { FaultError, type Undo } from "../../faults/fault-kind.ts";
-import { fastShutdownError, type ManagedPostgres } from "../managed-postgres.ts";
+import type { ManagedPostgres } from "../managed-postgres.ts";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
 import { PostgresTables, SqlError } from "./postgres-tables.ts";
@@ -36,7 +40,7 @@ export class MemoryPostgres implements ManagedPostgres {
   }
 
   async stop(): Promise<void> {
-    const { code, message } = fastShutdownError;
+    const { code, message } = adminShutdownError;
     const response: PostgresResponse = { error: new SqlError("FATAL", code, message) };
     for (const session of this.#sessions.keys()) session.send(response);
     await this.kill();

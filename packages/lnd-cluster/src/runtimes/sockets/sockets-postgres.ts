@@ -1,8 +1,9 @@
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
+import { adminShutdownError } from "@leaderlab/lnd-sim/postgres";
 import { PortReservations } from "@leaderlab/rpc/ports";
 import { FaultError } from "../../faults/fault-kind.ts";
-import { fastShutdownError, type ManagedPostgres } from "../managed-postgres.ts";
+import type { ManagedPostgres } from "../managed-postgres.ts";
 import { type EmbeddedPostgres, startEmbeddedPostgres } from "./embedded-postgres.ts";
 
 const host = "127.0.0.1";
@@ -48,7 +49,7 @@ export class SocketsPostgres implements ManagedPostgres {
   async stop(): Promise<void> {
     for (const { client, upstream } of this.#sessions) {
       upstream.unpipe(client);
-      client.write(encodeFatalError(fastShutdownError));
+      client.write(encodeFatalError(adminShutdownError));
     }
     await this.kill();
   }
@@ -108,7 +109,7 @@ export class SocketsPostgres implements ManagedPostgres {
 }
 
 /** Encodes an ErrorResponse of Postgres's wire protocol. */
-function encodeFatalError({ code, message }: typeof fastShutdownError): Buffer {
+function encodeFatalError({ code, message }: typeof adminShutdownError): Buffer {
   const fields = Buffer.from(`SFATAL\0C${code}\0M${message}\0\0`);
   const header = Buffer.from("E\0\0\0\0");
   header.writeUInt32BE(fields.length + 4, 1);
