@@ -15,9 +15,9 @@ describe("injecting faults into a playground from the command line", { timeout }
   });
   after(() => lab[Symbol.asyncDispose]());
 
-  test("a fault is injected by name, listed with its description, and undone", async () => {
-    const { said } = await lab.ask("fault", "blackhole", "--link", "lnd-1:etcd", "--json");
-    const fault = JSON.parse(said) as FaultSnapshot;
+  test("a fault is injected by name, listed and undone, and violates no invariant", async () => {
+    const injected = await lab.ask("fault", "blackhole", "--link", "lnd-1:etcd", "--json");
+    const fault = JSON.parse(injected.said) as FaultSnapshot;
     assert.deepEqual(fault.spec, { kind: "blackhole", link: "lnd-1:etcd" });
     await lab.line(/"kind":"leaseExpired","node":"lnd-1"/);
     await lab.line(/"kind":"failover","from":"lnd-1","to":"lnd-2"/);
@@ -27,9 +27,8 @@ describe("injecting faults into a playground from the command line", { timeout }
     });
     assert.deepEqual(await lab.ask("heal", fault.id), { said: "no active faults", code: 0 });
     assert.deepEqual((await lab.get<ClusterSnapshot>("snapshot")).faults, []);
-  });
 
-  test("the invariants hold although two nodes led", async () => {
+    // The invariants hold although two nodes led.
     const { said, code } = await lab.ask("invariants", "--verbose");
     assert.equal(code, 0);
     assert.match(said, /^holds {4}leaseKept: a lease lasts for its full TTL/m);
@@ -41,8 +40,9 @@ describe("injecting faults into a playground from the command line", { timeout }
   });
 
   test("a fault with a duration is undone on its own", async () => {
-    await lab.ask("fault", "latency", "--link", "*:etcd", "--latency-ms", "5ms", "--for", "1s");
-    await lab.line(/"kind":"faultUndone","fault":"fault-2"/);
+    const flags = ["--link", "*:etcd", "--latency-ms", "5ms", "--for", "1s", "--json"];
+    const { id } = JSON.parse((await lab.ask("fault", "latency", ...flags)).said) as FaultSnapshot;
+    await lab.line(new RegExp(`"kind":"faultUndone","fault":"${id}"`));
   });
 
   test("time is paused, advanced and sped up; nodes are paused and resumed", async () => {

@@ -107,10 +107,10 @@ test("-rpcwait waits for a lab to appear, until -rpcwaittimeout", async () => {
 });
 
 test("-getinfo summarizes the chain and the wallet", async () => {
-  assert.match(
-    await cli("-rpcwallet=7", "-getinfo"),
-    /^0 Chain: regtest\nBlocks: 201\n.*\nWallet: 7\n.*\nBalance: 0.00000000\n/s,
-  );
+  await cli("createwallet", "8");
+  const info = await cli("-rpcwallet=8", "-getinfo");
+  assert.match(info, /^0 Chain: regtest\nBlocks: \d+\n.*\nWallet: 8\n.*\nBalance: 0.00000000\n/s);
+  assert.ok(info.includes(`Blocks: ${ledger.chain.tip.height}\n`), info);
 });
 
 test("a call whose changes cannot be saved is not acknowledged", async (context) => {

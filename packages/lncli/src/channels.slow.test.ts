@@ -115,6 +115,7 @@ test("a channel with all coins gets a policy, is abandoned, and is restored from
 });
 
 test("subcommands fund and sign a PSBT; an unknown one lists the others", async () => {
+  await network.fund("bob", 50_000);
   const { address } = (await lncli("alice", "newaddress", "p2tr")).reply;
   const funded = await lncli("bob", "wallet", "psbt", "fund", `--outputs={"${address}":9000}`);
   assert.equal(funded.reply.locks.length, 1);

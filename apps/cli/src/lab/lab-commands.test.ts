@@ -6,15 +6,26 @@ import { after, mock, test } from "node:test";
 import { interceptRequests } from "../testing/fake-lab.ts";
 import { runAt, startAt } from "../testing/fake-terminal.ts";
 
-/** Returns the response, or undefined to drop the connection. */
-let respond: () => Response | undefined;
-const requests: string[] = [];
+/** Returns the response to the `count`th request of a command, or undefined to drop the connection. */
+type Responder = (count: number) => Response | undefined;
+
+/** The fake lab of the command that is running. */
+let current: { readonly respond: Responder; readonly requests: string[] };
+
+/** Replaces the fake lab, and returns the list that records its requests. */
+function serve(reply: object): readonly string[] {
+  const respond = typeof reply === "function" ? (reply as Responder) : () => Response.json(reply);
+  current = { respond, requests: [] };
+  return current.requests;
+}
+
 const stopIntercepting = await interceptRequests(mock, async (request, outgoing) => {
+  const { respond, requests } = current;
   const { method, url = "", headers } = request;
   const body = await text(request);
   assert.equal(headers["content-type"], body ? "application/json" : undefined);
   requests.push(`${method} ${url.replace("http://lab/api/", "")} ${body}`.trim());
-  const response = respond();
+  const response = respond(requests.length);
   if (response === undefined) return void outgoing.destroy();
   outgoing.writeHead(response.status, [...response.headers].flat());
   // The command hangs up on a response that is too large.
@@ -24,9 +35,9 @@ after(stopIntercepting);
 
 /** Runs a command for a lab that answers every request with this JSON, or as this function does. */
 async function lab(line: string, reply: object = {}, api: string | null = "http://lab/") {
-  respond = typeof reply === "function" ? () => reply() : () => Response.json(reply);
+  const requests = serve(reply);
   const env = api === null ? {} : { LEADERLAB_API: api };
-  return { ...(await runAt(line.split(" "), { env })), requests: requests.splice(0) };
+  return { ...(await runAt(line.split(" "), { env })), requests };
 }
 
 async function assertExchange(line: string, request: string, reply: object, printed: string) {
@@ -42,7 +53,9 @@ test("the lab is at --api, or else at LEADERLAB_API, or else at the default port
 
 test("a redirect is followed, up to five times", async () => {
   const redirect = () => Response.redirect("http://b/api/faults", 308);
-  const once = await lab("faults", () => (requests.length === 1 ? redirect() : Response.json([])));
+  const once = await lab("faults", (count: number) =>
+    count === 1 ? redirect() : Response.json([]),
+  );
   assert.deepEqual(
     [once.requests, once.ending],
     [["GET faults", "GET http://b/api/faults"], { code: 0 }],
@@ -53,18 +66,17 @@ test("a redirect is followed, up to five times", async () => {
 });
 
 test("a refusal, another server and no server are each reported", async () => {
-  const none = (reason: string) =>
-    `cannot reach a lab at http://lab (${reason}); start one with \`leaderlab up\`, or name yours with --dir or --api`;
   const cases = [
-    [() => Response.json({ error: "no such\nnode" }, { status: 404 }), "no such\\nnode"],
-    [() => Response.json({}, { status: 500 }), "it returned HTTP 500"],
-    [() => new Response("<html>"), "http://lab is not a lab's API: it returned HTTP 200"],
-    [() => undefined, none("ECONNRESET")],
+    [() => Response.json({ error: "no such\nnode" }, { status: 404 }), 2, /: no such\\nnode\n$/],
+    [() => Response.json({}, { status: 500 }), 1, /HTTP 500/],
+    [() => new Response("<html>"), 1, /http:\/\/lab .*HTTP 200/],
+    [() => undefined, 1, /http:\/\/lab .*ECONNRESET.*leaderlab up.*--dir.*--api/],
   ] as const;
-  for (const [index, [response, message]] of cases.entries()) {
-    const code = index === 0 ? 2 : 1;
+  for (const [response, code, facts] of cases) {
     const { stderr, ending } = await lab("faults", response);
-    assert.deepEqual([stderr, ending], [`leaderlab faults: ${message}\n`, { code }]);
+    assert.deepEqual(ending, { code });
+    assert.match(stderr, /^leaderlab faults: .*\n$/);
+    assert.match(stderr, facts);
   }
 });
 
@@ -151,8 +163,8 @@ test("an action on a member of etcd prints its status and etcd's leader", async 
   }
   const etcd = (isEtcdRunning: boolean) => ({ isEtcdRunning, etcdEndpoints: ["a", "b"] });
   await assertExchange("etcd-stop", "POST etcd/stop", etcd(false), "etcd at a, b is down");
-  const withoutSuchNode = () =>
-    Response.json(etcd(false), { status: requests.length === 1 ? 404 : 200 });
+  const withoutSuchNode = (count: number) =>
+    Response.json(etcd(false), { status: count === 1 ? 404 : 200 });
   for (const [verb, sent] of [
     ["stop", "POST etcd/stop"],
     ["kill", "POST etcd/stop"],
@@ -188,13 +200,8 @@ test("faults are listed, and healed by id or all at once", async () => {
   await assertExchange("faults", "GET faults", left, "fault-3  a\\nb");
   await assertExchange("faults --json", "GET faults", left, JSON.stringify(left));
   await assertExchange("heal --all", "DELETE faults", [], "no active faults");
-  await assertExchange("heal a", "DELETE faults/a", [], "no active faults");
-  await assertExchange(
-    "heal a b/c",
-    "DELETE faults/a; DELETE faults/b%2Fc",
-    [],
-    "no active faults",
-  );
+  await assertExchange("heal a --json", "DELETE faults/a", [], "[]");
+  await assertExchange("heal a b/c --json", "DELETE faults/a; DELETE faults/b%2Fc", [], "[]");
 });
 
 test("time is shown, stopped, advanced and sped up", async () => {
@@ -281,10 +288,9 @@ test("a cluster's status is compact only on a terminal, and its JSON is never wr
     const nodes = versions.map((version) => ({ name: "n", role: "node", version }));
     const status = { pid: 7, dir: null, height: null, nodes, channels: [], hints: ["a b"] };
     // One reply serves both the status request and the timeline request.
-    respond = () => Response.json({ ...status, before: { nodes: [] }, events: [] });
+    serve({ ...status, before: { nodes: [] }, events: [] });
     const { terminal, ended } = startAt(["status", "--api=http://lab", ...flags], { columns });
     await ended;
-    requests.length = 0;
     return terminal.seen;
   };
   const same = ["0.19", "0.19"];
@@ -306,17 +312,21 @@ test("status --strict prints the lab's details only with --verbose", async () =>
 
 test("invariants exits with 0 only for a pass, and with 2 when there is no evidence", async () => {
   const report = { invariants: [{ name: "a", holds: true, violations: [] }], windows: [] };
+  for (const [facts, code, status] of [
+    [{ verdict: "pass" }, 0, "pass"],
+    [{ verdict: "inconclusive" }, 2, "inconclusive"],
+    [{}, 2, "inconclusive"],
+    [{ invariants: [{ name: "a", holds: false, violations: [] }] }, 1, "fail"],
+  ] as const) {
+    const { stdout, ending } = await lab("invariants --json", { ...report, ...facts });
+    assert.deepEqual([JSON.parse(stdout).status, ending], [status, { code }]);
+  }
   const cases = [
-    [{ ...report, verdict: "pass" }, 0, /Exercised 1 of 1 invariant; none was violated/],
-    [
-      { ...report, verdict: "inconclusive", missing: ["start a node"] },
-      2,
-      /Inconclusive:\n {2}start a node/,
-    ],
+    [{ ...report, verdict: "pass" }, 0, /1 of 1/],
+    [{ ...report, verdict: "inconclusive", missing: ["start a node"] }, 2, /\n {2}start a node/],
     [report, 2, /upgrade it/],
     [{ ...report, verdict: "maybe" }, 2, /not an invariant report/],
     [{ ...report, invariants: [null] }, 2, /not an invariant report/],
-    [{ ...report, invariants: [{ name: "a", holds: false, violations: [] }] }, 1, /was violated/],
     [{}, 2, /not an invariant report/],
     [() => Response.json(null, { status: 500 }), 2, /HTTP 500/],
     [

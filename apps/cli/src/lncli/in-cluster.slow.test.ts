@@ -176,7 +176,7 @@ test("entries of --metadata are sent with a call", async () => {
   assert.equal(await refusalOf("a-bin:é"), "");
 });
 
-test("when the leader is stopped, the follower is the same node to lncli", async () => {
+test("a follower takes over as the same node to lncli, and unlock on the next waits until it leads", async () => {
   const identity = async (node: ClusterNode) =>
     JSON.parse((await lncli(node, ["--network=regtest", "getinfo"])).stdout).identity_pubkey;
   const before = await identity(leader);
@@ -184,9 +184,7 @@ test("when the leader is stopped, the follower is the same node to lncli", async
   assert.deepEqual(stopped.ending, { code: 0 });
   await serves(follower);
   assert.equal(await identity(follower), before);
-});
 
-test("unlock on a follower waits until it leads", async () => {
   const [etcd = ""] = cluster.etcdEndpoints;
   await using node = await startSimulatedNode(`${folder.path}/late`, clock, [
     "--db.backend=etcd",

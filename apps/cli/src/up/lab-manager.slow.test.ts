@@ -1,4 +1,4 @@
-/** Changes one stored lab, step by step, with the commands that a user would run. */
+/** Changes a stored lab with the commands that a user would run. */
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { afterEach, beforeEach, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import type { LabStatus, NodeDetails } from "@leaderlab/lab";
 import { lightning, router } from "@leaderlab/proto/lnd";
@@ -14,8 +14,8 @@ import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { runCommand } from "../run-command.ts";
 import { createFakeTerminal, startAt } from "../testing/fake-terminal.ts";
 
-const dir = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
 const clock = createRealClock();
+let dir: string;
 let lab: ReturnType<typeof startAt>;
 
 async function up(...flags: readonly string[]): Promise<void> {
@@ -71,8 +71,17 @@ const getCoins = (name: string) =>
     Number((await client.unary(lightning.methods.WalletBalance, {}, options)).confirmed_balance),
   );
 
-before(() => up());
-after(async () => {
+/** Adds the peer bob, with a channel from lnd in which both sides can spend. */
+async function addBob(): Promise<void> {
+  await succeed("add-peer bob");
+  await succeed("open-channel lnd-1 bob 1000000 --pushed 400000");
+}
+
+beforeEach(() => {
+  dir = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
+  return up();
+});
+afterEach(async () => {
   await lab.interrupt();
   rmSync(dir, { recursive: true });
 });
@@ -98,6 +107,7 @@ test("an added peer has funds and its own settings, and is paid through a new ch
 });
 
 test("bad names and settings are refused, and change nothing", async () => {
+  await succeed("add-peer bob");
   mkdirSync(join(dir, "nodes/taken"));
   writeFileSync(join(dir, "nodes/taken/tls.key"), "mine");
   const { nodes, height } = await readStatus();
@@ -130,6 +140,7 @@ test("bad names and settings are refused, and change nothing", async () => {
 });
 
 test("a node that does not work with new settings gets its old ones back", async () => {
+  await addBob();
   const flags = "--lnd-flag=--rpcmiddleware.enable --lnd-flag=--rpcmiddleware.addmandatory=x";
   for (const name of ["bob", "lnd-1"]) {
     await refuse(`set-node ${name} ${flags}`, 1, /keeps its earlier settings/);
@@ -138,6 +149,7 @@ test("a node that does not work with new settings gets its old ones back", async
 });
 
 test("a password in a node's flags is kept, but never shown", async () => {
+  await succeed("add-peer bob");
   await succeed("set-node bob --lnd-flag=--tor.password=hunter22");
   const { flags } = await succeed("set-node bob --alias Bobby");
   assert.deepEqual(flags, ["--tor.password=***"]);
@@ -155,6 +167,7 @@ test("a command does not follow a stale lab.json to another lab", async () => {
 });
 
 test("a peer stays until the payments that only it can finish have ended", async () => {
+  await addBob();
   const { invoice: held } = await succeed("create-invoice 700 --payee alice --outcome hold");
   await succeed(`pay ${held} --from bob`);
   await refuse("remove-peer bob --force", 1, /bob is still sending the payment/);
@@ -202,7 +215,8 @@ test("a removed method and a refused keysend are explained once, and the advice 
   assert.deepEqual((await readStatus()).hints, []);
 });
 
-test("a peer with a payment in flight is removed only by force", async () => {
+test("a peer with a payment in flight is removed only by force, and a stopped lab can reuse its name", async () => {
+  await addBob();
   const { invoice, paymentHash } = await succeed(
     "create-invoice 5000 --payee alice --outcome hold",
   );
@@ -222,9 +236,8 @@ test("a peer with a payment in flight is removed only by force", async () => {
     return undefined;
   });
   assert.equal(status, "FAILED");
-});
 
-test("a stopped lab changes while its ports are in use, and keeps the other nodes as they were", async () => {
+  // A stopped lab changes while its ports are in use, and keeps the other nodes as they were.
   const [lnd, bob] = (await readStatus()).nodes;
   const [env, coins] = [read(".env"), await getCoins("lnd-1")];
   await succeed("down");
@@ -248,9 +261,8 @@ test("a stopped lab changes while its ports are in use, and keeps the other node
   await succeed("remove-peer bob");
   assert.ok((await getCoins("lnd-1")) > coins + 590_000);
   await succeed("close-channel alice carol");
-});
 
-test("repeating the flags does not reopen a channel that was closed", async () => {
+  // Repeating the flags does not reopen the channel that was closed.
   await lab.interrupt();
   await up("--peers=carol", "--channel=carol:alice=50000");
   assert.deepEqual(await listChannels(), []);

@@ -98,6 +98,7 @@ test("without a cluster, peers can be named lnd, lnd-1 and lnd_bob", async () =>
 });
 
 test("--fresh replaces a peer named lnd with a node, which then owns the name", async () => {
+  await restart("--fresh --nodes 0 --peers lnd");
   await restart("--fresh --nodes 1");
   await down();
   const { code, output } = await run(`up ${ports} --peers lnd`);

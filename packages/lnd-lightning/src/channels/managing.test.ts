@@ -37,6 +37,8 @@ test("the node between two others is central, and knows their signatures", async
 });
 
 test("a changed announcement reaches GetInfo and the graph of others", async () => {
+  // Only a node with a channel is in the graph.
+  await openChannel(bob);
   const { UpdateNodeAnnouncement } = lnd.peers.methods;
   assert.deepEqual((await bob.call(ln.GetInfo)).uris, [`${bob.key}@192.0.2.1:9735`]);
   const { ops } = await bob.call(UpdateNodeAnnouncement, {

@@ -5,21 +5,27 @@ import { foreignAddress as addr, startChannelLab } from "../testing/channel-lab.
 
 const ln = lnd.lightning.methods;
 const kit = lnd.walletKit.methods;
-const { network, alice, bob, carol } = await startChannelLab({ flags: ["--maxpendingchannels=2"] });
 const hex = (text: string) => Buffer.from(text, "hex");
 
+/** Starts three nodes, and gives alice a confirmed coin of each amount. */
+async function startWithCoins(...amounts: readonly number[]) {
+  const lab = await startChannelLab({ flags: ["--maxpendingchannels=2"] });
+  for (const amount of amounts) await lab.network.fund("alice", amount);
+  return lab;
+}
+
 test("concurrent sends take different coins, or each other's change if they may", async () => {
-  for (const amount of [100_000, 200_000, 300_000]) await network.fund("alice", amount);
+  const { alice } = await startWithCoins(100_000, 200_000, 300_000);
   const send = (spend_unconfirmed: boolean) =>
     alice.call(ln.SendCoins, { addr, amount: 10_000, spend_unconfirmed });
   await Promise.all([false, false, false].map(send));
   await assert.rejects(send(false), /insufficient funds/);
   await Promise.all([true, true, true, true].map(send));
   assert.equal(Number((await alice.call(ln.WalletBalance)).total_balance), 600_000 - 7 * 10_144);
-  network.mine();
 });
 
 test("FundPsbt spends exactly the named inputs, which are locked until their owner releases them", async () => {
+  const { alice } = await startWithCoins(89_856, 200_000, 300_000);
   const { utxos } = await alice.call(kit.ListUnspent, { min_confs: 1 });
   const outpoint =
     utxos.find(({ amount_sat }) => amount_sat === "89856")?.outpoint ?? assert.fail();
@@ -46,6 +52,7 @@ test("FundPsbt spends exactly the named inputs, which are locked until their own
 });
 
 test("with coin_select a second wallet adds a coin for a higher fee, and both sign", async () => {
+  const { network, bob, carol } = await startWithCoins();
   await network.fund(
     (await bob.call(ln.NewAddress, { type: "NESTED_PUBKEY_HASH" })).address,
     50_000,
@@ -76,6 +83,7 @@ test("with coin_select a second wallet adds a coin for a higher fee, and both si
 });
 
 test("BumpFee sweeps an unconfirmed output, and replaces that sweep within its budget", async () => {
+  const { network, alice } = await startWithCoins(200_000);
   const { txid } = await alice.call(ln.SendCoins, { addr, amount: 10_000 });
   const bump = (request: lnd.walletrpc.BumpFeeRequestInput) =>
     alice.call(kit.BumpFee, {
@@ -100,6 +108,7 @@ test("BumpFee sweeps an unconfirmed output, and replaces that sweep within its b
 });
 
 test("sending everything keeps the reserve of public channels", async () => {
+  const { alice, bob } = await startWithCoins(100_000, 200_000, 300_000);
   await alice.open(bob);
   await alice.open(bob, { private: true, spend_unconfirmed: true });
   await alice.call(ln.SendCoins, { addr, send_all: true, spend_unconfirmed: true });
@@ -107,6 +116,7 @@ test("sending everything keeps the reserve of public channels", async () => {
 });
 
 test("an imported script has the key of BIP 341's test vector; its coins are watched, not spent", async () => {
+  const { network, carol } = await startWithCoins();
   const internal_public_key = hex(
     "187791b6f712a8ea41c8ecdd0ee77fab3e85263b37e1ec18a3651926b3a6cf27",
   );

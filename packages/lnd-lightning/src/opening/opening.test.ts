@@ -51,8 +51,10 @@ test("fund_max leaves only the reserve, and stops at the largest channel", async
 });
 
 test("unconfirmed coins are not available, and the funding's label gets the id when it confirms", async () => {
-  const point = await alice.open(bob, { local_funding_amount: (await balance()) - 500_000 });
-  // The only confirmed coin left is the change of the first channel.
+  const { network, alice, bob } = await startChannelLab({ flags: ["--maxpendingchannels=2"] });
+  for (const amount of [10_000, 1_000_000]) await network.fund("alice", amount);
+  const point = await alice.open(bob, { local_funding_amount: 510_000 });
+  // Only the small coin is still confirmed.
   await assert.rejects(alice.open(bob), /need 0.00100000 BTC only have 0.00010000 BTC available/);
   await alice.open(bob, { spend_unconfirmed: true });
   const label = async () =>

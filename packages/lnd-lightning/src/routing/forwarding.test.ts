@@ -108,6 +108,7 @@ test("a fee is estimated from the graph for a node, and by a probe for an invoic
 });
 
 test("a forwarding node's failure has the amount or expiry that it got, and its policy", async () => {
+  await charge(1000, 10_000);
   const route = await routeToCarol();
   assertHas(route, {
     total_fees: "1",
@@ -327,6 +328,7 @@ test("a blinded path sums the policies of its hops, each raised by a tenth, and 
 });
 
 test("a route over a blinded path shows its whole fee at the first hop, and keeps to its limits", async () => {
+  await charge(1000, 10_000);
   const { request, paths } = await blind({ min_num_real_hops: 2 });
   const feeMsat = 2213 + 11_002;
   const query = { amt_msat: 1_000_000, blinded_payment_paths: paths };

@@ -178,16 +178,19 @@ test("a forward is in the history and the fee report of the node between, for a 
 });
 
 test("a held payment is unsettled on both sides of each channel, and blocks a cooperative close", async () => {
+  // Each forward uses up an HTLC index on both channels. This one keeps the next index above 0.
+  await pay(alice, await createInvoice(carol, { value: 1000 }));
+  const index = String((await bob.call(ln.ForwardingHistory)).forwarding_events.length);
   const hash = sha256(bytes(32));
   const { payment_request } = await carol.call(invoices.AddHoldInvoice, { hash, value: 2000 });
   await pay(alice, { payment_request });
   const htlc = {
     hash_lock: hash,
-    htlc_index: "1",
+    htlc_index: index,
     forwarding_channel: "0",
     forwarding_htlc_index: "0",
   };
-  const forwarded = { ...htlc, forwarding_channel: first.id, forwarding_htlc_index: "1" };
+  const forwarded = { ...htlc, forwarding_channel: first.id, forwarding_htlc_index: index };
   assertHas((await bob.call(ln.ListChannels)).channels, [
     {
       unsettled_balance: "2001",

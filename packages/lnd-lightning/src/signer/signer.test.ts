@@ -86,6 +86,8 @@ test("keys of a family and addresses of each kind are handed out in order", asyn
 });
 
 test("an account's extended key derives its addresses, which sign messages as Bitcoin Core does", async () => {
+  const node = await createMemoryLab().start();
+  for (let count = 0; count < 2; count++) await node.call(kit.NextAddr);
   const { addr } = await node.call(kit.NextAddr, { change: true });
   const { accounts } = await node.call(kit.ListAccounts, {
     name: "default",

@@ -33,7 +33,22 @@ async function startThree() {
     const info = await clients[name].unary(methods.GetInfo, {}, metadata(name));
     keys[name] = info.identity_pubkey;
   }
-  return { network, clients, metadata, keys };
+  const pay = async (request: Partial<lnd.routerrpc.SendPaymentRequestInput>) => {
+    const { methods } = router;
+    const updates: lnd.Payment[] = [];
+    const stream = clients.alice.serverStream(
+      methods.SendPaymentV2,
+      { timeout_seconds: 10, fee_limit_sat: 100, ...request },
+      metadata("alice"),
+    );
+    for await (const update of stream) updates.push(update);
+    return updates;
+  };
+  const stop = async () => {
+    for (const client of Object.values(clients)) client.close();
+    await network.stop();
+  };
+  return { network, clients, metadata, keys, pay, [Symbol.asyncDispose]: stop };
 }
 
 async function lastStatus(updates: AsyncIterable<lnd.Payment>): Promise<string> {
@@ -95,24 +110,11 @@ describe("three lnds with channels", { timeout }, () => {
   before(async () => {
     lab = await startThree();
   });
-  after(async () => {
-    for (const client of Object.values(lab.clients)) client.close();
-    await lab.network.stop();
-  });
-
-  const pay = async (request: Partial<lnd.routerrpc.SendPaymentRequestInput>) => {
-    const { methods } = router;
-    const updates: lnd.Payment[] = [];
-    const stream = lab.clients.alice.serverStream(
-      methods.SendPaymentV2,
-      { timeout_seconds: 10, fee_limit_sat: 100, ...request },
-      lab.metadata("alice"),
-    );
-    for await (const update of stream) updates.push(update);
-    return updates;
-  };
+  after(() => lab[Symbol.asyncDispose]());
 
   test("balances, routes and a payment over bob are those of real nodes", async () => {
+    // The recorded balances are those of unused channels.
+    await using lab = await startThree();
     const { methods } = lightning;
     const { channels } = await lab.clients.alice.unary(
       methods.ListChannels,
@@ -143,7 +145,7 @@ describe("three lnds with channels", { timeout }, () => {
         [lab.keys.carol, "0", lab.network.height + 80],
       ],
     );
-    const updates = await pay({ payment_request: invoice.payment_request });
+    const updates = await lab.pay({ payment_request: invoice.payment_request });
     assert.deepEqual(
       updates.map(({ status, htlcs }) => [status, htlcs.length]),
       [
@@ -164,14 +166,14 @@ describe("three lnds with channels", { timeout }, () => {
     const history = await lab.clients.bob.unary(methods.ForwardingHistory, {}, lab.metadata("bob"));
     assert.equal(history.forwarding_events[0]?.fee_msat, "1010");
     await assert.rejects(
-      pay({ payment_request: invoice.payment_request }),
+      lab.pay({ payment_request: invoice.payment_request }),
       /invoice is already paid/,
     );
   });
 
   test("a probe fails at the payee, a keysend arrives, and too much is refused", async () => {
     const dest = Buffer.from(lab.keys.carol, "hex");
-    const updates = await pay({ dest, amt: 100, payment_hash: randomBytes(32) });
+    const updates = await lab.pay({ dest, amt: 100, payment_hash: randomBytes(32) });
     // The reason is known before the payment ends.
     assert.deepEqual(
       updates.map(({ status }) => status),
@@ -184,7 +186,7 @@ describe("three lnds with channels", { timeout }, () => {
     const { createHash } = await import("node:crypto");
     const payment_hash = createHash("sha256").update(preimage).digest();
     const dest_custom_records = { "5482373484": preimage };
-    const sent = await pay({ dest, amt: 50, payment_hash, dest_custom_records });
+    const sent = await lab.pay({ dest, amt: 50, payment_hash, dest_custom_records });
     assert.equal(sent.at(-1)?.status, "SUCCEEDED");
     const { methods } = lightning;
     const { invoices } = await lab.clients.carol.unary(
@@ -194,7 +196,7 @@ describe("three lnds with channels", { timeout }, () => {
     );
     assert.equal(invoices.at(-1)?.is_keysend, true);
     assert.equal(invoices.at(-1)?.state, "SETTLED");
-    const tooMuch = await pay({ dest, amt: 1_500_000, payment_hash: randomBytes(32) });
+    const tooMuch = await lab.pay({ dest, amt: 1_500_000, payment_hash: randomBytes(32) });
     assert.deepEqual(
       tooMuch.map(({ failure_reason }) => failure_reason),
       ["FAILURE_REASON_NONE", "FAILURE_REASON_INSUFFICIENT_BALANCE"],
@@ -274,7 +276,7 @@ describe("three lnds with channels", { timeout }, () => {
         { value: 10 },
         lab.metadata("carol"),
       );
-      return pay({ payment_request: invoice.payment_request });
+      return lab.pay({ payment_request: invoice.payment_request });
     };
     lab.network.failNextPayment("FAILURE_REASON_TIMEOUT");
     assert.equal((await request()).at(-1)?.failure_reason, "FAILURE_REASON_TIMEOUT");
