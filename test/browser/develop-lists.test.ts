@@ -111,21 +111,6 @@ describe("the Develop view's lists", options, () => {
     await page.keyboard.press("Escape");
   });
 
-  test("a payment that fails says why, and offers a channel if it lacks one", async () => {
-    const invoice = await createInvoice("erin", "settle");
-    await inEveryLook(page);
-    await button("Close").click();
-    await button("Fail the next payment").click();
-    await dialog().getByLabel("The next payment").selectOption("timeout");
-    await button("Make it fail").click();
-    await button("Next payment will fail").waitFor();
-    assert.equal((await send(invoice)).failure_reason, "FAILURE_REASON_TIMEOUT");
-    await see("Failed: timeout.", row("Payment to erin"));
-    await send(invoice);
-    await see("Failed: no route. erin has no channel.", row("Payment to erin"));
-    await button("Open a channel to erin").waitFor();
-  });
-
   test("on a phone, a held payment is settled after a reload", async () => {
     await page.setViewportSize(phone.viewport);
     const paying = send(await createInvoice("bob", "hold"));
@@ -139,7 +124,21 @@ describe("the Develop view's lists", options, () => {
     await page.setViewportSize(laptop.viewport);
   });
 
-  test("failed payments stay among the calls' errors while the app polls", async () => {
+  test("a payment that fails says why, offers a channel if it lacks one, and stays among the errors", async () => {
+    const invoice = await createInvoice("erin", "settle");
+    await inEveryLook(page);
+    await button("Close").click();
+    await button("Fail the next payment").click();
+    await dialog().getByLabel("The next payment").selectOption("timeout");
+    await button("Make it fail").click();
+    await button("Next payment will fail").waitFor();
+    assert.equal((await send(invoice)).failure_reason, "FAILURE_REASON_TIMEOUT");
+    await see("Failed: timeout.", row("Payment to erin"));
+    await send(invoice);
+    await see("Failed: no route. erin has no channel.", row("Payment to erin"));
+    await button("Open a channel to erin").waitFor();
+
+    // The failures stay among the calls' errors while the app polls.
     for (let count = 0; count < 100; count++) await app("/v1/state");
     await lists().getByRole("tab", { name: "Latest" }).press("End");
     await see("State.GetState");
@@ -149,6 +148,7 @@ describe("the Develop view's lists", options, () => {
   });
 
   test("the calls have no secrets, flag removed methods, and hold still while focused", async () => {
+    await lists().getByRole("tab", { name: "Latest" }).press("End");
     await app("/v1/channels/transactions", {});
     const permissions = [{ entity: "info", action: "read" }];
     const { macaroon } = await app("/v1/macaroon", { permissions });

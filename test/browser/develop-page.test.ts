@@ -141,7 +141,7 @@ describe("the Develop view", options, () => {
     }
   });
 
-  test("a channel that the app opens is drawn as opening until it is mined", async () => {
+  test("a channel that the app opens is drawn as opening, active, inactive and force-closing", async () => {
     await button(/^Node carol/).click();
     await page.getByRole("heading", { name: "carol" }).waitFor();
     const pubkey = await copy("Copy pubkey");
@@ -153,9 +153,8 @@ describe("the Develop view", options, () => {
     await button(/^With lnd/).click();
     await page.locator(".inspector").getByRole("button", { name: /^Mine/ }).click();
     await button(/carol has 0 sat\. Active, private\.$/).waitFor();
-  });
 
-  test("on a phone, a node is funded, stopped and started, and its channel is force closed", async () => {
+    // On a phone, the node is funded, stopped and started, and the channel is force closed.
     await page.setViewportSize(phone.viewport);
     const { block_height: height } = await app("/v1/getinfo");
     await button("Mine 6 blocks").click();

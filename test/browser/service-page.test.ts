@@ -61,6 +61,8 @@ describeInLooks("customer impact on the page", (look) => {
     site = await serveFolder(`${root}/dist/site`);
     opened = await openPage("about:blank", look);
     ({ page } = opened);
+    // A test that drops a file needs a page to drop it on.
+    await visit("nodes=1&seed=1&at=10s", "text=No standby is in line.");
   });
   afterEach(() => assert.deepEqual(opened.errors, []));
   after(async () => {
