@@ -123,7 +123,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
   ],
   drill: ["clock", "files", "leader-proxy", "lnd-timing", "options", "proto", "secrets"],
   race: ["clock", "lnd-cluster", "etcd-core", "files", "options", "secrets"],
-  page: ["clock", "lnd-cluster", "experiments", "check", "lnd-timing", "options"],
+  page: ["clock", "lnd-cluster", "experiments", "check", "lnd-sim", "lnd-timing", "options"],
   lab: [
     "bitcoind",
     "clock",

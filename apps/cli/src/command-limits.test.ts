@@ -130,7 +130,6 @@ test("up's flags describe peers, channels and lnd's flags", async () => {
   });
   const file = fileURLToPath(import.meta.url);
   for (const [flags, message] of Object.entries({
-    "--nodes 0 --channel lnd:lnd=1": /--channel needs nodes/,
     "--nodes 0 --postgres dsn": /--db postgres needs nodes/,
     "--channel lnd": /--channel takes FROM:TO=SATOSHIS/,
     "--peer --channel lnd:alice=1 --lightning-network f": /share no chain/,

@@ -17,12 +17,9 @@ export {
 export { namedScenario, readScenario, ScenarioError } from "@leaderlab/experiments/scenarios";
 export {
   awaitEvent,
-  CounterpartyError,
   FaultError,
   MissingPackageError,
   NodeStateError,
-  OverrideError,
-  PaymentError,
   parseTimeline,
   startCluster,
   startInvoiceWorkload,
@@ -31,6 +28,7 @@ export {
   TimeError,
   TimelineFileError,
 } from "@leaderlab/lnd-cluster";
+export { CounterpartyError, OverrideError, PaymentError } from "@leaderlab/lnd-sim";
 
 // The types of their arguments and results.
 
@@ -58,7 +56,6 @@ export type {
   AcknowledgedInvoice,
   ActiveFault,
   AwaitEventOptions,
-  CallFilter,
   ClosedWindow,
   Cluster,
   ClusterLink,
@@ -67,7 +64,6 @@ export type {
   ClusterProcess,
   ClusterProxy,
   ClusterSnapshot,
-  Counterparty,
   EtcdProcess,
   EventBody,
   FailedInvoice,
@@ -78,22 +74,13 @@ export type {
   InvariantName,
   InvariantReport,
   InvariantStatus,
-  Invoice,
-  InvoiceOptions,
-  InvoiceOutcome,
   InvoiceWorkload,
   InvoiceWorkloadParts,
-  LabCall,
   LinkFaultName,
   MemoryClusterOptions,
-  MissedEvent,
   NodeSnapshot,
   NodeStatus,
-  OverrideSettings,
-  Payment,
-  PayOptions,
   PeerSnapshot,
-  PeerStatus,
   PostgresOptions,
   ProxySettings,
   ProxySnapshot,
@@ -114,6 +101,19 @@ export type {
   WindowName,
   WindowSummary,
 } from "@leaderlab/lnd-cluster";
+export type {
+  CallFilter,
+  Counterparty,
+  Invoice,
+  InvoiceOptions,
+  InvoiceOutcome,
+  LabCall,
+  MissedEvent,
+  OverrideSettings,
+  Payment,
+  PayOptions,
+  PeerStatus,
+} from "@leaderlab/lnd-sim";
 export type { ProbeSettings } from "@leaderlab/lnd-timing";
 
 export * from "./legacy/cluster.ts";

@@ -7,24 +7,17 @@
  */
 
 export * from "./deprecated.ts";
+export * from "./memory.ts";
 export * from "./scenarios/index.ts";
 export type { ScenarioEvidence, ScenarioOutcome } from "./scenarios/judge-scenario.ts";
 export { runScenario, scenarioCluster } from "./scenarios/run-scenario.ts";
 export { ScenarioNetwork } from "./scenarios/scenario-network.ts";
-export { drawSchedule } from "./simulation/chaos.ts";
 export { type FaultProfile, faultProfiles } from "./simulation/fault-profiles.ts";
 export type { SimulationEvidence } from "./simulation/judge-simulation.ts";
 export { type RecordedRun, type ReplayOutcome, recordedRun, replay } from "./simulation/replay.ts";
 export { describeScheduledFault, type ScheduledFault } from "./simulation/scheduled-fault.ts";
 export { type FailingRun, type ShrinkOptions, shrink } from "./simulation/shrink.ts";
-export {
-  type SimulationHooks,
-  type SimulationOptions,
-  type SimulationResult,
-  simulate,
-  type Violation,
-  type WindowTotals,
-} from "./simulation/simulate.ts";
+export type { SimulationHooks, Violation, WindowTotals } from "./simulation/simulate.ts";
 export { simulateSuggestion } from "./timing/simulate-suggestion.ts";
 export {
   type SimulatedTimings,

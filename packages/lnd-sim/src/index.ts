@@ -100,7 +100,10 @@ export type {
   PayOptions,
   PeerStatus,
 } from "./embedded/counterparty/counterparty.ts";
-export { createCounterparty } from "./embedded/counterparty/create-counterparty.ts";
+export {
+  createCounterparty,
+  payWithWaitTimeoutMs,
+} from "./embedded/counterparty/create-counterparty.ts";
 export {
   CounterpartyError,
   PaymentError,

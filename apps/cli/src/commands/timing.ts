@@ -3,7 +3,6 @@ import {
   computeTimings,
   noticesInTime,
   splitBrainOutageMs,
-  suggestSettings,
   type TimingSettings,
   type TimingTarget,
   worstCaseOf,
@@ -75,13 +74,8 @@ async function findSuggestions(
   const hasTarget = Object.keys(target).length > 0;
   if (!hasTarget && noticesInTime(settings)) return {};
   const { simulateSuggestion } = await import("@leaderlab/experiments/worst-case");
-  const suggest = async (limits: TimingTarget) => {
-    const verified = await simulateSuggestion(settings, limits);
-    if (isJson || isVerbose || !verified.isMet) return verified;
-    // This is the same suggestion without two remarks: the simulated figures, which agreed, and the
-    // one about a missing overlap limit, which the short report makes once for all suggestions.
-    return suggestSettings(settings, { maxOverlapMs: Infinity, ...limits });
-  };
+  const isConcise = !isJson && !isVerbose;
+  const suggest = (limits: TimingTarget) => simulateSuggestion(settings, limits, { isConcise });
   const suggestion = await suggest(target);
   // Only the text report has an alternative, and only if the user set no target.
   if (hasTarget || isJson) return { target, suggestion };

@@ -1,4 +1,4 @@
-import type { LabCall } from "@leaderlab/lnd-cluster";
+import type { LabCall } from "@leaderlab/lnd-sim";
 import { formatTable } from "@leaderlab/options";
 import { anyString, flag } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";

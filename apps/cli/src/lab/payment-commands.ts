@@ -1,4 +1,4 @@
-import type { Invoice, Payment, PeerStatus } from "@leaderlab/lnd-cluster";
+import type { Invoice, Payment, PeerStatus } from "@leaderlab/lnd-sim";
 import { parseMs } from "../command-line/duration.ts";
 import { anyString, flag, toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";

@@ -6,7 +6,7 @@ import type {
   NetworkNode,
   NetworkPayment,
   NetworkStatus,
-} from "@leaderlab/lnd-cluster";
+} from "@leaderlab/lnd-sim";
 import { type ActivityRow, listActivityRows } from "./activity-rows.ts";
 
 const node = (name: string, changes: Partial<NetworkNode> = {}): NetworkNode => ({

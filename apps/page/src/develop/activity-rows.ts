@@ -4,7 +4,7 @@ import type {
   NetworkInvoice,
   NetworkPayment,
   NetworkStatus,
-} from "@leaderlab/lnd-cluster";
+} from "@leaderlab/lnd-sim";
 import { explainNoRoute } from "./explain-no-route.ts";
 import { describeFailure, describeFee, formatElapsed, quoteMemo } from "./format.ts";
 

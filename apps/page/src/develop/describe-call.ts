@@ -1,5 +1,5 @@
-import type { LabCall } from "@leaderlab/lnd-cluster";
 import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import type { LabCall } from "@leaderlab/lnd-sim";
 import { pluralize } from "@leaderlab/options";
 import { describeFailure, quoteMemo } from "./format.ts";
 

@@ -1,5 +1,5 @@
-import type { NetworkPayment, NetworkStatus } from "@leaderlab/lnd-cluster";
 import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import type { NetworkPayment, NetworkStatus } from "@leaderlab/lnd-sim";
 
 /** What stands in a payment's way, and what would remove it. */
 export interface Obstacle {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { NetworkChannel, NetworkNode } from "@leaderlab/lnd-cluster";
+import type { NetworkChannel, NetworkNode } from "@leaderlab/lnd-sim";
 import {
   describeConnection,
   describeInstance,

@@ -1,6 +1,7 @@
 /** Turns the lab's network into what the graph and the side panel show. */
-import type { LabCall, NetworkChannel, NetworkNode, NetworkStatus } from "@leaderlab/lnd-cluster";
+
 import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
+import type { LabCall, NetworkChannel, NetworkNode, NetworkStatus } from "@leaderlab/lnd-sim";
 import { pluralize } from "@leaderlab/options";
 import type { NodeConnection } from "./connection.ts";
 

@@ -1,4 +1,4 @@
-import type { LabCall, NetworkStatus } from "@leaderlab/lnd-cluster";
+import type { LabCall, NetworkStatus } from "@leaderlab/lnd-sim";
 import { createContext } from "preact";
 import {
   useCallback,

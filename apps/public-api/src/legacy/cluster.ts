@@ -115,16 +115,12 @@ export {
   invariantTable,
   /** @deprecated Internal to leaderlab. */
   isFromForeignSite,
-  /** @deprecated Internal to leaderlab. */
-  isLabRefusal,
   /** @deprecated Use `OverrideError`. */
   KnobError,
   /** @deprecated Use `OverrideSettings`. */
   type KnobSettings,
   /** @deprecated Use `Cluster`. */
   type LabCluster,
-  /** @deprecated Internal to leaderlab. */
-  type LabNetwork,
   /** @deprecated Internal to leaderlab. */
   type LabPeer,
   /** @deprecated Internal to leaderlab. */
@@ -151,10 +147,6 @@ export {
   parseFaultSpec,
   /** @deprecated Internal to leaderlab. */
   parseKnobChanges,
-  /** @deprecated Internal to leaderlab. */
-  parseOverrides,
-  /** @deprecated Internal to leaderlab. */
-  paymentFailureReasons,
   /** @deprecated Internal to leaderlab. */
   pglitePackages,
   /** @deprecated Internal to leaderlab. */
@@ -194,6 +186,16 @@ export {
   /** @deprecated Internal to leaderlab. */
   writeTimeline,
 } from "@leaderlab/lnd-cluster";
+export {
+  /** @deprecated Internal to leaderlab. */
+  isLabRefusal,
+  /** @deprecated Internal to leaderlab. */
+  type LabNetwork,
+  /** @deprecated Internal to leaderlab. */
+  parseOverrides,
+  /** @deprecated Internal to leaderlab. */
+  paymentFailureReasons,
+} from "@leaderlab/lnd-sim";
 export {
   /** @deprecated Internal to leaderlab. */
   computeTimings,

@@ -10,12 +10,17 @@ import { searchTimings } from "./simulate-timings.ts";
 
 /**
  * Suggests settings that meet a target, but only if they also meet it in the search's worst runs.
+ * With `isConcise`, a suggestion that holds has no remarks on the simulation or on a missing limit.
  */
 export async function simulateSuggestion(
   current: TimingSettings,
   target: TimingTarget,
+  { isConcise = false } = {},
 ): Promise<Suggestion> {
-  const suggestion = suggestSettings(current, target);
+  const suggestion = suggestSettings(
+    current,
+    isConcise ? { maxOverlapMs: Infinity, ...target } : target,
+  );
   const { settings, changes, remarks } = suggestion;
   if (changes.length === 0) return suggestion;
   const names = ["outageAfterCrash", "detectCut", "overlapCut", "overlapPaused"] as const;
@@ -33,6 +38,7 @@ export async function simulateSuggestion(
     detectCut < grantedTtlMs(settings) &&
     outageAfterCrash <= (target.maxOutageMs ?? Infinity) &&
     Math.max(overlapCut, overlapPaused) <= (target.maxOverlapMs ?? Infinity);
-  if (meetsTarget) return { ...suggestion, remarks: [...remarks, simulationRemark] };
+  if (meetsTarget)
+    return isConcise ? suggestion : { ...suggestion, remarks: [...remarks, simulationRemark] };
   return { settings: current, isMet: false, changes: [], remarks: [simulationRemark] };
 }

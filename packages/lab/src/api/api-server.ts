@@ -1,5 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
-import type { Cluster, LabNetwork } from "@leaderlab/lnd-cluster";
+import type { Cluster } from "@leaderlab/lnd-cluster";
+import type { LabNetwork } from "@leaderlab/lnd-sim";
 import express from "express";
 import type { RunningLab } from "../running/running-lab.ts";
 import { handleError } from "./http/handle-error.ts";

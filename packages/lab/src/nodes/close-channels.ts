@@ -1,7 +1,7 @@
 import { type Channel, pointText } from "@leaderlab/ledger";
-import { CounterpartyError, findLeader, isLabRefusal } from "@leaderlab/lnd-cluster";
-import { clusterName } from "@leaderlab/lnd-sim";
-import { conflict } from "./conflict.ts";
+import { findLeader } from "@leaderlab/lnd-cluster";
+import { clusterName, isLabRefusal } from "@leaderlab/lnd-sim";
+import { conflict, invalid } from "../messages/refusals.ts";
 import type { LabNodes } from "./lab-nodes.ts";
 import type { ClosedChannel, CloseOptions } from "./lab-status.ts";
 import { findDatabaseObstacle } from "./obstacles.ts";
@@ -59,7 +59,7 @@ export function checkCloser({ terms }: Channel, name: string, nodes: LabNodes): 
   const side = sides.find((pubkey) => nodes.getName(pubkey) === name);
   if (side === undefined) {
     const names = sides.map((pubkey) => nodes.getName(pubkey)).join(" or ");
-    throw new CounterpartyError("invalid", `only ${names} can close this channel`);
+    throw invalid(`only ${names} can close this channel`);
   }
   if (!isOnline(side, nodes)) {
     throw conflict(`${name} is offline. Start it, or let the other side force close the channel.`);

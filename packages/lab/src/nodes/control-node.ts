@@ -1,6 +1,6 @@
 import type { Cluster, ClusterNode, ClusterProcess } from "@leaderlab/lnd-cluster";
 import { clusterName } from "@leaderlab/lnd-sim";
-import { conflict } from "./conflict.ts";
+import { conflict } from "../messages/refusals.ts";
 import type { LabLifecycle } from "./lab-lifecycle.ts";
 import { findPauseObstacle } from "./obstacles.ts";
 

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
-import type { LabCall, NetworkStatus } from "@leaderlab/lnd-cluster";
+import type { LabCall, NetworkStatus } from "@leaderlab/lnd-sim";
 import { invoices, lightning, router } from "@leaderlab/proto/lnd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import type { LabOptions } from "../options/lab-options.ts";

@@ -1,5 +1,11 @@
-import { CounterpartyError, isServing, type NetworkStatus } from "@leaderlab/lnd-cluster";
-import { clusterName, describeNetwork, type NamedNode } from "@leaderlab/lnd-sim";
+import { isServing } from "@leaderlab/lnd-cluster";
+import {
+  clusterName,
+  describeNetwork,
+  type NamedNode,
+  type NetworkStatus,
+} from "@leaderlab/lnd-sim";
+import { notFound } from "../messages/refusals.ts";
 import type { LabNodes } from "./lab-nodes.ts";
 
 /**
@@ -27,7 +33,7 @@ export function describeLabNetwork(lab: LabNodes, name: string | undefined): Net
   const chosen = isFirst ? nodes[0] : nodes.find((node) => node.name === name);
   if (chosen === undefined && name !== undefined) {
     const known = nodes.map((node) => node.name).join(", ") || "etcd";
-    throw new CounterpartyError("notFound", `there is no node ${name.slice(0, 80)}, only ${known}`);
+    throw notFound(`there is no node ${name.slice(0, 80)}, only ${known}`);
   }
   const { lightning, clock } = deps;
   const nowUnixMs = clock.unixNow();

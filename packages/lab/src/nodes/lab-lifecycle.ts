@@ -7,7 +7,7 @@ import {
   withTimeout,
 } from "@leaderlab/clock";
 import type { Cluster } from "@leaderlab/lnd-cluster";
-import { conflict } from "./conflict.ts";
+import { conflict } from "../messages/refusals.ts";
 import { LabWaits, obstacleGraceMs } from "./lab-waits.ts";
 
 /**

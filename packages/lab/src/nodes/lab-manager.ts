@@ -1,10 +1,10 @@
 import type { Ledger } from "@leaderlab/ledger";
-import { CounterpartyError, findLeader } from "@leaderlab/lnd-cluster";
+import { findLeader } from "@leaderlab/lnd-cluster";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { LabFolderError } from "../folder/lab-paths.ts";
 import { OptionError } from "../messages/lab-error.ts";
+import { conflict, invalid, notFound } from "../messages/refusals.ts";
 import { checkCloser, closeChannels, findCloseObstacle, isLive } from "./close-channels.ts";
-import { conflict } from "./conflict.ts";
 import { findNode, startPeer } from "./control-node.ts";
 import type { LabNodes } from "./lab-nodes.ts";
 import type {
@@ -76,7 +76,7 @@ export class LabManager {
       const nodes = this.#nodes;
       const { layout, logs, stored } = nodes.deps;
       if (this.#describeNode(name).role === "node") {
-        throw new CounterpartyError("invalid", `${name} is your node; only a peer can be removed`);
+        throw invalid(`${name} is your node; only a peer can be removed`);
       }
       if (stored !== undefined && nodes.describe().length === 1) {
         throw conflict(`${name} is the lab's only node. Add another peer first.`);
@@ -124,7 +124,7 @@ export class LabManager {
       const channel = findChannel();
       if (channel === undefined) {
         const message = `there is no channel ${point.slice(0, 80)}; \`leaderlab status\` lists them`;
-        throw new CounterpartyError("notFound", message);
+        throw notFound(message);
       }
       if (!isLive(channel)) throw conflict(`the channel ${point} is already ${channel.status}`);
       if (options.by !== undefined) checkCloser(channel, options.by, this.#nodes);
@@ -176,7 +176,7 @@ export class LabManager {
     try {
       this.#nodes.deps.layout.resolve(changed);
     } catch (error) {
-      throw error instanceof OptionError ? new CounterpartyError("invalid", error.message) : error;
+      throw error instanceof OptionError ? invalid(error.message) : error;
     }
     return changed;
   }
@@ -188,7 +188,7 @@ export class LabManager {
     const node = all.find((each) => each.name === ownName);
     if (node !== undefined) return node;
     const names = all.map((each) => each.name).join(", ");
-    throw new CounterpartyError("notFound", `there is no node ${name.slice(0, 80)}, only ${names}`);
+    throw notFound(`there is no node ${name.slice(0, 80)}, only ${names}`);
   }
 
   async #change<T>(

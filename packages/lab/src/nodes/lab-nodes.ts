@@ -6,7 +6,6 @@ import {
   type ClusterNode,
   findLeader,
   isServing,
-  type LabNetwork,
   networkOf,
   toLabNode,
   watchLedger,
@@ -16,6 +15,7 @@ import {
   allowsDirectPayments,
   type CallableNode,
   clusterName,
+  type LabNetwork,
   type LightningNetwork,
   setupCallKey,
 } from "@leaderlab/lnd-sim";

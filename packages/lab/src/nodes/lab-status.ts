@@ -1,5 +1,5 @@
-import type { NetworkStatus } from "@leaderlab/lnd-cluster";
 import type { ChannelBalances } from "@leaderlab/lnd-cluster/state";
+import type { NetworkStatus } from "@leaderlab/lnd-sim";
 
 /** Changes to a node's own settings. A missing field stays as it is, and an empty one is reset. */
 export interface NodeChanges {

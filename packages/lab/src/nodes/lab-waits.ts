@@ -6,7 +6,7 @@ import {
   isHeld,
   isServing,
 } from "@leaderlab/lnd-cluster";
-import { conflict } from "./conflict.ts";
+import { conflict } from "../messages/refusals.ts";
 import { describeSituation, findLeaderObstacle, findStartObstacle } from "./obstacles.ts";
 import { takesCalls } from "./takes-calls.ts";
 

@@ -1,7 +1,7 @@
-import { CounterpartyError } from "@leaderlab/lnd-cluster";
 import { clusterName } from "@leaderlab/lnd-sim";
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/versions";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
+import { invalid } from "../messages/refusals.ts";
 import { peerNamePattern, toLndFlag } from "../options/lab-options.ts";
 import { isSetByLab } from "../options/lnd-flags.ts";
 import type { NodeChanges } from "./lab-status.ts";
@@ -56,8 +56,4 @@ export function listOwnFlags({ alias, version, flags = [] }: NodeSettings): read
     ...(alias ? [`--alias=${alias}`] : []),
     ...(version ? [`--sim.version=${version}`] : []),
   ];
-}
-
-function invalid(message: string): CounterpartyError {
-  return new CounterpartyError("invalid", message);
 }

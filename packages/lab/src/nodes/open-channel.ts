@@ -1,13 +1,7 @@
 import { createRealClock } from "@leaderlab/clock/real";
 import { type Cluster, findLeader } from "@leaderlab/lnd-cluster";
-import {
-  type ChannelOrder,
-  CounterpartyError,
-  clusterName,
-  isLabRefusal,
-  type LabNetwork,
-} from "@leaderlab/lnd-sim";
-import { conflict } from "./conflict.ts";
+import { type ChannelOrder, clusterName, isLabRefusal, type LabNetwork } from "@leaderlab/lnd-sim";
+import { conflict, invalid } from "../messages/refusals.ts";
 import { LabLifecycle } from "./lab-lifecycle.ts";
 import { findDatabaseObstacle } from "./obstacles.ts";
 import { takesCalls } from "./takes-calls.ts";
@@ -52,7 +46,7 @@ export function openChannel(
         const { txid, index } = channel.terms.point;
         return { channelPoint: `${txid}:${index}`, id: channel.id };
       } catch (error) {
-        throw isLabRefusal(error) ? new CounterpartyError("invalid", error.message) : error;
+        throw isLabRefusal(error) ? invalid(error.message) : error;
       }
     },
   });

@@ -1,6 +1,5 @@
 import type { NetworkPlan } from "@leaderlab/experiments/scenarios";
 import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
-import { clusterName } from "@leaderlab/lnd-sim/network-options";
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/release";
 import { defaultBitcoind } from "../folder/lab-info.ts";
 import { readLabDir } from "../folder/lab-paths.ts";
@@ -99,9 +98,9 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
   const { ports } = defaults;
   const { nodes = defaults.nodes, etcdInsecureSkipVerify: insecureSkipVerify = false } = given;
   const listen = readListenAddress(given.listen ?? loopback, "listen");
-  const network = readNetworkOptions(given, nodes);
+  const network = readNetworkOptions(given);
   checkCombinations(given);
-  if (nodes === 0) checkWithoutNodes(given, network);
+  if (nodes === 0) checkWithoutNodes(given);
   const user = parseEtcdUser(given.etcdUser);
   const checkRoom = (option: string, first: number) => {
     const count = nodes + network.peers.length;
@@ -190,20 +189,12 @@ function checkCombinations(given: LabOptions): void {
 }
 
 /** Rejects options that make no sense without nodes. */
-function checkWithoutNodes(given: LabOptions, { peers, channels, file }: PeersOptions): void {
-  // A file or a stored lab may have further peers, and `buildNetworkPlan` checks those.
-  const mayBePeer = peers.includes(clusterName) || (file ?? given.dir) !== undefined;
-  const namesCluster = channels.some(({ from, to }) => [from, to].includes(clusterName));
-  const nodeOptions = [
-    [["proxy"], given.proxy || given.proxyPorts !== undefined],
-    [["db", "postgres"], given.db === "postgres" || given.postgres !== undefined],
-    [["channels"], namesCluster && !mayBePeer],
-  ] as const;
-  const [[option, value] = []] = nodeOptions.find(([, isUsed]) => isUsed) ?? [];
-  if (option === undefined) return;
+function checkWithoutNodes({ proxy, proxyPorts, db, postgres }: LabOptions): void {
+  const hasProxy = proxy || proxyPorts !== undefined;
+  if (!hasProxy && db !== "postgres" && postgres === undefined) return;
   throw new OptionError(
     (spell) =>
-      `${spell(option, value)} needs nodes: leave it out, or use ${spell("nodes", 1)} or more`,
+      `${hasProxy ? spell("proxy") : spell("db", "postgres")} needs nodes: leave it out, or use ${spell("nodes", 1)} or more`,
   );
 }
 
@@ -224,28 +215,13 @@ function collectLndFlags(given: LabOptions): readonly string[] {
   ].map(toLndFlag);
 }
 
-function readNetworkOptions(given: LabOptions, nodes: number): PeersOptions {
-  const { dir, network: file } = given;
-  const peers = [...new Set([...(given.peer ? ["alice"] : []), ...readPeers(given.peers ?? [])])];
-  const channels = (given.channels ?? []).map(readChannel);
-  // A stored lab has its own number of nodes, so `buildNetworkPlan` checks that case.
-  if (dir === undefined && nodes > 0 && peers.includes(clusterName)) {
-    throw new OptionError(
-      (spell) =>
-        `${spell("peers")} takes names other than ${clusterName}, unless ${spell("nodes")} is 0`,
-    );
-  }
-  const nodeNames = [clusterName, ...peers];
-  const unknownName = channels
-    .flatMap(({ from, to }) => [from, to])
-    .find((item) => !nodeNames.includes(item));
-  // A file or a stored lab may have further peers.
-  if (unknownName !== undefined && (file ?? dir) === undefined) {
-    throw new OptionError(
-      (spell) => `${spell("channels")} names ${unknownName}; add it to ${spell("peers")}`,
-    );
-  }
-  return { peers, channels, file, mineEveryMs: Number(given.mineEvery) || undefined };
+function readNetworkOptions(given: LabOptions): PeersOptions {
+  return {
+    peers: [...new Set([...(given.peer ? ["alice"] : []), ...readPeers(given.peers ?? [])])],
+    channels: (given.channels ?? []).map(readChannel),
+    file: given.network,
+    mineEveryMs: Number(given.mineEvery) || undefined,
+  };
 }
 
 function readRequiresChannels(given: LabOptions, defaults: LabDefaults): boolean {

@@ -5,6 +5,17 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { buildNetworkPlan } from "./network-plan.ts";
 
+test("a channel needs known ends, and `lnd` is a peer's name only in a lab without nodes", () => {
+  const build = (nodes: number, peers: readonly string[], to: string) => () => {
+    const channels = [{ from: "lnd", to, capacity: 100_000 }];
+    return buildNetworkPlan({ peers, channels, mineEveryMs: undefined, file: undefined }, nodes);
+  };
+  assert.throws(build(1, [], "bob"), /`channels` names bob; add it to `peers`/);
+  assert.throws(build(1, ["lnd", "bob"], "bob"), /lnd stands for the lab's own nodes/);
+  assert.throws(build(0, ["bob"], "bob"), /a channel with lnd needs nodes/);
+  assert.doesNotThrow(build(0, ["lnd", "bob"], "bob"));
+});
+
 test("a network file adds to the peers and channels of the options", (t) => {
   const folder = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
   t.after(() => rmSync(folder, { recursive: true }));

@@ -1,13 +1,15 @@
 import type { Clock } from "@leaderlab/clock";
 import { findLeader, toCounterpartyDeps } from "@leaderlab/lnd-cluster";
-import { type Counterparty, type CounterpartyNode, createCounterparty } from "@leaderlab/lnd-sim";
+import {
+  type Counterparty,
+  type CounterpartyNode,
+  createCounterparty,
+  payWithWaitTimeoutMs,
+} from "@leaderlab/lnd-sim";
 import { controlProcess } from "../nodes/control-node.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import { findDatabaseObstacle, findLeaderObstacle, storesInEtcd } from "../nodes/obstacles.ts";
 import { takesCalls } from "../nodes/takes-calls.ts";
-
-/** How long `pay` with `wait` waits on a paused clock once the leases have expired. */
-const payTimeoutMs = 110_000;
 
 /** Creates a lab's counterparty, which waits for nodes and controls peers as the lab itself does. */
 export function createLabCounterparty(
@@ -62,7 +64,7 @@ export function createLabCounterparty(
         ? work
         : waits.finish("call lnd", work, { ...patience, keepsPace: true, timeoutMs: Infinity }),
     async waitForNodes(isReady, signal) {
-      const timeoutMs = cluster.sessionTtlSeconds * 1000 + payTimeoutMs;
+      const timeoutMs = cluster.sessionTtlSeconds * 1000 + payWithWaitTimeoutMs;
       await waits.require("pay", isReady, { ...patience, signal, timeoutMs });
     },
   });

@@ -4,7 +4,6 @@ import { nextState } from "@leaderlab/lnd-cluster/state";
 import {
   type ChannelOrder,
   type Counterparty,
-  CounterpartyError,
   clusterName,
   type NetworkStatus,
   parseChannelOrder,
@@ -12,6 +11,7 @@ import {
 import { checkOptions, is, type OptionTable, wrongType } from "@leaderlab/options";
 import { toEnvironment } from "../folder/env-file.ts";
 import type { BitcoindInfo, LabInfo } from "../folder/lab-info.ts";
+import { notFound } from "../messages/refusals.ts";
 import { controlProcess, findNode } from "../nodes/control-node.ts";
 import { describeLabNetwork } from "../nodes/describe-lab-network.ts";
 import type { LabLifecycle } from "../nodes/lab-lifecycle.ts";
@@ -73,7 +73,7 @@ export class RunningLab implements LaunchedLab {
   get #ownNode(): ClusterNode {
     const serving = this.cluster.nodes.filter(({ state }) => state === "SERVER_ACTIVE");
     const node = findLeader({ nodes: serving }) ?? this.cluster.nodes[0] ?? this.nodes.peers[0];
-    if (node === undefined) throw new CounterpartyError("notFound", "this lab has no nodes");
+    if (node === undefined) throw notFound("this lab has no nodes");
     return node;
   }
 
@@ -140,10 +140,7 @@ export class RunningLab implements LaunchedLab {
       cluster.etcdEndpoints.length === 0 ? [] : [{ name: "etcd" }, ...cluster.etcd.members];
     const names = [...cluster.nodes, ...nodes.peers, ...servers].map((each) => each.name);
     if (!names.includes(name)) {
-      throw new CounterpartyError(
-        "notFound",
-        `there is no node ${name.slice(0, 80)}, only ${names.join(", ")}`,
-      );
+      throw notFound(`there is no node ${name.slice(0, 80)}, only ${names.join(", ")}`);
     }
     return createLabProcess(name, (action) => controlProcess(this.lifecycle, name, action));
   }

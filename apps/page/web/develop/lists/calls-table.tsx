@@ -1,4 +1,4 @@
-import type { LabCall } from "@leaderlab/lnd-cluster";
+import type { LabCall } from "@leaderlab/lnd-sim";
 import { useState } from "preact/hooks";
 import { describeConnection } from "../../../src/develop/connection.ts";
 import { describeStatus, hasFailed, summarizeCall } from "../../../src/develop/describe-call.ts";

@@ -1,4 +1,4 @@
-import type { Invoice, InvoiceOutcome } from "@leaderlab/lnd-cluster";
+import type { Invoice, InvoiceOutcome } from "@leaderlab/lnd-sim";
 import { useState } from "preact/hooks";
 import type { ActivityRow } from "../../../src/develop/activity-rows.ts";
 import { parseSatoshis } from "../../../src/develop/parse-satoshis.ts";

@@ -1,4 +1,4 @@
-import type { Invoice, Payment } from "@leaderlab/lnd-cluster";
+import type { Invoice, Payment } from "@leaderlab/lnd-sim";
 import { useCallback, useLayoutEffect, useState } from "preact/hooks";
 import { describeFee, describeTerms } from "../../../src/develop/format.ts";
 import { parseSatoshis } from "../../../src/develop/parse-satoshis.ts";

@@ -1,18 +1,9 @@
-import {
-  CounterpartyError,
-  FaultError,
-  NodeStateError,
-  OverrideError,
-  PaymentError,
-  TimeError,
-} from "@leaderlab/lnd-cluster";
+import { FaultError, NodeStateError, TimeError } from "@leaderlab/lnd-cluster";
+import { CounterpartyError, OverrideError, PaymentError } from "@leaderlab/lnd-sim";
 import { visibleLines } from "@leaderlab/options";
 import type { ErrorRequestHandler } from "express";
 import { LabError } from "../../messages/lab-error.ts";
 import { spellFlag } from "../../messages/lab-message.ts";
-import { BadRequestError } from "./bad-request-error.ts";
-import { ConflictError } from "./conflict-error.ts";
-import { NotFoundError } from "./not-found-error.ts";
 
 /** Sends an error as JSON. Express recognizes error handlers by their four parameters. */
 export const handleError: ErrorRequestHandler = (error, _request, response, _next) => {
@@ -35,11 +26,9 @@ const counterpartyStatuses = { invalid: 400, notFound: 404, conflict: 409 };
 
 function toHttpStatus(error: unknown): number {
   if (error instanceof CounterpartyError) return counterpartyStatuses[error.kind];
-  if (error instanceof NotFoundError) return 404;
-  if (error instanceof NodeStateError) return 409;
-  if (error instanceof TimeError || error instanceof ConflictError) return 409;
+  if (error instanceof TimeError || error instanceof NodeStateError) return 409;
   if (error instanceof OverrideError || error instanceof FaultError) return 400;
-  if (error instanceof BadRequestError || error instanceof RangeError) return 400;
+  if (error instanceof RangeError) return 400;
   // Body parser errors (too large, invalid JSON) carry their own status.
   const { status } = (error ?? {}) as { readonly status?: unknown };
   return typeof status === "number" && status >= 400 && status < 500 ? status : 500;

@@ -1,6 +1,6 @@
 import { promisify } from "node:util";
 import express, { type Request, type Response } from "express";
-import { BadRequestError } from "./bad-request-error.ts";
+import { invalid } from "../../messages/refusals.ts";
 
 /** The fields of a JSON body or a query string, before they are validated. */
 export type Fields = Readonly<Record<string, unknown>>;
@@ -27,10 +27,8 @@ export function parseBody(text: string): Fields {
   try {
     body = JSON.parse(text);
   } catch (error) {
-    throw new BadRequestError(
-      `the body is not valid JSON (${(error as Error).message}); send a JSON object`,
-    );
+    throw invalid(`the body is not valid JSON (${(error as Error).message}); send a JSON object`);
   }
   if (typeof body === "object" && !Array.isArray(body)) return body as Fields;
-  throw new BadRequestError('the body must be a JSON object, as in {"field": "value"}');
+  throw invalid('the body must be a JSON object, as in {"field": "value"}');
 }

@@ -1,7 +1,7 @@
 import { checkOptions, visibleText } from "@leaderlab/options";
 import type { Request } from "express";
 import * as z from "zod";
-import { BadRequestError } from "./bad-request-error.ts";
+import { invalid } from "../../messages/refusals.ts";
 import type { Fields } from "./read-body.ts";
 
 /** The fields that a route takes. It has a body or a query, or neither. */
@@ -35,7 +35,7 @@ export function fromDigits(schema: z.ZodNumber) {
 
 const noFields = z.object({});
 
-/** Returns a request's validated fields. Throws a BadRequestError rather than ignore its body. */
+/** Returns a request's validated fields. Throws a CounterpartyError rather than ignore its body. */
 export function readInput(spec: InputSpec, request: Request, body: Fields): Fields {
   const schema = spec.body ?? spec.query ?? noFields;
   const names = Object.keys(schema.shape);
@@ -46,21 +46,19 @@ export function readInput(spec: InputSpec, request: Request, body: Fields): Fiel
     if (fields[name] === null && !spec.refusesNull) delete fields[name];
     if (query[name] === undefined) continue;
     if (fields[name] === undefined && spec.body !== undefined) {
-      throw new BadRequestError(`${name} belongs in the JSON body, not in the query string`);
+      throw invalid(`${name} belongs in the JSON body, not in the query string`);
     }
     if (
       fields[name] !== undefined &&
       ![fields[name], JSON.stringify(fields[name])].includes(query[name])
     ) {
-      throw new BadRequestError(
-        `${name} differs between the query string and the body; pass it once`,
-      );
+      throw invalid(`${name} differs between the query string and the body; pass it once`);
     }
     fields[name] ??= query[name];
   }
   const result = schema.safeParse(fields, { error: describeExpected, reportInput: true });
   if (result.success) return result.data;
-  throw new BadRequestError(result.error.issues.map(formatIssue)[0]);
+  throw invalid(result.error.issues.map(formatIssue)[0] ?? "");
 }
 
 function checkFieldNames(spec: InputSpec, names: string[], request: Request, body: Fields): void {
@@ -71,8 +69,7 @@ function checkFieldNames(spec: InputSpec, names: string[], request: Request, bod
   // Reject a body without any known field. Otherwise the route would silently use its defaults.
   const isTolerated =
     spec.body === undefined || (spec.unknownFields === "warn" && unknown.length < given.length);
-  if (!isTolerated)
-    throw new BadRequestError(`unknown field ${unknown[0]}; expected ${names.join(", ")}`);
+  if (!isTolerated) throw invalid(`unknown field ${unknown[0]}; expected ${names.join(", ")}`);
   request.res?.setHeader("Warning", '299 - "the body has unknown fields, which had no effect"');
   // As in the library, a misspelled name throws, and an unrelated one prints a warning.
   const toTable = (keys: string[]) =>
@@ -80,7 +77,7 @@ function checkFieldNames(spec: InputSpec, names: string[], request: Request, bod
   try {
     checkOptions<object>(`${request.method} ${request.path}`, toTable(given), toTable(names));
   } catch (error) {
-    throw new BadRequestError((error as Error).message);
+    throw invalid((error as Error).message);
   }
 }
 

@@ -1,11 +1,10 @@
 import { withTimeout } from "@leaderlab/clock";
 import { ScenarioNetwork } from "@leaderlab/experiments";
-import { isLabRefusal } from "@leaderlab/lnd-cluster";
 import { nextState } from "@leaderlab/lnd-cluster/state";
+import { isLabRefusal } from "@leaderlab/lnd-sim";
 import * as z from "zod";
+import { conflict, invalid } from "../../messages/refusals.ts";
 import { openChannel, requireChain } from "../../nodes/open-channel.ts";
-import { BadRequestError } from "../http/bad-request-error.ts";
-import { ConflictError } from "../http/conflict-error.ts";
 import { flag } from "../http/read-input.ts";
 import { listOf, number, object, text } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
@@ -98,7 +97,7 @@ export const chainRoutes = [
       );
       const message = "the payment has no result yet; the timeline will show it";
       return withTimeout(clock, paymentTimeoutMs, payment, {
-        createError: () => new ConflictError(message),
+        createError: () => conflict(message),
       });
     },
   }),
@@ -109,6 +108,6 @@ async function mapRefusalToBadRequest<T>(work: () => T | Promise<T>): Promise<T>
   try {
     return await work();
   } catch (error) {
-    throw isLabRefusal(error) ? new BadRequestError(error.message) : error;
+    throw isLabRefusal(error) ? invalid(error.message) : error;
   }
 }

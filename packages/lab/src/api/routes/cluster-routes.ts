@@ -1,15 +1,9 @@
-import {
-  type Cluster,
-  type ClusterNode,
-  type Counterparty,
-  parseOverrides,
-  writeTimeline,
-} from "@leaderlab/lnd-cluster";
+import { type Cluster, type ClusterNode, writeTimeline } from "@leaderlab/lnd-cluster";
+import { type Counterparty, parseOverrides } from "@leaderlab/lnd-sim";
 import * as z from "zod";
+import { conflict, notFound } from "../../messages/refusals.ts";
 import { controlProcess, findNode, nodeActions } from "../../nodes/control-node.ts";
 import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
-import { ConflictError } from "../http/conflict-error.ts";
-import { NotFoundError } from "../http/not-found-error.ts";
 import { listOf } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
 import { describeConnections } from "./describe-connections.ts";
@@ -113,7 +107,7 @@ export const clusterRoutes = [
 /** Applies the action of `POST /nodes/NAME/ACTION` to a peer from the deprecated `startPeer`. */
 async function runPeerAction(counterparty: Counterparty, name: string, action: string) {
   if (!["kill", "stop", "start", "restart"].includes(action)) {
-    throw new NotFoundError(`${name} is a peer, which can only stop, start and restart`);
+    throw notFound(`${name} is a peer, which can only stop, start and restart`);
   }
   if (action !== "start") await counterparty.stopPeer(name);
   if (action.endsWith("start")) await counterparty.startPeer(name);
@@ -124,13 +118,13 @@ async function runNodeAction(lifecycle: LabLifecycle, target: ClusterNode | stri
   const member = typeof target === "string" ? requireMember(lifecycle.cluster, target) : undefined;
   if (member && Object.hasOwn(memberActions, verb)) return runMemberAction(member, verb);
   const action = nodeActions.find((candidate) => candidate === verb);
-  if (action === undefined) throw new NotFoundError(`only a member of etcd can ${verb}`);
+  if (action === undefined) throw notFound(`only a member of etcd can ${verb}`);
   await controlProcess(lifecycle, target, action);
 }
 
 async function runMemberAction(member: EtcdMember, action: string): Promise<void> {
   await memberActions[action]?.(member).catch((error: Error) => {
-    throw new ConflictError(error.message);
+    throw conflict(error.message);
   });
 }
 
@@ -141,12 +135,12 @@ function findNodeWithKnobs(cluster: Cluster, name: string): ClusterNode {
     .map((candidate) => candidate.name)
     .join(", ");
   const hint = names === "" ? "this lab has none" : `the nodes with knobs are ${names}`;
-  throw new NotFoundError(`${name} is not a node or peer; ${hint}`);
+  throw notFound(`${name} is not a node or peer; ${hint}`);
 }
 
 function requireMember({ nodes, peers, etcd }: Cluster, name: string): EtcdMember {
   const member = etcd.members.find((candidate) => candidate.name === name);
   if (member !== undefined) return member;
   const names = [...nodes, ...peers.all, ...etcd.members].map((target) => target.name).join(", ");
-  throw new NotFoundError(`unknown node ${name}; there are ${names}`);
+  throw notFound(`unknown node ${name}; there are ${names}`);
 }

@@ -1,4 +1,4 @@
-import { PaymentError } from "@leaderlab/lnd-cluster";
+import { PaymentError } from "@leaderlab/lnd-sim";
 import * as z from "zod";
 import { flag, fromDigits } from "../http/read-input.ts";
 import { listOf, object, oneOf, text } from "../schemas/json-schema.ts";

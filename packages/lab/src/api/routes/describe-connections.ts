@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { type Cluster, findLeader, toGrpcHost } from "@leaderlab/lnd-cluster";
+import { type Cluster, findLeader } from "@leaderlab/lnd-cluster";
+import { toGrpcHost } from "@leaderlab/rpc";
 import type { BitcoindInfo } from "../../folder/lab-info.ts";
 
 /** How a lab was started, as far as that affects the way apps connect to it. */

@@ -7,7 +7,7 @@ import {
   withLeaderName,
 } from "@leaderlab/lnd-cluster";
 import * as z from "zod";
-import { NotFoundError } from "../http/not-found-error.ts";
+import { notFound } from "../../messages/refusals.ts";
 import { listOf } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
 import { route } from "./route.ts";
@@ -53,7 +53,7 @@ export const faultRoutes = [
     errors: [404],
     async handle({ cluster, params: { id } }) {
       const fault = cluster.faults.find((active) => active.id === id);
-      if (fault === undefined) throw new NotFoundError(`no active fault has the id ${id}`);
+      if (fault === undefined) throw notFound(`no active fault has the id ${id}`);
       await fault.undo();
       return cluster.faults.map(describeActive);
     },

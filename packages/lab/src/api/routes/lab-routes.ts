@@ -1,9 +1,8 @@
 import * as z from "zod";
+import { conflict, invalid } from "../../messages/refusals.ts";
 import type { NodeChanges } from "../../nodes/lab-status.ts";
 import type { LabNode } from "../../running/lab.ts";
 import type { RunningLab } from "../../running/running-lab.ts";
-import { BadRequestError } from "../http/bad-request-error.ts";
-import { ConflictError } from "../http/conflict-error.ts";
 import { flag } from "../http/read-input.ts";
 import { boolean, object } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
@@ -90,7 +89,7 @@ export const labRoutes = [
     errors: [404, 409],
     async handle({ lab, params }, changes) {
       if (Object.keys(changes).length === 0) {
-        throw new BadRequestError("expected at least one of alias, version and flags");
+        throw invalid("expected at least one of alias, version and flags");
       }
       return describeNode(lab, await requireLab(lab).setNode(params.name, toNodeOptions(changes)));
     },
@@ -119,7 +118,7 @@ export const labRoutes = [
 
 function requireLab(lab: RunningLab | undefined): RunningLab {
   if (lab !== undefined) return lab;
-  throw new ConflictError("this route needs a lab that was started with `leaderlab up`");
+  throw conflict("this route needs a lab that was started with `leaderlab up`");
 }
 
 function describeNode(lab: RunningLab | undefined, { name }: LabNode) {

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { NotFoundError } from "../http/not-found-error.ts";
+import { notFound } from "../../messages/refusals.ts";
 import { listOf } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
 import { type ApiContext, route } from "./route.ts";
@@ -50,6 +50,6 @@ function listPrograms(programs: ApiContext["programs"]) {
 
 function findLink(programs: ApiContext["programs"], name: string) {
   const link = programs.get(name);
-  if (link === undefined) throw new NotFoundError(`there is no program named ${name}`);
+  if (link === undefined) throw notFound(`there is no program named ${name}`);
   return link;
 }

@@ -1,5 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
-import type { Cluster, Counterparty, LabNetwork, ProgramLink } from "@leaderlab/lnd-cluster";
+import type { Cluster, ProgramLink } from "@leaderlab/lnd-cluster";
+import type { Counterparty, LabNetwork } from "@leaderlab/lnd-sim";
 import type { Request, Response } from "express";
 import type * as z from "zod";
 import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";

@@ -1,7 +1,6 @@
 import type { Cluster } from "@leaderlab/lnd-cluster";
 import * as z from "zod";
-import { ConflictError } from "../http/conflict-error.ts";
-import { NotFoundError } from "../http/not-found-error.ts";
+import { conflict, notFound } from "../../messages/refusals.ts";
 import { readText } from "../http/read-body.ts";
 import { fromDigits } from "../http/read-input.ts";
 import { listOf, object, text } from "../schemas/json-schema.ts";
@@ -50,7 +49,7 @@ export const storeRoutes = [
     reply: object({ deleted: text }),
     errors: [404],
     handle({ cluster }, { key }) {
-      if (!cluster.etcd.store.delete(key)) throw new NotFoundError(`etcd has no key ${key}`);
+      if (!cluster.etcd.store.delete(key)) throw notFound(`etcd has no key ${key}`);
       return { deleted: key };
     },
   }),
@@ -68,7 +67,7 @@ export const storeRoutes = [
       const lease = etcd.store
         .leases()
         .find((candidate) => candidate.id.toString(16) === id.toLowerCase());
-      if (lease === undefined) throw new NotFoundError(`etcd has no lease ${id}`);
+      if (lease === undefined) throw notFound(`etcd has no lease ${id}`);
       etcd.store.expireLease(lease.id);
       return listLeases(etcd);
     },
@@ -88,7 +87,7 @@ export const storeRoutes = [
     errors: [409],
     async handle({ cluster: { etcd }, dumpLoads, request, response }) {
       if (dumpLoads.pending >= maxPendingLoads)
-        throw new ConflictError(`${maxPendingLoads} dumps are already being loaded; retry later`);
+        throw conflict(`${maxPendingLoads} dumps are already being loaded; retry later`);
       dumpLoads.pending += 1;
       response.on("close", () => {
         dumpLoads.pending -= 1;

@@ -1,6 +1,6 @@
 import type { TimeControl } from "@leaderlab/lnd-cluster";
 import * as z from "zod";
-import { BadRequestError } from "../http/bad-request-error.ts";
+import { invalid } from "../../messages/refusals.ts";
 import { ref } from "../schemas/schemas.ts";
 import { route } from "./route.ts";
 
@@ -44,7 +44,5 @@ function describeTime({ mode, speed }: TimeControl) {
 
 function requireInRange(name: string, value: unknown, max: number): number {
   if (typeof value === "number" && value >= 0 && value <= max) return value;
-  throw new BadRequestError(
-    `${name} is ${JSON.stringify(value) ?? "missing"}; expected 0 to ${max}`,
-  );
+  throw invalid(`${name} is ${JSON.stringify(value) ?? "missing"}; expected 0 to ${max}`);
 }

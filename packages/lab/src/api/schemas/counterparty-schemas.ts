@@ -1,4 +1,4 @@
-import { paymentFailureReasons } from "@leaderlab/lnd-cluster";
+import { paymentFailureReasons } from "@leaderlab/lnd-sim";
 import { boolean, described, listOf, number, object, oneOf, orNull, text } from "./json-schema.ts";
 
 const macaroon = object({ path: text, hex: orNull(text) });

@@ -32,9 +32,12 @@ const timeoutHints: Readonly<Record<string, string>> = {
     "check that a node is SERVER_ACTIVE, and that none is paused or cut off from its database",
 };
 
-/** The timeouts of the operations that wait for a failover, which may take longer than lnd's default TTL of 90 s. */
+/** Longer than lnd's default TTL of 90 s, so that `pay` with `wait` outlasts a failover. */
+export const payWithWaitTimeoutMs = 110_000;
+
+/** The timeouts of the operations that wait for a failover. */
 const longTimeoutsMs: Readonly<Record<string, number>> = {
-  "pay with wait": 110_000,
+  "pay with wait": payWithWaitTimeoutMs,
   missedEvents: timeoutMs + maxGraceMs,
 };
 
