@@ -46,8 +46,16 @@ function isListening(address: string): Promise<boolean> {
 
 // These tests mostly wait, so they run concurrently.
 describe("leaderlab up", { concurrency: 2 }, () => {
-  test("the start-up block shows all addresses and what to try next", async () => {
+  test("the start is short, and leads with the page and what to try next", async () => {
     await using up = leaderlab(["up", ...freePorts]);
+    await up.line(/lnd-1 +SERVER_ACTIVE/);
+    const lines = up.output.split("\n").filter((line) => line.trim() !== "");
+    assert.match(lines.slice(0, 4).join("\n"), /ready in.*\n.*Page.*\n.*Try next\n.* kill lnd-1/);
+    assert.ok(lines.length <= 13, up.output);
+  });
+
+  test("with --verbose, the start shows all addresses and events", async () => {
+    await using up = leaderlab(["up", "--verbose", ...freePorts]);
     await up.line(/SERVER_ACTIVE/);
     const said = up.output;
     assert.match(said, /leaderlab \d+\.\d+\.\d+ {2}ready in \d+ ms/);
@@ -61,7 +69,7 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     assert.match(said, /[Mm]acaroons/);
     assert.match(said, /curl -sk https:\/\/127\.0\.0\.1:\d+\/v1\/state/);
     assert.match(said, /etcdctl --endpoints=\S+ get --prefix cluster-leader\//);
-    assert.match(said, /curl -X POST \S+\/kill/);
+    assert.match(said, /lnd-1 +wallet created/);
     assert.match(said, /lnd-1 +elected leader/);
   });
 

@@ -75,7 +75,9 @@ test("up opens the planned channels before it is ready, records its timeline, an
 test("up prints its banner and each event, and listens to keys until the process ends", async (t) => {
   const release = t.mock.fn();
   const listen = t.mock.fn((_listener: (key: string) => void) => release);
-  const { terminal, shows, interrupt, exit } = startAt(up("--nodes=0"), { keys: { listen } });
+  const { terminal, shows, interrupt, exit } = startAt(up("--nodes=0 --verbose"), {
+    keys: { listen },
+  });
   await shows("Ctrl-C stops everything.");
   assert.match(terminal.stdout, /etcd +http:\S+ {2}in memory.*k kills the leader.* etcd at 127\./s);
   const [, api] = /Page +(\S+)/.exec(terminal.stdout) ?? [];

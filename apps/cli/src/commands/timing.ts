@@ -1,9 +1,9 @@
 import type { SearchedTimings } from "@leaderlab/experiments/worst-case";
+import { decideVerdict, type RunVerdict } from "@leaderlab/lnd-cluster/state";
 import {
   computeTimings,
   noticesInTime,
   splitBrainOutageMs,
-  type TimingSettings,
   type TimingTarget,
   worstCaseOf,
 } from "@leaderlab/lnd-timing";
@@ -12,11 +12,12 @@ import { defineCommand } from "../command-line/command-line.ts";
 import { InputError } from "../command-line/usage-error.ts";
 import { tuneJitForShortRun } from "../process/tune-jit.ts";
 import { createStyle } from "../terminal/style.ts";
-import { renderAnswer, type Suggestions } from "../timing/timing-answer.ts";
-import { type TimingOptions, timingCommandLine } from "../timing/timing-options.ts";
+import { verdictCodes } from "../terminal/verdict-text.ts";
+import { hasSettingFlags, renderAnswer, type Suggestions } from "../timing/timing-answer.ts";
+import { type TimedNode, type TimingOptions, timingCommandLine } from "../timing/timing-options.ts";
 import { renderTimings } from "../timing/timing-table.ts";
 
-/** Runs `leaderlab timing`. Exits with 1 if a target cannot be met, and with 2 for bad input. */
+/** Runs `leaderlab timing`. Exits with 1 if a target cannot be met, and with 2 for bad input or if there is nothing to judge. */
 export const runTiming = defineCommand(timingCommandLine, async (options, terminal) => {
   const nodes = [...options.nodes, ...(await readDeployments(options))];
   const results = await analyzeNodes({ ...options, nodes });
@@ -42,13 +43,19 @@ export const runTiming = defineCommand(timingCommandLine, async (options, termin
     );
     await saveWorstRun(runs, options.worstRunPath, terminal);
   }
-  return { code: results.every(meetsTarget) ? 0 : 1 };
+  return { code: verdictCodes[judge(results)] };
 });
 
-const meetsTarget = ({ suggestion }: NodeResult) => suggestion?.isMet ?? true;
+function judge(results: readonly NodeResult[]): RunVerdict {
+  const hasFailed = results.some(({ suggestion }) => suggestion?.isMet === false);
+  return decideVerdict(
+    hasFailed,
+    results.flatMap(({ missing }) => missing ?? []),
+  );
+}
 
 interface NodeResult extends Suggestions {
-  readonly node: TimingOptions["nodes"][number];
+  readonly node: TimedNode;
   readonly simulated: SearchedTimings;
 }
 
@@ -61,17 +68,22 @@ async function analyzeNodes(options: TimingOptions): Promise<readonly NodeResult
     results.push({
       node,
       simulated: await searchTimings(node.settings, { seeds }),
-      ...(await findSuggestions(node.settings, options)),
+      ...(await findSuggestions(node, options)),
     });
   }
   return results;
 }
 
 async function findSuggestions(
-  settings: TimingSettings,
+  node: TimedNode,
   { target, isJson, isVerbose }: TimingOptions,
 ): Promise<Suggestions> {
   const hasTarget = Object.keys(target).length > 0;
+  const { name, settings } = node;
+  if (hasTarget && node.lacksSettings && !hasSettingFlags(node)) {
+    const advice = "Pass the file that has them, or pass them as flags, such as --ttl 90s.";
+    return { missing: [`${name} has no settings to judge against the target. ${advice}`] };
+  }
   if (!hasTarget && noticesInTime(settings)) return {};
   const { simulateSuggestion } = await import("@leaderlab/experiments/worst-case");
   const isConcise = !isJson && !isVerbose;
@@ -89,17 +101,18 @@ async function findSuggestions(
 
 /** Builds one node's JSON report. JSON.stringify turns unbounded times (Infinity) into null. */
 function toJson(result: NodeResult) {
-  const { node, simulated, suggestion } = result;
+  const { node, simulated, suggestion, missing } = result;
   const { name, settings } = node;
   return {
     version: 1,
-    status: meetsTarget(result) ? "pass" : "fail",
+    status: judge([result]),
     name,
     settings,
     timings: computeTimings(settings),
     splitBrainOutageMs: splitBrainOutageMs(settings),
     simulated: { seeds: simulated.seeds, distributions: simulated.distributions },
     ...(suggestion !== undefined && { suggestion }),
+    ...(missing !== undefined && { missing }),
   };
 }
 

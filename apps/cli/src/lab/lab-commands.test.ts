@@ -248,7 +248,7 @@ unknown  c: C
 overlap: 2, longest 1.5 s, total 900.0 s
 noLeader: 2, longest 1.5 s, total 900.0 s; open now for 0.2 s
 
-Split brain: two nodes served at once for 1.5 s. Real lnd allows that, so ruling it out is not an invariant.
+Split brain: two or more nodes served at once for 1.5 s. Real lnd allows that, so it breaks no invariant.
 An invariant was violated.
 `;
   const { seen, ending } = await lab("invariants --verbose", {

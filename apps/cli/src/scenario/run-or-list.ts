@@ -3,14 +3,11 @@ import { namedScenario, scenarioJsonSchema, scenarioNames } from "@leaderlab/exp
 import type { Cluster } from "@leaderlab/lnd-cluster";
 import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { InputError } from "../command-line/usage-error.ts";
-import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import { getStderrColumns } from "../terminal/stderr-columns.ts";
-import { createStyle } from "../terminal/style.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
-import { formatOutcome } from "./format-outcome.ts";
 import type { ScenarioOptions } from "./scenario-options.ts";
 
 type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;
@@ -54,28 +51,20 @@ function formatList(isJson: boolean, columns: number | undefined): string {
 async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus> {
   const { scenario, runtime, isJson } = options;
   const folder = runtime === "memory" ? undefined : createTempFolder(terminal);
-  const style = createStyle(terminal.hasColor);
-  const wrap = (text: string) => wrapColumns(text, terminal.columns);
   // Imported lazily so that `scenario list` does not load the cluster.
   const { runScenario } = await import("@leaderlab/experiments");
-  const { renderEvent } = await import("../terminal/event-line.ts");
+  const print = (await import("./run-printer.ts")).createRunPrinter(options, terminal);
   let cluster: Cluster | undefined;
   try {
     cluster = await start(options, folder, terminal);
     const { clock } = cluster;
-    const printEvent = (event: Cluster["timeline"]["events"][number]) =>
-      terminal.out(isJson ? `${JSON.stringify(event)}\n` : wrap(renderEvent(event, style, clock)));
-    if (!isJson) terminal.out(`${style.bold(wrap(escapeStrings(scenario.title)))}\n`);
-    for (const event of cluster.timeline.events) printEvent(event);
-    const unsubscribe = cluster.timeline.onEvent(printEvent);
+    print.title();
+    for (const event of cluster.timeline.events) print.event(event, clock);
+    const unsubscribe = cluster.timeline.onEvent((event) => print.event(event, clock));
     const slackMs = runtime === "sockets" ? socketsSlackMs : 0;
     const outcome = await runScenario(scenario, cluster, { slackMs });
     unsubscribe();
-    terminal.out(
-      isJson
-        ? formatJsonReport(outcome, outcome.verdict)
-        : wrap(formatOutcome(outcome, cluster.timeline.events, style)),
-    );
+    print.outcome(outcome, cluster.timeline.events);
     if (!isJson && scenario.version !== 2)
       terminal.err(wrapColumns(versionNote, getStderrColumns(terminal)));
     return { code: verdictCodes[outcome.verdict] };

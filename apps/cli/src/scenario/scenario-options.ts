@@ -48,6 +48,7 @@ export type ScenarioOptions =
       /** The file to save the worst phase in. */
       readonly worstRunPath: string | undefined;
       readonly isJson: boolean;
+      readonly isVerbose: boolean;
     };
 
 const runtimes = ["memory", "sockets"] as const;
@@ -80,6 +81,8 @@ const flags = {
   }),
   "etcd-latency": etcdLatencyFlag("Needs --phases. "),
   "save-worst": saveWorstFlag("Needs --phases. "),
+  list: toggle("List the built-in scenarios, as `scenario list` does."),
+  verbose: toggle("Print every event and expectation of a run, not only its story."),
   json: toggle(
     "Print JSON: the list as one object, and a run as one object per event, then its verdict.",
   ),
@@ -88,12 +91,12 @@ const flags = {
 /** The command line of `leaderlab scenario`. */
 export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
   name: "scenario",
-  forms: ["list", "run NAME|FILE [flags]", "schema"],
+  forms: ["list", "[run] NAME|FILE [flags]", "schema"],
   about:
     'Runs a built-in or YAML scenario: nodes, timed faults and the expected result. "list" shows the built-in scenarios, and "schema" prints the format\'s JSON schema.',
   flags,
   groups: {
-    Everyday: ["seed", "lnd-version", "runtime", "etcd"],
+    Everyday: ["list", "verbose", "seed", "lnd-version", "runtime", "etcd"],
     "Finding the worst case": ["phases", "etcd-latency", "save-worst"],
     "Running on real programs": ["real", "lnd", "postgres", "logs", "compare", "report"],
   },
@@ -107,12 +110,9 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
   notes:
     "Exit code 0: every expectation held; 1: one did not; 2: inconclusive (the run could not have shown a failure), or bad input.",
   allowPositionals: true,
-  read(values, [verb, name, ...extraArgs]) {
-    if ((verb === "list" || verb === "schema") && name === undefined)
-      return { verb, isJson: values.json };
-    if (verb !== "run" || name === undefined || extraArgs.length > 0) {
-      throw new UsageError("expected list, schema, or run with one name or file");
-    }
+  read(values, positionals) {
+    const { verb, name } = readVerb(values.list ? ["list", ...positionals] : positionals);
+    if (verb !== "run") return { verb, isJson: values.json };
     const real = readRealOptions(values);
     if (real !== undefined && (values.runtime ?? values.phases) !== undefined)
       throw new UsageError("--real cannot be combined with --runtime or --phases");
@@ -155,9 +155,20 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
       etcdLatencyMs: values["etcd-latency"],
       worstRunPath: values["save-worst"],
       isJson: values.json,
+      isVerbose: values.verbose,
     };
   },
 };
+
+/** Splits the arguments into a verb and a scenario. A scenario alone means `run`. */
+function readVerb(positionals: readonly string[]) {
+  const [first, ...rest] = positionals;
+  if ((first === "list" || first === "schema") && rest.length === 0)
+    return { verb: first } as const;
+  const [name, ...extraArgs] = first === "run" ? rest : positionals;
+  if (name !== undefined && extraArgs.length === 0) return { verb: "run", name } as const;
+  throw new UsageError("expected list, schema, or one scenario's name or file");
+}
 
 function loadScenario(name: string): Scenario {
   const builtInScenario = namedScenario(name);
@@ -167,7 +178,9 @@ function loadScenario(name: string): Scenario {
     text = decodeText(readFile(name, maxScenarioBytes));
   } catch (error) {
     if (error instanceof InputError) throw error;
-    const hint = didYouMean(name, scenarioNames()) || "; `leaderlab scenario list` shows all";
+    const hint =
+      didYouMean(name, [...scenarioNames(), "list", "schema"]) ||
+      "; `leaderlab scenario list` shows all";
     throw new InputError(
       `there is no scenario and no file ${name} (${goErrorReason(error)})${hint}`,
     );

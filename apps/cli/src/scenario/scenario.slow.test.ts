@@ -36,11 +36,43 @@ expect:
 test("the scenarios that come with the lab are listed, and one is run by its name", async () => {
   const listed = await run("list");
   assert.match(listed.out, /^paused-leader +A leader that is paused longer than its TTL/m);
-  const { ending, out } = await run("run", "paused-leader");
+  const { ending, out } = await run("run", "paused-leader", "--verbose");
   assert.deepEqual(ending, { code: 0 });
   assert.match(out, /lnd-2 +elected leader/);
   assert.match(out, /holds +overlap lnd-1 lnd-2 lasts from 0s to 9s/);
   assert.match(out, /Every expectation held\.\n$/);
+});
+
+test("a run tells its story: the faults, who served when, and the verdict", async () => {
+  const lines = (await run("run", "three-leaders")).out.trimEnd().split("\n");
+  assert.deepEqual(
+    lines.slice(1, -4).map((line) => line.replace(/^ *[\d.]+ s {2}/, "")),
+    [
+      "lnd-1 serves",
+      "etcd is down",
+      "etcd is back",
+      "no node serves (lnd-1 has exited)",
+      "lnd-3 serves, after 26.0 s without a leader",
+      "lnd-3: lease expired",
+      "lnd-2: lease expired",
+      "lnd-2: wrote to the database after losing its election key (no fencing)",
+      "lnd-1 and lnd-3 serve at once",
+      "lnd-1, lnd-2 and lnd-3 serve at once",
+      "lnd-1 and lnd-2 serve at once (lnd-3 has exited)",
+      "lnd-1 serves (lnd-2 has exited)",
+    ],
+  );
+  assert.match(lines.at(-3) ?? "", /^Split brain: up to 3 nodes served at once for 59\.9 s/);
+});
+
+test("`run` can be left out, and --list is `list`", async () => {
+  const path = file(mine);
+  assert.deepEqual(await run(path), await run("run", path));
+  assert.deepEqual(await run("killed-leader"), await run("run", "killed-leader"));
+  assert.deepEqual(await run("--list"), await run("list"));
+  assert.match((await run("lsit")).err, /did you mean "?list/);
+  for (const argv of [[], ["run"], ["--list", "killed-leader"], ["killed-leader", path]])
+    assert.match((await run(...argv)).err, /expected list, schema, or one scenario/);
 });
 
 test("a scenario's expectations decide the exit code: 0 when all hold, 1 when one does not", async () => {
@@ -196,7 +228,7 @@ test("a pass says what was exercised, and a run that proves nothing exits with 2
 test("a run with split brain says so next to its verdict, although it passes", async () => {
   assert.match(
     (await run("run", "paused-leader")).out,
-    /^Split brain: two nodes served at once for [\d.]+ s\. .*not an invariant/m,
+    /^Split brain: two nodes served at once for [\d.]+ s\. .*breaks no invariant/m,
   );
   assert.doesNotMatch((await run("run", file(mine))).out, /Split brain/);
 });

@@ -16,7 +16,8 @@ export function renderEvent(
   return `  ${style.dim(formatTimeOfDay(event.unixMs, clock))}  ${node.padEnd(7)} ${colorize(words, tone, style)}\n`;
 }
 
-function colorize(words: string, tone: EventTone, style: Style): string {
+/** Colors the description of an event by its tone. */
+export function colorize(words: string, tone: EventTone, style: Style): string {
   if (tone === "plain") return words;
   return tone === "lead" ? style.bold(words) : style[tone](words);
 }

@@ -29,12 +29,12 @@ export function formatMissing(missing: readonly string[]): readonly string[] {
  * Returns a line that reports split brain, so that invariants that hold do not read as safety.
  * Infinity means that it has not ended. Returns no lines for 0.
  */
-export function formatSplitBrain(longestMs: number): readonly string[] {
+export function formatSplitBrain(longestMs: number, mostNodes?: number): readonly string[] {
   if (longestMs === 0) return [];
+  const nodes =
+    mostNodes === undefined ? "two or more" : mostNodes > 2 ? `up to ${mostNodes}` : "two";
   const what = Number.isFinite(longestMs)
     ? `served at once for ${formatSeconds(longestMs, longestMs < 100 ? 3 : 1)}`
     : "still serve at once";
-  return [
-    `Split brain: two nodes ${what}. Real lnd allows that, so ruling it out is not an invariant.`,
-  ];
+  return [`Split brain: ${nodes} nodes ${what}. Real lnd allows that, so it breaks no invariant.`];
 }

@@ -18,7 +18,10 @@ test("timing saves its longest split brain as a scenario that passes with the sa
   const text = readFileSync(path, "utf8");
   assert.match(text, new RegExp(`split brain for ${(maxMs / 1000).toFixed(1)} s`));
   assert.doesNotMatch(text, /--sim\./);
-  assert.match((await runAt(["scenario", "run", path])).stdout, /holds +overlap lasts from/);
+  assert.match(
+    (await runAt(["scenario", "run", path, "--verbose"])).stdout,
+    /holds +overlap lasts from/,
+  );
 });
 
 test("--phases takes the latency to etcd, and saves the longest downtime if there is no split brain", async () => {
@@ -27,7 +30,10 @@ test("--phases takes the latency to etcd, and saves the longest downtime if ther
   const { stdout } = await runAt(["scenario", "run", "killed-leader", ...flags]);
   const { harm } = JSON.parse(stdout.split("\n")[0] ?? "");
   assert.ok(harm.noInvoiceMs > 15_000, "the takeover makes over 500 calls");
-  assert.match((await runAt(["scenario", "run", path])).stdout, /holds +noInvoice lasts from/);
+  assert.match(
+    (await runAt(["scenario", "run", path, "--verbose"])).stdout,
+    /holds +noInvoice lasts from/,
+  );
 });
 
 test("the search's flags refuse what they cannot do", async () => {

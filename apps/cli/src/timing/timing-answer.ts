@@ -20,6 +20,7 @@ import {
 } from "@leaderlab/lnd-timing";
 import { formatCommand } from "../terminal/format-command.ts";
 import type { Style } from "../terminal/style.ts";
+import { formatMissing } from "../terminal/verdict-text.ts";
 import type { TimedNode } from "./timing-options.ts";
 
 /** The settings suggested for a node. */
@@ -30,6 +31,8 @@ export interface Suggestions {
   readonly suggestion?: Suggestion | undefined;
   /** Another way to resolve a conflict, if `suggestion` lengthens the outage after a crash. */
   readonly alternative?: Suggestion | undefined;
+  /** Why the target was not judged. */
+  readonly missing?: readonly string[];
 }
 
 /** Renders the top of a node's report: its worst cases, what to change, and what that costs. */
@@ -53,12 +56,15 @@ export function renderAnswer(
   return `${lines.join("\n")}\n`;
 }
 
+/** Whether the command line sets any election timing of a node whose file sets none. */
+export const hasSettingFlags = ({ defaults }: TimedNode) =>
+  leaderSettingFlags.some((option) => !defaults.includes(option));
+
 /** Warns if a file has no timing options, because the user may have passed the wrong file. */
-function describeMissingSettings({ name, lacksSettings, defaults }: TimedNode): string[] {
-  if (!lacksSettings) return [];
-  const hasFlags = leaderSettingFlags.some((option) => !defaults.includes(option));
+function describeMissingSettings(node: TimedNode): string[] {
+  if (!node.lacksSettings) return [];
   return [
-    `Found no settings for timing in ${name}, so this uses ${hasFlags ? "your flags and " : ""}lnd's defaults.`,
+    `Found no settings for timing in ${node.name}, so this uses ${hasSettingFlags(node) ? "your flags and " : ""}lnd's defaults.`,
   ];
 }
 
@@ -116,10 +122,11 @@ function describeDatabase({ backend }: TimedNode): string {
 /** Renders any conflict between the settings, and the changes that resolve it or meet the target. */
 function renderAdvice(
   node: TimedNode,
-  { target, suggestion, alternative }: Suggestions,
+  { target, suggestion, alternative, missing }: Suggestions,
   style: Style,
   isVerbose: boolean,
 ): string[] {
+  if (missing !== undefined) return [...formatMissing(missing)];
   if (suggestion === undefined)
     return ["These settings do not conflict. Set limits with --max-outage or --max-overlap."];
   const conflict = noticesInTime(node.settings)

@@ -196,7 +196,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
     "--ttl 90s --simulate 200 --json",
   ],
   notes:
-    "Exit code 0: the settings or the suggested ones meet the targets; 1: no settings do; 2: bad input.",
+    "Exit code 0: the settings or the suggested ones meet the targets; 1: no settings do; 2: a file has no settings to judge against them, or bad input.",
   allowPositionals: true,
   read(values, paths, givenFlags) {
     const { takeover: maxMs, "etcd-latency": etcdLatencyMs, "save-worst": worstRunPath } = values;

@@ -8,6 +8,7 @@ import { readCommandLine, readFlagValues } from "../command-line/command-line.ts
 import { runCommand } from "../run-command.ts";
 import { createStyle } from "../terminal/style.ts";
 import { createFakeTerminal, runAt } from "../testing/fake-terminal.ts";
+import { tempFolder } from "../testing/fixtures.ts";
 import { renderAnswer } from "./timing-answer.ts";
 import { timingCommandLine } from "./timing-options.ts";
 
@@ -165,4 +166,20 @@ test("a suggestion names a conflict and each change, and lists its notes", () =>
     rendered([], [], ["a", "b"], false),
     "No settings meet both limits.\n  Note: a.\n  Note: b.\n",
   );
+});
+
+test("a target is inconclusive on a file without settings, unless flags supply them", async (t) => {
+  const path = join(tempFolder(t), "lnd.conf");
+  writeFileSync(path, "alias=shop\n");
+  const timing = (...flags: string[]) => runAt(["timing", path, "--simulate=0", ...flags]);
+  for (const target of ["--max-outage=10m", "--max-outage=1s", "--max-overlap=10m"]) {
+    const { ending, stdout } = await timing(target);
+    assert.deepEqual(ending, { code: 2 }, target);
+    assert.match(stdout, /Inconclusive:\n.*has no settings to judge/);
+    assert.doesNotMatch(stdout, /target holds/);
+  }
+  const [report] = JSON.parse((await timing("--max-outage=10m", "--json")).stdout);
+  assert.deepEqual([report.status, report.missing.length], ["inconclusive", 1]);
+  assert.deepEqual((await timing("--max-outage=10m", "--ttl=90s")).ending, { code: 0 });
+  assert.deepEqual((await timing()).ending, { code: 0 });
 });

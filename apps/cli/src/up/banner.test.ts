@@ -26,6 +26,7 @@ test("the banner mentions a feature only when the lab has it", async () => {
     envPath: "/tmp/lab/.env",
     logsFolder: "/logs",
     isDetached: false,
+    isVerbose: true,
     lightning: createLightningNetwork(),
     isEmbeddedEtcd: true,
     isEmbeddedPostgres: true,
@@ -76,6 +77,14 @@ test("the banner mentions a feature only when the lab has it", async () => {
     assert.match(rendered, text);
     assert.doesNotMatch(rendered, /(?<!npx --no )leaderlab [a-z]/, "it may not be on the PATH");
   }
+  const short = { ...plain, isVerbose: false };
+  const titles = (info: BannerInfo) => renderBanner(info, style).match(/(?<=➜ {2})\w+|Try next/g);
+  assert.deepEqual(titles(short), ["Page", "Try next", "Env", "etcd"]);
+  assert.deepEqual(titles({ ...short, snapshot: withProxy, peers: [bob] })?.slice(4), [
+    "Proxy",
+    "Time",
+    "Pay",
+  ]);
   const stored = { ...plain, stored: { dir: ".lab", isNew: true } };
   assert.match(renderBanner(plain, style), /discarded on exit/);
   assert.doesNotMatch(renderBanner(stored, style), /discarded on exit/);
@@ -84,14 +93,14 @@ test("the banner mentions a feature only when the lab has it", async () => {
   const banner = renderBanner({ ...plain, peers: [bob] }, style);
   assert.match(
     banner,
-    /\n {2}➜ {2}etcd {4}\S+ {2}in memory.*\n {2}➜ {2}TTL {5}\d+ s .*\n.*Time {4}real /,
+    /\n {2}➜ {2}etcd {4}\S+ {2}in memory.*Time {4}real .*\n {2}➜ {2}TTL {5}\d+ s /s,
   );
   assert.match(
     banner,
     /\n {2}A node that has led has macaroons in its subfolder data\/chain\/bitcoin\/regtest\./,
   );
   assert.match(banner, /Pay +directly +unlike in lnd/);
-  assert.match(banner, /\n {4}curl -X POST http:\/\/127\.0\.0\.1:5170\/api\/nodes\/lnd-1\/kill\n/);
+  assert.match(banner, /\n {4}npx --no leaderlab kill lnd-1 /);
   const rows = banner.split("\n").filter((line) => /^ {2}(node|lnd-1|bob) /.test(line));
   const starts = rows.map((row) => [...row.matchAll(/ {2}(?=\S)/g)].map(({ index }) => index));
   assert.deepEqual(starts, Array(3).fill(starts[0]), "the columns are aligned");

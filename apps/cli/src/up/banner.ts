@@ -33,6 +33,7 @@ export interface BannerInfo {
   readonly logsFolder: string;
   readonly envPath: string;
   readonly isDetached: boolean;
+  readonly isVerbose: boolean;
   readonly lightning: LightningNetwork;
   readonly isEmbeddedEtcd: boolean;
   readonly isEmbeddedPostgres: boolean;
@@ -46,84 +47,119 @@ export interface BannerInfo {
   readonly stored?: { readonly dir: string; readonly isNew: boolean };
 }
 
-/** Renders the startup banner with every address and some commands to try. */
+/** Renders the startup banner: the page, what to try next, and the addresses. */
 export function renderBanner(info: BannerInfo, style: Style, columns?: number): string {
+  const { snapshot, webUrl, apiUrl, isVerbose } = info;
   const wrap = (text: string) => wrapColumns(text, columns);
-  const { snapshot, webUrl, apiUrl } = info;
-  const arrow = style.good("➜");
+  const format = ([title, location, text]: Row) =>
+    wrap(
+      `  ${style.good("➜")}  ${style.bold(title.padEnd(7))} ${style.accent(location)}${text ? `  ${style.dim(text)}` : ""}`,
+    );
   const storage = info.stored === undefined ? "in memory, discarded on exit" : "in memory";
-  const kind = info.isEmbeddedEtcd ? storage : "external";
-  const addresses = [
-    ...(webUrl === undefined
-      ? [`  ${arrow}  ${style.bold("API")}     ${style.accent(`${apiUrl}api/`)}`]
-      : [
-          `  ${arrow}  ${style.bold("Page")}    ${style.accent(webUrl)}`,
-          `  ${arrow}  ${style.bold("Learn")}   ${style.accent(`${webUrl}learn/`)}  ${style.dim("lessons that run in your browser")}`,
-        ]),
-    ...folderLines(info, style),
-    ...lndLines(info, style),
-    ...listenLine(info, style),
-    ...bitcoindLine(info, style),
-    ...snapshot.etcdEndpoints.map((endpoint, index) => {
-      const name = (snapshot.members[index]?.name ?? "etcd").padEnd(6);
-      return `  ${arrow}  ${style.bold(name)}  ${style.accent(endpoint)}  ${style.dim(kind)}`;
-    }),
-    ...postgresLine(snapshot, info, style),
-    ...fenceLine(info, style),
-    ...proxyLines(info, style),
-    ...ttlLine(snapshot, style),
-    `  ${arrow}  ${style.bold("Time")}    ${describeTime(info, style)}`,
-    ...paymentsLine(info, style),
+  const rows: readonly Row[] = [
+    ...folderRows(info),
+    ...snapshot.etcdEndpoints.map(
+      (endpoint, index): Row => [
+        snapshot.members[index]?.name ?? "etcd",
+        endpoint,
+        info.isEmbeddedEtcd ? storage : "external",
+      ],
+    ),
+    ...chosenRows(info),
+    ...(isVerbose ? detailRows(info) : []),
   ];
-  const heading = `  ${style.bold(style.good("leaderlab"))} ${info.version}  ready in ${style.bold(`${Math.round(info.readyInMs)} ms`)}`;
+  const more = isVerbose || info.isDetached ? "" : " --verbose shows more addresses and events.";
   return [
     "",
-    heading,
+    `  ${style.bold(style.good("leaderlab"))} ${info.version}  ready in ${style.bold(`${Math.round(info.readyInMs)} ms`)}`,
     "",
-    ...addresses.map(wrap),
-    "",
-    ...nodeTable(info, style, columns).map(wrap),
+    format(webUrl === undefined ? ["API", `${apiUrl}api/`] : ["Page", webUrl]),
     "",
     `  ${style.bold("Try next")}`,
     ...nextCommands(info).map((command) => `    ${command}`),
     "",
-    wrap(`  ${style.dim(`${formatShortcutHint(info)}${describeStop(info)}`)}`),
+    ...rows.map(format),
+    ...nodeTable(info, style, columns).map(wrap),
+    "",
+    wrap(`  ${style.dim(`${formatShortcutHint(info)}${describeStop(info)}${more}`)}`),
     "",
     "",
   ].join("\n");
 }
 
-function folderLines({ stored, envPath, snapshot }: BannerInfo, style: Style): string[] {
-  const line = createLineFormatter(style);
+/** A line of the banner. `location` is an address, a path or a value. */
+type Row = readonly [title: string, location: string, text?: string];
+
+function folderRows({ stored, envPath, snapshot }: BannerInfo): Row[] {
   const [first, standby] = snapshot.nodes;
   const isPinned = standby !== undefined && snapshot.proxy === null;
   const remark = isPinned
     ? `connects your app to ${first?.name} only; with --proxy, it follows the leader`
     : `connection details for your app${stored === undefined ? "" : "; more in lab.json"}`;
-  if (stored === undefined) return [line("Env", envPath, remark)];
+  if (stored === undefined) return [["Env", envPath, remark]];
+  const state = stored.isNew ? "created; it survives restarts" : "reopened; --fresh starts over";
   return [
-    line(
-      "Lab",
-      stored.dir,
-      stored.isNew ? "created; it survives restarts" : "reopened; --fresh starts over",
-    ),
-    line("Env", join(stored.dir, ".env"), remark),
+    ["Lab", stored.dir, state],
+    ["Env", join(stored.dir, ".env"), remark],
   ];
 }
 
-/** Names the lnd version, and where the nodes' logs are. */
-function lndLines({ nodes, logsFolder, stored }: BannerInfo, style: Style): string[] {
+/** Lists what the flags, or a stored lab's settings, have changed from the defaults. */
+function chosenRows(info: BannerInfo): Row[] {
+  const { snapshot, nodes, peers, listen = loopback, isVerbose } = info;
+  const { postgres, proxy, time } = snapshot;
+  const rows: Row[] = [];
+  if (isVerbose || nodes.some(({ version }) => version !== "master"))
+    rows.push(...versionRows(info));
+  if (listen !== loopback)
+    rows.push(["Listen", listen, "the nodes' certificates include it, and host.docker.internal"]);
+  if (postgres !== null) {
+    const kind = info.isEmbeddedPostgres
+      ? "the nodes' state, in memory, discarded on exit"
+      : "external";
+    rows.push(["State", postgres, kind]);
+  }
+  if (info.hasFence)
+    rows.push(["Fence", "on", "the database serves only the node that opened it last"]);
+  if (proxy !== null) {
+    const restUrl = `${nodes[0]?.restUrl.split(":")[0]}://${proxy.restAddress}`;
+    rows.push([
+      "Proxy",
+      restUrl,
+      `gRPC ${toGrpcHost(proxy.grpcAddress ?? "")}; routes to the leader`,
+    ]);
+    rows.push(["", `http://${proxy.adminAddress}`, "/leader /ready /live /metrics, gRPC health"]);
+  }
+  if (isVerbose || time.speed !== 1) rows.push(timeRow(info));
+  if (isVerbose || peers.length > 0) rows.push(...paymentRows(info));
+  return rows;
+}
+
+/** Lists what only `--verbose` shows. */
+function detailRows(info: BannerInfo): Row[] {
+  const { webUrl, bitcoindUrl, stored, logsFolder } = info;
+  const rows: Row[] = [];
+  if (webUrl !== undefined)
+    rows.push(["Learn", `${webUrl}learn/`, "lessons that run in your browser"]);
+  if (info.nodes.length > 0)
+    rows.push(["Logs", stored ? join(stored.dir, "logs") : logsFolder, "one file per node"]);
+  if (bitcoindUrl !== undefined)
+    rows.push([
+      "Chain",
+      bitcoindUrl,
+      `bitcoind's JSON-RPC: ${labCommand("bitcoin-cli", info)} help`,
+    ]);
+  return [...rows, ...ttlRows(info.snapshot)];
+}
+
+function versionRows({ nodes }: BannerInfo): Row[] {
   const [first] = nodes;
   if (first === undefined) return [];
-  const line = createLineFormatter(style);
   const others = nodes.filter(({ version }) => version !== first.version);
   const exceptions = others.map(({ name, version }) => `${name} runs ${version}; `).join("");
   const { minor, patch } = masterRelease;
   const version = first.version === "master" ? `master (0.${minor}.${patch})` : first.version;
-  return [
-    line("lnd", version, `${exceptions}--lnd-version selects another`),
-    line("Logs", stored ? join(stored.dir, "logs") : logsFolder, "one file per node"),
-  ];
+  return [["lnd", version, `${exceptions}--lnd-version selects another`]];
 }
 
 function describeStop(info: BannerInfo): string {
@@ -131,25 +167,8 @@ function describeStop(info: BannerInfo): string {
   return `It runs in the background. \`${labCommand("status", info)}\` shows it, and \`${labCommand("down", info)}\` stops it.`;
 }
 
-function listenLine({ listen = loopback }: BannerInfo, style: Style): string[] {
-  if (listen === loopback) return [];
-  const text = "the nodes' certificates include it, and host.docker.internal";
-  return [
-    `  ${style.good("➜")}  ${style.bold("Listen")}  ${style.accent(listen)}  ${style.dim(text)}`,
-  ];
-}
-
-function bitcoindLine(info: BannerInfo, style: Style): string[] {
-  const { bitcoindUrl } = info;
-  if (bitcoindUrl === undefined) return [];
-  const text = `bitcoind's JSON-RPC: ${labCommand("bitcoin-cli", info)} help`;
-  return [
-    `  ${style.good("➜")}  ${style.bold("Chain")}   ${style.accent(bitcoindUrl)}  ${style.dim(text)}`,
-  ];
-}
-
 /** Says how payments work in a lab that has no channel yet. */
-function paymentsLine(info: BannerInfo, style: Style): string[] {
+function paymentRows(info: BannerInfo): Row[] {
   const { lightning, snapshot, peers } = info;
   if (lightning.ledger?.channels.length || snapshot.nodes.length + peers.length === 0) return [];
   const [mode, text] = allowsDirectPayments(lightning)
@@ -158,13 +177,10 @@ function paymentsLine(info: BannerInfo, style: Style): string[] {
         "over channels",
         `there is none yet: use \`${labCommand("open-channel", info)}\`, or pass --direct-payments`,
       ];
-  return [createLineFormatter(style)("Pay", mode, text)];
+  return [["Pay", mode, text]];
 }
 
-function ttlLine(
-  { nodes, sessionTtlSeconds, etcdEndpoints }: ClusterSnapshot,
-  style: Style,
-): string[] {
+function ttlRows({ nodes, sessionTtlSeconds, etcdEndpoints }: ClusterSnapshot): Row[] {
   if (nodes.length === 0 || etcdEndpoints.length === 0) return [];
   const grantedSeconds = grantedTtlMs({ ttlSeconds: sessionTtlSeconds }) / 1000;
   const remark =
@@ -172,7 +188,7 @@ function ttlLine(
       ? `etcd's minimum; lnd asks for ${sessionTtlSeconds} s`
       : "lnd's default: 90 s";
   const text = `longest wait for a dead leader's lease (${remark})`;
-  return [`  ${style.good("➜")}  ${style.bold("TTL")}     ${grantedSeconds} s  ${style.dim(text)}`];
+  return [["TTL", `${grantedSeconds} s`, text]];
 }
 
 function formatShortcutHint({ hasKeys, webUrl, snapshot }: BannerInfo): string {
@@ -188,44 +204,14 @@ function labCommand(text: string, { apiUrl, stored }: BannerInfo): string {
   return `${program} ${text}${isDefault ? "" : ` --api ${apiUrl}`}`;
 }
 
-function describeTime(info: BannerInfo, style: Style): string {
+function timeRow(info: BannerInfo): Row {
   const { snapshot, isEmbeddedEtcd } = info;
   const { speed } = snapshot.time;
   const hint = isEmbeddedEtcd
     ? labCommand("time pause", info)
     : "fixed: an external etcd runs in real time";
   const text = speed === 0 ? "stopped" : speed === 1 ? "real" : `${speed} × real time`;
-  return `${text}  ${style.dim(hint)}`;
-}
-
-function postgresLine(
-  { postgres }: ClusterSnapshot,
-  { isEmbeddedPostgres }: BannerInfo,
-  style: Style,
-): string[] {
-  if (postgres === null) return [];
-  const kind = isEmbeddedPostgres ? "the nodes' state, in memory, discarded on exit" : "external";
-  return [
-    `  ${style.good("➜")}  ${style.bold("State")}   ${style.accent(postgres)}  ${style.dim(kind)}`,
-  ];
-}
-
-function fenceLine({ hasFence }: BannerInfo, style: Style): string[] {
-  const text = "the database serves only the node that opened it last";
-  return hasFence ? [`  ${style.good("➜")}  ${style.bold("Fence")}   ${text}`] : [];
-}
-
-function proxyLines({ snapshot: { proxy }, nodes }: BannerInfo, style: Style): string[] {
-  if (proxy === null) return [];
-  const line = createLineFormatter(style);
-  return [
-    line(
-      "Proxy",
-      `${nodes[0]?.restUrl.split(":")[0]}://${proxy.restAddress}`,
-      `gRPC ${toGrpcHost(proxy.grpcAddress ?? "")}; routes to the leader`,
-    ),
-    line("", `http://${proxy.adminAddress}`, "/leader /ready /live /metrics, gRPC health"),
-  ];
+  return ["Time", text, hint];
 }
 
 function nodeTable(info: BannerInfo, style: Style, columns = Infinity): string[] {
@@ -245,7 +231,7 @@ function nodeTable(info: BannerInfo, style: Style, columns = Infinity): string[]
   const head = ["node", "REST", "gRPC", "tls.cert, tls.key"];
   const [heading = "", ...body] = formatTable(head, rows, columns - 2).map((row) => `  ${row}`);
   const table = [style.dim(heading), ...body];
-  if (stored !== undefined || nodes.length === 0) return table;
+  if (stored !== undefined || nodes.length === 0 || !info.isVerbose) return table;
   const macaroons = dirname(first.macaroonPath).slice(dirname(first.tlsCertPath).length + 1);
   return [
     ...table,
@@ -277,8 +263,13 @@ function nextCommands(info: BannerInfo): string[] {
     ];
   }
   return [
-    `curl -sk ${info.nodes[0]?.restUrl}/v1/state`,
-    `etcdctl --endpoints=${endpoints} get --prefix ${electionPrefix}/`,
+    `${labCommand(`kill ${first.name}`, info)}    # and watch ${info.webUrl ? "the page" : "the events below"}`,
+    ...(info.isVerbose
+      ? [
+          `curl -sk ${info.nodes[0]?.restUrl}/v1/state`,
+          `etcdctl --endpoints=${endpoints} get --prefix ${electionPrefix}/`,
+        ]
+      : []),
     ...(peer === undefined
       ? []
       : [
@@ -286,7 +277,6 @@ function nextCommands(info: BannerInfo): string[] {
           `${labCommand(`lncli --node ${peer.name}`, info)} payinvoice --force PAYMENT_REQUEST`,
           labCommand("mine 6", info),
         ]),
-    `curl -X POST ${apiUrl}api/nodes/${first.name}/kill`,
   ];
 }
 
@@ -298,10 +288,4 @@ function storedLabCommands(info: BannerInfo, dir: string): string[] {
     ...(payer ? [labCommand("pay PAYMENT_REQUEST", info)] : []),
     labCommand("mine 6", info),
   ];
-}
-
-/** Returns a function that formats a banner line: a title, an address or path, and a description. */
-function createLineFormatter(style: Style) {
-  return (title: string, location: string, text: string) =>
-    `  ${style.good("➜")}  ${style.bold(title.padEnd(7))} ${style.accent(location)}  ${style.dim(text)}`;
 }

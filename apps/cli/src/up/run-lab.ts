@@ -2,7 +2,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { electionPrefix, type LaunchedLab, LogFile, launchLab } from "@leaderlab/lab";
 import { spellFlag } from "@leaderlab/lab/messages";
-import type { Cluster, ClusterNode, TimelineEvent } from "@leaderlab/lnd-cluster";
+import {
+  type Cluster,
+  type ClusterNode,
+  isServing,
+  type TimelineEvent,
+} from "@leaderlab/lnd-cluster";
 import { removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import { toGrpcHost } from "@leaderlab/rpc";
 import {
@@ -122,6 +127,7 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
     logsFolder,
     envPath,
     isDetached: options.isDetached,
+    isVerbose: options.isVerbose,
     listen: options.listen,
     ...(options.dir !== undefined && { stored: { dir: options.dir, isNew } }),
     hasKeys: terminal.keys !== undefined,
@@ -129,10 +135,18 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
   terminal.out(renderBanner(info, style, terminal.columns));
 }
 
+/** Whether an event is a routine step on the way to the first leader that serves. */
+function isStartupStep(event: TimelineEvent): boolean {
+  if (event.kind === "state") return /^(NON_EXISTING|UNLOCKED|RPC_ACTIVE)$/.test(event.state);
+  return /Started$|^(campaigning|queued|walletCreated|memberFollows|blocksMined|channel.*)$/.test(
+    event.kind,
+  );
+}
+
 /** Prints the events so far, then each new event. */
 function printEvents(
-  { timeline, clock }: Cluster,
-  { isJson, isDetached }: UpOptions,
+  { timeline, clock, nodes }: Cluster,
+  { isJson, isDetached, isVerbose }: UpOptions,
   terminal: Terminal,
 ): void {
   const style = createStyle(terminal.hasColor);
@@ -144,10 +158,16 @@ function printEvents(
         ? `${JSON.stringify(event)}\n`
         : wrapColumns(renderEvent(event, style, clock), columns),
     );
-  for (const event of timeline.events) print(event);
+  // Whoever holds a node in a state is waiting for that state.
+  const isHeld = nodes.some(({ overrides }) => overrides.holdIn);
+  const hidesSteps = !(isJson || isDetached || isVerbose || isHeld);
+  for (const event of timeline.events) if (!(hidesSteps && isStartupStep(event))) print(event);
+  let isStarting = hidesSteps && nodes.length > 0 && !nodes.some(isServing);
   timeline.onEvent((event) => {
     // An open page creates an invoice every second, which would flood the output.
-    if (isJson || !event.kind.startsWith("invoice")) print(event);
+    if (!isJson && event.kind.startsWith("invoice")) return;
+    if (!(isStarting && isStartupStep(event))) print(event);
+    isStarting &&= !nodes.some(isServing);
   });
 }
 

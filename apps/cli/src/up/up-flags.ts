@@ -205,6 +205,7 @@ export const upFlags = {
     read: anyString,
   }),
   "no-web": toggle("Serve the API without the page. Lab commands still work."),
+  verbose: toggle("Also show the lessons, logs, chain and TTL, and every event of the start."),
   json: toggle("Print the output as one JSON object per line."),
   timeline: flag({
     placeholder: "FILE",

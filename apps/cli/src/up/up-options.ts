@@ -16,6 +16,7 @@ export interface UpOptions extends LabSettings {
   /** The flags as they were typed, for the background process of `--detach`. */
   readonly givenFlags: GivenFlags;
   readonly isJson: boolean;
+  readonly isVerbose: boolean;
   /** The file that the timeline is written to, as JSON lines. */
   readonly timelinePath: string | undefined;
 }
@@ -79,6 +80,7 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
       isDetached: values.detach,
       givenFlags,
       isJson: values.json,
+      isVerbose: values.verbose,
       timelinePath: timeline,
     };
   },
