@@ -1,8 +1,7 @@
 /** A cluster with a channel, through pauses, failovers and split brain. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Connection, Lab, LabNode, LabOptions } from "@leaderlab/lab";
-import { startLab } from "@leaderlab/lab";
+import { type Connection, type Lab, type LabNode, type LabOptions, startLab } from "@leaderlab/lab";
 import { addInvoice, callRest, readBalance } from "../harness/lab-app.ts";
 
 const startCluster = (options?: LabOptions) =>

@@ -4,8 +4,7 @@ import { dirname } from "node:path";
 import { describe, test } from "node:test";
 import { settle } from "@leaderlab/clock";
 import { getSeeds } from "@leaderlab/clock/testing";
-import type { Lab, LabOptions } from "@leaderlab/lab";
-import { startLab } from "@leaderlab/lab";
+import { type Lab, type LabOptions, startLab } from "@leaderlab/lab";
 import fc from "fast-check";
 import { arbitraryCall, type Call, trackChanges } from "./lab-commands.ts";
 

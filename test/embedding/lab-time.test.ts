@@ -2,8 +2,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { test } from "node:test";
 import { settle } from "@leaderlab/clock";
-import type { Lab, LabOptions } from "@leaderlab/lab";
-import { startLab } from "@leaderlab/lab";
+import { type Lab, type LabOptions, startLab } from "@leaderlab/lab";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 
 const dayMs = 86_400_000;

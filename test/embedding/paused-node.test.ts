@@ -3,8 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { createSeededRandom, type Random } from "@leaderlab/clock";
-import type { LabOptions } from "@leaderlab/lab";
-import { startLab } from "@leaderlab/lab";
+import { type LabOptions, startLab } from "@leaderlab/lab";
 import {
   awaitCondition,
   type Cluster,

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { type Clock, createRealClock, createScaledClock, type Duration } from "@leaderlab/clock";
 import { startEtcd } from "@leaderlab/etcd-server";
+import { namedScenario, scenarioCluster } from "@leaderlab/experiments";
 import { startLab } from "@leaderlab/lab";
 import {
   type Cluster,
@@ -248,9 +249,23 @@ test("a lab and a cluster take the same names, and the same old ones", async () 
     await cluster.inject({ kind: "reset", link: "lnd-1:etcd" });
     assert.equal(cluster.faults.length, 2);
   }
-  const postgres = await startMemoryCluster({ nodes: 1, db: "postgres" });
-  assert.equal(postgres.process("postgres").name, "postgres");
-  await postgres.stop();
+});
+
+test("a scenario's options can be overridden under either name", async () => {
+  const options = scenarioCluster({
+    ...(namedScenario("killed-leader") ?? assert.fail()),
+    database: "etcd",
+  });
+  for (const changes of [
+    { ttl: "30s", db: "postgres" },
+    { sessionTtlSeconds: 30, database: "postgres" },
+  ] as const) {
+    await using cluster = await startMemoryCluster({ ...options, ...changes });
+    assert.deepEqual(
+      [cluster.sessionTtlSeconds, cluster.process("postgres").name],
+      [30, "postgres"],
+    );
+  }
 });
 
 test("a cluster takes its TTL, its faults' delays and their limit as text", async () => {

@@ -1,5 +1,4 @@
-import type { LabOptions } from "@leaderlab/lab";
-import { startLab } from "@leaderlab/lab";
+import { type LabOptions, startLab } from "@leaderlab/lab";
 import { awaitEvent } from "@leaderlab/lnd-cluster";
 import { addInvoice, callRest } from "./lab-app.ts";
 

@@ -153,7 +153,6 @@ test("flags that conflict or are incomplete are refused by name", async () => {
     "mine --dir lab --api http://127.0.0.1:1": /pass only one of them/,
     "up --no-election": /requires --db postgres/,
     "up --db etcd --postgres dsn": /requires --db postgres/,
-    "up --peers lnd": /--peers/,
     "scenario run killed-leader --runtime memory --etcd http://a:1": /requires --runtime sockets/,
     "proxy --backend a=a:1 --etcd http://a:2,https://b:2": /all https, or all http/,
     "link --to a:1": /--listen and --to are required/,

@@ -49,7 +49,7 @@ export interface LaunchContext {
 const maxStartAttempts = 3;
 
 /** Starts a lab for a test or a command. If it rejects, it leaves nothing running. */
-export async function launchLab(
+export async function launchLabWith(
   options: LabOptions | undefined,
   context: LaunchContext,
 ): Promise<LaunchedLab> {

@@ -1,6 +1,6 @@
 import { createSystemRandom, requireRealNextTick } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { launchLab } from "./launch-lab.ts";
+import { launchLabWith } from "./launch-lab.ts";
 import { LabError, OptionError } from "./messages/lab-error.ts";
 import { spellOption } from "./messages/lab-message.ts";
 import { labDefaults } from "./options/lab-defaults.ts";
@@ -23,7 +23,7 @@ import type { Lab } from "./running/lab.ts";
 export async function startLab(options?: LabOptions): Promise<Lab> {
   requireRealNextTick();
   const warn = (message: string) => process.emitWarning(message, "leaderlab");
-  const lab = await launchLab(options, {
+  const lab = await launchLabWith(options, {
     defaults: labDefaults.test,
     clock: createRealClock(),
     random: createSystemRandom(),

@@ -81,7 +81,7 @@ function check(context: Context, original: Values, table: AnyTable): Values {
   for (const [name, entry] of Object.entries(table)) {
     if (entry === true) continue;
     // An error names the option as the caller wrote it.
-    const written = given.find((other) => getNewName(table[other]) === name) ?? name;
+    const written = given.find((each) => each === name || getNewName(table[each]) === name) ?? name;
     const label = `${context.functionName}: ${context.path}${written}`;
     const value = readOption(entry, renamed[name] ?? undefined, label);
     if (Object.is(value, renamed[name])) continue;
@@ -114,10 +114,11 @@ function replaceOldNames(
     const newName = getNewName(entry);
     const value = options[oldName] ?? undefined;
     if (newName === undefined || value === undefined) continue;
-    if ((options[newName] ?? value) !== value) {
+    const newValue = options[newName] ?? value;
+    if (newValue !== value && !(entry as Rule).newNameWins) {
       throw conflictingNames(functionName, `${path}${oldName}`, `${path}${newName}`);
     }
-    result = { ...result, [newName]: value };
+    result = { ...result, [newName]: newValue };
     delete result[oldName];
   }
   return result;

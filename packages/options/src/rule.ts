@@ -10,6 +10,8 @@ export interface Rule<Value = unknown> {
   readonly isOmittedByFalse?: boolean;
   /** The option that replaces this deprecated one. */
   readonly newName?: string;
+  /** Whether a value under `newName` overrides this one, instead of conflicting with it. */
+  readonly newNameWins?: boolean;
 }
 
 /** Returns the error for an argument of the wrong type. */

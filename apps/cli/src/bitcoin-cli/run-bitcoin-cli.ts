@@ -1,12 +1,13 @@
 import { runBitcoinCli } from "@leaderlab/bitcoind/cli";
 import { withTimeout } from "@leaderlab/clock";
-import type { LabInfo } from "@leaderlab/lab/folder";
 import {
   type BitcoindInfo,
   defaultBitcoind,
   LabFolderError,
+  type LabInfo,
   readRunningLab,
 } from "@leaderlab/lab/folder";
+import { spellFlag } from "@leaderlab/lab/messages";
 import { CommandError, toCommandError } from "../command-line/usage-error.ts";
 import { getApiUrl, LabApi } from "../lab/lab-api.ts";
 import { takeFlags } from "../lab/take-flags.ts";
@@ -72,7 +73,7 @@ function watchLab(dir: string): () => Promise<BitcoindInfo | string> {
   if (dir === "") throw new CommandError("expected --dir FOLDER, such as --dir .lab");
   return async () => {
     const lab = await readRunningLab(dir).catch((error: unknown) => {
-      if (error instanceof LabFolderError) return error.message;
+      if (error instanceof LabFolderError) return error.describe(spellFlag);
       throw error;
     });
     if (typeof lab === "string") return lab;

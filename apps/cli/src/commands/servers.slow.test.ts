@@ -264,6 +264,8 @@ test("a node's port that is in use is named with its own flag", async (t) => {
 test("a lab's errors name flags, whether they arise before or during its start", async () => {
   for (const [flags, message] of [
     ["--fence --nodes=1", /--fence needs --nodes 2 or more\n\nusage/i],
+    ["--channel=lnd:bob=100000", /--channel names bob; add it to --peers/],
+    ["--peers=lnd", /other than lnd, or use --nodes 0/],
     ["--no-election", /--no-election requires --db postgres/],
     ["--peer --lnd-flag=--lnddir=shared", /share their files.*use --dir\.\n$/],
   ] as const) {

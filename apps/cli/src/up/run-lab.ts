@@ -1,6 +1,6 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { electionPrefix, type LaunchedLab, LogFile, launchLab } from "@leaderlab/lab";
+import { electionPrefix, type LaunchedLab, LogFile, launchLabWith } from "@leaderlab/lab";
 import { spellFlag } from "@leaderlab/lab/messages";
 import {
   type Cluster,
@@ -48,7 +48,7 @@ export async function runLab(
   let lab: LaunchedLab | undefined;
   try {
     const context = { defaults, clock, random, spell: spellFlag, warn, isUnattended, interrupted };
-    lab = await launchLab(given, context);
+    lab = await launchLabWith(given, context);
     const { cluster } = lab;
     if (timelinePath !== undefined)
       recordTimeline(cluster.timeline, { path: timelinePath, clock, onProblem: warn });

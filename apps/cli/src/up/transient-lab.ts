@@ -1,4 +1,4 @@
-import { launchLab } from "@leaderlab/lab";
+import { launchLabWith } from "@leaderlab/lab";
 import { spellFlag } from "@leaderlab/lab/messages";
 import { labDefaults } from "@leaderlab/lab/options";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
@@ -15,7 +15,7 @@ export async function withTransientLab<T>(
 ): Promise<T> {
   const warn = (problem: string) => err(`leaderlab: ${escapeStrings(problem)}\n`);
   const context = { defaults: labDefaults.stored, clock, random, spell: spellFlag, warn };
-  const lab = await launchLab(
+  const lab = await launchLabWith(
     { dir, web: false },
     { ...context, isUnattended: false, isTransient: true },
   );

@@ -1,5 +1,5 @@
 import { rm } from "node:fs/promises";
-import { isSetByLab, launchLab } from "@leaderlab/lab";
+import { isSetByLab, launchLabWith } from "@leaderlab/lab";
 import { spellFlag } from "@leaderlab/lab/messages";
 import { labDefaults } from "@leaderlab/lab/options";
 import { killAllGroups, ProcessGroup, SpawnError } from "@leaderlab/lnd-cluster/processes";
@@ -84,7 +84,7 @@ async function runOnVersion(
     lndVersion: version,
     lndFlags: options.lndFlags.filter((flag) => !isSetByLab(flag)),
   };
-  const lab = await launchLab(labOptions, labContext).catch((error) => {
+  const lab = await launchLabWith(labOptions, labContext).catch((error) => {
     const { message } = toCommandError(error) as Error;
     const [reason] = /failed to load config.*/s.exec(message) ?? [];
     if (reason !== undefined) return reason;

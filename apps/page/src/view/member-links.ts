@@ -1,5 +1,9 @@
-import type { ClusterState, FaultSpec, MemberView } from "@leaderlab/lnd-cluster/state";
-import { findPartition } from "@leaderlab/lnd-cluster/state";
+import {
+  type ClusterState,
+  type FaultSpec,
+  findPartition,
+  type MemberView,
+} from "@leaderlab/lnd-cluster/state";
 
 /** A link between two etcd members, as displayed. */
 export interface MemberLink {

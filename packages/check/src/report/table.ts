@@ -8,8 +8,7 @@ import {
   type Survival,
   type TruthTable,
 } from "../model/check-report.ts";
-import type { Finding } from "../model/finding.ts";
-import { isSameFinding } from "../model/finding.ts";
+import { type Finding, isSameFinding } from "../model/finding.ts";
 import { formatPosition, slowestMs } from "../model/format.ts";
 import { quotesFinding, type Requirement } from "../model/requirement.ts";
 import { rulesById } from "../rules/rules-by-id.ts";

@@ -3,8 +3,7 @@ import { listMembers } from "../facts/route/members.ts";
 import type { ScenarioVerdict, Survival, SurvivalAnswer } from "../model/check-report.ts";
 import type { Requirement } from "../model/requirement.ts";
 import type { ResolvedLink, ResolvedRoute } from "../model/route/resolved-route.ts";
-import type { Violation } from "../rules/rule.ts";
-import { isError } from "../rules/rule.ts";
+import { isError, type Violation } from "../rules/rule.ts";
 
 /** A link, with the violations that the rules found in it and in its proxies. */
 export type JudgedLink = ResolvedLink & { readonly violations: readonly Violation[] };

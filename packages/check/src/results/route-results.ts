@@ -3,15 +3,18 @@ import { breakLink } from "../facts/route/create-link.ts";
 import type { Survival } from "../model/check-report.ts";
 import type { Linted } from "../model/file-kind.ts";
 import type { ResolvedLink } from "../model/route/resolved-route.ts";
-import type { RouteLink } from "../model/route/route.ts";
-import { linkRules } from "../model/route/route.ts";
+import { linkRules, type RouteLink } from "../model/route/route.ts";
 import { splitOwners } from "../model/subject.ts";
 import { isError } from "../rules/rule.ts";
 import { runRules } from "../rules/run-rules.ts";
 import { listLinkSubjects } from "../rules/subjects.ts";
 import { isUnjudged } from "../rules/to-finding.ts";
-import type { JudgedLink, JudgedRoute } from "./consequences.ts";
-import { findConsequence, limitSurvival } from "./consequences.ts";
+import {
+  findConsequence,
+  type JudgedLink,
+  type JudgedRoute,
+  limitSurvival,
+} from "./consequences.ts";
 
 type Claims = Required<Pick<Linted, "scenarios" | "survivals">>;
 

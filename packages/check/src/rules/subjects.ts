@@ -1,7 +1,10 @@
 import type { Facts } from "../facts/establish-facts.ts";
 import type { NodeFacts } from "../facts/nodes/node-facts.ts";
-import type { AdvisedCommands } from "../facts/probes/advised-commands.ts";
-import { adviseCommands, findQueriedNode } from "../facts/probes/advised-commands.ts";
+import {
+  type AdvisedCommands,
+  adviseCommands,
+  findQueriedNode,
+} from "../facts/probes/advised-commands.ts";
 import type { ProbeFacts } from "../facts/probes/probe-facts.ts";
 import type { ProbeResults } from "../facts/probes/probe-results.ts";
 import type { ComposeFacts } from "../facts/starts/compose-facts.ts";

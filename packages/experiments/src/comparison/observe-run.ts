@@ -1,9 +1,10 @@
-import type { TimelineEvent, WindowName } from "@leaderlab/lnd-cluster/state";
 import {
   type ClusterState,
   initialState,
   measureService,
   nextState,
+  type TimelineEvent,
+  type WindowName,
 } from "@leaderlab/lnd-cluster/state";
 import { listCalls } from "./list-calls.ts";
 

@@ -1,5 +1,4 @@
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
-import { eventWords, TimelineFileError } from "@leaderlab/lnd-cluster/state";
+import { eventWords, type TimelineEvent, TimelineFileError } from "@leaderlab/lnd-cluster/state";
 import { isSecretName, maskSecrets } from "@leaderlab/secrets";
 import * as z from "zod";
 import type { Comparison } from "./compare-runs.ts";

@@ -3,10 +3,8 @@ import { rmSync } from "node:fs";
 import { connect, createServer, type Server } from "node:net";
 import { join } from "node:path";
 import { withSocketAddress } from "@leaderlab/files/system";
-import type { AppliedToxic, Undo } from "@leaderlab/lnd-cluster/faults";
-import { isLinkMeant } from "@leaderlab/lnd-cluster/faults";
-import type { Address } from "@leaderlab/lnd-cluster/runtime";
-import { Link } from "@leaderlab/lnd-cluster/runtime";
+import { type AppliedToxic, isLinkMeant, type Undo } from "@leaderlab/lnd-cluster/faults";
+import { type Address, Link } from "@leaderlab/lnd-cluster/runtime";
 import { loopback, type RealDeps } from "./real-deps.ts";
 
 /** A member's end of the peer links. */

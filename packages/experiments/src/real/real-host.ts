@@ -2,13 +2,15 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createHostClock, type HostClock } from "@leaderlab/clock";
 import { NodeStateError } from "@leaderlab/lnd-cluster";
-import type {
-  Host,
-  LinkRegistry,
-  NodeProcess,
-  StartNodeOptions,
+import {
+  DiskHost,
+  type Host,
+  HostLinks,
+  type LinkRegistry,
+  type NodeProcess,
+  nodeFolder,
+  type StartNodeOptions,
 } from "@leaderlab/lnd-cluster/runtime";
-import { DiskHost, HostLinks, nodeFolder } from "@leaderlab/lnd-cluster/runtime";
 import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-sim";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import { loopback, type RealDeps } from "./real-deps.ts";

@@ -2,8 +2,12 @@ import { chmodSync, chownSync, existsSync, mkdirSync, rmSync, writeFileSync } fr
 import { join } from "node:path";
 import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
 import { FaultError, type Undo } from "@leaderlab/lnd-cluster/faults";
-import type { LinkRegistry, ManagedPostgres, Relay } from "@leaderlab/lnd-cluster/runtime";
-import { Link } from "@leaderlab/lnd-cluster/runtime";
+import {
+  Link,
+  type LinkRegistry,
+  type ManagedPostgres,
+  type Relay,
+} from "@leaderlab/lnd-cluster/runtime";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import type { PostgresPrograms } from "./find-programs.ts";
 import { type Environment, type LaunchOptions, type Program, toFailure } from "./launcher.ts";

@@ -1,26 +1,23 @@
 import type { Clock } from "@leaderlab/clock";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
-import type { AppliedToxic, Undo } from "@leaderlab/lnd-cluster/faults";
-import { isPeerLink } from "@leaderlab/lnd-cluster/faults";
-import type {
-  ClientOptions,
-  ClosableEtcdClient,
-  ClusterRuntime,
-  EtcdAdminClient,
-  Host,
-  ManagedEtcd,
-  ManagedPostgres,
-  MembersOptions,
-  ResolvedHostOptions,
-  RuntimeProxy,
-  RuntimeProxyOptions,
-} from "@leaderlab/lnd-cluster/runtime";
+import { type AppliedToxic, isPeerLink, type Undo } from "@leaderlab/lnd-cluster/faults";
 import {
+  type ClientOptions,
+  type ClosableEtcdClient,
+  type ClusterRuntime,
   createGrpcAdminClient,
   describePeerLinks,
+  type EtcdAdminClient,
+  type Host,
   LinkRegistry,
+  type ManagedEtcd,
+  type ManagedPostgres,
+  type MembersOptions,
   PendingWork,
+  type ResolvedHostOptions,
+  type RuntimeProxy,
+  type RuntimeProxyOptions,
   requirePeerLink,
   type SocketsProxy,
   SocketsTime,

@@ -1,8 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "@leaderlab/lnd-cluster";
-import type { Cluster } from "@leaderlab/lnd-cluster/memory";
-import { EtcdPrograms } from "@leaderlab/lnd-cluster/memory";
+import { type Cluster, EtcdPrograms } from "@leaderlab/lnd-cluster/memory";
 import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import type { ScenarioRun } from "./scenario-run.ts";
 import { filterEvents, runUntil, withoutLnd } from "./testing/run-until.ts";

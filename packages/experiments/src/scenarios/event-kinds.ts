@@ -1,6 +1,5 @@
 import { adminActionSchema, nodeCallSchema } from "@leaderlab/lnd-cluster/memory";
-import type { EventBody } from "@leaderlab/lnd-cluster/state";
-import { invariantNames, windowNames } from "@leaderlab/lnd-cluster/state";
+import { type EventBody, invariantNames, windowNames } from "@leaderlab/lnd-cluster/state";
 import type { WalletState } from "@leaderlab/lnd-sim";
 import { nearest } from "@leaderlab/options";
 import { statusCodes } from "@leaderlab/rpc";

@@ -1,5 +1,4 @@
-import type { RuntimeKind } from "@leaderlab/lnd-cluster/faults";
-import { faultKind, parseLinkName } from "@leaderlab/lnd-cluster/faults";
+import { faultKind, parseLinkName, type RuntimeKind } from "@leaderlab/lnd-cluster/faults";
 import { parseEtcdFlags } from "@leaderlab/lnd-cluster/memory";
 import { isClient, processVerbs } from "./find-mistakes.ts";
 import type { Scenario, ScenarioStep } from "./scenario.ts";

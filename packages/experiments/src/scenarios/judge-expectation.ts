@@ -1,7 +1,12 @@
 import { formatSeconds, parseDuration } from "@leaderlab/clock";
 import { resolveFaultAlias } from "@leaderlab/lnd-cluster/faults";
-import type { ClosedWindow, TimelineEvent } from "@leaderlab/lnd-cluster/state";
-import { initialState, measureService, nextState } from "@leaderlab/lnd-cluster/state";
+import {
+  type ClosedWindow,
+  initialState,
+  measureService,
+  nextState,
+  type TimelineEvent,
+} from "@leaderlab/lnd-cluster/state";
 import { describeUnknownKind } from "./event-kinds.ts";
 import type { EventPattern, Expectation } from "./scenario.ts";
 import { explainUnmatchable } from "./vacuous-expectation.ts";

@@ -1,9 +1,11 @@
-import type { ActiveFault } from "@leaderlab/lnd-cluster/faults";
-import { describeFault } from "@leaderlab/lnd-cluster/faults";
-import type { Cluster } from "@leaderlab/lnd-cluster/memory";
-import { countChecks } from "@leaderlab/lnd-cluster/memory";
-import type { InvariantChecks, TimelineEvent } from "@leaderlab/lnd-cluster/state";
-import { decideVerdict, type RunVerdict } from "@leaderlab/lnd-cluster/state";
+import { type ActiveFault, describeFault } from "@leaderlab/lnd-cluster/faults";
+import { type Cluster, countChecks } from "@leaderlab/lnd-cluster/memory";
+import {
+  decideVerdict,
+  type InvariantChecks,
+  type RunVerdict,
+  type TimelineEvent,
+} from "@leaderlab/lnd-cluster/state";
 import { type ExpectationResult, isUpperBound, judgeInvariants } from "./judge-expectation.ts";
 import type { Expectation, Scenario } from "./scenario.ts";
 

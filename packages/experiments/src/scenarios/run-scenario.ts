@@ -1,15 +1,15 @@
 import { formatSeconds, parseDuration } from "@leaderlab/clock";
 import type { ActiveFault, FaultSpec } from "@leaderlab/lnd-cluster/faults";
-import type { Cluster, CommonClusterOptions } from "@leaderlab/lnd-cluster/memory";
 import {
+  type Cluster,
+  type CommonClusterOptions,
   EtcdPrograms,
   findLeader,
   NodeCalls,
   toNodeName,
   withLeaderName,
 } from "@leaderlab/lnd-cluster/memory";
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
-import { awaitEvent } from "@leaderlab/lnd-cluster/state";
+import { awaitEvent, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { clusterName, createChainNetwork } from "@leaderlab/lnd-sim";
 import { explainAdminNoOp, explainNoOp } from "./explain-no-op.ts";
 import { describePattern, judgeExpectations, matches, walletStates } from "./judge-expectation.ts";

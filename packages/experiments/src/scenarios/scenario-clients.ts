@@ -1,9 +1,10 @@
 import { parseDuration } from "@leaderlab/clock";
-import type { Cluster, StatePredicate } from "@leaderlab/lnd-cluster/memory";
 import {
+  type Cluster,
   type InvoiceWorkload,
   type InvoiceWorkloadParts,
   type ReadinessProbes,
+  type StatePredicate,
   startInvoiceWorkload,
   startLivenessProbes,
   startReadinessProbes,

@@ -1,7 +1,11 @@
-import type { Cluster } from "@leaderlab/lnd-cluster/memory";
-import { callNode, NodeStateError, networkOf, watchLedger } from "@leaderlab/lnd-cluster/memory";
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
-import { awaitEvent } from "@leaderlab/lnd-cluster/state";
+import {
+  type Cluster,
+  callNode,
+  NodeStateError,
+  networkOf,
+  watchLedger,
+} from "@leaderlab/lnd-cluster/memory";
+import { awaitEvent, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { type CallableNode, clusterName, type LabNetwork } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { ParsedScenario, ScenarioStep } from "./scenario.ts";

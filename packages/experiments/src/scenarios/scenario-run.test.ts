@@ -2,8 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { startDryRuns } from "@leaderlab/lnd-cluster";
-import type { Cluster, ClusterNode } from "@leaderlab/lnd-cluster/memory";
 import {
+  type Cluster,
+  type ClusterNode,
   startInvoiceWorkload,
   startLivenessProbes,
   startMemoryCluster,

@@ -1,11 +1,12 @@
 import type { ActiveFault } from "@leaderlab/lnd-cluster/faults";
-import type { Cluster, TraceRecord } from "@leaderlab/lnd-cluster/memory";
 import {
+  type Cluster,
   EtcdPrograms,
   type EtcdSample,
   NodeCalls,
   sampleEtcd,
   startMemoryClusterWith,
+  type TraceRecord,
   Tracer,
 } from "@leaderlab/lnd-cluster/memory";
 import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";

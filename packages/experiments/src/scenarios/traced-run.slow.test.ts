@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TraceRecord } from "@leaderlab/lnd-cluster/memory";
-import { Tracer } from "@leaderlab/lnd-cluster/memory";
+import { type TraceRecord, Tracer } from "@leaderlab/lnd-cluster/memory";
 import type { Scenario } from "./scenario.ts";
 import { ScenarioRun, type ScenarioRunOptions } from "./scenario-run.ts";
 

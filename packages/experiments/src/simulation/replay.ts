@@ -1,5 +1,5 @@
-import type { RunVerdict } from "@leaderlab/lnd-cluster/state";
 import {
+  type RunVerdict,
   simulationRevision,
   TimelineFileError,
   type TimelineReading,

@@ -1,8 +1,6 @@
 import type { Timer } from "@leaderlab/clock";
-import type { ActiveFault, FaultSpec } from "@leaderlab/lnd-cluster/faults";
-import { FaultError } from "@leaderlab/lnd-cluster/faults";
-import type { Cluster } from "@leaderlab/lnd-cluster/memory";
-import { type ClusterNode, NodeStateError } from "@leaderlab/lnd-cluster/memory";
+import { type ActiveFault, FaultError, type FaultSpec } from "@leaderlab/lnd-cluster/faults";
+import { type Cluster, type ClusterNode, NodeStateError } from "@leaderlab/lnd-cluster/memory";
 import { ListenError } from "@leaderlab/lnd-sim";
 import { leaderPlaceholder, type ScheduledFault } from "./scheduled-fault.ts";
 

@@ -1,22 +1,24 @@
-import type { Cluster, PlantedBug } from "@leaderlab/lnd-cluster/memory";
 import {
+  type Cluster,
   countChecks,
+  type PlantedBug,
   startInTurn,
   startInvoiceWorkload,
   startMemoryClusterWith,
 } from "@leaderlab/lnd-cluster/memory";
-import type { InvariantChecks, InvariantName, TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import {
   decideVerdict,
+  type InvariantChecks,
+  type InvariantName,
   type RunVerdict,
+  type TimelineEvent,
   timelineEventLine,
   type WindowName,
   windowNames,
 } from "@leaderlab/lnd-cluster/state";
 import { createSha256 } from "@leaderlab/lnd-sim/crypto";
 import { predictionFlags } from "@leaderlab/lnd-timing";
-import type { OptionTable } from "@leaderlab/options";
-import { checkOptions, is, type WithDurations } from "@leaderlab/options";
+import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderlab/options";
 import { findMissingEvidence, type SimulationEvidence } from "./judge-simulation.ts";
 import { runSchedule, supervise } from "./run-schedule.ts";
 import type { ScheduledFault } from "./scheduled-fault.ts";
@@ -123,7 +125,7 @@ export async function simulate(
       seed,
       nodes,
       ttl: ttlSeconds,
-      flags: predictionFlags,
+      lndFlags: predictionFlags,
       abridgesStartup: true,
       startsNodes: false,
       canCreateNode: (index) => {

@@ -1,5 +1,4 @@
-import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
-import { type Harm, HarmMeter } from "@leaderlab/lnd-cluster/state";
+import { type Harm, HarmMeter, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import {
   defaultProbe,
   defaultTakeover,

@@ -176,7 +176,7 @@ export class LabManager {
     try {
       this.#nodes.deps.layout.resolve(changed);
     } catch (error) {
-      throw error instanceof OptionError ? invalid(error.message) : error;
+      throw error instanceof OptionError ? invalid(error.describe) : error;
     }
     return changed;
   }

@@ -12,7 +12,6 @@ import {
   type ServerProcess,
   selectsLink,
 } from "@leaderlab/lnd-cluster";
-import { isPartition } from "@leaderlab/lnd-cluster/state";
 
 /** Returns why no node can become a reachable leader, or undefined if one still may. */
 export function findLeaderObstacle(cluster: Cluster): string | undefined {
@@ -74,10 +73,13 @@ function findEtcdObstacle(cluster: Cluster, node: ClusterNode): string | undefin
   return `etcd has no quorum (start or resume ${absent.map(({ name }) => name).join(", ")})`;
 }
 
+/** This is narrower than `isPartition`, because programs rely on a call outwaiting a `reset`. */
 function findPartition({ faults }: Cluster, from: string, to: string): string | undefined {
   const isCut = faults.some(
     ({ spec, remainingMs }) =>
-      isPartition(spec) && remainingMs === undefined && selectsLink(spec.link, { from, to }),
+      spec.kind === "blackhole" &&
+      remainingMs === undefined &&
+      selectsLink(spec.link, { from, to }),
   );
   return isCut ? `the link ${from}:${to} is partitioned (heal it)` : undefined;
 }

@@ -1,5 +1,4 @@
-import type { ChannelOrder } from "@leaderlab/lnd-sim";
-import { CounterpartyError } from "@leaderlab/lnd-sim";
+import { type ChannelOrder, CounterpartyError } from "@leaderlab/lnd-sim";
 import { OptionError } from "../messages/lab-error.ts";
 import { isLive } from "../nodes/close-channels.ts";
 import type { LabManager } from "../nodes/lab-manager.ts";

@@ -1,6 +1,5 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import type { KeyValueStore } from "@leaderlab/lnd-sim";
-import { nodeOptionTable } from "@leaderlab/lnd-sim";
+import { type KeyValueStore, nodeOptionTable } from "@leaderlab/lnd-sim";
 import { trafficContracts } from "@leaderlab/lnd-timing";
 import {
   is,
@@ -123,10 +122,10 @@ export const clusterOptionTable: OptionTable<AllClusterOptions> = {
   etcdMembers: is.number,
   etcdFlags: is.list(is.string, '["--auth-token-ttl=3"]'),
   db: is.oneOf(["etcd", "postgres"]),
-  database: is.renamedTo("db"),
+  database: is.renamedTo("db", { newNameWins: true }),
   fence: is.boolean,
   ttl: wholeSeconds,
-  sessionTtlSeconds: is.renamedTo("ttl"),
+  sessionTtlSeconds: is.renamedTo("ttl", { newNameWins: true }),
   electionPrefix: is.string,
   namespace: is.string,
   lightning: is.objectWith("a network from createLightningNetwork()", "join"),

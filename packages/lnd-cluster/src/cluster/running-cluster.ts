@@ -1,6 +1,5 @@
 import type { Clock, Duration } from "@leaderlab/clock";
-import type { Counterparty, LightningNetwork } from "@leaderlab/lnd-sim";
-import { clusterName } from "@leaderlab/lnd-sim";
+import { type Counterparty, clusterName, type LightningNetwork } from "@leaderlab/lnd-sim";
 import { is, type WithDurations, wrongType } from "@leaderlab/options";
 import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import { createFaultBoard, type FaultBoard } from "../faults/fault-board.ts";

@@ -272,14 +272,14 @@ function createNetwork(
 
 /** Returns the options for a peer, which has its own database and none of the cluster's flags. */
 function peerOptions(
-  { history = false, version }: CommonClusterOptions,
+  { history = false, lndVersion }: CommonClusterOptions,
   { flags = [], host }: PeerSettings,
 ): CommonClusterOptions {
   const store = createMemoryStore();
   return {
     history,
-    flags,
-    ...(version && { version }),
+    lndFlags: flags,
+    ...(lndVersion && { lndVersion }),
     hosts: () => ({ openDatabase: () => store, hasIdleEtcdLink: true, ...host }),
   };
 }

@@ -5,8 +5,14 @@ import * as z from "zod";
 import { createFaultBoard } from "./fault-board.ts";
 import { fieldsOfFault } from "./fault-fields.ts";
 import type { AppliedToxic, FaultTargets, RpcFault, Undo } from "./fault-kind.ts";
-import type { FaultSpec } from "./fault-table.ts";
-import { describeFault, faultKind, faultKinds, faultNames, faultSchema } from "./fault-table.ts";
+import {
+  describeFault,
+  type FaultSpec,
+  faultKind,
+  faultKinds,
+  faultNames,
+  faultSchema,
+} from "./fault-table.ts";
 import { isLinkMeant, isPeerLink, parseLinkName } from "./link-name.ts";
 import { parseFaultSpec } from "./parse-fault.ts";
 import { type LinkChunk, strictest } from "./toxic.ts";

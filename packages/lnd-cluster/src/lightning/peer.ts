@@ -15,8 +15,7 @@ import {
   startLndNodeUntil,
   type WalletState,
 } from "@leaderlab/lnd-sim";
-import type { OptionTable } from "@leaderlab/options";
-import { checkOptions } from "@leaderlab/options";
+import { checkOptions, type OptionTable } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { joinHostPort, toConnectAddress } from "../runtimes/listen-address.ts";

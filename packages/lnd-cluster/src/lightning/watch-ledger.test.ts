@@ -1,8 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import type { Channel, LedgerEvent } from "@leaderlab/ledger";
-import { type AttemptChange, Ledger } from "@leaderlab/ledger";
+import { type AttemptChange, type Channel, Ledger, type LedgerEvent } from "@leaderlab/ledger";
 import { createTimeline } from "../timeline/timeline.ts";
 import { watchLedger } from "./watch-ledger.ts";
 

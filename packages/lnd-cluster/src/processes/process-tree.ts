@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync } from "node:fs";
-import type { Clock } from "@leaderlab/clock";
-import { poll } from "@leaderlab/clock";
+import { type Clock, poll } from "@leaderlab/clock";
 
 const reapTimeoutMs = 3000;
 const pollIntervalMs = 20;

@@ -1,7 +1,12 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import type { Clock, Random } from "@leaderlab/clock";
-import { createSeededRandom, createSystemRandom, requireRealNextTick } from "@leaderlab/clock";
+import {
+  type Clock,
+  createSeededRandom,
+  createSystemRandom,
+  type Random,
+  requireRealNextTick,
+} from "@leaderlab/clock";
 import {
   createChainNetwork,
   createLightningNetwork,
@@ -20,10 +25,8 @@ import {
   walletStates,
 } from "@leaderlab/lnd-node";
 import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
-import type { OptionTable } from "@leaderlab/options";
-import { checkOptions, is } from "@leaderlab/options";
-import type { HistoryLimits } from "@leaderlab/rpc";
-import { toGrpcHost } from "@leaderlab/rpc";
+import { checkOptions, is, type OptionTable } from "@leaderlab/options";
+import { type HistoryLimits, toGrpcHost } from "@leaderlab/rpc";
 import { createCallRecorder } from "./call-recorder.ts";
 import { clusterName } from "./cluster-name.ts";
 import type { Counterparty } from "./counterparty/counterparty.ts";

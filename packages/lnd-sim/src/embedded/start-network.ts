@@ -1,7 +1,6 @@
 import { requireRealNextTick } from "@leaderlab/clock";
 import { createChainNetwork, type FailureReason } from "@leaderlab/lnd-lightning";
-import type { OptionTable } from "@leaderlab/options";
-import { checkOptions, is, outOfRange, type Rule } from "@leaderlab/options";
+import { checkOptions, is, type OptionTable, outOfRange, type Rule } from "@leaderlab/options";
 import { parseChannelOrder } from "./channel-notation.ts";
 import type { Counterparty } from "./counterparty/counterparty.ts";
 import { failNextPayment } from "./counterparty/create-counterparty.ts";

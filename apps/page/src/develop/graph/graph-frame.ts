@@ -1,5 +1,4 @@
-import type { NodeView } from "../network-view.ts";
-import { abbreviate } from "../network-view.ts";
+import { abbreviate, type NodeView } from "../network-view.ts";
 import type { Point, Rect } from "./geometry.ts";
 
 /** The fixed parts of the graph. They depend on the window, and never on the peers or channels. */

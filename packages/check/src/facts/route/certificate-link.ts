@@ -5,8 +5,15 @@ import type { Surroundings } from "../../model/route/surroundings.ts";
 import { coversHost, isInOtherNamespace, matchesHost, readDnsNames } from "./certificate-names.ts";
 import { brokenLink, type Defect, soundLink, unknownLink } from "./create-link.ts";
 import { describeAssumedWrite, type FileOrigin, findFileOrigin } from "./file-origin.ts";
-import type { Member } from "./members.ts";
-import { expandPath, findOutlier, getEntry, getValue, isEnabled, locateOption } from "./members.ts";
+import {
+  expandPath,
+  findOutlier,
+  getEntry,
+  getValue,
+  isEnabled,
+  locateOption,
+  type Member,
+} from "./members.ts";
 
 /** A member's certificate and key. */
 interface KeyPair {

@@ -9,7 +9,6 @@ import { matchesHost } from "./certificate-names.ts";
 import { brokenLink, type Defect, soundLink, supplyOption, unknownLink } from "./create-link.ts";
 import { type Dialed, dialServer } from "./dial-server.ts";
 import { explainMissingFile, listMountedDnsNames } from "./file-origin.ts";
-import type { Member } from "./members.ts";
 import {
   doubtMissingOption,
   explainUndefinedVariable,
@@ -18,6 +17,7 @@ import {
   getValue,
   isEnabled,
   locateOption,
+  type Member,
   quoteValue,
 } from "./members.ts";
 import { getEtcdOption, listClientUrls } from "./servers.ts";

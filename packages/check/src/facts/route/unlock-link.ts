@@ -3,7 +3,6 @@ import type { Program, Surroundings } from "../../model/route/surroundings.ts";
 import { getParent } from "../../model/subject.ts";
 import { brokenLink, type Defect, soundLink, supplyOption, unknownLink } from "./create-link.ts";
 import { describeAssumedWrite, explainMissingFile, findFileOrigin } from "./file-origin.ts";
-import type { Member } from "./members.ts";
 import {
   doubtMissingOption,
   expandPath,
@@ -13,6 +12,7 @@ import {
   isEnabled,
   locateFile,
   locateOption,
+  type Member,
   quoteValue,
 } from "./members.ts";
 import {

@@ -1,11 +1,9 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import type { Clock, Random } from "@leaderlab/clock";
-import { createRealClock, createSystemRandom } from "@leaderlab/clock";
+import { type Clock, createRealClock, createSystemRandom, type Random } from "@leaderlab/clock";
 import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderlab/options";
-import type { HeldState } from "../../model/check-report.ts";
-import { heldStates } from "../../model/check-report.ts";
+import { type HeldState, heldStates } from "../../model/check-report.ts";
 import type { HeldNode, HeldNodeSlot, HeldPorts } from "./held-node.ts";
 import { createSlot } from "./held-node-ports.ts";
 import { holdState } from "./hold-state.ts";

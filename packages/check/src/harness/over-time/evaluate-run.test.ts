@@ -114,11 +114,11 @@ test("each scenario does what its description says, for as long as it says", asy
         ["stop", "kill", "pause", "resume"].map((verb) => [verb, noting(`${verb} ${name}`)]),
       ),
     }));
-    const inject = async ({ link }: { link: string }) =>
+    const fault = async ({ link }: { link: string }) =>
       steps.push(`cut ${link}`) && { undo: noting("undo") };
     const cluster = {
       nodes: [leader, other],
-      inject,
+      fault,
       etcd: { stop: noting("stop etcd"), start: noting("start etcd") },
     };
     const lab = {

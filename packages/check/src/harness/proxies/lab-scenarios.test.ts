@@ -6,6 +6,7 @@ import type { AddressInfo, Socket } from "node:net";
 import { type TestContext, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
+import { findFreePort } from "@leaderlab/rpc/ports";
 import { listenOn } from "../lab/silent-port.ts";
 import { ConcurrencyLimit } from "../run/concurrency-limit.ts";
 import { type LabScenarioName, labScenarios } from "./lab-scenarios.ts";
@@ -117,7 +118,11 @@ test("a request through a proxy shows a leader, a follower, an error or a hang",
   assert.equal(await answerAt("/large"), "error 0 the response is longer than 1 MiB");
   assert.equal((await requestGetInfo("grpc", endpoint, clock)).kind, "error");
   assert.equal(await detectTls(endpoint, clock, 1), false);
-  assert.equal(await detectTls(endpoint, clock, 0), true, "without an answer, TLS is assumed");
+  assert.equal(
+    await detectTls({ ...endpoint, port: await findFreePort() }, clock, 0),
+    true,
+    "without an answer, TLS is assumed",
+  );
   assert.equal(await listens(endpoint.host, endpoint.port), true);
   const hanging = answerAt("/silent");
   await once(server, "request");

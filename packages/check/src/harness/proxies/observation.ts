@@ -1,5 +1,4 @@
-import type { Clock } from "@leaderlab/clock";
-import { poll } from "@leaderlab/clock";
+import { type Clock, poll } from "@leaderlab/clock";
 import type { ProxyEndpoints } from "./proxy-endpoints.ts";
 import { type Protocol, type RequestResult, requestGetInfo } from "./requests.ts";
 import { type OpenStream, openStreams } from "./streams.ts";

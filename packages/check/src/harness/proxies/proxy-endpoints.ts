@@ -1,7 +1,6 @@
 import { connect as connectTcp } from "node:net";
 import { connect as connectTls } from "node:tls";
-import type { Clock } from "@leaderlab/clock";
-import { poll } from "@leaderlab/clock";
+import { type Clock, poll } from "@leaderlab/clock";
 import { noCaContext } from "./no-ca-context.ts";
 
 /** An address at which clients reach lnd through a proxy. */

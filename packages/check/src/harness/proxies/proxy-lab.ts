@@ -63,7 +63,7 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
     nodes: places.length,
     ttl: labTimings.ttlSeconds,
     hosts: (index) => ({ listen: getListenAddress(places, index) }),
-    flags: (index) => [
+    lndFlags: (index) => [
       "--no-macaroons",
       `--alias=lnd-${index + 1}`,
       `--tlsextraip=${places[index]?.host}`,

@@ -1,5 +1,4 @@
-import type { AdvisedCommands } from "../../facts/probes/advised-commands.ts";
-import { adviseCommands } from "../../facts/probes/advised-commands.ts";
+import { type AdvisedCommands, adviseCommands } from "../../facts/probes/advised-commands.ts";
 import type { CheckRule } from "../rule.ts";
 
 const advise = ({ ready }: AdvisedCommands) =>

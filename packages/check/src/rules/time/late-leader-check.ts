@@ -8,10 +8,12 @@ import {
   worstCaseOf,
 } from "@leaderlab/lnd-timing";
 import type { ElectionFacts } from "../../facts/nodes/node-facts.ts";
-import type { ConfEntry, LndSettings } from "../../model/deployment/lnd-settings.ts";
-import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
-import type { CheckRule, RuleMatch } from "../rule.ts";
-import { atOption } from "../rule.ts";
+import {
+  type ConfEntry,
+  findLastEntry,
+  type LndSettings,
+} from "../../model/deployment/lnd-settings.ts";
+import { atOption, type CheckRule, type RuleMatch } from "../rule.ts";
 
 /** TIME001: a leader has to notice that it has lost etcd before its lease expires. */
 export const lateLeaderCheck: CheckRule = {

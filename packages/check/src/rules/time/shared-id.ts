@@ -3,8 +3,7 @@ import { findRepeatedIds, findReplicatedId } from "../../facts/nodes/shared-ids.
 import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import { isSamePosition } from "../../model/finding.ts";
 import type { SharedId } from "../../model/route/resolved-route.ts";
-import type { CheckRule, RuleMatch } from "../rule.ts";
-import { atOption } from "../rule.ts";
+import { atOption, type CheckRule, type RuleMatch } from "../rule.ts";
 
 /** TIME002: a node recognizes its own leadership by its `cluster.id`. */
 export const sharedId: CheckRule = {

@@ -18,8 +18,9 @@ export const handleError: ErrorRequestHandler = (error, _request, response, _nex
 };
 
 /** The commands print these messages, so options are spelled as flags. */
-function describeError({ cause, message }: Error): string {
-  return cause instanceof LabError ? visibleLines(cause.describe(spellFlag)).join("\n") : message;
+function describeError(error: Error): string {
+  const source = [error, error.cause].find((each) => each instanceof LabError);
+  return source ? visibleLines(source.describe(spellFlag)).join("\n") : error.message;
 }
 
 const counterpartyStatuses = { invalid: 400, notFound: 404, conflict: 409 };

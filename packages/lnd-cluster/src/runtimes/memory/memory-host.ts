@@ -1,12 +1,12 @@
 import { type Clock, createHostClock, type HostClock, type Random } from "@leaderlab/clock";
 import { DialBackoff } from "@leaderlab/election";
-import type { KeyValueStore } from "@leaderlab/lnd-sim";
 import {
   createFakeEnvironment,
   createMemoryFiles,
   type EtcdConnection,
   type Files,
   type HostEnvironment,
+  type KeyValueStore,
   type LndConfig,
   loadLndConfig,
   quickKey,

@@ -1,8 +1,11 @@
 import type { DeployedProxy, Host } from "../../../model/deployment/host.ts";
 import { hasPlaceholder } from "../../../model/deployment/launch.ts";
 import { lndPools } from "../../../model/deployment/lnd-pools.ts";
-import type { PooledServer, ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
-import { isGrpcPort } from "../../../model/deployment/proxied-pool.ts";
+import {
+  isGrpcPort,
+  type PooledServer,
+  type ProxiedPool,
+} from "../../../model/deployment/proxied-pool.ts";
 import { lookUpInCompose } from "./compose-dns.ts";
 import { lookUpInKubernetes } from "./kubernetes-dns.ts";
 import { isPeerPort } from "./peer-checks.ts";

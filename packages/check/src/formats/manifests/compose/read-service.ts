@@ -25,8 +25,8 @@ import { readBuiltProcess } from "./read-build.ts";
 import { type ContainerCommand, readContainerCommand } from "./read-command-field.ts";
 import { isDisabled, readHealthcheck, unknownFields } from "./read-healthcheck.ts";
 import { readServiceNode } from "./read-service-node.ts";
-import type { MountContext } from "./service-facts.ts";
 import {
+  type MountContext,
   mountsUnreadSettings,
   readServiceMounts,
   readVariables,

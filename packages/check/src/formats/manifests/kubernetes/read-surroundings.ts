@@ -1,13 +1,18 @@
-import type { YamlNode } from "../../../model/files/yaml-node.ts";
-import { booleanAt, itemsAt, nodeAt, textAt } from "../../../model/files/yaml-node.ts";
-import type {
-  DeclaredSecret,
-  KubeletCommand,
-  NamedService,
-  Program,
-  Surroundings,
+import {
+  booleanAt,
+  itemsAt,
+  nodeAt,
+  textAt,
+  type YamlNode,
+} from "../../../model/files/yaml-node.ts";
+import {
+  type DeclaredSecret,
+  type KubeletCommand,
+  type NamedService,
+  type Program,
+  readProgramText,
+  type Surroundings,
 } from "../../../model/route/surroundings.ts";
-import { readProgramText } from "../../../model/route/surroundings.ts";
 import type { FindConfig } from "./config-objects.ts";
 import { expandReferences, resolveEnv, resolveMounts } from "./container-environment.ts";
 import { readContainerCommand, readImage } from "./container-facts.ts";

@@ -18,8 +18,7 @@ import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
 import { hasLine } from "../../../model/files/has-line.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import type { Notice } from "../../../model/finding.ts";
-import type { UnitEnvironment } from "./unit-commands.ts";
-import { readUnitCommand, readUnitEnvironment } from "./unit-commands.ts";
+import { readUnitCommand, readUnitEnvironment, type UnitEnvironment } from "./unit-commands.ts";
 import {
   findUnmodelledSettings,
   readUnitSettings,
