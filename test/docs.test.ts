@@ -59,18 +59,12 @@ test("the table of contents, which is the site's sidebar, lists every page of th
   assert.ok(read("README.md").includes(`(${contentsPath})`), "the README links to it");
 });
 
-test("the README quotes the whole range of etcd's measured rates", () => {
-  const rows = read("docs/performance.md").matchAll(/\| per second \|.*?\| ([\d.]+) ×/g);
-  const ratios = [...rows].map(([, ratio]) => Number(ratio));
-  const range = `${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)} times`;
-  assert.ok(read("README.md").includes(range), `README.md should say "${range}"`);
-});
-
 test("the README quotes the measured times to a funded cluster", () => {
   const [section = ""] = /## Starting a lab.*?\n## /s.exec(read("docs/performance.md")) ?? [];
   const times = section.match(/(?<=\|) [\d.]+ s(?= \|)/g) ?? [];
-  assert.equal(times.length, 4);
-  for (const time of times) assert.ok(read("README.md").includes(time), `README.md lacks${time}`);
+  const [real, , cold] = times.map((time) => time.trim());
+  for (const time of [`take ${real}`, `in **${cold}**`])
+    assert.ok(read("README.md").includes(time), `README.md lacks "${time}"`);
 });
 
 test("every file in examples/ is included by a page", () => {

@@ -10,6 +10,7 @@ import { RunningLab } from "../harness/running-lab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { medianCpuMs, runCommand } from "./command-cpu.ts";
 import { measureFirstQuestion } from "./first-question.ts";
+import { measuredWith } from "./measured-with.ts";
 import { measureStoredLab, type ResultRow } from "./stored-lab-speed.ts";
 import { measureTimeToAdvice } from "./time-to-advice.ts";
 
@@ -33,7 +34,7 @@ export async function measureEveryday(isQuick: boolean): Promise<string> {
   ];
   return `## Everyday tasks
 
-Measured by \`npm run bench -- --everyday\` on ${cpus().length} cores with Node ${process.versions.node}:
+Measured by \`npm run bench -- --everyday\` on ${cpus().length} cores with ${measuredWith}:
 medians of 5 runs, and of 300 payments.
 Calls of lnd go over gRPC with TLS, and include the client's work in the same process.
 

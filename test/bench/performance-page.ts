@@ -1,5 +1,6 @@
 import { cpus, totalmem } from "node:os";
 import type { CostAt } from "./core-costs.ts";
+import { measuredWith } from "./measured-with.ts";
 
 /** The result of one repetition. */
 export interface Measured {
@@ -48,7 +49,7 @@ export function renderPage({
 \`npm run bench\` alternates between our etcd and the real etcd 3.6, both in memory (tmpfs, \`--unsafe-no-fsync\`).
 The load comes from ${load}, ${seconds} s per case. **Each rate comes from the round in which our ratio was lowest**,
 of ${repetitions} rounds on fresh servers. Start time and memory are medians, but a million keys are measured once.
-Machine: ${cpus().length} cores and ${gib} GiB, shared by server and load; Node ${process.versions.node}${missing}.
+Machine: ${cpus().length} cores and ${gib} GiB, shared by server and load; ${measuredWith}${missing}.
 
 **With more cores the ratios fall**: our etcd uses one core, and the real one uses all of them.
 A lab makes a few hundred calls a second, far below either limit. Rounds scatter widely, so read a ratio near 1 as a tie.

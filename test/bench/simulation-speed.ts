@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { cpus } from "node:os";
 import { fileURLToPath } from "node:url";
+import { measuredWith } from "./measured-with.ts";
 
 /** The result of one simulate-failovers.mjs run. */
 interface SimulationCost {
@@ -71,7 +72,7 @@ function renderPage(
 ): string {
   return `## Simulations
 
-Measured by \`npm run bench -- --simulation\` on ${cpus().length} cores with Node ${process.versions.node},
+Measured by \`npm run bench -- --simulation\` on ${cpus().length} cores with ${measuredWith},
 one process per row. The TTL is 90 s; every ten virtual minutes the leader is killed and restarts as a standby.
 
 | nodes | virtual hours | failovers | start, s | run, s | CPU, s | peak memory, MiB | a failover, ms |

@@ -1,4 +1,5 @@
 import { cpus } from "node:os";
+import { measuredWith } from "../bench/measured-with.ts";
 import type { Measured } from "./run-reliability.ts";
 import type { ProcessSize } from "./soak.ts";
 
@@ -12,7 +13,7 @@ export function renderReliability({ soak, connections, fuzz, faults, growth }: M
   const total = [...faults.faults.values()].reduce((sum, times) => sum + times, 0);
   return `## Reliability
 
-Measured by \`npm run reliability\` on ${cpus().length} cores with Node ${process.versions.node}.
+Measured by \`npm run reliability\` on ${cpus().length} cores with ${measuredWith}.
 
 - **Failovers.** A client added invoices through the lab's proxy for ${soak.minutes} minutes,
   while the leader was killed ${soak.failovers} times.
