@@ -153,7 +153,9 @@ function printSummary(file: string, fixed: FixedFile, terminal: Terminal): FixSt
     terminal.err(wrapText(`${label.padEnd(8)} ${visibleText(text)}\n`, width, indent.length));
     if (advice !== undefined) terminal.err(wrapText(`${indent}${visibleText(advice)}\n`, width, 0));
   };
-  for (const finding of mended) print("fixed", formatFinding(file, finding));
+  // A shared line, such as one in HAProxy's `defaults`, has a finding for each section that uses it.
+  const fixedLines = new Set(mended.map((finding) => formatFinding(file, finding)));
+  for (const line of fixedLines) print("fixed", line);
   for (const { finding, reason } of unmended) {
     print("left", formatFinding(file, finding), `${reason}. ${finding.advice}`);
   }

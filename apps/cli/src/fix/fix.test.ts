@@ -64,6 +64,22 @@ test(
   },
 );
 
+test("fix reports a line once, however many backends share it", async () => {
+  await inFolder(async (_path, folder) => {
+    const path = join(folder, "haproxy.cfg");
+    const { out } = await run(
+      "generate",
+      "haproxy",
+      "--node",
+      "a=10.0.0.1",
+      "--node",
+      "b=10.0.0.2",
+    );
+    writeFileSync(path, out.replace(/^ *http-check expect.*\n/m, ""));
+    assert.equal((await run("fix", path)).err.match(/^fixed /gm)?.length, 1);
+  });
+});
+
 test("fix says that a patch for a rendered chart has to be carried over", async () => {
   await inFolder(async (path) => {
     writeFileSync(path, `---\n# Source: lnd/templates/pod.yaml\n${manifest}`);
