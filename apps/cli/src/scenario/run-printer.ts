@@ -56,7 +56,8 @@ export function createRunPrinter(
         inconclusive: formatMissing(missing),
       }[verdict];
       const splitBrain = formatSplitBrain(longestWindowMs(events, "overlap", 0), story.mostServing);
-      print(`\n${[...lines, ...splitBrain.map(style.bad), ...conclusion].join("\n")}\n`);
+      const harms = [...story.describeEnding(), ...splitBrain].map(style.bad);
+      print(`\n${[...lines, ...harms, ...conclusion].join("\n")}\n`);
     },
   };
 }

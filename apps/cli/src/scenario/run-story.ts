@@ -11,7 +11,6 @@ import type { EventWords } from "@leaderlab/lnd-cluster/state";
 
 /** The events that only say how something came about, or that repeat every second. */
 const details: ReadonlySet<TimelineEvent["kind"]> = new Set([
-  "nodeStarted",
   "campaigning",
   "queued",
   "elected",
@@ -24,8 +23,6 @@ const details: ReadonlySet<TimelineEvent["kind"]> = new Set([
   "windowClosed",
   "readinessChanged",
   "proxyStarted",
-  "invoiceAdded",
-  "invoiceFailed",
   "invoicesPaused",
   "callSent",
   "etcdAsked",
@@ -39,6 +36,8 @@ const details: ReadonlySet<TimelineEvent["kind"]> = new Set([
 /** These faults have an event of their own when they begin and when they end. */
 const hasOwnEvents = ({ kind }: FaultSpec) => kind === "etcdDown" || kind === "pause";
 
+type EventOf<Kind> = Extract<TimelineEvent, { readonly kind: Kind }>;
+
 const nameList = new Intl.ListFormat("en-GB");
 
 /** Picks the events that tell a run's story: the faults, who served when, and what clients saw. */
@@ -48,13 +47,25 @@ export class RunStory {
   #state = initialState();
   #serving: readonly string[] = [];
   #outageSinceMs: number | undefined;
-  readonly #startedServers = new Set<string>();
+  #failedInvoices = 0;
+  readonly #started = new Set<string>();
+  /** How often each node has exited since it last served. */
+  readonly #exits = new Map<string, number>();
 
   /** Returns the lines that an event adds to the story. */
   tell(event: TimelineEvent): readonly EventWords[] {
     const own = this.#describeEvent(event);
     this.#state = nextState(this.#state, event);
     return [own, this.#describeServing(event)].filter((line) => line !== undefined);
+  }
+
+  /** Says what each node is doing if the run has ended without a leader. */
+  describeEnding(): readonly string[] {
+    if (this.#serving.length > 0 || this.#state.nodes.length === 0) return [];
+    const states = this.#state.nodes.map(
+      ({ name, state, isPaused }) => `${name} is ${isPaused ? "paused" : (state ?? "down")}`,
+    );
+    return [`At the end, no node serves: ${states.join(", ")}.`];
   }
 
   #describeEvent(event: TimelineEvent): EventWords | undefined {
@@ -66,10 +77,7 @@ export class RunStory {
       case "faultUndone": {
         const { spec } = this.#state.faults.find(({ id }) => id === event.fault) ?? {};
         if (spec === undefined || hasOwnEvents(spec)) return undefined;
-        return {
-          words: `${"link" in spec ? spec.link : spec.kind} is back to normal`,
-          tone: "plain",
-        };
+        return { words: `undone: ${describeFault(spec)}`, tone: "plain" };
       }
       case "etcdStopped":
         return { words: "etcd is down", tone: "bad" };
@@ -79,20 +87,59 @@ export class RunStory {
         return this.#describeRestart(event.member);
       case "postgresStarted":
         return this.#describeRestart("Postgres");
+      case "nodeStarted":
+        if ((this.#exits.get(event.node) ?? 0) > 1) return undefined;
+        return this.#describeRestart(event.node, "restarts");
       case "memberFollows":
-        return event.leader === event.member ? eventWords(event, describeFault) : undefined;
-      case "exited":
-        if (event.code === 0) return undefined;
+        return this.#describeEtcdLeader(event);
+      case "invoiceAdded":
+      case "invoiceFailed":
+        return this.#describeInvoice(event);
+      case "exited": {
+        const exits = (this.#exits.get(event.node) ?? 0) + 1;
+        this.#exits.set(event.node, exits);
+        const words = `${event.node} has exited again; its further restarts are not listed`;
+        if (exits === 2) return { words, tone: "bad" };
+        // The line that says who serves mentions a leader's clean exit.
+        if (exits > 2 || (event.code === 0 && this.#serving.includes(event.node))) return undefined;
+      }
     }
     if (details.has(event.kind)) return undefined;
     const { words, tone } = eventWords(event, describeFault);
     return { words: "node" in event ? `${event.node}: ${words}` : words, tone };
   }
 
-  #describeRestart(name: string): EventWords | undefined {
-    if (this.#startedServers.has(name)) return { words: `${name} is back`, tone: "plain" };
-    this.#startedServers.add(name);
+  #describeRestart(name: string, verb = "is back"): EventWords | undefined {
+    if (this.#started.has(name)) return { words: `${name} ${verb}`, tone: "plain" };
+    this.#started.add(name);
     return undefined;
+  }
+
+  #describeEtcdLeader(event: EventOf<"memberFollows">): EventWords | undefined {
+    const { member, leader } = event;
+    if (leader === member) return eventWords(event, describeFault);
+    const hasLed = this.#state.members.some(
+      (each) => each.name === member && each.leader === member,
+    );
+    return hasLed ? { words: `${member} no longer leads etcd`, tone: "bad" } : undefined;
+  }
+
+  /** Tells the first of a series of failed invoices, and the success that ends the series. */
+  #describeInvoice(event: EventOf<"invoiceAdded" | "invoiceFailed">): EventWords | undefined {
+    if (this.mostServing === 0) return undefined;
+    const failed = this.#failedInvoices;
+    if (event.kind === "invoiceFailed") {
+      this.#failedInvoices++;
+      return failed === 0 ? { words: `invoices fail: ${event.reason}`, tone: "bad" } : undefined;
+    }
+    this.#failedInvoices = 0;
+    if (failed === 0) return undefined;
+    return { words: `invoices succeed again, after ${failed} failed`, tone: "good" };
+  }
+
+  #describeExit(node: string): string {
+    const { hasFailedCheck } = this.#state.nodes.find(({ name }) => name === node) ?? {};
+    return `${node} ${hasFailedCheck ? "failed its leader check, and " : ""}has exited`;
   }
 
   #describeServing(event: TimelineEvent): EventWords | undefined {
@@ -104,7 +151,8 @@ export class RunStory {
     this.#serving = serving;
     this.#outageSinceMs = serving.length === 0 ? event.atMs : undefined;
     this.mostServing = Math.max(this.mostServing, serving.length);
-    const cause = event.kind === "exited" ? ` (${event.node} has exited)` : "";
+    for (const name of serving) this.#exits.delete(name);
+    const cause = event.kind === "exited" ? ` (${this.#describeExit(event.node)})` : "";
     if (serving.length === 0) return { words: `no node serves${cause}`, tone: "bad" };
     if (serving.length > 1)
       return { words: `${nameList.format(serving)} serve at once${cause}`, tone: "bad" };

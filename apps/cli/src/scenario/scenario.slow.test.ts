@@ -43,26 +43,82 @@ test("the scenarios that come with the lab are listed, and one is run by its nam
   assert.match(out, /Every expectation held\.\n$/);
 });
 
+/** Runs a scenario, and returns the lines of its story without their times. */
+async function tellStory(scenario: string): Promise<string[]> {
+  const { out } = await run(scenario);
+  return [...out.matchAll(/^ *[\d.]+ s {2}(.*)$/gm)].map(([, words = ""]) => words);
+}
+
+/** Writes a scenario whose steps begin when lnd-1 serves. */
+const withSteps = (settings: string, ...steps: string[]) =>
+  file(`scenario: mine
+title: Mine
+version: 2
+${settings}
+expect: [{ event: { kind: elected } }]
+steps:
+  - await: { kind: state, node: lnd-1, state: SERVER_ACTIVE }
+${steps.map((step) => `  - ${step}\n`).join("")}`);
+
 test("a run tells its story: the faults, who served when, and the verdict", async () => {
-  const lines = (await run("run", "three-leaders")).out.trimEnd().split("\n");
-  assert.deepEqual(
-    lines.slice(1, -4).map((line) => line.replace(/^ *[\d.]+ s {2}/, "")),
-    [
-      "lnd-1 serves",
-      "etcd is down",
-      "etcd is back",
-      "no node serves (lnd-1 has exited)",
-      "lnd-3 serves, after 26.0 s without a leader",
-      "lnd-3: lease expired",
-      "lnd-2: lease expired",
-      "lnd-2: wrote to the database after losing its election key (no fencing)",
-      "lnd-1 and lnd-3 serve at once",
-      "lnd-1, lnd-2 and lnd-3 serve at once",
-      "lnd-1 and lnd-2 serve at once (lnd-3 has exited)",
-      "lnd-1 serves (lnd-2 has exited)",
-    ],
+  assert.deepEqual(await tellStory("three-leaders"), [
+    "lnd-1 serves",
+    "etcd is down",
+    "etcd is back",
+    "no node serves (lnd-1 failed its leader check, and has exited)",
+    "lnd-1 restarts",
+    "lnd-3 serves, after 26.0 s without a leader",
+    "lnd-3: lease expired",
+    "lnd-2: lease expired",
+    "lnd-2: wrote to the database after losing its election key (no fencing)",
+    "lnd-1 and lnd-3 serve at once",
+    "lnd-1, lnd-2 and lnd-3 serve at once",
+    "lnd-1 and lnd-2 serve at once (lnd-3 failed its leader check, and has exited)",
+    "lnd-3 restarts",
+    "lnd-1 serves (lnd-2 failed its leader check, and has exited)",
+    "lnd-2 restarts",
+  ]);
+  assert.match(
+    (await run("three-leaders")).out,
+    /^Split brain: two or more nodes served at once for 59\.9 s, and at one point 3 did/m,
   );
-  assert.match(lines.at(-3) ?? "", /^Split brain: up to 3 nodes served at once for 59\.9 s/);
+});
+
+test("the story names the fault that ends, and says when clients fail and recover", async () => {
+  const story = await tellStory(
+    withSteps(
+      "nodes: 2\nttl: 90s\ninvoices: 1s",
+      '{ after: 3s, inject: { kind: latency, link: "lnd-1:etcd", latencyMs: 5 }, as: slow }',
+      '{ inject: { kind: partition, link: "lnd-1:etcd" }, as: cut }',
+      "{ after: 1s, undo: slow }",
+      "{ after: 30s, undo: cut }",
+      "after: 10s",
+    ),
+  );
+  assert.match(
+    story.slice(3).join("\n"),
+    /^undone: .* 5 ms longer\ninvoices fail: .*\nundone: .* partitioned\ninvoices succeed again, after \d+ failed$/,
+  );
+});
+
+test("the story says where the nodes are stuck if none serves at the end", async () => {
+  const path = withSteps("nodes: 2\nttl: 3s\nnoPasswordFile: [lnd-2]", "kill: lnd-1", "after: 1m");
+  assert.match(
+    (await run(path)).out,
+    /^At the end, no node serves: lnd-1 is down, lnd-2 is LOCKED/m,
+  );
+});
+
+test("the story of a crash loop does not grow with its length", async () => {
+  const settings = "ttl: 3s\nsupervised: true\nwrongPassword: [lnd-2, lnd-3]";
+  const tell = (wait: string) => tellStory(withSteps(settings, "kill: lnd-1", `after: ${wait}`));
+  const story = await tell("2m");
+  assert.ok(story.includes("lnd-2 has exited again; its further restarts are not listed"));
+  assert.deepEqual(await tell("10m"), story);
+});
+
+test("the story says when etcd's leader steps down", async () => {
+  assert.ok((await tellStory("etcd-two-leaders")).includes("etcd-1 no longer leads etcd"));
 });
 
 test("`run` can be left out, and --list is `list`", async () => {

@@ -31,10 +31,12 @@ export function formatMissing(missing: readonly string[]): readonly string[] {
  */
 export function formatSplitBrain(longestMs: number, mostNodes?: number): readonly string[] {
   if (longestMs === 0) return [];
-  const nodes =
-    mostNodes === undefined ? "two or more" : mostNodes > 2 ? `up to ${mostNodes}` : "two";
+  const nodes = mostNodes === 2 ? "two" : "two or more";
+  const peak = (mostNodes ?? 0) > 2 ? `, and at one point ${mostNodes} did` : "";
   const what = Number.isFinite(longestMs)
     ? `served at once for ${formatSeconds(longestMs, longestMs < 100 ? 3 : 1)}`
     : "still serve at once";
-  return [`Split brain: ${nodes} nodes ${what}. Real lnd allows that, so it breaks no invariant.`];
+  return [
+    `Split brain: ${nodes} nodes ${what}${peak}. Real lnd allows that, so it breaks no invariant.`,
+  ];
 }

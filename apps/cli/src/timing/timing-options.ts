@@ -40,7 +40,7 @@ export interface TimedNode {
   readonly settings: TimingSettings;
   /** Whether the settings come from an lnd.conf, so that a suggestion is written for one. */
   readonly isConf: boolean;
-  /** Whether its file sets none of the lnd options that the timings depend on. */
+  /** Whether its file neither mentions leader election nor sets any of its timings. */
   readonly lacksSettings: boolean;
   /** The value of `db.backend`. Undefined if it is not set. */
   readonly backend: string | undefined;
@@ -287,6 +287,9 @@ interface Source extends Pick<TimedNode, "name" | "isConf"> {
   readonly hasProbe: boolean;
 }
 
+/** A file with one of these options belongs to a cluster, so lnd's defaults apply to the rest. */
+const electionOptions = [...leaderSettingFlags, "cluster.enable-leader-election"];
+
 /** Adds the database to the settings, and notes which of them are defaults. */
 function completeNode(settings: TimingSettings, source: Source, values: Values): TimedNode {
   const { name, isConf, options, hasProbe } = source;
@@ -297,8 +300,7 @@ function completeNode(settings: TimingSettings, source: Source, values: Values):
     name,
     isConf,
     backend,
-    lacksSettings:
-      source.isFile && ![...leaderSettingFlags, "db.backend"].some((option) => option in options),
+    lacksSettings: source.isFile && !electionOptions.some((option) => option in options),
     settings: { ...settings, database: backend === "postgres" ? backend : "etcd" },
     defaults: [
       ...leaderSettingFlags.filter((option) => !(option in given)),

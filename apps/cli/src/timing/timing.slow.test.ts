@@ -170,7 +170,7 @@ test("a suggestion names a conflict and each change, and lists its notes", () =>
 
 test("a target is inconclusive on a file without settings, unless flags supply them", async (t) => {
   const path = join(tempFolder(t), "lnd.conf");
-  writeFileSync(path, "alias=shop\n");
+  writeFileSync(path, "alias=shop\n[db]\ndb.backend=bolt\n");
   const timing = (...flags: string[]) => runAt(["timing", path, "--simulate=0", ...flags]);
   for (const target of ["--max-outage=10m", "--max-outage=1s", "--max-overlap=10m"]) {
     const { ending, stdout } = await timing(target);
@@ -182,4 +182,6 @@ test("a target is inconclusive on a file without settings, unless flags supply t
   assert.deepEqual([report.status, report.missing.length], ["inconclusive", 1]);
   assert.deepEqual((await timing("--max-outage=10m", "--ttl=90s")).ending, { code: 0 });
   assert.deepEqual((await timing()).ending, { code: 0 });
+  writeFileSync(path, "[cluster]\ncluster.enable-leader-election=true\n");
+  assert.deepEqual((await timing("--max-outage=10m")).ending, { code: 0 });
 });

@@ -66,7 +66,7 @@ test("the banner mentions a feature only when the lab has it", async () => {
       /lnd-1.*--proxy/,
     ],
     [{ snapshot: { ...snapshot, postgres: "dsn" } }, /State +dsn/],
-    [{ snapshot: { ...snapshot, nodes: [] } }, /No nodes.*api\/programs/s],
+    [{ snapshot: { ...snapshot, nodes: [] } }, /api\/programs.*No nodes/s],
     [{ snapshot: { ...snapshot, time: { ...snapshot.time, speed: 0 } } }, /Time +stopped/],
     [{ snapshot: { ...snapshot, time: { ...snapshot.time, speed: 2 } } }, /× real time/],
   ];
@@ -80,6 +80,7 @@ test("the banner mentions a feature only when the lab has it", async () => {
   const short = { ...plain, isVerbose: false };
   const titles = (info: BannerInfo) => renderBanner(info, style).match(/(?<=➜ {2})\w+|Try next/g);
   assert.deepEqual(titles(short), ["Page", "Try next", "Env", "etcd"]);
+  assert.deepEqual(titles({ ...short, isDetached: true })?.slice(4), ["Logs"]);
   assert.deepEqual(titles({ ...short, snapshot: withProxy, peers: [bob] })?.slice(4), [
     "Proxy",
     "Time",

@@ -66,6 +66,7 @@ export function renderBanner(info: BannerInfo, style: Style, columns?: number): 
       ],
     ),
     ...chosenRows(info),
+    ...(isVerbose || info.isDetached ? logRows(info) : []),
     ...(isVerbose ? detailRows(info) : []),
   ];
   const more = isVerbose || info.isDetached ? "" : " --verbose shows more addresses and events.";
@@ -135,14 +136,17 @@ function chosenRows(info: BannerInfo): Row[] {
   return rows;
 }
 
+function logRows({ nodes, stored, logsFolder }: BannerInfo): Row[] {
+  if (nodes.length === 0) return [];
+  return [["Logs", stored ? join(stored.dir, "logs") : logsFolder, "one file per node"]];
+}
+
 /** Lists what only `--verbose` shows. */
 function detailRows(info: BannerInfo): Row[] {
-  const { webUrl, bitcoindUrl, stored, logsFolder } = info;
+  const { webUrl, bitcoindUrl } = info;
   const rows: Row[] = [];
   if (webUrl !== undefined)
     rows.push(["Learn", `${webUrl}learn/`, "lessons that run in your browser"]);
-  if (info.nodes.length > 0)
-    rows.push(["Logs", stored ? join(stored.dir, "logs") : logsFolder, "one file per node"]);
   if (bitcoindUrl !== undefined)
     rows.push([
       "Chain",
