@@ -28,7 +28,7 @@ test("a shutdown that takes 30 s longer than predicted fails, and the exit is th
     "lnd-2's takeover     3.0 s         3.0 s         agrees",
     "lnd-1's shutdown     35.0-36.0 s   65.4 s        DIFFERS",
     "",
-    "A time agrees within 1.5 s or 5 % (at most 10 s) of its predicted range.",
+    "A time may miss its predicted range by 5 %. That margin is at least 1.5 s, and at most 10 s.",
     "First difference: lnd-1 exited at +94.4 s, not +64.0 s.",
     "Real lnd differs on 2 of 8 facts.",
   ]);

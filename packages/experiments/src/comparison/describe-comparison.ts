@@ -15,7 +15,7 @@ const maxCallRows = 6;
 const notMeasured = "not measured";
 
 /** States the measuring tolerance. */
-export const toleranceNote = `A time agrees within ${formatSeconds(tolerance.minMs)} or ${100 * tolerance.share} % (at most ${formatSeconds(tolerance.maxMs)}) of its predicted range.`;
+export const toleranceNote = `A time may miss its predicted range by ${100 * tolerance.share} %. That margin is at least ${formatSeconds(tolerance.minMs)}, and at most ${formatSeconds(tolerance.maxMs)}.`;
 
 /** Formats the time of a moment, such as `+64.0 s`. */
 export function formatMoment(value: FactValue | null): string {
