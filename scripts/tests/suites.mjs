@@ -184,7 +184,9 @@ function listClusterArea() {
       ),
       ...named("test/simulation", "bundles.slow determinism.slow timing.slow"),
       ...named("test", "lnd-flag-effects.slow"),
-      ...packages("bitcoind clock drill experiments files leader-proxy ledger lncli options secrets"),
+      ...packages(
+        "bitcoind clock drill experiments files leader-proxy ledger lncli options secrets",
+      ),
       ...packages("lab lnd-cluster lnd-lightning lnd-node lnd-sim lnd-timing"),
       ...select(["apps/cli"], ["apps/cli/src/race"]),
     ],
