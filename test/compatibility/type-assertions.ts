@@ -3,8 +3,8 @@
  * evaluates to a union of messages, which the compiler prints when `None` rejects it.
  */
 import type * as cluster from "@leaderlab/cluster";
+import type { PlayedPhase } from "@leaderlab/cluster/memory";
 import type * as etcd from "@leaderlab/etcd-server";
-import type { PlayedPhase } from "@leaderlab/experiments/memory";
 import type { LeaderProxy } from "@leaderlab/leader-proxy";
 import type * as lnd from "@leaderlab/lnd-sim";
 import type { Race, RaceCopy } from "@leaderlab/race";

@@ -35,7 +35,7 @@ test("options that contradict the fence or the DSNs are refused", async () => {
   using folder = temporaryFolder();
   const dsn = "postgres://lnd:hunter2@127.0.0.1:1/lnd";
   for (const [options, message] of [
-    [{ fence: true }, /`fence` needs `nodes` 2 or more/],
+    [{ fence: true }, /`fence` needs `nodes: 2` or more/],
     [{ fence: true, dir: folder.path }, /`fence` needs a cluster/],
     [{ fence: true, nodes: 2, db: "etcd" }, /does not work with data in etcd/],
     [{ fence: true, nodes: 2, postgres: dsn }, /install examples\/cluster\/fence\.sql/],
