@@ -58,7 +58,7 @@ expect:
   - never: { kind: leaseExpired, node: lnd-1 }
   - state: { lnd-1: down, lnd-2: down, lnd-3: SERVER_ACTIVE }
 `,
-      ...["--logs", logs],
+      ...["--logs", logs, "--verbose"],
     );
     await assertPasses(run);
     assert.match(run.output, /^Running on lnd \S+ and etcd 3\.\S+\. This takes about \d+ s\.$/m);

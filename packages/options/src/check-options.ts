@@ -72,10 +72,7 @@ function check(context: Context, original: Values, table: AnyTable): Values {
   const options = withInherited(original, table);
   const given = Object.keys(options).filter((name) => options[name] !== undefined);
   const unknown = given.filter((name) => !Object.hasOwn(table, name));
-  if (unknown.length > 0) {
-    const isCandidate = (name: string) => !given.includes(name) && !getNewName(table[name]);
-    report(context, unknown, Object.keys(table).filter(isCandidate));
-  }
+  if (unknown.length > 0) report(context, unknown, given, table);
   const renamed = replaceOldNames(context, options, table);
   let result = renamed;
   for (const [name, entry] of Object.entries(table)) {
@@ -138,12 +135,18 @@ export function conflictingNames(
 function report(
   { functionName, path }: Context,
   unknown: readonly string[],
-  unused: readonly string[],
+  given: readonly string[],
+  table: AnyTable,
 ): void {
+  const preferred = (name: string) => getNewName(table[name]) ?? name;
+  const used = given.map(preferred);
+  const unused = Object.keys(table).filter((name) => !used.includes(preferred(name)));
+  const current = unused.filter((name) => preferred(name) === name);
   for (const name of unknown) {
-    const suggestion = suggestName(name, unused);
-    if (suggestion === undefined) continue;
-    const problem = `there is no option ${path}${name}; did you mean ${path}${suggestion}?`;
+    // A mistyped old name is rejected too, but only the new name is suggested.
+    const meant = suggestName(name, current) ?? suggestName(name, unused);
+    if (meant === undefined) continue;
+    const problem = `there is no option ${path}${name}; did you mean ${path}${preferred(meant)}?`;
     throw new TypeError(`${functionName}: ${problem}`);
   }
   const names = unknown.map((name) => `${path}${name}`).join(", ");
