@@ -40,7 +40,7 @@ export interface TimedNode {
   readonly settings: TimingSettings;
   /** Whether the settings come from an lnd.conf, so that a suggestion is written for one. */
   readonly isConf: boolean;
-  /** Whether its file neither mentions leader election nor sets any of its timings. */
+  /** Whether its file neither enables leader election nor sets any of its timings. */
   readonly lacksSettings: boolean;
   /** The value of `db.backend`. Undefined if it is not set. */
   readonly backend: string | undefined;
@@ -287,8 +287,11 @@ interface Source extends Pick<TimedNode, "name" | "isConf"> {
   readonly hasProbe: boolean;
 }
 
-/** A file with one of these options belongs to a cluster, so lnd's defaults apply to the rest. */
-const electionOptions = [...leaderSettingFlags, "cluster.enable-leader-election"];
+/** Whether the options enable leader election or set one of its timings. */
+function configuresElection(options: Source["options"]): boolean {
+  const isDisabled = /^(0|f|false)$/i.test(`${options["cluster.enable-leader-election"] ?? false}`);
+  return !isDisabled || leaderSettingFlags.some((option) => option in options);
+}
 
 /** Adds the database to the settings, and notes which of them are defaults. */
 function completeNode(settings: TimingSettings, source: Source, values: Values): TimedNode {
@@ -300,7 +303,7 @@ function completeNode(settings: TimingSettings, source: Source, values: Values):
     name,
     isConf,
     backend,
-    lacksSettings: source.isFile && !electionOptions.some((option) => option in options),
+    lacksSettings: source.isFile && !configuresElection(options),
     settings: { ...settings, database: backend === "postgres" ? backend : "etcd" },
     defaults: [
       ...leaderSettingFlags.filter((option) => !(option in given)),

@@ -182,6 +182,8 @@ test("a target is inconclusive on a file without settings, unless flags supply t
   assert.deepEqual([report.status, report.missing.length], ["inconclusive", 1]);
   assert.deepEqual((await timing("--max-outage=10m", "--ttl=90s")).ending, { code: 0 });
   assert.deepEqual((await timing()).ending, { code: 0 });
+  writeFileSync(path, "[cluster]\ncluster.enable-leader-election=false\n");
+  assert.deepEqual((await timing("--max-outage=10m")).ending, { code: 2 });
   writeFileSync(path, "[cluster]\ncluster.enable-leader-election=true\n");
   assert.deepEqual((await timing("--max-outage=10m")).ending, { code: 0 });
 });
