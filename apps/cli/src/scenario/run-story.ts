@@ -4,6 +4,7 @@ import {
   eventWords,
   type FaultSpec,
   initialState,
+  isServing,
   nextState,
   type TimelineEvent,
 } from "@leaderlab/lnd-cluster";
@@ -59,7 +60,7 @@ export class RunStory {
     return [own, this.#describeServing(event)].filter((line) => line !== undefined);
   }
 
-  /** Says what each node is doing if the run has ended without a leader. */
+  /** Lists the nodes' final states if the run ended without a leader. */
   describeEnding(): readonly string[] {
     if (this.#serving.length > 0 || this.#state.nodes.length === 0) return [];
     const states = this.#state.nodes.map(
@@ -124,7 +125,7 @@ export class RunStory {
     return hasLed ? { words: `${member} no longer leads etcd`, tone: "bad" } : undefined;
   }
 
-  /** Tells the first of a series of failed invoices, and the success that ends the series. */
+  /** Reports the first of a series of failed invoices, and the success that ends the series. */
   #describeInvoice(event: EventOf<"invoiceAdded" | "invoiceFailed">): EventWords | undefined {
     if (this.mostServing === 0) return undefined;
     const failed = this.#failedInvoices;
@@ -143,9 +144,7 @@ export class RunStory {
   }
 
   #describeServing(event: TimelineEvent): EventWords | undefined {
-    const serving = this.#state.nodes
-      .filter(({ state, isPaused }) => state === "SERVER_ACTIVE" && !isPaused)
-      .map(({ name }) => name);
+    const serving = this.#state.nodes.filter(isServing).map(({ name }) => name);
     if (serving.join() === this.#serving.join()) return undefined;
     const outageMs = event.atMs - (this.#outageSinceMs ?? event.atMs);
     this.#serving = serving;

@@ -158,7 +158,7 @@ function printEvents(
         ? `${JSON.stringify(event)}\n`
         : wrapColumns(renderEvent(event, style, clock), columns),
     );
-  // Whoever holds a node in a state is waiting for that state.
+  // Show every step if a node is held, because the user is waiting for that state.
   const isHeld = nodes.some(({ overrides }) => overrides.holdIn);
   const hidesSteps = !(isJson || isDetached || isVerbose || isHeld);
   for (const event of timeline.events) if (!(hidesSteps && isStartupStep(event))) print(event);

@@ -3,7 +3,7 @@ import { ClusterNode } from "./cluster-node.ts";
 
 /** Whether a node answers calls: it is SERVER_ACTIVE, and not paused. */
 export function isServing(
-  node: (Pick<ClusterNode, "state"> & { readonly isPaused?: boolean }) | undefined,
+  node: { readonly state: ClusterNode["state"] | null; readonly isPaused?: boolean } | undefined,
 ): boolean {
   return node?.state === "SERVER_ACTIVE" && !node.isPaused;
 }

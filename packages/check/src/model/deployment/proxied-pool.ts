@@ -158,7 +158,7 @@ export interface UnevaluatedDirective {
 export interface ProxiedPool {
   /** The pool's name in reports, such as `backend lnd_grpc`. */
   readonly subject: string;
-  /** Whether it has no name of its own, so that `subject` contains an address instead. */
+  /** Whether the pool is unnamed, in which case `subject` contains its address. */
   readonly isAnonymous?: boolean;
   readonly position: Position;
   readonly servers: readonly PooledServer[];

@@ -95,7 +95,7 @@ interface ServerLink<Kind extends LinkKind> extends BaseLink<Kind> {
 
 /** The election in which the nodes campaign. */
 interface ElectionLink extends ServerLink<"election"> {
-  /** The ids that several nodes have. They are only compared if the link has no other defect. */
+  /** Duplicate `cluster.id` values. Only checked if the link has no other defect. */
   readonly sharedIds?: readonly SharedId[];
 }
 
