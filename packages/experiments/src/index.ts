@@ -6,12 +6,12 @@
  * @module
  */
 
+export { ScenarioNetwork } from "@leaderlab/lnd-cluster/memory";
 export * from "./deprecated.ts";
 export * from "./memory.ts";
 export * from "./scenarios/index.ts";
 export type { ScenarioEvidence, ScenarioOutcome } from "./scenarios/judge-scenario.ts";
 export { runScenario, scenarioCluster } from "./scenarios/run-scenario.ts";
-export { ScenarioNetwork } from "./scenarios/scenario-network.ts";
 export { type FaultProfile, faultProfiles } from "./simulation/fault-profiles.ts";
 export type { SimulationEvidence } from "./simulation/judge-simulation.ts";
 export { type RecordedRun, type ReplayOutcome, recordedRun, replay } from "./simulation/replay.ts";

@@ -42,6 +42,7 @@ export { countChecks } from "./invariants/invariant-report.ts";
 export type { PlantedBug } from "./invariants/planted-bug.ts";
 export { callNode } from "./lightning/call-node.ts";
 export { networkOf } from "./lightning/network-of.ts";
+export { ScenarioNetwork } from "./lightning/scenario-network.ts";
 export { watchLedger } from "./lightning/watch-ledger.ts";
 export { parseEtcdFlags } from "./runtimes/etcd-flags.ts";
 export { forkRandom } from "./runtimes/memory/fork-random.ts";

@@ -6,6 +6,13 @@
  * const scenario = readScenario(text, "outage.yaml");
  */
 
+export {
+  maxScenarioBytes,
+  type NetworkPlan,
+  readNetworkPlan,
+  readYaml,
+  ScenarioError,
+} from "@leaderlab/lnd-cluster/formats";
 export { parseSpan, shortestPeriodMs, spanSchema } from "@leaderlab/lnd-cluster/time";
 export { explainUnsupported, type ScenarioEnvironment } from "./explain-unsupported.ts";
 export {
@@ -15,8 +22,7 @@ export {
   walletStates,
 } from "./judge-expectation.ts";
 export { namedScenario, scenarioNames } from "./named-scenarios.ts";
-export { type NetworkPlan, readNetworkPlan } from "./network-file.ts";
-export { maxScenarioBytes, readScenario, readYaml, ScenarioError } from "./read-scenario.ts";
+export { readScenario } from "./read-scenario.ts";
 export {
   type EventPattern,
   type Expectation,

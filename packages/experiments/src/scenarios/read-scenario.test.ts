@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { readNetworkPlan, readYaml, ScenarioError } from "@leaderlab/lnd-cluster/formats";
 import * as z from "zod";
-import { readNetworkPlan } from "./network-file.ts";
-import { readScenario, readYaml, ScenarioError } from "./read-scenario.ts";
+import { readScenario } from "./read-scenario.ts";
 
 const head = "scenario: x\ntitle: t\n";
 const doubled = Array.from({ length: 8 }, (_, index) => {

@@ -6,6 +6,7 @@ import {
   EtcdPrograms,
   findLeader,
   NodeCalls,
+  ScenarioNetwork,
   toNodeName,
   withLeaderName,
 } from "@leaderlab/lnd-cluster/memory";
@@ -17,7 +18,6 @@ import { judgeScenario, type ScenarioOutcome, StepLog } from "./judge-scenario.t
 import { type EventPattern, type Scenario, type ScenarioStep, withDefaults } from "./scenario.ts";
 import { startClients } from "./scenario-clients.ts";
 import { scenarioFlags } from "./scenario-flags.ts";
-import { ScenarioNetwork } from "./scenario-network.ts";
 import { startSupervisor } from "./scenario-supervisor.ts";
 
 const defaultAwaitTimeoutMs = 120_000;

@@ -7,10 +7,9 @@ import { createSeededRandom, createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { getSeed, getSeeds } from "@leaderlab/clock/testing";
 import { type ClusterOptions, startCluster } from "@leaderlab/lnd-cluster";
-import { type Cluster, networkOf } from "@leaderlab/lnd-cluster/memory";
+import { type Cluster, networkOf, ScenarioNetwork } from "@leaderlab/lnd-cluster/memory";
 import { clusterName, createChainNetwork } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
-import { ScenarioNetwork } from "./scenario-network.ts";
 
 const names = [clusterName, "bob", "carol"] as const;
 const minute = 60_000;

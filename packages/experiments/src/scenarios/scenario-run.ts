@@ -4,6 +4,7 @@ import {
   EtcdPrograms,
   type EtcdSample,
   NodeCalls,
+  ScenarioNetwork,
   sampleEtcd,
   startMemoryClusterWith,
   type TraceRecord,
@@ -21,7 +22,6 @@ import {
   withDefaults,
 } from "./scenario.ts";
 import { type ScenarioProbes, startClients } from "./scenario-clients.ts";
-import { ScenarioNetwork } from "./scenario-network.ts";
 import { startSupervisor } from "./scenario-supervisor.ts";
 
 /** A step scheduled for a specific time on the timeline. */

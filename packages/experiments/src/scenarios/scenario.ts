@@ -1,4 +1,5 @@
 import { type FaultSpec, faultSchema } from "@leaderlab/lnd-cluster/faults";
+import { channelSchema, peerNameSchema } from "@leaderlab/lnd-cluster/formats";
 import {
   adminActionSchema,
   etcdRequestSchema,
@@ -22,20 +23,6 @@ export const eventPatternSchema = z
       .describe("the event's kind, as in the timeline: state, elected, exited …"),
   })
   .describe("an event of the timeline with these fields");
-
-/** The schema of a peer's name. A peer is a node outside the cluster. */
-export const peerNameSchema = z
-  .string()
-  .regex(/^[a-z][a-z0-9-]{0,30}$/, { error: "may only contain a-z, 0-9 and -" });
-const satoshis = z.int().min(0).max(16_777_215);
-
-/** A channel to open when the scenario starts. */
-export const channelSchema = z.strictObject({
-  from: peerNameSchema.describe("a peer, or lnd for the cluster"),
-  to: peerNameSchema,
-  capacity: satoshis.min(20_000).describe("in satoshis"),
-  pushed: satoshis.exactOptional().describe("the other side's initial balance"),
-});
 
 /**
  * The type is deliberately loose, so that an object literal can describe any fault.

@@ -1,3 +1,4 @@
+import { ScenarioError } from "@leaderlab/lnd-cluster/formats";
 import { readLeaderSettings } from "@leaderlab/lnd-sim";
 import {
   computeTimings,
@@ -9,7 +10,6 @@ import {
   type TimingSettings,
   timingOf,
 } from "@leaderlab/lnd-timing";
-import { ScenarioError } from "../scenarios/read-scenario.ts";
 import { scenarioCluster } from "../scenarios/run-scenario.ts";
 import type { Scenario } from "../scenarios/scenario.ts";
 import type { CyclePoint, RunPlan } from "./run-plans.ts";

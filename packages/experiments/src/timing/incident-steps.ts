@@ -1,9 +1,9 @@
 import { parseDuration } from "@leaderlab/clock";
 import { parseLinkName } from "@leaderlab/lnd-cluster/faults";
+import { ScenarioError } from "@leaderlab/lnd-cluster/formats";
 import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { isClient } from "../scenarios/find-mistakes.ts";
 import type { ScenarioOutcome } from "../scenarios/judge-scenario.ts";
-import { ScenarioError } from "../scenarios/read-scenario.ts";
 import { isDisruptive } from "../scenarios/run-scenario.ts";
 import type { Scenario, ScenarioStep } from "../scenarios/scenario.ts";
 import type { TimedStep } from "../scenarios/scenario-run.ts";

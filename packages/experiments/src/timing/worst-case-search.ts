@@ -1,3 +1,4 @@
+import { ScenarioError } from "@leaderlab/lnd-cluster/formats";
 import { type Harm, HarmMeter, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import {
   defaultProbe,
@@ -12,7 +13,6 @@ import {
 } from "@leaderlab/lnd-timing";
 import type { ExpectationResult } from "../scenarios/judge-expectation.ts";
 import type { ScenarioEvidence, ScenarioOutcome } from "../scenarios/judge-scenario.ts";
-import { ScenarioError } from "../scenarios/read-scenario.ts";
 import { stepsLimitMs, stepsTooLongMessage } from "../scenarios/run-scenario.ts";
 import type { Scenario, ScenarioStep } from "../scenarios/scenario.ts";
 import { ScenarioRun, type ScenarioRunOptions, type TimedStep } from "../scenarios/scenario-run.ts";

@@ -1,4 +1,4 @@
-import type { NetworkPlan } from "@leaderlab/experiments/scenarios";
+import type { NetworkPlan } from "@leaderlab/lnd-cluster/formats";
 import { defaultBitcoindPort } from "../folder/lab-info.ts";
 import { defaultWebPort } from "./lab-options.ts";
 

@@ -1,5 +1,5 @@
-import type { NetworkPlan } from "@leaderlab/experiments/scenarios";
 import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
+import type { NetworkPlan } from "@leaderlab/lnd-cluster/formats";
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/release";
 import { defaultBitcoind } from "../folder/lab-info.ts";
 import { readLabDir } from "../folder/lab-paths.ts";

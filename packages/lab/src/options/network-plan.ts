@@ -1,11 +1,7 @@
-import {
-  type NetworkPlan,
-  readNetworkPlan,
-  ScenarioError,
-  shortestPeriodMs,
-} from "@leaderlab/experiments/scenarios";
 import { decodeText, FileLimitError, readFile } from "@leaderlab/files";
 import { goErrorReason } from "@leaderlab/golang";
+import { type NetworkPlan, readNetworkPlan, ScenarioError } from "@leaderlab/lnd-cluster/formats";
+import { shortestPeriodMs } from "@leaderlab/lnd-cluster/time";
 import { clusterName, isLabRefusal, type LabNetwork } from "@leaderlab/lnd-sim";
 import { OptionError } from "../messages/lab-error.ts";
 import type { LabSettings } from "./lab-settings.ts";

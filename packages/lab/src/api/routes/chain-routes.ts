@@ -1,5 +1,5 @@
 import { withTimeout } from "@leaderlab/clock";
-import { ScenarioNetwork } from "@leaderlab/experiments";
+import { ScenarioNetwork } from "@leaderlab/lnd-cluster/memory";
 import { nextState } from "@leaderlab/lnd-cluster/state";
 import { isLabRefusal } from "@leaderlab/lnd-sim";
 import * as z from "zod";

@@ -1,21 +1,32 @@
 import {
-  type Cluster,
-  callNode,
-  NodeStateError,
-  networkOf,
-  watchLedger,
-} from "@leaderlab/lnd-cluster/memory";
-import { awaitEvent, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
-import { type CallableNode, clusterName, type LabNetwork } from "@leaderlab/lnd-sim";
+  type CallableNode,
+  type ChannelOrder,
+  clusterName,
+  type LabNetwork,
+} from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
-import type { ParsedScenario, ScenarioStep } from "./scenario.ts";
+import type { Cluster } from "../cluster/cluster-api.ts";
+import { NodeStateError } from "../cluster/cluster-node.ts";
+import { awaitEvent } from "../timeline/await-event.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
+import { callNode } from "./call-node.ts";
+import { networkOf } from "./network-of.ts";
+import { watchLedger } from "./watch-ledger.ts";
 
 /** The payment timeout, in seconds. */
 const paymentTimeoutSeconds = 10;
 const maxFeeSatoshis = 1000;
 const startTimeoutMs = 120_000;
 
-/** A scenario's peers and channels, which its `pay` and `mine` steps act on. */
+interface PaymentOrder {
+  readonly from: string;
+  readonly to: string;
+  readonly satoshis: number;
+  /** Names the invoice, so that a later order can pay it again. */
+  readonly invoice?: string;
+}
+
+/** A cluster's peers and channels, for a scenario's `pay` and `mine` steps and for a lab's API. */
 export class ScenarioNetwork {
   readonly #cluster: Cluster;
   readonly #network: LabNetwork;
@@ -32,7 +43,10 @@ export class ScenarioNetwork {
    * scenario has no peers.
    */
   static async open(
-    { peers, channels }: Pick<ParsedScenario, "peers" | "channels">,
+    {
+      peers,
+      channels,
+    }: { readonly peers: readonly string[]; readonly channels: readonly ChannelOrder[] },
     cluster: Cluster,
   ): Promise<ScenarioNetwork | undefined> {
     const { ledger } = cluster.lightning;
@@ -61,7 +75,7 @@ export class ScenarioNetwork {
    * Creates an invoice on node `to`, pays it from node `from`, and records the payment on the
    * timeline. Rejects if the invoice cannot be created.
    */
-  async pay({ from, to, satoshis, invoice: name }: NonNullable<ScenarioStep["pay"]>): Promise<{
+  async pay({ from, to, satoshis, invoice: name }: PaymentOrder): Promise<{
     readonly payment: string;
     readonly isSettled: boolean;
   }> {

@@ -1,9 +1,9 @@
 import { parseDuration } from "@leaderlab/clock";
-import { periodSchema } from "@leaderlab/lnd-cluster/time";
 import type { ChannelOrder } from "@leaderlab/lnd-sim";
 import * as z from "zod";
-import { readDocument } from "./read-scenario.ts";
-import { channelSchema, peerNameSchema } from "./scenario.ts";
+import { periodSchema } from "../time/span-schema.ts";
+import { channelSchema, peerNameSchema } from "./network-schemas.ts";
+import { readDocument } from "./read-document.ts";
 
 /** The schema of the file passed to `leaderlab up --network`. */
 const networkSchema = z.strictObject({
