@@ -79,7 +79,7 @@ such a delay is noticed by the next step, an RPC fault can miss the skipped read
 | after SIGTERM | streams |
 |---|---|
 | status OK | \`SubscribeInvoices\`, \`SubscribeSingleInvoice\`, \`SubscribeTransactions\`, \`OpenChannel\`, \`CloseChannel\`, and those of channels, peers, the graph and backups |
-| an error | \`SendPaymentV2\`, \`TrackPaymentV2\`, \`TrackPayments\`, \`SubscribeHtlcEvents\`, \`HtlcModifier\`, and the chain notifier's |
+| an error | \`SendPaymentV2\` and \`TrackPaymentV2\` unless they have sent the outcome, \`TrackPayments\`, \`SubscribeHtlcEvents\`, \`HtlcModifier\`, and the chain notifier's |
 | the connection closes | the others, and every stream after a kill |
 
 This follows a recording of 23 streams over gRPC, REST and WebSocket. Real lnd races its own exit, and lost

@@ -8,6 +8,10 @@ export const lndDifferences: Differences = {
     "Of two leaders with one wallet, the one that last started or paid has the peers; real nodes keep taking them from each other, with a backoff. Only payments write late, and peers have no links: a partition of `NODE:etcd` also keeps the node from noticing that they hung up.",
   "Chain backend":
     "A lab's nodes share its chain. A standalone node behaves as with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino, it stays in RPC_ACTIVE.",
+  "An old chain tip":
+    "A node stays synced however old the last block is, so that an idle lab keeps working. lnd counts a tip older than two hours as not synced, also on regtest: until the next block, `synced_to_chain` is false, it neither opens nor accepts channels, and a starting node stays in RPC_ACTIVE.",
+  "Chain notifier":
+    "RegisterConfirmationsNtfn and RegisterSpendNtfn stay open after their event. lnd ends them with status OK 144 blocks later.",
   Databases:
     "bolt, etcd and Postgres work, in our own format, which lnd cannot open. Only etcd's key layout and Postgres' table names are lnd's. sqlite is refused.",
   "Calls to etcd":

@@ -21,7 +21,8 @@ const [ln, router, invoices, chain] = [
   lnd.chainNotifier.methods,
 ];
 
-const toPath = (bytes: Buffer) => `${bytes.toString("base64url")}=`;
+/** Encodes 32 bytes for a REST path. */
+export const toPath = (bytes: Buffer) => `${bytes.toString("base64url")}=`;
 
 /** A script that no transaction pays. */
 const unusedScript = Buffer.concat([Buffer.from([0, 20]), Buffer.alloc(20, 7)]);

@@ -6,11 +6,21 @@ const ok = null;
 const routerStopping = "routerrpc server shutting down";
 const notifierStopping = "chain notifier shutting down";
 
+/** Status OK, an error, or a function that chooses between them by the last message sent. */
+type Ending = string | typeof ok | ((last: unknown) => string | typeof ok);
+
+/** lnd closes a payment's subscription with its outcome, so the handler has returned by the shutdown. */
+const paymentEnding: Ending = (last) => {
+  // The deprecated methods call the field `state`, and append the reason to FAILED.
+  const { status, state } = Object(last) as { status?: string; state?: string };
+  return /^(SUCCEEDED|FAILED)/.test(status ?? state ?? "") ? ok : routerStopping;
+};
+
 /**
  * How lnd ends each stream at a graceful shutdown: with status OK, or with an error. The
  * other streams stay open until their connection closes. See test/conformance/stream-ends.
  */
-const endings: Readonly<Record<string, string | typeof ok>> = {
+const endings: Readonly<Record<string, Ending>> = {
   SubscribeInvoices: ok,
   SubscribeSingleInvoice: ok,
   SubscribeTransactions: ok,
@@ -20,10 +30,10 @@ const endings: Readonly<Record<string, string | typeof ok>> = {
   SubscribeChannelBackups: ok,
   OpenChannel: ok,
   CloseChannel: ok,
-  SendPayment: routerStopping,
-  SendPaymentV2: routerStopping,
-  TrackPayment: routerStopping,
-  TrackPaymentV2: routerStopping,
+  SendPayment: paymentEnding,
+  SendPaymentV2: paymentEnding,
+  TrackPayment: paymentEnding,
+  TrackPaymentV2: paymentEnding,
   TrackPayments: routerStopping,
   HtlcModifier: "server shutting down",
   SubscribeHtlcEvents: "htlc event subscription terminated",
@@ -61,19 +71,22 @@ export class StreamShutdown {
     await nextTurn();
   }
 
-  async *#serve(run: (call: Call) => AsyncIterable<unknown>, call: Call, ending: string | null) {
+  async *#serve(run: (call: Call) => AsyncIterable<unknown>, call: Call, ending: Ending) {
     const controller = new AbortController();
     const { method, transport, peer } = call;
     const metadata = (key: string) => call.metadata(key);
     call.signal.addEventListener("abort", () => controller.abort(call.signal.reason));
     if (call.signal.aborted || this.#hasStopped) controller.abort(call.signal.reason);
     this.#open.add(controller);
+    let last: unknown;
     try {
-      yield* run({ method, transport, peer, metadata, signal: controller.signal });
+      for await (last of run({ method, transport, peer, metadata, signal: controller.signal }))
+        yield last;
     } finally {
       this.#open.delete(controller);
     }
-    if (this.#hasStopped && !call.signal.aborted && ending !== ok)
-      throw new LndError("refusedValue", ending);
+    if (!this.#hasStopped || call.signal.aborted) return;
+    const error = typeof ending === "function" ? ending(last) : ending;
+    if (error !== ok) throw new LndError("refusedValue", error);
   }
 }
