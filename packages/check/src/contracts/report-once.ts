@@ -26,7 +26,8 @@ export function reportSetupOnce<Subject extends object>(
   return cases.map(({ id, name, run }) => ({
     id,
     name,
-    async run(subject, context) {
+    // A rest parameter keeps `run.length` at 1. Jest's `test.each` would take a second for `done`.
+    async run(subject, ...[context]) {
       try {
         await run(subject);
       } catch (error) {
