@@ -4,15 +4,22 @@
  * @module
  */
 
+import type { LabOptions as StartLabOptions } from "@leaderlab/lab";
+
 export { startLab } from "@leaderlab/lab";
 
 // The types of its argument and result, and of what the lab's methods return.
+
+/** The options of `startLab`. Each is the flag of `leaderlab up` with the same name. */
+export interface LabOptions extends StartLabOptions {
+  /** The DSN of an external Postgres for your node's data. `startLab` also takes an array with one DSN for each node. */
+  readonly postgres?: string;
+}
 
 export type {
   ClosedChannel,
   Lab,
   LabNode,
-  LabOptions,
   LabProcess,
   LabStatus,
   RemovedPeer,
