@@ -1,5 +1,9 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer } from "node:net";
 import { after, before, describe, test } from "node:test";
+import { createRealClock } from "@leaderlab/clock/real";
+import { listPostgresDatabases } from "@leaderlab/lnd-sim";
 import { lnd } from "@leaderlab/proto";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { revokeLeader } from "../harness/contenders.ts";
@@ -24,6 +28,29 @@ describe(`lnd nodes on a real PostgreSQL, with their election on ${targetName}`,
     await etcd[Symbol.asyncDispose]();
     await postgres[Symbol.asyncDispose]();
     folder[Symbol.dispose]();
+  });
+
+  test("a pooler's alias counts as the database that it leads to", async (t) => {
+    const url = new URL(postgres.dsn);
+    const pooler = createServer((client) => {
+      client.once("data", (startup) => {
+        const server = connect(Number(url.port), url.hostname);
+        // The names have the same length, so the message's header stays right.
+        server.write(startup.toString("latin1").replace("my_alias", "postgres"), "latin1");
+        for (const socket of [client, server]) socket.on("error", () => {});
+        client.pipe(server).pipe(client);
+      });
+    }).listen(0, "127.0.0.1");
+    t.after(() => pooler.close());
+    await once(pooler, "listening");
+    const { port } = pooler.address() as AddressInfo;
+    const list = (name: string) =>
+      listPostgresDatabases(
+        [postgres.dsn, `postgres://${url.username}@127.0.0.1:${port}/${name}?sslmode=disable`],
+        createRealClock(),
+      );
+    assert.deepEqual(await list("my_alias"), ["postgres"]);
+    assert.deepEqual(await list("template1"), ["postgres", "template1"]);
   });
 
   async function start(name: string, isContending: boolean) {

@@ -23,6 +23,7 @@ import { buildNetworkPlan, getDefaultNetwork } from "./options/network-plan.ts";
 import { CleanupStack } from "./running/cleanup-stack.ts";
 import type { LaunchedLab } from "./running/launched-lab.ts";
 import { RunningLab } from "./running/running-lab.ts";
+import { checkDatabases } from "./start/check-databases.ts";
 import { checkEtcd } from "./start/check-etcd.ts";
 import { explainListenError } from "./start/listen-error.ts";
 import { serveBitcoind } from "./start/serve-bitcoind.ts";
@@ -70,6 +71,7 @@ async function attemptStart(
     const folder = createRunFolder();
     cleanup.defer(() => removeRunFolder(folder));
     await checkListenAddresses(settings);
+    await checkDatabases(settings, realClock);
     const etcdProblem = await checkEtcd(settings.etcd, realClock);
     if (etcdProblem !== undefined) throw new LabError(etcdProblem);
 

@@ -45,6 +45,7 @@ export {
   type LogLevel,
   labClientKey,
   leaderSettingFlags,
+  listPostgresDatabases,
   lndErrors,
   lndFlagRows,
   loadLndConfig,

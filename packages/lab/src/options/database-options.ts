@@ -22,6 +22,12 @@ export function readDatabaseOptions(given: LabOptions, nodes: number): DatabaseS
     throw new OptionError(
       (spell) => `${spell("election", false)} requires ${spell("db", "postgres")}`,
     );
+  if (dsns.some((text) => /[,;\s]postgres(ql)?:\/\//.test(text))) {
+    throw new OptionError(
+      (spell) =>
+        `a value of ${spell("postgres")} has several DSNs. Pass each as a value of its own.`,
+    );
+  }
   if (dsns.length > 1 && dsns.length !== nodes) {
     throw new OptionError(
       (spell) =>

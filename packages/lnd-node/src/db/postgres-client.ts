@@ -2,7 +2,7 @@ import { createRequire } from "node:module";
 import type { Duplex } from "node:stream";
 import type pg from "pg";
 import type { KeyValue } from "./key-value-store.ts";
-import type { ConnectPostgres, PostgresStatement } from "./postgres-connection.ts";
+import type { PostgresConnection, PostgresStatement } from "./postgres-connection.ts";
 import type { PostgresDsn } from "./postgres-dsn.ts";
 import { wrongSessionCode } from "./postgres-failure.ts";
 import { getTlsOptions } from "./postgres-tls.ts";
@@ -10,8 +10,16 @@ import { getTlsOptions } from "./postgres-tls.ts";
 /** The advisory lock that guards table creation. The value is arbitrary. */
 const tablesLock = 0x6c6e_646b;
 
+interface RealConnection extends PostgresConnection {
+  /** Asks the server which database this session uses. A pooler may know it by another name. */
+  queryDatabaseName(): Promise<string | undefined>;
+}
+
 /** Connects to a real Postgres. Throws a `DatabaseError` if a TLS file cannot be read. */
-export const connectPostgres: ConnectPostgres = async (dsn, signal) => {
+export async function connectPostgres(
+  dsn: PostgresDsn,
+  signal: AbortSignal,
+): Promise<RealConnection> {
   // Loaded lazily, because most nodes use another backend.
   const { Client } = createRequire(import.meta.url)("pg") as typeof pg;
   const { host, port, user, database, parameters } = dsn;
@@ -55,9 +63,13 @@ export const connectPostgres: ConnectPostgres = async (dsn, signal) => {
       const { rows = [] } = await client.query<KeyValue>(toSql(statement));
       return rows;
     },
+    async queryDatabaseName() {
+      const { rows } = await client.query<{ name: string }>("SELECT current_database() AS name");
+      return rows[0]?.name;
+    },
     close,
   };
-};
+}
 
 /** Rejects unless the server is of the kind that `target_session_attrs` asks for. */
 async function checkSession(client: pg.Client, kind: PostgresDsn["sessionKind"]): Promise<void> {
