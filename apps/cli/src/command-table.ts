@@ -179,6 +179,11 @@ export const commands = {
     load: async (): Promise<Command> =>
       (await import("./commands/completion.ts")).completionCommand(listCommands()),
   },
+  version: {
+    topic: "setup",
+    summary: "Prints leaderlab's version.",
+    load: async () => (await import("./commands/version.ts")).runVersion,
+  },
   kill: labCommand("kill", "nodes"),
   stop: labCommand("stop", "nodes"),
   start: labCommand("start", "nodes"),

@@ -12,9 +12,7 @@ test("a mistyped command or flag is refused with the one that was probably meant
     chekc:
       'leaderlab: unknown command "chekc"; did you mean check? `leaderlab help` lists all commands\n',
     "--verison":
-      'leaderlab: unknown flag "--verison"; did you mean --version? `leaderlab help` lists all commands\n',
-    version:
-      'leaderlab: unknown command "version"; did you mean --version? `leaderlab help` lists all commands\n',
+      'leaderlab: unknown flag "--verison"; did you mean version? `leaderlab help` lists all commands\n',
     "check -lint-only x":
       "leaderlab check: unknown flag -lint-only; did you mean --lint-only? `leaderlab check --help` lists all flags\n",
     "up --nodes=two":
@@ -25,6 +23,22 @@ test("a mistyped command or flag is refused with the one that was probably meant
   for (const [line, stderr] of Object.entries(refused)) {
     const outcome = await runAt(line.split(" "));
     assert.deepEqual([outcome.stderr, outcome.ending], [stderr, { code: 2 }]);
+  }
+});
+
+test("no command prints a password from its command line", async () => {
+  const dsn = "postgres://lnd:hunter2@127.0.0.1:1/lnd";
+  for (const argv of [
+    [dsn],
+    ["up", "--postgres", dsn, dsn],
+    ["up", "--json", "--postgres", dsn, "host=db password=hunter2"],
+    ["up", `--nodes=${dsn}`],
+    ["proxy", dsn],
+    ["drill", "--stop=true", "--start=true", "--url=https://lnd:hunter2@127.0.0.1:1"],
+  ]) {
+    const { seen, ending } = await runAt(argv);
+    assert.deepEqual([ending, seen.includes("hunter2")], [{ code: 2 }, false], seen);
+    assert.match(seen, /\*\*\*/);
   }
 });
 
@@ -76,9 +90,10 @@ test("every example in a command's help is a command line that it takes", async 
 });
 
 test("each spelling of --version and --help exits with 0; a missing command with 2", async () => {
-  for (const flag of ["--version", "-V", "-v"]) {
+  for (const flag of ["version", "--version", "-V", "-v"]) {
     const { stdout, ending } = await runAt([flag]);
     assert.deepEqual([stdout, ending], [`leaderlab ${version}\n`, { code: 0 }]);
+    assert.deepEqual(JSON.parse((await runAt([flag, "--json"])).stdout), { version });
   }
   for (const flag of ["--help", "-h", "help"]) {
     const { stdout, ending } = await runAt([flag]);

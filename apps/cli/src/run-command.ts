@@ -1,9 +1,9 @@
 import { InputError } from "./command-line/usage-error.ts";
 import { findCommand, listCommands } from "./command-table.ts";
 import { formatOverview } from "./format-overview.ts";
-import { version } from "./process/version.ts";
 import { reportError } from "./report-error.ts";
 import { createEscapingTerminal } from "./terminal/escaping-terminal.ts";
+import { createMaskingTerminal } from "./terminal/masking-terminal.ts";
 import type { ExitStatus, Terminal } from "./terminal/terminal.ts";
 
 /** A command line, split at the command's name. */
@@ -42,10 +42,11 @@ export async function runCommand(
   // A patch must reach `patch` unescaped, whatever the file contains.
   const rawStdout = name === "fix" && !isJson && rawTerminal.isStdoutTty !== true;
   const terminal =
-    entry?.topic === "dropIn" ? rawTerminal : createEscapingTerminal(rawTerminal, { rawStdout });
+    entry?.topic === "dropIn"
+      ? rawTerminal
+      : createMaskingTerminal(createEscapingTerminal(rawTerminal, { rawStdout }), argv);
   if (name === "--version" || name === "-V" || name === "-v") {
-    terminal.out(`${isJson ? JSON.stringify({ version }) : `leaderlab ${version}`}\n`);
-    return { code: 0 };
+    return runCommand(args.includes("--json") ? ["version", "--json"] : ["version"], rawTerminal);
   }
   const subject = name === "help" ? parseInvocation(args).name : undefined;
   if (subject !== undefined) return runCommand([subject, "--help"], rawTerminal);
@@ -68,8 +69,9 @@ async function rejectUnknownCommand(name: string | undefined, terminal: Terminal
   if (usage !== undefined)
     throw Object.assign(new InputError(`unknown command "${name}"`), { usage });
   const { didYouMean } = await import("./command-line/suggestion.ts");
-  const names = [...listCommands().map((entry) => entry.name), "--version", "--help"];
-  const hint = name === undefined ? "" : didYouMean(name, names);
+  // npx keeps --version and --help for itself, so the commands are suggested in their place.
+  const names = [...listCommands().map((entry) => entry.name), "help"];
+  const hint = name === undefined ? "" : didYouMean(name.replace(/^-+/, ""), names);
   if (hint === "") terminal.err(`${formatOverview()}\n`);
   if (name === undefined) throw new InputError("a command is required");
   const advice = hint && `${hint} \`leaderlab help\` lists all commands`;

@@ -1,5 +1,6 @@
 import { spawn } from "node:child_process";
 import type { LogFile } from "@leaderlab/lab";
+import { createCommandMasker } from "@leaderlab/secrets";
 import { CommandError } from "../command-line/usage-error.ts";
 import { getStderrColumns } from "../terminal/stderr-columns.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
@@ -79,10 +80,11 @@ function startBackground({ givenFlags }: UpOptions, terminal: Terminal): Promise
 async function runInBackground(terminal: Terminal, run: RunLab): Promise<ExitStatus> {
   const output: Output[number][] = [];
   let log: LogFile | undefined;
+  const mask = createCommandMasker(process.argv);
   const print = (stream: "out" | "err") => (text: string) =>
-    log === undefined ? void output.push([stream, text]) : log.write(text);
+    log === undefined ? void output.push([stream, mask(text)]) : log.write(mask(text));
   const logError = (error: unknown) =>
-    log?.write(`leaderlab up: ${error instanceof Error ? error.message : error}\n`);
+    log?.write(mask(`leaderlab up: ${error instanceof Error ? error.message : error}\n`));
   const onReady = (file: LogFile) => {
     log = file;
     for (const [, text] of output) file.write(text);
