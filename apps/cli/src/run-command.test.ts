@@ -34,7 +34,7 @@ test("no command prints a password from its command line", async () => {
     ["up", "--json", "--postgres", dsn, "host=db password=hunter2"],
     ["up", `--nodes=${dsn}`],
     ["proxy", dsn],
-    ["drill", "--stop=true", "--start=true", "--url=https://lnd:hunter2@127.0.0.1:1"],
+    ["drill", "--url=https://lnd:hunter2@127.0.0.1:1"],
   ]) {
     const { seen, ending } = await runAt(argv);
     assert.deepEqual([ending, seen.includes("hunter2")], [{ code: 2 }, false], seen);
