@@ -108,6 +108,12 @@ export const causes = {
     repair:
       "Restart the leader and check its channels, because the woken node may have overwritten one. Until the fence of docs/reference/fence.md works, make --restore kill and restart a frozen node.",
   },
+  unfenceable: {
+    likelyCause:
+      "Its data is in etcd, which cannot be fenced. A watchdog does not close this gap, because it is frozen with its host and acts only after lnd has woken too.",
+    repair:
+      "Restart the leader and check its channels, because the woken node may have overwritten one. Kill a frozen node instead of waking it, or move the data to Postgres and install the fence of docs/reference/fence.md.",
+  },
   inactiveChannel: {
     likelyCause:
       "The peer is offline, still dials the old leader, or keeps its connection to a frozen one. A peer can take over three minutes to reconnect.",

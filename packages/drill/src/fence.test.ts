@@ -6,9 +6,15 @@ import { listMessages, useFreeze } from "./testing/plant.ts";
 
 const denied = "ERROR: permission denied for table macaroondb_kv (SQLSTATE 42501)";
 
+function createPostgresDeployment(): FakeDeployment {
+  const lab = new FakeDeployment();
+  for (const node of lab.nodes) node.config = { "db.backend": "postgres" };
+  return lab;
+}
+
 /** Wakes each frozen leader. It answers its reads as `getError` says, and exits a second later. */
 function deploy(getError: (node: FakeNode) => string | undefined): FakeDeployment {
-  const lab = new FakeDeployment();
+  const lab = createPostgresDeployment();
   useFreeze(lab, (node) => {
     const error = getError(node);
     node.onRead = () => error !== undefined && Promise.reject(new CallError(error));
@@ -77,6 +83,55 @@ test("the fence is not tested if the frozen leader is killed", async () => {
   useFreeze(lab, (node) => lab.kill(node));
   const report = await lab.drill();
   assert.deepEqual([report.status, listFenceGaps(report)], ["pass", ["the fence"]]);
+});
+
+test("a frozen leader that is killed as it wakes passes, and the report says what that hides", async () => {
+  for (const [lab, namesWatchdog] of [
+    [createPostgresDeployment(), true],
+    [new FakeDeployment(), false],
+  ] as const) {
+    useFreeze(lab, (node) => lab.kill(node));
+    const report = await lab.drill();
+    assert.equal(report.status, "pass");
+    assert.doesNotMatch(JSON.stringify(report.findings), /fence|watchdog/);
+    const gaps = report.notTested.filter((text) => text.includes("woken leader"));
+    assert.deepEqual(
+      gaps.map((text) => text.includes("if a watchdog")),
+      [namesWatchdog],
+    );
+  }
+});
+
+test("a leader that is killed without a freeze is not said to have woken", async () => {
+  assert.doesNotMatch((await createPostgresDeployment().drill()).notTested.join(), /woken/);
+});
+
+test("a stopped process that is killed and restarted before a failing restore passes", async () => {
+  const lab = createPostgresDeployment();
+  lab.stop = (node) => {
+    lab.freeze(node);
+    lab.clock.setTimer(7000, () => lab.kill(node));
+  };
+  lab.restore = () => "exited with code 1";
+  const report = await lab.drill();
+  assert.equal(report.status, "pass");
+  assert.match(
+    listMessages(report, "warning").join(),
+    /code 1, but the node had already restarted/,
+  );
+  assert.match(report.notTested.join(), /a frozen leader.*the fence.*if a watchdog/);
+});
+
+test("a read before the kill fails the drill, and the advice fits the database", async () => {
+  for (const [backend, cause] of [
+    ["etcd", /cannot be fenced/],
+    ["postgres", /has no fence/],
+  ] as const) {
+    const lab = deploy(() => undefined);
+    for (const node of lab.nodes) node.config = { "db.backend": backend };
+    const { findings } = await lab.drill();
+    assert.match(findings.find(({ status }) => status === "fail")?.likelyCause ?? "", cause);
+  }
 });
 
 test("an unfenced leader that overlaps with its successor by itself is a warning", async () => {

@@ -1,6 +1,7 @@
 /** Tests whether a replaced leader can still use its database. */
 import { causes } from "./causes.ts";
 import { CallError } from "./endpoints/endpoint.ts";
+import type { Inspection } from "./inspect.ts";
 import { type Finding, warn } from "./model.ts";
 import { listNames, type Monitor } from "./monitor.ts";
 
@@ -19,12 +20,17 @@ export class FenceProbe {
   readonly node: Monitor;
   /** The result of the calls. Undefined if none reached the database, as after a kill. */
   outcome: "refused" | "served" | undefined;
+  /** False if the leader's data is in etcd, which has no fence. */
+  readonly #isFenceable: boolean;
   #send = () => {};
   #wasStopped = false;
+  /** Whether the old leader hung, and has since been replaced by a new process. */
+  #hasHung = false;
 
   /** Begins the calls, which last until `signal` aborts. */
-  constructor(leader: Monitor, signal: AbortSignal) {
+  constructor({ leader, config }: Inspection, signal: AbortSignal) {
     this.node = leader;
+    this.#isFenceable = config?.["db.backend"] !== "etcd";
     const ready = new Promise<void>((resolve) => {
       this.#send = resolve;
     });
@@ -58,7 +64,23 @@ export class FenceProbe {
     if (this.outcome !== "served") return undefined;
     const message = `not fenced: ${this.node.name} could still read its database after it was replaced`;
     if (!this.#wasStopped) return warn("fence", message);
-    return { check: "fence", status: "fail", message, ...causes.unfenced };
+    const advice = this.#isFenceable ? causes.unfenced : causes.unfenceable;
+    return { check: "fence", status: "fail", message, ...advice };
+  }
+
+  /** Records that a new process answers in place of the one that was stopped at `stoppedMs`. */
+  markRestarted(stoppedMs: number): void {
+    this.#hasHung = this.node.since(stoppedMs).some(({ error }) => error === "timeout");
+  }
+
+  /**
+   * Explains why a freeze did not test the fence, if it did not. Nothing shows who ended the process,
+   * so a watchdog is named only as a possibility.
+   */
+  explainUntested(): string | undefined {
+    if (!this.#hasHung || this.outcome !== undefined) return undefined;
+    const advice = this.#isFenceable ? "; if a watchdog kills it, drill once without that" : "";
+    return `what a woken leader can read (it ended before a read was served or refused${advice})`;
   }
 }
 
@@ -73,6 +95,9 @@ export function summarizeFence(probes: readonly FenceProbe[]) {
   const scope = untested.length < probes.length ? ` for ${listNames(untested)}` : "";
   return {
     finding: isFenced ? finding : undefined,
-    notTested: untested.length > 0 || probes.length === 0 ? [`the fence${scope}`] : [],
+    notTested: [
+      ...(untested.length > 0 || probes.length === 0 ? [`the fence${scope}`] : []),
+      ...new Set(probes.flatMap((probe) => probe.explainUntested() ?? [])),
+    ],
   };
 }

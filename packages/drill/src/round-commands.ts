@@ -89,13 +89,16 @@ export class RoundCommands {
     const { deployment, options } = this.#observer;
     if (deployment.restore === undefined) return;
     options.onProgress(`Restoring ${this.#node}`);
+    const terms = listTerms(this.#observer.nodes);
+    const hasRestarted = terms.find(({ node }) => node.name === this.#node)?.hasRestarted;
     const controller = new AbortController();
     const restoring = deployment.restore(this.#node, controller.signal);
     const failure = await withTimeout(options.clock, options.timeoutMs, restoring).catch(() => {
       controller.abort();
       return "did not exit, and was killed";
     });
-    if (failure !== undefined) this.#warn(`--restore ${failure}`);
+    if (failure === undefined) return;
+    this.#warn(`--restore ${failure}${hasRestarted ? ", but the node had already restarted" : ""}`);
   }
 
   #warn(text: string): void {

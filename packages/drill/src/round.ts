@@ -53,7 +53,7 @@ export class Round {
     this.commands = new RoundCommands(observer, this.#before.leader.name);
     // Every stream and call of a round listens to this signal.
     setMaxListeners(0, this.#ended.signal);
-    this.fence = new FenceProbe(this.#before.leader, this.#ended.signal);
+    this.fence = new FenceProbe(this.#before, this.#ended.signal);
     const leaders = inspections.map(({ leader }) => leader);
     const waiting = observer.nodes.filter((node) => !leaders.includes(node));
     this.#candidates = waiting.length > 0 ? waiting : leaders.slice(0, 1);
@@ -255,6 +255,7 @@ export class Round {
     const judge = () => this.#judge();
     const { problem, node } = await awaitSteady(this.#observer, timeoutMs, signal, judge);
     if (!isInterrupted(this.#judge(0).old)) throw this.#explainTimeout();
+    if (this.#judge(0).old.hasRestarted) this.fence.markRestarted(this.commands.startMs);
     if (problem === undefined) return;
     const { finding } = problem;
     throw new DrillEnd("fail", {
