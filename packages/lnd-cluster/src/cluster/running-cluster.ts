@@ -152,7 +152,7 @@ export class RunningCluster implements Cluster {
     runtime.onSuspension?.((durationMs) =>
       timeline.append({ kind: "stoodStill", durationMs: Math.round(durationMs) }),
     );
-    runtime.skipHeartbeatsWhile?.(watchStability(this, deps.etcd));
+    runtime.skipHeartbeatsWhile?.(watchStability(this, deps.etcd, postgres));
     measureFailovers(timeline, runtime.clock);
     const windows = observeWindows(timeline, runtime.clock);
     this.invariants = trackInvariants(timeline, windows, () => ({

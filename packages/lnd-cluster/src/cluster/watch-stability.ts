@@ -10,7 +10,11 @@ const leaderCheckMs = 60_000;
  * Returns a predicate for whether keep-alives and health checks are safe to skip. The cluster must
  * have been stable for one TTL and one leader check, which proves that both succeed.
  */
-export function watchStability(cluster: Cluster, etcd: ManagedEtcd | undefined): () => boolean {
+export function watchStability(
+  cluster: Cluster,
+  etcd: ManagedEtcd | undefined,
+  postgres: ServerProcess | undefined,
+): () => boolean {
   const { clock, timeline, sessionTtlSeconds } = cluster;
   let calmSinceMs: number | undefined;
   // Anything may have happened since the last advance.
@@ -18,7 +22,8 @@ export function watchStability(cluster: Cluster, etcd: ManagedEtcd | undefined):
     if (!irrelevantEvents.test(kind)) calmSinceMs = undefined;
   });
   return () => {
-    if (etcd === undefined || !isCalm(cluster, etcd)) calmSinceMs = undefined;
+    const isPostgresDown = postgres !== undefined && (!postgres.isRunning || postgres.isPaused);
+    if (etcd === undefined || isPostgresDown || !isCalm(cluster, etcd)) calmSinceMs = undefined;
     else calmSinceMs ??= clock.now();
     return clock.now() - (calmSinceMs ?? Infinity) >= sessionTtlSeconds * 1000 + leaderCheckMs;
   };

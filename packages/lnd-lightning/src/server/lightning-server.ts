@@ -123,7 +123,7 @@ function saveBeforeReplies(lightning: LightningNetwork | undefined): readonly Cr
 
 /** Keeps channel.backup up to date, and resumes the payments that the last leader left in flight. */
 function createHooks(
-  { config, files, clock, log, usesPostgres }: NodeContext,
+  { config, files, clock, heartbeatClock = clock, log, usesPostgres }: NodeContext,
   { store, signal, channelBackups }: UnlockedWallet,
   services: NodeServices,
   restored: Promise<void> | undefined,
@@ -142,7 +142,7 @@ function createHooks(
       services.deliveries?.noteServing(signal);
       if (usesPostgres) {
         const { channelSampleIntervalMs = 60_000 } = config.db.postgres;
-        void sampleChannels(channelSampleIntervalMs, { store, clock, log, signal });
+        void sampleChannels(channelSampleIntervalMs, { store, clock: heartbeatClock, log, signal });
       }
       // An unreachable database must not stop the node here.
       (restored?.then(resumePayments) ?? resumePayments()).catch((error) => {

@@ -55,7 +55,7 @@ export interface HostEnvironment {
    */
   readonly trackReply?: ((peer: string, onSent: () => void) => void) | undefined;
   /**
-   * The clock of the process's keep-alives and leader checks, which a lab suspends while it skips
+   * The clock of the process's keep-alives and periodic checks, which a lab suspends while it skips
    * ahead. Default: the process's own clock.
    * @internal
    */

@@ -47,6 +47,8 @@ export interface NodeContext {
   readonly trackReply?: HostEnvironment["trackReply"];
   /** @internal Whether the database is Postgres, or has a fence and so stands in for it. */
   readonly usesPostgres?: boolean;
+  /** @internal */
+  readonly heartbeatClock?: HostEnvironment["heartbeatClock"];
   readonly middleware: MiddlewareChain;
   readonly hub: Pick<StateHub, "state">;
   readonly overrides: SimulationOverrides;

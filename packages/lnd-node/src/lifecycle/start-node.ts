@@ -87,6 +87,7 @@ export async function startNode(
     files: machine.files,
     isSettingUp: machine.isSettingUp,
     trackReply: machine.trackReply,
+    heartbeatClock: machine.heartbeatClock,
     usesPostgres: config.db.backend === "postgres" || machine.fence !== undefined,
     middleware,
     hub: lifecycle.hub,
