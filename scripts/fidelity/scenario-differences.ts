@@ -12,7 +12,7 @@ export const scenarioDifferences: Differences = {
   Postgres:
     "Without `--real`, it starts and stops instantly, so clients never see `the database system is starting up`, and its links take no faults.",
   "With `--real`":
-    "The nodes have no chain, so there are no peers, channels or payments. Also refused are `fence`, `clockDrift`, `rpcDelay`, `rpcError`, `loss`, `reorder`, `duplicate`, faults on the link of a scripted etcd client, patterns for `deposedWrite`, `knobsTurned` and `stoodStill`, more than 20 nodes, an `lndVersion` other than the binary's, and flags that could name a file, address or network outside the run. Only the invariants `electedInOrder`, `firstInLineLeads` and `proxyReachesLeader` are checked. The `etcd-…` scenarios describe etcd 3.6; 3.4 has no pre-vote by default, and returns some other codes.",
+    "The nodes have no chain, so there are no peers, channels or payments. Also refused are `fence`, `watchdog`, `clockDrift`, `rpcDelay`, `rpcError`, `loss`, `reorder`, `duplicate`, faults on the link of a scripted etcd client, patterns for `deposedWrite`, `knobsTurned` and `stoodStill`, more than 20 nodes, an `lndVersion` other than the binary's, and flags that could name a file, address or network outside the run. Only the invariants `electedInOrder`, `firstInLineLeads` and `proxyReachesLeader` are checked. The `etcd-…` scenarios describe etcd 3.6; 3.4 has no pre-vote by default, and returns some other codes.",
   "With `--compare`":
     "The simulated runs vary key derivation from 1.0 to 4.2 s, a process's start from 0.1 to 2 s, the delay after an `await` up to 0.3 s, and one-way latency from 0.1 to 1 ms. A slower machine shows as a difference in every takeover.",
   "Worst cases":

@@ -97,6 +97,7 @@ A pattern in \`await\` or in an [expectation](scenario-results.md#expectations) 
 ${table(["kind", "fields"], eventRows())}
 
 - \`callEnded\` ends a \`call\` or \`unlock\` step, and \`etcdAnswered\` an \`etcd\` step; \`repeatFor\` records each change of the result. Their \`code\` is gRPC's, such as \`OK\` or \`UNAVAILABLE\`. A call that is still waiting when the run ends is cancelled.
+- In \`killed\`, \`killedBy\` is \`watchdog\` if the node's watchdog did it, and \`reason\` then says why.
 - In \`etcdAnswered\`, \`found\` is the current value if \`expects\` did not match, and \`isFencedOff\` means that the lock of \`fencedBy\` was gone.
 - A key that a step removes is a \`leaseExpired\` with \`removedBy\`: \`revokeLease\`, \`deleteKey\` or \`wipe\`. Passwords never appear in events.
 - A \`failover\` counts from when the leader was killed, began to stop or lost its lease. After a pause or a partition, clients can be down for longer than that.

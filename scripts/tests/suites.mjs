@@ -84,7 +84,7 @@ function listGate() {
       "",
       named(
         "test",
-        "package.slow embedding/embedding embedding/start-contract embedding/start-lab embedding/lab-time embedding/channel-failover embedding/paused-node embedding/fence",
+        "package.slow embedding/embedding embedding/start-contract embedding/start-lab embedding/lab-time embedding/channel-failover embedding/paused-node embedding/fence embedding/watchdog",
       ),
     ),
     kills(3, labCrashes),

@@ -27,6 +27,15 @@ export interface EtcdClient {
   /** Revokes a lease and deletes its keys. */
   revoke(lease: LeaseId, signal?: AbortSignal): Promise<void>;
   /**
+   * Reads a lease without renewing it. The granted TTL of a lease that does not exist is 0.
+   * @internal
+   */
+  timeToLive?(lease: LeaseId): Promise<{
+    readonly ttlSeconds: number;
+    readonly grantedTtlSeconds: number;
+    readonly keyCount: number;
+  }>;
+  /**
    * A callback-based variant of `watch`, which avoids a promise per message and an AbortSignal per
    * stream.
    */

@@ -99,6 +99,17 @@ export class GrpcEtcdClient implements EtcdClient {
     await this.#request("Lease", "leaseRevoke", { ID: lease.toString() }, signal);
   }
 
+  async timeToLive(lease: LeaseId) {
+    const request = { ID: lease.toString(), keys: true };
+    const response = await this.#request("Lease", "leaseTimeToLive", request, undefined);
+    const { TTL, grantedTTL, keys } = response as { TTL: string; grantedTTL: string; keys: [] };
+    return {
+      ttlSeconds: Number(TTL),
+      grantedTtlSeconds: Number(grantedTTL),
+      keyCount: keys.length,
+    };
+  }
+
   async *watch(
     range: Parameters<EtcdClient["watch"]>[0],
     startRevision: number,

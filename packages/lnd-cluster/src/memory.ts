@@ -46,6 +46,7 @@ export { ScenarioNetwork } from "./lightning/scenario-network.ts";
 export { watchLedger } from "./lightning/watch-ledger.ts";
 export { parseEtcdFlags } from "./runtimes/etcd-flags.ts";
 export { forkRandom } from "./runtimes/memory/fork-random.ts";
+export { minWatchdogTtlSeconds } from "./runtimes/watchdog.ts";
 export type { EtcdSample, LeaseSample, ReplicaSample } from "./trace/etcd-samples.ts";
 export { sampleEtcd } from "./trace/etcd-samples.ts";
 export type { TraceRecord } from "./trace/trace-record.ts";

@@ -24,7 +24,11 @@ export type Network = Awaited<ReturnType<typeof createNetwork>>;
 export async function playIncident(
   incident: Incident,
   seed: number,
-  storage: { readonly database?: "postgres"; readonly fence?: boolean } = {},
+  storage: {
+    readonly database?: "postgres";
+    readonly fence?: boolean;
+    readonly watchdog?: boolean;
+  } = {},
 ) {
   const { ttl = 10, check = "1h" } = incident;
   const flags = [`--sim.lag=${seed}`, "--trickledelay=500"];

@@ -38,6 +38,7 @@ export interface BannerInfo {
   readonly isEmbeddedEtcd: boolean;
   readonly isEmbeddedPostgres: boolean;
   readonly hasFence?: boolean;
+  readonly hasWatchdog?: boolean;
   readonly electionPrefix: string;
   /** Whether keyboard shortcuts are available, which requires a TTY. */
   readonly hasKeys: boolean;
@@ -122,6 +123,8 @@ function chosenRows(info: BannerInfo): Row[] {
   }
   if (info.hasFence)
     rows.push(["Fence", "on", "the database serves only the node that opened it last"]);
+  if (info.hasWatchdog)
+    rows.push(["Watchdog", "on", "kills a node that has lost its election key, or is about to"]);
   if (proxy !== null) {
     const restUrl = `${nodes[0]?.restUrl.split(":")[0]}://${proxy.restAddress}`;
     rows.push([

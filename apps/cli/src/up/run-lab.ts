@@ -121,6 +121,7 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
     isEmbeddedEtcd,
     isEmbeddedPostgres,
     hasFence: options.hasFence,
+    hasWatchdog: options.hasWatchdog,
     electionPrefix,
     lightning: cluster.lightning,
     nodes,

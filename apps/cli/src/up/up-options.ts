@@ -42,7 +42,7 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
       "lightning-network",
     ],
     Chain: ["empty", "mine-every", "fee-rate", "bitcoind-auth", "no-bitcoind"],
-    Cluster: ["ttl", "proxy", "etcd-members", "db", "fence", "no-election", "speed"],
+    Cluster: ["ttl", "proxy", "etcd-members", "db", "fence", "watchdog", "no-election", "speed"],
     "Your own etcd or Postgres": [
       "etcd",
       "etcd-user",

@@ -36,6 +36,10 @@ test("the story separates what the user did from what followed, and marks what i
   const payment = { payment: "", from: "bob", to: "lnd", satoshis: 1234 };
   const cases: readonly (readonly [EventInput, string | undefined])[] = [
     [{ kind: "killed", node }, "> lnd-1 was killed"],
+    [
+      { kind: "killed", node, killedBy: "watchdog", reason: "its key is gone" },
+      "lnd-1 was killed by its watchdog: its key is gone",
+    ],
     [{ kind: "stopping", node }, "> lnd-1 was stopped"],
     [{ kind: "paused", node }, "> lnd-1 was frozen"],
     [{ kind: "resumed", node }, "> lnd-1 was unfrozen"],

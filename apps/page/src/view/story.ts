@@ -48,7 +48,9 @@ function describe(
   const { cause } = event;
   switch (event.kind) {
     case "killed":
-      return [`${event.node} was killed`, "action"];
+      return event.killedBy === undefined
+        ? [`${event.node} was killed`, "action"]
+        : [`${event.node} was killed by its watchdog: ${event.reason}`];
     case "stopping":
       return [`${event.node} was stopped`, "action"];
     case "paused":

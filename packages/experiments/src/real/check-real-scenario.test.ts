@@ -25,6 +25,8 @@ test("every step, setting and expectation that real programs cannot do is named"
   const scenario = toScenario({
     nodes: 21,
     peers: ["bob"],
+    watchdog: true,
+    ttl: "10s",
     steps: [
       { mine: 1 },
       { inject: { kind: "clockDrift", node: "lnd-1", partsPerMillion: 100 } },
@@ -42,6 +44,7 @@ test("every step, setting and expectation that real programs cannot do is named"
   assert.deepEqual(listRefused(scenario), [
     "nodes",
     "peers",
+    "watchdog",
     "step 1, mine",
     "step 2, clockDrift",
     "step 3, rpcError",

@@ -68,6 +68,7 @@ function checkSettings(scenario: Scenario): readonly string[] {
     ...(peers.length > 0 ? [`peers: ${noChain}`] : []),
     ...(channels.length > 0 ? [`channels: ${noChain}`] : []),
     ...(scenario.fence ? ["fence: the real Postgres has one login for all nodes"] : []),
+    ...(scenario.watchdog ? ["watchdog: the real nodes run without one"] : []),
     ...checkFlags("lnd", Object.values(lnd).flat()),
     ...checkFlags("etcd", etcdFlags),
   ];

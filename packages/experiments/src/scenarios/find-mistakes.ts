@@ -1,3 +1,5 @@
+import { parseDuration } from "@leaderlab/clock";
+import { minWatchdogTtlSeconds } from "@leaderlab/lnd-cluster/memory";
 import type { ParsedScenario, ScenarioStep } from "./scenario.ts";
 
 /** A setting or step that contradicts the rest of its scenario. */
@@ -40,6 +42,12 @@ export function findMistakes(scenario: ParsedScenario): readonly Mistake[] {
       ["fence"],
       scenario.fence && scenario.database === "etcd"
         ? "data in etcd cannot be fenced; remove `database: etcd`"
+        : undefined,
+    ),
+    ...toMistakes(
+      ["watchdog"],
+      scenario.watchdog && (parseDuration(scenario.ttl) ?? 0) < minWatchdogTtlSeconds * 1000
+        ? `it can kill a healthy node whose TTL is ${scenario.ttl}; set \`ttl: ${minWatchdogTtlSeconds}s\` or more`
         : undefined,
     ),
     ...steps.flatMap((step, index) => findStepMistakes(step, ["steps", index], scenario)),

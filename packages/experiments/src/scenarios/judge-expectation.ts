@@ -30,6 +30,8 @@ export interface ScenarioRecord {
   readonly hasProbes?: boolean;
   /** Whether the database was fenced. Default: true. */
   readonly hasFence?: boolean;
+  /** Whether the nodes had a watchdog. Default: true. */
+  readonly hasWatchdog?: boolean;
 }
 
 type RecordedEvents = Pick<ScenarioRecord, "events" | "endMs">;
@@ -128,6 +130,10 @@ function explainVacuous(expectation: Expectation, record: ScenarioRecord): strin
     }
     if (expectation.never.kind === "fenced" && record.hasFence === false) {
       return "there was no fence; set `fence: true`";
+    }
+    const { kind, killedBy, reason } = expectation.never;
+    if (kind === "killed" && (killedBy ?? reason) !== undefined && record.hasWatchdog === false) {
+      return "there was no watchdog; set `watchdog: true`";
     }
     return explainUnmatchable(expectation.never, events);
   }

@@ -44,6 +44,13 @@ test("a scenario without a real expectation is inconclusive", async () => {
   await assertInconclusive({ steps: [serving, wait], expect: [{ state: {} }] }, /names no node/);
 });
 
+test("a watchdog's kill is ruled out only by a run that had a watchdog", async () => {
+  const never = { kind: "killed", killedBy: "watchdog" };
+  const fields = { ttl: "10s", steps: [serving, wait], expect: [{ never }] };
+  await assertInconclusive(fields, /there was no watchdog; set `watchdog: true`/);
+  assert.equal((await run({ ...fields, watchdog: true })).verdict, "pass");
+});
+
 test("`never: fenced` is inconclusive without a fence", async () => {
   const fields = { steps: [serving, wait], expect: [{ never: { kind: "fenced" } }] };
   await assertInconclusive(fields, /there was no fence; set `fence: true`/);

@@ -36,6 +36,7 @@ export function scenarioCluster(
     ...(scenario.etcdFlags !== undefined && { etcdFlags: scenario.etcdFlags }),
     ...(scenario.database !== undefined && { database: scenario.database }),
     ...(scenario.fence && { fence: true }),
+    ...(scenario.watchdog && { watchdog: true }),
     ...(scenario.proxy && { proxy: { timings: { checkIntervalMs: 2000 } } }),
     lndFlags: (index) => scenarioFlags(scenario, toNodeName(index)),
     ...(peers.length > 0 && { createLightning: createChainNetwork }),
@@ -91,6 +92,7 @@ export async function runScenario(
     endMs,
     hasProbes: scenario.probes,
     hasFence: scenario.fence === true,
+    hasWatchdog: scenario.watchdog === true,
   };
   const results = judgeExpectations(scenario.expect, record);
   return judgeScenario({ scenario, cluster, events, log, problems, results });

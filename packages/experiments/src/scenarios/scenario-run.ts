@@ -158,6 +158,7 @@ export class ScenarioRun {
       endMs: this.nowMs,
       hasProbes: this.#scenario.probes,
       hasFence: this.#scenario.fence === true,
+      hasWatchdog: this.#scenario.watchdog === true,
     };
     return judgeExpectations(expectations, record);
   }

@@ -166,6 +166,12 @@ export const scenarioSchema = z.strictObject({
     .describe(
       "the database serves only the node that opened it last, as Postgres does with the fence",
     ),
+  watchdog: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      "a node is killed when it loses its election key, or just before its lease can expire; needs a ttl of 10s or more",
+    ),
   lndVersion: lndVersions
     .exactOptional()
     .describe(
@@ -197,7 +203,7 @@ export const scenarioSchema = z.strictObject({
   supervised: z
     .boolean()
     .default(false)
-    .describe("nodes that exit on their own or after terminate are restarted"),
+    .describe("nodes that exit on their own, after terminate or by their watchdog are restarted"),
   restartDelay: periodSchema
     .exactOptional()
     .describe("how long the supervisor waits before a restart; default 5s"),

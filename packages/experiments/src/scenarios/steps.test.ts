@@ -135,6 +135,7 @@ test("a step or setting that contradicts its scenario is refused with its positi
     "steps: [{ unlock: lnd-0 }]": /lnd-0 is not a node/,
     "steps: [{ admin: { action: deleteKey, node: etcd } }]": /etcd is not a node/,
     "steps: [{ admin: { action: addUser, user: root, password: a } }]": /root is reserved/,
+    "steps: []\nwatchdog: true": /watchdog: .*set `ttl: 10s` or more/,
     "steps: []\nrestartDelay: 1s": /restartDelay: needs `supervised: true`/,
     "steps: []\nnoPasswordFile: [lnd-1]\nwrongPassword: [lnd-1]": /also listed under wrongPassword/,
   };

@@ -29,8 +29,8 @@ export function runSchedule(cluster: Cluster, schedule: readonly ScheduledFault[
 }
 
 /**
- * Restarts nodes that exit on their own, like a process supervisor. Returns a function that stops
- * supervising.
+ * Restarts nodes that exit on their own or are killed by their watchdog, like a process supervisor.
+ * Returns a function that stops supervising.
  */
 export function supervise(cluster: Cluster, restartDelayMs = defaultRestartDelayMs): () => void {
   const timers = new Map<string, Timer>();
@@ -49,9 +49,9 @@ export function supervise(cluster: Cluster, restartDelayMs = defaultRestartDelay
     timers.set(node.name, cluster.clock.setTimer(restartDelayMs, restart));
   };
   const stop = cluster.timeline.onEvent((event) => {
-    if (event.kind !== "exited") return;
+    if (event.kind !== "exited" && event.kind !== "killed") return;
     const node = cluster.node(event.node);
-    if (node.status === "exited") scheduleRestart(node);
+    if (node.needsRestart) scheduleRestart(node);
   });
   return () => {
     isSupervising = false;

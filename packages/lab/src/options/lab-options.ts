@@ -66,6 +66,11 @@ export interface LabOptions {
    * old leader then exits instead of corrupting a channel. Default: false.
    */
   readonly fence?: boolean;
+  /**
+   * Kills a node when it loses its election key, or just before its lease can expire, as the watchdog
+   * script does. `ttl` then defaults to 10 s, and cannot be shorter. Default: false.
+   */
+  readonly watchdog?: boolean;
   /** With false, all nodes write to Postgres at once. Default: true. */
   readonly election?: boolean;
   /** The URLs of an external etcd. Default: one in memory. */
@@ -178,6 +183,7 @@ export const labOptionTable: OptionTable<LabOptions> = {
   db: is.oneOf(["etcd", "postgres"]),
   postgres: (value, name) => (Array.isArray(value) ? dsnList : is.string)(value, name),
   fence: is.boolean,
+  watchdog: is.boolean,
   election: is.boolean,
   etcd: is.list(is.string, '["http://127.0.0.1:2379"]'),
   etcdUser: is.string,

@@ -6,7 +6,7 @@ import { readLabDir } from "../folder/lab-paths.ts";
 import { OptionError } from "../messages/lab-error.ts";
 import { type DatabaseSettings, readDatabaseOptions } from "./database-options.ts";
 import { parseEtcdEndpoint, parseEtcdUser } from "./etcd-endpoint.ts";
-import { defaultTtlSeconds, type LabDefaults } from "./lab-defaults.ts";
+import type { LabDefaults } from "./lab-defaults.ts";
 import { type LabOptions, labLimits, loopback, type ProxyPorts, toLndFlag } from "./lab-options.ts";
 import {
   readChannel,
@@ -15,6 +15,7 @@ import {
   readListenAddress,
   readPeers,
 } from "./read-values.ts";
+import { readWatchdogOptions } from "./watchdog-options.ts";
 
 /** A lab's options, parsed and completed with their defaults. */
 export interface LabSettings extends DatabaseSettings {
@@ -34,6 +35,7 @@ export interface LabSettings extends DatabaseSettings {
   readonly etcdListen: string;
   readonly nodes: number;
   readonly ttlSeconds: number;
+  readonly hasWatchdog: boolean;
   /** The speed of the cluster's clock, as a multiple of real time. */
   readonly speed: number;
   /** External etcd endpoints. If there are none, an in-memory etcd is started. */
@@ -120,7 +122,7 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
     etcdListen: readListenAddress(given.etcdListen ?? loopback, "etcdListen"),
     nodes,
     speed: given.clock === "virtual" ? 0 : (given.speed ?? 1),
-    ttlSeconds: Number(given.ttl ?? defaultTtlSeconds),
+    ...readWatchdogOptions(given, nodes),
     etcd: (given.etcd ?? [])
       .flatMap((text) => text.split(","))
       .map((url) => ({ ...parseEtcdEndpoint(url), insecureSkipVerify, ...(user && { user }) })),

@@ -127,6 +127,7 @@ function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
     namespace: options.namespace,
     ...(postgres && { postgres }),
     fence: options.hasFence,
+    watchdog: options.hasWatchdog,
     ...(stored && { openDatabase: () => stored.store.openDatabase(clusterName) }),
     hosts: (index) => getHostOptions(deps, toNodeName(index), index),
     electionPrefix,

@@ -17,6 +17,7 @@ const inheritedOptions = [
   ["etcdMembers"],
   ["proxy"],
   ["fence"],
+  ["watchdog"],
   ["bitcoindAuth"],
 ] as const;
 
@@ -120,10 +121,12 @@ function parseInheritedFlags(flags: LabManifest["flags"]): LabOptions {
   return checkOptions("the stored lab", Object.fromEntries(entries), labOptionTable);
 }
 
-function rejectClusterOptions({ proxy, hasFence, etcdMembers, etcdListen }: LabSettings): void {
+function rejectClusterOptions(settings: LabSettings): void {
+  const { proxy, hasFence, hasWatchdog, etcdMembers, etcdListen } = settings;
   const options = {
     proxy: proxy !== undefined,
     fence: hasFence,
+    watchdog: hasWatchdog,
     etcdMembers: etcdMembers > 1,
     etcdListen: etcdListen !== loopback,
   };

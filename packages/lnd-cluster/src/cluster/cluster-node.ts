@@ -14,9 +14,13 @@ import type { RpcClient } from "@leaderlab/rpc/client";
 import { toConnectAddress } from "../runtimes/listen-address.ts";
 import { type NodeFlagsOptions, nodeFlags } from "../runtimes/node-flags.ts";
 import type { NodeProcess } from "../runtimes/node-process.ts";
+import type { WatchdogAction } from "../runtimes/watchdog.ts";
 import type { NodeStatus } from "../timeline/node-status.ts";
+import type { EventBody } from "../timeline/timeline-event.ts";
 import type { ClusterNodeDeps } from "./cluster-node-deps.ts";
 import { ConnectableNode } from "./connectable-node.ts";
+import { createFirstWallet } from "./create-first-wallet.ts";
+import { Transition } from "./transition.ts";
 
 /** Thrown when an action is not possible in the node's current status, such as killing it twice. */
 export class NodeStateError extends Error {
@@ -35,15 +39,14 @@ export class ClusterNode extends ConnectableNode {
   #isElected = false;
   #overrides: OverrideSettings;
   #isResigning = false;
-  /** Whether the shutdown began with `terminate`, after which a supervisor restarts the node. */
-  #isTerminated = false;
+  /** Whether `stop` or `kill` was called, after which a supervisor leaves the node down. */
+  #staysDown = false;
   /**
    * Set when this node's lease expires. The node's next write is then recorded as a `deposedWrite`
    * event, which clears this field.
    */
   #lostLease: string | undefined;
-  /** Pending while a process is being started or killed. Other actions wait for it. */
-  #transition: Promise<unknown> | undefined;
+  readonly #transition = new Transition();
 
   constructor(flags: NodeFlagsOptions, deps: ClusterNodeDeps) {
     super();
@@ -83,6 +86,11 @@ export class ClusterNode extends ConnectableNode {
   /** Whether the process is running or shutting down. */
   get isUp(): boolean {
     return this.#status === "running" || this.#status === "stopping";
+  }
+
+  /** @internal Whether the process has ended without `stop` or `kill`, as after a crash. */
+  get needsRestart(): boolean {
+    return (this.#status === "exited" || this.#status === "killed") && !this.#staysDown;
   }
 
   /** The etcd member that the node connects to. Undefined with a single-member etcd. */
@@ -158,15 +166,15 @@ export class ClusterNode extends ConnectableNode {
    * is already running.
    */
   async start(): Promise<void> {
-    while (this.#transition !== undefined) await this.#transition;
+    while (this.#transition.pending) await this.#transition.pending;
     if (this.isUp) throw new NodeStateError(`${this.name} is already running`);
     const { host, timeline } = this.#deps;
     this.#status = "running";
     this.#isElected = false;
     this.#isResigning = false;
-    this.#isTerminated = false;
+    this.#staysDown = false;
     this.#lostLease = undefined;
-    const endTransition = this.#beginTransition();
+    const endTransition = this.#transition.begin();
     try {
       this.#lnd = await host.start({
         flags: this.flags,
@@ -177,6 +185,7 @@ export class ClusterNode extends ConnectableNode {
           isPartitioned: this.#deps.isPartitioned,
         },
         fence: this.#deps.fence,
+        onWatchdog: this.#deps.hasWatchdog ? (action) => this.#obeyWatchdog(action) : undefined,
         log: this.#deps.monitor?.log,
         onEvent: (event) => this.#report(event),
       });
@@ -191,18 +200,6 @@ export class ClusterNode extends ConnectableNode {
     timeline.append({ kind: "nodeStarted", node: this.name, ...(member && { member }) });
   }
 
-  /** Makes other actions wait until the returned function is called. */
-  #beginTransition(): () => void {
-    let release = () => {};
-    this.#transition = new Promise<void>((resolve) => {
-      release = resolve;
-    });
-    return () => {
-      this.#transition = undefined;
-      release();
-    };
-  }
-
   /** Pins the ports that the OS assigned, so that the node restarts on the same ones. */
   #pinPorts(lnd: NodeProcess): void {
     const flags = this.#flags;
@@ -215,13 +212,28 @@ export class ClusterNode extends ConnectableNode {
 
   /** Kills the process, like SIGKILL, even during a hung shutdown. Its lease is left to expire. */
   async kill(): Promise<void> {
-    while (this.#transition !== undefined) await this.#transition;
-    const lnd = this.#requireProcess("kill", "running", "stopping");
-    this.#status = "killed";
-    const endTransition = this.#beginTransition();
+    while (this.#transition.pending) await this.#transition.pending;
+    this.#requireProcess("kill", "running", "stopping");
+    this.#staysDown = true;
+    await this.#kill({ kind: "killed", node: this.name });
+  }
+
+  #obeyWatchdog({ kind, reason }: WatchdogAction): void {
+    if (!this.isUp) return;
+    const node = this.name;
+    void this.#kill(
+      kind === "kill"
+        ? { kind: "killed", node, killedBy: "watchdog", reason }
+        : { kind: "exited", node, code: 1, message: `watchdog: ${reason}` },
+    );
+  }
+
+  async #kill(event: Extract<EventBody, { kind: "killed" | "exited" }>): Promise<void> {
+    this.#status = event.kind === "exited" && this.#staysDown ? "stopped" : event.kind;
+    const endTransition = this.#transition.begin();
     try {
-      this.#deps.timeline.append({ kind: "killed", node: this.name });
-      await lnd.kill();
+      this.#deps.timeline.append(event);
+      await this.#lnd?.kill();
       this.#deps.host.clock.end();
     } finally {
       endTransition();
@@ -233,11 +245,10 @@ export class ClusterNode extends ConnectableNode {
    * shutting down ignores the signal.
    */
   async terminate(): Promise<void> {
-    while (this.#transition !== undefined) await this.#transition;
+    while (this.#transition.pending) await this.#transition.pending;
     this.#requireProcess("terminate", "running", "stopping");
     if (this.#status === "stopping") return;
-    this.#isTerminated = true;
-    void this.#stop();
+    void this.#stop({ staysDown: false });
   }
 
   /** Kills the process if it is running, and erases its files. A remote database keeps its data. */
@@ -258,10 +269,11 @@ export class ClusterNode extends ConnectableNode {
     return this.#deps.finish?.(work) ?? work;
   }
 
-  async #stop(): Promise<NodeExit> {
-    while (this.#transition !== undefined) await this.#transition;
+  async #stop({ staysDown } = { staysDown: true }): Promise<NodeExit> {
+    while (this.#transition.pending) await this.#transition.pending;
     const lnd = this.#requireProcess("stop", "running");
     this.#status = "stopping";
+    this.#staysDown = staysDown;
     this.#deps.timeline.append({ kind: "stopping", node: this.name });
     return lnd.stop();
   }
@@ -271,7 +283,7 @@ export class ClusterNode extends ConnectableNode {
    * not running.
    */
   async end(deadline: Promise<unknown>): Promise<void> {
-    while (this.#transition !== undefined) await this.#transition;
+    while (this.#transition.pending) await this.#transition.pending;
     if (!this.isUp) return;
     const exited = this.#status === "running" ? this.#stop() : this.#lnd?.exited;
     const exitedInTime = exited?.then(() => true);
@@ -284,7 +296,7 @@ export class ClusterNode extends ConnectableNode {
    * already paused.
    */
   async pause(): Promise<void> {
-    while (this.#transition !== undefined) await this.#transition;
+    while (this.#transition.pending) await this.#transition.pending;
     this.#requireProcess("pause", "running", "stopping");
     if (this.isPaused) throw new NodeStateError(`${this.name} is already paused`);
     await this.#deps.host.pause();
@@ -295,6 +307,7 @@ export class ClusterNode extends ConnectableNode {
   async resume(): Promise<void> {
     if (!this.isPaused) throw new NodeStateError(`${this.name} is not paused`);
     this.#deps.timeline.append({ kind: "resumed", node: this.name });
+    this.#lnd?.watchdog?.noteResumed();
     await this.#deps.host.resume();
   }
 
@@ -369,11 +382,11 @@ export class ClusterNode extends ConnectableNode {
         return;
       case "state":
         timeline.append({ kind: "state", node, state: event.state });
-        if (event.state === "NON_EXISTING") void this.#createWallet();
+        if (event.state === "NON_EXISTING") void createFirstWallet(this, this.#deps);
         return;
       case "exited":
-        if (this.#status !== "killed") {
-          this.#status = this.#status === "stopping" && !this.#isTerminated ? "stopped" : "exited";
+        if (this.isUp) {
+          this.#status = this.#staysDown ? "stopped" : "exited";
           // Cancel any timers that the process left behind.
           this.#deps.host.clock.end();
           timeline.append({ kind: "exited", node, ...event.exit });
@@ -381,19 +394,6 @@ export class ClusterNode extends ConnectableNode {
         return;
       default:
         timeline.append({ kind: event.kind, node });
-    }
-  }
-
-  /** Creates the wallet automatically, so that a cluster comes up unattended. */
-  async #createWallet(): Promise<void> {
-    const { host, password, timeline, createsWallet } = this.#deps;
-    if (createsWallet?.() === false) return;
-    const { rpcAddress, tlsCertPath } = this;
-    try {
-      await host.createWallet({ rpcAddress, tlsCertPath, password });
-      timeline.append({ kind: "walletCreated", node: this.name });
-    } catch {
-      // The node exited in the meantime. The timeline records why.
     }
   }
 }

@@ -124,6 +124,7 @@ export const clusterOptionTable: OptionTable<AllClusterOptions> = {
   db: is.oneOf(["etcd", "postgres"]),
   database: is.renamedTo("db", { newNameWins: true }),
   fence: is.boolean,
+  watchdog: is.boolean,
   ttl: wholeSeconds,
   sessionTtlSeconds: is.renamedTo("ttl", { newNameWins: true }),
   electionPrefix: is.string,

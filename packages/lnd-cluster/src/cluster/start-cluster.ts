@@ -19,8 +19,9 @@ import type {
   HostOptions,
   ManagedMember,
 } from "../runtimes/cluster-runtime.ts";
-import type { DatabaseChoice, EtcdEndpoint } from "../runtimes/node-flags.ts";
+import { type DatabaseChoice, type EtcdEndpoint, hasElection } from "../runtimes/node-flags.ts";
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
+import { minWatchdogTtlSeconds } from "../runtimes/watchdog.ts";
 import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import { createTimeline, type Timeline } from "../timeline/timeline.ts";
 import type { Cluster } from "./cluster-api.ts";
@@ -57,8 +58,13 @@ export interface CommonClusterOptions {
    */
   readonly fence?: boolean;
   /**
+   * Kills a node when it loses its election key, or just before its lease can expire, as
+   * examples/cluster/watchdog.sh does. The TTL must then be at least 10 s. Default: false.
+   */
+  readonly watchdog?: boolean;
+  /**
    * The election's lease TTL, in seconds or as a duration such as "90s". Default: 3, so that
-   * failovers are quick (lnd's default is 90).
+   * failovers are quick, or 10 with `watchdog` (lnd's default is 90).
    */
   readonly ttl?: number | string;
   /** @deprecated Use `ttl`. */
@@ -104,7 +110,11 @@ export const walletPassword = "leaderlab";
 
 /** The election's key prefix in lnd's guide. */
 export const defaultElectionPrefix = "cluster-leader";
-const getTtlSeconds = ({ ttl = 3 }: CommonClusterOptions) => Number(ttl);
+const getTtlSeconds = ({ ttl, watchdog }: CommonClusterOptions) =>
+  Number(ttl ?? (watchdog ? minWatchdogTtlSeconds : 3));
+
+/** How long examples/cluster/fence.sql waits for the old leader's sessions to end. */
+const fenceGraceMs = 3000;
 
 /** Runtime-specific settings. */
 export interface RuntimeSettings {
@@ -141,10 +151,7 @@ export async function startClusterOn(
   const checkOptions = { timeline, prefix, nodes: () => nodes, checks };
   const checker = checkInvariants(checkOptions);
   settings.checkFromOutside?.(checkOptions);
-  const wrapCore = (core: Etcd) => {
-    options.onEtcdCore?.(core);
-    return checker(settings.wrapEtcd?.(core) ?? core);
-  };
+  const wrapCore = (core: Etcd) => checker(exposeCore(core, options, settings));
   const retention = createHistoryRetention(() => nodes, sessionTtlSeconds);
   const etcdOptions = { runtime, timeline, retention, wrapCore, members: options.etcdMembers ?? 1 };
   const etcd = externalEndpoints === undefined ? await startManagedEtcd(etcdOptions) : undefined;
@@ -156,6 +163,7 @@ export async function startClusterOn(
     startedDatabase = await (openDatabase?.(timeline) ??
       openClusterDatabase(runtime, backend, timeline));
     const { database } = startedDatabase;
+    if (options.watchdog) checkWatchdog(sessionTtlSeconds, database);
     const lightning = options.lightning ?? (await createNetwork(options, runtime));
     if (options.history) lightning.deliveries?.start(getAppClock(runtime));
     const createsWallet = createWalletPolicy(timeline, backend);
@@ -197,12 +205,31 @@ export async function startClusterOn(
   }
 }
 
-function chooseStorage({ db, fence }: CommonClusterOptions) {
+/** Hands a new state machine to the hooks that inspect or wrap it. */
+function exposeCore(core: Etcd, options: CommonClusterOptions, settings: RuntimeSettings): Etcd {
+  options.onEtcdCore?.(core);
+  return settings.wrapEtcd?.(core) ?? core;
+}
+
+function checkWatchdog(ttlSeconds: number, database: DatabaseChoice): void {
+  if (!hasElection(database)) {
+    throw new TypeError("startCluster: watchdog needs an election, and this cluster has none");
+  }
+  if (ttlSeconds < minWatchdogTtlSeconds) {
+    throw new RangeError(
+      `startCluster: the watchdog can kill a healthy node whose TTL is ${ttlSeconds} s. Pass ttl: ${minWatchdogTtlSeconds} or more.`,
+    );
+  }
+}
+
+function chooseStorage({ db, fence, watchdog }: CommonClusterOptions) {
   if (fence && db === "etcd") {
     throw new TypeError('startCluster: data in etcd cannot be fenced. Remove db: "etcd".');
   }
   if (!fence) return { backend: db ?? "etcd", fence: undefined };
-  return { backend: "postgres", fence: new DatabaseFence() } as const;
+  // Only a watchdog makes use of the wait, and programs without one count on a quick takeover.
+  const graceMs = watchdog ? fenceGraceMs : 0;
+  return { backend: "postgres", fence: new DatabaseFence({ graceMs }) } as const;
 }
 
 /** Creates the factory for peers. `context.index` is the index of the first peer. */
@@ -338,6 +365,7 @@ function createNode(
     lightning,
     clock: runtime.clock,
     fence,
+    hasWatchdog: options.watchdog ?? false,
     password: walletPassword,
     createsWallet,
     // This is narrower than `isPartition`, because a node notices a connection that is reset.

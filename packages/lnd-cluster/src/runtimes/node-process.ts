@@ -8,6 +8,7 @@ import {
   startHostedNode,
 } from "@leaderlab/lnd-sim";
 import type { DatabaseFence } from "@leaderlab/lnd-sim/postgres";
+import { Watchdog, type WatchdogAction } from "./watchdog.ts";
 
 /** One run of lnd: a simulated node, or a real process that is observed from outside. */
 export interface NodeProcess
@@ -18,6 +19,8 @@ export interface NodeProcess
     | undefined;
   /** Only a simulated node has overrides. */
   readonly overrides?: LndNode["overrides"];
+  /** @internal Only a simulated node can have a watchdog. */
+  readonly watchdog?: Watchdog;
 }
 
 /** What a host gives each simulated process. */
@@ -33,6 +36,8 @@ export interface StartNodeOptions {
   readonly simulation: Omit<HostedNodeParts, keyof SimulatedEnvironment | "log" | "onEvent">;
   /** @internal The fence in front of the database of a simulated node. Default: none. */
   readonly fence?: DatabaseFence | undefined;
+  /** @internal Gives a simulated node a watchdog, and carries out its decision. Default: none. */
+  readonly onWatchdog?: ((action: WatchdogAction) => void) | undefined;
   /** The log of a simulated node. Default: it is discarded. */
   readonly log?: Log | undefined;
   readonly onEvent: (event: NodeEvent) => void;
@@ -43,7 +48,20 @@ export function startSimulatedNode(
   environment: SimulatedEnvironment,
   options: StartNodeOptions,
 ): Promise<NodeProcess> {
-  const { config, simulation, fence, log = silentLog, onEvent } = options;
+  const { config, simulation, fence, log = silentLog, onEvent, onWatchdog } = options;
   const machine = { ...environment.machine, fence };
-  return startHostedNode(config, { ...environment, ...simulation, machine, log, onEvent });
+  const started = startHostedNode(config, { ...environment, ...simulation, machine, log, onEvent });
+  if (onWatchdog === undefined) return started;
+  const { etcd } = config.db;
+  const clock = machine.heartbeatClock ?? environment.clock;
+  return started.then((lnd) => {
+    const guarded = {
+      clock,
+      prefix: `${etcd.namespace}${config.cluster.etcdElectionPrefix}`,
+      connect: () => machine.connectEtcd(etcd, [etcd.host], clock),
+      getCandidacy: () => lnd.candidacy,
+      exited: lnd.exited,
+    };
+    return Object.assign(lnd, { watchdog: new Watchdog(guarded, onWatchdog) });
+  });
 }

@@ -13,6 +13,7 @@ interface EventFields {
   readonly owner?: string;
   readonly process?: string;
   readonly removedBy?: string;
+  readonly killedBy?: string;
 }
 
 /** The target of a fault: a node or a link. */
@@ -81,6 +82,11 @@ interface History {
 
 const lastProgress: Rule = ({ node }, history) => getNode(history, node).lastProgress;
 
+const lostLeadership: Rule = ({ node }, history) => {
+  const { keyDeleted, problem } = getNode(history, node);
+  return keyDeleted ?? latest(problem, history.etcdStopped, history.memberProblem);
+};
+
 /** The rule that finds the cause of each kind of event. Kinds that have no cause are omitted. */
 const rules: { readonly [kind: string]: Rule } = {
   campaigning: ({ node }, history) => getNode(history, node).started,
@@ -97,7 +103,10 @@ const rules: { readonly [kind: string]: Rule } = {
   },
   paused: ({ node }, { injected }) => (injected?.spec?.node === node ? injected : undefined),
   resumed: ({ node }, history) => getNode(history, node).paused,
-  killed: ({ node }, { injected }) => (injected?.spec?.node === node ? injected : undefined),
+  killed: (event, history) => {
+    if (event.killedBy !== undefined) return lostLeadership(event, history);
+    return history.injected?.spec?.node === event.node ? history.injected : undefined;
+  },
   etcdStopped: (_event, { injected }) =>
     injected?.spec?.kind === "etcdDown" ? injected : undefined,
   etcdStarted: (_event, { etcdStopped }) => etcdStopped,
@@ -111,10 +120,7 @@ const rules: { readonly [kind: string]: Rule } = {
   memberPaused: (_event, { injected }) => injected,
   memberFollows: (_event, { memberProblem }) => memberProblem,
   etcdAnswered: ({ call = 0 }, { calls }) => calls.get(call),
-  leadershipLost: ({ node }, history) => {
-    const { keyDeleted, problem } = getNode(history, node);
-    return keyDeleted ?? latest(problem, history.etcdStopped, history.memberProblem);
-  },
+  leadershipLost: lostLeadership,
   fenced: ({ node }, history) => getNode(history, node).keyDeleted,
   deposedWrite: ({ node }, history) => getNode(history, node).keyDeleted,
   resigned: ({ node }, history) =>

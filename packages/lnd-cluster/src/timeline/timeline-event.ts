@@ -83,8 +83,16 @@ export type EventBody =
       readonly changes: Partial<OverrideSettings>;
     }
   | { readonly kind: "walletCreated"; readonly node: string }
-  /** The process was killed without resigning, so its lease has to expire. */
-  | { readonly kind: "killed"; readonly node: string }
+  /**
+   * The process was killed without resigning, so its lease has to expire. If its watchdog did that,
+   * `killedBy` is set and `reason` says why.
+   */
+  | {
+      readonly kind: "killed";
+      readonly node: string;
+      readonly killedBy?: "watchdog";
+      readonly reason?: string;
+    }
   /** The process was paused, as by SIGSTOP. */
   | { readonly kind: "paused"; readonly node: string }
   /** The process was resumed, as by SIGCONT. */

@@ -1,3 +1,5 @@
+import { withTimeout } from "@leaderlab/clock";
+import { Deferred } from "../async/deferred.ts";
 import type { DatabaseError, KeyValueStore, KeyValueTx, KeyValueView } from "./key-value-store.ts";
 import { adminShutdownError, toStatementError, toTransactionError } from "./postgres-failure.ts";
 import { logFailedRead, type PostgresDeps } from "./postgres-store.ts";
@@ -17,10 +19,29 @@ export interface FenceDeps extends Pick<PostgresDeps, "clock" | "log" | "request
  * that opened it last. Every other process gets Postgres's errors, and shuts down.
  */
 export class DatabaseFence {
+  readonly #graceMs: number;
   #holder: FencedStore | undefined;
 
-  /** Revokes the previous holder's access, and returns a fenced wrapper around `store`. */
-  takeOver(store: KeyValueStore, deps: FenceDeps): KeyValueStore {
+  /** A takeover waits up to `graceMs` for the previous holder to close the database. Default: 0. */
+  constructor({ graceMs = 0 } = {}) {
+    this.#graceMs = graceMs;
+  }
+
+  /**
+   * Revokes the previous holder's access, and returns a fenced wrapper around `store`. If `signal`
+   * aborts during the wait, it closes `store` and rejects, and the previous holder keeps its access.
+   */
+  async takeOver(
+    store: KeyValueStore,
+    deps: FenceDeps,
+    signal: AbortSignal,
+  ): Promise<KeyValueStore> {
+    if (this.#holder !== undefined && this.#graceMs > 0) {
+      const { promise } = this.#holder.closed;
+      await withTimeout(deps.clock, this.#graceMs, promise, { signal }).catch(() => {});
+      if (signal.aborted) await store.close();
+      signal.throwIfAborted();
+    }
     this.#holder?.revoke();
     this.#holder = new FencedStore(store, deps);
     return this.#holder;
@@ -29,6 +50,8 @@ export class DatabaseFence {
 
 /** One process's access to the database. */
 class FencedStore implements KeyValueStore {
+  /** Resolves when the process has closed the database, which it also does when it is killed. */
+  readonly closed = new Deferred<void>();
   readonly #store: KeyValueStore;
   readonly #deps: FenceDeps;
   #isRevoked = false;
@@ -51,6 +74,7 @@ class FencedStore implements KeyValueStore {
   view: KeyValueStore["view"] = (work) => this.#transact(work, (run) => this.#store.view(run));
 
   close(): Promise<void> {
+    this.closed.resolve();
     return this.#store.close();
   }
 

@@ -71,7 +71,7 @@ async function createStore(
       if (machine.openLocalStore !== undefined) {
         const storeDeps = { clock, random, signal, log, requestShutdown };
         const store = await machine.openLocalStore(config, storeDeps);
-        return machine.fence?.takeOver(store, deps) ?? store;
+        return machine.fence?.takeOver(store, deps, signal) ?? store;
       }
       throw new DatabaseError(startupTexts.backendNotSimulated(config.db.backend));
     case "sqlite":

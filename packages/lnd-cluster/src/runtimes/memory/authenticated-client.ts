@@ -51,6 +51,10 @@ class AuthenticatedClient implements EtcdConnection {
     return this.#call(() => this.#client.revoke(lease, signal), signal);
   }
 
+  timeToLive(lease: LeaseId) {
+    return this.#call(() => this.#client.timeToLive(lease), undefined);
+  }
+
   async *watch(range: KeyRange, revision: number, signal: AbortSignal): AsyncIterable<WatchResult> {
     this.#client.token = await abortable(this.#token.renew(), signal);
     yield* this.#client.watch(range, revision, signal);

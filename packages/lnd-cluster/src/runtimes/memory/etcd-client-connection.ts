@@ -7,6 +7,7 @@ import {
   toCoreRead,
   toCoreTxn,
   toPortRange,
+  toPortTimeToLive,
   toPortTxn,
   toPortWatch,
 } from "./etcd-conversions.ts";
@@ -305,5 +306,7 @@ export function executeRequest(core: Etcd, unary: StoreRequest, leaseId = 0n): E
       core.access.requireLogin();
       core.leaseRevoke(unary.request.lease);
       return {};
+    case "LeaseTimeToLive":
+      return toPortTimeToLive(core.leaseTimeToLive(unary.request.lease, true));
   }
 }

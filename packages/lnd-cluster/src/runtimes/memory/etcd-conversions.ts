@@ -105,3 +105,8 @@ export function toPortWatch({ revision, created, events }: core.WatchResponse): 
 function toPortKeyValue(kv: core.KeyValue): port.KeyValue {
   return { ...kv, key: Buffer.from(kv.key, "latin1"), value: Buffer.from(kv.value, "latin1") };
 }
+
+export function toPortTimeToLive(lease: ReturnType<core.Etcd["leaseTimeToLive"]>) {
+  const { ttlSeconds, grantedTtlSeconds, keys } = lease;
+  return { ttlSeconds, grantedTtlSeconds, keyCount: keys.length };
+}

@@ -38,7 +38,15 @@ export type StoreRequest =
   | { readonly method: "Txn"; readonly request: TxnRequest }
   | { readonly method: "DeleteRange"; readonly request: KeyRange }
   | { readonly method: "LeaseGrant"; readonly request: { readonly ttlSeconds: number } }
-  | { readonly method: "LeaseRevoke"; readonly request: { readonly lease: LeaseId } };
+  | { readonly method: "LeaseRevoke"; readonly request: { readonly lease: LeaseId } }
+  | { readonly method: "LeaseTimeToLive"; readonly request: { readonly lease: LeaseId } };
+
+/** The response to `LeaseTimeToLive`. */
+export interface TimeToLiveResult {
+  readonly ttlSeconds: number;
+  readonly grantedTtlSeconds: number;
+  readonly keyCount: number;
+}
 
 /** A request to etcd. */
 export type EtcdRequest = { readonly call: number; readonly token?: string } & (
@@ -64,6 +72,7 @@ export type EtcdUnaryResponse =
   | TxnResult
   | DeleteRangeResult
   | Lease
+  | TimeToLiveResult
   | LoginResult
   | Record<string, never>;
 

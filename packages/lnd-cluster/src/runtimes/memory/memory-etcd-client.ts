@@ -13,7 +13,13 @@ import type { EtcdConnection } from "@leaderlab/lnd-sim";
 import type { ConnectionTracer } from "../../trace/connection-tracer.ts";
 import { describeWrite } from "./describe-write.ts";
 import { callFailures, type EtcdCalls, type RunningCall } from "./etcd-calls.ts";
-import type { Credentials, EtcdReply, EtcdUnaryRequest, LoginResult } from "./etcd-messages.ts";
+import type {
+  Credentials,
+  EtcdReply,
+  EtcdUnaryRequest,
+  LoginResult,
+  TimeToLiveResult,
+} from "./etcd-messages.ts";
 import { EtcdStream } from "./etcd-stream.ts";
 import { EtcdUnaryCall } from "./etcd-unary-call.ts";
 import { forEachCall, MemoryChannel } from "./memory-channel.ts";
@@ -110,6 +116,10 @@ export class MemoryEtcdClient implements EtcdConnection {
     await this.#unary<"revoke">({ method: "LeaseRevoke", request: { lease } }, signal);
   }
 
+  timeToLive(lease: LeaseId): Promise<TimeToLiveResult> {
+    return this.#unary<"timeToLive">({ method: "LeaseTimeToLive", request: { lease } }, undefined);
+  }
+
   watch(range: KeyRange, startRevision: number, signal: AbortSignal): AsyncIterable<WatchResult> {
     const open = (listener: StreamListener<WatchResult>) =>
       this.openWatch(range, startRevision, listener);
@@ -178,10 +188,10 @@ export class MemoryEtcdClient implements EtcdConnection {
     this.#failAll(callFailures.closed);
   }
 
-  #unary<M extends "get" | "txn" | "deleteRange" | "grant" | "revoke">(
+  #unary<M extends "get" | "txn" | "deleteRange" | "grant" | "revoke" | "timeToLive">(
     body: EtcdUnaryRequest,
     signal: AbortSignal | undefined,
-  ): ReturnType<EtcdConnection[M]> {
+  ): ReturnType<Required<EtcdConnection>[M]> {
     const send = () => {
       if (signal?.aborted) return Promise.reject(signal.reason as Error);
       this.#tracer?.onRequest(body.request, describeWrite(body));
@@ -189,7 +199,7 @@ export class MemoryEtcdClient implements EtcdConnection {
       const options = { request, host: this.#host, timeoutMs: this.#requestTimeoutMs, signal };
       return new EtcdUnaryCall(this.#calls, options).response;
     };
-    return send() as ReturnType<EtcdConnection[M]>;
+    return send() as ReturnType<Required<EtcdConnection>[M]>;
   }
 
   #failAll(error: unknown): unknown {

@@ -29,7 +29,7 @@ import {
   EtcdClientConnection,
   executeRequest,
 } from "./etcd-client-connection.ts";
-import { toCoreRange, toCoreRead, toCoreTxn } from "./etcd-conversions.ts";
+import { toCoreRange, toCoreRead, toCoreTxn, toPortTimeToLive } from "./etcd-conversions.ts";
 import type { EtcdUnaryRequest, EtcdUnaryResponse, StoreRequest } from "./etcd-messages.ts";
 import { LeaderMonitor } from "./leader-monitor.ts";
 import type { NetworkHost } from "./memory-connection.ts";
@@ -232,6 +232,9 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
       await member.confirmRead();
       return member.propose(this.logins.prepareLogin(this.#core, request.request), 0, context);
     }
+    if (request.method === "LeaseTimeToLive") {
+      return toPortTimeToLive(await member.leases.timeToLive(request.request.lease, true, context));
+    }
     const authorize = (leaseId?: bigint) =>
       this.logins.authorize(this.#core, request.token, (core) =>
         executeRequest(core, request, leaseId),
@@ -303,6 +306,7 @@ function toAdmittedRequest({ method, request }: StoreRequest): AdmittedRequest {
     case "LeaseGrant":
       return { kind: "leaseGrant" };
     case "LeaseRevoke":
+    case "LeaseTimeToLive":
       return { kind: "none" };
   }
 }

@@ -18,6 +18,7 @@ const services: Readonly<Record<string, string>> = {
   Watch: "Watch",
   LeaseGrant: "Lease",
   LeaseRevoke: "Lease",
+  LeaseTimeToLive: "Lease",
   LeaseKeepAlive: "Lease",
 };
 

@@ -139,7 +139,9 @@ function describeNode(event: NodeEvent): EventWords | undefined {
     case "walletCreated":
       return line("wallet created");
     case "killed":
-      return line("killed without resigning, so its lease has to expire", "bad");
+      return event.killedBy === undefined
+        ? line("killed without resigning, so its lease has to expire", "bad")
+        : line(`killed by its watchdog: ${event.reason}`, "bad");
     case "paused":
       return line("paused (SIGSTOP)", "bad");
     case "resumed":

@@ -1,0 +1,38 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startCluster } from "@leaderlab/lnd-cluster";
+import { namedScenario } from "./named-scenarios.ts";
+import { runScenario, scenarioCluster } from "./run-scenario.ts";
+import type { Scenario } from "./scenario.ts";
+
+async function run(changes: Partial<Scenario>, seed = 1) {
+  const scenario = { ...(namedScenario("three-leaders") as Scenario), watchdog: true, ...changes };
+  await using cluster = await startCluster({
+    runtime: "memory",
+    seed,
+    ...scenarioCluster(scenario),
+  });
+  const { verdict, verdicts } = await runScenario(scenario, cluster);
+  assert.equal(verdict, "pass", `seed ${seed}: ${JSON.stringify(verdicts)}`);
+  return cluster.nodes.map(({ state }) => state).sort();
+}
+
+const oneLeader = ["SERVER_ACTIVE", "WAITING_TO_START", "WAITING_TO_START"];
+const neverTwo = ["overlap", "leaderWithoutKey"].map((window) => ({
+  never: { kind: "windowOpened", window },
+}));
+
+test("with the watchdog, the outage of three-leaders has one leader at a time", async () => {
+  const killed = { event: { kind: "killed", killedBy: "watchdog" } };
+  assert.deepEqual(await run({ expect: [killed, ...neverTwo] }), oneLeader);
+  for (const seed of [2, 3, 4, 5])
+    assert.deepEqual(await run({ expect: neverTwo }, seed), oneLeader);
+});
+
+test("a supervisor retries the nodes that their watchdog kills or does not start", async () => {
+  const states = await run({
+    ttl: "10s",
+    expect: [{ event: { kind: "exited", code: 1 } }, ...neverTwo],
+  });
+  assert.deepEqual(states, oneLeader);
+});

@@ -1,0 +1,26 @@
+import { minWatchdogTtlSeconds } from "@leaderlab/lnd-cluster";
+import { OptionError } from "../messages/lab-error.ts";
+import { defaultTtlSeconds } from "./lab-defaults.ts";
+import type { LabOptions } from "./lab-options.ts";
+
+/** Reads `watchdog`, and the TTL that depends on it. Throws an OptionError if a watchdog cannot work. */
+export function readWatchdogOptions(given: LabOptions, nodes: number) {
+  const { watchdog: hasWatchdog = false, dir, election } = given;
+  const ttlSeconds = Number(given.ttl ?? (hasWatchdog ? minWatchdogTtlSeconds : defaultTtlSeconds));
+  if (!hasWatchdog) return { hasWatchdog, ttlSeconds };
+  // A stored lab has its own number of nodes, so `mergeStoredOptions` checks that case.
+  if (nodes < 2 && dir === undefined)
+    throw new OptionError((spell) => `${spell("watchdog")} needs ${spell("nodes", 2)} or more`);
+  if (election === false) {
+    throw new OptionError(
+      (spell) => `${spell("watchdog")} needs an election. Remove ${spell("election", false)}.`,
+    );
+  }
+  if (ttlSeconds < minWatchdogTtlSeconds) {
+    throw new OptionError(
+      (spell) =>
+        `${spell("watchdog")} can kill a healthy node whose TTL is ${ttlSeconds} s. Pass ${spell("ttl", `${minWatchdogTtlSeconds}s`)} or more.`,
+    );
+  }
+  return { hasWatchdog, ttlSeconds };
+}

@@ -1,0 +1,16 @@
+import type { ClusterNodeDeps } from "./cluster-node-deps.ts";
+
+/** Creates the wallet on a node that found none, so that a cluster comes up unattended. Never rejects. */
+export async function createFirstWallet(
+  node: { readonly name: string; readonly rpcAddress: string; readonly tlsCertPath: string },
+  { host, password, timeline, createsWallet }: ClusterNodeDeps,
+): Promise<void> {
+  if (createsWallet?.() === false) return;
+  const { name, rpcAddress, tlsCertPath } = node;
+  try {
+    await host.createWallet({ rpcAddress, tlsCertPath, password });
+    timeline.append({ kind: "walletCreated", node: name });
+  } catch {
+    // The node exited in the meantime. The timeline records why.
+  }
+}

@@ -1,0 +1,17 @@
+/** Marks the time during which a process is being started or killed. Other actions wait for it. */
+export class Transition {
+  /** Resolves at the end of the current transition. Undefined if there is none. */
+  pending: Promise<void> | undefined;
+
+  /** Begins a transition, which lasts until the returned function is called. */
+  begin(): () => void {
+    let release = () => {};
+    this.pending = new Promise<void>((resolve) => {
+      release = resolve;
+    });
+    return () => {
+      this.pending = undefined;
+      release();
+    };
+  }
+}

@@ -1,0 +1,81 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type Lab, startLab } from "@leaderlab/lab";
+import { awaitEvent, startCluster } from "@leaderlab/lnd-cluster";
+import { addInvoice } from "../harness/lab-app.ts";
+import { temporaryFolder } from "../harness/temporary-folder.ts";
+
+const listKills = ({ timeline }: Pick<Lab, "timeline">) =>
+  timeline.events.flatMap((event) =>
+    event.kind === "killed" ? `${event.node} ${event.killedBy}: ${event.reason}` : [],
+  );
+
+for (const options of [{}, { fence: true, etcdMembers: 3 }] as const) {
+  test(`a partitioned leader is killed before the election: ${JSON.stringify(options)}`, async () => {
+    await using lab = await startLab({ nodes: 2, watchdog: true, clock: "virtual", ...options });
+    await lab.advance("10s");
+    assert.deepEqual(listKills(lab), []);
+    await lab.fault({ kind: "partition", link: "lnd-1:etcd" });
+    await lab.advance("20s");
+    const kinds = lab.timeline.events.map(({ kind }) => kind);
+    assert.deepEqual(
+      kinds.filter((kind) => /^(killed|leaseExpired|elected)$/.test(kind)),
+      ["elected", "killed", "leaseExpired", "elected"],
+    );
+    assert.match(listKills(lab).join(), /^lnd-1 watchdog: no renewal/);
+    assert.equal((await lab.waitForLeader()).name, "lnd-2");
+    await lab.counterparty.pay(await addInvoice(lab, 1000), { wait: true });
+  });
+}
+
+test("on the real clock, a leader whose lease is revoked is killed, and can be started again", async () => {
+  await using cluster = await startCluster({ nodes: 2, watchdog: true });
+  const until = (predicate: Parameters<typeof awaitEvent>[1]) =>
+    awaitEvent(cluster.timeline, predicate, { afterSeq: 0 });
+  await until((event) => event.kind === "state" && event.state === "SERVER_ACTIVE");
+  await cluster.administer({ action: "revokeLease", node: "lnd-1" });
+  await until(({ kind }) => kind === "killed");
+  await until((event) => event.kind === "failover" && event.to === "lnd-2");
+  await cluster.node("lnd-1").start();
+  await cluster.node("lnd-2").stop();
+  await until((event) => event.kind === "failover" && event.to === "lnd-1");
+  assert.deepEqual(listKills(cluster), ["lnd-1 watchdog: its lease is gone"]);
+});
+
+test("a stored lab remembers its watchdog, which kills a frozen leader after it wakes", async () => {
+  using folder = temporaryFolder();
+  await (await startLab({ dir: folder.path, nodes: 2, watchdog: true })).stop();
+  await using lab = await startLab({ dir: folder.path, clock: "virtual" });
+  const old = await lab.waitForLeader();
+  await old.pause();
+  await lab.advance("20s");
+  assert.deepEqual(listKills(lab), []);
+  await old.resume();
+  await lab.advance("1s");
+  assert.match(listKills(lab).join(), /^lnd-1 watchdog/);
+});
+
+for (const options of [{ fence: true }, { watchdog: true }, { db: "postgres" }] as const) {
+  test(`a calm cluster sets no timer per minute: ${JSON.stringify(options)}`, async (t) => {
+    await using cluster = await startCluster({ nodes: 2, clock: "virtual", ...options });
+    await cluster.advance("2m");
+    const setTimer = t.mock.method(cluster.clock, "setTimer");
+    await cluster.advance("24h");
+    const count = setTimer.mock.callCount();
+    assert.ok(count > 0 && count < 500, `${count} timers`);
+    await cluster.advance("10s");
+    assert.deepEqual(listKills(cluster), []);
+  });
+}
+
+test("options with which a watchdog cannot work are refused", async () => {
+  using folder = temporaryFolder();
+  for (const [options, message] of [
+    [{}, /`watchdog` needs `nodes: 2` or more/],
+    [{ dir: folder.path }, /`watchdog` needs a cluster/],
+    [{ nodes: 2, ttl: 3 }, /Pass `ttl: "10s"` or more/],
+    [{ nodes: 2, db: "postgres", election: false }, /`watchdog` needs an election/],
+  ] as const) {
+    await assert.rejects(startLab({ watchdog: true, ...options }), { message });
+  }
+});
