@@ -188,3 +188,35 @@ test("stopping the lab rejects the calls that wait, and nothing revives it", asy
   await Promise.all(late.map(expectStopped));
   await lab.heal();
 });
+
+test("while the clock stands still, a node with its data in three members answers", {
+  timeout: 20_000,
+}, async () => {
+  await using lab = await startLab({ nodes: 2, db: "etcd", etcdMembers: 3, clock: "virtual" });
+  const invoice = await addInvoice(lab, 5);
+  assert.equal((await lab.counterparty.pay(invoice)).status, "settled");
+});
+
+test("advances that overlap add up, and each is recorded with its own length", async () => {
+  await using lab = await startLab({ clock: "virtual", mineEvery: "1h" });
+  const { height } = lab.status();
+  const advances = [lab.advance("90m"), lab.advance("never"), lab.time.advance("40m")];
+  const outcomes = await Promise.allSettled(advances);
+  assert.deepEqual(
+    outcomes.map(({ status }) => status),
+    ["fulfilled", "rejected", "fulfilled"],
+  );
+  assert.equal(lab.status().height, Number(height) + 2);
+  assert.deepEqual(
+    lab.timeline.events.flatMap((event) => (event.kind === "timeAdvanced" ? [event.ms] : [])),
+    [5_400_000, 2_400_000],
+  );
+});
+
+test("a lab with a mandatory middleware starts, and refuses only the app's calls", async () => {
+  const lndFlags = ["--rpcmiddleware.enable", "--rpcmiddleware.addmandatory=guard"];
+  await using lab = await startLab({ lndFlags });
+  const { invoice } = await lab.counterparty.createInvoice({ payee: "lnd", satoshis: 5 });
+  assert.equal((await lab.counterparty.pay(invoice)).status, "settled");
+  assert.match(JSON.stringify(await callRest(lab, "/v1/getinfo")), /mandatory middleware 'guard'/);
+});

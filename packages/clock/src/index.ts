@@ -21,6 +21,7 @@ export {
 export { LinkedAbortController } from "./linked-abort-controller.ts";
 export { type Duration, parseDuration, toMilliseconds } from "./parse-duration.ts";
 export { poll } from "./poll.ts";
+export { createPromptClock } from "./prompt-clock.ts";
 export { createSeededRandom, createSystemRandom, type Random } from "./random.ts";
 export { createRealClock } from "./real-clock.ts";
 export { createScaledClock, type ScaledClock } from "./scaled-clock.ts";

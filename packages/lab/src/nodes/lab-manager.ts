@@ -1,5 +1,4 @@
 import type { Ledger } from "@leaderlab/ledger";
-import { findLeader } from "@leaderlab/lnd-cluster";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { LabFolderError } from "../folder/lab-paths.ts";
 import { OptionError } from "../messages/lab-error.ts";
@@ -15,9 +14,7 @@ import type {
   RemovedPeer,
 } from "./lab-status.ts";
 import { applyChanges, checkPeerName } from "./node-settings.ts";
-import { findDatabaseObstacle } from "./obstacles.ts";
 import { restartNode } from "./restart-node.ts";
-import { takesCalls } from "./takes-calls.ts";
 
 const maxPeers = 50;
 const maxWaitingChanges = 100;
@@ -166,9 +163,6 @@ export class LabManager {
     }
     const flags = deps.layout.listFlags(settings, network !== undefined);
     await restartNode(nodes.lifecycle, node, flags);
-    // Some flags make a node reject every RPC, so verify the node with a real call.
-    if (!takesCalls(findLeader(cluster)) || findDatabaseObstacle(cluster) !== undefined) return;
-    await nodes.lifecycle.waits.finish("ask lnd for its key", nodes.identifyCluster());
   }
 
   #applyChanges(settings: NodeSettings, changes: NodeChanges): NodeSettings {

@@ -1,6 +1,9 @@
 import type { Clock } from "@leaderlab/clock";
 import type { TimeControl } from "../time/time-control.ts";
+import { TimeError } from "../time/time-error.ts";
 import type { Timeline } from "../timeline/timeline.ts";
+
+const maxPendingAdvances = 10_000;
 
 /** A time control that can step from timer to timer until a condition holds. */
 interface SteppedTime extends TimeControl {
@@ -8,8 +11,8 @@ interface SteppedTime extends TimeControl {
 }
 
 /**
- * Wraps a time control so that its changes are recorded on the timeline. Virtual time is not
- * recorded, because a simulation advances it constantly.
+ * Wraps a time control so that its changes are recorded on the timeline, and advances that overlap
+ * run one after another. Virtual time is not wrapped, because a simulation advances it constantly.
  */
 export function createRecordingTimeControl(
   time: SteppedTime,
@@ -28,6 +31,17 @@ export function createRecordingTimeControl(
     await advanceClock();
     timeline.append({ kind: "timeAdvanced", ms: Math.round(clock.now() - fromMs) });
   };
+  let pendingCount = 0;
+  let lastAdvance: Promise<unknown> = Promise.resolve();
+  const enqueueAdvance = async (advanceClock: () => Promise<void>) => {
+    if (pendingCount >= maxPendingAdvances) {
+      throw new TimeError(`${maxPendingAdvances} advances are pending. Await them first.`);
+    }
+    const run = () => recordAdvance(advanceClock).finally(() => pendingCount--);
+    const advanced = pendingCount++ === 0 ? run() : lastAdvance.then(run);
+    lastAdvance = advanced.catch(() => {});
+    await advanced;
+  };
   return {
     get mode() {
       return time.mode;
@@ -39,13 +53,13 @@ export function createRecordingTimeControl(
     pause: () => recordSpeed(() => time.pause()),
     resume: () => recordSpeed(() => time.resume()),
     step: () =>
-      recordAdvance(async () => {
+      enqueueAdvance(async () => {
         let sawEvent = false;
         const unsubscribe = timeline.onEvent(() => {
           sawEvent = true;
         });
         await time.step(() => sawEvent).finally(unsubscribe);
       }),
-    advance: (duration) => recordAdvance(() => time.advance(duration)),
+    advance: (duration) => enqueueAdvance(() => time.advance(duration)),
   };
 }

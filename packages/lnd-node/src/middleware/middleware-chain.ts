@@ -3,6 +3,7 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { type Endpoint, mapMessages } from "@leaderlab/rpc";
 import type { MiddlewareConfig } from "../config/middleware-config.ts";
 import { LndError } from "../errors/index.ts";
+import { setupCallKey } from "../overrides/metadata-keys.ts";
 import { needsMacaroon } from "../state/wallet-state.ts";
 import { interceptCall } from "./intercept-call.ts";
 import { MiddlewareClient } from "./middleware-client.ts";
@@ -63,7 +64,10 @@ export class MiddlewareChain {
     if (name === "RegisterRPCMiddleware" || (!isEnabled && mandatory.length === 0)) return endpoint;
     return mapMessages(endpoint, (call) => {
       const missing = mandatory.find((name) => !this.#clients.has(name));
-      if (missing && needsMacaroon(path)) throw new LndError("middlewareMandatory", missing);
+      // A lab has to fund its nodes before an app can register a middleware.
+      const isSetup = call.metadata(setupCallKey).includes("true");
+      if (missing && needsMacaroon(path) && !isSetup)
+        throw new LndError("middlewareMandatory", missing);
       return this.#clients.size === 0
         ? {}
         : interceptCall(call, ++this.#lastRequestId, this.#clients);

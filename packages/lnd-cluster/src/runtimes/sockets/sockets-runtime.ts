@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Clock, Random } from "@leaderlab/clock";
+import { createPromptClock } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import type { Etcd } from "@leaderlab/etcd-core";
@@ -82,6 +83,8 @@ export class SocketsRuntime implements ClusterRuntime {
   readonly #certificate = new LabCertificate();
   readonly #hosts: SocketsHost[] = [];
   readonly #programs: ProgramLinks;
+  /** Lets etcd's members exchange messages while the cluster's clock is paused. */
+  readonly #promptClock: Clock;
   /** The clock of etcd and the proxy. */
   readonly #heartbeatClock: ServersClock;
   #proxy: SocketsProxy | undefined;
@@ -99,7 +102,8 @@ export class SocketsRuntime implements ClusterRuntime {
       work: this.#work,
       hasExternalEtcd: options.etcd !== undefined,
     });
-    this.#heartbeatClock = new ServersClock(clock, this.time);
+    this.#promptClock = isScaled(clock) ? createPromptClock(clock) : clock;
+    this.#heartbeatClock = new ServersClock(this.#promptClock, this.time);
     this.#options = options;
     const { random } = options;
     this.#programs = new ProgramLinks({ clock, random, registry: this.#registry });
@@ -150,7 +154,8 @@ export class SocketsRuntime implements ClusterRuntime {
     wrapCore: (core: Etcd) => Etcd,
     membership: MembersOptions,
   ): Promise<ManagedEtcd> {
-    const { clock, random, etcdPort: port = 0, customEtcd: custom } = this.#options;
+    const { random, etcdPort: port = 0, customEtcd: custom } = this.#options;
+    const clock = this.#promptClock;
     const seed = random.nextUint32();
     this.#peerNetwork = new MemoryNetwork({ clock, seed, speed: { latencyMs: 0 } });
     const machinesUsing = (address: string) =>
