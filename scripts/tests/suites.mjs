@@ -75,7 +75,8 @@ function listGate() {
   const needRealEtcd = named("test/conformance", "differential.slow keepalive.slow");
   return [
     suite("", named("test/installation", "examples"), forNpm),
-    seeds(5, labSequences),
+    // The first ten labs are those without Postgres.
+    seeds(10, labSequences),
     suite("", named("test/browser", "develop-page course")),
     suite("", select(["packages", "apps"], costlyOrInRealTime).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], needRealEtcd).filter(isSlow)),
@@ -84,7 +85,7 @@ function listGate() {
       "",
       named(
         "test",
-        "package.slow embedding/embedding embedding/start-contract embedding/start-lab embedding/lab-time embedding/channel-failover embedding/paused-node embedding/fence embedding/watchdog",
+        "package.slow embedding/embedding embedding/start-contract embedding/start-lab embedding/lab-time embedding/lab-errors embedding/channel-failover embedding/paused-node embedding/fence embedding/watchdog",
       ),
     ),
     kills(3, labCrashes),
@@ -192,7 +193,8 @@ function listClusterArea() {
     ],
     [
       suite("etcd 3.6", [...named("test/e2e", "lnd-split-brain"), ...nodeCrashes], on36),
-      seeds(40, labSequences),
+      seeds(80, labSequences),
+      seeds(110, named("test/embedding", "lab-advice")),
       seeds(500, sweep),
       seeds(40, named("test/simulation", "planted-bugs.slow")),
       kills(30, nodeCrashes),

@@ -177,7 +177,7 @@ describe("the Develop view", options, () => {
     await button(/carol has 0 sat\. Inactive/).waitFor();
     await button(/^With carol/).click();
     await button("Close").click();
-    await see("cannot close while lnd is offline. Start lnd, or force close it.");
+    await see("lnd-1 is stopped (start it), or force close it.");
     await button("lnd").click();
     await button("Start").click();
     await button(/carol has 0 sat\. Active/).click();

@@ -4,26 +4,22 @@ import { dirname } from "node:path";
 import { describe, test } from "node:test";
 import { settle } from "@leaderlab/clock";
 import { getSeeds } from "@leaderlab/clock/testing";
-import { type Lab, type LabOptions, startLab } from "@leaderlab/lab";
+import { type Lab, LabError, type LabOptions } from "@leaderlab/lab";
 import fc from "fast-check";
+import { type HurriedLab, startHurriedLab } from "../harness/hurried-lab.ts";
+import { addInvoice } from "../harness/lab-app.ts";
 import { arbitraryCall, type Call, trackChanges } from "./lab-commands.ts";
-
-const layouts: readonly LabOptions[] = [
-  { nodes: 2 },
-  { nodes: 2, db: "etcd" },
-  { nodes: 3, etcdMembers: 3 },
-  { nodes: 1 },
-  { nodes: 2, proxy: false },
-  { nodes: 2, fence: true },
-];
+import { layouts } from "./lab-layouts.ts";
 
 /** The errors that explain a refusal. Anything else is a bug. */
-const refusals = /^(Counterparty|Payment|NodeState|Fault|Time)Error$/;
+const isRefusal = (error: Error) =>
+  error.name === "PaymentError" ||
+  (error instanceof LabError && /^(Counterparty|NodeState|Fault|Time)Error$/.test(error.name));
 /**
- * A wait that ran into its timeout was not prompt. It may only have waited for a node that is slow
- * for a reason, and would have recovered by itself.
+ * A wait that ran into its timeout must name an obstacle with its remedy, or a node that is slow for
+ * a reason, and would have recovered by itself.
  */
-const timeouts = /(after \d+ s|within \d+ s|has not finished)(?!.*(backs off|\(latency\)))/;
+const timeouts = /(after \d+ s|within \d+ s|has not finished)(?!.*( it\)|backs off|\(latency\)))/;
 
 interface Outcome {
   readonly call: Call;
@@ -45,14 +41,13 @@ const attempt = (call: Call, lab: Lab): Promise<Outcome> =>
 async function awaitPending({ pending }: Model): Promise<readonly Outcome[]> {
   const outcomes = await Promise.all(pending.splice(0));
   for (const { call, error } of outcomes) {
-    if (error === undefined || (refusals.test(error.name) && !timeouts.test(error.message)))
-      continue;
+    if (error === undefined || (isRefusal(error) && !timeouts.test(error.message))) continue;
     assert.fail(`${call.text} rejected with ${error.name}: ${error.message}`);
   }
   return outcomes;
 }
 
-class CallCommand implements fc.AsyncCommand<Model, Lab> {
+class CallCommand implements fc.AsyncCommand<Model, HurriedLab> {
   readonly #call: Call;
   readonly #isAwaited: boolean;
 
@@ -64,14 +59,15 @@ class CallCommand implements fc.AsyncCommand<Model, Lab> {
   check = () => true;
   toString = () => `${this.#isAwaited ? "await" : "void"} ${this.#call.text}`;
 
-  async run(model: Model, lab: Lab): Promise<void> {
+  async run(model: Model, lab: HurriedLab): Promise<void> {
     if (this.#call.runsAlone) await this.#verify(model, lab);
     model.pending.push(attempt(this.#call, lab));
     if (this.#isAwaited || this.#call.runsAlone) await this.#verify(model, lab);
   }
 
-  async #verify(model: Model, lab: Lab): Promise<void> {
+  async #verify(model: Model, lab: HurriedLab): Promise<void> {
     const outcomes = await awaitPending(model);
+    lab.slowDown();
     const resolved = outcomes.filter(({ error }) => error === undefined).map(({ call }) => call);
     const unexplained = model
       .listChanges()
@@ -85,10 +81,11 @@ class CallCommand implements fc.AsyncCommand<Model, Lab> {
 /** Plays commands, stops the lab while the last ones may be pending, and calls it some more. */
 async function play(
   options: LabOptions,
-  commands: Iterable<fc.AsyncCommand<Model, Lab>>,
+  commands: Iterable<fc.AsyncCommand<Model, HurriedLab>>,
   lateCalls: readonly Call[],
 ): Promise<void> {
-  await using lab = await startLab(options);
+  await using lab = await startHurriedLab(options);
+  assert.ok(await addInvoice(lab, 1));
   const folder = dirname(lab.status().envPath);
   const model = { pending: [], listChanges: trackChanges(lab) };
   await fc.asyncModelRun(() => ({ model, real: lab }), commands);
@@ -110,27 +107,27 @@ async function play(
 
 // The labs mostly wait, so they share the process. An unhandled rejection fails the run.
 describe("every sequence of calls ends", { concurrency: 6 }, () => {
-  for (const clock of ["real", "virtual"] as const) {
-    for (const seed of getSeeds(10)) {
-      const options = { ...layouts[seed % layouts.length], ...(clock === "virtual" && { clock }) };
-      test(`on the ${clock} clock, with LEADERLAB_SEED=${seed}`, { timeout: 600_000 }, async () => {
-        const call = arbitraryCall(options);
-        const isAwaited = fc.integer({ min: 1, max: 10 }).map((roll) => roll <= 6);
-        const command = fc.tuple(call, isAwaited).map((args) => new CallCommand(...args));
-        const commands = fc.commands([command], { maxCommands: 24, size: "max" });
-        const property = fc.asyncProperty(
-          fc.noBias(commands),
-          fc.noBias(fc.array(call, { minLength: 4, maxLength: 4 })),
-          (sequence, lateCalls) => play(options, sequence, lateCalls),
-        );
-        await fc.assert(property, {
-          seed,
-          numRuns: 1,
-          endOnFailure: true,
-          includeErrorInReport: true,
-        });
+  for (const seed of getSeeds(layouts.length)) {
+    const options = layouts.at((seed - 1) % layouts.length) ?? {};
+    test(`in ${JSON.stringify(options)}, with LEADERLAB_SEED=${seed}`, {
+      timeout: 600_000,
+    }, async () => {
+      const call = arbitraryCall(options);
+      const isAwaited = fc.integer({ min: 1, max: 10 }).map((roll) => roll <= 6);
+      const command = fc.tuple(call, isAwaited).map((args) => new CallCommand(...args));
+      const commands = fc.commands([command], { maxCommands: 24, size: "max" });
+      const property = fc.asyncProperty(
+        fc.noBias(commands),
+        fc.noBias(fc.array(call, { minLength: 4, maxLength: 4 })),
+        (sequence, lateCalls) => play(options, sequence, lateCalls),
+      );
+      await fc.assert(property, {
+        seed,
+        numRuns: 1,
+        endOnFailure: true,
+        includeErrorInReport: true,
       });
-    }
+    });
   }
 });
 

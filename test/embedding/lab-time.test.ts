@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { once } from "node:events";
 import { test } from "node:test";
 import { settle } from "@leaderlab/clock";
 import { type Lab, type LabOptions, startLab } from "@leaderlab/lab";
+import { startHurriedLab } from "../harness/hurried-lab.ts";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 
 const dayMs = 86_400_000;
@@ -113,7 +113,7 @@ test("a peer that is started while it shuts down serves afterwards", async () =>
 });
 
 test("a call waits for a concurrent call to remove its obstacle, or else does nothing", async () => {
-  await using lab = await startLab({ nodes: 2, db: "etcd", clock: "virtual", ttl: "90s" });
+  await using lab = await startHurriedLab({ nodes: 2, db: "etcd", clock: "virtual" });
   const [leader, etcd] = [lab.node("lnd"), lab.node("etcd")];
   const invoice = await addInvoice(lab, 1);
   const [channel] = lab.status().channels;
@@ -121,18 +121,17 @@ test("a call waits for a concurrent call to remove its obstacle, or else does no
   await etcd.pause();
   const listEvents = recordEvents(lab);
   await Promise.all([
-    assert.rejects(
-      lab.node("lnd-2").stop(),
-      /cannot stop lnd-2: lnd-2 is paused \(resume or kill it\)/,
-    ),
+    assert.rejects(lab.node("lnd-2").stop(), /cannot stop lnd-2: lnd-2 is paused \(resume it\)/),
     ...[
       lab.openChannel("lnd:alice=100000"),
       lab.closeChannel(channel?.channelPoint ?? ""),
       lab.counterparty.fund("lnd", 50_000),
       lab.counterparty.pay(invoice),
-    ].map((call) => assert.rejects(call, /: etcd is paused \(resume it\)$/)),
+    ].map((call) => assert.rejects(call, /etcd is paused \(resume it\)/)),
   ]);
+  lab.slowDown();
   assert.deepEqual(listEvents(), []);
+  assert.equal(lab.warnings.filter((warning) => /is paused/.test(warning)).length, 5);
   await Promise.all([lab.counterparty.pay(invoice, { wait: true }), etcd.resume()]);
   await leader.pause();
   await Promise.all([leader.stop(), leader.resume()]);
@@ -145,22 +144,13 @@ test("the verdict on missed events needs no database", async () => {
   assert.deepEqual(await lab.counterparty.missedEvents(), []);
 });
 
-test("a node that is shutting down counts as offline, and is killed if it is paused", async () => {
-  await using lab = await startLab({ nodes: 2, clock: "virtual" });
-  const { height } = lab.status();
-  const old = lab.node("lnd");
-  const [, , successor] = await Promise.all([
-    old.stop(),
-    assert.rejects(lab.openChannel("lnd:alice=100000"), /lnd is offline/),
-    lab.waitForLeader(),
-  ]);
-  assert.deepEqual([successor.name, lab.status().height], ["lnd-2", height]);
-  const [[warning]] = await Promise.all([
-    once(process, "warning"),
-    successor.stop(),
-    successor.pause(),
-  ]);
-  assert.equal(warning.message, "lnd-2 did not stop, so it was killed: it was paused");
+test("a call does not use a node that shuts down, which is killed if it stays paused", async () => {
+  await using lab = await startHurriedLab({ nodes: 2, clock: "virtual" });
+  await Promise.all([lab.node("lnd").stop(), lab.openChannel("lnd:alice=100000")]);
+  const successor = lab.node("lnd");
+  assert.deepEqual([successor.name, lab.status().channels.length], ["lnd-2", 2]);
+  await Promise.all([successor.stop(), successor.pause()]);
+  assert.match(lab.warnings.at(-1) ?? "", /^lnd-2 did not stop, so it was killed: lnd-2 is paused/);
 });
 
 test("on a virtual clock, the counterparty lets a node reconnect to its database", async () => {

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { parseEnv } from "node:util";
 import { startLab } from "@leaderlab/lab";
 import { runToEnd } from "../harness/child-process.ts";
+import { startHurriedLab } from "../harness/hurried-lab.ts";
 import { addInvoice, callRest, readBalance } from "../harness/lab-app.ts";
 import { leaderlab, leaderlabBin } from "../harness/leaderlab.ts";
 import { freePortFlags } from "../harness/running-lab.ts";
@@ -98,7 +99,7 @@ test("peers and channels change as they do with the commands", async () => {
 });
 
 test("a wait for a leader that cannot come says what is in the way", async () => {
-  await using lab = await startLab(cluster);
+  await using lab = await startHurriedLab(cluster);
   await lab.node("etcd").kill();
   await lab.node("lnd").kill();
   assert.throws(() => lab.node("lnd"), /no node leads now/);
@@ -177,7 +178,7 @@ test("a peer's name does not affect the links of others", async () => {
   assert.equal(program.status, 201);
 });
 
-test("a paused node counts as offline when its channel is closed", async () => {
+test("only the other side can close the channel of a paused node", async () => {
   await using lab = await startLab({ clock: "virtual" });
   for (const [paused, other] of [
     ["lnd", "alice"],
@@ -185,8 +186,8 @@ test("a paused node counts as offline when its channel is closed", async () => {
   ] as const) {
     const { channelPoint } = await lab.openChannel(`${paused}:${other}=100000`);
     await lab.node(paused).pause();
-    await assert.rejects(lab.closeChannel(channelPoint), new RegExp(`while ${paused} is offline`));
-    await assert.rejects(lab.closeChannel(channelPoint, { by: paused, force: true }), /is offline/);
+    await assert.rejects(lab.closeChannel(channelPoint), /is paused \(resume it\), or pass `force/);
+    await assert.rejects(lab.closeChannel(channelPoint, { by: paused, force: true }), /is paused/);
     assert.equal((await lab.closeChannel(channelPoint, { force: true })).isForced, true);
     await lab.node(paused).resume();
   }

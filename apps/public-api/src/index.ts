@@ -6,7 +6,7 @@
 
 import type { LabOptions as StartLabOptions } from "@leaderlab/lab";
 
-export { startLab } from "@leaderlab/lab";
+export { LabError, startLab } from "@leaderlab/lab";
 
 // The types of its argument and result, and of what the lab's methods return.
 

@@ -48,9 +48,14 @@ export function toMilliseconds(duration: Duration, name: string): number {
   const ms = typeof duration === "string" ? parseDuration(duration) : duration;
   if (ms !== undefined && Number.isFinite(ms) && ms >= 0) return ms;
   const given = typeof duration === "string" ? JSON.stringify(duration) : String(duration);
-  throw new RangeError(
+  throw invalidRange(
     `${name}: ${given} is not a duration. Pass milliseconds, or text such as "30s" or "1m30s".`,
   );
+}
+
+/** Returns a RangeError that counts as a `LabError`. */
+export function invalidRange(message: string): RangeError {
+  return Object.assign(new RangeError(message), { code: "LAB_INVALID_ARGUMENT" });
 }
 
 /**

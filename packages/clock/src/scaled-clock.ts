@@ -1,5 +1,5 @@
 import { type Clock, sleepWith, type Timer } from "./clock.ts";
-import { type Duration, toDelay } from "./parse-duration.ts";
+import { type Duration, invalidRange, toDelay } from "./parse-duration.ts";
 import { SuspensionDetector } from "./suspension-detector.ts";
 import { type PendingTimer, settle, TimerQueue } from "./timer-queue.ts";
 
@@ -128,7 +128,7 @@ class AdjustableClock implements ScaledClock {
 
   setSpeed(speed: number): void {
     if (!(speed >= 0 && speed <= maxSpeed)) {
-      throw new RangeError(`setSpeed: ${String(speed)} is not between 0 and ${maxSpeed}`);
+      throw invalidRange(`setSpeed: ${String(speed)} is not between 0 and ${maxSpeed}`);
     }
     this.#followWallClock();
     this.#moveTo(this.now());

@@ -73,7 +73,7 @@ async function attemptStart(
     await checkListenAddresses(settings);
     await checkDatabases(settings, realClock);
     const etcdProblem = await checkEtcd(settings.etcd, realClock);
-    if (etcdProblem !== undefined) throw new LabError(etcdProblem);
+    if (etcdProblem !== undefined) throw new LabError(etcdProblem, { code: "LAB_UNAVAILABLE" });
 
     const deps = { ...context, realClock, clock: createScaledClock(hostClock), folder };
     const hasFolder = defaults.isStored && findExternalState(given) === undefined;
@@ -178,6 +178,8 @@ function explainError(
   stored: StoredLab | undefined,
 ): unknown {
   const problem = stored?.explainFailure(error) ?? explainListenError(error, settings);
-  if (problem !== undefined) return new LabFolderError(problem);
-  return error instanceof MissingPackageError ? new LabError(error.message) : error;
+  if (problem !== undefined) return new LabFolderError(problem, { cause: error });
+  return error instanceof MissingPackageError
+    ? new LabError(error.message, { cause: error })
+    : error;
 }

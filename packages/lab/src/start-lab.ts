@@ -1,7 +1,7 @@
 import { createSystemRandom, requireRealNextTick } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { launchLabWith } from "./launch-lab.ts";
-import { LabError, OptionError } from "./messages/lab-error.ts";
+import { canDescribe, LabError, OptionError } from "./messages/lab-error.ts";
 import { spellOption } from "./messages/lab-message.ts";
 import { labDefaults } from "./options/lab-defaults.ts";
 import type { LabOptions } from "./options/lab-options.ts";
@@ -31,9 +31,23 @@ export async function startLab(options?: LabOptions): Promise<Lab> {
     warn,
     isUnattended: true,
   }).catch((error) => {
-    if (!(error instanceof LabError)) throw error;
-    throw new (error instanceof OptionError ? TypeError : Error)(`startLab: ${error.message}`);
+    throw toStartError(error);
   });
   void lab.stopping.then((error) => error instanceof Error && warn(error.message));
   return lab;
+}
+
+/** Names `startLab` in an error, and gives it a code. A wrong option is a TypeError. */
+function toStartError(error: Error): Error {
+  const message = `startLab: ${error.message}`;
+  if (error instanceof OptionError) {
+    return Object.assign(new TypeError(message, { cause: error.cause ?? error }), {
+      code: error.code,
+    });
+  }
+  if (canDescribe(error))
+    return new LabError(message, { code: error.code, cause: error.cause ?? error });
+  // The checks of the options name the function themselves, and any other TypeError is a bug.
+  const isComplete = error instanceof LabError || error instanceof TypeError;
+  return isComplete ? error : new LabError(message, { cause: error });
 }

@@ -90,7 +90,11 @@ test("an error says what to pass, and does not repeat text that may be a secret"
       "listen.port must be a whole number from 0 to 65535, not -1.",
     ],
     [{ clock, listen: [7] }, TypeError, "listen[0] must be an object with port, not 7."],
-    [{ clock, db: "postgres://me:secret@db" }, TypeError, "db must be an object, not a string."],
+    [
+      { clock, db: "postgres://me:secret@db" },
+      TypeError,
+      "db must be an object, not the given text.",
+    ],
     [null, TypeError, "options must be an object, not null."],
   ] as const;
   for (const [options, { name }, message] of refused) {

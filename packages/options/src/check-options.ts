@@ -1,5 +1,5 @@
 import { nearest } from "./near-names.ts";
-import { type Rule, wrongType } from "./rule.ts";
+import { invalidType, type Rule, wrongType } from "./rule.ts";
 
 /**
  * Lists a function's options. Each maps to a rule, to a nested table for an object or an array of
@@ -127,7 +127,7 @@ export function conflictingNames(
   oldName: string,
   newName: string,
 ): TypeError {
-  return new TypeError(
+  return invalidType(
     `${functionName}: ${oldName} is the old name of ${newName}, and their values differ. Pass only ${newName}.`,
   );
 }
@@ -147,7 +147,7 @@ function report(
     const meant = suggestName(name, current) ?? suggestName(name, unused);
     if (meant === undefined) continue;
     const problem = `there is no option ${path}${name}; did you mean ${path}${preferred(meant)}?`;
-    throw new TypeError(`${functionName}: ${problem}`);
+    throw invalidType(`${functionName}: ${problem}`);
   }
   const names = unknown.map((name) => `${path}${name}`).join(", ");
   // `process` does not exist in browsers.

@@ -14,14 +14,21 @@ export interface Rule<Value = unknown> {
   readonly newNameWins?: boolean;
 }
 
+const invalidArgument = { code: "LAB_INVALID_ARGUMENT" } as const;
+
+/** Returns a TypeError that counts as a `LabError`. */
+export function invalidType(message: string): TypeError {
+  return Object.assign(new TypeError(message), invalidArgument);
+}
+
 /** Returns the error for an argument of the wrong type. */
 export function wrongType(name: string, expected: string, value: unknown): TypeError {
-  return new TypeError(explain(name, expected, value));
+  return invalidType(explain(name, expected, value));
 }
 
 /** Returns the error for an argument of the right type that is not among the allowed values. */
 export function outOfRange(name: string, expected: string, value: unknown): RangeError {
-  return new RangeError(explain(name, expected, value));
+  return Object.assign(new RangeError(explain(name, expected, value)), invalidArgument);
 }
 
 function explain(name: string, expected: string, value: unknown): string {
@@ -31,7 +38,8 @@ function explain(name: string, expected: string, value: unknown): string {
 
 /** Quotes only short, plain text, because a misplaced DSN, flag or macaroon may be a secret. */
 function describe(value: unknown): string {
-  if (typeof value === "string") return /^[\w .,+-]{0,32}$/.test(value) ? `"${value}"` : "a string";
+  if (typeof value === "string")
+    return /^[\w .,+-]{0,32}$/.test(value) ? `"${value}"` : "the given text";
   if (typeof value === "bigint") return `${value}n`;
   if (typeof value === "function") return "a function";
   if (Array.isArray(value)) return "an array";

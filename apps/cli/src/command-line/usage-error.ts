@@ -1,4 +1,4 @@
-import { LabError, OptionError, spellFlag } from "@leaderlab/lab/messages";
+import { canDescribe, OptionError, spellFlag } from "@leaderlab/lab/messages";
 import { CommandError, InputError } from "@leaderlab/options";
 
 export { CommandError, InputError, UsageError } from "@leaderlab/options";
@@ -13,6 +13,6 @@ export class SaveError extends InputError {
 
 /** Converts a lab's error, whose options become flags. Any other error is returned as it is. */
 export function toCommandError(error: unknown, BadInput = InputError): unknown {
-  if (!(error instanceof LabError)) return error;
+  if (!canDescribe(error)) return error;
   return new (error instanceof OptionError ? BadInput : CommandError)(error.describe(spellFlag));
 }

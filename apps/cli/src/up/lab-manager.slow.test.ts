@@ -257,7 +257,7 @@ test("a peer with a payment in flight is removed only by force, and a stopped la
   assert.deepEqual(await listChannels(), ["lnd:bob", "carol:alice"]);
 
   await succeed("stop bob");
-  await refuse("close-channel lnd bob", 1, /while bob is offline/);
+  await refuse("close-channel lnd bob", 1, /bob is offline/);
   await succeed("remove-peer bob");
   assert.ok((await getCoins("lnd-1")) > coins + 590_000);
   await succeed("close-channel alice carol");

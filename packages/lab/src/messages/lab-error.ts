@@ -1,20 +1,65 @@
 import { formatMessage, type LabMessage, type Spelling, spellOption } from "./lab-message.ts";
 
-/** A failure that the user can fix. Its `message` spells options as a program passes them. */
+const codes = [
+  "LAB_INVALID_ARGUMENT",
+  "LAB_NOT_FOUND",
+  "LAB_CONFLICT",
+  "LAB_UNAVAILABLE",
+  "LAB_STOPPED",
+] as const;
+
+export type LabErrorCode = (typeof codes)[number];
+
+/**
+ * Why `startLab` or a method of a lab has failed. Test its `code`, because messages may change.
+ *
+ * `instanceof` recognizes such an error by its code, so it may also be a `TypeError` or a
+ * `CounterpartyError`. A failed payment is not one: a `PaymentError` has lnd's `code`, and a `reason`.
+ *
+ * @example
+ * await lab.node("alice").stop();
+ * await assert.rejects(lab.openChannel("lnd:alice=100000"), { code: "LAB_UNAVAILABLE" });
+ */
 export class LabError extends Error {
   override readonly name: string = "LabError";
+  /**
+   * - `LAB_INVALID_ARGUMENT`: an option or argument is wrong.
+   * - `LAB_NOT_FOUND`: the lab has no such node, channel or invoice.
+   * - `LAB_CONFLICT`: the state of the lab, its folder or its ports does not allow the call.
+   * - `LAB_UNAVAILABLE`: a node that the call needs is offline, or did not answer in time.
+   * - `LAB_STOPPED`: the lab was stopped.
+   */
+  readonly code: LabErrorCode;
   readonly #message: LabMessage;
 
-  constructor(message: LabMessage, options?: ErrorOptions) {
+  /** @internal */
+  constructor(message: LabMessage, options?: ErrorOptions & { readonly code?: LabErrorCode }) {
     super(formatMessage(message, spellOption), options);
+    this.code = options?.code ?? "LAB_CONFLICT";
     this.#message = message;
   }
 
-  /** Returns the message in the spelling of another front end. */
+  /** @internal */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    // biome-ignore lint/complexity/noThisInStatic: subclasses inherit this method, and need the usual test.
+    if (this !== LabError) return Function.prototype[Symbol.hasInstance].call(this, value);
+    return codes.includes((value as LabError | undefined)?.code as LabErrorCode);
+  }
+
+  /**
+   * Returns the message in the spelling of another front end.
+   * @internal
+   */
   readonly describe = (spell: Spelling): string => formatMessage(this.#message, spell);
 }
 
 /** Options that are invalid, contradict each other, or name a file that is invalid. */
 export class OptionError extends LabError {
   override readonly name = "OptionError";
+  override readonly code = "LAB_INVALID_ARGUMENT";
+}
+
+/** Whether an error's message may name options, which a command has to spell as flags. */
+export function canDescribe(error: unknown): error is LabError {
+  return error instanceof LabError && "describe" in error;
 }

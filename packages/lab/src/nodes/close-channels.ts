@@ -1,10 +1,10 @@
 import { type Channel, pointText } from "@leaderlab/ledger";
 import { findLeader } from "@leaderlab/lnd-cluster";
-import { clusterName, isLabRefusal } from "@leaderlab/lnd-sim";
-import { conflict, invalid } from "../messages/refusals.ts";
+import { isLabRefusal } from "@leaderlab/lnd-sim";
+import { conflict, invalid, unavailable } from "../messages/refusals.ts";
+import { findProblem, getAvailability, needNodes, type Precondition } from "./availability.ts";
 import type { LabNodes } from "./lab-nodes.ts";
 import type { ClosedChannel, CloseOptions } from "./lab-status.ts";
-import { findDatabaseObstacle } from "./obstacles.ts";
 import { takesCalls } from "./takes-calls.ts";
 
 /** Whether a channel has not begun to close. */
@@ -20,7 +20,11 @@ export async function closeChannels(
   options: CloseOptions,
 ): Promise<readonly ClosedChannel[]> {
   const plan = (channel: Channel) => planClose(channel, nodes, options);
-  for (const channel of channels) plan(channel);
+  for (const channel of channels) {
+    // With `lag`, a node that has just started has yet to dial its peers.
+    for (const side of listSides(channel)) nodes.deps.lightning.ledger?.nodeOf(side)?.catchUp?.();
+    plan(channel);
+  }
   const closed: ClosedChannel[] = [];
   for (const channel of channels) {
     // The blocks that confirm one close can expire an HTLC, and thereby close another channel.
@@ -32,38 +36,53 @@ export async function closeChannels(
       confirmed: options.confirmed ?? true,
     });
     const closingTxid = await nodes.lifecycle.waits
-      .finish("close the channel", closing, { keepsPace: true })
+      .finish("close the channel", closing, {
+        keepsPace: true,
+        findObstacle: () => getAvailability(nodes.cluster, closer).obstacle,
+      })
       .catch((error) => {
         if (!isLabRefusal(error)) throw error;
-        throw conflict(`${closer} cannot close the channel ${channelPoint}: ${error.message}`);
+        throw conflict(
+          `${closer} cannot close the channel ${channelPoint}: ${error.message}`,
+          error,
+        );
       });
     closed.push({ channelPoint, closingTxid, isForced });
   }
   return closed;
 }
 
-/** Returns why the closing side of a channel cannot respond, or undefined if it can. */
-export function findCloseObstacle(
-  channel: Channel | undefined,
+const listSides = ({ terms }: Channel) => [terms.funder, terms.fundee];
+
+/**
+ * Is met when the sides that have to close these channels are ready. A force close needs only one
+ * side, so it does not wait for a failover of the other.
+ */
+export function needClosers(
+  listChannels: () => readonly Channel[],
   nodes: LabNodes,
-  options: CloseOptions,
-): string | undefined {
-  const obstacle = findDatabaseObstacle(nodes.cluster);
-  if (obstacle === undefined || channel === undefined || !isLive(channel)) return undefined;
-  return planClose(channel, nodes, options).closer === clusterName ? obstacle : undefined;
+  { force, by }: CloseOptions,
+): Precondition {
+  const listNeeded = (channel: Channel) => {
+    const names = listSides(channel).map((side) => nodes.getName(side));
+    if (!force) return names;
+    if (by !== undefined) return [by];
+    const closer = listSides(channel).find((side) => isOnline(side, nodes));
+    if (closer !== undefined) return [nodes.getName(closer)];
+    return names.filter((name) => !getAvailability(nodes.cluster, name).isOffline);
+  };
+  return needNodes(nodes.cluster, () => listChannels().filter(isLive).flatMap(listNeeded));
 }
 
 /** Throws a CounterpartyError unless `name` is a side of the channel, and is online. */
-export function checkCloser({ terms }: Channel, name: string, nodes: LabNodes): void {
-  const sides = [terms.funder, terms.fundee];
-  const side = sides.find((pubkey) => nodes.getName(pubkey) === name);
-  if (side === undefined) {
-    const names = sides.map((pubkey) => nodes.getName(pubkey)).join(" or ");
-    throw invalid(`only ${names} can close this channel`);
-  }
-  if (!isOnline(side, nodes)) {
-    throw conflict(`${name} is offline. Start it, or let the other side force close the channel.`);
-  }
+export function checkCloser(channel: Channel, name: string, nodes: LabNodes): void {
+  const names = listSides(channel).map((side) => nodes.getName(side));
+  if (!names.includes(name)) throw invalid(`only ${names.join(" or ")} can close this channel`);
+  const problem = findProblem(nodes.cluster, [name]);
+  if (problem === undefined) return;
+  throw unavailable(
+    `${name} cannot close the channel: ${problem}. The other side can force close it.`,
+  );
 }
 
 /** Whether a side can take part in a close. The ledger does not know that a process is paused or stopping. */
@@ -73,29 +92,37 @@ function isOnline(pubkey: string, nodes: LabNodes): boolean {
 }
 
 function planClose(channel: Channel, nodes: LabNodes, { force, by }: CloseOptions) {
-  const sides = [channel.terms.funder, channel.terms.fundee];
+  const sides = listSides(channel);
   const names = sides.map((side) => nodes.getName(side));
   const online = sides.filter((side) => isOnline(side, nodes) && !channel.lostBy.has(side));
   const closers = online.map((side) => nodes.getName(side));
   const closer = closers.find((name) => name === by) ?? closers[0];
   const subject = `the channel between ${names.join(" and ")}`;
-  if (closer === undefined) throw conflict(`both sides of ${subject} are offline. Start one.`);
-  if (force === "always") return { closer, isForced: true };
-  const obstacle = explainNonCooperative(
-    channel,
-    names.find((name) => !closers.includes(name)),
+  const problem = findProblem(
+    nodes.cluster,
+    names.filter((name) => !closers.includes(name)),
   );
-  if (obstacle === undefined || force) return { closer, isForced: obstacle !== undefined };
+  if (closer === undefined)
+    throw unavailable(`neither side can close ${subject}: ${problem ?? "both have lost it"}`);
+  if (force === "always") return { closer, isForced: true };
+  const blocker = explainNonCooperative(channel);
+  if (force || (blocker ?? problem) === undefined) {
+    return { closer, isForced: (blocker ?? problem) !== undefined };
+  }
+  if (problem !== undefined && channel.lostBy.size === 0) {
+    throw unavailable(
+      (spell) =>
+        `cannot close ${subject}: ${problem}, or pass ${spell("force", true)} to force close it.`,
+    );
+  }
   throw conflict(
-    (spell) => `${subject} ${obstacle}, or pass ${spell("force", true)} to force close it.`,
+    (spell) => `${subject} ${blocker}, or pass ${spell("force", true)} to force close it.`,
   );
 }
 
-/** Says why a channel cannot close cooperatively, and what to do about it. */
-function explainNonCooperative(channel: Channel, offline: string | undefined): string | undefined {
-  const { htlcs, lostBy, status, isActive } = channel;
+/** Says why two nodes that serve cannot close a channel cooperatively, and what to do about it. */
+function explainNonCooperative({ htlcs, lostBy, status, isActive }: Channel): string | undefined {
   if (lostBy.size > 0) return "was abandoned or lost by one side. Restore it from a backup";
-  if (offline !== undefined) return `cannot close while ${offline} is offline. Start ${offline}`;
   if (htlcs.length === 1) return "has a payment in flight. Settle or cancel it";
   if (htlcs.length > 1) return `has ${htlcs.length} payments in flight. Settle or cancel them`;
   return status === "open" && !isActive ? "is inactive. Connect the two nodes" : undefined;

@@ -41,10 +41,11 @@ export async function controlProcess(
   // Scripts rely on a peer accepting a repeated action. A restart accepts any state too.
   const isLenient = isPeer || action === "restart";
   const control = { lifecycle, process, node, isPeer, isLenient, awaitsElection, description };
+  const findObstacle = () => node && findPauseObstacle(cluster, node);
   for (const step of action === "restart" ? (["stop", "start"] as const) : [action]) {
     await lifecycle.run(description, {
       // A paused etcd resumes when it is stopped, but a node could then write to a stale channel.
-      findObstacle: () => (step === "stop" && node ? findPauseObstacle(cluster, node) : undefined),
+      precondition: step === "stop" ? { isMet: () => !findObstacle(), findObstacle } : undefined,
       async act(endTurn) {
         if (node && findNode(cluster, node.name) !== node) {
           throw conflict(`${node.name} was removed from the lab`);
@@ -76,7 +77,8 @@ async function stopProcess(control: Control, endTurn: () => void): Promise<void>
   const exited = node && isLenient ? node.end(new Promise(() => {})) : process.stop();
   endTurn();
   const situation = await lifecycle.waits.settle(exited, {
-    findObstacle: () => node && findPauseObstacle(lifecycle.cluster, node) && "it was paused",
+    description,
+    findObstacle: () => node && findPauseObstacle(lifecycle.cluster, node),
     // etcd gives its clients real time to disconnect.
     keepsPace: node === undefined,
   });
@@ -98,11 +100,12 @@ export async function startPeer(
   { cluster, waits }: LabLifecycle,
   peer: ClusterNode,
 ): Promise<void> {
-  await waits.require(`start ${peer.name}`, () => peer.status !== "stopping");
+  await waits.require(`start ${peer.name}`, () => peer.status !== "stopping", {
+    findObstacle: () => findPauseObstacle(cluster, peer),
+  });
   const { holdIn } = peer.overrides;
   await waits.settle(cluster.peers.startPeer(peer), {
     keepsPace: true,
-    findObstacle: () => (peer.isPaused || (holdIn && peer.state === holdIn) ? "held" : undefined),
-    graceMs: 0,
+    isDone: () => peer.isPaused || (holdIn !== null && peer.state === holdIn),
   });
 }

@@ -7,34 +7,37 @@ import {
   withTimeout,
 } from "@leaderlab/clock";
 import type { Cluster } from "@leaderlab/lnd-cluster";
-import { conflict } from "../messages/refusals.ts";
-import { LabWaits, obstacleGraceMs } from "./lab-waits.ts";
+import { conflict, stopped } from "../messages/refusals.ts";
+import type { Precondition } from "./availability.ts";
+import type { ClusterView } from "./cluster-view.ts";
+import { LabWaits } from "./lab-waits.ts";
 
 /**
  * The longest that a stuck call, such as one blocked by a channel acceptor, delays queued calls.
  */
 const maxTurnMs = 2000;
 const maxPendingCalls = 10_000;
+/** How long `stop` waits for the rejected calls to clean up. */
+const unwindTimeoutMs = 3000;
 
 /** An operation that `LabLifecycle` runs. */
 export interface LabCall<T> {
-  /** Returns the reason if the call is blocked until another call changes the lab. */
-  readonly findObstacle?: (() => string | undefined) | undefined;
+  readonly precondition?: Precondition | undefined;
   /** Performs the call. It should call `endTurn` before a long wait, to unblock the queue. */
   act(endTurn: () => void): Promise<T>;
 }
 
 /**
  * Serializes the calls that change a lab's processes, nodes, channels or faults, so that each sees the
- * result of the previous one. A call that has an obstacle leaves the queue, and is rejected without
- * side effects unless another call removes the obstacle in time. The counterparty's payments and
+ * result of the previous one. A call whose precondition is not met waits outside the queue, and is
+ * rejected without side effects if that takes too long. The counterparty's payments and
  * blocks, `override` and `lab.time` do not go through the queue.
  *
  *     running ──► stopping: the current call finishes acting ──► stopped: all waits reject
  */
-export class LabLifecycle {
+export class LabLifecycle<C extends ClusterView = Cluster> {
   readonly waits: LabWaits;
-  readonly cluster: Cluster;
+  readonly cluster: C;
   readonly warn: (message: string) => void;
   readonly #realClock: Clock;
   readonly #pendingCalls = new Set<Promise<unknown>>();
@@ -43,11 +46,11 @@ export class LabLifecycle {
   #isStopping = false;
 
   /** `realClock` is never paused. */
-  constructor(cluster: Cluster, realClock: Clock, warn: (message: string) => void = () => {}) {
+  constructor(cluster: C, realClock: Clock, warn: (message: string) => void = () => {}) {
     this.cluster = cluster;
     this.#realClock = realClock;
     this.warn = warn;
-    this.waits = new LabWaits(cluster, realClock);
+    this.waits = new LabWaits(cluster, realClock, warn);
   }
 
   /** Runs a call, synchronously if the queue is empty. `description` completes "cannot …". */
@@ -58,8 +61,8 @@ export class LabLifecycle {
         `cannot ${description}: ${maxPendingCalls} calls are pending. Await them first.`,
       );
     }
-    const stopped = new LinkedAbortController(this.cluster.peers.signal);
-    const { signal } = stopped;
+    const link = new LinkedAbortController(this.cluster.peers.signal);
+    const { signal } = link;
     const result = this.#actInTurn(description, call);
     const forget = () => this.#pendingCalls.delete(result);
     this.#pendingCalls.add(result);
@@ -69,7 +72,7 @@ export class LabLifecycle {
     } catch (error) {
       throw signal.aborted ? createStoppedError(description) : error;
     } finally {
-      stopped.unlink();
+      link.unlink();
     }
   }
 
@@ -84,11 +87,11 @@ export class LabLifecycle {
     await this.close();
     await this.cluster.stop().finally(() => {
       const unwound = Promise.allSettled(this.#pendingCalls);
-      return withTimeout(this.#realClock, obstacleGraceMs, unwound).catch(ignoreTimeout);
+      return withTimeout(this.#realClock, unwindTimeoutMs, unwound).catch(ignoreTimeout);
     });
   }
 
-  async #actInTurn<T>(description: string, { findObstacle, act }: LabCall<T>): Promise<T> {
+  async #actInTurn<T>(description: string, { precondition, act }: LabCall<T>): Promise<T> {
     for (;;) {
       const { previous, begin, end } = this.#joinLine();
       try {
@@ -97,11 +100,14 @@ export class LabLifecycle {
           throw createStoppedError(description);
         }
         begin();
-        if (findObstacle?.() === undefined) return await act(end);
+        if (precondition === undefined || precondition.isMet()) return await act(end);
       } finally {
         end();
       }
-      await this.waits.require(description, () => !findObstacle(), { findObstacle });
+      await this.waits.require(description, precondition.isMet, {
+        findObstacle: precondition.findObstacle,
+        timeoutMs: this.waits.preconditionTimeoutMs,
+      });
     }
   }
 
@@ -122,5 +128,5 @@ export class LabLifecycle {
 }
 
 function createStoppedError(description: string): Error {
-  return conflict(`cannot ${description}: the lab was stopped`);
+  return stopped(`cannot ${description}: the lab was stopped`);
 }

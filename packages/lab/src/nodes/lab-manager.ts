@@ -1,9 +1,10 @@
-import type { Ledger } from "@leaderlab/ledger";
+import type { Channel, Ledger } from "@leaderlab/ledger";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { LabFolderError } from "../folder/lab-paths.ts";
 import { OptionError } from "../messages/lab-error.ts";
-import { conflict, invalid, notFound } from "../messages/refusals.ts";
-import { checkCloser, closeChannels, findCloseObstacle, isLive } from "./close-channels.ts";
+import { conflict, invalid, notFound, unavailable } from "../messages/refusals.ts";
+import { findProblem, needNodes, type Precondition } from "./availability.ts";
+import { checkCloser, closeChannels, isLive, needClosers } from "./close-channels.ts";
 import { findNode, startPeer } from "./control-node.ts";
 import type { LabNodes } from "./lab-nodes.ts";
 import type {
@@ -52,7 +53,7 @@ export class LabManager {
       const settings = this.#applyChanges({ name, slot }, changes);
       // A crash may have left the wallet of an earlier peer of this name.
       await stored?.discardPeer(name, { isReused: true }).catch((error) => {
-        throw error instanceof LabFolderError ? conflict(error.describe) : error;
+        throw error instanceof LabFolderError ? conflict(error.describe, error) : error;
       });
       try {
         await nodes.startPeer(settings);
@@ -61,7 +62,7 @@ export class LabManager {
       } catch (error) {
         await nodes.dropPeer(name);
         await nodes.discardPeer(name);
-        throw conflict(`${name} did not start: ${(error as Error).message}`);
+        throw conflict(`${name} did not start: ${(error as Error).message}`, error);
       }
       await layout.saveSettings(settings);
       return this.#describeNode(name);
@@ -69,8 +70,13 @@ export class LabManager {
   }
 
   removePeer(name: string, force: boolean): Promise<RemovedPeer> {
-    return this.#change(`remove ${name}`, async () => {
-      const nodes = this.#nodes;
+    const nodes = this.#nodes;
+    // The peer itself is started if it is stopped, and a force close needs nobody else.
+    const listOthers = () =>
+      (force ? [] : this.#listLiveChannels(name))
+        .flatMap(({ terms }) => [nodes.getName(terms.funder), nodes.getName(terms.fundee)])
+        .filter((side) => side !== name);
+    const remove = async () => {
       const { layout, logs, stored } = nodes.deps;
       if (this.#describeNode(name).role === "node") {
         throw invalid(`${name} is your node; only a peer can be removed`);
@@ -85,14 +91,15 @@ export class LabManager {
           `${name} is still sending the payment ${hash}, which could never end without it. Settle or cancel it first.`,
         );
       }
-      const closedChannels = await this.#closeChannelsOf(name, pubkey, force);
+      const closedChannels = await this.#closeChannelsOf(name, force);
       await nodes.dropPeer(name);
       await layout.saveRemoval(name, pubkey);
       await nodes.discardPeer(name);
       logs.write(name, "LTND", `${name} was removed from the lab`);
       logs.clearHints(name);
       return { name, closedChannels };
-    });
+    };
+    return this.#change(`remove ${name}`, remove, needNodes(nodes.cluster, listOthers));
   }
 
   setNode(givenName: string, changes: NodeChanges): Promise<NodeDetails> {
@@ -106,7 +113,7 @@ export class LabManager {
       } catch (error) {
         await this.#restart(before).catch(() => {});
         const message = `${name} did not start, and keeps its earlier settings: ${(error as Error).message}`;
-        throw conflict(message);
+        throw conflict(message, error);
       }
       await layout.saveSettings(after);
       logs.clearHints(name);
@@ -128,20 +135,23 @@ export class LabManager {
       const [closed] = await closeChannels([channel], this.#nodes, options);
       return closed as ClosedChannel;
     };
-    const findObstacle = () => findCloseObstacle(findChannel(), nodes, options);
-    return this.#change("close the channel", close, findObstacle);
+    const listChannels = () => [findChannel() ?? []].flat();
+    return this.#change("close the channel", close, needClosers(listChannels, nodes, options));
+  }
+
+  #listLiveChannels(peer: string): readonly Channel[] {
+    const pubkey = this.#nodes.findPeer(peer) && this.#nodes.getPubkey(peer);
+    return this.#nodes.deps.lightning.ledger?.channelsOf(pubkey ?? "").filter(isLive) ?? [];
   }
 
   /** Has a peer close its channels, so that the other sides get their coins without a time lock. */
-  async #closeChannelsOf(name: string, pubkey: string, force: boolean) {
-    const { lifecycle, deps } = this.#nodes;
-    const listLive = () =>
-      deps.lightning.ledger?.channels.filter((each) => isLive(each) && each.has(pubkey)) ?? [];
+  async #closeChannelsOf(name: string, force: boolean) {
+    const { lifecycle, cluster } = this.#nodes;
+    const listLive = () => this.#listLiveChannels(name);
     const peer = this.#nodes.findPeer(name);
     if (peer === undefined || listLive().length === 0) return [];
     const wasStopped = peer.state === undefined;
-    if (peer.isPaused)
-      throw conflict(`${name} is paused, so it cannot close its channels. Resume it first.`);
+    if (peer.isPaused) throw unavailable(`cannot remove ${name}: ${findProblem(cluster, [name])}`);
     await startPeer(lifecycle, peer);
     try {
       const closed = await closeChannels(listLive(), this.#nodes, { force, by: name });
@@ -170,7 +180,7 @@ export class LabManager {
     try {
       this.#nodes.deps.layout.resolve(changed);
     } catch (error) {
-      throw error instanceof OptionError ? invalid(error.describe) : error;
+      throw error instanceof OptionError ? invalid(error.describe, error) : error;
     }
     return changed;
   }
@@ -188,7 +198,7 @@ export class LabManager {
   async #change<T>(
     description: string,
     work: () => Promise<T>,
-    findObstacle?: () => string | undefined,
+    precondition?: Precondition,
   ): Promise<T> {
     if (this.#waiting >= maxWaitingChanges) throw conflict("too many changes are waiting");
     this.#waiting += 1;
@@ -199,12 +209,12 @@ export class LabManager {
     };
     const done = this.#queue.then(() => {
       this.#waiting -= 1;
-      return this.#nodes.lifecycle.run(description, { findObstacle, act });
+      return this.#nodes.lifecycle.run(description, { precondition, act });
     });
     this.#queue = done.catch(() => {});
     return done.catch((error) => {
       const problem = this.#nodes.deps.stored?.explainFailure(error);
-      throw problem === undefined ? error : conflict(problem);
+      throw problem === undefined ? error : conflict(problem, error);
     });
   }
 }

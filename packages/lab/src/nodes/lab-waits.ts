@@ -1,20 +1,14 @@
 import { type Clock, LinkedAbortController } from "@leaderlab/clock";
-import {
-  type Cluster,
-  type ClusterNode,
-  findLeader,
-  isHeld,
-  isServing,
-} from "@leaderlab/lnd-cluster";
-import { conflict } from "../messages/refusals.ts";
-import { describeSituation, findLeaderObstacle, findStartObstacle } from "./obstacles.ts";
+import { findLeader, isHeld, isServing } from "@leaderlab/lnd-cluster";
+import { unavailable } from "../messages/refusals.ts";
+import type { ClusterView, NodeView } from "./cluster-view.ts";
+import { describeSituation, findLeaderObstacle, findNodeObstacle } from "./obstacles.ts";
 import { takesCalls } from "./takes-calls.ts";
 
-/**
- * How long a wait tolerates an obstacle, which gives a concurrent call time to remove it. The error
- * still arrives within the default 5 s timeout of Jest and Vitest.
- */
-export const obstacleGraceMs = 3000;
+/** How long an obstacle lasts before a wait names it. Jest and Vitest time out after 5 s. */
+const warnAfterMs = 3000;
+/** The last part of a wait runs in real time, because I/O may still be in flight. */
+const finalStretchMs = 3000;
 /** How long a node may take to serve once the leases before it have expired. */
 const startTimeoutMs = 30_000;
 /** How long an action may take. A partitioned leader takes 35 s to stop. */
@@ -29,8 +23,8 @@ const fastForwardMs = 250;
 export interface WaitOptions {
   /** Returns why the wait cannot finish, if only another call can unblock it. */
   readonly findObstacle?: () => string | undefined;
-  /** How long to tolerate an obstacle before giving up. Default: 3 s. */
-  readonly graceMs?: number;
+  /** Completes "still waiting to …", the warning about an obstacle. Without it, there is none. */
+  readonly description?: string | undefined;
   /** Default: 30 s more than the TTL. */
   readonly timeoutMs?: number;
   /**
@@ -38,29 +32,44 @@ export interface WaitOptions {
    * events.
    */
   readonly keepsPace?: boolean;
+  /** Never advances a paused clock. */
+  readonly holdsClock?: boolean;
   /** Aborts the wait, which rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
 /**
  * Implements all of a lab's waits. It polls, so it cannot miss a state change. If the lab's clock
- * is paused or virtual, it advances the clock so that the nodes make progress.
+ * is paused or virtual, it advances the clock so that the nodes make progress. An obstacle never
+ * ends a wait early, because the caller may remove it at any time.
  */
 export class LabWaits {
-  readonly #cluster: Cluster;
+  readonly #cluster: ClusterView;
   readonly #realClock: Clock;
+  readonly #warn: (message: string) => void;
   readonly #stopSignal: AbortSignal;
 
   /** `realClock` is never paused. */
-  constructor(cluster: Cluster, realClock: Clock) {
+  constructor(cluster: ClusterView, realClock: Clock, warn: (message: string) => void = () => {}) {
     this.#cluster = cluster;
     this.#realClock = realClock;
+    this.#warn = warn;
     this.#stopSignal = cluster.peers.signal;
   }
 
+  /** How long a failover may take. */
+  get #failoverTimeoutMs(): number {
+    return this.#cluster.sessionTtlSeconds * 1000 + startTimeoutMs;
+  }
+
+  /** How long a call waits for its nodes before it acts: as long as a failover or an action may take. */
+  get preconditionTimeoutMs(): number {
+    return Math.max(this.#failoverTimeoutMs, actionTimeoutMs);
+  }
+
   /**
-   * Polls until `isDone` returns true, and resolves with undefined. On a timeout or an obstacle, it
-   * resolves with the reason instead. Rejects if the lab stops.
+   * Polls until `isDone` returns true, and resolves with undefined. On a timeout, it resolves with
+   * the obstacle or the situation instead. Rejects if the lab stops.
    */
   async poll(
     isDone: () => boolean | Promise<boolean>,
@@ -68,28 +77,30 @@ export class LabWaits {
     wakeUp?: AbortSignal,
   ): Promise<string | undefined> {
     const [cluster, clock] = [this.#cluster, this.#realClock];
-    const { findObstacle, graceMs = obstacleGraceMs, keepsPace = false, signal } = options;
-    const { timeoutMs = cluster.sessionTtlSeconds * 1000 + startTimeoutMs } = options;
+    const { findObstacle, description, keepsPace, holdsClock, signal } = options;
+    const { timeoutMs = this.#failoverTimeoutMs } = options;
     let [unblockedMs, progressMs, waitedMs] = [clock.now(), clock.now(), 0];
     let lastEvent = cluster.timeline.events.at(-1);
+    let reported: string | undefined;
     while (!(await isDone())) {
       this.#stopSignal.throwIfAborted();
       signal?.throwIfAborted();
       const nowMs = clock.now();
       const obstacle = findObstacle?.();
-      if (obstacle === undefined) unblockedMs = nowMs;
-      else if (nowMs - unblockedMs >= graceMs) return obstacle;
       if (waitedMs >= timeoutMs) {
         return obstacle ?? `after ${timeoutMs / 1000} s, ${describeSituation(cluster)}`;
       }
+      if (obstacle === undefined) unblockedMs = nowMs;
+      else if (description && obstacle !== reported && nowMs - unblockedMs >= warnAfterMs) {
+        this.#warn(`still waiting to ${description}: ${obstacle}`);
+        [reported, unblockedMs] = [obstacle, nowMs];
+      }
       if (lastEvent !== cluster.timeline.events.at(-1)) progressMs = nowMs;
       lastEvent = cluster.timeline.events.at(-1);
-      // Run the last seconds before the timeout in real time, because I/O may still be in flight.
-      const canSkip = nowMs - progressMs >= quietMs && waitedMs < timeoutMs - obstacleGraceMs;
-      // Time cannot remove an obstacle, so a call that fails leaves a paused clock where it was.
-      const movesClock = cluster.time.speed === 0 && obstacle === undefined;
+      const canSkip = nowMs - progressMs >= quietMs && waitedMs < timeoutMs - finalStretchMs;
       const pace = canSkip && !keepsPace ? "fast" : "real";
-      waitedMs += await this.#delay(movesClock ? pace : "none", wakeUp);
+      // Time cannot remove an obstacle, so a call that fails leaves a paused clock where it was.
+      waitedMs += await this.#delay(holdsClock || obstacle !== undefined ? "held" : pace, wakeUp);
     }
     return undefined;
   }
@@ -100,70 +111,83 @@ export class LabWaits {
     isDone: () => boolean | Promise<boolean>,
     options?: WaitOptions,
   ): Promise<void> {
-    const obstacle = await this.poll(isDone, options);
-    if (obstacle !== undefined) throw conflict(`cannot ${description}: ${obstacle}`);
+    const obstacle = await this.poll(isDone, { description, ...options });
+    if (obstacle !== undefined) throw unavailable(`cannot ${description}: ${obstacle}`);
   }
 
-  /** Like `poll`, until `work` settles. Rejects if it does. The default timeout is 60 s. */
-  async settle(work: Promise<unknown>, options?: WaitOptions): Promise<string | undefined> {
+  /**
+   * Like `poll`, until `work` settles or `isDone` returns true. Rejects if `work` does. The default
+   * timeout is 60 s.
+   */
+  async settle(
+    work: Promise<unknown>,
+    { isDone, ...options }: WaitOptions & { readonly isDone?: () => boolean } = {},
+  ): Promise<string | undefined> {
     const settled = new AbortController();
     const abort = () => settled.abort();
     work.then(abort, abort);
     const { signal } = settled;
     const limited = { timeoutMs: actionTimeoutMs, ...options };
-    const obstacle = await this.poll(() => signal.aborted, limited, signal);
-    if (obstacle === undefined) await work;
+    const obstacle = await this.poll(() => signal.aborted || isDone?.() === true, limited, signal);
+    if (signal.aborted) await work;
     return obstacle;
   }
 
   /** Like `settle`, but resolves with the result of `work`, and rejects instead of giving up. */
   async finish<T>(description: string, work: Promise<T>, options?: WaitOptions): Promise<T> {
-    const obstacle = await this.settle(work, options);
+    const obstacle = await this.settle(work, { description, ...options });
     if (obstacle === undefined) return work;
-    throw conflict(`the attempt to ${description} has not finished: ${obstacle}`);
+    throw unavailable(`the attempt to ${description} has not finished: ${obstacle}`);
   }
 
   /** Waits until clients reach a leader that serves. */
   async forLeader(): Promise<void> {
     const cluster = this.#cluster;
     const obstacle = await this.poll(() => this.#isReachable(findLeader(cluster)), {
-      findObstacle: () => findLeaderObstacle(cluster),
+      description: "reach a leader",
+      findObstacle: () => findLeaderObstacle(cluster, "proxy"),
     });
-    if (obstacle !== undefined) throw conflict(`gave up waiting for a leader: ${obstacle}`);
+    if (obstacle !== undefined) throw unavailable(`gave up waiting for a leader: ${obstacle}`);
   }
 
-  /** Waits until a node that was just started serves, stands by, or can get no further. */
-  async forStart(node: ClusterNode): Promise<void> {
+  /** Waits until a node that was just started serves, stands by or is held. A timeout is no error. */
+  async forStart(node: NodeView): Promise<void> {
     const cluster = this.#cluster;
-    const isAhead = (other: ClusterNode) =>
+    const isAhead = (other: NodeView) =>
       other.isUp && other.keyRevision > 0 && other.keyRevision < node.keyRevision;
     const hasStarted = () => {
       if (isHeld(node) || node.isPaused) return true;
       if (node === findLeader(cluster)) return this.#isReachable(node);
       return isServing(node) || cluster.nodes.some(isAhead);
     };
-    await this.poll(hasStarted, { findObstacle: () => findStartObstacle(cluster, node) });
+    await this.poll(hasStarted, {
+      description: `start ${node.name}`,
+      findObstacle: () => findNodeObstacle(cluster, node, "proxy"),
+    });
   }
 
   /**
    * Sleeps between polls, and advances a paused clock at the given pace. Returns the time to count
-   * toward the timeout, which excludes stalls and concurrent advances.
+   * toward the timeout: real time if the clock is held, and otherwise the lab's time without stalls
+   * and concurrent advances.
    */
-  async #delay(pace: "none" | "real" | "fast", wakeUp?: AbortSignal): Promise<number> {
+  async #delay(pace: "held" | "real" | "fast", wakeUp?: AbortSignal): Promise<number> {
     const [cluster, realClock] = [this.#cluster, this.#realClock];
     const [labMs, realMs] = [cluster.clock.now(), realClock.now()];
-    if (pace === "fast") {
+    const movesClock = pace !== "held" && cluster.time.speed === 0;
+    if (movesClock && pace === "fast") {
       await cluster.advanceIfPaused(fastForwardMs);
       return Math.min(cluster.clock.now() - labMs, fastForwardMs);
     }
     const woken = new LinkedAbortController(this.#stopSignal, wakeUp);
     await realClock.sleep(pollIntervalMs, woken.signal).catch(() => {});
     woken.unlink();
-    if (pace === "real" && !woken.signal.aborted) await cluster.advanceIfPaused(pollIntervalMs);
-    return Math.min(cluster.clock.now() - labMs, realClock.now() - realMs);
+    if (movesClock && !woken.signal.aborted) await cluster.advanceIfPaused(pollIntervalMs);
+    const elapsedMs = realClock.now() - realMs;
+    return pace === "held" ? elapsedMs : Math.min(cluster.clock.now() - labMs, elapsedMs);
   }
 
-  #isReachable(node: ClusterNode | undefined): boolean {
+  #isReachable(node: NodeView | undefined): boolean {
     const { proxy } = this.#cluster;
     return takesCalls(node) && (proxy === undefined || proxy.leader === node?.name);
   }

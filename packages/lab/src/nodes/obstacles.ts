@@ -1,91 +1,119 @@
 /**
  * An obstacle is a state that blocks a call until another call changes it, such as a paused node.
- * Each function returns a message with the problem and its remedy. A fault with a duration is not
- * an obstacle, because it ends by itself.
+ * Each is described as "PROBLEM (REMEDY)", and every message about an unavailable node takes its
+ * text from here. A fault with a duration is not an obstacle, because it ends by itself.
  */
 
-import {
-  type Cluster,
-  type ClusterNode,
-  findLeader,
-  isServing,
-  type ServerProcess,
-  selectsLink,
-} from "@leaderlab/lnd-cluster";
+import { findLeader, isServing, selectsLink } from "@leaderlab/lnd-cluster";
+import type { ClusterView, NodeView, ServerView } from "./cluster-view.ts";
 
-/** Returns why no node can become a reachable leader, or undefined if one still may. */
-export function findLeaderObstacle(cluster: Cluster): string | undefined {
-  const obstacles = cluster.nodes.map((node) => findStartObstacle(cluster, node));
-  return obstacles.includes(undefined) ? undefined : [...new Set(obstacles)].join("; ");
+/** What a wait needs of a node that serves: that the proxy reaches it, or that it reaches its data. */
+type Need = "proxy" | "database";
+
+/** Returns why no node of the cluster can lead and meet the need, or undefined if one still may. */
+export function findLeaderObstacle(cluster: ClusterView, need: Need): string | undefined {
+  const leader = findLeader(cluster);
+  // No standby takes over from a leader that keeps its lease, even if it is of no use.
+  const keepsLease =
+    leader?.status === "running" &&
+    !leader.isPaused &&
+    listEtcdObstacles(cluster, leader).length === 0;
+  const lists = (keepsLease ? [leader] : cluster.nodes).map((node) =>
+    listObstacles(cluster, node, need),
+  );
+  return lists.some((list) => list.length === 0) ? undefined : join(lists.flat());
 }
 
-/** Returns why a cluster's node cannot start serving, or undefined if it still may. */
-export function findStartObstacle(cluster: Cluster, node: ClusterNode): string | undefined {
-  const { name, state, status } = node;
-  if (!node.isUp) return `${name} is ${status} (start it)`;
-  if (node.isPaused) return findPauseObstacle(cluster, node);
-  if (node.overrides.holdIn === state) return `${name} is held in ${state} (override its holdIn)`;
-  if (isServing(node)) return findPartition(cluster, "proxy", name);
-  return node.isElected ? findDatabaseObstacle(cluster, node) : findEtcdObstacle(cluster, node);
-}
-
-/**
- * Returns why `node` (default: the leader) cannot reach its etcd database, or undefined if it can.
- */
-export function findDatabaseObstacle(
-  cluster: Cluster,
-  node = findLeader(cluster),
+/** Returns why a node or peer cannot serve and meet the need, or undefined if it still may. */
+export function findNodeObstacle(
+  cluster: ClusterView,
+  node: NodeView,
+  need: Need,
 ): string | undefined {
-  return node && storesInEtcd(node) ? findEtcdObstacle(cluster, node) : undefined;
+  return join(listObstacles(cluster, node, need));
+}
+
+/** Returns why a node cannot reach its data in etcd, or undefined if it can. */
+export function findDatabaseObstacle(
+  cluster: ClusterView,
+  node: NodeView | undefined,
+): string | undefined {
+  return node && storesInEtcd(node) ? join(listEtcdObstacles(cluster, node)) : undefined;
 }
 
 /** Whether a node keeps its data in etcd. */
-export const storesInEtcd = ({ flags }: ClusterNode) => flags.includes("--db.backend=etcd");
+export const storesInEtcd = ({ flags }: NodeView) => flags.includes("--db.backend=etcd");
 
-/** Returns an obstacle if a process is paused. */
+/** Returns an obstacle if a node or peer is paused. */
 export function findPauseObstacle(
-  { faults }: Cluster,
-  { name, isPaused }: ClusterNode,
+  { faults }: ClusterView,
+  { name, isPaused }: NodeView,
 ): string | undefined {
   const resumesByItself = faults.some(
     ({ spec, remainingMs }) =>
       spec.kind === "pause" && spec.node === name && remainingMs !== undefined,
   );
-  return isPaused && !resumesByItself ? `${name} is paused (resume or kill it)` : undefined;
+  return isPaused && !resumesByItself ? `${name} is paused (resume it)` : undefined;
 }
 
-function findEtcdObstacle(cluster: Cluster, node: ClusterNode): string | undefined {
-  const { etcd, faults } = cluster;
-  const partition = findPartition(cluster, node.name, "etcd");
-  if (partition !== undefined) return partition;
-  const mayRecover = faults.some(
+/** Lists each obstacle once. Returns undefined if there is none. */
+export function join(obstacles: readonly (string | undefined)[]): string | undefined {
+  return [...new Set(obstacles)].filter((each) => each !== undefined).join("; ") || undefined;
+}
+
+function listObstacles(cluster: ClusterView, node: NodeView, need: Need): readonly string[] {
+  const { name, state, status, isUp } = node;
+  const isPeer = !cluster.nodes.includes(node);
+  const own = [
+    !isUp && `${name} is ${isPeer ? "offline" : status} (start it)`,
+    findPauseObstacle(cluster, node),
+    node.overrides.holdIn === state && `${name} is held in ${state} (override its holdIn)`,
+  ].filter((obstacle) => typeof obstacle === "string");
+  // A shutdown ends by itself, even without etcd.
+  if (isPeer || status === "stopping") return own;
+  if (need === "proxy" && isServing(node)) return listPartitions(cluster, "proxy", name);
+  const isPastElection = isUp && (node.isElected || state === "SERVER_ACTIVE");
+  return isPastElection && !storesInEtcd(node)
+    ? own
+    : [...own, ...listEtcdObstacles(cluster, node)];
+}
+
+function listEtcdObstacles(cluster: ClusterView, node: NodeView): readonly string[] {
+  const partitions = listPartitions(cluster, node.name, "etcd");
+  const mayRecover = cluster.faults.some(
     ({ spec, remainingMs }) =>
       (spec.kind === "etcdDown" || (spec.kind === "pause" && spec.node.startsWith("etcd"))) &&
       remainingMs !== undefined,
   );
-  if (mayRecover) return undefined;
-  const server = cluster.process(node.member ?? "etcd") as ServerProcess;
-  if (!server.isRunning || !etcd.isRunning) return `${server.name} is down (start it)`;
-  if (server.isPaused) return `${server.name} is paused (resume it)`;
-  const members = etcd.members.filter(({ isRemoved }) => !isRemoved);
-  const absent = members.filter(({ isRunning, isPaused }) => !isRunning || isPaused);
-  if (absent.length === 0 || absent.length * 2 < members.length) return undefined;
-  return `etcd has no quorum (start or resume ${absent.map(({ name }) => name).join(", ")})`;
+  if (mayRecover) return partitions;
+  const members = cluster.etcd.members.filter(({ isRemoved }) => !isRemoved);
+  const absent = members.flatMap(listServerObstacles);
+  const hasQuorum = absent.length === 0 || absent.length * 2 < members.length;
+  return [
+    ...partitions,
+    ...(hasQuorum ? [] : ["etcd has no quorum", ...absent]),
+    ...listServerObstacles(cluster.process(node.member ?? "etcd")),
+  ];
+}
+
+function listServerObstacles({ name, isRunning, isPaused }: ServerView): readonly string[] {
+  if (!isRunning) return [`${name} is down (start it)`];
+  return isPaused ? [`${name} is paused (resume it)`] : [];
 }
 
 /** This is narrower than `isPartition`, because programs rely on a call outwaiting a `reset`. */
-function findPartition({ faults }: Cluster, from: string, to: string): string | undefined {
+function listPartitions({ faults }: ClusterView, from: string, to: string): readonly string[] {
   const isCut = faults.some(
     ({ spec, remainingMs }) =>
       spec.kind === "blackhole" &&
       remainingMs === undefined &&
       selectsLink(spec.link, { from, to }),
   );
-  return isCut ? `the link ${from}:${to} is partitioned (heal it)` : undefined;
+  return isCut ? [`the link ${from}:${to} is partitioned (heal it)`] : [];
 }
 
 /** Describes the nodes, etcd and the faults, for a wait that timed out without a known obstacle. */
-export function describeSituation({ nodes, etcd, faults, timeline }: Cluster): string {
+export function describeSituation({ nodes, etcd, faults, timeline }: ClusterView): string {
   const lastEvent = timeline.events.findLast(({ kind }) =>
     /^(etcd|member)Stopped$|^elected$/.test(kind),
   );

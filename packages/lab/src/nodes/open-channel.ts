@@ -1,10 +1,9 @@
 import { createRealClock } from "@leaderlab/clock/real";
-import { type Cluster, findLeader } from "@leaderlab/lnd-cluster";
+import type { Cluster } from "@leaderlab/lnd-cluster";
 import { type ChannelOrder, clusterName, isLabRefusal, type LabNetwork } from "@leaderlab/lnd-sim";
-import { conflict, invalid } from "../messages/refusals.ts";
+import { conflict, invalid, unavailable } from "../messages/refusals.ts";
+import { findProblem, namesCluster, needNodes } from "./availability.ts";
 import { LabLifecycle } from "./lab-lifecycle.ts";
-import { findDatabaseObstacle } from "./obstacles.ts";
-import { takesCalls } from "./takes-calls.ts";
 
 /** How to open a channel. */
 export interface OpenChannelOptions {
@@ -29,31 +28,32 @@ export function openChannel(
   { private: isPrivate, confirmed }: OpenChannelOptions,
 ) {
   const description = "open the channel";
-  const needsCluster = [order.from, order.to].some((name) => namesCluster(cluster, name));
+  const toNetworkName = (name: string) => (namesCluster(cluster, name) ? clusterName : name);
+  const ends = { from: toNetworkName(order.from), to: toNetworkName(order.to) };
+  const names = [ends.from, ends.to];
+  const precondition = needNodes(cluster, () => names);
   return lifecycle.run(description, {
-    findObstacle: () => (needsCluster ? findDatabaseObstacle(cluster) : undefined),
+    precondition,
     async act() {
-      const ends = {
-        from: requireServing(cluster, order.from),
-        to: requireServing(cluster, order.to),
-      };
+      const problem = findProblem(cluster, names);
+      if (problem !== undefined) throw unavailable(`cannot ${description}: ${problem}`);
       try {
         const opening = requireChain(network).openChannel(
           { ...order, ...ends },
           { isPrivate, confirmed },
         );
-        const channel = await lifecycle.waits.finish(description, opening, { keepsPace: true });
+        const channel = await lifecycle.waits.finish(description, opening, {
+          keepsPace: true,
+          findObstacle: precondition.findObstacle,
+        });
         const { txid, index } = channel.terms.point;
         return { channelPoint: `${txid}:${index}`, id: channel.id };
       } catch (error) {
-        throw isLabRefusal(error) ? invalid(error.message) : error;
+        throw isLabRefusal(error) ? invalid(error.message, error) : error;
       }
     },
   });
 }
-
-const namesCluster = ({ nodes }: Cluster, name: string) =>
-  nodes.some((node) => name === clusterName || name === node.name);
 
 /** Throws a CounterpartyError if the lab has no chain. */
 export function requireChain(network: LabNetwork | undefined): LabNetwork {
@@ -61,13 +61,4 @@ export function requireChain(network: LabNetwork | undefined): LabNetwork {
   throw conflict(
     (spell) => `this lab has no chain; start one without ${spell("lightningNetwork")}`,
   );
-}
-
-/** Returns the network's name for a node, which is `lnd` for those of the cluster. Throws if it is offline. */
-function requireServing(cluster: Cluster, name: string): string {
-  const isCluster = namesCluster(cluster, name);
-  const peer = cluster.peers.all.find((candidate) => candidate.name === name);
-  const isOffline = isCluster ? !takesCalls(findLeader(cluster)) : peer && !takesCalls(peer);
-  if (isOffline) throw conflict(`${name} is offline; start it and try again`);
-  return isCluster ? clusterName : name;
 }

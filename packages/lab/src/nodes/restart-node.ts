@@ -22,8 +22,10 @@ export async function restartNode(
   await waits.finish(description, node.end(deadline));
   if (!node.isUp) await waits.finish(description, node.start());
   await waits.forStart(node);
-  const isSettled = () => !node.isUp || nodes.some(({ state }) => state === "SERVER_ACTIVE");
-  await waits.poll(isSettled, { findObstacle: () => findLeaderObstacle(cluster), graceMs: 0 });
+  const isServing = () => nodes.some(({ state }) => state === "SERVER_ACTIVE");
+  await waits.poll(
+    () => !node.isUp || isServing() || findLeaderObstacle(cluster, "proxy") !== undefined,
+  );
   if (node.status !== "exited") return;
   const exit = timeline.events.findLast(
     (event) => event.kind === "exited" && event.node === node.name,

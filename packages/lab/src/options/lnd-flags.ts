@@ -19,14 +19,12 @@ export function checkLndFlags({ lndFlags, dir, network }: LabSettings, folder: s
     const text = long === undefined ? `-${name}` : `--${name}`;
     if (dir !== undefined && (pathFlags.test(name) || storedFlags.test(name))) {
       throw new OptionError(
-        (spell) =>
-          `lnd's ${text} cannot be combined with ${spell("dir")}, because the lab sets it for each node. Leave it out.`,
+        `lnd's ${text} cannot be used, because the lab sets it for each node. Leave it out.`,
       );
     }
     if (network.peers.length > 0 && pathFlags.test(name)) {
       throw new OptionError(
-        (spell) =>
-          `lnd's ${text} would make the nodes and peers share their files. Leave it out; to keep the files, use ${spell("dir")}.`,
+        `lnd's ${text} would make the nodes and peers share their files. Leave it out.`,
       );
     }
   }

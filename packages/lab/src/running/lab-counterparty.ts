@@ -3,13 +3,18 @@ import { findLeader, toCounterpartyDeps } from "@leaderlab/lnd-cluster";
 import {
   type Counterparty,
   type CounterpartyNode,
+  clusterName,
   createCounterparty,
   payWithWaitTimeoutMs,
 } from "@leaderlab/lnd-sim";
+import { getAvailability } from "../nodes/availability.ts";
 import { controlProcess } from "../nodes/control-node.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
-import { findDatabaseObstacle, findLeaderObstacle, storesInEtcd } from "../nodes/obstacles.ts";
+import { findDatabaseObstacle, findPauseObstacle, join, storesInEtcd } from "../nodes/obstacles.ts";
 import { takesCalls } from "../nodes/takes-calls.ts";
+
+/** The operations that no obstacle delays, or that wait through the lab's life cycle. */
+const independentOperations = ["mine", "setFeeRate", "stopPeer", "startPeer"];
 
 /** Creates a lab's counterparty, which waits for nodes and controls peers as the lab itself does. */
 export function createLabCounterparty(
@@ -20,52 +25,66 @@ export function createLabCounterparty(
   const { cluster, lifecycle } = nodes;
   const { waits } = lifecycle;
   const clusterDeps = toCounterpartyDeps(cluster, nodes.network);
-  const isLeaderServing = () => takesCalls(findLeader(cluster));
-  const findNoLeaderObstacle = () =>
-    cluster.nodes.length === 0 || isLeaderServing() ? undefined : findLeaderObstacle(cluster);
-  const findObstacle = () => findDatabaseObstacle(cluster);
-  const findAnyObstacle = () => findNoLeaderObstacle() ?? findObstacle();
-  // The caller may remove an obstacle at any time, so only the operation's timeout ends these waits.
-  const patience = { findObstacle: findAnyObstacle, graceMs: Infinity };
-  const ownNode: Partial<CounterpartyNode> = {
-    waitUntilStarted: (signal) =>
-      waits.require(
-        "call lnd",
-        () => isLeaderServing() || cluster.nodes.every(({ isUp, isPaused }) => !isUp || isPaused),
-        { findObstacle: findNoLeaderObstacle, signal },
-      ),
-    waitForDatabase: (signal) =>
-      waits.require("call lnd", () => !findObstacle(), { findObstacle, signal }),
-  };
-  const toPeer = (name: string): Partial<CounterpartyNode> => ({
-    control: {
+  const diagnose = (name: string) => getAvailability(cluster, name);
+  const findOwnObstacle = () => diagnose(clusterName).obstacle;
+  // A payment through a paused peer is neither forwarded nor failed.
+  const findAnyObstacle = () =>
+    join([findOwnObstacle(), ...nodes.peers.map((peer) => findPauseObstacle(cluster, peer))]);
+  const isServing = (name: string) => takesCalls(nodes.findPeer(name) ?? findLeader(cluster));
+  /** It does not warn, because `finish` does that for the whole operation. */
+  const waitFor = (name: string, isDone: () => boolean, signal: AbortSignal) =>
+    waits.require(`call ${name}`, () => isDone() || diagnose(name).isOffline, {
+      description: undefined,
+      findObstacle: () => diagnose(name).obstacle,
+      signal,
+    });
+  const reachesDatabase = () => findDatabaseObstacle(cluster, findLeader(cluster)) === undefined;
+  const toNode = (node: CounterpartyNode): CounterpartyNode => {
+    const { name, isPeer } = node;
+    const common = {
+      pubkey: nodes.getPubkey(name),
+      isServing: isServing(name),
+      waitUntilStarted: (signal: AbortSignal) => waitFor(name, () => isServing(name), signal),
+      findProblem: () => diagnose(name).problem,
+    };
+    const control = {
       stop: () => controlProcess(lifecycle, cluster.node(name), "stop"),
       start: () => controlProcess(lifecycle, cluster.node(name), "start"),
-    },
-  });
+    };
+    const waitForDatabase = async (signal: AbortSignal) => {
+      if (!reachesDatabase()) await waitFor(name, () => diagnose(name).isReady, signal);
+    };
+    return Object.assign(node, common, isPeer ? { control } : { waitForDatabase });
+  };
   return createCounterparty({
     ...clusterDeps,
     timeoutClock,
     addPeer,
-    nodes: () =>
-      clusterDeps.nodes().map((node) => {
-        const pubkey = nodes.getPubkey(node.name);
-        const isServing = takesCalls(node.isPeer ? nodes.findPeer(node.name) : findLeader(cluster));
-        return Object.assign(
-          node,
-          { pubkey, isServing },
-          node.isPeer ? toPeer(node.name) : ownNode,
-        );
-      }),
+    nodes: () => clusterDeps.nodes().map(toNode),
     findObstacle: findAnyObstacle,
-    // Requests to etcd need time to pass after an outage, and on a slow link.
-    finish: (work, operation) =>
-      operation === "missedEvents" || !cluster.nodes.some(storesInEtcd)
-        ? work
-        : waits.finish("call lnd", work, { ...patience, keepsPace: true, timeoutMs: Infinity }),
-    async waitForNodes(isReady, signal) {
-      const timeoutMs = cluster.sessionTtlSeconds * 1000 + payWithWaitTimeoutMs;
-      await waits.require("pay", isReady, { ...patience, signal, timeoutMs });
+    async finish(work, operation = "") {
+      // The operation has its own timeout.
+      const timeoutMs = Number.POSITIVE_INFINITY;
+      const description = `finish ${operation}`;
+      if (!independentOperations.includes(operation)) {
+        // The verdict on missed events needs a leader, but neither a database nor a peer.
+        const findObstacle = () =>
+          operation === "missedEvents" && isServing(clusterName) ? undefined : findAnyObstacle();
+        waits
+          .settle(work, { description, findObstacle, holdsClock: true, timeoutMs })
+          .catch(() => {});
+      }
+      if (operation === "missedEvents" || !cluster.nodes.some(storesInEtcd)) return work;
+      // Requests to etcd need time to pass after an outage, and on a slow link.
+      await waits.settle(work, { findObstacle: findOwnObstacle, keepsPace: true, timeoutMs });
+      return work;
     },
+    waitForNodes: (isReady, signal) =>
+      waits.require("pay", async () => diagnose(clusterName).isReady && (await isReady()), {
+        description: undefined,
+        findObstacle: findOwnObstacle,
+        timeoutMs: cluster.sessionTtlSeconds * 1000 + payWithWaitTimeoutMs,
+        signal,
+      }),
   });
 }

@@ -29,8 +29,8 @@ export interface LabProcess {
    */
   stop(): Promise<void>;
   /**
-   * Starts it on the same ports. It resolves when a node serves, waits as a standby, or can get no
-   * further, as when etcd is down.
+   * Starts it on the same ports. It resolves when a node serves, waits as a standby or is held. If
+   * it gets no further, as when etcd is down, a warning says why, and it resolves 30 s after the TTL.
    */
   start(): Promise<void>;
   /** Stops it if it is running, then starts it. */
@@ -87,8 +87,8 @@ export interface Lab
   /**
    * Waits until a leader serves and the proxy routes to it, and returns that node. After a kill or
    * pause, that is the successor, but a partitioned leader counts until its lease expires. A virtual
-   * clock advances meanwhile. Rejects after 3 s if no node can become the leader, and otherwise 30 s
-   * after the TTL.
+   * clock advances meanwhile. It rejects 30 s after the TTL. If no node can become the leader without
+   * your help, a warning says why after 3 s.
    *
    * A gRPC client that called during the outage backs off, so its calls keep failing for a second or
    * two, with UNAVAILABLE and the proxy's TLS alert 80.
@@ -104,7 +104,8 @@ export interface Lab
   /** Restarts a node or peer with other settings. */
   setNode(name: string, options: NodeOptions): Promise<LabNode>;
   /**
-   * Gives the funder enough coins, opens a channel, and mines the blocks that confirm it.
+   * Gives the funder enough coins, opens a channel, and mines the blocks that confirm it. During a
+   * failover, it waits for the leader.
    *
    * @example
    * await lab.openChannel("lnd:bob=1000000,400000"); // 400,000 satoshis start on bob's side.

@@ -8,7 +8,7 @@ import {
   type NetworkStatus,
   parseChannelOrder,
 } from "@leaderlab/lnd-sim";
-import { checkOptions, is, type OptionTable, wrongType } from "@leaderlab/options";
+import { checkOptions, invalidType, is, type OptionTable } from "@leaderlab/options";
 import { toEnvironment } from "../folder/env-file.ts";
 import type { BitcoindInfo, LabInfo } from "../folder/lab-info.ts";
 import { notFound } from "../messages/refusals.ts";
@@ -205,8 +205,12 @@ export class RunningLab implements LaunchedLab {
     const name = "openChannel: the channel";
     channelRule(channel, name);
     const order = typeof channel === "string" ? parseChannelOrder(channel) : channel;
-    if (order === undefined)
-      throw wrongType(name, 'FROM:TO=SATOSHIS, such as "lnd:bob=1000000"', channel);
+    if (order === undefined) {
+      const given = JSON.stringify(String(channel).slice(0, 80));
+      throw invalidType(
+        `${name} must be FROM:TO=SATOSHIS, such as "lnd:bob=1000000", not ${given}.`,
+      );
+    }
     const table = { private: is.boolean, confirmed: is.boolean };
     return openChannel(
       this.nodes,

@@ -134,7 +134,7 @@ function rejectClusterOptions(settings: LabSettings): void {
   if (name === undefined) return;
   throw new OptionError(
     (spell) =>
-      `${spell(name)} needs a cluster, and a lab with ${spell("dir")} has neither etcd nor an election unless it is created with ${spell("nodes", 2)} or more.`,
+      `${spell(name)} needs a cluster, and this lab has neither etcd nor an election. Leave it out, or create the lab with ${spell("nodes", 2)} or more.`,
   );
 }
 

@@ -25,6 +25,8 @@ import { Transition } from "./transition.ts";
 /** Thrown when an action is not possible in the node's current status, such as killing it twice. */
 export class NodeStateError extends Error {
   override readonly name = "NodeStateError";
+  /** @internal Makes it a `LabError`. */
+  readonly code: string = "LAB_CONFLICT";
 }
 
 /** One node of a cluster. It keeps its name and ports across restarts of its lnd process. */

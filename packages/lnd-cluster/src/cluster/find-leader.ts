@@ -14,11 +14,9 @@ export function isServing(
  * In a split brain it is the elected node with the newest key, because etcd has deposed the others.
  * Without an election it is the first node that serves, or else the first that is paused.
  */
-export function findLeader({
-  nodes,
-}: {
-  readonly nodes: readonly ClusterNode[];
-}): ClusterNode | undefined {
+export function findLeader<
+  Node extends Pick<ClusterNode, "state" | "isPaused" | "isElected" | "keyRevision"> = ClusterNode,
+>({ nodes }: { readonly nodes: readonly Node[] }): Node | undefined {
   const [newest] = nodes
     .filter(({ isElected }) => isElected)
     .sort((a, b) => b.keyRevision - a.keyRevision);

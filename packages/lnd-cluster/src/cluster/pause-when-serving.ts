@@ -58,7 +58,13 @@ function isStarting({ nodes, proxy }: Cluster): boolean {
 }
 
 /** Whether a node stays in its state on purpose, or is not running. */
-export function isHeld({ state, overrides, flags }: ClusterNode): boolean {
+export function isHeld({
+  state,
+  overrides,
+  flags,
+}: Pick<ClusterNode, "state" | "flags"> & {
+  readonly overrides: Pick<ClusterNode["overrides"], "holdIn" | "stateDelayMs" | "migrationMs">;
+}): boolean {
   const { holdIn, stateDelayMs, migrationMs } = overrides;
   if (state === undefined || holdIn === state || migrationMs > 0 || stateDelayMs[state])
     return true;

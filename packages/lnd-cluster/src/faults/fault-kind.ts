@@ -58,6 +58,8 @@ export interface FaultTargets {
 /** Thrown for a fault that is invalid or not supported by the cluster. */
 export class FaultError extends Error {
   override readonly name = "FaultError";
+  /** @internal Makes it a `LabError`. */
+  readonly code: string = "LAB_INVALID_ARGUMENT";
 }
 
 /** The definition of one kind of fault. */

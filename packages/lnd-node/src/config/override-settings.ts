@@ -16,6 +16,8 @@ export type OverrideSettings = {
 /** An invalid override. The message lists the allowed values. */
 export class OverrideError extends Error {
   override readonly name = "KnobError";
+  /** @internal Makes it a `LabError`. */
+  readonly code: string = "LAB_INVALID_ARGUMENT";
 }
 
 const definitions = Object.entries<OverrideDefinition>(

@@ -2,7 +2,7 @@ import { FaultError, NodeStateError, TimeError } from "@leaderlab/lnd-cluster";
 import { CounterpartyError, OverrideError, PaymentError } from "@leaderlab/lnd-sim";
 import { visibleLines } from "@leaderlab/options";
 import type { ErrorRequestHandler } from "express";
-import { LabError } from "../../messages/lab-error.ts";
+import { canDescribe } from "../../messages/lab-error.ts";
 import { spellFlag } from "../../messages/lab-message.ts";
 
 /** Sends an error as JSON. Express recognizes error handlers by their four parameters. */
@@ -19,8 +19,7 @@ export const handleError: ErrorRequestHandler = (error, _request, response, _nex
 
 /** The commands print these messages, so options are spelled as flags. */
 function describeError(error: Error): string {
-  const source = [error, error.cause].find((each) => each instanceof LabError);
-  return source ? visibleLines(source.describe(spellFlag)).join("\n") : error.message;
+  return canDescribe(error) ? visibleLines(error.describe(spellFlag)).join("\n") : error.message;
 }
 
 const counterpartyStatuses = { invalid: 400, notFound: 404, conflict: 409 };

@@ -7,7 +7,7 @@ import { isLabRefusal } from "../lab-network.ts";
 import { judgeEvents } from "../status/judge-events.ts";
 import { invalidArgument, parseFailure, requireInteger, requireString } from "./arguments.ts";
 import type { CallFilter, Counterparty, InvoiceOptions, PeerStatus } from "./counterparty.ts";
-import { CounterpartyError } from "./errors.ts";
+import { CounterpartyError, unavailable } from "./errors.ts";
 import { type CounterpartyDeps, Lab, timeoutMs } from "./lab.ts";
 import { createChainOperations } from "./lab-chain.ts";
 import { LabInvoices } from "./lab-invoices.ts";
@@ -26,7 +26,7 @@ const optionNames = {
 /** What to check when an operation times out, if there is something more specific than `default`. */
 const timeoutHints: Readonly<Record<string, string>> = {
   pay: "the payment may still be in flight, so look up the invoice before you pay it again; if a channel was force closed, mine 6 blocks",
-  "pay with wait": "start a node, or look up the invoice if one has served meanwhile",
+  "pay with wait": "look up the invoice if a node has served meanwhile",
   settleInvoice: "the invoice has to be paid first, and every node on the route has to be running",
   default:
     "check that a node is SERVER_ACTIVE, and that none is paused or cut off from its database",
@@ -120,16 +120,17 @@ async function runOperation<T>(
   work: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const createStoppedError = () =>
-    new CounterpartyError("conflict", `${name}: the lab was stopped`);
+    new CounterpartyError("conflict", `${name}: the lab was stopped`, { code: "LAB_STOPPED" });
   if (deps.signal.aborted) throw createStoppedError();
   const done = new LinkedAbortController(deps.signal);
   let timer: Timer | undefined;
   const result = new Promise<T>((resolve, reject) => {
     const limitMs = longTimeoutsMs[name] ?? timeoutMs;
     timer = deps.timeoutClock.setTimer(limitMs, () => {
-      const hint = timeoutHints[name] ?? timeoutHints["default"];
-      const parts = [`no result within ${limitMs / 1000} s`, deps.findObstacle?.(), hint];
-      reject(new CounterpartyError("conflict", parts.filter(Boolean).join("; ")));
+      const obstacle = deps.findObstacle?.();
+      const hint = timeoutHints[name] ?? (obstacle === undefined && timeoutHints["default"]);
+      const parts = [`no result within ${limitMs / 1000} s`, obstacle, hint];
+      reject(unavailable(parts.filter(Boolean).join("; ")));
     });
     done.signal.addEventListener(
       "abort",
@@ -140,7 +141,10 @@ async function runOperation<T>(
   try {
     return await (deps.finish?.(result, name) ?? result);
   } catch (error) {
-    throw isLabRefusal(error) ? new CounterpartyError("invalid", error.message) : error;
+    if (deps.signal.aborted && !(error instanceof CounterpartyError)) throw createStoppedError();
+    throw isLabRefusal(error)
+      ? new CounterpartyError("invalid", error.message, { cause: error })
+      : error;
   } finally {
     timer?.cancel();
     done.abort();

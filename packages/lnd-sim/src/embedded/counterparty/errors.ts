@@ -1,16 +1,34 @@
 import { visibleLines } from "@leaderlab/options";
 
+const codesByKind = {
+  invalid: "LAB_INVALID_ARGUMENT",
+  notFound: "LAB_NOT_FOUND",
+  conflict: "LAB_CONFLICT",
+};
+
 /** The counterparty cannot do what was asked. The message says why, and what to do. */
 export class CounterpartyError extends Error {
   override readonly name: string = "CounterpartyError";
   /** Whether an argument is invalid, names nothing in the lab, or conflicts with the lab's state. */
   readonly kind: "invalid" | "notFound" | "conflict";
+  /** One of the codes of `LabError`. A `PaymentError` has lnd's instead. */
+  readonly code: string | null;
 
-  constructor(kind: CounterpartyError["kind"], message: string) {
+  constructor(
+    kind: CounterpartyError["kind"],
+    message: string,
+    { code, cause }: { readonly code?: string | undefined; readonly cause?: unknown } = {},
+  ) {
     // Messages quote the names and invoices that a caller has passed.
-    super(visibleLines(message).join("\n"));
+    super(visibleLines(message).join("\n"), cause === undefined ? {} : { cause });
     this.kind = kind;
+    this.code = code ?? codesByKind[kind];
   }
+}
+
+/** Returns the error for a node that is offline, or that did not answer in time. */
+export function unavailable(message: string): CounterpartyError {
+  return new CounterpartyError("conflict", message, { code: "LAB_UNAVAILABLE" });
 }
 
 /** The reasons why a payment can fail. */
@@ -38,7 +56,7 @@ export class PaymentError extends CounterpartyError {
   /** The actual cause, which lnd often hides from a payer. */
   readonly reason: PaymentFailureReason;
   /** What lnd tells the payer, such as `FAILURE_REASON_NO_ROUTE`. Null if it sends no payment. */
-  readonly code: string | null;
+  override readonly code: string | null;
 
   constructor(reason: PaymentFailureReason, message: string, code: string | null = null) {
     super(reason === "invalid_invoice" ? "invalid" : "conflict", message);

@@ -51,7 +51,11 @@ export async function explainInvoice(
   if (await lab.deps.lightning.find(payeeKey)) return undefined;
   const code = "FAILURE_REASON_NO_ROUTE";
   if (payee !== undefined) {
-    return new PaymentError("payee_offline", `the payee ${describeOffline(payee)}`, code);
+    return new PaymentError(
+      "payee_offline",
+      `cannot reach the payee: ${describeOffline(payee)}`,
+      code,
+    );
   }
   const offline = lab.deps.nodes().filter(({ isServing }) => !isServing);
   const { ledger } = lab.deps.lightning;
@@ -59,8 +63,8 @@ export async function explainInvoice(
     const message = `no route: the payee ${payeeKey.slice(0, 12)}… is not on this network; use an invoice from one of this lab's nodes`;
     return new PaymentError("no_route", message, code);
   }
-  const names = offline.map(({ name }) => name).join(", ") || "it";
-  const message = `the payee is offline or not on this network; start ${names} and try again`;
+  const remedy = offline.map(describeOffline).join("; ") || "start it and try again";
+  const message = `the payee is offline or not on this network; ${remedy}`;
   return new PaymentError("payee_offline", message, code);
 }
 
@@ -96,7 +100,11 @@ export interface UnroutedPayment {
 }
 
 /** Explains a routing failure from the balances in the ledger. */
-export function explainRouting(payment: UnroutedPayment, ledger: Ledger, lab: Lab): PaymentError {
+export async function explainRouting(
+  payment: UnroutedPayment,
+  ledger: Ledger,
+  lab: Lab,
+): Promise<PaymentError> {
   const { invoice, payer, payerKey, amountMsat, code } = payment;
   const [from, to] = [payer.name, invoice.payee?.name ?? "the payee"];
   // If the payer is the payee's only neighbour, the payer's other channels cannot help.
@@ -117,14 +125,18 @@ export function explainRouting(payment: UnroutedPayment, ledger: Ledger, lab: La
     const message = `insufficient balance: ${from} can send at most ${formatSat(spendable)}, because it has ${formatSat(balance)} in ${channels.length === 1 ? "the channel" : "its channels"} and must keep ${formatSat(reserve)} as the channel reserve; pay less, or open a channel from ${from} to ${to}`;
     return new PaymentError("insufficient_balance", message, code);
   }
-  const offline = lab.deps.nodes().filter(({ isServing }) => !isServing);
+  const offline: CounterpartyNode[] = [];
+  for (const node of lab.deps.nodes()) {
+    const hasJoined = node.pubkey === undefined || (await lab.deps.lightning.find(node.pubkey));
+    if (!node.isServing || !hasJoined) offline.push(node);
+  }
   const hasPending = [payerKey, invoice.payeeKey].some((key) =>
     ledger.channelsOf(key).some(({ status }) => status === "pending"),
   );
   // Only `leaderlab up` requires channels, so its commands are at hand.
   const command = lab.deps.lightning.requiresChannels ? " with leaderlab open-channel" : "";
   const remedy = [
-    ...offline.map(({ name }) => `start ${name}`),
+    ...offline.map((node) => (node.findProblem ? describeOffline(node) : `start ${node.name}`)),
     ...(hasPending ? ["mine 6 blocks to confirm the pending channel"] : []),
     `open a channel from ${from} to ${to}${command}`,
     ...(ledger.channels.length === 0 ? [directPaymentsHint] : []),

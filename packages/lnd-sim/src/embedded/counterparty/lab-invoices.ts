@@ -5,7 +5,7 @@ import type { CallSettings, RpcClient } from "@leaderlab/rpc/client";
 import { invalidArgument, maxSatoshis, requireInteger, requireString } from "./arguments.ts";
 import type { Invoice, InvoiceOptions } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
-import { type CounterpartyNode, describeOffline, type Lab } from "./lab.ts";
+import type { CounterpartyNode, Lab } from "./lab.ts";
 import { waitUntilHeld } from "./pay-invoice.ts";
 import { describeInvoice, type FoundInvoice, findInvoice, parseInvoice } from "./read-invoice.ts";
 import {
@@ -166,9 +166,11 @@ export class LabInvoices {
     text: string,
     signal: AbortSignal,
   ) {
-    const invoice = await this.#find(text, signal);
+    const parsed = parseInvoice(text, this.#lab.deps.network());
+    const owner = await this.#lab.findByIdentity(parsed.payeeKey, signal);
+    if (owner?.isServing === false) await this.#lab.requireOnline(owner, signal);
+    const invoice = await findInvoice(parsed, this.#lab, signal);
     const { payee, state } = invoice;
-    if (payee?.isServing === false) throw new CounterpartyError("conflict", describeOffline(payee));
     if (payee === undefined || state === "unknown") {
       const message =
         "none of the lab's running nodes has this invoice; start its payee, or create a new one";

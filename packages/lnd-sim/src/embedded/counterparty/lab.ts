@@ -6,7 +6,7 @@ import type { CallSettings, RpcClient } from "@leaderlab/rpc/client";
 import type { LabCall } from "../call-log.ts";
 import type { CallableNode, LabNetwork } from "../lab-network.ts";
 import { requireString } from "./arguments.ts";
-import { CounterpartyError } from "./errors.ts";
+import { CounterpartyError, unavailable } from "./errors.ts";
 
 /** A Lightning node that the counterparty can act on. A cluster counts as one node. */
 export interface CounterpartyNode extends CallableNode {
@@ -21,6 +21,8 @@ export interface CounterpartyNode extends CallableNode {
   waitUntilStarted?(signal: AbortSignal): Promise<void>;
   /** @internal Resolves when the node can reach its database. Rejects if it cannot. */
   waitForDatabase?(signal: AbortSignal): Promise<void>;
+  /** @internal Returns why the node does not serve or reach its database, and what to do. */
+  findProblem?(): string | undefined;
   /** @internal The public key in hex, if the lab knows it. */
   readonly pubkey?: string | undefined;
   /** Stops and starts the node. Both do nothing if it is in that state already. */
@@ -48,7 +50,7 @@ export interface CounterpartyDeps {
   calls(): readonly LabCall[];
   /** @internal Waits for nodes to start, which may need a paused clock to advance. Default: it polls. */
   waitForNodes?(isReady: () => Promise<boolean>, signal: AbortSignal): Promise<void>;
-  /** @internal Returns why the app's node cannot respond, for use in a timeout's message. */
+  /** @internal Returns what may keep an operation from ending, for use in a timeout's message. */
   findObstacle?(): string | undefined;
   /** Awaits an operation. A simulated lab advances its clock until the operation settles. */
   finish?<T>(work: Promise<T>, operation?: string): Promise<T>;
@@ -92,14 +94,13 @@ export class Lab {
     await node.waitUntilStarted?.(signal);
     const current = this.node("node", node.name);
     if (current.isServing) return current;
-    throw new CounterpartyError("conflict", describeOffline(current));
+    throw unavailable(describeOffline(current));
   }
 
   /** Like `requireOnline`, but also throws if the node cannot reach its database. */
   async requireServing(node: CounterpartyNode, signal: AbortSignal): Promise<CounterpartyNode> {
-    const current = await this.requireOnline(node, signal);
-    await current.waitForDatabase?.(signal);
-    return current;
+    await (await this.requireOnline(node, signal)).waitForDatabase?.(signal);
+    return this.requireOnline(node, signal);
   }
 
   /** Polls until `predicate` returns true, or for at most `limitMs`. Rejects if the signal aborts. */
@@ -145,7 +146,8 @@ export class Lab {
     request: (client: RpcClient, settings: CallSettings) => Promise<T>,
   ): Promise<T> {
     if (node.waitForDatabase) await node.waitForDatabase(signal);
-    const client = node.connect();
+    // Another node of a cluster may lead after the wait.
+    const client = ((node.waitForDatabase && this.find(node.name)) || node).connect();
     try {
       const metadata = { macaroon: readMacaroon(node), [setupCallKey]: "true" };
       return await request(client, { metadata, signal });
@@ -164,8 +166,16 @@ export function readMacaroon(node: CallableNode): string {
   }
 }
 
-/** Explains that a node is needed but is not serving. */
-export function describeOffline({ name, isPeer }: CounterpartyNode): string {
+/** Explains why a node that is needed cannot take part, and what to do. */
+export function describeOffline({
+  name,
+  isPeer,
+  isServing,
+  findProblem,
+}: CounterpartyNode): string {
+  const problem = findProblem?.();
+  if (problem !== undefined) return problem;
+  if (isServing) return `${name} has not reconnected to its peers yet (pay with the option wait)`;
   return isPeer
     ? `${name} is offline; start it and try again`
     : `${name} is offline; start it, or wait until it is SERVER_ACTIVE`;

@@ -24,7 +24,10 @@ export async function pay(
       ? undefined
       : BigInt(requireInteger("satoshis", satoshis, 1, maxSatoshis)) * 1000n;
   if (typeof wait !== "boolean") throw invalidArgument("wait", wait, "true or false");
-  if (wait) await waitUntilReady(parsed, lab, signal);
+  if (wait) {
+    await named?.waitUntilStarted?.(signal);
+    await waitUntilReady(parsed, lab, signal);
+  }
   const invoice = await findInvoice(parsed, lab, signal);
   const failure = await explainInvoice(invoice, lab);
   if (failure !== undefined) throw failure;
@@ -77,9 +80,8 @@ function waitUntilReady(invoice: ParsedInvoice, lab: Lab, signal: AbortSignal): 
   );
 }
 
-/** Whether the app's node serves and reaches its database, and the payee too if it is in this lab. */
+/** Whether the app's node serves, and the payee too if it is in this lab. */
 async function isReady({ payeeKey }: ParsedInvoice, lab: Lab, signal: AbortSignal) {
-  if (lab.deps.findObstacle?.() !== undefined) return false;
   if (lab.deps.nodes().some(({ isPeer, isServing }) => !isPeer && !isServing)) return false;
   const payee = await lab.findByIdentity(payeeKey, signal);
   if (payee?.isServing === false) return false;

@@ -4,7 +4,7 @@ import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import type { Invoice } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
-import { type CounterpartyNode, describeOffline, type Lab } from "./lab.ts";
+import type { CounterpartyNode, Lab } from "./lab.ts";
 import type { ParsedInvoice } from "./read-invoice.ts";
 
 /** Returns the payment hash in `text`, or undefined if it is anything else. */
@@ -52,7 +52,7 @@ export async function releasePayments(
   const stuck = lab.deps.lightning.failures?.stuck;
   for (const key of payments.flatMap(({ from, to }) => [from, to])) {
     const node = await lab.findByIdentity(key, signal);
-    if (node?.isServing === false) throw new CounterpartyError("conflict", describeOffline(node));
+    if (node?.isServing === false) await lab.requireOnline(node, signal);
   }
   for (const payment of payments) stuck?.release(payment, state);
   await lab.deps.lightning.save?.();

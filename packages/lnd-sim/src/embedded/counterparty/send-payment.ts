@@ -46,7 +46,7 @@ export async function sendPayment(
 ): Promise<Settlement> {
   const { payer } = order;
   if (payer?.isServing === false) {
-    throw new PaymentError("payer_offline", `the payer ${describeOffline(payer)}`);
+    throw new PaymentError("payer_offline", `the payer cannot pay: ${describeOffline(payer)}`);
   }
   if (payer === undefined && lab.deps.lightning.requiresChannels) {
     const message = `no route: a payment needs a channel, and the lab has no other node; add a peer and a channel with leaderlab add-peer and open-channel, or ${directPaymentsHint}`;
@@ -67,7 +67,7 @@ export async function sendPayment(
   const { ledger } = lab.deps.lightning;
   const payerKey = payer && (await lab.identify(payer, signal));
   if (ledger && payer && payerKey && code !== null && routingCodes.includes(code)) {
-    throw explainRouting({ ...order, invoice, payer, payerKey, code }, ledger, lab);
+    throw await explainRouting({ ...order, invoice, payer, payerKey, code }, ledger, lab);
   }
   throw new PaymentError("rejected", `payment refused: ${text}`, code);
 }
@@ -144,7 +144,9 @@ async function sendFromNode(
     ) {
       return { code: null, text: `${payer.name} says "${error.message}"` };
     }
-    throw new PaymentError("payer_offline", `the payer ${describeOffline(payer)}`);
+    const current = lab.find(payer.name);
+    const remedy = current?.isServing === false ? describeOffline(current) : "look up the invoice";
+    throw new PaymentError("payer_offline", `the payer stopped before it replied; ${remedy}`);
   }
 }
 

@@ -1,0 +1,91 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:net";
+import { test } from "node:test";
+import { LabError, type LabOptions, startLab } from "@leaderlab/lab";
+import { addInvoice } from "../harness/lab-app.ts";
+
+/** Returns the error of a call, which must be a LabError. */
+async function catchError(call: () => unknown): Promise<LabError> {
+  const error = await Promise.resolve()
+    .then(call)
+    .then(
+      () => "no error",
+      (thrown: unknown) => thrown,
+    );
+  assert.ok(error instanceof LabError, `${call}: ${error}`);
+  return error;
+}
+
+test("every refusal of a lab is a LabError, and keeps its class", async () => {
+  await using lab = await startLab({ clock: "virtual" });
+  const { counterparty } = lab;
+  const alice = lab.node("alice");
+  const whilePaused = () => alice.pause().then(() => counterparty.fund("alice", 5000));
+  for (const [call, name, code] of [
+    [() => lab.openChannel("lnd:alice=1M"), "TypeError", "INVALID_ARGUMENT"],
+    [() => lab.addPeer("bob", { alais: "b" } as never), "TypeError", "INVALID_ARGUMENT"],
+    [() => lab.advance("soon"), "RangeError", "INVALID_ARGUMENT"],
+    [() => lab.time.setSpeed(-1), "RangeError", "INVALID_ARGUMENT"],
+    [() => lab.fault({ kind: "partition", link: "a:b" }), "FaultError", "INVALID_ARGUMENT"],
+    [() => counterparty.mine(0.5), "CounterpartyError", "INVALID_ARGUMENT"],
+    [() => lab.node("nobody"), "CounterpartyError", "NOT_FOUND"],
+    [() => lab.addPeer("alice"), "CounterpartyError", "CONFLICT"],
+    [() => lab.node("lnd").start(), "NodeStateError", "CONFLICT"],
+    [whilePaused, "CounterpartyError", "UNAVAILABLE"],
+    [() => lab.stop().then(() => lab.waitForLeader()), "CounterpartyError", "STOPPED"],
+    [() => counterparty.mine(), "CounterpartyError", "STOPPED"],
+  ] as const) {
+    const error = await catchError(call);
+    assert.deepEqual([error.name, error.code], [name, `LAB_${code}`], String(call));
+  }
+});
+
+test("an error quotes a mistyped channel, and has lnd's refusal as its cause", async () => {
+  await using lab = await startLab();
+  assert.match((await catchError(() => lab.openChannel("lnd:alice=1M"))).message, /"lnd:alice=1M"/);
+  const { cause } = await catchError(() => lab.openChannel("lnd:alice=1"));
+  assert.match(String(cause), /^RpcError: .*channel/);
+});
+
+test("a wrong option is a TypeError that blames no dir", async () => {
+  const wrong: LabOptions[] = [{ proxy: true }, { etcdMembers: 3 }, { lndFlags: ["--norest"] }];
+  for (const options of wrong) {
+    const error = await catchError(() => startLab(options));
+    assert.deepEqual([error instanceof TypeError, error.code], [true, "LAB_INVALID_ARGUMENT"]);
+    assert.doesNotMatch(error.message, /`dir`/);
+  }
+});
+
+test("a port that is in use is a conflict, with the system's error as its cause", async (t) => {
+  const server = createServer().listen(0, "127.0.0.1");
+  t.after(() => server.close());
+  await once(server, "listening");
+  const { port } = server.address() as { port: number };
+  const error = await catchError(() => startLab({ db: "etcd", etcdPort: port }));
+  assert.deepEqual([error.code, Object(error.cause).code], ["LAB_CONFLICT", "EADDRINUSE"]);
+});
+
+test("with lag, a payment right after a failover is told to wait", async () => {
+  await using lab = await startLab({ nodes: 2, clock: "virtual", lag: 1 });
+  const invoice = await addInvoice(lab, 1000);
+  await lab.node("lnd").kill();
+  await lab.waitForLeader();
+  await assert.rejects(lab.counterparty.pay(invoice), {
+    reason: "payee_offline",
+    message: /not reconnected to its peers yet \(pay with the option wait\)$/,
+  });
+  assert.equal((await lab.counterparty.pay(invoice, { wait: true })).status, "settled");
+});
+
+test("channels open and close through a failover, and a force close does not wait", async () => {
+  await using lab = await startLab({ nodes: 4, clock: "virtual", lag: 1 });
+  const [first] = lab.status().channels;
+  await lab.node("lnd").kill();
+  const { channelPoint } = await lab.openChannel("lnd:alice=100000");
+  await lab.node("lnd").kill();
+  assert.equal((await lab.closeChannel(channelPoint)).isForced, false);
+  await lab.node("lnd").kill();
+  const { isForced } = await lab.closeChannel(first?.channelPoint ?? "", { force: true });
+  assert.deepEqual([isForced, lab.status().leader], [true, null]);
+});
