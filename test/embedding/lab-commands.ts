@@ -141,7 +141,7 @@ export function trackChanges(lab: Lab): () => readonly string[] {
   let before = describe();
   const changes: string[] = [];
   lab.timeline.onEvent((event) => {
-    if (!causedByCalls.test(event.kind)) return;
+    if (!causedByCalls.test(event.kind) || "killedBy" in event) return;
     const subject = "node" in event ? event.node : event.kind === "faultInjected" ? "lab" : "etcd";
     changes.push(`${subject} ${event.kind}`);
   });

@@ -10,13 +10,23 @@ const choices: { readonly [Name in keyof LabOptions]: readonly (LabOptions[Name]
     proxy: [true, false],
     fence: [false, true],
     election: [true, false],
+    watchdog: [false, true],
     lag: [0, 1],
     lndVersion: [undefined, "0.19"],
     directPayments: [false, true],
   };
 
 /** Whether `startLab` accepts the options. */
-function isValid({ nodes, db, etcdMembers, proxy, fence, election }: LabOptions): boolean {
+function isValid({
+  nodes,
+  db,
+  etcdMembers,
+  proxy,
+  fence,
+  election,
+  watchdog,
+}: LabOptions): boolean {
+  if (watchdog && (!election || nodes === 1)) return false;
   if (fence && (db === "etcd" || nodes === 1)) return false;
   if (!election && db !== "postgres") return false;
   return nodes !== 1 || db !== undefined || (!proxy && etcdMembers === 1);
