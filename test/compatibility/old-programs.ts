@@ -35,10 +35,9 @@ const moduleNames: Readonly<Record<string, string>> = {
  * the ordinary type check covers them too.
  */
 export function readAsInstalled(file: string): string {
-  return readFileSync(join(folder, file), "utf8").replaceAll(
-    /"@leaderlab\/([^"]+)"/g,
-    (_, name) => `"leaderlab/${moduleNames[name] ?? name}"`,
-  );
+  return readFileSync(join(folder, file), "utf8")
+    .replaceAll(/"[./]+apps\/public-api\/src\/index\.ts"/g, '"leaderlab"')
+    .replaceAll(/"@leaderlab\/([^"]+)"/g, (_, name) => `"leaderlab/${moduleNames[name] ?? name}"`);
 }
 
 /** Compiles the old programs against the installed declarations, and runs them against the installed code. */

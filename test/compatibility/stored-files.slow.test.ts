@@ -103,6 +103,7 @@ const timelines = {
   "21be8df7": ["timelines/up.jsonl", "timelines/race.jsonl"],
   "0.2.0": ["timelines/up.jsonl", "timelines/race.jsonl"],
   "0.3.0": ["up.jsonl"],
+  "0.5.0": ["lab.jsonl"],
 };
 for (const { version, name } of files(timelines)) {
   test(`the timeline ${name} of ${version} is read`, () => {
@@ -127,6 +128,7 @@ for (const { version, name } of files({
   "0.1.0": ["scenario/own.yaml"],
   bfb3d79: ["scenario.yaml"],
   "21be8df7": ["scenario/own.yaml"],
+  "0.5.0": ["scenario.yaml"],
   "0.2.0": ["scenario/own.yaml"],
 })) {
   test(`the scenario ${name} of ${version} runs, and prints every field that it did`, async () => {
@@ -137,7 +139,7 @@ for (const { version, name } of files({
       "--json",
     ]);
     assert.deepEqual(ending, { code: 0 }, stdout);
-    if (version === "bfb3d79") return;
+    if (name === "scenario.yaml") return;
     const then = readJsonLines(readStored(version, "scenario/own-run.jsonl"));
     assert.deepEqual(missingFields(then, readJsonLines(stdout)), []);
   });
@@ -171,6 +173,9 @@ test("a network and a shared link of 425fbad parse without loss", () => {
 
 test("reports have every field that they had", async () => {
   const probe = storedPath("0.1.0", "reports/probe.sh");
+  const confs = ["lnd-1", "lnd-2"].map((node) =>
+    storedPath("0.5.0", `deployment/${node}/lnd.conf`),
+  );
   const reports = [
     ["0.1.0", "reports/check-lint.json", "check", "--lint-only", "--format=json", probe],
     ["0.1.0", "reports/timing.json", "timing", "--json", "--simulate=2"],
@@ -195,6 +200,7 @@ test("reports have every field that they had", async () => {
       "--nodes=3",
       "--etcd-members=3",
     ],
+    ["0.5.0", "reports/check.json", "check", "--json", ...confs],
     ["0.2.0", "reports/timing.json", "timing", "--json", "--simulate=2"],
     ["21be8df7", "reports/timing.json", "timing", "--json", "--simulate=2"],
     [

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { parseEnv } from "node:util";
 import { lightning, invoices as lndInvoices } from "@leaderlab/proto/lnd";
+import { attemptLateWrite } from "../harness/late-write.ts";
 import { LabNodeClient, RunningLab } from "../harness/running-lab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { missingFields, type OlderVersion, readStored, storedPath } from "./older-versions.ts";
@@ -174,3 +175,23 @@ test(
     assert.deepEqual(channels, [{ ...channels[0], ...stored.channels[0] }]);
   },
 );
+
+test("a cluster of 0.5.0 opens with its chain, its channel and its fence", options, async () => {
+  using folder = temporaryFolder();
+  const sample = unpack("0.5.0", "lab", folder.path);
+  await using lab = await RunningLab.start(sample.dir, "--bitcoind-port=0", "--proxy-ports=0,0,0");
+  assertKeepsLabFiles(sample);
+  const stored = JSON.parse(readStored("0.5.0", "lab-facts.json"));
+  assert.equal((await get(lab, "chain")).hash, stored.tip.hash);
+  const channels = await get(lab, "channels");
+  assert.deepEqual(channels, [{ ...channels[0], ...stored.channels[0] }]);
+  const { invoices } = await lab.node("lnd-1").readState();
+  assert.deepEqual(
+    invoices.map(({ memo, state }) => `${memo} ${state}`),
+    stored.invoices,
+  );
+  await lab.process.kill("SIGKILL");
+  const ports = { port: 0, rpcPort: 0, restPort: 0, etcdPort: 0, bitcoindPort: 0 };
+  const outcome = await attemptLateWrite({ dir: sample.dir, ...ports });
+  assert.match(outcome.join(), /exited with 0,1$/);
+});

@@ -15,18 +15,20 @@ export interface Example {
   readonly stem: string;
 }
 
-const runnersBySuffix: Readonly<Record<string, string>> = {
+/** The runner of a file in examples/, by the word before its `.js`. */
+export const runnersBySuffix: Readonly<Record<string, string>> = {
   test: "node:test",
   vitest: "vitest",
   jest: "jest",
+  node: "node",
 };
 
 /**
  * Finds the examples in the README, in the manual and in examples/. Those in examples/race take
  * real seconds, so only test/race runs them.
  */
-export function findExamples(): readonly Example[] {
-  return projectFiles().flatMap((file) => {
+export function findExamples(files = projectFiles()): readonly Example[] {
+  return files.flatMap((file) => {
     if (/^(README|docs\/.+)\.md$/.test(file.path)) return extractExamples(file);
     if (file.path.startsWith("examples/race/")) return [];
     const [, stem, suffix = ""] = /^(examples\/.*\.(\w+))\.js$/.exec(file.path) ?? [];

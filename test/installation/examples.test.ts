@@ -3,6 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { testOldCommandLines } from "../compatibility/old-command-lines.ts";
+import { listOldExamples, readRelease, writeFiles } from "../compatibility/old-examples.ts";
 import { testOldLabCommands } from "../compatibility/old-lab-commands.ts";
 import { testOldPrograms } from "../compatibility/old-programs.ts";
 import { testOldRoutes } from "../compatibility/old-routes.ts";
@@ -12,6 +13,7 @@ import type { InstalledCopy } from "./installed-copy.ts";
 import { installWithExamples, runExamples } from "./installed-examples.ts";
 
 const examples = findExamples();
+const oldExamples = listOldExamples();
 const needed = needs(parts.dash, parts.curl, parts.jq);
 const timeout = 300_000;
 
@@ -21,6 +23,12 @@ before(
     if (needed.skip !== false) return;
     copy = await installWithExamples(examples);
     writeExamples(join(copy.folder, "typed"), examples, ".ts");
+    for (const [release, own] of oldExamples) {
+      const copies = own.flatMap(({ stem, code }) =>
+        [".test.mjs", ".ts"].map((extension) => ({ path: stem + extension, text: code })),
+      );
+      writeFiles(join(copy.folder, release), [...readRelease(release), ...copies]);
+    }
   },
   { timeout },
 );
@@ -36,12 +44,26 @@ for (const runner of new Set(examples.map((example) => example.runner))) {
   });
 }
 
-test("the examples are strict TypeScript, with the types of all packages checked", {
+// The gate runs only the two latest releases' examples, and not under the costly Jest and Vitest.
+const isThorough = process.env["LEADERLAB_THOROUGH"] === "1";
+for (const [release, changed] of [...oldExamples].slice(0, isThorough ? undefined : 2)) {
+  for (const runner of new Set(changed.map((example) => example.runner))) {
+    if (!isThorough && !runner.startsWith("node")) continue;
+    test(`the examples of ${release} for ${runner} still run`, { ...needed, timeout }, async () => {
+      const own = changed.filter((example) => example.runner === runner);
+      await runExamples(copy, runner, own, release);
+    });
+  }
+}
+
+test("the examples of every release are strict TypeScript, with the types of all packages checked", {
   ...needed,
   timeout,
 }, async () => {
   const options = { strict: true, skipLibCheck: false, target: "es2022", module: "nodenext" };
-  const files = examples.map(({ stem }) => `typed/${stem}.ts`);
+  const files = [["typed", examples] as const, ...oldExamples].flatMap(([folder, own]) =>
+    own.map(({ stem }) => `${folder}/${stem}.ts`),
+  );
   const config = { compilerOptions: { ...options, allowJs: true, noEmit: true }, files };
   writeFileSync(join(copy.folder, "tsconfig.json"), JSON.stringify(config));
   const { code, output } = await copy.run("tsc");

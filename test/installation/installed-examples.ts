@@ -21,11 +21,12 @@ export async function installWithExamples(examples: readonly Example[]): Promise
   return copy;
 }
 
-/** Runs one runner's examples, with one process for those that share a folder. */
+/** Runs one runner's examples, which are in `parent`, with one process for those that share a folder. */
 export async function runExamples(
   installed: InstalledCopy,
   runner: string,
   chosen: readonly Example[],
+  parent = "as-written",
 ) {
   const jest = join(installed.folder, "node_modules/jest/bin/jest.js");
   const commands: Readonly<Record<string, readonly [string, ...string[]]>> = {
@@ -35,7 +36,7 @@ export async function runExamples(
     jest: ["node", "--experimental-vm-modules", jest, "--testMatch"],
   };
   const command = commands[runner] ?? assert.fail(`no command for ${runner}`);
-  const files = chosen.map(({ stem }) => join(installed.folder, "as-written", `${stem}.test.mjs`));
+  const files = chosen.map(({ stem }) => join(installed.folder, parent, `${stem}.test.mjs`));
   assert.ok(files.length > 0);
   for (const folder of new Set(files.map(dirname))) {
     const own = files.filter((file) => dirname(file) === folder);

@@ -1,0 +1,6 @@
+import { type LabOptions, startLab } from "../../../../apps/public-api/src/index.ts";
+
+export const startWithLogins = (options: LabOptions, dsns: readonly string[]) => [
+  startLab(options),
+  startLab({ ...options, nodes: dsns.length, postgres: dsns }),
+];

@@ -1,0 +1,12 @@
+// Run with NODE_OPTIONS=--experimental-vm-modules, because leaderlab is an ES module.
+import { describe, test } from "@jest/globals";
+import { probeContract } from "leaderlab/contract";
+
+const probe = {
+  command: "curl -sk https://localhost:8080/v1/state | jq -r .state | grep -qx SERVER_ACTIVE",
+};
+const contract = probeContract({ contract: "serving", timeoutMs: 3000 });
+
+describe(contract.name, () => {
+  for (const { name, run } of contract.cases) test(name, () => run(probe), 60_000);
+});

@@ -1,0 +1,26 @@
+import { startCluster } from "leaderlab/cluster";
+import { authenticatedLndGrpc, createInvoice, getInvoice } from "lightning";
+import { assert, expect, onTestFinished, test } from "vitest";
+
+test("an invoice can be paid after a failover", { timeout: 60_000 }, async () => {
+  const cluster = await startCluster({
+    nodes: 2,
+    proxy: {},
+    clock: "virtual",
+    sessionTtlSeconds: 10,
+  });
+  onTestFinished(() => cluster.stop(), 60_000);
+
+  const { proxy } = cluster;
+  assert(proxy?.grpcHost);
+  const cert = Buffer.from(proxy.cert).toString("base64");
+  const { lnd } = authenticatedLndGrpc({ cert, macaroon: proxy.macaroon, socket: proxy.grpcHost });
+  const { id, request } = await createInvoice({ lnd, tokens: 1000 });
+
+  await cluster.node("lnd-1").kill();
+  await cluster.advance("15s");
+  expect(proxy.leader).toBe("lnd-2");
+
+  await cluster.counterparty.pay(request);
+  expect(await getInvoice({ lnd, id })).toMatchObject({ is_confirmed: true });
+});

@@ -1,0 +1,18 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startLab } from "leaderlab";
+import { authenticatedLndGrpc, createInvoice, getInvoice } from "lightning";
+
+test("an invoice is paid during a failover", async (t) => {
+  // Two nodes behind a proxy, with funds and a channel to a peer.
+  const lab = await startLab({ nodes: 2 });
+  t.after(() => lab.stop());
+  const cert = Buffer.from(lab.cert).toString("base64");
+  const { lnd } = authenticatedLndGrpc({ cert, macaroon: lab.macaroon, socket: lab.grpcHost });
+  const { id, request } = await createInvoice({ lnd, tokens: 1000 });
+
+  await lab.node("lnd").kill(); // The name "lnd" means whichever node leads.
+  await lab.counterparty.pay(request, { wait: true }); // The peer pays as soon as it can.
+  await lab.waitForLeader();
+  assert.equal((await getInvoice({ lnd, id })).is_confirmed, true);
+});
