@@ -119,10 +119,10 @@ test("what the app did not start is counted, but not judged", () => {
   invoice("SETTLED", { hash: "foreign" });
   invoice("SETTLED", { hash: "keysend", paymentRequest: "", settleIndex: 2 });
   payment("IN_FLIGHT", { hash: "unfinished" });
-  for (const hash of ["foreign", "claimed"]) payment("FAILED", { hash });
+  for (const hash of ["foreign", "another", "claimed"]) payment("FAILED", { hash });
   log.claim("payment", "claimed");
   const { foreignCount, spontaneousCount, unresolvedCount } = log.report();
-  assert.deepEqual([foreignCount, spontaneousCount, unresolvedCount, listMissed()], [2, 1, 0, []]);
+  assert.deepEqual([foreignCount, spontaneousCount, unresolvedCount, listMissed()], [3, 1, 0, []]);
 });
 
 test("a refused payment is released, unless an earlier one with its hash has started", () => {
