@@ -26,11 +26,12 @@ export { type ProbeAnswer, ProbeWorker } from "./clients/probe-worker.ts";
 export { type ReadinessProbes, startReadinessProbes } from "./clients/readiness-probes.ts";
 export { adminActionSchema } from "./cluster/admin-action.ts";
 export type { Cluster } from "./cluster/cluster-api.ts";
-export { type ClusterNode, NodeStateError } from "./cluster/cluster-node.ts";
+export type { ClusterNode } from "./cluster/cluster-node.ts";
 export type { MemoryClusterOptions } from "./cluster/cluster-options.ts";
 export type { ServerProcess } from "./cluster/cluster-process.ts";
 export { findLeader } from "./cluster/find-leader.ts";
 export { toNodeName } from "./cluster/node-name.ts";
+export { NodeStateError } from "./cluster/node-state-error.ts";
 export type { CommonClusterOptions } from "./cluster/start-cluster.ts";
 export { startInTurn } from "./cluster/start-in-turn.ts";
 export {

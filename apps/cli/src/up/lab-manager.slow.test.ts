@@ -141,7 +141,7 @@ test("bad names and settings are refused, and change nothing", async () => {
 
 test("a node that does not work with new settings gets its old ones back", async () => {
   await addBob();
-  const flags = "--lnd-flag=--sim.fail-in=UNLOCKED";
+  const flags = "--lnd-flag=--upfront-shutdown-address=nowhere";
   for (const name of ["bob", "lnd-1"]) {
     await refuse(`set-node ${name} ${flags}`, 1, /keeps its earlier settings/);
     assert.equal((await getInfo(name)).num_active_channels, name === "bob" ? 1 : 2);

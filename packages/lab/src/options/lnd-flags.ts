@@ -24,7 +24,8 @@ export function checkLndFlags({ lndFlags, dir, network }: LabSettings, folder: s
     }
     if (network.peers.length > 0 && pathFlags.test(name)) {
       throw new OptionError(
-        `lnd's ${text} would make the nodes and peers share their files. Leave it out.`,
+        (spell) =>
+          `lnd's ${text} would make the nodes and peers share their files. Leave it out; to keep the files, use ${spell("dir")}.`,
       );
     }
   }

@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import { findLeader, toCounterpartyDeps } from "@leaderlab/lnd-cluster";
+import { type Cluster, findLeader, toCounterpartyDeps } from "@leaderlab/lnd-cluster";
 import {
   type Counterparty,
   type CounterpartyNode,
@@ -9,6 +9,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import { getAvailability } from "../nodes/availability.ts";
 import { controlProcess } from "../nodes/control-node.ts";
+import type { LabLifecycle } from "../nodes/lab-lifecycle.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import { findDatabaseObstacle, findPauseObstacle, join, storesInEtcd } from "../nodes/obstacles.ts";
 import { takesCalls } from "../nodes/takes-calls.ts";
@@ -23,68 +24,79 @@ export function createLabCounterparty(
   addPeer: (name: string) => Promise<unknown>,
 ): Counterparty {
   const { cluster, lifecycle } = nodes;
-  const { waits } = lifecycle;
   const clusterDeps = toCounterpartyDeps(cluster, nodes.network);
-  const diagnose = (name: string) => getAvailability(cluster, name);
-  const findOwnObstacle = () => diagnose(clusterName).obstacle;
-  // A payment through a paused peer is neither forwarded nor failed.
-  const findAnyObstacle = () =>
-    join([findOwnObstacle(), ...nodes.peers.map((peer) => findPauseObstacle(cluster, peer))]);
-  const isServing = (name: string) => takesCalls(nodes.findPeer(name) ?? findLeader(cluster));
-  /** It does not warn, because `finish` does that for the whole operation. */
-  const waitFor = (name: string, isDone: () => boolean, signal: AbortSignal) =>
-    waits.require(`call ${name}`, () => isDone() || diagnose(name).isOffline, {
-      description: undefined,
-      findObstacle: () => diagnose(name).obstacle,
-      signal,
-    });
-  const reachesDatabase = () => findDatabaseObstacle(cluster, findLeader(cluster)) === undefined;
-  const toNode = (node: CounterpartyNode): CounterpartyNode => {
-    const { name, isPeer } = node;
-    const common = {
-      pubkey: nodes.getPubkey(name),
-      isServing: isServing(name),
-      waitUntilStarted: (signal: AbortSignal) => waitFor(name, () => isServing(name), signal),
-      findProblem: () => diagnose(name).problem,
-    };
-    const control = {
-      stop: () => controlProcess(lifecycle, cluster.node(name), "stop"),
-      start: () => controlProcess(lifecycle, cluster.node(name), "start"),
-    };
-    const waitForDatabase = async (signal: AbortSignal) => {
-      if (!reachesDatabase()) await waitFor(name, () => diagnose(name).isReady, signal);
-    };
-    return Object.assign(node, common, isPeer ? { control } : { waitForDatabase });
-  };
+  const diagnose = () => getAvailability(cluster, clusterName);
   return createCounterparty({
     ...clusterDeps,
     timeoutClock,
     addPeer,
-    nodes: () => clusterDeps.nodes().map(toNode),
-    findObstacle: findAnyObstacle,
-    async finish(work, operation = "") {
-      // The operation has its own timeout.
-      const timeoutMs = Number.POSITIVE_INFINITY;
-      const description = `finish ${operation}`;
-      if (!independentOperations.includes(operation)) {
-        // The verdict on missed events needs a leader, but neither a database nor a peer.
-        const findObstacle = () =>
-          operation === "missedEvents" && isServing(clusterName) ? undefined : findAnyObstacle();
-        waits
-          .settle(work, { description, findObstacle, holdsClock: true, timeoutMs })
-          .catch(() => {});
-      }
-      if (operation === "missedEvents" || !cluster.nodes.some(storesInEtcd)) return work;
-      // Requests to etcd need time to pass after an outage, and on a slow link.
-      await waits.settle(work, { findObstacle: findOwnObstacle, keepsPace: true, timeoutMs });
-      return work;
-    },
+    nodes: () => clusterDeps.nodes().map((node) => attachToLab(node, nodes)),
+    findObstacle: () => findAnyObstacle(cluster),
+    finish: (work, operation = "") => finishOperation(work, operation, lifecycle),
     waitForNodes: (isReady, signal) =>
-      waits.require("pay", async () => diagnose(clusterName).isReady && (await isReady()), {
+      lifecycle.waits.require("pay", async () => diagnose().isReady && (await isReady()), {
         description: undefined,
-        findObstacle: findOwnObstacle,
+        findObstacle: () => diagnose().obstacle,
         timeoutMs: cluster.sessionTtlSeconds * 1000 + payWithWaitTimeoutMs,
         signal,
       }),
   });
+}
+
+/** Gives a node the lab's waits, diagnosis and controls. */
+function attachToLab(node: CounterpartyNode, nodes: LabNodes): CounterpartyNode {
+  const { cluster, lifecycle } = nodes;
+  const { name, isPeer } = node;
+  const diagnose = () => getAvailability(cluster, name);
+  const isServing = () => takesCalls(nodes.findPeer(name) ?? findLeader(cluster));
+  const waitFor = (isDone: () => boolean, signal: AbortSignal) =>
+    lifecycle.waits.require(`call ${name}`, () => isDone() || diagnose().isOffline, {
+      // `finishOperation` warns for the whole operation.
+      description: undefined,
+      findObstacle: () => diagnose().obstacle,
+      signal,
+    });
+  const common = {
+    pubkey: nodes.getPubkey(name),
+    isServing: isServing(),
+    waitUntilStarted: (signal: AbortSignal) => waitFor(isServing, signal),
+    findProblem: () => diagnose().problem,
+  };
+  const control = {
+    stop: () => controlProcess(lifecycle, cluster.node(name), "stop"),
+    start: () => controlProcess(lifecycle, cluster.node(name), "start"),
+  };
+  const waitForDatabase = async (signal: AbortSignal) => {
+    if (findDatabaseObstacle(cluster, findLeader(cluster)) === undefined) return;
+    await waitFor(() => diagnose().isReady, signal);
+  };
+  return Object.assign(node, common, isPeer ? { control } : { waitForDatabase });
+}
+
+/** Includes paused peers, because a payment through one is neither forwarded nor failed. */
+function findAnyObstacle(cluster: Cluster): string | undefined {
+  const paused = cluster.peers.nodes.map((peer) => findPauseObstacle(cluster, peer));
+  return join([getAvailability(cluster, clusterName).obstacle, ...paused]);
+}
+
+/** Awaits an operation, which has its own timeout, and warns of what blocks it. */
+async function finishOperation<T>(
+  work: Promise<T>,
+  operation: string,
+  { cluster, waits }: LabLifecycle,
+): Promise<T> {
+  const timeoutMs = Number.POSITIVE_INFINITY;
+  // The verdict on missed events needs a leader, but neither a database nor a peer.
+  const isVerdict = operation === "missedEvents";
+  if (!independentOperations.includes(operation)) {
+    const findObstacle = () =>
+      isVerdict && takesCalls(findLeader(cluster)) ? undefined : findAnyObstacle(cluster);
+    const description = `finish ${operation}`;
+    waits.settle(work, { description, findObstacle, holdsClock: true, timeoutMs }).catch(() => {});
+  }
+  if (isVerdict || !cluster.nodes.some(storesInEtcd)) return work;
+  // Requests to etcd need time to pass after an outage, and on a slow link.
+  const findObstacle = () => getAvailability(cluster, clusterName).obstacle;
+  await waits.settle(work, { findObstacle, keepsPace: true, timeoutMs });
+  return work;
 }

@@ -55,8 +55,8 @@ test("the same options, in any order, or none reopen a lab; impossible ones are 
     [{ nodes: 3 }, /created with `nodes: 1`, which cannot change.*`fresh: true`/],
     [{ channels: ["a:c=50000"] }, /`channels` names c; add it to `peers`/],
     [{ proxy: true }, /`proxy` needs a cluster/],
-    [{ lndFlags: ["--rpclisten=:1"] }, /--rpclisten cannot be combined with `dir`/],
-    [{ lndFlags: ["-b/data"] }, /-b cannot be combined with `dir`/],
+    [{ lndFlags: ["--rpclisten=:1"] }, /--rpclisten cannot be used/],
+    [{ lndFlags: ["-b/data"] }, /-b cannot be used/],
   ] as const) {
     await assert.rejects(complete(given), message);
   }

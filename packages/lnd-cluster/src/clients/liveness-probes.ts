@@ -1,7 +1,8 @@
 import type { Clock } from "@leaderlab/clock";
 import { ListenError } from "@leaderlab/lnd-sim";
 import { defaultProbe, type ProbeSettings } from "@leaderlab/lnd-timing";
-import { type ClusterNode, NodeStateError } from "../cluster/cluster-node.ts";
+import type { ClusterNode } from "../cluster/cluster-node.ts";
+import { NodeStateError } from "../cluster/node-state-error.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { Kubelet } from "./kubelet.ts";
 import { probeState, type StatePredicate } from "./probe-state.ts";

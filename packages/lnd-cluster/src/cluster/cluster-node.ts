@@ -20,14 +20,8 @@ import type { EventBody } from "../timeline/timeline-event.ts";
 import type { ClusterNodeDeps } from "./cluster-node-deps.ts";
 import { ConnectableNode } from "./connectable-node.ts";
 import { createFirstWallet } from "./create-first-wallet.ts";
+import { NodeStateError } from "./node-state-error.ts";
 import { Transition } from "./transition.ts";
-
-/** Thrown when an action is not possible in the node's current status, such as killing it twice. */
-export class NodeStateError extends Error {
-  override readonly name = "NodeStateError";
-  /** @internal Makes it a `LabError`. */
-  readonly code: string = "LAB_CONFLICT";
-}
 
 /** One node of a cluster. It keeps its name and ports across restarts of its lnd process. */
 export class ClusterNode extends ConnectableNode {

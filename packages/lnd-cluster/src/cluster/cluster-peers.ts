@@ -2,7 +2,8 @@ import type { Clock } from "@leaderlab/clock";
 import type { HostOptions } from "../runtimes/cluster-runtime.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import { createTimeline, type Timeline } from "../timeline/timeline.ts";
-import { type ClusterNode, NodeStateError } from "./cluster-node.ts";
+import type { ClusterNode } from "./cluster-node.ts";
+import { NodeStateError } from "./node-state-error.ts";
 
 export interface ClusterPeersDeps {
   readonly clock: Clock;

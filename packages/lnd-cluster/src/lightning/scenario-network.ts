@@ -6,7 +6,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { Cluster } from "../cluster/cluster-api.ts";
-import { NodeStateError } from "../cluster/cluster-node.ts";
+import { NodeStateError } from "../cluster/node-state-error.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { callNode } from "./call-node.ts";
