@@ -135,6 +135,19 @@ for (const [upFlags, exitCode, line] of [
   });
 }
 
+test("leaders that their watchdog kills in a partition pass the drill", withHaproxy, async (t) => {
+  const { args, control, dir } = await deploy(t, "SERVER_ACTIVE", ["--watchdog", "--ttl=10"]);
+  const command = `"${process.execPath}" "${leaderlabBin}"`;
+  const { code, output } = await run([
+    ...args,
+    `--stop=${command} fault partition --link $LEADER:etcd "${dir}"`,
+    `--restore=${command} heal --all "${dir}" && ${control("start")}`,
+  ]);
+  assert.equal(code, 0, output);
+  assert.match(output, /^Pass\. Not tested: .*the fence/m);
+  assert.doesNotMatch(output, /split brain|fenced/);
+});
+
 test(
   "a health check that accepts a standby fails before anything is stopped",
   withHaproxy,

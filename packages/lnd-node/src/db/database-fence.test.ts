@@ -70,12 +70,14 @@ test("a refused process logs the error, and shuts down once, 100 ms after the fi
   await open("successor");
   events.length = 0;
   await assert.rejects(read(old));
-  await assert.rejects(read(old));
   await clock.advance(99);
+  await assert.rejects(read(old));
   assert.deepEqual(events.splice(0), ["old fenced"]);
   assert.match(logs.join(), /SQLSTATE 42501/);
   await clock.advance(1);
-  assert.deepEqual(events, ["old shut down"]);
+  assert.deepEqual(events.splice(0), ["old shut down"]);
+  await clock.advance(1000);
+  assert.deepEqual(events, []);
 });
 
 test("the holder's own errors pass through, and do not stop it", async () => {
