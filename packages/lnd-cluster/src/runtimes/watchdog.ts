@@ -14,7 +14,7 @@ import type { EtcdConnection } from "@leaderlab/lnd-sim";
  */
 export const minWatchdogTtlSeconds = 10;
 
-/** etcdctl's default `--command-timeout`. */
+/** How long the script waits for one etcdctl command. */
 const commandTimeoutMs = 5000;
 /** How long lnd has to create its key, and how often the watchdog looks for it. */
 const keyTimeoutMs = 30_000;
@@ -129,7 +129,7 @@ export class Watchdog {
     while (!this.#ended.signal.aborted) {
       const askedMs = clock.now();
       this.#hasKeyChanged = false;
-      const reply = await this.#ask(async (client) => client.timeToLive?.(lease)).catch(() => {});
+      const reply = await this.#readLease(lease);
       if (reply?.grantedTtlSeconds === 0) return this.#setDeadline(0, "its lease is gone");
       if (reply?.keyCount === 0) return this.#setDeadline(resignGraceMs, "its key is gone");
       if (reply !== undefined) {
@@ -140,6 +140,18 @@ export class Watchdog {
       }
       if (!this.#hasKeyChanged) await this.#awaitNextCheck(Math.floor(marginSeconds / 2) * 1000);
     }
+  }
+
+  /** Returns undefined if etcd does not answer in time. */
+  #readLease(lease: LeaseId) {
+    return this.#ask(async (client) => {
+      const timer = this.#process.clock.setTimer(commandTimeoutMs, () => client.close());
+      try {
+        return await client.timeToLive?.(lease);
+      } finally {
+        timer.cancel();
+      }
+    }).catch(() => undefined);
   }
 
   #awaitNextCheck(intervalMs: number): Promise<void> {
