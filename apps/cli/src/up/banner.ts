@@ -124,7 +124,7 @@ function chosenRows(info: BannerInfo): Row[] {
   if (info.hasFence)
     rows.push(["Fence", "on", "the database serves only the node that opened it last"]);
   if (info.hasWatchdog)
-    rows.push(["Watchdog", "on", "kills a node that has lost its election key, or is about to"]);
+    rows.push(["Guard", "watchdog", "kills a node that has lost its election key, or is about to"]);
   if (proxy !== null) {
     const restUrl = `${nodes[0]?.restUrl.split(":")[0]}://${proxy.restAddress}`;
     rows.push([

@@ -37,10 +37,7 @@ export class ClusterNode extends ConnectableNode {
   #isResigning = false;
   /** Whether `stop` or `kill` was called, after which a supervisor leaves the node down. */
   #staysDown = false;
-  /**
-   * Set when this node's lease expires. The node's next write is then recorded as a `deposedWrite`
-   * event, which clears this field.
-   */
+  /** The lease that has expired, until the node's next write is recorded as a `deposedWrite`. */
   #lostLease: string | undefined;
   readonly #transition = new Transition();
 
@@ -317,9 +314,7 @@ export class ClusterNode extends ConnectableNode {
     this.#deps.host.clock.setDrift(is.finite(partsPerMillion, "drift: the parts per million"));
   }
 
-  /**
-   * Shifts the node's wall clock forward, or back if `byMs` is negative. Timers are not affected.
-   */
+  /** Shifts the node's wall clock forward, or back if `byMs` is negative. Timers are not affected. */
   shiftClock(byMs: number | string): void {
     const { clock } = this.#deps.host;
     clock.skewMs = (clock.skewMs ?? 0) + is.signedMilliseconds(byMs, "shiftClock: the shift");
