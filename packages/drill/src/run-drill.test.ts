@@ -166,7 +166,7 @@ test("commands that never exit are given up, and Ctrl-C during the restore keeps
   assert.equal(report.status, "fail");
   assert.deepEqual(listMessages(report, "warning"), [
     "for lnd-1, --stop did not exit, and was killed",
-    "for lnd-1, --restore did not exit, and was killed",
+    "for lnd-1, --restore did not exit, and was killed, but the node had already restarted",
   ]);
 });
 
