@@ -37,6 +37,7 @@ export interface ClusterView {
   readonly clock: Pick<Clock, "now">;
   readonly time: { readonly speed: number };
   process(name: string): ServerView;
+  /** @internal Like the cluster's own method, it is left out of the published types. */
   advanceIfPaused(ms: number): Promise<void>;
   stop(): Promise<void>;
 }

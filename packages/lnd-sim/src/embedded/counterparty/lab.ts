@@ -167,12 +167,8 @@ export function readMacaroon(node: CallableNode): string {
 }
 
 /** Explains why a node that is needed cannot take part, and what to do. */
-export function describeOffline({
-  name,
-  isPeer,
-  isServing,
-  findProblem,
-}: CounterpartyNode): string {
+export function describeOffline(node: CounterpartyNode): string {
+  const { name, isPeer, isServing, findProblem } = node;
   const problem = findProblem?.();
   if (problem !== undefined) return problem;
   if (isServing) return `${name} has not reconnected to its peers yet (pay with the option wait)`;
