@@ -75,8 +75,8 @@ function listGate() {
   const needRealEtcd = named("test/conformance", "differential.slow keepalive.slow");
   return [
     suite("", named("test/installation", "examples"), forNpm),
-    // The first ten labs are those without Postgres.
-    seeds(10, labSequences),
+    // These are the first labs of the covering array. The cluster area runs all of them.
+    seeds(7, labSequences),
     suite("", named("test/browser", "develop-page course")),
     suite("", select(["packages", "apps"], costlyOrInRealTime).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], needRealEtcd).filter(isSlow)),
