@@ -34,12 +34,17 @@ test("no command prints a password from its command line", async () => {
     ["up", "--json", "--postgres", dsn, "host=db password=hunter2"],
     ["up", `--nodes=${dsn}`],
     ["proxy", dsn],
-    ["drill", "--url=https://lnd:hunter2@127.0.0.1:1"],
   ]) {
     const { seen, ending } = await runAt(argv);
     assert.deepEqual([ending, seen.includes("hunter2")], [{ code: 2 }, false], seen);
     assert.match(seen, /\*\*\*/);
   }
+});
+
+test("drill does not quote a bad --url, whose password may have no recognizable form", async () => {
+  const { seen, ending } = await runAt(["drill", "--url=lnd:hunter2@127.0.0.1:1"]);
+  assert.deepEqual([ending, seen.includes("hunter2")], [{ code: 2 }, false], seen);
+  assert.match(seen, /--url takes/);
 });
 
 test("a mistyped flag of etcd or lnd is refused in their words, and then the right one is named", async () => {

@@ -19,6 +19,20 @@ test("every password of an argument is masked, also if only a part of it is prin
     assert.doesNotMatch(mask(text), /first|second|third|fourth/);
 });
 
+test("a DSN's password is masked after a login with @, and beyond an escaped quote or space", () => {
+  for (const dsn of [
+    "postgres://lnd@server:first-second@db/lnd",
+    String.raw`host=db password='first\' second' port=5432`,
+    String.raw`host=db password=first\ second port=5432`,
+  ]) {
+    const mask = createCommandMasker([dsn]);
+    for (const text of [`Unexpected '${dsn}'.`, JSON.stringify({ dsn })])
+      assert.doesNotMatch(mask(text), /first|second/);
+  }
+  const withoutPassword = "postgres://lnd@db:5432/lnd?application_name=a@b";
+  assert.equal(createCommandMasker([withoutPassword])(withoutPassword), withoutPassword);
+});
+
 test("secrets that the user did not pass, paths and ordinary words are printed", () => {
   const mask = createCommandMasker([
     "postgres://postgres:postgres@db/lnd",

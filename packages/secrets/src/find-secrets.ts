@@ -49,6 +49,8 @@ const positionalPatterns = [
   // The user info of a URL or a DSN. A generated password often has an unescaped slash.
   raw`${urlUser}${notReference}((?:(?!://)[^\s"']){1,1024})@`,
   raw`\bpostgres(?:ql)?://[^\s:/@"']{0,256}:${notReference}([^\s"']{1,200})@`,
+  // The same after a login of the form `user@server`, as on Azure. It excludes `user@host:5432/`.
+  raw`\bpostgres(?:ql)?://[^\s:/@"']{1,256}@[^\s:/@"'[]{1,256}:(?!\d{1,5}[/,?])${notReference}([^\s"']{1,200})@`,
   // The DSN of Go's MySQL driver.
   raw`\w:${notReference}([^\s:]{1,256})@(?:tcp|unix)\(`,
   // curl's `-u user:…`, and HAProxy's `stats auth user:…`
@@ -73,8 +75,8 @@ const shapePatterns = [
 
 /** Notations in which anything after the name counts, even if it looks like a reference or a word. */
 const greedyPatterns = [
-  raw`${anyName}(?<!\.macaroon(?=:))["']?[ \t]{0,8}[=:][ \t]{0,8}(?:"((?:\\.|[^"\n\\]){1,1024})"|"([^"\n]{1,1024})"(?!\w)|'([^'\n]{1,1024})'|([^\s&;]+))`,
-  raw`pass(?:word)?=(?!(?:"[^"\n]{1,1024}"|'[^'\n]{1,1024}')(?!\w))(\S+)`,
+  raw`${anyName}(?<!\.macaroon(?=:))["']?[ \t]{0,8}[=:][ \t]{0,8}(?:"((?:\\.|[^"\n\\]){1,1024})"|"([^"\n]{1,1024})"(?!\w)|'((?:\\.|[^'\n\\]){1,1024})'|'([^'\n]{1,1024})'|([^\s&;]+))`,
+  raw`pass(?:word)?=(?!(?:"[^"\n]{1,1024}"|'[^'\n]{1,1024}')(?!\w))((?:\\ |\S)+)`,
   // The search ends with a JSON string, so that an address in a later field does not hide those between.
   raw`${urlUser}((?:(?!://|",")\S){1,1024})@`,
   raw`\w:([^\s:]{1,256})@(?:tcp|unix)\(`,

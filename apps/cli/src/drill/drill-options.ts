@@ -136,8 +136,9 @@ function readUrl(text: string): SocketAddress {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   if (url?.protocol === "https:" && url.href === `${url.origin}/`)
     return readAddress(`${url.hostname}:${url.port || 443}`, "url");
+  // The value is not quoted, because the terminal cannot recognize a password in a malformed URL.
   throw new UsageError(
-    `--url takes https://HOST[:PORT], without a path, not "${text}". For REST without TLS, pass only --grpc`,
+    "--url takes https://HOST[:PORT], without a path. For REST without TLS, pass only --grpc",
   );
 }
 
