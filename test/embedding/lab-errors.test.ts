@@ -30,11 +30,13 @@ test("every refusal of a lab is a LabError, and keeps its class", async () => {
     [() => lab.fault({ kind: "partition", link: "a:b" }), "FaultError", "INVALID_ARGUMENT"],
     [() => counterparty.mine(0.5), "CounterpartyError", "INVALID_ARGUMENT"],
     [() => lab.node("nobody"), "CounterpartyError", "NOT_FOUND"],
+    [() => lab.fault({ kind: "pause", node: "nobody" }), "NodeStateError", "NOT_FOUND"],
     [() => lab.addPeer("alice"), "CounterpartyError", "CONFLICT"],
     [() => lab.node("lnd").start(), "NodeStateError", "CONFLICT"],
     [whilePaused, "CounterpartyError", "UNAVAILABLE"],
     [() => lab.stop().then(() => lab.waitForLeader()), "CounterpartyError", "STOPPED"],
     [() => counterparty.mine(), "CounterpartyError", "STOPPED"],
+    [() => lab.time.advance(1), "TimeError", "STOPPED"],
   ] as const) {
     const error = await catchError(call);
     assert.deepEqual([error.name, error.code], [name, `LAB_${code}`], String(call));

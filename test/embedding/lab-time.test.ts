@@ -144,6 +144,17 @@ test("the verdict on missed events needs no database", async () => {
   assert.deepEqual(await lab.counterparty.missedEvents(), []);
 });
 
+test("pay with wait keeps its full timeout when your node is the payer", async () => {
+  await using lab = await startHurriedLab({ nodes: 2, clock: "virtual" });
+  const { invoice } = await lab.counterparty.createInvoice({ satoshis: 5 });
+  await lab.node("etcd").stop();
+  await lab.node("lnd-1").kill();
+  await assert.rejects(lab.counterparty.pay(invoice, { from: "lnd", wait: true }), {
+    code: "LAB_UNAVAILABLE",
+    message: /within 110 s.*etcd is down/,
+  });
+});
+
 test("a call does not use a node that shuts down, which is killed if it stays paused", async () => {
   await using lab = await startHurriedLab({ nodes: 2, clock: "virtual" });
   await Promise.all([lab.node("lnd").stop(), lab.openChannel("lnd:alice=100000")]);

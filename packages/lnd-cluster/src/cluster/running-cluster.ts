@@ -289,7 +289,8 @@ export class RunningCluster implements Cluster {
         `no node leads now; wait for the next leader, or name one of ${names}`,
       );
     }
-    throw new NodeStateError(`unknown node ${name}; the nodes are ${names}`);
+    const error = new NodeStateError(`unknown node ${name}; the nodes are ${names}`);
+    throw Object.assign(error, { code: "LAB_NOT_FOUND" });
   }
 
   process(name: string): ClusterProcess {

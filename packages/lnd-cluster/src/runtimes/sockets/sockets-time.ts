@@ -162,8 +162,10 @@ export class SocketsTime implements TimeControl {
 
   async #advanceExclusively(work: (clock: ScaledClock) => Promise<void>): Promise<void> {
     const clock = this.#requireScaledClock();
-    if (this.#isShuttingDown)
-      throw new TimeError("cannot advance the clock: the cluster was stopped");
+    if (this.#isShuttingDown) {
+      const error = new TimeError("cannot advance the clock: the cluster was stopped");
+      throw Object.assign(error, { code: "LAB_STOPPED" });
+    }
     if (clock.speed !== 0) throw new TimeError("time is running: pause it first");
     if (this.#isAdvancing)
       throw new TimeError("the clock is already being advanced; wait for that to finish");

@@ -25,7 +25,8 @@ export async function pay(
       : BigInt(requireInteger("satoshis", satoshis, 1, maxSatoshis)) * 1000n;
   if (typeof wait !== "boolean") throw invalidArgument("wait", wait, "true or false");
   if (wait) {
-    await named?.waitUntilStarted?.(signal);
+    // `waitUntilReady` waits for the app's node, and for longer than `waitUntilStarted` does.
+    if (named?.isPeer) await named.waitUntilStarted?.(signal);
     await waitUntilReady(parsed, lab, signal);
   }
   const invoice = await findInvoice(parsed, lab, signal);
