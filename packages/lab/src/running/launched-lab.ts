@@ -1,9 +1,12 @@
 import type { Cluster } from "@leaderlab/lnd-cluster";
+import type { LabSettings } from "../options/lab-settings.ts";
 import type { Lab } from "./lab.ts";
 
 /** A lab as a command sees it. */
 export interface LaunchedLab extends Lab {
   readonly cluster: Cluster;
+  /** The settings in effect, including those that a stored lab remembers. */
+  readonly settings: LabSettings;
   /** Whether this start created the lab, rather than reopening a stored one. */
   readonly isNew: boolean;
   /** The folder of the nodes' log files. */
