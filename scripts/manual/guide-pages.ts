@@ -7,6 +7,8 @@ import { escapeHtml, mapLinks } from "./markdown.ts";
 const languages: Readonly<Record<string, string>> = {
   mjs: "js",
   conf: "ini",
+  env: "ini",
+  service: "ini",
   cfg: "text",
   tpl: "text",
 };

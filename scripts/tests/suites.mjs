@@ -77,6 +77,7 @@ function listGate() {
     suite("", named("test/installation", "examples"), forNpm),
     // These are the first labs of the covering array. The cluster area runs all of them.
     seeds(7, labSequences),
+    suite("", named("test/interop", "watchdog fence fence-setup")),
     suite("", named("test/browser", "develop-page course")),
     suite("", select(["packages", "apps"], costlyOrInRealTime).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], needRealEtcd).filter(isSlow)),
@@ -181,7 +182,7 @@ function listClusterArea() {
       "test/embedding",
       ...named(
         "test/interop",
-        "clients fence ln-service/ln-service ready-file-examples scale-out terminal-keys",
+        "clients ln-service/ln-service ready-file-examples scale-out terminal-keys",
       ),
       ...named("test/simulation", "bundles.slow determinism.slow timing.slow"),
       ...named("test", "lnd-flag-effects.slow"),
@@ -195,6 +196,7 @@ function listClusterArea() {
       suite("etcd 3.6", [...named("test/e2e", "lnd-split-brain"), ...nodeCrashes], on36),
       seeds(80, labSequences),
       seeds(110, named("test/embedding", "lab-advice")),
+      suite("etcd 3.6", named("test/interop", "watchdog"), on36),
       seeds(500, sweep),
       seeds(40, named("test/simulation", "planted-bugs.slow")),
       kills(30, nodeCrashes),

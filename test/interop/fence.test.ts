@@ -1,123 +1,134 @@
-/** Runs examples/cluster/fence.sql on a real Postgres. */
+/** Runs the takeover of examples/cluster/fence.sql on a real Postgres. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { type TestContext, test } from "node:test";
-import pg from "pg";
+import { describe, test } from "node:test";
+import { createRealClock } from "@leaderlab/clock/real";
+import type pg from "pg";
+import {
+  denied,
+  fenceSql,
+  lndSql,
+  startFencedPostgres,
+  startPostgresForFence,
+} from "../harness/fenced-postgres.ts";
 import { attemptLateWrite } from "../harness/late-write.ts";
-import { startRealPostgres } from "../harness/real-postgres.ts";
 import { needs, parts } from "../harness/required-part.ts";
-import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-const options = { ...needs(parts.postgres), timeout: 120_000 };
-const fenceSql = readFileSync(new URL("../../examples/cluster/fence.sql", import.meta.url), "utf8");
-/** What lnd sends when it opens its database, with a single table. */
-const open = "CREATE SCHEMA IF NOT EXISTS public; CREATE TABLE IF NOT EXISTS kv (value int)";
-const write = "INSERT INTO kv VALUES (1)";
-const denied = { code: "42501" };
+const { open, write } = lndSql;
+const clock = createRealClock();
 
-/** Starts a Postgres with the fence, for the logins lnd_1 to lnd_3. */
-async function startFencedPostgres(t: TestContext) {
-  const folder = temporaryFolder();
-  const postgres = await startRealPostgres(folder.path);
-  t.after(async () => {
-    await postgres[Symbol.asyncDispose]();
-    folder[Symbol.dispose]();
-  });
-  const toDsn = (login: string) => postgres.dsn.replace("lab@", `${login}@`);
-  /** Opens a session, which lasts until the server or a takeover ends it. */
-  const connect = async (login: string) => {
-    const client = new pg.Client(toDsn(login)).on("error", () => {});
-    await client.connect();
-    return client;
-  };
-  const admin = await connect("lab");
-  await admin.query(fenceSql);
-  for (const login of ["lnd_1", "lnd_2", "lnd_3"])
-    await admin.query(`CREATE USER ${login}; SELECT lnd_fence.add_node('${login}')`);
-  return {
-    toDsn,
-    connect,
-    admin,
-    run: async (login: string, sql: string) => (await connect(login)).query(sql),
-    async readStatus() {
-      const { rows } = await admin.query("TABLE lnd_fence.status");
-      return {
-        holders: rows.flatMap(({ login, holds_fence }) => (holds_fence ? login : [])),
-        problems: rows.flatMap(({ login, problem }) => (problem ? `${login}: ${problem}` : [])),
-      };
-    },
-  };
+/** Waits until a session matches the condition. */
+async function awaitSession(admin: pg.Client, condition: string, signal: AbortSignal) {
+  const query = `SELECT FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND ${condition}`;
+  while ((await admin.query(query)).rowCount === 0) await clock.sleep(20, signal);
 }
 
-test("simulated nodes keep their channel behind the fence", options, async (t) => {
-  const { toDsn, readStatus } = await startFencedPostgres(t);
-  const postgres = ["lnd_1", "lnd_2"].map(toDsn);
-  assert.deepEqual(await attemptLateWrite({ postgres }), ["lnd-1 exited with 0", 1]);
-  assert.deepEqual((await readStatus()).holders, ["lnd_2"]);
-});
+describe("a takeover", { ...needs(parts.postgres), timeout: 240_000, concurrency: 3 }, () => {
+  test("keeps the channel of simulated nodes", async (t) => {
+    const { toDsn, readStatus } = await startFencedPostgres(t);
+    const postgres = ["lnd_1", "lnd_2"].map(toDsn);
+    assert.deepEqual(await attemptLateWrite({ postgres }), ["lnd-1 exited with 0", 1]);
+    assert.deepEqual((await readStatus()).holders, ["lnd_2"]);
+  });
 
-test("they lose it once the fence has been removed as its file says", options, async (t) => {
-  const { toDsn, admin } = await startFencedPostgres(t);
-  await admin.query(/^-- +(DROP SCHEMA .*)/m.exec(fenceSql)?.[1] ?? assert.fail());
-  assert.deepEqual(await attemptLateWrite({ postgres: toDsn("lnd_1") }), ["closed", 0]);
-});
+  test("does not, once the fence has been removed as its file says", async (t) => {
+    const { toDsn, admin } = await startFencedPostgres(t);
+    await admin.query(/^-- +(DROP SCHEMA .*)/m.exec(fenceSql)?.[1] ?? assert.fail());
+    assert.deepEqual(await attemptLateWrite({ postgres: toDsn("lnd_1") }), ["closed", 0]);
+  });
 
-test("a takeover ends open transactions, and only the sessions in its way", options, async (t) => {
-  const { admin, connect, run } = await startFencedPostgres(t);
-  await run("lnd_1", open);
-  const [old, backup, monitor] = [
-    await connect("lnd_1"),
-    await connect("lab"),
-    await connect("lab"),
-  ];
-  await old.query(`BEGIN; ${write}`);
-  await backup.query("BEGIN; TABLE kv");
-  await monitor.query("BEGIN; TABLE pg_stat_activity");
-  await run("lnd_2", open);
-  await assert.rejects(old.query("COMMIT"));
-  await assert.rejects(backup.query("COMMIT"));
-  await monitor.query("COMMIT");
-  for (const login of ["lnd_1", "lnd_3"]) await assert.rejects(run(login, write), denied);
-  assert.equal((await run("lnd_2", "TABLE kv")).rowCount, 0);
+  test("ends open transactions, and only the sessions in its way", async (t) => {
+    const { admin, connect, run } = await startFencedPostgres(t);
+    await run("lnd_1", open);
+    const [old, backup, monitor] = [
+      await connect("lnd_1"),
+      await connect("lab"),
+      await connect("lab"),
+    ];
+    await old.query(`BEGIN; ${write}`);
+    await backup.query("BEGIN; TABLE channeldb_kv");
+    await monitor.query("BEGIN; TABLE pg_stat_activity");
+    await run("lnd_2", open);
+    await assert.rejects(old.query("COMMIT"));
+    await assert.rejects(backup.query("COMMIT"));
+    await monitor.query("COMMIT");
+    for (const login of ["lnd_1", "lnd_3"]) await assert.rejects(run(login, write), denied);
+    assert.equal((await run("lnd_2", "TABLE channeldb_kv")).rowCount, 0);
 
-  await monitor.query("BEGIN; TABLE kv");
-  await run("lnd_2", open);
-  await monitor.query("COMMIT");
-  await admin.query("CREATE SCHEMA reports");
-  await run("lnd_2", write);
-});
+    await monitor.query("BEGIN; TABLE channeldb_kv");
+    await run("lnd_2", open);
+    await monitor.query("COMMIT");
+    await admin.query("CREATE SCHEMA reports");
+    await run("lnd_2", write);
+  });
 
-test("a takeover that cannot get its locks fails, and changes nothing", options, async (t) => {
-  const { admin, run, readStatus } = await startFencedPostgres(t);
-  await run("lnd_1", open);
-  await admin.query("BEGIN; LOCK lnd_fence.nodes IN SHARE MODE");
-  await assert.rejects(run("lnd_2", open), /lnd_2 could not lock lnd's tables in 20 attempts/);
-  assert.deepEqual((await readStatus()).holders, ["lnd_1"]);
-});
+  test("first waits for the old leader, but not beyond a statement_timeout", async (t) => {
+    const { admin, connect, run } = await startFencedPostgres(t);
+    await run("lnd_1", open);
+    await connect("lnd_1");
+    await Promise.all([
+      run("lnd_2", open),
+      awaitSession(admin, "usename = 'lnd_2' AND wait_event = 'PgSleep'", t.signal),
+    ]);
+    await connect("lnd_2");
+    await run("lnd_1", open, "&statement_timeout=2900");
+    await run("lnd_1", write);
+  });
 
-test("the status names whatever defeats the fence", options, async (t) => {
-  const { admin, run, readStatus } = await startFencedPostgres(t);
-  for (const login of ["lnd_3", "lnd_2"]) await run(login, open);
-  assert.deepEqual((await readStatus()).problems, [
-    "lnd_1: no node has taken over with this login yet",
-  ]);
-  await run("lnd_1", open);
-  assert.deepEqual(await readStatus(), { holders: ["lnd_1"], problems: [] });
-  for (const [sql, problem] of [
-    ["DROP EVENT TRIGGER lnd_fence", /^lnd_1: the event trigger is missing/],
-    ["ALTER EVENT TRIGGER lnd_fence DISABLE", /^lnd_1: the event trigger is missing/],
-    ["GRANT lnd_2 TO lnd_1", /^lnd_1: it has the rights of another node$/],
-    ["ALTER USER lnd_2 SUPERUSER", /^lnd_2: it has the rights of another node$/],
-    ["GRANT pg_write_all_data TO lnd_1", /^lnd_1: it can write without owning/],
-    ["GRANT UPDATE (value) ON kv TO lnd_2", /^lnd_2: it can write without owning/],
-    ["REVOKE CREATE ON DATABASE postgres FROM lnd_3", /^lnd_3: it cannot take over/],
-    ["ALTER TABLE kv OWNER TO lab", /^lnd_1: the tables do not belong to exactly one node/],
-  ] as const) {
-    await admin.query(`BEGIN; ${sql}`);
-    assert.match((await readStatus()).problems.join("\n"), problem);
-    await admin.query("ROLLBACK");
-  }
-  await assert.rejects(admin.query("SELECT lnd_fence.add_node('lab')"), /is a superuser/);
-  await admin.query("CREATE DATABASE other OWNER lnd_3");
-  await assert.rejects(admin.query("SELECT lnd_fence.add_node('lnd_3')"), /owns another database/);
+  test("fails, and changes nothing, if it cannot get its locks", async (t) => {
+    const { admin, run, readStatus } = await startFencedPostgres(t);
+    await run("lnd_1", open);
+    await admin.query("ALTER ROLE lnd_2 SET deadlock_timeout = 10");
+    await admin.query("BEGIN; LOCK lnd_fence.nodes IN SHARE MODE");
+    await assert.rejects(run("lnd_2", open), /lnd_2 could not lock lnd's tables/);
+    assert.deepEqual((await readStatus()).holders, ["lnd_1"]);
+  });
+
+  test("passes on what lnd's migrations could alter, and nothing else", async (t) => {
+    const { admin, run } = await startFencedPostgres(t);
+    await run("lnd_1", open);
+    await run(
+      "lnd_1",
+      "CREATE TYPE state AS ENUM ('a'); CREATE SEQUENCE next; CREATE VIEW v AS SELECT 1",
+    );
+    await admin.query("CREATE DATABASE other OWNER lnd_1");
+    await admin.query(`ALTER DATABASE postgres OWNER TO lnd_1; CREATE TABLE notes ();
+      CREATE SCHEMA reports AUTHORIZATION lnd_1 CREATE TABLE totals ()`);
+    await run("lnd_2", open);
+    await run("lnd_2", "ALTER TYPE state ADD VALUE 'b'; SELECT nextval('next'); DROP VIEW v");
+    const { rows } = await admin.query(`
+      SELECT pg_describe_object(classid, objid, 0) AS object FROM pg_shdepend
+      WHERE deptype = 'o' AND refobjid = 'lnd_1'::regrole ORDER BY 1`);
+    assert.deepEqual(
+      rows.map(({ object }) => object),
+      ["database other", "database postgres", "schema reports", "table reports.totals"],
+    );
+    await assert.rejects(run("lnd_2", "TABLE notes"), denied);
+    await assert.rejects(run("lnd_1", write), denied);
+  });
+
+  test("is refused if the DSN's search_path hides lnd's SQL tables", async (t) => {
+    const { admin, run, readStatus } = await startFencedPostgres(t);
+    await run("lnd_1", open);
+    await admin.query("CREATE SCHEMA elsewhere AUTHORIZATION lnd_2");
+    await assert.rejects(run("lnd_2", open, "&options=-csearch_path%3Delsewhere"), /search_path/);
+    assert.deepEqual((await readStatus()).holders, ["lnd_1"]);
+  });
+
+  test("works during an autovacuum, if the fence's owner is not a superuser", async (t) => {
+    const { admin, run, addNode } = await startPostgresForFence(t);
+    await admin.query("CREATE USER dba SUPERUSER");
+    await run("dba", fenceSql);
+    await admin.query("ALTER USER dba NOSUPERUSER; GRANT lnd_1, lnd_2, pg_signal_backend TO dba");
+    for (const login of ["lnd_1", "lnd_2"]) await addNode(login);
+    await admin.query("ALTER SYSTEM SET autovacuum_naptime = 1");
+    await admin.query("SELECT pg_reload_conf()");
+    await run(
+      "lnd_1",
+      `${open}; ALTER TABLE channeldb_kv SET (autovacuum_vacuum_cost_delay = 100, autovacuum_vacuum_cost_limit = 1);
+       INSERT INTO channeldb_kv (value) SELECT generate_series(1, 50000); DELETE FROM channeldb_kv`,
+    );
+    await awaitSession(admin, "query LIKE 'autovacuum%channeldb_kv%'", t.signal);
+    await run("lnd_2", open);
+    await run("lnd_2", write);
+  });
 });
