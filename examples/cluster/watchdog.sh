@@ -96,4 +96,4 @@ set +m
 # Neither may outlive the other. The exit code is lnd's, which is 137 after a kill.
 while kill -0 "$lnd" && kill -0 "$guard"; do wait -n; done 2> /dev/null
 kill -KILL "$lnd" 2> /dev/null && log "killed lnd: the watchdog has stopped"
-{ kill -KILL -- "-$guard"; wait "$lnd"; } 2> /dev/null
+{ kill -KILL -- "-$guard"; wait "$guard"; wait "$lnd"; } 2> /dev/null

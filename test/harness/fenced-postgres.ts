@@ -10,13 +10,13 @@ export const fenceSql = readFileSync(
   "utf8",
 );
 
-/** Statements like lnd's. Its key-value tables name their schema, and its SQL tables don't. */
+/** Statements like lnd's. It names a schema only to create its key-value tables. */
 export const lndSql = {
   open: `CREATE SCHEMA IF NOT EXISTS public;
     CREATE TABLE IF NOT EXISTS public.channeldb_kv (id bigserial, value int);
     CREATE INDEX IF NOT EXISTS channeldb_kv_p ON public.channeldb_kv (value);
     CREATE TABLE IF NOT EXISTS invoices (id bigserial)`,
-  write: "INSERT INTO public.channeldb_kv (value) VALUES (1); INSERT INTO invoices DEFAULT VALUES",
+  write: "INSERT INTO channeldb_kv (value) VALUES (1); INSERT INTO invoices DEFAULT VALUES",
 };
 
 /** Matches Postgres's "permission denied". */

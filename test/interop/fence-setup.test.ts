@@ -36,8 +36,8 @@ describe("the preconditions", options, () => {
       ["GRANT UPDATE (value) ON channeldb_kv TO lnd_2", /can write without owning/],
       ["GRANT pg_read_all_data TO lnd_2", /can read without owning/],
       ["GRANT SELECT ON invoices TO PUBLIC", /can read without owning/],
-      ["CREATE SCHEMA AUTHORIZATION lnd_2", /search_path does not start with public/],
-      ["ALTER ROLE lnd_2 SET search_path = nothing", /search_path does not start with public/],
+      ["CREATE SCHEMA AUTHORIZATION lnd_2", /search_path does not lead/],
+      ["ALTER ROLE lnd_2 SET search_path = nothing", /search_path does not lead/],
       ["CREATE SCHEMA AUTHORIZATION lnd_1 CREATE TABLE invoices ()", /several schemas/],
       ["ALTER FUNCTION lnd_fence.take_over OWNER TO dba", /dba owns the fence, but lacks/],
     ] as const) {
@@ -85,7 +85,7 @@ describe("the preconditions", options, () => {
       for (const login of ["lnd_2", "lnd_1"]) await addNode(login);
       for (const login of ["lnd_2", "lnd_1"]) {
         await run(login, open);
-        assert.equal((await run(login, "TABLE invoices")).rowCount, 1);
+        assert.equal((await run(login, "SELECT FROM invoices, channeldb_kv")).rowCount, 1);
       }
       assert.deepEqual(await readStatus(), { holders: ["lnd_1"], problems: [] });
     });
@@ -132,7 +132,7 @@ describe("a fence in use", options, () => {
     "a database that a node owns": `ALTER DATABASE postgres OWNER TO lnd_1;
       REVOKE CONNECT ON DATABASE postgres FROM PUBLIC; GRANT CONNECT ON DATABASE postgres TO lnd_2`,
     "a database with a search_path":
-      "CREATE SCHEMA lnd AUTHORIZATION lnd_1; ALTER DATABASE postgres SET search_path = lnd",
+      "CREATE SCHEMA lnd AUTHORIZATION lnd_1; ALTER DATABASE postgres SET search_path = lnd, public",
   })) {
     test(`is upgraded from version 1 under a running leader, in ${name}`, async (t) => {
       const { admin, run, connect, install, readStatus } = await startPostgresForFence(t);

@@ -134,7 +134,7 @@ describe("the watchdog", options, () => {
     await etcdctl.say("lease", "revoke", standby.lease);
     assert.deepEqual(await standby.node.ended, killed);
     assert.match(standby.node.output, /killed lnd: its lease is gone/);
-    assert.doesNotMatch(standby.node.output, /Error|has stopped/);
+    assert.doesNotMatch(standby.node.output, /Error|Killed|has stopped/);
     assert.doesNotMatch(leader.node.output, /killed/);
     await etcdctl.say("del", leader.key);
     assert.deepEqual(await leader.node.ended, killed);
