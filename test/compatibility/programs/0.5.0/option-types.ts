@@ -4,3 +4,5 @@ export const startWithLogins = (options: LabOptions, dsns: readonly string[]) =>
   startLab(options),
   startLab({ ...options, nodes: dsns.length, postgres: dsns }),
 ];
+
+export const withLogins = (dsns: readonly string[]): LabOptions => ({ postgres: dsns });
