@@ -15,10 +15,8 @@ services:
     network_mode: host
     volumes:
       - /etc/lnd:/etc/lnd:ro
-      - lnd:/root/.lnd
+      # This node's own lnd directory, which has its certificate and channel.backup.
+      - /home/lnd/.lnd:/root/.lnd
     # lnd exits with code 0 when it loses the leadership.
     restart: always
     stop_grace_period: 5m
-
-volumes:
-  lnd:

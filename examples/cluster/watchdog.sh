@@ -2,7 +2,7 @@
 # Runs lnd, and kills it when it loses its election key, or just before that key's lease can expire.
 # It uses SIGKILL, because an old leader that shuts down or is fenced can make a peer force close a channel.
 #
-#   watchdog.sh lnd [FLAG ...]
+#   watchdog.sh lnd [FLAG ...]    The command must be lnd itself, or a script that ends with `exec lnd`.
 #
 #   WATCHDOG_ID         lnd's cluster.id. Default: the host name
 #   WATCHDOG_PREFIX     lnd's cluster.etcd-election-prefix. Default: /leader/
@@ -38,7 +38,7 @@ follow_lease() {
   # An earlier or later process can have the same ID, so follow only the key that appears now.
   until [[ $key ]]; do
     sleep 0.2
-    key=$(list_keys) || { echo "0 etcd did not answer while lnd started"; return; }
+    key=$(list_keys) || log "cannot read the election's keys"
   done
   [[ $key != *$'\n'* ]] || { echo "0 another process has just started with the ID $id"; return; }
   log "following $key"
@@ -57,6 +57,7 @@ follow_lease() {
       echo "0 its key is gone"
     else
       ttl=${BASH_REMATCH[1]} left=${BASH_REMATCH[2]}
+      ((ttl >= 10)) || echo "0 its TTL must be at least 10 s"
       ((left <= ttl)) || left=$ttl # etcd can report a huge value while it changes its leader.
       margin=$((2 + ttl / 30))
       echo "$((now + left - margin)) no renewal of its lease was confirmed in time"
@@ -69,7 +70,7 @@ follow_lease() {
 enforce_deadline() {
   local line
   read_clock
-  local deadline=$((now + 30)) reason="no key under $prefix has the ID $id; check the WATCHDOG_ variables"
+  local deadline=$((now + 30)) reason="no key with the ID $id was confirmed under $prefix; check the WATCHDOG_ variables"
   while read_clock && ((now < deadline)); do
     read -r -t $((deadline - now)) line || { (($? > 128)) || reason="the watchdog has stopped"; break; }
     [[ -z $line ]] || deadline=${line%% *} reason=${line#* }

@@ -39,6 +39,7 @@ describe("the preconditions", options, () => {
       ["CREATE SCHEMA AUTHORIZATION lnd_2", /search_path does not lead/],
       ["ALTER ROLE lnd_2 SET search_path = nothing", /search_path does not lead/],
       ["CREATE SCHEMA AUTHORIZATION lnd_1 CREATE TABLE invoices ()", /several schemas/],
+      ["ALTER FUNCTION lnd_fence.take_over OWNER TO lnd_1", /a node owns the fence/],
       ["ALTER FUNCTION lnd_fence.take_over OWNER TO dba", /dba owns the fence, but lacks/],
     ] as const) {
       await admin.query(`BEGIN; ${sql}`);
@@ -99,6 +100,7 @@ describe("a fence in use", options, () => {
     await run("lnd_1", open);
     await admin.query(`GRANT SELECT ON ALL TABLES IN SCHEMA public TO backup;
       GRANT SELECT ON ALL SEQUENCES IN SCHEMA public TO backup`);
+    await admin.query("ALTER DEFAULT PRIVILEGES GRANT ALL ON TABLES TO lnd_2");
     await install(["lnd_1", "lnd_2"]);
     await run("lnd_2", open);
     const dump = await runToEnd([
@@ -118,6 +120,9 @@ describe("a fence in use", options, () => {
     await assert.rejects(remove("lnd_1"), /holds the fence/);
     await assert.rejects(remove("lab"), /is not a node/);
     await run("lnd_2", open);
+    await admin.query("BEGIN; ALTER SCHEMA public OWNER TO lnd_1");
+    await assert.rejects(remove("lnd_1"), /owns the schema public/);
+    await admin.query("ROLLBACK");
     await remove("lnd_1");
     await assert.rejects(run("lnd_1", open), denied);
     await admin.query("DROP ROLE lnd_1; DROP OWNED BY lnd_3; DROP ROLE lnd_3");
@@ -156,6 +161,23 @@ describe("a fence in use", options, () => {
       await assert.rejects(run("lnd_2", write), denied);
     });
   }
+
+  test("outlives a restore that replaces the schema public", async (t) => {
+    const { admin, run, addNode } = await startFencedPostgres(t);
+    await run("lnd_1", open);
+    await admin.query("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+    for (const login of ["lnd_1", "lnd_2"]) await addNode(login);
+    for (const login of ["lnd_1", "lnd_2"]) await run(login, open);
+    await assert.rejects(run("lnd_1", write), denied);
+  });
+
+  test("is not run again behind a reader, or over a schema that a node owns", async (t) => {
+    const { admin, connect, run } = await startFencedPostgres(t);
+    await (await connect("lnd_3")).query("BEGIN; TABLE lnd_fence.status");
+    await assert.rejects(run("lab", fenceSql), /lock timeout/);
+    await admin.query("ALTER SCHEMA lnd_fence OWNER TO lnd_1");
+    await assert.rejects(run("lab", fenceSql), /belongs to lnd_1/);
+  });
 
   test("is repaired by its file, but not replaced by an older one", async (t) => {
     const { admin, run, install } = await startFencedPostgres(t);

@@ -46,6 +46,8 @@ describe("a takeover", { ...needs(parts.postgres), timeout: 240_000, concurrency
     ];
     await old.query(`BEGIN; ${write}`);
     await backup.query("BEGIN; TABLE channeldb_kv");
+    const sequenceReader = await connect("lab");
+    await sequenceReader.query("BEGIN; TABLE pg_sequences");
     await monitor.query("BEGIN; TABLE pg_stat_activity");
     await run("lnd_2", open);
     await assert.rejects(old.query("COMMIT"));

@@ -175,10 +175,12 @@ describe("the watchdog", options, () => {
     const { start } = await setUp(t);
     const blind = await start("lnd-1", { port: await freePort() });
     const misled = await start("lnd-2", { env: { WATCHDOG_ID: "lnd-3" } });
+    const hurried = await start("lnd-4", { ttl: 9 });
+    await hurried.line(/killed lnd: its TTL must be at least 10 s/);
     assert.equal((await blind.ended).code, 1);
     assert.match(blind.output, /lnd was not started/);
     assert.deepEqual(await misled.ended, killed);
-    assert.match(misled.output, /no key under \/leader\/\/ has the ID lnd-3/);
+    assert.match(misled.output, /no key with the ID lnd-3/);
   });
 
   test("works with TLS, a user and a namespace, and shows no password", async (t) => {

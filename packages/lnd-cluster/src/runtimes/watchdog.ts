@@ -85,10 +85,9 @@ export class Watchdog {
     if (!(await this.#canReadEtcd()))
       return this.#setDeadline(0, "cannot read etcd, so lnd was not started", "failedStart");
     let candidacy = getCandidacy();
-    for (; !candidacy?.revision; candidacy = getCandidacy()) {
+    for (let canRead = true; !canRead || !candidacy?.revision; candidacy = getCandidacy()) {
       await clock.sleep(keyPollMs, signal);
-      if (!(await this.#canReadEtcd()))
-        return this.#setDeadline(0, "etcd did not answer while lnd started");
+      canRead = await this.#canReadEtcd();
     }
     const { leaseId } = candidacy;
     const key = contenderKey(contenderPrefix(prefix), leaseId);
