@@ -51,7 +51,12 @@ test("an error quotes a mistyped channel, and has lnd's refusal as its cause", a
 });
 
 test("a wrong option is a TypeError that blames no dir", async () => {
-  const wrong: LabOptions[] = [{ proxy: true }, { etcdMembers: 3 }, { lndFlags: ["--norest"] }];
+  const wrong: LabOptions[] = [
+    { proxy: true },
+    { etcdMembers: 3 },
+    { lndFlags: ["--norest"] },
+    { nodes: 2, postgres: "postgres://lnd@127.0.0.1:port/lnd" },
+  ];
   for (const options of wrong) {
     const error = await catchError(() => startLab(options));
     assert.deepEqual([error instanceof TypeError, error.code], [true, "LAB_INVALID_ARGUMENT"]);

@@ -1,5 +1,4 @@
 import { type Clock, withTimeout } from "@leaderlab/clock";
-import { DatabaseError } from "./key-value-store.ts";
 import { connectPostgres } from "./postgres-client.ts";
 import type { ConnectPostgres } from "./postgres-connection.ts";
 import { type PostgresDsn, parsePostgresDsn } from "./postgres-dsn.ts";
@@ -11,26 +10,17 @@ const queryTimeoutMs = 5000;
 /**
  * Returns the distinct names of the databases that some DSNs lead to. Hosts are not compared,
  * because one server can have many addresses. If the DSNs disagree, their servers are asked, because
- * a pooler can give one database several names. A malformed DSN is skipped: its node reports it.
+ * a pooler can give one database several names. Rejects only if a DSN is malformed.
  */
 export async function listPostgresDatabases(
   dsns: readonly string[],
   clock: Clock,
 ): Promise<readonly string[]> {
-  const parsed = dsns.map(tryParse).filter((logins) => logins.length > 0);
+  const parsed = dsns.map((dsn) => parsePostgresDsn(dsn, createPostgresEnvironment()));
   const written = parsed.map(([login]) => login?.database ?? "");
   if (new Set(written).size <= 1) return written.slice(0, 1);
   const answers = await Promise.all(parsed.map((logins) => queryName(logins, clock)));
   return [...new Set(written.map((name, index) => answers[index] ?? name))];
-}
-
-function tryParse(dsn: string): readonly PostgresDsn[] {
-  try {
-    return parsePostgresDsn(dsn, createPostgresEnvironment());
-  } catch (error) {
-    if (error instanceof DatabaseError) return [];
-    throw error;
-  }
 }
 
 /** Returns undefined if no server answers. */
