@@ -47,7 +47,7 @@ function toStartError(error: Error): Error {
   }
   if (canDescribe(error))
     return new LabError(message, { code: error.code, cause: error.cause ?? error });
-  // The checks of the options name the function themselves, and any other TypeError is a bug.
-  const isComplete = error instanceof LabError || error instanceof TypeError;
-  return isComplete ? error : new LabError(message, { cause: error });
+  // Programs may rely on the class and the code of any other error. A TypeError without a code is a bug.
+  if ("code" in error || error instanceof TypeError) return error;
+  return Object.assign(error, { code: "LAB_CONFLICT" });
 }
