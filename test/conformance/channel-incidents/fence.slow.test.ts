@@ -7,7 +7,8 @@ import { fenceIncidents } from "./fence-incidents.ts";
 import { playIncident } from "./network.ts";
 import { type Facts, findAgreedFacts, readRuns } from "./recordings.ts";
 
-const runs = readRuns("fence.jsonl").filter(({ complete }) => complete);
+const allRuns = readRuns("fence.jsonl").filter(({ complete }) => complete);
+const runs = allRuns.filter(({ on, watchdog }) => on !== "etcd" && !watchdog);
 const seeds = process.env["LEADERLAB_THOROUGH"] ? [1, 2, 3, 4, 5] : [1];
 const labels = ["successor pays", "in the end, lnd can start", "in the end, the channel is open"];
 
@@ -61,10 +62,18 @@ for (const [name, incident] of Object.entries(fenceIncidents)) {
   }
 }
 
-test("the fenced runs were recorded with the statements that examples/cluster/fence.sql has now", () => {
-  const sql = readFileSync(new URL("../../../examples/cluster/fence.sql", import.meta.url), "utf8");
-  const statements = sql.replace(/\s*--.*/g, "").trim();
-  const hash = createHash("sha256").update(statements).digest("hex").slice(0, 12);
-  const recorded = runs.flatMap(({ programs }) => programs["fence.sql"] ?? []);
-  assert.deepEqual([...new Set(recorded)], [hash]);
+/** Hashes a shipped file without its comments. */
+function hashExample(name: string, comments: RegExp): string {
+  const text = readFileSync(new URL(`../../../examples/cluster/${name}`, import.meta.url), "utf8");
+  return createHash("sha256").update(text.replace(comments, "").trim()).digest("hex").slice(0, 12);
+}
+
+test("the recordings were made with the fence and the watchdog as they ship", () => {
+  const recorded = [...allRuns, ...readRuns("watchdog-harm.jsonl")];
+  const listHashes = (name: string) => [
+    ...new Set(recorded.flatMap(({ programs }) => programs[name] ?? [])),
+  ];
+  const version1 = "58f5d4229343";
+  assert.deepEqual(listHashes("fence.sql"), [version1, hashExample("fence.sql", /\s*--.*/g)]);
+  assert.deepEqual(listHashes("watchdog.sh"), [hashExample("watchdog.sh", /\s*(?<!\S)# .*/g)]);
 });

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fenceIncidents } from "./fence-incidents.ts";
 import { type Incident, playIncident } from "./network.ts";
+import { findAgreedFacts, readRuns } from "./recordings.ts";
 
 /** Plays an incident with the watchdog, and returns how it ended. By default, the data is in etcd. */
 async function play(name: string, storage: { readonly fence?: boolean } = {}) {
@@ -24,7 +25,18 @@ for (const name of ["cut-off", "revoked", "idle"]) {
 for (const name of ["frozen", "woken-after-expiry", "woken-spends"]) {
   test(`${name}: the watchdog comes too late, so the channel needs the fence`, async () => {
     assert.deepEqual(await play(name), { wroteLate: true, isChannelOpen: false });
-    assert.deepEqual(await play(name, { fence: true }), unharmed);
+  });
+}
+
+for (const name of ["cut-off", "revoked", "frozen", "woken-after-expiry", "woken-spends"]) {
+  test(`${name} ends as on real lnd, with the fence and the watchdog`, async () => {
+    const recorded = readRuns("fence.jsonl")
+      .filter((run) => run.incident === name && run.fence && run.watchdog)
+      .map(({ seen }) => ({
+        wroteLate: seen["late writes"] > 0,
+        isChannelOpen: seen["in the end, the channel is open"],
+      }));
+    assert.deepEqual(await play(name, { fence: true }), findAgreedFacts(recorded));
   });
 }
 
