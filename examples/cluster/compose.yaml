@@ -2,7 +2,7 @@
 services:
   lnd:
     container_name: lnd
-    # lnd's image has bash, but no client for etcd.
+    # lnd's image has bash, but no client for etcd. Use your own version of lnd.
     build:
       dockerfile_inline: |
         FROM lightninglabs/lnd:v0.21.0-beta

@@ -6,7 +6,7 @@ import type { Differences } from "./differences.ts";
  */
 export const mainDifferences: Differences = {
   "Split brain":
-    "In the lab, an old leader's [late write](reference/payments.md#split-brain) force closes the channel at once, and the nodes run on. Real lnd can also panic, fail to restart, or show no harm until its next restart, and its open transaction can block the failover. [Fence the database, or kill the old leader](split-brain.md#what-prevents-it).",
+    "In the lab, an old leader's [late write](reference/payments.md#split-brain) force closes the channel at once, and the nodes run on. Real lnd can also panic, fail to restart, or show no harm until its next restart, and its open transaction can block the failover. [Install the watchdog and the fence](split-brain.md#what-prevents-it).",
   "Watchdog and fence":
     "The simulated [watchdog](reference/watchdog.md#in-a-lab) asks only its node's etcd member, and the script asks any. After a freeze, lnd always runs for 0.5 s before the kill; on a real host that time varies, and the channel survived both recorded freezes with only the watchdog. A node that starts without etcd says `WAITING_TO_START` for 5 s before it exits, where the script starts no lnd. The simulated fence waits 3 s for the old leader only if the lab has a watchdog too, and the real one always does.",
   "Shutdown without etcd":

@@ -33,6 +33,7 @@ describe("a takeover", { ...needs(parts.postgres), timeout: 240_000, concurrency
   test("does not, once the fence has been removed as its file says", async (t) => {
     const { toDsn, admin } = await startFencedPostgres(t);
     await admin.query(/^-- +(DROP SCHEMA .*)/m.exec(fenceSql)?.[1] ?? assert.fail());
+    assert.equal((await admin.query("TABLE pg_event_trigger")).rowCount, 0);
     assert.deepEqual(await attemptLateWrite({ postgres: toDsn("lnd_1") }), ["closed", 0]);
   });
 

@@ -90,7 +90,7 @@ async function setUp(t: TestContext, isSecure = false) {
   const campaign = async (id: string, options?: NodeOptions) => {
     const node = await start(id, options);
     const key = (await node.line(/^watchdog: following /)).split(" ").at(-1) ?? "";
-    const [lnd = 0, guard = 0] = listDescendants(node.pid);
+    const [lnd = assert.fail(), guard = assert.fail()] = listDescendants(node.pid);
     return { node, key, lease: basename(key), lnd, guard };
   };
   const etcdctl = new Etcdctl({ endpoint: url, signal: t.signal });

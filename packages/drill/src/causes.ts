@@ -112,7 +112,7 @@ export const causes = {
     likelyCause:
       "Its data is in etcd, which cannot be fenced. A watchdog does not close this gap, because it is frozen with its host and acts only after lnd has woken too.",
     repair:
-      "Restart the leader and check its channels, because the woken node may have overwritten one. Kill a frozen node instead of waking it, or move the data to Postgres and install the fence of docs/reference/fence.md.",
+      "Restart the leader and check its channels, because the woken node may have overwritten one. Kill a frozen node instead of waking it, or move the data to Postgres and add the fence to the watchdog, as docs/guides/one-node-to-cluster.md describes.",
   },
   inactiveChannel: {
     likelyCause:

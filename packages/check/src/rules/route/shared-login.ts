@@ -11,7 +11,7 @@ export const sharedLogin: CheckRule = {
   reason:
     "lnd does not check that it still leads when it writes, so an old leader can corrupt a channel. Postgres can refuse such a write, but only if each node has a login of its own. The files do not show whether the fence is installed; `leaderlab drill` tests that.",
   advice:
-    "Give each node its own login, and install examples/cluster/fence.sql as docs/reference/fence.md describes. Until then, kill a frozen or partitioned leader before it can reach Postgres again.",
+    "Give each node its own login, and install the fence and the watchdog as docs/guides/one-node-to-cluster.md describes. Until then, kill a frozen or partitioned leader before it can reach Postgres again.",
   example: {
     wrong: "db.postgres.dsn=postgres://lnd@postgres:5432/lnd",
     right: "db.postgres.dsn=postgres://lnd_1@postgres:5432/lnd",
