@@ -64,7 +64,8 @@ async function followAdvice(message: string, lab: Lab, props: Props): Promise<vo
     if (remedy === "resume it") return lab.node(name).resume();
     if (remedy === "heal it") return lab.heal();
     if (remedy === "override its holdIn") return lab.node(name).override({ holdIn: null });
-    if (remedy === "wait for it") return lab.waitForLeader();
+    // If the wait runs into an obstacle, the next round's message has to name it.
+    if (remedy === "wait for it") return lab.waitForLeader().catch(() => {});
     assert.equal(remedy, "pay with the option wait", message);
     props.wait = true;
   };
@@ -99,7 +100,8 @@ async function play(options: LabOptions, steps: readonly string[], call: string)
     lab.slowDown();
     if (error === undefined) return;
     // A payment that timed out was still in flight, as its message said.
-    if (error instanceof PaymentError && /already_paid|in_flight/.test(error.reason)) {
+    const isRepeat = /already_paid|in_flight|payment is in transition/;
+    if (error instanceof PaymentError && isRepeat.test(error.reason + error.message)) {
       return assert.match(messages.join(), /may still be in flight|look up the invoice/);
     }
     const { message } = error;

@@ -85,7 +85,8 @@ async function play(
   lateCalls: readonly Call[],
 ): Promise<void> {
   await using lab = await startHurriedLab(options);
-  assert.ok(await addInvoice(lab, 1));
+  // Without an election, the proxy resets its connections whenever another node becomes active.
+  assert.ok(await addInvoice(options.election === false ? lab.node("lnd") : lab, 1));
   const folder = dirname(lab.status().envPath);
   const model = { pending: [], listChanges: trackChanges(lab) };
   await fc.asyncModelRun(() => ({ model, real: lab }), commands);

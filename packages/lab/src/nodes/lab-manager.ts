@@ -15,6 +15,7 @@ import type {
   RemovedPeer,
 } from "./lab-status.ts";
 import { applyChanges, checkPeerName } from "./node-settings.ts";
+import { findEtcdObstacle } from "./obstacles.ts";
 import { restartNode } from "./restart-node.ts";
 
 const maxPeers = 50;
@@ -103,7 +104,13 @@ export class LabManager {
   }
 
   setNode(givenName: string, changes: NodeChanges): Promise<NodeDetails> {
-    return this.#change(`change ${givenName}`, async () => {
+    const { cluster, deps } = this.#nodes;
+    // A watchdog starts no lnd without etcd, so a restart would leave the node down.
+    const findObstacle = () => {
+      const node = cluster.nodes.find(({ name }) => name === givenName);
+      return node && deps.options.hasWatchdog ? findEtcdObstacle(cluster, node) : undefined;
+    };
+    const change = async () => {
       const { layout, logs } = this.#nodes.deps;
       const { name } = this.#describeNode(givenName);
       const before = layout.getSettings(name);
@@ -118,7 +125,9 @@ export class LabManager {
       await layout.saveSettings(after);
       logs.clearHints(name);
       return this.#describeNode(name);
-    });
+    };
+    const precondition = { isMet: () => findObstacle() === undefined, findObstacle };
+    return this.#change(`change ${givenName}`, change, precondition);
   }
 
   closeChannel(point: string, options: CloseOptions): Promise<ClosedChannel> {

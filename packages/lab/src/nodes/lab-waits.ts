@@ -188,7 +188,9 @@ export class LabWaits {
   }
 
   #isReachable(node: NodeView | undefined): boolean {
-    const { proxy } = this.#cluster;
-    return takesCalls(node) && (proxy === undefined || proxy.leader === node?.name);
+    const { proxy, nodes } = this.#cluster;
+    // Without an election, the proxy may choose any node that serves.
+    const candidates = node?.isElected ? [node] : nodes.filter(takesCalls);
+    return takesCalls(node) && (!proxy || candidates.some(({ name }) => name === proxy.leader));
   }
 }

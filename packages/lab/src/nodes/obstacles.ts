@@ -38,7 +38,12 @@ export function findDatabaseObstacle(
   cluster: ClusterView,
   node: NodeView | undefined,
 ): string | undefined {
-  return node && storesInEtcd(node) ? join(listEtcdObstacles(cluster, node)) : undefined;
+  return node && storesInEtcd(node) ? findEtcdObstacle(cluster, node) : undefined;
+}
+
+/** Returns why a node of the cluster cannot reach etcd, or undefined if it can. */
+export function findEtcdObstacle(cluster: ClusterView, node: NodeView): string | undefined {
+  return join(listEtcdObstacles(cluster, node));
 }
 
 /** Whether a node keeps its data in etcd. */
