@@ -78,6 +78,7 @@ test("docs/guides/scale-out.md: three real etcd members with TLS and users, and 
   assert.deepEqual(await memos(), ["kept"]);
   const later = await ask(second, macaroonPath, "/v1/invoices", { value: "42" });
   assert.notEqual(later["payment_request"], added["payment_request"]);
+  // The lab learns of the expiry from another member, which can take longer than the failover.
+  await up.line(/"kind":"leaseExpired","node":"lnd-1"/);
   assert.deepEqual(await up.kill("SIGINT"), { code: 0, signal: null });
-  assert.match(up.output, /"kind":"leaseExpired","node":"lnd-1"/, "the lab watches another member");
 });
