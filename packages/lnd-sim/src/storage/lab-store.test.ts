@@ -88,6 +88,23 @@ test("after a failed write nothing is written or acknowledged, even if the disk 
   assert.equal(height(await openCopy()), 101);
 });
 
+for (const [name, enqueue] of Object.entries({
+  save: async (store: LabStore) => store.save(),
+  transaction: (store: LabStore) => put(store, "bob", "b"),
+})) {
+  test(`a ${name} that is queued behind a failing write fails too`, async (context) => {
+    const { path, open, openCopy } = createFolder(context);
+    let writes = 0;
+    const store = await open(path, () => assert.ok(++writes > 1, "the disk is full"));
+    store.lightning.ledger.mine(1);
+    await Promise.all([
+      assert.rejects(put(store, "alice", "a"), /the disk is full/),
+      assert.rejects(enqueue(store), /the disk is full/),
+    ]);
+    assert.equal(await get(await openCopy(), "bob"), undefined);
+  });
+}
+
 test("a power failure can lose only what was not synced, and damage before that is refused", async (context) => {
   const { path, clock, open, openCopy } = createFolder(context);
   const store = await open();

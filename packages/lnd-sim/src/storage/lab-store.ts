@@ -53,8 +53,8 @@ export class LabStore {
   readonly #records: Map<string, string>;
   /** The changes to the ledger and the records that no transaction has picked up yet, by key. */
   readonly #unsaved = new Map<string, string | undefined>();
-  /** The number of transactions that have picked up changes and are still being written. */
-  #pendingWrites = 0;
+  /** Set while a transaction is being written. It resolves once its failure, if any, is recorded. */
+  #pendingWrite: Deferred<void> | undefined;
   readonly #restored = new Deferred<void>();
   readonly #failed = new Deferred<Error>();
   #failure: Error | undefined;
@@ -175,7 +175,7 @@ export class LabStore {
   /** Writes the unsaved changes. Returns undefined at once if there is nothing to wait for. */
   save(): Promise<void> | undefined {
     this.#collectChanges();
-    const isSaved = this.#unsaved.size === 0 && this.#pendingWrites === 0;
+    const isSaved = this.#unsaved.size === 0 && this.#pendingWrite === undefined;
     return isSaved && this.#failure === undefined ? undefined : this.#update(async () => {});
   }
 
@@ -194,10 +194,12 @@ export class LabStore {
     let isWriting = false;
     try {
       return await this.#file.update(async (tx) => {
+        // The file may start this transaction before it reports that the previous one has failed.
+        await this.#pendingWrite?.promise;
         if (this.#failure !== undefined) throw this.#failure;
         const result = await work(tx);
         isWriting = true;
-        this.#pendingWrites += 1;
+        this.#pendingWrite = new Deferred();
         this.#beforeWrite();
         this.#collectChanges();
         for (const [key, text] of this.#unsaved) {
@@ -214,7 +216,10 @@ export class LabStore {
       }
       throw error;
     } finally {
-      if (isWriting) this.#pendingWrites -= 1;
+      if (isWriting) {
+        this.#pendingWrite?.resolve();
+        this.#pendingWrite = undefined;
+      }
     }
   }
 }
