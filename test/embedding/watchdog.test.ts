@@ -79,3 +79,16 @@ test("options with which a watchdog cannot work are refused", async () => {
     await assert.rejects(startLab({ watchdog: true, ...options }), { message });
   }
 });
+
+for (const name of ["lnd", "lnd-1"]) {
+  test(`setNode("${name}") waits for etcd, without which a watchdog starts no lnd`, async () => {
+    await using lab = await startLab({ nodes: 2, watchdog: true, ttl: 90, clock: "virtual" });
+    await lab.fault({ kind: "etcdDown" }, { forMs: 20_000 });
+    await assert.rejects(lab.setNode(name, { lndFlags: ["--nonsense"] }), /rejects its flags/);
+    assert.equal(lab.faults.length, 1, "bad input is refused without a wait");
+    await lab.setNode(name, { alias: "renamed" });
+    assert.equal(lab.status().nodes[0]?.alias, "renamed");
+    const kinds = lab.timeline.events.map(({ kind }) => kind);
+    assert.ok(kinds.lastIndexOf("etcdStarted") < kinds.indexOf("stopping"));
+  });
+}

@@ -15,7 +15,7 @@ import type {
   RemovedPeer,
 } from "./lab-status.ts";
 import { applyChanges, checkPeerName } from "./node-settings.ts";
-import { findEtcdObstacle } from "./obstacles.ts";
+import { findEtcdObstacle, join, reachesEtcd } from "./obstacles.ts";
 import { restartNode } from "./restart-node.ts";
 
 const maxPeers = 50;
@@ -105,16 +105,26 @@ export class LabManager {
 
   setNode(givenName: string, changes: NodeChanges): Promise<NodeDetails> {
     const { cluster, deps } = this.#nodes;
+    const plan = () => {
+      const { name } = this.#describeNode(givenName);
+      const before = deps.layout.getSettings(name);
+      return { name, before, after: this.#applyChanges(before, changes) };
+    };
+    let planned: ReturnType<typeof plan> | undefined;
     // A watchdog starts no lnd without etcd, so a restart would leave the node down.
-    const findObstacle = () => {
-      const node = cluster.nodes.find(({ name }) => name === givenName);
-      return node && deps.options.hasWatchdog ? findEtcdObstacle(cluster, node) : undefined;
+    const listGuarded = () =>
+      cluster.nodes.filter(({ name }) => deps.options.hasWatchdog && name === planned?.name);
+    const precondition = {
+      isMet: () => {
+        // Bad settings throw before the wait, and `lnd` keeps meaning the same node throughout it.
+        planned ??= plan();
+        return listGuarded().every((node) => reachesEtcd(cluster, node));
+      },
+      findObstacle: () => join(listGuarded().map((node) => findEtcdObstacle(cluster, node))),
     };
     const change = async () => {
-      const { layout, logs } = this.#nodes.deps;
-      const { name } = this.#describeNode(givenName);
-      const before = layout.getSettings(name);
-      const after = this.#applyChanges(before, changes);
+      const { layout, logs } = deps;
+      const { name, before, after } = planned ?? plan();
       try {
         await this.#restart(after);
       } catch (error) {
@@ -126,7 +136,6 @@ export class LabManager {
       logs.clearHints(name);
       return this.#describeNode(name);
     };
-    const precondition = { isMet: () => findObstacle() === undefined, findObstacle };
     return this.#change(`change ${givenName}`, change, precondition);
   }
 

@@ -69,6 +69,13 @@ test("a leader counts only once the proxy routes to it, and not while it shuts d
   assert.match(String(error), /after 33 s, lnd-1 is SERVER_ACTIVE/);
 });
 
+test("without an election, the proxy may route to any node that serves", async () => {
+  const { cluster, waits } = setUp();
+  for (const node of cluster.nodes) Object.assign(node, nodeStates.leader, { isElected: false });
+  cluster.proxy = { leader: "lnd-2" };
+  assert.deepEqual(await cluster.measure(waits.forLeader()), { value: undefined, ms: 0 });
+});
+
 test("a paused clock keeps pace while events happen and near the end, and otherwise jumps", async () => {
   const { cluster, realClock, waits } = setUp(0, 0);
   for (let ms = 20; ms <= 1000; ms += 20) {

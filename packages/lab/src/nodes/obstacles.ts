@@ -7,7 +7,7 @@
 import { findLeader, isServing, selectsLink } from "@leaderlab/lnd-cluster";
 import type { ClusterView, NodeView, ServerView } from "./cluster-view.ts";
 
-/** What a wait needs of a node that serves: that the proxy reaches it, or that it reaches its data. */
+/** The connection that a wait requires: from the proxy to the node, or from the node to its database. */
 type Need = "proxy" | "database";
 
 /** Returns why no node of the cluster can lead and meet the need, or undefined if one still may. */
@@ -41,7 +41,13 @@ export function findDatabaseObstacle(
   return node && storesInEtcd(node) ? findEtcdObstacle(cluster, node) : undefined;
 }
 
-/** Returns why a node of the cluster cannot reach etcd, or undefined if it can. */
+/** Whether a node of the cluster can reach etcd now. Faults with a duration count too. */
+export function reachesEtcd(cluster: ClusterView, node: NodeView): boolean {
+  const faults = cluster.faults.map(({ id, spec }) => ({ id, spec, remainingMs: undefined }));
+  return listEtcdObstacles(cluster, node, faults).length === 0;
+}
+
+/** Returns what keeps a node of the cluster from etcd, unless that ends by itself. */
 export function findEtcdObstacle(cluster: ClusterView, node: NodeView): string | undefined {
   return join(listEtcdObstacles(cluster, node));
 }
@@ -76,16 +82,20 @@ function listObstacles(cluster: ClusterView, node: NodeView, need: Need): readon
   ].filter((obstacle) => typeof obstacle === "string");
   // A shutdown ends by itself, even without etcd.
   if (isPeer || status === "stopping") return own;
-  if (need === "proxy" && isServing(node)) return listPartitions(cluster, "proxy", name);
+  if (need === "proxy" && isServing(node)) return listPartitions(cluster.faults, "proxy", name);
   const isPastElection = isUp && (node.isElected || state === "SERVER_ACTIVE");
   return isPastElection && !storesInEtcd(node)
     ? own
     : [...own, ...listEtcdObstacles(cluster, node)];
 }
 
-function listEtcdObstacles(cluster: ClusterView, node: NodeView): readonly string[] {
-  const partitions = listPartitions(cluster, node.name, "etcd");
-  const mayRecover = cluster.faults.some(
+function listEtcdObstacles(
+  cluster: ClusterView,
+  node: NodeView,
+  faults = cluster.faults,
+): readonly string[] {
+  const partitions = listPartitions(faults, node.name, "etcd");
+  const mayRecover = faults.some(
     ({ spec, remainingMs }) =>
       (spec.kind === "etcdDown" || (spec.kind === "pause" && spec.node.startsWith("etcd"))) &&
       remainingMs !== undefined,
@@ -107,7 +117,11 @@ function listServerObstacles({ name, isRunning, isPaused }: ServerView): readonl
 }
 
 /** This is narrower than `isPartition`, because programs rely on a call outwaiting a `reset`. */
-function listPartitions({ faults }: ClusterView, from: string, to: string): readonly string[] {
+function listPartitions(
+  faults: ClusterView["faults"],
+  from: string,
+  to: string,
+): readonly string[] {
   const isCut = faults.some(
     ({ spec, remainingMs }) =>
       spec.kind === "blackhole" &&

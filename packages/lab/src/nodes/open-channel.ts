@@ -46,6 +46,7 @@ export function openChannel(
           keepsPace: true,
           findObstacle: precondition.findObstacle,
         });
+        await cluster.lightning.save?.();
         const { txid, index } = channel.terms.point;
         return { channelPoint: `${txid}:${index}`, id: channel.id };
       } catch (error) {

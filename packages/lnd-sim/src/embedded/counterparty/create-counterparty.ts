@@ -139,7 +139,9 @@ async function runOperation<T>(
     work(done.signal).then(resolve, reject);
   });
   try {
-    return await (deps.finish?.(result, name) ?? result);
+    const value = await (deps.finish?.(result, name) ?? result);
+    await deps.lightning.save?.();
+    return value;
   } catch (error) {
     if (deps.signal.aborted && !(error instanceof CounterpartyError)) throw createStoppedError();
     throw isLabRefusal(error)
