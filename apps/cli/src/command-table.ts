@@ -193,6 +193,8 @@ export const commands = {
   fault: labCommand("fault", "faults"),
   faults: labCommand("faults", "faults"),
   heal: labCommand("heal", "faults"),
+  points: labCommand("points", "faults"),
+  "fail-at": labCommand("fail-at", "faults"),
   "withhold-replies": labCommand("withhold-replies", "faults"),
   invariants: { ...labCommand("invariants", "observe"), hasVerdict: true },
   time: labCommand("time", "observe"),

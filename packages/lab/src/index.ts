@@ -14,7 +14,9 @@ export type { ClosedChannel, LabStatus, NodeDetails, RemovedPeer } from "./nodes
 export { LogFile } from "./nodes/log-file.ts";
 export type { LabOptions } from "./options/lab-options.ts";
 export { isSetByLab } from "./options/lnd-flags.ts";
+export type { PointsStatus } from "./points/points-status.ts";
 export type { Connection, Lab, LabNode, LabProcess } from "./running/lab.ts";
 export type { LaunchedLab } from "./running/launched-lab.ts";
 export { electionPrefix } from "./start/start-nodes.ts";
 export { startLab } from "./start-lab.ts";
+export type { SweepOptions, SweepReport } from "./sweep/sweep-options.ts";

@@ -12,6 +12,7 @@ export {
   type LightningNetwork,
 } from "./htlc/lightning-network.ts";
 export type { InvoiceSummary, PaymentSummary } from "./htlc/node-activity.ts";
+export { NodeActivity } from "./htlc/node-activity.ts";
 export type { InjectedFailure } from "./htlc/payment-failures.ts";
 export type { FailureReason } from "./htlc/payment-record.ts";
 export { expireCallKey } from "./invoices/invoice-registry.ts";

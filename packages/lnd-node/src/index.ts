@@ -119,6 +119,7 @@ export { defaultRootKeyId } from "./macaroon/bake.ts";
 export { isDefaultMacaroon } from "./macaroon/recognize-macaroon.ts";
 export { readDefaultRootKey } from "./macaroon/root-keys.ts";
 export { MiddlewareChain } from "./middleware/middleware-chain.ts";
+export type { CallHook, CreateCallHook } from "./overrides/call-hooks.ts";
 export { checkOverrides, type OverrideChanges } from "./overrides/check-overrides.ts";
 export {
   isAppCall,

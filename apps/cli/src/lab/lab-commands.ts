@@ -18,6 +18,7 @@ import {
   failNextPaymentCommand,
   payCommand,
 } from "./payment-commands.ts";
+import { failAtCommand, pointsCommand } from "./point-commands.ts";
 import { downCommand, statusCommand } from "./status-commands.ts";
 import { timeCommand } from "./time-command.ts";
 import { withholdRepliesCommand } from "./withhold-replies-command.ts";
@@ -43,6 +44,8 @@ export const labCommands = {
   fault: async () => (await import("./inject-command.ts")).faultCommand,
   faults: faultsCommand,
   heal: healCommand,
+  points: pointsCommand,
+  "fail-at": failAtCommand,
   "withhold-replies": withholdRepliesCommand,
   invariants: invariantsCommand,
   time: timeCommand,

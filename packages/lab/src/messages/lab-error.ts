@@ -6,6 +6,8 @@ const codes = [
   "LAB_CONFLICT",
   "LAB_UNAVAILABLE",
   "LAB_STOPPED",
+  "LAB_SWEEP_FAILED",
+  "LAB_SWEEP_INCONCLUSIVE",
 ] as const;
 
 export type LabErrorCode = (typeof codes)[number];
@@ -28,6 +30,8 @@ export class LabError extends Error {
    * - `LAB_CONFLICT`: the state of the lab, its folder or its ports does not allow the call.
    * - `LAB_UNAVAILABLE`: a node that the call needs is offline, or did not answer in time.
    * - `LAB_STOPPED`: the lab was stopped.
+   * - `LAB_SWEEP_FAILED`: your app did not survive one of a sweep's failovers.
+   * - `LAB_SWEEP_INCONCLUSIVE`: a sweep could prove nothing, as when your app never connected.
    */
   readonly code: LabErrorCode;
   readonly #message: LabMessage;

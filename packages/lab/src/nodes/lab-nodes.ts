@@ -51,17 +51,20 @@ export interface LabNodesDeps {
   readonly stored: StoredLab | undefined;
   /** Whether the lab is not ready yet. */
   readonly isSettingUp: () => boolean;
+  /** Whether a node that starts now skips its usual delays. */
+  readonly startsQuickly: () => boolean;
 }
 
 /** Returns the folder, ports and log of the node or peer at `index`. */
 export function getHostOptions(deps: LabNodesDeps, name: string, index: number) {
-  const { options, layout, logs, paths, isSettingUp } = deps;
+  const { options, layout, logs, paths, isSettingUp, startsQuickly } = deps;
   const ports = options.isTransient ? { rpcPort: 0, restPort: 0 } : layout.getPorts(index);
   return {
     folder: join(paths.nodes, name),
     listen: { host: options.listen, ...ports },
     monitor: logs.createMonitor(name),
     isSettingUp,
+    startsQuickly,
   };
 }
 

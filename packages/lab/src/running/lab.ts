@@ -3,6 +3,8 @@ import type { ActiveFault, Cluster, ClusterNode } from "@leaderlab/lnd-cluster";
 import type { ChannelOrder, Counterparty } from "@leaderlab/lnd-sim";
 import type { ClosedChannel, CloseOptions, LabStatus, RemovedPeer } from "../nodes/lab-status.ts";
 import type { OpenChannelOptions } from "../nodes/open-channel.ts";
+import type { PointsStatus } from "../points/points-status.ts";
+import type { FailAtOptions, SweepOptions, SweepReport } from "../sweep/sweep-options.ts";
 
 /** What a client needs to connect to a node. */
 export interface Connection {
@@ -127,6 +129,29 @@ export interface Lab
   fault(...args: Parameters<Cluster["fault"]>): Promise<ActiveFault>;
   /** Undoes all faults, newest first. */
   heal(): Promise<void>;
+
+  /**
+   * Runs your app's happy path, and then again with a failover at each of its points, by `kill` and
+   * by `stop`. It rejects with `LAB_SWEEP_FAILED` at the first one that your app does not survive, and
+   * with `LAB_SWEEP_INCONCLUSIVE` if it can prove nothing.
+   *
+   * @example
+   * await lab.sweep({
+   *   run: async () => lab.counterparty.pay(await shop.checkout()),
+   *   check: async ({ gainedMsat }) => assert.equal(await shop.revenueMsat(), gainedMsat),
+   * });
+   */
+  sweep(options: SweepOptions): Promise<SweepReport>;
+  /** Returns the points that your app has passed: the moments at which the leader can fail. */
+  points(): PointsStatus;
+  /**
+   * Makes the leader fail once, when your app next reaches a point, and then come back as a standby.
+   * It resolves as soon as the point is armed. `null` arms none. Either way, `points` starts over.
+   *
+   * @example
+   * await lab.failAt("lost:SendPaymentV2:SUCCEEDED", { by: "stop" });
+   */
+  failAt(point: string | null, options?: FailAtOptions): Promise<void>;
 
   /** Pauses, resumes, steps or speeds up the lab's clock. Your app's timers are not affected. */
   readonly time: Cluster["time"];

@@ -21,8 +21,11 @@ import type { CloseOptions, LabStatus, NodeChanges } from "../nodes/lab-status.t
 import { type OpenChannelOptions, openChannel } from "../nodes/open-channel.ts";
 import { channelRule } from "../options/lab-options.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
+import type { LabPoints } from "../points/lab-points.ts";
 import { describeLab } from "../start/describe-lab.ts";
 import type { StartedLab } from "../start/start-nodes.ts";
+import { LabSweeps } from "../sweep/lab-sweeps.ts";
+import type { SweepOptions } from "../sweep/sweep-options.ts";
 import type { Lab, LabNode, LabProcess, NodeOptions } from "./lab.ts";
 import { createLabCounterparty } from "./lab-counterparty.ts";
 import { createLabNode, createLabProcess } from "./lab-node.ts";
@@ -52,10 +55,12 @@ export class RunningLab implements LaunchedLab {
   readonly logsFolder: string;
   readonly bitcoindUrl: string | undefined;
   readonly stopping: Promise<unknown>;
+  readonly sweeps: LabSweeps;
+  readonly #points: LabPoints;
   readonly #manager: LabManager;
   readonly #handles = new WeakMap<ClusterNode, LabNode>();
 
-  constructor({ cluster, nodes, manager }: StartedLab, deps: RunningLabDeps) {
+  constructor({ cluster, nodes, manager, points }: StartedLab, deps: RunningLabDeps) {
     this.settings = nodes.deps.options;
     this.cluster = cluster;
     this.nodes = nodes;
@@ -66,7 +71,10 @@ export class RunningLab implements LaunchedLab {
     this.logsFolder = nodes.deps.paths.logs;
     this.bitcoindUrl = deps.bitcoind?.url;
     this.stopping = deps.stopping;
-    this.counterparty = createLabCounterparty(nodes, deps.realClock, (name) => this.addPeer(name));
+    this.#points = points;
+    this.sweeps = new LabSweeps(nodes, points, deps.realClock);
+    const counterparty = createLabCounterparty(nodes, deps.realClock, (name) => this.addPeer(name));
+    this.counterparty = { ...counterparty, pay: points.wrapPay(counterparty.pay) };
   }
 
   /** The leader, or else the first node or peer. */
@@ -246,6 +254,18 @@ export class RunningLab implements LaunchedLab {
         }
       },
     });
+  }
+
+  points(): ReturnType<Lab["points"]> {
+    return this.#points.status;
+  }
+
+  failAt(...args: Parameters<Lab["failAt"]>): Promise<void> {
+    return this.sweeps.failAt(...args);
+  }
+
+  async sweep(options: SweepOptions): ReturnType<Lab["sweep"]> {
+    return this.sweeps.start(options);
   }
 
   invariants(): ReturnType<Lab["invariants"]> {

@@ -19,6 +19,7 @@ import { logActivity } from "../nodes/log-activity.ts";
 import { NodeLogs } from "../nodes/node-logs.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 import { openPlannedChannels } from "../options/network-plan.ts";
+import { LabPoints } from "../points/lab-points.ts";
 import { type FirstLeaderDeps, waitForFirstLeader, waitForProxy } from "./first-leader.ts";
 import { growNetwork } from "./grow-network.ts";
 
@@ -41,6 +42,7 @@ export interface StartedLab {
   readonly cluster: Cluster;
   readonly nodes: LabNodes;
   readonly manager: LabManager;
+  readonly points: LabPoints;
   stop(): Promise<void>;
 }
 
@@ -69,13 +71,15 @@ export async function startNodes(options: LabSettings, deps: StartNodesDeps): Pr
     paths,
     lightning,
     isSettingUp: () => !isReady,
+    startsQuickly: (): boolean => !isReady || points.isFailingOver,
   };
   const cluster = await startLabCluster(nodeDeps);
   const lifecycle = new LabLifecycle(cluster, deps.realClock, warn);
   const nodes = new LabNodes(lifecycle, nodeDeps);
   const manager = new LabManager(nodes);
+  const points = new LabPoints(nodes, deps.realClock);
   const stop = () => lifecycle.stop();
-  const started = { cluster, nodes, manager, stop };
+  const started = { cluster, nodes, manager, points, stop };
   try {
     logActivity(cluster, logs);
     const starts = layout.peers.map((name) => nodes.startPeer(layout.getSettings(name)));
@@ -85,6 +89,8 @@ export async function startNodes(options: LabSettings, deps: StartNodesDeps): Pr
     await nodes.watchLedger();
     await setUpNetwork(started, options, deps);
     await waitForProxy(lifecycle);
+    // A stored lab's earlier invoices and payments are not points.
+    await points.reset();
     isReady = true;
     if (options.speed !== 1) cluster.time.setSpeed(options.speed);
     return started;

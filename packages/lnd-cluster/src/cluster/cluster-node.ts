@@ -1,5 +1,6 @@
 import {
   type CallRecorder,
+  type CreateCallHook,
   checkOverrides,
   createCallRecorder,
   type LndConfig,
@@ -26,6 +27,8 @@ import { Transition } from "./transition.ts";
 /** One node of a cluster. It keeps its name and ports across restarts of its lnd process. */
 export class ClusterNode extends ConnectableNode {
   readonly name: string;
+  /** @internal Hooks into the app's new calls to this node, across its restarts. */
+  createCallHook: CreateCallHook | undefined;
   readonly #deps: ClusterNodeDeps;
   #flags: NodeFlagsOptions;
   protected config: LndConfig;
@@ -176,6 +179,7 @@ export class ClusterNode extends ConnectableNode {
           ...(this.#deps.history !== false && this.recorder.nodeOptions),
           lightning: this.#deps.lightning,
           isPartitioned: this.#deps.isPartitioned,
+          createCallHook: (call) => this.createCallHook?.(call),
         },
         fence: this.#deps.fence,
         onWatchdog: this.#deps.hasWatchdog ? (action) => this.#obeyWatchdog(action) : undefined,

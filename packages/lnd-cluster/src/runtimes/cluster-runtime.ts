@@ -116,6 +116,8 @@ export interface HostOptions {
   readonly hasOwnCertificate?: boolean;
   /** @internal See `HostEnvironment.isSettingUp`. */
   readonly isSettingUp?: () => boolean;
+  /** @internal See `HostEnvironment.startsQuickly`. */
+  readonly startsQuickly?: () => boolean;
 }
 
 /** The machine that one node runs on. */

@@ -75,12 +75,17 @@ export class DeliveryLog {
     );
   }
 
-  report(): DeliveryReport {
-    const missed = [...this.#unsent.values()].flatMap((item) =>
-      item.change !== undefined && this.#isOverdue(item)
+  /** Describes the changes that have not been sent, by default even those in their grace period. */
+  listUnsent(predicate: (item: TrackedItem) => boolean = () => true): MissedEvent[] {
+    return [...this.#unsent.values()].flatMap((item) =>
+      item.change !== undefined && predicate(item)
         ? [explainMiss(item, item.change, this.#clock)]
         : [],
     );
+  }
+
+  report(): DeliveryReport {
+    const missed = this.listUnsent((item) => this.#isOverdue(item));
     const unjudged = [...this.#unjudged.values()];
     const spontaneousCount = unjudged.filter((kind) => kind === "spontaneous").length;
     return {

@@ -1,11 +1,18 @@
 import type { StuckPayment } from "@leaderlab/ledger";
 import { createBroadcast, until } from "@leaderlab/lnd-node";
+import type { PaymentRecord } from "./payment-record.ts";
 
 /** Identifies a payment by its payer and its hash. */
 export type PaymentKey = Pick<StuckPayment, "from" | "hash">;
 
 /** The key of `Payments.stuck` in the ledger. */
 const formatKey = ({ from, hash }: PaymentKey) => `${from} ${hash}`;
+
+/** Describes a payment of the node `from` as `StuckPayments` takes it. */
+export function toStuckPayment(from: string, payment: PaymentRecord): Omit<StuckPayment, "state"> {
+  const { destination: to, hash, valueMsat, paymentRequest } = payment;
+  return { from, to, hash, amountMsat: BigInt(valueMsat), request: paymentRequest.toLowerCase() };
+}
 
 /**
  * Lets a test keep a payment in flight. Its HTLCs travel as usual, but the payee does not process
@@ -14,6 +21,8 @@ const formatKey = ({ from, hash }: PaymentKey) => `${from} ${hash}`;
 export class StuckPayments {
   /** Whether the next payment gets stuck. */
   isArmed = false;
+  /** @internal Decides whether a payment gets stuck when one of its HTLCs has been sent. */
+  shouldStick: ((payment: StuckPayment) => boolean) | undefined;
   readonly #payments: Map<string, StuckPayment>;
   readonly #changes = createBroadcast<void>();
 
@@ -43,6 +52,12 @@ export class StuckPayments {
     if (!this.isArmed) return;
     this.isArmed = false;
     this.#set({ ...payment, state: "waiting" });
+  }
+
+  /** @internal Called when an HTLC has been sent, and before its payee sees it. */
+  onSent(sent: Omit<StuckPayment, "state">): void {
+    const payment = { ...sent, state: "waiting" } as const;
+    if (this.get(payment) === undefined && this.shouldStick?.(payment)) this.#set(payment);
   }
 
   /** Called when a payment has succeeded or failed. */

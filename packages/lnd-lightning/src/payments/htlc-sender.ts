@@ -19,6 +19,7 @@ import {
   type PaymentRecord,
   type PaymentRoute,
 } from "../htlc/payment-record.ts";
+import { toStuckPayment } from "../htlc/stuck-payments.ts";
 import { unblind } from "../routing/blinded-route.ts";
 import { directChannel, getRoutingLedger } from "../routing/pathfinder.ts";
 import { failedAttempt } from "./failed-attempt.ts";
@@ -205,6 +206,7 @@ export class HtlcSender {
     route,
   }: Delivery): "stuck" | ReceivePayment | Promise<ReceivePayment | undefined> {
     const { identity: from, network } = this.#deps;
+    network.failures?.stuck.onSent(toStuckPayment(from, payment));
     const state = network.failures?.stuck.get({ from, hash: payment.hash })?.state;
     if (state === "waiting") return "stuck";
     if (state === "rejected")

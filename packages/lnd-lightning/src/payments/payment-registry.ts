@@ -8,6 +8,7 @@ import {
   type PaymentAttempt,
   type PaymentRecord,
 } from "../htlc/payment-record.ts";
+import { toStuckPayment } from "../htlc/stuck-payments.ts";
 import type { ListCursor } from "../invoices/invoice-store.ts";
 import type { HtlcSender } from "./htlc-sender.ts";
 import {
@@ -83,13 +84,7 @@ export class PaymentRegistry {
       : payment;
     const started = await this.#change(fullPayment, () => store.begin(fullPayment));
     const injected = this.#deps.network?.failures?.take();
-    this.#deps.network?.failures?.stuck.onStart({
-      from: this.#deps.identity ?? "",
-      to: started.destination,
-      hash: started.hash,
-      amountMsat: BigInt(started.valueMsat),
-      request: started.paymentRequest.toLowerCase(),
-    });
+    this.#deps.network?.failures?.stuck.onStart(toStuckPayment(this.#deps.identity ?? "", started));
     if (injected === undefined)
       this.#start(started, this.#watchInterruption(started, cancelSignal));
     else await this.#fail(started, injected);

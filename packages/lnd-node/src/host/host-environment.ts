@@ -43,11 +43,16 @@ export interface HostEnvironment {
    */
   readonly etcdLink?: SimulatedLink | undefined;
   /**
-   * Whether a lab is still being set up. No app sees that start, so it skips the delays that stand
-   * for lnd's work.
+   * Whether a lab is still being set up. No app sees that start, so it may take shortcuts.
    * @internal
    */
   readonly isSettingUp?: (() => boolean) | undefined;
+  /**
+   * Whether nobody times the node's start, so that it can skip the delays that stand for lnd's work,
+   * and reuse derived keys.
+   * @internal
+   */
+  readonly startsQuickly?: (() => boolean) | undefined;
   /**
    * Calls `onSent` when the node's next reply to `peer` has passed the lab's links and proxy, and
    * never if they drop it. Default: a reply is sent at once.

@@ -95,7 +95,7 @@ export class NodeDatabase {
     const sleep = async (delayMs: number) => {
       if (delayMs > 0) await clock.sleep(delayMs, this.isRemote ? this.#closing.signal : signal);
     };
-    const localMs = machine.isSettingUp?.() ? 0 : step.localMs;
+    const localMs = machine.startsQuickly?.() ? 0 : step.localMs;
     if (!this.isRemote) return sleep(localMs);
     if (kdfMs && !machine.abridgesStartup) return this.#transact(step);
     const link = (kdfMs && db.backend === "etcd" && machine.etcdLink) || nearbyLink;

@@ -10,8 +10,8 @@ import type { Log } from "../log/log.ts";
 import { LogLevels } from "../log/log-levels.ts";
 import { LogTail } from "../log/log-tail.ts";
 import { MiddlewareChain } from "../middleware/middleware-chain.ts";
+import { CallHooks, type CreateCallHook } from "../overrides/call-hooks.ts";
 import type { SimulationOverrides } from "../overrides/simulation-overrides.ts";
-import { withholdReplies } from "../overrides/withhold-replies.ts";
 import { checkRpcAllowed, needsMacaroon, type WalletState } from "../state/wallet-state.ts";
 import { createBuiltInEndpoints } from "./built-in-endpoints.ts";
 import { createLazyRouter } from "./lazy-router.ts";
@@ -28,6 +28,8 @@ export interface NodeOptions {
   readonly machine: HostEnvironment;
   /** Interceptors that observe or change RPC calls, outermost first. Default: none. */
   readonly interceptors?: readonly CreateInterceptor[];
+  /** @internal Decides which messages of the app's calls are lost. Default: none. */
+  readonly createCallHook?: CreateCallHook;
   /** Called for each life cycle event, in order. */
   readonly onEvent?: (event: NodeEvent) => void;
 }
@@ -131,9 +133,12 @@ function createNodeRouter(
     files: machine.files,
     deriveKey: machine.deriveKey,
   });
+  const hooks = new CallHooks(
+    (call) => lifecycle.overrides.createCallHook(call) ?? deps.createCallHook?.(call),
+  );
   const endpoints = server
     .createEndpoints(builtIn)
-    .map((endpoint) => withholdReplies(middleware.intercept(endpoint), lifecycle.overrides));
+    .map((endpoint) => hooks.wrap(middleware.intercept(endpoint)));
   const serverOptions = server.routerOptions?.();
   return createRouter({
     ...serverOptions,
@@ -151,7 +156,7 @@ function createNodeRouter(
         if (needsMacaroon(call.method.path)) await lifecycle.checkMacaroon(call);
       },
     ],
-    interceptors: [...(serverOptions?.interceptors ?? []), ...interceptors],
+    interceptors: [hooks.interceptor, ...(serverOptions?.interceptors ?? []), ...interceptors],
     onFault: (error, call) => log("ERR", "RPCS", `${call.method.path}: ${describe(error)}`),
   });
 }

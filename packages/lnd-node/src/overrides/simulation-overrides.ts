@@ -5,6 +5,7 @@ import { type OverrideSettings, overrideNames } from "../config/override-setting
 import { listMethodNames } from "../config/override-table.ts";
 import { startupTexts } from "../errors/index.ts";
 import type { WalletState } from "../state/wallet-state.ts";
+import type { CallHook } from "./call-hooks.ts";
 import { setupCallKey } from "./metadata-keys.ts";
 
 /** Holds a node's `--sim.*` settings, and applies them during startup and to RPC calls. */
@@ -59,6 +60,13 @@ export class SimulationOverrides {
     if (call.metadata(setupCallKey).includes("true")) return undefined;
     if (delayMs === null) return this.#until(() => false, call.signal);
     return this.#clock.sleep(delayMs, call.signal);
+  }
+
+  /** @internal Returns a hook that loses all of a call's replies, if `withholdReplies` names its method. */
+  createCallHook(call: Call): CallHook | undefined {
+    const method = this.#settings.withholdReplies;
+    const isWithheld = method && listMethodNames(call.method.path).includes(method);
+    return isWithheld ? { response: () => "lose", status: () => "lose" } : undefined;
   }
 
   #until(predicate: () => boolean, signal: AbortSignal): Promise<void> {

@@ -15,6 +15,7 @@ import { programRoutes } from "./program-routes.ts";
 import type { ApiContext, ApiDeps, Route } from "./route.ts";
 import { serviceRoutes } from "./service-routes.ts";
 import { storeRoutes } from "./store-routes.ts";
+import { sweepRoutes } from "./sweep-routes.ts";
 import { timeRoutes } from "./time-routes.ts";
 
 /** Every route, in the order of the reference page. */
@@ -26,6 +27,7 @@ export const routes: readonly Route[] = [
   ...chainRoutes,
   ...counterpartyRoutes,
   ...labRoutes,
+  ...sweepRoutes,
   ...programRoutes,
   ...timeRoutes,
 ];
@@ -47,6 +49,7 @@ export function createApi(deps: ApiDeps): Api {
     eventStreams: createEventStreams(cluster, clock),
     programs: new Map(),
     dumpLoads: { pending: 0, last: Promise.resolve() },
+    sweep: {},
     renderMetrics: collectMetrics(cluster),
   };
   const router = express.Router();

@@ -116,7 +116,8 @@ export const labRoutes = [
   }),
 ];
 
-function requireLab(lab: RunningLab | undefined): RunningLab {
+/** Throws if the server has only a cluster. */
+export function requireLab(lab: RunningLab | undefined): RunningLab {
   if (lab !== undefined) return lab;
   throw conflict("this route needs a lab that was started with `leaderlab up`");
 }

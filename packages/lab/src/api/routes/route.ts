@@ -5,6 +5,7 @@ import type { Request, Response } from "express";
 import type * as z from "zod";
 import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
 import type { RunningLab } from "../../running/running-lab.ts";
+import type { RemoteSweep } from "../../sweep/remote-sweep.ts";
 import type { Fields } from "../http/read-body.ts";
 import type { InputSpec } from "../http/read-input.ts";
 import type { JsonSchema } from "../schemas/json-schema.ts";
@@ -28,6 +29,8 @@ export interface ApiContext extends ApiDeps {
   readonly eventStreams: EventStreams;
   readonly programs: Map<string, ProgramLink>;
   readonly dumpLoads: { pending: number; last: Promise<unknown> };
+  /** The latest sweep that a client has started. */
+  readonly sweep: { current?: RemoteSweep };
   renderMetrics(): string;
 }
 

@@ -45,4 +45,18 @@ export const labSchemas = {
   NodeDetails: nodeDetails,
   RemovedPeer: object({ name: text, closedChannels: listOf(closedChannel) }),
   ClosedChannel: closedChannel,
+  Points: object({ passed: listOf(text), armed: orNull(text), failedAt: orNull(text) }),
+  SweepStep: object(
+    { action: oneOf("run", "check", "restart", "log", "wait", "end") },
+    {
+      id: number,
+      gainedMsat: number,
+      gainedInRunMsat: number,
+      message: text,
+      status: oneOf("pass", "fail", "inconclusive"),
+      played: listOf(text),
+      unreached: listOf(text),
+      late: listOf(text),
+    },
+  ),
 };

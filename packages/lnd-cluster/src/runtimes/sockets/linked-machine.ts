@@ -19,6 +19,7 @@ export interface LinkedMachineOptions extends HostLinksOptions {
   /** Opens the node's database instead of its own file. */
   readonly openDatabase?: (() => KeyValueStore) | undefined;
   readonly isSettingUp?: HostEnvironment["isSettingUp"];
+  readonly startsQuickly?: HostEnvironment["startsQuickly"];
 }
 
 const cachedKeys = new Map<string, Promise<Buffer>>();
@@ -43,14 +44,15 @@ export class LinkedMachine extends HostLinks {
   constructor(options: LinkedMachineOptions) {
     super(options);
     this.#options = options;
-    const { work, openDatabase, isSettingUp } = options;
+    const { work, openDatabase, isSettingUp, startsQuickly } = options;
     this.environment = {
       ...thisMachine,
       isSettingUp,
+      startsQuickly,
       trackReply: (peer, onSent) => this.trackReply(peer, onSent),
       ...(openDatabase && { openLocalStore: async () => openDatabase() }),
       deriveKey: (...secret) =>
-        work.track((isSettingUp?.() ? deriveCachedKey : thisMachine.deriveKey)(...secret)),
+        work.track((startsQuickly?.() ? deriveCachedKey : thisMachine.deriveKey)(...secret)),
       openPorts: (router, portOptions) => this.#openPorts(router, portOptions),
       connectEtcd: (config, endpoints, nodeClock) =>
         thisMachine.connectEtcd(

@@ -221,6 +221,7 @@ export class SocketsRuntime implements ClusterRuntime {
         certificate: options.hasOwnCertificate ? new LabCertificate() : this.#certificate,
         openDatabase: options.openDatabase ?? this.#options.openDatabase,
         isSettingUp: options.isSettingUp,
+        startsQuickly: options.startsQuickly,
         hasIdleEtcdLink: options.hasIdleEtcdLink,
       },
       paths,

@@ -1,0 +1,84 @@
+import * as z from "zod";
+import { notFound } from "../../messages/refusals.ts";
+import { failureKinds } from "../../points/point-names.ts";
+import { RemoteSweep } from "../../sweep/remote-sweep.ts";
+import { object } from "../schemas/json-schema.ts";
+import { ref } from "../schemas/schemas.ts";
+import { requireLab } from "./lab-routes.ts";
+import { type ApiContext, route } from "./route.ts";
+
+const milliseconds = z.number("a number of milliseconds").optional();
+const outageMs = milliseconds.describe("The least time for which no node serves. Default 100.");
+
+/** The routes that fail the leader at one of the app's points, or at each in turn. */
+export const sweepRoutes = [
+  route("GET /api/points", {
+    summary: "The points that your app has passed since the lab started, or since one was armed.",
+    reply: ref("Points"),
+    errors: [409],
+    handle: ({ lab }) => requireLab(lab).points(),
+  }),
+  route("POST /api/points/fail-at", {
+    summary: "Arms a point, so that the leader fails when your app next reaches it.",
+    body: z.object({
+      point: z.string().optional().describe("Such as lost:SendCoins. Without it, none is armed."),
+      by: z.enum(failureKinds).optional().describe("Default kill."),
+      outageMs,
+    }),
+    reply: ref("Points"),
+    errors: [409],
+    async handle({ lab }, { point, by, outageMs }) {
+      await requireLab(lab).failAt(point ?? null, { by, outage: outageMs });
+      return requireLab(lab).points();
+    },
+  }),
+  route("POST /api/sweep", {
+    summary: "Starts a sweep, whose steps the client then takes one by one.",
+    body: z.object({
+      patienceMs: milliseconds.describe("How long your app may take to catch up. Default 10000."),
+      outageMs,
+      only: z.string().optional().describe("kill, stop, a point, or both, as in kill unpaid."),
+      canRestart: z.boolean().optional().describe("Whether the client can restart the app."),
+    }),
+    reply: object({}),
+    status: 201,
+    errors: [409],
+    handle({ lab, sweep }, { patienceMs: patience, outageMs: outage, ...options }) {
+      const { sweeps, deps } = requireLab(lab);
+      sweep.current = new RemoteSweep(sweeps, deps.realClock, { patience, outage, ...options });
+      return {};
+    },
+  }),
+  route("POST /api/sweep/next", {
+    summary: "Takes the sweep's next step. After 10 s without one, the action is wait.",
+    reply: ref("SweepStep"),
+    errors: [404],
+    handle: (context) => requireSweep(context).next(),
+  }),
+  route("POST /api/sweep/result", {
+    summary: "Reports that a run, check or restart has ended.",
+    body: z.object({
+      id: z.int("a whole number"),
+      error: z.string().optional().describe("Why it failed, if it did."),
+    }),
+    reply: object({}),
+    errors: [404],
+    handle(context, { id, error }) {
+      requireSweep(context).complete(id, error);
+      return {};
+    },
+  }),
+  route("DELETE /api/sweep", {
+    summary: "Cancels the sweep, unless it has ended.",
+    reply: object({}),
+    async handle({ sweep }) {
+      await sweep.current?.cancel();
+      return {};
+    },
+  }),
+];
+
+function requireSweep({ sweep }: ApiContext): RemoteSweep {
+  if (sweep.current !== undefined) return sweep.current;
+  throw notFound("there is no sweep; start one with POST /api/sweep");
+}

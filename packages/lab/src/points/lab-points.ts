@@ -1,0 +1,190 @@
+import { type Clock, ignoreTimeout, withTimeout } from "@leaderlab/clock";
+import type { StuckPayment } from "@leaderlab/ledger";
+import { type ClusterNode, findLeader } from "@leaderlab/lnd-cluster";
+import {
+  type CallHook,
+  type Counterparty,
+  clusterName,
+  getRequiredPermissions,
+} from "@leaderlab/lnd-sim";
+import type { Call } from "@leaderlab/rpc";
+import type { LabNodes } from "../nodes/lab-nodes.ts";
+import { takesCalls } from "../nodes/takes-calls.ts";
+import { type ArmedFailure, Failover, flushResponses } from "./failover.ts";
+import { createPointHook } from "./point-hook.ts";
+import { PointRecording } from "./point-recording.ts";
+import type { PointsStatus } from "./points-status.ts";
+import { concernsPayments, isSubscription, type TracedCall } from "./traced-call.ts";
+
+/** How long a payment stays in flight after a failover, unless the app asks about it sooner. */
+const maxInFlightMs = 3000;
+/** How long the app's requests wait for the customer's payment, which may itself need the app. */
+const maxDelayMs = 5000;
+const onChainSend = /^(SendCoins|SendMany|SendOutputs|OpenChannelSync|BatchOpenChannel)$/;
+
+/** Follows an app from point to point, and fails the leader at the one that is armed. */
+export class LabPoints {
+  readonly openCalls = new Set<TracedCall>();
+  /** The failover of the current recording, once its point has been reached. */
+  failover: Failover | undefined;
+  /** Settles when that failover is over, and its payment has been let through. */
+  recovery: Promise<void> = Promise.resolve();
+  /** How many of the app's calls have sent coins on chain. */
+  onChainSendCount = 0;
+  readonly #nodes: LabNodes;
+  readonly #realClock: Clock;
+  readonly #payments = new Set<Promise<unknown>>();
+  #recording = new PointRecording();
+  #armed: ArmedFailure | undefined;
+  #delay: Promise<void> | undefined;
+
+  /** `realClock` is never paused. */
+  constructor(nodes: LabNodes, realClock: Clock) {
+    this.#nodes = nodes;
+    this.#realClock = realClock;
+    for (const node of nodes.cluster.nodes) node.createCallHook = (call) => this.#hook(node, call);
+    const stuck = nodes.deps.lightning.failures?.stuck;
+    if (stuck) stuck.shouldStick = (payment) => this.#passInFlight(payment);
+  }
+
+  get status(): PointsStatus {
+    return {
+      passed: [...this.#recording.points],
+      armed: this.#armed?.point ?? null,
+      failedAt: this.failover?.failure.point ?? null,
+    };
+  }
+
+  get isFailingOver(): boolean {
+    return this.failover !== undefined && this.failover.phase !== "over";
+  }
+
+  /** Starts a new recording once the last failover is over, and arms a failure if one is given. */
+  async reset(failure?: ArmedFailure): Promise<void> {
+    this.disarm();
+    await this.recovery.catch(() => {});
+    const activity = this.#nodes.deps.lightning.activity?.get(this.#identity);
+    this.#recording = new PointRecording(activity);
+    this.failover = undefined;
+    this.recovery = Promise.resolve();
+    this.#armed = failure;
+  }
+
+  disarm(): void {
+    this.#armed = undefined;
+  }
+
+  /** Makes the counterparty's `pay` pass the point `unpaid`, and outwait a failover at any point. */
+  wrapPay(pay: Counterparty["pay"]): Counterparty["pay"] {
+    return (invoice, options) => {
+      const send = () => {
+        const payment = pay(invoice, this.failover ? { wait: true, ...options } : options);
+        const forget = () => this.#payments.delete(payment);
+        this.#payments.add(payment);
+        payment.then(forget, forget);
+        return payment;
+      };
+      const failover = this.#isOwnInvoice(invoice) && this.#pass("unpaid", invoice);
+      if (!failover) return this.isFailingOver ? this.recovery.then(send) : send();
+      const recovered = flushResponses().then(() => {
+        this.#delay = this.recovery.catch(() => {});
+        return this.#run(failover);
+      });
+      const payment = recovered.then(send);
+      this.#track(this.#delayAppUntil(recovered, payment));
+      return payment;
+    };
+  }
+
+  get #identity(): string {
+    return this.#nodes.getPubkey(clusterName) ?? "";
+  }
+
+  /** `text` may be a URI, or in upper case. */
+  #isOwnInvoice(text: unknown): boolean {
+    const invoices =
+      this.#nodes.deps.lightning.activity?.get(this.#identity)?.invoices.list() ?? [];
+    const lowerCase = String(text).toLowerCase();
+    return invoices.some(({ request }) => request !== "" && lowerCase.includes(request));
+  }
+
+  /** Keeps the app from the successor until it has been paid, however fast it reconnects. */
+  async #delayAppUntil(recovered: Promise<void>, payment: Promise<unknown>): Promise<void> {
+    try {
+      await recovered;
+      const ended = payment.catch(() => {});
+      await withTimeout(this.#realClock, maxDelayMs, ended).catch(ignoreTimeout);
+    } finally {
+      this.#delay = undefined;
+    }
+  }
+
+  /** Returns whether a payment has to stay in flight, because the leader now fails. */
+  #passInFlight(payment: StuckPayment): boolean {
+    const failover = payment.from === this.#identity && this.#pass("in-flight", payment.hash);
+    if (!failover) return false;
+    const { deps, lifecycle } = this.#nodes;
+    const hasAsked = () =>
+      failover.later.some(
+        ({ method, lastState, end }) =>
+          concernsPayments(method) &&
+          (lastState !== undefined || /transition|in flight/.test(end?.message ?? "")),
+      );
+    const recovery = flushResponses()
+      .then(() => this.#run(failover))
+      .then(() => lifecycle.waits.poll(hasAsked, { timeoutMs: maxInFlightMs, keepsPace: true }))
+      .then(flushResponses)
+      .finally(() => deps.lightning.failures?.stuck.release(payment, "delivered"));
+    this.#track(recovery);
+    return true;
+  }
+
+  /** Records a point. If it is the armed one, returns a failover for the caller to run. */
+  #pass(name: string, subject?: string): Failover | undefined {
+    const leader = findLeader(this.#nodes.cluster);
+    if (leader === undefined || !takesCalls(leader) || this.isFailingOver) return undefined;
+    const point = this.#recording.add(name, subject);
+    if (this.#armed === undefined || point !== this.#armed.point) return undefined;
+    this.failover = new Failover(this.#armed, leader);
+    this.disarm();
+    return this.failover;
+  }
+
+  #run(failover: Failover): Promise<void> {
+    const open = { calls: this.openCalls, payments: this.#payments };
+    return failover.run(this.#nodes.lifecycle, this.#realClock, open);
+  }
+
+  #track(recovery: Promise<void>): void {
+    const { cluster, lifecycle } = this.#nodes;
+    this.recovery = recovery;
+    recovery.catch(({ message }: Error) => {
+      if (!cluster.peers.signal.aborted) lifecycle.warn(`the failover did not finish: ${message}`);
+    });
+  }
+
+  #hook(node: ClusterNode, call: Call): CallHook | undefined {
+    const { name: method, path } = call.method;
+    // Probes and proxies call the methods that need no macaroon.
+    if (getRequiredPermissions(path) === undefined) return undefined;
+    const traced = { method, isSubscription: isSubscription(method) };
+    this.openCalls.add(traced);
+    this.failover?.noteCall(traced);
+    return createPointHook(call, traced, {
+      pass: (name, subject) => {
+        const failover = node === findLeader(this.#nodes.cluster) && this.#pass(name, subject);
+        if (failover) this.#track(this.#run(failover));
+      },
+      isStale: (news) => this.#recording.isFull || this.#recording.isStale(news),
+      getFailure: () => {
+        const { leader, phase, failure } = this.failover ?? {};
+        return leader === node && phase === "failing" ? failure?.by : undefined;
+      },
+      getDelay: () => this.#delay,
+      onResponse: () => {
+        if (onChainSend.test(method)) this.onChainSendCount += 1;
+      },
+      onEnd: () => this.openCalls.delete(traced),
+    });
+  }
+}

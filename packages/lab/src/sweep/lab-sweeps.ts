@@ -1,0 +1,94 @@
+import { type Clock, LinkedAbortController } from "@leaderlab/clock";
+import { allowsDirectPayments } from "@leaderlab/lnd-sim";
+import { conflict, stopped } from "../messages/refusals.ts";
+import type { LabNodes } from "../nodes/lab-nodes.ts";
+import type { LabPoints } from "../points/lab-points.ts";
+import { NodeBooks } from "./node-books.ts";
+import { Sweep } from "./sweep.ts";
+import type { FailAtOptions, SweepOptions, SweepReport } from "./sweep-options.ts";
+import { readFailure, readSweepOptions, type SweepSettings } from "./sweep-settings.ts";
+
+/** Gives a lab's points to one user at a time: a sweep, or `failAt`. */
+export class LabSweeps {
+  readonly #nodes: LabNodes;
+  readonly #points: LabPoints;
+  readonly #realClock: Clock;
+  #isSweeping = false;
+
+  /** `realClock` is never paused. */
+  constructor(nodes: LabNodes, points: LabPoints, realClock: Clock) {
+    this.#nodes = nodes;
+    this.#points = points;
+    this.#realClock = realClock;
+  }
+
+  /** Implements `Lab.failAt`. */
+  async failAt(point: string | null, options?: FailAtOptions): Promise<void> {
+    const failure = readFailure(point, options);
+    this.#requireIdle("arm a point");
+    await this.#points.reset(failure);
+  }
+
+  /** Implements `Lab.sweep`, but throws at once if the sweep cannot start. `signal` cancels it. */
+  start(options: SweepOptions, signal?: AbortSignal): Promise<SweepReport> {
+    const settings = readSweepOptions(options);
+    const { cluster, deps } = this.#nodes;
+    this.#requireIdle("sweep");
+    if (cluster.nodes.length > 1 && cluster.proxy === undefined) {
+      throw conflict(
+        (spell) =>
+          `cannot sweep: nothing leads your app to the next leader. Start the lab with ${spell("proxy", true)}.`,
+      );
+    }
+    if (allowsDirectPayments(deps.lightning)) {
+      throw conflict(
+        "cannot sweep: payments move no funds in a lab without channels. Open one first.",
+      );
+    }
+    this.#isSweeping = true;
+    return this.#sweep(settings, signal);
+  }
+
+  async #sweep(settings: SweepSettings, canceled: AbortSignal | undefined): Promise<SweepReport> {
+    const { cluster, lifecycle } = this.#nodes;
+    const { waits } = lifecycle;
+    const [points, realClock] = [this.#points, this.#realClock];
+    const link = new LinkedAbortController(cluster.peers.signal, canceled);
+    try {
+      await points.reset();
+      await waits.forLeader();
+      const deps = {
+        points,
+        realClock,
+        waits,
+        books: new NodeBooks(this.#nodes),
+        signal: link.signal,
+      };
+      // An app runs in real time, so a virtual clock has to keep pace with it.
+      const pace = { keepsPace: true, timeoutMs: Number.POSITIVE_INFINITY };
+      return await waits.finish("sweep", new Sweep(settings, deps).run(), pace);
+    } catch (error) {
+      throw cluster.peers.signal.aborted ? stopped("cannot sweep: the lab was stopped") : error;
+    } finally {
+      link.unlink();
+      points.disarm();
+      this.#isSweeping = false;
+    }
+  }
+
+  #requireIdle(description: string): void {
+    const { nodes, peers } = this.#nodes.cluster;
+    if (peers.signal.aborted) throw stopped(`cannot ${description}: the lab was stopped`);
+    if (nodes.length === 0) {
+      throw conflict(
+        (spell) =>
+          `cannot ${description}: the lab has only peers. Start it with ${spell("nodes", 2)}.`,
+      );
+    }
+    if (this.#isSweeping) {
+      throw conflict(
+        `cannot ${description}: a sweep is running. Wait for it, or start another lab.`,
+      );
+    }
+  }
+}

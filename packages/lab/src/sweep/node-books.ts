@@ -1,0 +1,70 @@
+import { clusterName, type MissedEvent } from "@leaderlab/lnd-sim";
+import { isLive } from "../nodes/close-channels.ts";
+import type { LabNodes } from "../nodes/lab-nodes.ts";
+
+/** What is left to do at your node, apart from what was already open when the sweep began. */
+export interface OpenItems {
+  /** The changes that the app has not been sent. */
+  readonly missed: readonly MissedEvent[];
+  /** The hashes of the app's invoices that hold a payment. */
+  readonly held: readonly string[];
+  /** The hashes of all HTLCs in your node's channels. */
+  readonly inFlight: readonly string[];
+}
+
+/** Reads your node's funds and payments from memory, so that the app cannot notice it. */
+export class NodeBooks {
+  readonly #lightning: LabNodes["deps"]["lightning"];
+  readonly #identity: string;
+  readonly #ignored = new Set<string>();
+
+  constructor(nodes: LabNodes) {
+    this.#lightning = nodes.deps.lightning;
+    this.#identity = nodes.getPubkey(clusterName) ?? "";
+    const { missed, inFlight } = this.listOpenItems();
+    this.#ignored = new Set([...missed.map(({ paymentHash }) => paymentHash), ...inFlight]);
+  }
+
+  /** The node's side of its channels, plus its coins, whether they are confirmed or not. */
+  get worthMsat(): number {
+    const { confirmed = 0, unconfirmed = 0 } = this.#activity?.getBalance?.() ?? {};
+    return this.#channels.reduce(
+      (msat, channel) => msat + Number(channel.balanceOf(this.#identity)),
+      1000 * (confirmed + unconfirmed),
+    );
+  }
+
+  get activeChannelCount(): number {
+    return this.#channels.filter(({ isActive }) => isActive).length;
+  }
+
+  /** Returns a function that counts the payments that start from now on, and succeed. */
+  countPayments(): () => number {
+    const list = () => this.#activity?.payments.list() ?? [];
+    const lastIndex = list()[0]?.index ?? 0;
+    return () =>
+      list().filter(({ index, status }) => index > lastIndex && status === "SUCCEEDED").length;
+  }
+
+  listOpenItems(): OpenItems {
+    const isNew = (hash: string) => !this.#ignored.has(hash);
+    const unsent = this.#lightning.deliveries?.logs.get(this.#identity)?.listUnsent() ?? [];
+    const held = this.#activity?.invoices.list().filter(({ state }) => state === "ACCEPTED") ?? [];
+    const sending =
+      this.#activity?.payments.list().filter(({ status }) => status === "IN_FLIGHT") ?? [];
+    const htlcs = this.#channels.flatMap(({ htlcs }) => htlcs);
+    return {
+      missed: unsent.filter(({ paymentHash }) => isNew(paymentHash)),
+      held: held.map(({ hash }) => hash).filter(isNew),
+      inFlight: [...htlcs, ...sending].map(({ hash }) => hash).filter(isNew),
+    };
+  }
+
+  get #activity() {
+    return this.#lightning.activity?.get(this.#identity);
+  }
+
+  get #channels() {
+    return this.#lightning.ledger?.channelsOf(this.#identity).filter(isLive) ?? [];
+  }
+}

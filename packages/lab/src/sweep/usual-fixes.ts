@@ -1,0 +1,36 @@
+import type { Failover } from "../points/failover.ts";
+import { parsePoint } from "../points/point-names.ts";
+import { concernsPayments } from "../points/traced-call.ts";
+import type { Finding } from "./finding.ts";
+
+/** The failover guide has a row for each of these. */
+export const usualFixes = {
+  reconnect: "Connect again after any error, and never give up.",
+  resubscribe: "Subscribe again after any end of a stream. A graceful stop ends it with status OK.",
+  catchUp:
+    "Pass your last settle_index. lnd replays nothing for an index of 0, so also look up your open invoices after each reconnect.",
+  trackPayment:
+    "Call TrackPaymentV2 until the payment is final, and book its fee. Refund only after FAILED or NOT_FOUND.",
+  spendOnce:
+    "Look for the first attempt before you send again. Keep a keysend's preimage, and give a transaction a label.",
+  resolveHold:
+    "Open SubscribeSingleInvoice again after a reconnect, and repeat SettleInvoice or CancelInvoice until lnd answers.",
+  bookOnce:
+    "A broken call may have taken effect, and news may arrive twice. Ask lnd, and book each hash once.",
+} as const;
+
+/** Chooses the fix that fits what was observed. */
+export function chooseFix(failover: Failover, findings: readonly Finding[]): string {
+  const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);
+  const { kind, method = "" } = parsePoint(failover.failure.point);
+  if (has("spent")) return usualFixes.spendOnce;
+  if (has("disconnected")) return usualFixes.reconnect;
+  if (has("held") || /^(Settle|Cancel)Invoice$/.test(method)) return usualFixes.resolveHold;
+  if (has("invoice")) {
+    const hasResubscribed = failover.later.some(({ method }) => method === "SubscribeInvoices");
+    const hadStream = failover.interrupted.some(({ method }) => /^Subscribe.*Invoice/.test(method));
+    return hadStream && !hasResubscribed ? usualFixes.resubscribe : usualFixes.catchUp;
+  }
+  const isPayment = has("payment") || kind === "in-flight" || concernsPayments(method);
+  return isPayment ? usualFixes.trackPayment : usualFixes.bookOnce;
+}
