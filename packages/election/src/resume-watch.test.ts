@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { prefixEnd, toBytes } from "./bytes.ts";
+import { EtcdClientError, texts } from "./errors.ts";
 import { resumeWatch } from "./resume-watch.ts";
 import { createLab, type Lab } from "./testing/lab.ts";
 
@@ -54,6 +55,24 @@ test("a watch from now on misses nothing, even if it breaks before the first eve
   watch.client.setLink("up");
   await lab.clock.advance(500);
   assert.deepEqual(watch.changes, [3]);
+});
+
+test("a watch resumes after a member has rejected its new token, but not its user", async (t) => {
+  const lab = createLab();
+  const watch = follow(lab, 2);
+  const { mock } = t.mock.method(watch.client, "watch");
+  const rejectNextWatch = async (error: Error) => {
+    await lab.settle();
+    mock.mockImplementationOnce(() => assert.fail(error));
+    watch.client.setLink("refused");
+    put(lab, "k/a");
+    watch.client.setLink("up");
+    await lab.clock.advance(1000);
+  };
+  await rejectNextWatch(new EtcdClientError("UNAUTHENTICATED", texts.invalidAuthToken));
+  assert.deepEqual(watch.changes, [2]);
+  await rejectNextWatch(new EtcdClientError("PERMISSION_DENIED", "etcdserver: permission denied"));
+  await assert.rejects(watch.ended, { code: "PERMISSION_DENIED" });
 });
 
 test("a revision that was compacted during an outage is an error, not a gap", async () => {

@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import { EtcdClientError } from "./errors.ts";
+import { EtcdClientError, texts } from "./errors.ts";
 import type { EtcdClient, KeyRange, WatchResult } from "./etcd-client.ts";
 import { createBackoff } from "./until-available.ts";
 
@@ -56,5 +56,7 @@ export function revisionAfter(result: WatchResult, nextRevision: number): number
  */
 export function isTransient(error: unknown): boolean {
   if (!(error instanceof EtcdClientError)) return false;
+  // Each stream has a new token, which a member can reject if another member has only just issued it.
+  if (error.message === texts.invalidAuthToken) return true;
   return error.code === "UNAVAILABLE" || error.code === "INTERNAL";
 }
