@@ -25,6 +25,6 @@ while (true) {
   stream.on("data", checkOrder);
   if (process.argv.includes("--catch-up")) checkOrder();
   await new Promise((resolve) => stream.on("end", resolve).on("error", resolve));
-  console.log("The stream ended. Subscribing again in 7 s.");
-  await setTimeout(7000);
+  console.log("The stream ended. Subscribing again in 1 s.");
+  await setTimeout(1000);
 }

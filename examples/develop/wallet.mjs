@@ -5,13 +5,13 @@ import * as lightning from "lightning";
 export function startWallet({ grpcHost, cert, macaroon }) {
   const { lnd } = lightning.authenticatedLndGrpc({ socket: grpcHost, cert: btoa(cert), macaroon });
   const wallet = {
-    balance: 0,
+    balanceMsat: 0,
     /** Returns an invoice, and a promise that resolves when its payment has been credited. */
     async deposit(tokens) {
       const { id, request } = await lightning.createInvoice({ lnd, tokens });
       const isPaid = async () => (await lightning.getInvoice({ lnd, id })).is_confirmed;
       const credited = retry(isPaid).then(() => {
-        wallet.balance += tokens;
+        wallet.balanceMsat += tokens * 1000;
       });
       return { invoice: request, credited };
     },
@@ -22,7 +22,7 @@ export function startWallet({ grpcHost, cert, macaroon }) {
         await lightning.payViaPaymentRequest({ lnd, request }).catch(() => {});
         return (await lightning.getPayment({ lnd, id })).payment;
       });
-      wallet.balance -= payment.tokens;
+      wallet.balanceMsat -= Number(payment.mtokens); // This includes the fee.
     },
   };
   return wallet;
@@ -30,10 +30,10 @@ export function startWallet({ grpcHost, cert, macaroon }) {
 
 /** Repeats `attempt` until it has a result, for about a minute. */
 async function retry(attempt) {
-  for (let count = 0; count < 240; count++) {
+  for (let count = 0; count < 1200; count++) {
     const result = await attempt().catch(() => undefined);
     if (result) return result;
-    await setTimeout(250);
+    await setTimeout(50);
   }
   throw new Error("The outcome is still unknown. Ask lnd again before you refund anything.");
 }

@@ -1,8 +1,9 @@
 // Runs the guides' gRPC sample apps against a lab, and compares their output with the guides.
 import assert from "node:assert/strict";
-import { copyFileSync, readFileSync, symlinkSync } from "node:fs";
+import { copyFileSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { TestProcess } from "../harness/child-process.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
@@ -56,21 +57,44 @@ describe("the sample apps", { ...needs(parts.lndClients), timeout: 300_000 }, ()
     assertShown("development.md", await run("lookup-invoice", invoice));
   });
 
+  async function payDuringFailover(shop: TestProcess): Promise<void> {
+    const invoice = (await shop.line(/^Please pay/)).split(" ").at(-1) ?? "";
+    await run("fail-at", "unpaid");
+    await run("pay", invoice);
+    assert.match(await run("points"), /^unpaid .*failed here/m);
+  }
+
   test("orders.mjs --catch-up ships an order that was paid while it had no stream", async (t) => {
     await using shop = startApp(t.signal, "orders.mjs", "--catch-up");
-    const invoice = (await shop.line(/^Please pay/)).split(" ").at(-1) ?? "";
-    // The first lookup must be over, or it could ship the order without a reconnect.
-    while (!/LookupInvoice\w* +OK/.test(await run("calls"))) t.signal.throwIfAborted();
-    // Pausing the shop keeps it from reconnecting before the payment, however slow the machine is.
-    process.kill(shop.pid, "SIGSTOP");
-    await run("stop", "lnd-1");
-    await run("pay", invoice, "--wait");
-    process.kill(shop.pid, "SIGCONT");
+    await payDuringFailover(shop);
     assertShown("failover.md", await shop.line(/^Shipped/));
     assert.match(shop.output, /The stream ended.*\nShipped/);
-    assertShown(
-      "failover.md",
-      (await run("status", "--strict")).match(/ of your app.*\n.*/)?.[0] ?? "",
+    await run("status", "--strict");
+  });
+
+  test("orders.mjs misses that payment without --catch-up", async (t) => {
+    await using shop = startApp(t.signal, "orders.mjs");
+    await payDuringFailover(shop);
+    await using status = leaderlab(["status", "--strict", "--dir=.lab"], { cwd });
+    assertShown("failover.md", await status.line(/never told/));
+    assert.equal((await status.ended).code, 1);
+  });
+
+  test("the sweep fails as the guide shows if wallet.mjs trusts its payment call", async (t) => {
+    const read = (path: string) => readFileSync(join(root, path), "utf8");
+    const [edit = ""] = /^const payment = .*/m.exec(read("docs/guides/failover.md")) ?? [];
+    const wallet = read("examples/develop/wallet.mjs").replace(
+      /const payment = .*?\n {6}}\);/s,
+      edit,
     );
+    writeFileSync(join(cwd, "wallet.mjs"), wallet);
+    const entryPoint = JSON.stringify(pathToFileURL(join(root, "dist/index.js")));
+    const sweep = read("examples/develop/wallet.test.js").replace('"leaderlab"', entryPoint);
+    writeFileSync(join(cwd, "sweep.mjs"), sweep);
+    const command = [process.execPath, "--test-reporter=tap", "sweep.mjs"] as const;
+    await using app = new TestProcess(command, { cwd, signal: t.signal });
+    for (const line of [/did not survive/, /App saw/, /Usual fix/, /To replay/])
+      assertShown("failover.md", (await app.line(line)).trim());
+    assert.equal((await app.ended).code, 1);
   });
 });

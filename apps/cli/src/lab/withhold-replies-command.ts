@@ -5,7 +5,7 @@ import type { LabCommand } from "./lab-command.ts";
 /** Implements `leaderlab withhold-replies`. */
 export const withholdRepliesCommand: LabCommand = {
   form: "NODE METHOD",
-  about: `Makes a node carry out your app's new calls of one method without replying. Kill the node next, and lnd has paid but died before it replied.
+  about: `Makes a node carry out your app's new calls of one method without replying. To lose a reply in a failover, use \`fail-at\` instead.
 
 The name lnd means the leader. METHOD is a gRPC name, and covers its REST route too. The setting survives a restart of the node; the METHOD none turns it off.`,
   flags: {},

@@ -54,7 +54,9 @@ export class LabError extends Error {
    * Returns the message in the spelling of another front end.
    * @internal
    */
-  readonly describe = (spell: Spelling): string => formatMessage(this.#message, spell);
+  get describe(): (spell: Spelling) => string {
+    return (spell) => formatMessage(this.#message, spell);
+  }
 }
 
 /** Options that are invalid, contradict each other, or name a file that is invalid. */

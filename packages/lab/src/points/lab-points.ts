@@ -1,4 +1,4 @@
-import { type Clock, ignoreTimeout, withTimeout } from "@leaderlab/clock";
+import { type Clock, withTimeout } from "@leaderlab/clock";
 import type { StuckPayment } from "@leaderlab/ledger";
 import { type ClusterNode, findLeader } from "@leaderlab/lnd-cluster";
 import {
@@ -36,6 +36,9 @@ export class LabPoints {
   readonly #payments = new Set<Promise<unknown>>();
   #recording = new PointRecording();
   #armed: ArmedFailure | undefined;
+  /** Settles when the latest failover has a successor. */
+  #serving: Promise<void> = Promise.resolve();
+  /** What the app's requests to that successor wait for. */
   #delay: Promise<void> | undefined;
 
   /** `realClock` is never paused. */
@@ -85,13 +88,10 @@ export class LabPoints {
         return payment;
       };
       const failover = this.#isOwnInvoice(invoice) && this.#pass("unpaid", invoice);
-      if (!failover) return this.isFailingOver ? this.recovery.then(send) : send();
-      const recovered = flushResponses().then(() => {
-        this.#delay = this.recovery.catch(() => {});
-        return this.#run(failover);
-      });
-      const payment = recovered.then(send);
-      this.#track(this.#delayAppUntil(recovered, payment));
+      if (failover) this.#track(this.#runAfterFlush(failover));
+      if (!this.isFailingOver) return send();
+      const payment = this.#serving.then(send);
+      this.#delayAppUntil(payment);
       return payment;
     };
   }
@@ -109,14 +109,12 @@ export class LabPoints {
   }
 
   /** Keeps the app from the successor until it has been paid, however fast it reconnects. */
-  async #delayAppUntil(recovered: Promise<void>, payment: Promise<unknown>): Promise<void> {
-    try {
-      await recovered;
-      const ended = payment.catch(() => {});
-      await withTimeout(this.#realClock, maxDelayMs, ended).catch(ignoreTimeout);
-    } finally {
-      this.#delay = undefined;
-    }
+  #delayAppUntil(payment: Promise<unknown>): void {
+    const paid = this.#serving.then(() => withTimeout(this.#realClock, maxDelayMs, payment));
+    const delay = Promise.allSettled([this.#delay, paid]).then(() => {
+      if (this.#delay === delay) this.#delay = undefined;
+    });
+    this.#delay = delay;
   }
 
   /** Returns whether a payment has to stay in flight, because the leader now fails. */
@@ -130,8 +128,7 @@ export class LabPoints {
           concernsPayments(method) &&
           (lastState !== undefined || /transition|in flight/.test(end?.message ?? "")),
       );
-    const recovery = flushResponses()
-      .then(() => this.#run(failover))
+    const recovery = this.#runAfterFlush(failover)
       .then(() => lifecycle.waits.poll(hasAsked, { timeoutMs: maxInFlightMs, keepsPace: true }))
       .then(flushResponses)
       .finally(() => deps.lightning.failures?.stuck.release(payment, "delivered"));
@@ -152,7 +149,14 @@ export class LabPoints {
 
   #run(failover: Failover): Promise<void> {
     const open = { calls: this.openCalls, payments: this.#payments };
-    return failover.run(this.#nodes.lifecycle, this.#realClock, open);
+    this.#serving = failover.run(this.#nodes.lifecycle, this.#realClock, open);
+    return this.#serving;
+  }
+
+  /** Like `#run`, for a point that loses no message: what the node is about to send still arrives. */
+  #runAfterFlush(failover: Failover): Promise<void> {
+    this.#serving = flushResponses().then(() => this.#run(failover));
+    return this.#serving;
   }
 
   #track(recovery: Promise<void>): void {
@@ -180,7 +184,7 @@ export class LabPoints {
         const { leader, phase, failure } = this.failover ?? {};
         return leader === node && phase === "failing" ? failure?.by : undefined;
       },
-      getDelay: () => this.#delay,
+      getDelay: () => (this.failover?.phase === "pending" ? undefined : this.#delay),
       onResponse: () => {
         if (onChainSend.test(method)) this.onChainSendCount += 1;
       },

@@ -31,7 +31,7 @@ export function createPointHook(call: Call, traced: TracedCall, deps: PointHookD
       }
       if (writes) deps.pass(`before:${name}`);
       if (deps.getFailure()) return "lose";
-      return deps.getDelay()?.then(() => "pass" as const) ?? "pass";
+      return deps.getDelay()?.then(() => (call.signal.aborted ? "lose" : "pass")) ?? "pass";
     },
     response(message) {
       deps.onResponse();

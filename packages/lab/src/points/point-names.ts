@@ -25,7 +25,7 @@ export interface Point {
 }
 
 const pattern =
-  /^(?:(in-flight|unpaid)|(before):(\w+)|(lost):(\w+)(?::([A-Z_]+))?)(?:#(?:[2-9]|[1-9]\d{1,3}))?$/;
+  /^(?:(in-flight|unpaid)|(before):(\w+)|(lost):(\w+)(?::([A-Z\d_]+))?)(?:#(?:[2-9]|[1-9]\d{1,3}))?$/;
 
 /** Splits a name such as `lost:LookupInvoice:SETTLED#2`. Throws if no app can reach it. */
 export function parsePoint(name: string): Point {

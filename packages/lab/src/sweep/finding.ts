@@ -41,7 +41,10 @@ export function judgeOpenItems({ missed, held, inFlight }: OpenItems): Finding[]
 
 /** Puts whatever a user's function has thrown on one line. */
 export function describeError(error: unknown): string {
-  const message = (error as Partial<Error> | null)?.message ?? error;
+  const { message = error, generatedMessage, operator, actual, expected } = Object(error);
+  // Node prints long numbers as a diff, which is hard to read on one line.
+  if (generatedMessage && operator === "strictEqual" && typeof actual === "number")
+    return `got ${actual}, expected ${inspect(expected)}`;
   const text = stripVTControlCharacters(typeof message === "string" ? message : inspect(message));
   const line = text.trim().replaceAll(/\s+/g, " ");
   return line.length > maxErrorLength ? `${line.slice(0, maxErrorLength)}…` : line;

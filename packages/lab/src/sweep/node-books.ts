@@ -1,3 +1,4 @@
+import type { Channel } from "@leaderlab/ledger";
 import { clusterName, type MissedEvent } from "@leaderlab/lnd-sim";
 import { isLive } from "../nodes/close-channels.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
@@ -29,7 +30,7 @@ export class NodeBooks {
   get worthMsat(): number {
     const { confirmed = 0, unconfirmed = 0 } = this.#activity?.getBalance?.() ?? {};
     return this.#channels.reduce(
-      (msat, channel) => msat + Number(channel.balanceOf(this.#identity)),
+      (msat, channel) => msat + this.#readBalanceMsat(channel),
       1000 * (confirmed + unconfirmed),
     );
   }
@@ -58,6 +59,13 @@ export class NodeBooks {
       held: held.map(({ hash }) => hash).filter(isNew),
       inFlight: [...htlcs, ...sending].map(({ hash }) => hash).filter(isNew),
     };
+  }
+
+  /** A held HTLC must not look like a loss, although it raises the funder's commitment fee. */
+  #readBalanceMsat(channel: Channel): number {
+    const copy = channel.snapshot();
+    for (const htlc of channel.htlcs) copy.removeHtlc(htlc, false);
+    return Number(copy.balanceOf(this.#identity));
   }
 
   get #activity() {

@@ -3,6 +3,7 @@ import { pluralize } from "@leaderlab/options";
 import type { LabWaits } from "../nodes/lab-waits.ts";
 import type { ArmedFailure, Failover } from "../points/failover.ts";
 import type { LabPoints } from "../points/lab-points.ts";
+import { parsePoint } from "../points/point-names.ts";
 import { describeError, type Finding } from "./finding.ts";
 import { callbackTimeoutMs, HappyPath, type HappyPathDeps, type RunOutcome } from "./happy-path.ts";
 import type { NodeBooks } from "./node-books.ts";
@@ -14,7 +15,7 @@ import { createReport, inconclusive, nameFailure, type Trial, toVerdictError } f
 const cleanRuns = 2;
 /** How many runs may miss a point before it counts as not reached. */
 const maxAttempts = 3;
-/** The most points that a sweep plays. The lab remembers only the latest 100 payments. */
+/** The most points that a sweep plays. */
 const maxSweptPoints = 200;
 const retryIntervalMs = 100;
 /** How long channels may take to become active after a failover. */
@@ -84,7 +85,8 @@ export class Sweep {
       for (const point of points.status.passed) passed.add(point);
     }
     clean.activeChannelCount = books.activeChannelCount;
-    if (![...passed].some((point) => point.includes(":"))) {
+    const inCalls = [...passed].filter((point) => parsePoint(point).method !== undefined);
+    if (inCalls.length === 0) {
       throw inconclusive(
         "your app passed no point. Connect it to the lab's address, and let run wait for its calls.",
       );
@@ -92,7 +94,8 @@ export class Sweep {
     if (passed.size > maxSweptPoints) {
       throw inconclusive(`the happy path has more than ${maxSweptPoints} points. Split it up.`);
     }
-    return [...passed];
+    // A bug often shows at several points, and `unpaid` and `in-flight` are the easiest to understand.
+    return [...passed].filter((point) => !inCalls.includes(point)).concat(inCalls);
   }
 
   /** Runs the happy path with a failure armed, and then until it works again. */
