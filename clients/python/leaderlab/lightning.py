@@ -6,6 +6,7 @@ import collections
 import dataclasses
 import json
 import os
+import re
 import shlex
 import signal
 import ssl
@@ -13,10 +14,11 @@ import tempfile
 import urllib.error
 import urllib.parse
 import urllib.request
-from typing import Any
+from typing import Any, Callable
 
 from . import InconclusiveError, LabError, _leaderlab_command, _opener, _wait_until
 from ._process import ProcessGroup
+from ._sweep import Sweep, SweepGain
 
 __all__ = ["LabNode", "LightningLab", "PaymentError"]
 
@@ -165,6 +167,57 @@ class LightningLab:
             "Check that a node, etcd and the clock are running, and that no fault is in the way."
         )
 
+    def sweep(
+        self,
+        run: Callable[[], object],
+        check: Callable[[SweepGain], object],
+        *,
+        restart: Callable[[], object] | None = None,
+        patience: float | None = None,
+        outage: float | None = None,
+        only: str | None = None,
+        log: Callable[[str], object] | None = None,
+    ) -> Any:
+        """Run your app's happy path, and then again with a failover at each of its points, by kill and by stop.
+
+        Return a "message", and the failovers that were "played", "unreached" and "late". Raise AssertionError at the
+        first one that your app does not survive, and InconclusiveError if the sweep can prove nothing.
+
+        Args:
+            run: Takes your app through its happy path, and waits for the outcome. It may raise after a failover. Each
+                call gets a daemon thread, so that it can be abandoned. The other functions run on the calling thread.
+            check: Raises or returns False unless your app's books are right. It is retried. Its argument has the
+                node's `gained_msat` since the sweep began, and `gained_in_run_msat` since `run` was last called.
+            restart: Restarts your app with its data. If that repairs the books, the failover passes as late.
+            patience: How many seconds your app may take to catch up. The default is 10.
+            outage: The least number of seconds for which no node serves. The default is 0.1.
+            only: Plays only "kill", "stop", one point, or one failover such as "kill unpaid".
+            log: Receives a line for each failover, and the summary of a pass. The default is standard error.
+        """
+        __tracebackhide__ = True
+        callbacks = {"run": run, "check": check, **_without_none({"restart": restart, "log": log})}
+        options = {"patienceMs": _to_milliseconds(patience), "outageMs": _to_milliseconds(outage), "only": only}
+        return Sweep(self._send, callbacks).play(_without_none(options))
+
+    def points(self) -> Any:
+        """Return the points that your app has "passed", the one that is "armed", and the one that the leader "failedAt"."""
+        return self._request("points")
+
+    def fail_at(self, point: str | None, *, by: str = "kill", outage: float | None = None) -> None:
+        """Make the leader fail once, by "kill" or "stop", when your app next reaches a point such as "lost:SendCoins".
+
+        No node serves for at least `outage` seconds, 0.1 by default. None disarms the point. Either way, `points` starts over.
+        """
+        self._request("points/fail-at", {"point": point, "by": by, "outageMs": _to_milliseconds(outage)})
+
+    def fault(self, kind: str, **fields: object) -> Any:
+        """Inject a fault until `heal`, as in `fault("partition", link="lnd:etcd")`. Write latencyMs as `latency_ms`."""
+        return self._request("faults", {"kind": kind, **{_to_camel_case(name): value for name, value in fields.items()}})
+
+    def heal(self) -> None:
+        """Undo all faults, newest first."""
+        self._send("DELETE", "faults", None)
+
     def pay(self, invoice: str, *, from_: str | None = None, satoshis: int | None = None, wait: bool = False) -> Any:
         """Pay an invoice as your app's customer, and return when it is settled or held. Raise PaymentError if it fails.
 
@@ -288,6 +341,18 @@ def _is_leader_reachable(snapshot: Any) -> bool:
 
 def _describe_state(node: Any) -> str:
     return "paused" if node["isPaused"] else node["state"] or node["status"]
+
+
+def _to_milliseconds(seconds: float | None) -> int | None:
+    if seconds is None:
+        return None
+    if not isinstance(seconds, (int, float)):
+        raise TypeError(f"a duration must be a number of seconds, not {seconds!r}")
+    return round(seconds * 1000)
+
+
+def _to_camel_case(name: str) -> str:
+    return re.sub(r"_([a-z])", lambda found: found[1].upper(), name)
 
 
 def _without_none(fields: dict[str, Any]) -> dict[str, Any]:

@@ -1,0 +1,123 @@
+"""Takes the steps of a sweep. The lab chooses them, and decides the verdict."""
+
+from __future__ import annotations
+
+import contextlib
+import dataclasses
+import inspect
+import os
+import sys
+import threading
+import traceback
+from typing import Any, Callable
+
+from ._verdict import InconclusiveError
+
+# A character takes up to 12 bytes in JSON, and the API accepts 16 kB. The lab shows only the first 600 characters.
+_MAX_ERROR_CHARACTERS = 700
+
+
+@dataclasses.dataclass(frozen=True)
+class SweepGain:
+    """What your node has gained in its channels and on chain, after fees. A loss is negative."""
+
+    gained_msat: int  # Since the sweep began.
+    gained_in_run_msat: int  # Since `run` was last called.
+
+
+class Sweep:
+    """The client's side of one sweep. `send` calls the HTTP API, and `callbacks` has a function for each action."""
+
+    def __init__(self, send: Callable[[str, str, Any], Any], callbacks: dict[str, Callable[..., object]]) -> None:
+        for name, callback in callbacks.items():
+            if not callable(callback):
+                raise TypeError(f"{name} must be a function, not {type(callback).__name__}")
+            if inspect.iscoroutinefunction(callback):
+                raise _create_async_error(name)
+        self._send = send
+        self._callbacks = {"log": _log_to_stderr, **callbacks}
+        # Either thread may set this, and the calling thread raises it.
+        self._usage_error: TypeError | None = None
+
+    def play(self, options: dict[str, Any]) -> Any:
+        """Start the sweep, and return its report if it passes."""
+        __tracebackhide__ = True
+        # This stays outside the try block, because a refused start must not cancel another caller's sweep.
+        self._send("POST", "sweep", {**options, "canRestart": "restart" in self._callbacks})
+        try:
+            end = self._take_steps()
+        except BaseException:
+            with contextlib.suppress(Exception):
+                self._send("DELETE", "sweep", None)
+            raise
+        if end["status"] == "pass":
+            return {name: value for name, value in end.items() if name not in ("action", "status")}
+        raise AssertionError(end["message"]) if end["status"] == "fail" else InconclusiveError(end["message"])
+
+    def _take_steps(self) -> Any:
+        while True:
+            step = self._send("POST", "sweep/next", {})
+            if self._usage_error is not None:
+                raise self._usage_error
+            action = step["action"]
+            if action == "end":
+                return step
+            if action == "run":
+                threading.Thread(target=self._run, args=(step,), name="leaderlab-sweep-run", daemon=True).start()
+            elif action == "check":
+                self._complete(step, SweepGain(step["gainedMsat"], step["gainedInRunMsat"]))
+            elif action == "restart":
+                self._complete(step)
+            elif action == "log":
+                self._callbacks["log"](step["message"])
+
+    def _run(self, step: Any) -> None:
+        # An abandoned run may end after its sweep, or after the lab.
+        with contextlib.suppress(Exception):
+            self._complete(step)
+
+    def _complete(self, step: Any, *args: object) -> None:
+        error = self._call(step["action"], *args)
+        result = {} if error is None else {"error": error[:_MAX_ERROR_CHARACTERS]}
+        self._send("POST", "sweep/result", {"id": step["id"], **result})
+
+    def _call(self, name: str, *args: object) -> str | None:
+        """Call one of the user's functions, and return why it failed, if it did."""
+        try:
+            result = self._callbacks[name](*args)
+        except BaseException as error:  # pytest.fail does not raise an Exception.
+            if name != "run" and isinstance(error, (KeyboardInterrupt, SystemExit)):
+                raise
+            return _describe_error(error)
+        if inspect.isawaitable(result) or inspect.isasyncgen(result) or inspect.isgenerator(result):
+            if inspect.iscoroutine(result):
+                result.close()  # This avoids the warning that it was never awaited.
+            self._usage_error = _create_async_error(name)
+            return str(self._usage_error)
+        return "it returned False" if name == "check" and result is False else None
+
+
+def _log_to_stderr(line: str) -> None:
+    print(line, file=sys.stderr, flush=True)
+
+
+def _create_async_error(name: str) -> TypeError:
+    return TypeError(
+        f"{name} is async or a generator, so its body would never run. "
+        "Pass a plain function that waits for the work, for example with asyncio.run()."
+    )
+
+
+def _describe_error(error: BaseException) -> str:
+    """Return the exception's type, source line and message. The message comes last, because it may be truncated."""
+    text, message = type(error).__name__, str(error)
+    frames = traceback.extract_tb(error.__traceback__)[1:]  # The first frame is `_call`.
+    if message:
+        # A line in the callback's own file says more than one in a library. A bare assert has only its own line.
+        frames = [frame for frame in frames if frame.filename == frames[0].filename]
+    if frames:
+        frame = frames[-1]
+        text += f" at {os.path.basename(frame.filename)}:{frame.lineno}"
+        if frame.line:
+            text += f" in `{frame.line}`"
+    return f"{text}: {message}" if message else text
