@@ -305,5 +305,5 @@ func (lab *LightningLab) send(client *http.Client, method, address string, body 
 	defer response.Body.Close()
 	content, err = io.ReadAll(io.LimitReader(response.Body, maxResponseBytes))
 	check(err)
-	return content, response.StatusCode == http.StatusOK
+	return content, response.StatusCode == http.StatusOK || response.StatusCode == http.StatusCreated
 }

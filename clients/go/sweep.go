@@ -1,0 +1,156 @@
+package leaderlab
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"runtime"
+	"testing"
+	"time"
+)
+
+// maxErrorRunes keeps a result below the API's limit of 16 kB, because a rune takes up to 6 bytes in JSON. The lab shows
+// only the first 600.
+const maxErrorRunes = 700
+
+// SweepOptions are the options of Sweep. Run and Check are required.
+//
+// Errors are expected after a failover, so Run, Check and Restart must return them, and not report them to the test.
+// Each call gets its own goroutine and its own handle to the lab. Where a method would fail the test, that handle ends
+// the goroutine and fails only the call, as does a panic. Do not keep the handle after the call.
+type SweepOptions struct {
+	// Run takes your app through its happy path, and waits for the outcome. A call that outlasts the patience is
+	// abandoned, so it may overlap with later calls.
+	Run func(lab *LightningLab) error
+	// Check returns an error unless your app's books are right. It is retried.
+	Check func(lab *LightningLab, gain SweepGain) error
+	// Restart restarts your app with its data. If that repairs the books, the failover passes as late.
+	Restart func(lab *LightningLab) error
+
+	Patience time.Duration // How long your app may take to catch up. The default is 10 seconds.
+	Outage   time.Duration // The least time for which no node serves. The default is 100 ms.
+	Only     string        // Plays only "kill", "stop", one point, or one failover such as "kill unpaid".
+}
+
+// SweepGain is what your node has gained in its channels and on chain, after fees. A loss is negative.
+type SweepGain struct {
+	GainedMsat      int64 // Since the sweep began.
+	GainedInRunMsat int64 // Since Run was last called.
+}
+
+// SweepReport describes a sweep that has passed. Each failover is named as Only takes it.
+type SweepReport struct {
+	Message   string // What was played, and what was left out.
+	Played    []string
+	Unreached []string // The failovers whose point your app passed at first, but did not reach again.
+	Late      []string // The failovers after which your app needed Restart.
+}
+
+type sweepStep struct {
+	ID             int
+	Action, Status string
+	SweepGain
+	SweepReport
+}
+
+// Sweep runs your app's happy path, and then again with a failover at each of its points, by kill and by stop. It logs
+// its progress. It fails the test at the first failover that your app does not survive, or if it is inconclusive.
+func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
+	lab.t.Helper()
+	if options.Run == nil || options.Check == nil {
+		lab.t.Fatalf("leaderlab: a sweep needs both Run and Check; set them in SweepOptions")
+	}
+	request[struct{}](lab, "sweep", struct {
+		PatienceMs int64  `json:"patienceMs,omitempty"`
+		OutageMs   int64  `json:"outageMs,omitempty"`
+		Only       string `json:"only,omitempty"`
+		CanRestart bool   `json:"canRestart"`
+	}{options.Patience.Milliseconds(), options.Outage.Milliseconds(), options.Only, options.Restart != nil})
+
+	// This comes after the start, because a refused start must not cancel another caller's sweep.
+	var step sweepStep
+	defer func() {
+		if step.Action != "end" {
+			lab.sendBestEffort(http.MethodDelete, "sweep", nil)
+		}
+	}()
+	for step.Action != "end" {
+		step = request[sweepStep](lab, "sweep/next", struct{}{})
+		switch step.Action {
+		case "run":
+			lab.startStep(step.ID, options.Run)
+		case "check":
+			gain := step.SweepGain
+			lab.startStep(step.ID, func(lab *LightningLab) error { return options.Check(lab, gain) })
+		case "restart":
+			lab.startStep(step.ID, options.Restart)
+		case "log":
+			lab.t.Logf("leaderlab: %s", step.Message)
+		}
+	}
+	if step.Status != "pass" {
+		lab.t.Fatalf("leaderlab: %s", step.Message)
+	}
+	return step.SweepReport
+}
+
+// startStep calls a function in the background and posts its result. The lab decides how long to wait for that.
+func (lab *LightningLab) startStep(id int, call func(*LightningLab) error) {
+	handle := *lab
+	go func() {
+		result := map[string]any{"id": id}
+		if err := handle.isolate(call); err != nil {
+			result["error"] = fmt.Sprintf("%.*s", maxErrorRunes, fmt.Sprint(err))
+		}
+		// An abandoned call may end after its sweep, or after the test.
+		handle.sendBestEffort(http.MethodPost, "sweep/result", result)
+	}()
+}
+
+// sendBestEffort sends a request to the control API, and ignores any failure.
+func (lab *LightningLab) sendBestEffort(method, path string, body any) {
+	_ = lab.isolate(func(lab *LightningLab) error {
+		lab.send(httpClient, method, lab.Control+"/api/"+path, body)
+		return nil
+	})
+}
+
+// isolate calls a function with a handle to the lab that cannot fail the test, and waits until it has ended in any way.
+func (lab *LightningLab) isolate(call func(*LightningLab) error) error {
+	t := &isolatedTB{TB: lab.t, result: make(chan error, 1)}
+	handle := *lab
+	handle.t = t
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		err := errors.New("it called runtime.Goexit, as t.Fatal does; return an error instead")
+		defer func() {
+			if value := recover(); value != nil {
+				err = fmt.Errorf("panic: %v", value)
+			}
+			t.record(err)
+		}()
+		err = call(&handle)
+	}()
+	<-done
+	return <-t.result
+}
+
+// isolatedTB intercepts Fatalf, which is the only way in which a LightningLab fails its test.
+type isolatedTB struct {
+	testing.TB
+	result chan error
+}
+
+func (t *isolatedTB) Fatalf(format string, args ...any) {
+	t.record(fmt.Errorf(format, args...))
+	runtime.Goexit()
+}
+
+// record keeps the first result, and drops later ones.
+func (t *isolatedTB) record(err error) {
+	select {
+	case t.result <- err:
+	default:
+	}
+}

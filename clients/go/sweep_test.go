@@ -1,0 +1,156 @@
+package leaderlab
+
+import (
+	"errors"
+	"fmt"
+	"runtime"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+)
+
+const lostSettlement = "kill lost:LookupInvoice:SETTLED"
+
+// shop is a small app, whose books are right only after reconcile.
+type shop struct {
+	mu          sync.Mutex
+	unpaid      map[string]bool // By payment hash.
+	revenueMsat int64
+}
+
+func newShop() *shop { return &shop{unpaid: map[string]bool{}} }
+
+func (s *shop) checkout(lab *LightningLab) string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	invoice := lab.REST("/v1/invoices", map[string]any{"value": 21})["payment_request"].(string)
+	s.unpaid[lab.LookupInvoice(invoice).PaymentHash] = true
+	return invoice
+}
+
+func (s *shop) reconcile(lab *LightningLab) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for hash := range s.unpaid {
+		if invoice := lab.REST("/v1/invoice/"+hash, nil); invoice["state"] == "SETTLED" {
+			paidMsat, err := strconv.ParseInt(invoice["amt_paid_msat"].(string), 10, 64)
+			if err != nil {
+				return err
+			}
+			s.revenueMsat += paidMsat
+			delete(s.unpaid, hash)
+		}
+	}
+	return nil
+}
+
+func (s *shop) sellWithoutRetry(lab *LightningLab) error {
+	if _, err := lab.Pay(s.checkout(lab)); err != nil {
+		return err
+	}
+	return s.reconcile(lab)
+}
+
+func (s *shop) checkBooks(_ *LightningLab, gain SweepGain) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.revenueMsat != gain.GainedMsat {
+		return fmt.Errorf("%d msat are missing", gain.GainedMsat-s.revenueMsat)
+	}
+	return nil
+}
+
+func runNothing(*LightningLab) error              { return nil }
+func checkNothing(*LightningLab, SweepGain) error { return nil }
+
+func TestACorrectAppPassesASweep(t *testing.T) {
+	lab, app := StartLightningCluster(t, 2), newShop()
+	var last SweepGain
+	report := lab.Sweep(SweepOptions{
+		Run: app.sellWithoutRetry,
+		Check: func(lab *LightningLab, gain SweepGain) error {
+			last = gain
+			return errors.Join(app.reconcile(lab), app.checkBooks(lab, gain))
+		},
+		Only: "kill", Patience: time.Minute, Outage: 200 * time.Millisecond,
+	})
+	if !slices.Contains(report.Played, lostSettlement) || len(report.Late) > 0 || !strings.Contains(report.Message, "than 0.2 s") {
+		t.Errorf("got %+v", report)
+	}
+	if last.GainedInRunMsat != 21_000 || last.GainedMsat <= 21_000 {
+		t.Errorf("got %+v", last)
+	}
+}
+
+func TestAFaultyAppFailsASweepUnlessARestartRepairsIt(t *testing.T) {
+	lab, app := StartLightning(t), newShop()
+	options := SweepOptions{Run: app.sellWithoutRetry, Check: app.checkBooks, Only: lostSettlement, Patience: 2 * time.Second}
+	expectFatal(t, lab, `did not survive the failover "`+lostSettlement, func() { lab.Sweep(options) })
+
+	app = newShop()
+	options.Run, options.Check, options.Restart = app.sellWithoutRetry, app.checkBooks, app.reconcile
+	if report := lab.Sweep(options); !slices.Equal(report.Late, []string{lostSettlement}) {
+		t.Errorf("got %+v", report)
+	}
+}
+
+func TestAnAbandonedRunMayOutliveItsTest(t *testing.T) {
+	released, ended := make(chan struct{}), make(chan struct{})
+	passed := t.Run("sweep", func(t *testing.T) {
+		run := func(lab *LightningLab) error {
+			defer func() {
+				if len(lab.Calls("AddInvoice")) == 3 { // The first two runs have no failover.
+					defer close(ended)
+					<-released
+					lab.Mine(1)
+				}
+			}()
+			newShop().checkout(lab)
+			return nil
+		}
+		options := SweepOptions{Run: run, Check: checkNothing, Only: "kill lost:AddInvoice", Patience: 2 * time.Second}
+		if report := StartLightning(t).Sweep(options); !strings.Contains(report.Message, "run never returned") {
+			t.Errorf("got %+v", report)
+		}
+	})
+	close(released)
+	if passed {
+		<-ended
+	}
+}
+
+func TestASweepThatProvesNothingIsExplained(t *testing.T) {
+	lab := StartLightning(t)
+	for want, run := range map[string]func(*LightningLab) error{
+		"needs both Run and Check":                nil,
+		"inconclusive: your app passed no point":  runNothing,
+		"run failed: panic: sold out":             func(*LightningLab) error { panic("sold out") },
+		"run failed: it called runtime.Goexit":    func(*LightningLab) error { runtime.Goexit(); return nil },
+		"run failed: leaderlab: there is no node": func(lab *LightningLab) error { lab.Node("bob"); return nil },
+		"run failed: <€<€":                        func(*LightningLab) error { return errors.New(strings.Repeat("<€", 20_000)) },
+		// The refusal can only be reported if the first sweep is still running.
+		"a sweep is running": func(lab *LightningLab) error {
+			lab.Sweep(SweepOptions{Run: runNothing, Check: checkNothing})
+			return nil
+		},
+	} {
+		expectFatal(t, lab, want, func() { lab.Sweep(SweepOptions{Run: run, Check: checkNothing}) })
+	}
+}
+
+// fatalLogger interrupts a sweep at its first line of progress.
+type fatalLogger struct{ testing.TB }
+
+func (l fatalLogger) Logf(format string, args ...any) { l.Fatalf(format, args...) }
+
+func TestAnInterruptedSweepIsCanceled(t *testing.T) {
+	lab := StartLightning(t)
+	expectFatal(t, lab, "sweep 1/", func() {
+		lab.t = fatalLogger{lab.t}
+		lab.Sweep(SweepOptions{Run: newShop().sellWithoutRetry, Check: checkNothing})
+	})
+	lab.FailAt("") // The lab refuses this during a sweep.
+}
