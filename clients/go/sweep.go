@@ -60,30 +60,30 @@ func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 	if options.Run == nil || options.Check == nil {
 		lab.t.Fatalf("leaderlab: a sweep needs both Run and Check; set them in SweepOptions")
 	}
-	request[struct{}](lab, "sweep", struct {
+	started := request[struct{ ID int }](lab, "sweeps", struct {
 		PatienceMs int64  `json:"patienceMs,omitempty"`
 		OutageMs   int64  `json:"outageMs,omitempty"`
 		Only       string `json:"only,omitempty"`
 		CanRestart bool   `json:"canRestart"`
 	}{options.Patience.Milliseconds(), options.Outage.Milliseconds(), options.Only, options.Restart != nil})
 
-	// This comes after the start, because a refused start must not cancel another caller's sweep.
+	path := fmt.Sprintf("sweeps/%d", started.ID)
 	var step sweepStep
 	defer func() {
 		if step.Action != "end" {
-			lab.sendBestEffort(http.MethodDelete, "sweep", nil)
+			lab.sendBestEffort(http.MethodDelete, path, nil)
 		}
 	}()
 	for step.Action != "end" {
-		step = request[sweepStep](lab, "sweep/next", struct{}{})
+		step = request[sweepStep](lab, path+"/next", struct{}{})
 		switch step.Action {
 		case "run":
-			lab.startStep(step.ID, options.Run)
+			lab.startStep(path, step.ID, options.Run)
 		case "check":
 			gain := step.SweepGain
-			lab.startStep(step.ID, func(lab *LightningLab) error { return options.Check(lab, gain) })
+			lab.startStep(path, step.ID, func(lab *LightningLab) error { return options.Check(lab, gain) })
 		case "restart":
-			lab.startStep(step.ID, options.Restart)
+			lab.startStep(path, step.ID, options.Restart)
 		case "log":
 			lab.t.Logf("leaderlab: %s", step.Message)
 		}
@@ -95,7 +95,7 @@ func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 }
 
 // startStep calls a function in the background and posts its result. The lab decides how long to wait for that.
-func (lab *LightningLab) startStep(id int, call func(*LightningLab) error) {
+func (lab *LightningLab) startStep(path string, id int, call func(*LightningLab) error) {
 	handle := *lab
 	go func() {
 		result := map[string]any{"id": id}
@@ -103,7 +103,7 @@ func (lab *LightningLab) startStep(id int, call func(*LightningLab) error) {
 			result["error"] = fmt.Sprintf("%.*s", maxErrorRunes, fmt.Sprint(err))
 		}
 		// An abandoned call may end after its sweep, or after the test.
-		handle.sendBestEffort(http.MethodPost, "sweep/result", result)
+		handle.sendBestEffort(http.MethodPost, path+"/result", result)
 	}()
 }
 

@@ -35,6 +35,7 @@ class Sweep:
             if inspect.iscoroutinefunction(callback):
                 raise _create_async_error(name)
         self._send = send
+        self._path = ""
         self._callbacks = {"log": _log_to_stderr, **callbacks}
         # Either thread may set this, and the calling thread raises it.
         self._usage_error: TypeError | None = None
@@ -42,13 +43,13 @@ class Sweep:
     def play(self, options: dict[str, Any]) -> Any:
         """Start the sweep, and return its report if it passes."""
         __tracebackhide__ = True
-        # This stays outside the try block, because a refused start must not cancel another caller's sweep.
-        self._send("POST", "sweep", {**options, "canRestart": "restart" in self._callbacks})
+        started = self._send("POST", "sweeps", {**options, "canRestart": "restart" in self._callbacks})
+        self._path = f"sweeps/{started['id']}"
         try:
             end = self._take_steps()
         except BaseException:
             with contextlib.suppress(Exception):
-                self._send("DELETE", "sweep", None)
+                self._send("DELETE", self._path, None)
             raise
         if end["status"] == "pass":
             return {name: value for name, value in end.items() if name not in ("action", "status")}
@@ -56,7 +57,7 @@ class Sweep:
 
     def _take_steps(self) -> Any:
         while True:
-            step = self._send("POST", "sweep/next", {})
+            step = self._send("POST", f"{self._path}/next", {})
             if self._usage_error is not None:
                 raise self._usage_error
             action = step["action"]
@@ -79,7 +80,7 @@ class Sweep:
     def _complete(self, step: Any, *args: object) -> None:
         error = self._call(step["action"], *args)
         result = {} if error is None else {"error": error[:_MAX_ERROR_CHARACTERS]}
-        self._send("POST", "sweep/result", {"id": step["id"], **result})
+        self._send("POST", f"{self._path}/result", {"id": step["id"], **result})
 
     def _call(self, name: str, *args: object) -> str | None:
         """Call one of the user's functions, and return why it failed, if it did."""

@@ -6,9 +6,6 @@ import type { SweepGain, SweepOptions, SweepReport } from "./sweep-options.ts";
 /** How long a request for the next step waits, which is well below the usual HTTP timeouts. */
 const longPollMs = 10_000;
 
-/** Ids are never reused, because a `run` that one sweep has abandoned may end during the next. */
-let lastStepId = 0;
-
 type Callback = "run" | "check" | "restart";
 
 /** What a client of the HTTP API has to do next. */
@@ -35,6 +32,7 @@ export class RemoteSweep {
   readonly #wakeup = new Wakeup();
   readonly #canceled = new AbortController();
   readonly #ended: Promise<void>;
+  #lastStepId = 0;
 
   /** Starts the sweep. Throws if it cannot start. */
   constructor(
@@ -83,7 +81,7 @@ export class RemoteSweep {
   }
 
   #call(action: Callback, gain?: SweepGain): Promise<void> {
-    const id = ++lastStepId;
+    const id = ++this.#lastStepId;
     return new Promise((resolve, reject) => {
       this.#pending.set(id, (error) =>
         error === undefined ? resolve() : reject(new Error(error)),

@@ -49,7 +49,7 @@ export function createApi(deps: ApiDeps): Api {
     eventStreams: createEventStreams(cluster, clock),
     programs: new Map(),
     dumpLoads: { pending: 0, last: Promise.resolve() },
-    sweep: {},
+    sweep: { id: 0 },
     renderMetrics: collectMetrics(cluster),
   };
   const router = express.Router();

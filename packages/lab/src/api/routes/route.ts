@@ -30,7 +30,7 @@ export interface ApiContext extends ApiDeps {
   readonly programs: Map<string, ProgramLink>;
   readonly dumpLoads: { pending: number; last: Promise<unknown> };
   /** The latest sweep that a client has started. */
-  readonly sweep: { current?: RemoteSweep };
+  readonly sweep: { id: number; current?: RemoteSweep };
   renderMetrics(): string;
 }
 

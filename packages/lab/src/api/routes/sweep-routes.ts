@@ -2,11 +2,12 @@ import * as z from "zod";
 import { notFound } from "../../messages/refusals.ts";
 import { failureKinds } from "../../points/point-names.ts";
 import { RemoteSweep } from "../../sweep/remote-sweep.ts";
-import { object } from "../schemas/json-schema.ts";
+import { number, object } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
 import { requireLab } from "./lab-routes.ts";
 import { type ApiContext, route } from "./route.ts";
 
+const params = { sweep: "The id of the latest sweep." };
 const milliseconds = z.number("a number of milliseconds").optional();
 const outageMs = milliseconds.describe("The least time for which no node serves. Default 100.");
 
@@ -32,7 +33,7 @@ export const sweepRoutes = [
       return requireLab(lab).points();
     },
   }),
-  route("POST /api/sweep", {
+  route("POST /api/sweeps", {
     summary: "Starts a sweep, whose steps the client then takes one by one.",
     body: z.object({
       patienceMs: milliseconds.describe("How long your app may take to catch up. Default 10000."),
@@ -40,25 +41,27 @@ export const sweepRoutes = [
       only: z.string().optional().describe("kill, stop, a point, or both, as in kill unpaid."),
       canRestart: z.boolean().optional().describe("Whether the client can restart the app."),
     }),
-    reply: object({}),
+    reply: object({ id: number }),
     status: 201,
     errors: [409],
     handle({ lab, sweep }, { patienceMs: patience, outageMs: outage, ...options }) {
       const { sweeps, deps } = requireLab(lab);
       sweep.current = new RemoteSweep(sweeps, deps.realClock, { patience, outage, ...options });
-      return {};
+      return { id: ++sweep.id };
     },
   }),
-  route("POST /api/sweep/next", {
+  route("POST /api/sweeps/{sweep}/next", {
+    params,
     summary: "Takes the sweep's next step. After 10 s without one, the action is wait.",
     reply: ref("SweepStep"),
     errors: [404],
     handle: (context) => requireSweep(context).next(),
   }),
-  route("POST /api/sweep/result", {
+  route("POST /api/sweeps/{sweep}/result", {
+    params,
     summary: "Reports that a run, check or restart has ended.",
     body: z.object({
-      id: z.int("a whole number"),
+      id: z.int("a whole number").describe("The id of the step."),
       error: z.string().optional().describe("Why it failed, if it did."),
     }),
     reply: object({}),
@@ -68,17 +71,19 @@ export const sweepRoutes = [
       return {};
     },
   }),
-  route("DELETE /api/sweep", {
+  route("DELETE /api/sweeps/{sweep}", {
+    params,
     summary: "Cancels the sweep, unless it has ended.",
     reply: object({}),
-    async handle({ sweep }) {
-      await sweep.current?.cancel();
+    errors: [404],
+    async handle(context) {
+      await requireSweep(context).cancel();
       return {};
     },
   }),
 ];
 
-function requireSweep({ sweep }: ApiContext): RemoteSweep {
-  if (sweep.current !== undefined) return sweep.current;
-  throw notFound("there is no sweep; start one with POST /api/sweep");
+function requireSweep({ sweep, params }: ApiContext & { params: { sweep: string } }): RemoteSweep {
+  if (sweep.current && params.sweep === String(sweep.id)) return sweep.current;
+  throw notFound("that is not the id of the latest sweep; start one with POST /api/sweeps");
 }
