@@ -90,7 +90,7 @@ function listGate() {
       ),
     ),
     kills(3, labCrashes),
-    suite("", named("test/embedding", "lost-replies")),
+    suite("", named("test", "embedding/lost-replies sweep/points sweep/verdicts")),
     suite("etcd 3.4", named("test/e2e", "external-etcd"), on34),
     suite("", named("test", "interop/etcdctl interop/postgres proxies/haproxy")),
     seeds(100, memberSweep),
@@ -180,6 +180,7 @@ function listClusterArea() {
     [
       "test/e2e",
       "test/embedding",
+      "test/sweep",
       ...named(
         "test/interop",
         "clients ln-service/ln-service ready-file-examples scale-out terminal-keys",

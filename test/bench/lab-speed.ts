@@ -10,7 +10,7 @@ const program = fileURLToPath(new URL("start-labs.mjs", import.meta.url));
 const timeTask = (task: string): number[] =>
   JSON.parse(execFileSync(process.execPath, [program, task], { encoding: "utf8" }));
 
-const median = (values: readonly number[]) =>
+export const median = (values: readonly number[]) =>
   values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 
 const readVersion = (name: string) =>

@@ -6,7 +6,7 @@
  * - `--etcd` measures only etcd.
  * - `--members` measures only the three-member cluster.
  * - `--simulation` measures only simulations.
- * - `--lab` measures only a lab, beside a real cluster if lnd and btcd are on the PATH.
+ * - `--lab` measures only a sweep and a lab, the latter beside a real cluster if lnd and btcd are on the PATH.
  * - `--everyday` measures only lnd, `check` and the page.
  * - `--check` prints the accuracy of `check`. It takes half an hour, so the default run skips it.
  */
@@ -30,6 +30,7 @@ import { buildLoad, doLoad, findCoreLoad } from "./load.ts";
 import { type Measured, type Row, renderPage, replaceRows } from "./performance-page.ts";
 import { drawRatios } from "./performance-picture.ts";
 import { measureSimulation } from "./simulation-speed.ts";
+import { measureSweep } from "./sweep-speed.ts";
 
 const isQuick = process.argv.includes("--quick");
 if (process.argv.includes("--check")) {
@@ -176,6 +177,7 @@ async function reportLabs(): Promise<void> {
   const { section, isComplete } = await measureLabs(isQuick);
   if (isComplete) report(section);
   else console.log(section);
+  report(await measureSweep(isQuick));
 }
 
 function report(section: string): void {

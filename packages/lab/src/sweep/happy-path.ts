@@ -1,4 +1,11 @@
-import { abortable, type Clock, formatSeconds, ignoreTimeout, withTimeout } from "@leaderlab/clock";
+import {
+  abortable,
+  type Clock,
+  formatSeconds,
+  ignoreTimeout,
+  poll,
+  withTimeout,
+} from "@leaderlab/clock";
 import type { LabPoints } from "../points/lab-points.ts";
 import { describeError, type Finding, judgeOpenItems } from "./finding.ts";
 import type { NodeBooks } from "./node-books.ts";
@@ -111,10 +118,12 @@ export class HappyPath {
     const { failover } = points;
     this.#awaited = failover;
     await abortable(points.recovery, signal);
-    const untilMs = realClock.now() + Math.min(resubscribeTimeoutMs, this.#settings.patienceMs);
-    while (!failover?.hasResubscribed && realClock.now() < untilMs) {
-      await realClock.sleep(firstIntervalMs, signal);
-    }
+    const timeoutMs = Math.min(resubscribeTimeoutMs, this.#settings.patienceMs);
+    await poll(realClock, () => failover?.hasResubscribed, {
+      timeoutMs,
+      intervalMs: firstIntervalMs,
+      signal,
+    });
     return true;
   }
 

@@ -1,0 +1,42 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type LabOptions, startLab } from "@leaderlab/lab";
+import { depositAndWithdrawal, flows, labOptions, sweepWallet } from "./flows.ts";
+import { type Bug, plantedBugs } from "./planted-bugs.ts";
+
+for (const [name, flow] of Object.entries(flows)) {
+  test(`the correct wallet survives the failovers that show its bugs, and all others: ${name}`, async () => {
+    await using lab = await startLab(labOptions);
+    const { played, late } = await sweepWallet(lab, flow);
+    assert.deepEqual(late, []);
+    for (const [owner, failover] of Object.values(plantedBugs))
+      if (owner === name) assert.ok(played.includes(failover), `${failover} is not in ${played}`);
+  });
+}
+
+for (const [bug, [flow, only, fix]] of Object.entries(plantedBugs)) {
+  test(`"${only}" catches ${bug}`, async () => {
+    await using lab = await startLab(labOptions);
+    await assert.rejects(sweepWallet(lab, flows[flow], { only, patience: "2s" }, bug as Bug), {
+      code: "LAB_SWEEP_FAILED",
+      message: new RegExp(`Usual fix: .*${fix.source}.*\\n.*"${only}"`),
+    });
+  });
+}
+
+const otherLabs: readonly LabOptions[] = [
+  { nodes: 1 },
+  { nodes: 3, clock: "virtual", lag: 1 },
+  { fence: true, watchdog: true },
+  { db: "etcd", etcdMembers: 3 },
+];
+for (const options of otherLabs) {
+  test(`a sweep waits for no lease in a lab with ${JSON.stringify(options)}`, async () => {
+    await using lab = await startLab({ ...labOptions, ttl: "1h", ...options });
+    for (const only of ["unpaid", "in-flight", "lost:SendPaymentV2:SUCCEEDED"]) {
+      const { played } = await sweepWallet(lab, depositAndWithdrawal, { only });
+      assert.deepEqual(played, [`kill ${only}`, `stop ${only}`]);
+    }
+    assert.ok(lab.status().nodes.every(({ state }) => state !== null));
+  });
+}

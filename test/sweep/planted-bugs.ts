@@ -1,0 +1,23 @@
+/** The wallet's bugs: the flow that has each, a failover that shows it, and a part of the usual fix. */
+export const plantedBugs = {
+  "no-resubscribe": ["deposits", "kill unpaid", /Subscribe again/],
+  "resubscribe-on-error-only": ["deposits", "stop unpaid", /Subscribe again/],
+  "no-catch-up": ["deposits", "kill lost:SubscribeInvoices:SETTLED#2", /settle_index/],
+  "settle-index-only": ["deposits", "kill unpaid", /settle_index/],
+  "credit-twice": ["deposits", "kill unpaid#2", /each hash once/],
+  "refund-on-broken-call": ["withdrawal", "stop in-flight", /TrackPaymentV2/],
+  "pending-forever": ["withdrawal", "kill before:SendPaymentV2", /NOT_FOUND/],
+  "already-paid-is-failure": ["withdrawal", "kill lost:SendPaymentV2:SUCCEEDED", /TrackPaymentV2/],
+  "fee-lost-on-recovery": ["withdrawal", "kill in-flight", /its fee/],
+  "keysend-new-preimage": ["keysend", "stop lost:SendPaymentV2:SUCCEEDED", /preimage/],
+  "sendcoins-retry": ["onChain", "kill lost:SendCoins", /label/],
+  "escrow-no-rewatch": [
+    "escrow",
+    "kill lost:SubscribeSingleInvoice:ACCEPTED",
+    /SubscribeSingleInvoice/,
+  ],
+  "settle-error-ignored": ["escrow", "kill before:SettleInvoice", /repeat SettleInvoice/],
+  "settle-error-is-failure": ["escrow", "stop lost:SettleInvoice", /repeat SettleInvoice/],
+} as const;
+
+export type Bug = keyof typeof plantedBugs;

@@ -1,0 +1,140 @@
+import assert from "node:assert/strict";
+import { request } from "node:https";
+import { test } from "node:test";
+import { nextTurn } from "@leaderlab/clock";
+import { type Lab, startLab } from "@leaderlab/lab";
+import * as lnd from "@leaderlab/proto/lnd";
+import { createRpcClient } from "@leaderlab/rpc/client";
+import { WebSocket } from "ws";
+import { addInvoice, callRest } from "../harness/lab-app.ts";
+
+const options = { timeout: 120_000 };
+const labOptions = { nodes: 2, ttl: "1h", web: false };
+const createTlsOptions = ({ cert, macaroon }: Lab) => ({
+  ca: cert,
+  headers: { "Grpc-Metadata-macaroon": macaroon },
+});
+
+/** Each function sends a payment, reports the text of its updates, and settles when the call ends. */
+const transports: Record<
+  string,
+  (lab: Lab, body: object, onText: (text: unknown) => void) => Promise<unknown>
+> = {
+  async gRPC({ grpcHost, cert, macaroon }, body, onText) {
+    const client = createRpcClient(grpcHost, { ca: Buffer.from(cert) });
+    try {
+      const updates = client.serverStream(lnd.router.methods.SendPaymentV2, body, {
+        metadata: { macaroon },
+      });
+      for await (const { status } of updates) onText(status);
+    } finally {
+      client.close();
+    }
+  },
+  REST: (lab, body, onText) =>
+    new Promise((resolve) => {
+      request(`${lab.restUrl}/v2/router/send`, {
+        ...createTlsOptions(lab),
+        method: "POST",
+        agent: false,
+      })
+        .on("response", (response) => response.on("data", onText).on("close", resolve))
+        .on("error", resolve)
+        .end(JSON.stringify(body));
+    }),
+  WebSocket: (lab, body, onText) =>
+    new Promise((resolve) => {
+      const socket = new WebSocket(
+        `${lab.restUrl}/v2/router/send?method=POST`,
+        createTlsOptions(lab),
+      );
+      socket.on("open", () => socket.send(JSON.stringify(body)));
+      socket.on("message", onText).on("error", resolve).on("close", resolve);
+    }),
+};
+
+for (const [name, send] of Object.entries(transports)) {
+  test(`the leader fails exactly at each point of a payment over ${name}`, options, async () => {
+    await using lab = await startLab(labOptions);
+    for (const [point, by, told, stored] of [
+      ["before:SendPaymentV2", "stop", [], undefined],
+      ["lost:SendPaymentV2:SUCCEEDED", "kill", ["IN_FLIGHT"], "SUCCEEDED"],
+      ["lost:SendPaymentV2:SUCCEEDED", "stop", ["IN_FLIGHT"], "SUCCEEDED"],
+      ["in-flight", "kill", ["IN_FLIGHT"], "IN_FLIGHT"],
+    ] as const) {
+      const { invoice } = await lab.counterparty.createInvoice({ satoshis: 1000 });
+      const leader = lab.node("lnd");
+      await lab.failAt(point, { by });
+      const texts: unknown[] = [];
+      await send(lab, { payment_request: invoice, timeout_seconds: 600 }, (text) =>
+        texts.push(text),
+      ).catch(() => {});
+      assert.deepEqual([...new Set(texts.join().match(/IN_FLIGHT|SUCCEEDED/g))], told, point);
+      assert.deepEqual([lab.points().failedAt, lab.points().armed], [point, null]);
+      assert.notEqual((await lab.waitForLeader()).name, leader.name);
+      const { payments } = await callRest(lab, "/v1/payments?include_incomplete=true");
+      assert.equal(payments.at(-1)?.status, stored, point);
+    }
+  });
+}
+
+test("polls and earlier invoices add no points, and shift no numbers", options, async () => {
+  await using lab = await startLab({ web: false });
+  await lab.counterparty.pay(await addInvoice(lab, 1));
+  await addInvoice(lab, 2);
+  await lab.failAt(null);
+  for (const value of [3, 4]) {
+    await lab.counterparty.pay(await addInvoice(lab, value));
+    for (let poll = 0; poll < value; poll++) await callRest(lab, "/v1/invoices");
+  }
+  const each = ["before:AddInvoice", "lost:AddInvoice", "unpaid", "lost:ListInvoices:SETTLED"];
+  assert.deepEqual(lab.points().passed, [
+    ...each,
+    "lost:ListInvoices",
+    ...each.map((point) => `${point}#2`),
+  ]);
+});
+
+test(
+  "at unpaid, the successor is paid before an app that never pauses can reach it",
+  options,
+  async () => {
+    // With lag, the successor serves for a while before it can be paid.
+    await using lab = await startLab({ ...labOptions, lag: 1 });
+    const invoice = await addInvoice(lab, 1000);
+    await lab.failAt("unpaid");
+    const paid = lab.counterparty.pay(invoice);
+    while (lab.status().leader === "lnd-1") await nextTurn();
+    let reply: { invoices?: { state: string }[] } | undefined;
+    while (!reply?.invoices) reply = await callRest(lab, "/v1/invoices").catch(() => undefined);
+    assert.equal(reply.invoices[0]?.state, "SETTLED");
+    assert.equal((await paid).status, "settled");
+  },
+);
+
+test(
+  "a payment over the app's own route stays in flight through the failover",
+  options,
+  async () => {
+    await using lab = await startLab(labOptions);
+    const { invoice, paymentHash } = await lab.counterparty.createInvoice({ satoshis: 1000 });
+    const { destination, payment_addr } = await callRest(lab, `/v1/payreq/${invoice}`);
+    const toBase64 = (hex: string) => Buffer.from(hex, "hex").toString("base64");
+    const hops = { hop_pubkeys: [toBase64(destination)], final_cltv_delta: 200 };
+    const { route } = await callRest(lab, "/v2/router/route", {
+      amt_msat: 1_000_000,
+      payment_addr,
+      ...hops,
+    });
+    await lab.failAt("in-flight");
+    await assert.rejects(
+      callRest(lab, "/v2/router/route/send", { payment_hash: toBase64(paymentHash), route }),
+    );
+    await lab.waitForLeader();
+    const readStatus = async () =>
+      (await callRest(lab, "/v1/payments?include_incomplete=true")).payments[0].status;
+    assert.equal(await readStatus(), "IN_FLIGHT");
+    while ((await readStatus()) === "IN_FLIGHT");
+    assert.equal(await readStatus(), "SUCCEEDED");
+  },
+);

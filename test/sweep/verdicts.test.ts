@@ -1,0 +1,133 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { describe, test } from "node:test";
+import { type SweepOptions, startLab } from "@leaderlab/lab";
+import { usualFixes } from "../../packages/lab/src/sweep/usual-fixes.ts";
+import { addInvoice, callRest } from "../harness/lab-app.ts";
+import { deposit, flows, labOptions, quietAndPatient, sweepWallet } from "./flows.ts";
+import { Wallet } from "./wallet.ts";
+
+const nothing = () => {};
+const impatient = { log: nothing, patience: "1s" };
+const failure = (message: RegExp) => ({ code: "LAB_SWEEP_FAILED", message });
+const inconclusive = (message: RegExp) => ({ code: "LAB_SWEEP_INCONCLUSIVE", message });
+
+test("a pass names what it played and what it did not reach, and shows its progress", async () => {
+  await using lab = await startLab({ nodes: 2, ttl: "1h" });
+  const lines: string[] = [];
+  let runCount = 0;
+  const report = await lab.sweep({
+    ...quietAndPatient,
+    only: "kill",
+    async run() {
+      if (runCount++ === 0) await callRest(lab, "/v1/getinfo");
+      await addInvoice(lab, 1000);
+    },
+    check: ({ gainedMsat }) => assert.equal(gainedMsat, 0),
+    log: (line) => lines.push(line),
+  });
+  assert.deepEqual(report.played, ["kill before:AddInvoice", "kill lost:AddInvoice"]);
+  assert.deepEqual(report.unreached, ["kill lost:GetInfo"]);
+  assert.match(report.message, /2 failovers, at 2 of its 3 points.*kill lost:GetInfo/s);
+  assert.deepEqual([lines.length, lines.at(-1)], [4, report.message]);
+  assert.equal(lab.timeline.events.filter(({ kind }) => kind === "killed").length, 2);
+});
+
+test("a sweep that proves nothing is inconclusive, and bad options are refused", async () => {
+  await using lab = await startLab();
+  const sweep = (options: object) =>
+    lab.sweep({
+      log: nothing,
+      patience: 0,
+      run: () => addInvoice(lab, 1),
+      check: nothing,
+      ...options,
+    });
+  const cause = new Error("no such \u001b[2Jaccount\u0008");
+  await assert.rejects(sweep({ run: nothing }), inconclusive(/passed no point/));
+  await assert.rejects(
+    sweep({ only: "in-flight", patience: "1m" }),
+    inconclusive(/did not reach in-flight/),
+  );
+  await assert.rejects(sweep({ check: () => false }), inconclusive(/without a failover/));
+  await assert.rejects(sweep({ run: () => Promise.reject(cause) }), {
+    ...inconclusive(/no such account\\x08/),
+    cause,
+  });
+  for (const bad of [{ check: undefined }, { only: "freeze" }, { patience: "2h" }, { patients: 1 }])
+    await assert.rejects(sweep(bad), { code: "LAB_INVALID_ARGUMENT" });
+});
+
+test("a sweep excludes another, and ends when the lab stops during its failover", async () => {
+  const lab = await startLab({ nodes: 2 });
+  const options: SweepOptions = {
+    ...quietAndPatient,
+    run: () => addInvoice(lab, 1),
+    check: nothing,
+    outage: "1h",
+  };
+  const killed = new Promise((resolve) =>
+    lab.timeline.onEvent(({ kind }) => kind === "killed" && resolve(kind)),
+  );
+  const rejected = assert.rejects(lab.sweep(options), { code: "LAB_STOPPED" });
+  await assert.rejects(lab.sweep(options), { code: "LAB_CONFLICT" });
+  await assert.rejects(lab.failAt("unpaid"), { code: "LAB_CONFLICT" });
+  await killed;
+  await lab.stop();
+  await rejected;
+});
+
+describe("an app that goes wrong", { concurrency: true }, () => {
+  for (const [bug, flow, only, finding] of [
+    ["no-catch-up", deposit, "kill unpaid", /never told that invoice/],
+    ["settle-error-ignored", flows.escrow, "kill before:SettleInvoice", /still holds an HTLC/],
+    ["sendcoins-retry", flows.onChain, "stop lost:SendCoins", /2 payments, but only 1/],
+  ] as const) {
+    test(`fails for ${bug} even if its check sees nothing`, async () => {
+      await using lab = await startLab(labOptions);
+      const patience = bug === "sendcoins-retry" ? "2m" : "1s";
+      await assert.rejects(
+        sweepWallet(lab, flow, { patience, only, check: nothing }, bug),
+        failure(finding),
+      );
+    });
+  }
+
+  test("fails at the point that has left it deaf, and not at the next one", async () => {
+    await using lab = await startLab({ nodes: 2 });
+    using wallet = new Wallet(lab, "no-resubscribe");
+    const sweep = lab.sweep({
+      ...impatient,
+      only: "before:AddInvoice",
+      run: () => deposit(wallet, lab),
+      check: nothing,
+    });
+    await assert.rejects(sweep, failure(/"kill before:AddInvoice".*Later run: .*never told/s));
+  });
+
+  test("is late if a restart repairs its books, and wrong otherwise", async () => {
+    await using lab = await startLab({ nodes: 2 });
+    let booksMsat = 0;
+    const reconcile = async () => {
+      booksMsat = 0;
+      for (const { amt_paid_msat } of (await callRest(lab, "/v1/invoices")).invoices)
+        booksMsat += Number(amt_paid_msat);
+    };
+    const sweep = (restart: () => unknown, initialMsat = booksMsat) =>
+      lab.sweep({
+        ...impatient,
+        only: "kill lost:ListInvoices:SETTLED",
+        run: async () => lab.counterparty.pay(await addInvoice(lab, 1000)).then(reconcile),
+        check: ({ gainedMsat }) => assert.equal(booksMsat, initialMsat + gainedMsat),
+        restart,
+      });
+    assert.deepEqual((await sweep(reconcile)).late, ["kill lost:ListInvoices:SETTLED"]);
+    await assert.rejects(sweep(nothing), failure(/after a restart/));
+  });
+});
+
+test("the failover guide has every usual fix", () => {
+  const guide = readFileSync(new URL("../../docs/guides/failover.md", import.meta.url), "utf8");
+  for (const fix of Object.values(usualFixes))
+    assert.ok(guide.replaceAll("`", "").includes(fix), fix);
+});
