@@ -15,6 +15,9 @@ export const labOptions = {
 /** Keeps a sweep silent, and gives an app that must pass time to survive a stalled machine. */
 export const quietAndPatient = { log: () => {}, patience: "2m" };
 
+/** An address outside the lab. */
+export const address = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+
 type Flow = (wallet: Wallet, lab: Lab) => Promise<void>;
 
 export const deposit: Flow = (wallet, lab) => wallet.deposit(1800, lab.counterparty.pay);
@@ -28,7 +31,7 @@ export const flows = {
     );
   },
   keysend: (wallet, lab) => wallet.keysend(lab.node("bob").pubkey, 300),
-  onChain: (wallet) => wallet.sendOnChain("bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080", 20_000),
+  onChain: (wallet) => wallet.sendOnChain(address, 20_000),
   escrow: (wallet, lab) => wallet.escrow(700, lab.counterparty.pay),
 } satisfies Record<string, Flow>;
 

@@ -138,3 +138,18 @@ test(
     assert.equal(await readStatus(), "SUCCEEDED");
   },
 );
+
+test(
+  "disarming ends a long outage, and pay waits only for the failover at a point",
+  options,
+  async () => {
+    await using lab = await startLab(labOptions);
+    await lab.failAt("before:AddInvoice", { outage: "1h" });
+    await assert.rejects(addInvoice(lab, 1000));
+    await lab.failAt("unpaid");
+    await lab.counterparty.pay(await addInvoice(lab, 1000));
+    const invoice = await addInvoice(lab, 1000);
+    await lab.node("lnd").kill();
+    await assert.rejects(lab.counterparty.pay(invoice), { reason: "payee_offline" });
+  },
+);

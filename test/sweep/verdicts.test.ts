@@ -4,7 +4,7 @@ import { describe, test } from "node:test";
 import { type SweepOptions, startLab } from "@leaderlab/lab";
 import { usualFixes } from "../../packages/lab/src/sweep/usual-fixes.ts";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
-import { deposit, flows, labOptions, quietAndPatient, sweepWallet } from "./flows.ts";
+import { address, deposit, flows, labOptions, quietAndPatient, sweepWallet } from "./flows.ts";
 import { Wallet } from "./wallet.ts";
 
 const nothing = () => {};
@@ -49,12 +49,16 @@ test("a sweep that proves nothing is inconclusive, and bad options are refused",
     sweep({ only: "in-flight", patience: "1m" }),
     inconclusive(/did not reach in-flight/),
   );
+  await assert.rejects(
+    sweep({ run: () => callRest(lab, "/v1/getinfo") }),
+    inconclusive(/passed no point/),
+  );
   await assert.rejects(sweep({ check: () => false }), inconclusive(/without a failover/));
   await assert.rejects(sweep({ run: () => Promise.reject(cause) }), {
     ...inconclusive(/no such account\\x08/),
     cause,
   });
-  for (const bad of [{ check: undefined }, { only: "freeze" }, { patience: "2h" }, { patients: 1 }])
+  for (const bad of [{ check: undefined }, { only: "freeze" }, { patience: "2h" }, { patiense: 1 }])
     await assert.rejects(sweep(bad), { code: "LAB_INVALID_ARGUMENT" });
 });
 
@@ -124,6 +128,29 @@ describe("an app that goes wrong", { concurrency: true }, () => {
     assert.deepEqual((await sweep(reconcile)).late, ["kill lost:ListInvoices:SETTLED"]);
     await assert.rejects(sweep(nothing), failure(/after a restart/));
   });
+});
+
+test("a second payment is no pass, even if it comes in a later run or only once", async () => {
+  await using lab = await startLab({ nodes: 2 });
+  const send = () =>
+    callRest(lab, "/v1/transactions", {
+      addr: address,
+      amount: 20_000,
+      sat_per_vbyte: 2,
+      spend_unconfirmed: true,
+    });
+  const sweep = (retriesLeft: number) => {
+    let isQueued = false;
+    const run = async () => {
+      if (isQueued && retriesLeft-- > 0) await send();
+      isQueued = true;
+      await send();
+      isQueued = false;
+    };
+    return lab.sweep({ ...quietAndPatient, only: "kill lost:SendCoins", run, check: nothing });
+  };
+  await assert.rejects(sweep(2), failure(/3 payments in 2 runs/));
+  await assert.rejects(sweep(1), inconclusive(/overspent/));
 });
 
 test("the failover guide has every usual fix", () => {

@@ -1,4 +1,4 @@
-import { type Clock, ignoreTimeout, nextTurn, withTimeout } from "@leaderlab/clock";
+import { abortable, type Clock, ignoreTimeout, nextTurn, withTimeout } from "@leaderlab/clock";
 import { type ClusterNode, FaultError } from "@leaderlab/lnd-cluster";
 import { controlProcess } from "../nodes/control-node.ts";
 import type { LabLifecycle } from "../nodes/lab-lifecycle.ts";
@@ -27,7 +27,11 @@ export class Failover {
   readonly later: TracedCall[] = [];
   /** While it is `failing`, the leader neither receives the app's messages nor sends any. */
   phase: "pending" | "failing" | "down" | "over" = "pending";
-  #maxLater = maxTracedCalls;
+  /** Whether the counterparty has paid the successor while the app's requests were still waiting. */
+  wasPaidFirst = false;
+  /** The payment that is kept in flight, until a successor has reported it to the app. */
+  unreportedHash: string | undefined;
+  readonly #outageEnded = new AbortController();
 
   constructor(failure: ArmedFailure, leader: ClusterNode) {
     this.failure = failure;
@@ -35,12 +39,12 @@ export class Failover {
   }
 
   noteCall(call: TracedCall): void {
-    if (this.phase !== "pending" && this.later.length < this.#maxLater) this.later.push(call);
+    if (this.phase !== "pending" && this.later.length < maxTracedCalls) this.later.push(call);
   }
 
-  /** Keeps the calls of further runs out of `later`. */
-  stopTracing(): void {
-    this.#maxLater = 0;
+  /** Lets a successor start, however long the outage was meant to last. */
+  endOutage(): void {
+    this.#outageEnded.abort();
   }
 
   /** Whether a node has answered the app since the failure. */
@@ -97,7 +101,8 @@ export class Failover {
         if (leavesLease) await revokeLease(lifecycle, leader);
         await controlProcess(lifecycle, leader, "start");
       };
-      await Promise.all([restart(), realClock.sleep(failure.outageMs, cluster.peers.signal)]);
+      const outage = realClock.sleep(failure.outageMs, this.#outageEnded.signal).catch(() => {});
+      await Promise.all([restart(), abortable(outage, cluster.peers.signal)]);
     } finally {
       for (const node of held) node.override({ holdIn: null });
     }

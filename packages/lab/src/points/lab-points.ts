@@ -14,7 +14,7 @@ import { type ArmedFailure, Failover, flushResponses } from "./failover.ts";
 import { createPointHook } from "./point-hook.ts";
 import { PointRecording } from "./point-recording.ts";
 import type { PointsStatus } from "./points-status.ts";
-import { concernsPayments, isSubscription, type TracedCall } from "./traced-call.ts";
+import { isSubscription, type TracedCall } from "./traced-call.ts";
 
 /** How long a payment stays in flight after a failover, unless the app asks about it sooner. */
 const maxInFlightMs = 3000;
@@ -31,6 +31,7 @@ export class LabPoints {
   recovery: Promise<void> = Promise.resolve();
   /** How many of the app's calls have sent coins on chain. */
   onChainSendCount = 0;
+  isSweeping = false;
   readonly #nodes: LabNodes;
   readonly #realClock: Clock;
   readonly #payments = new Set<Promise<unknown>>();
@@ -62,9 +63,10 @@ export class LabPoints {
     return this.failover !== undefined && this.failover.phase !== "over";
   }
 
-  /** Starts a new recording once the last failover is over, and arms a failure if one is given. */
+  /** Finishes the last failover, starts a new recording, and arms a failure if one is given. */
   async reset(failure?: ArmedFailure): Promise<void> {
     this.disarm();
+    this.failover?.endOutage();
     await this.recovery.catch(() => {});
     const activity = this.#nodes.deps.lightning.activity?.get(this.#identity);
     this.#recording = new PointRecording(activity);
@@ -80,8 +82,8 @@ export class LabPoints {
   /** Makes the counterparty's `pay` pass the point `unpaid`, and outwait a failover at any point. */
   wrapPay(pay: Counterparty["pay"]): Counterparty["pay"] {
     return (invoice, options) => {
-      const send = () => {
-        const payment = pay(invoice, this.failover ? { wait: true, ...options } : options);
+      const send = (wait: boolean) => {
+        const payment = pay(invoice, wait ? { wait, ...options } : options);
         const forget = () => this.#payments.delete(payment);
         this.#payments.add(payment);
         payment.then(forget, forget);
@@ -89,8 +91,8 @@ export class LabPoints {
       };
       const failover = this.#isOwnInvoice(invoice) && this.#pass("unpaid", invoice);
       if (failover) this.#track(this.#runAfterFlush(failover));
-      if (!this.isFailingOver) return send();
-      const payment = this.#serving.then(send);
+      if (!this.isFailingOver) return send(this.isSweeping);
+      const payment = this.#serving.then(() => send(true));
       this.#delayAppUntil(payment);
       return payment;
     };
@@ -110,7 +112,11 @@ export class LabPoints {
 
   /** Keeps the app from the successor until it has been paid, however fast it reconnects. */
   #delayAppUntil(payment: Promise<unknown>): void {
-    const paid = this.#serving.then(() => withTimeout(this.#realClock, maxDelayMs, payment));
+    const { failover } = this;
+    const paid = this.#serving.then(async () => {
+      await withTimeout(this.#realClock, maxDelayMs, payment);
+      if (failover) failover.wasPaidFirst = true;
+    });
     const delay = Promise.allSettled([this.#delay, paid]).then(() => {
       if (this.#delay === delay) this.#delay = undefined;
     });
@@ -122,14 +128,12 @@ export class LabPoints {
     const failover = payment.from === this.#identity && this.#pass("in-flight", payment.hash);
     if (!failover) return false;
     const { deps, lifecycle } = this.#nodes;
+    failover.unreportedHash = payment.hash;
     const hasAsked = () =>
-      failover.later.some(
-        ({ method, lastState, end }) =>
-          concernsPayments(method) &&
-          (lastState !== undefined || /transition|in flight/.test(end?.message ?? "")),
-      );
+      failover.unreportedHash === undefined ||
+      failover.later.some(({ end }) => end?.message === "payment is in transition");
     const recovery = this.#runAfterFlush(failover)
-      .then(() => lifecycle.waits.poll(hasAsked, { timeoutMs: maxInFlightMs, keepsPace: true }))
+      .then(() => lifecycle.waits.poll(hasAsked, { timeoutMs: maxInFlightMs, holdsClock: true }))
       .then(flushResponses)
       .finally(() => deps.lightning.failures?.stuck.release(payment, "delivered"));
     this.#track(recovery);
@@ -187,6 +191,12 @@ export class LabPoints {
       getDelay: () => (this.failover?.phase === "pending" ? undefined : this.#delay),
       onResponse: () => {
         if (onChainSend.test(method)) this.onChainSendCount += 1;
+      },
+      onSent: (news) => {
+        const { failover } = this;
+        if (failover === undefined || failover.phase === "pending") return;
+        if (news.some(({ subject }) => subject === failover.unreportedHash))
+          failover.unreportedHash = undefined;
       },
       onEnd: () => this.openCalls.delete(traced),
     });

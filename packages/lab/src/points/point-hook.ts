@@ -15,6 +15,8 @@ export interface PointHookDeps {
   getDelay(): Promise<void> | undefined;
   /** Called for each response, even a lost one. */
   onResponse(): void;
+  /** Called for each response that is not lost. */
+  onSent(news: readonly News[]): void;
   onEnd(): void;
 }
 
@@ -41,6 +43,7 @@ export function createPointHook(call: Call, traced: TracedCall, deps: PointHookD
         deps.pass(`lost:${name}:${state}`, subject || ownSubject);
       if (all.length === 0 || name.startsWith("List")) deps.pass(`lost:${name}`, ownSubject);
       if (deps.getFailure()) return "lose";
+      deps.onSent(all);
       traced.lastState = (news.at(-1) ?? all.at(-1))?.state ?? "";
       return "pass";
     },

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parsePoint } from "./point-names.ts";
+import { checkPoint, parsePoint } from "./point-names.ts";
 
 test("a point's name has a kind, and may have a method, a state and a number", () => {
   const parse = (name: string) => Object.values(parsePoint(name)).filter(Boolean);
@@ -15,9 +15,10 @@ test("a point that no app can reach is refused with a hint", () => {
     ["unpaid#1", /append #2/],
     ["before:SendCoins:OPEN", /not a point/],
     ["lost:sendcoins", /Did you mean SendCoins/],
+    ["lost:LookupInvoice:CANCELLED", /Did you mean CANCELED/],
     ["lost:GetState", /needs a macaroon/],
     ["before:LookupInvoiceV2", /only reads/],
   ] as const) {
-    assert.throws(() => parsePoint(name), { code: "LAB_INVALID_ARGUMENT", message });
+    assert.throws(() => checkPoint(name), { code: "LAB_INVALID_ARGUMENT", message });
   }
 });

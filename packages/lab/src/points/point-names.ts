@@ -24,10 +24,11 @@ export interface Point {
   readonly state: string | undefined;
 }
 
+const usualStates = ["OPEN", "ACCEPTED", "SETTLED", "CANCELED", "IN_FLIGHT", "SUCCEEDED", "FAILED"];
 const pattern =
   /^(?:(in-flight|unpaid)|(before):(\w+)|(lost):(\w+)(?::([A-Z\d_]+))?)(?:#(?:[2-9]|[1-9]\d{1,3}))?$/;
 
-/** Splits a name such as `lost:LookupInvoice:SETTLED#2`. Throws if no app can reach it. */
+/** Splits a name such as `lost:LookupInvoice:SETTLED#2`. Throws if it is malformed. */
 export function parsePoint(name: string): Point {
   const parts = pattern.exec(name)?.slice(1).filter(Boolean);
   const quoted = JSON.stringify(name.slice(0, 80));
@@ -37,7 +38,17 @@ export function parsePoint(name: string): Point {
     );
   }
   const [kind, method, state] = parts as [Point["kind"], string?, string?];
-  if (method === undefined) return { kind, method, state };
+  return { kind, method, state };
+}
+
+/** Throws if a user's point is malformed or misspelled. */
+export function checkPoint(name: string): void {
+  const { kind, method, state } = parsePoint(name);
+  const quoted = JSON.stringify(name.slice(0, 80));
+  if (method === undefined) return;
+  const meantState = state && nearest(state, usualStates);
+  if (meantState && meantState !== state)
+    throw invalid(`${quoted} names no state. Did you mean ${meantState}?`);
   const methods = [...allMethodPermissions().keys()].map((path) => ({
     path,
     name: path.slice(path.lastIndexOf("/") + 1),
@@ -54,7 +65,6 @@ export function parsePoint(name: string): Point {
   if (kind === "before" && !named.some(isWrite)) {
     throw invalid(`${quoted} is not a point, because ${method} only reads. Use its lost: point.`);
   }
-  return { kind, method, state };
 }
 
 /** Whether a method can change anything. lnd requires a write permission for LookupInvoiceV2 too. */

@@ -15,6 +15,3 @@ export interface TracedCall {
 
 export const isSubscription = (method: string) =>
   /^Subscribe(?!Single)|^TrackPayments$|Interceptor$|Acceptor$|Modifier$/.test(method);
-
-/** Whether a method sends a payment or reports one. */
-export const concernsPayments = (method: string) => /Payment|^SendToRoute/.test(method);

@@ -6,16 +6,17 @@ import type { TracedCall } from "../points/traced-call.ts";
 const maxListedCalls = 6;
 
 /** Says what lnd had done when it failed. */
-export function describePoint({ failure, leader }: Failover): string {
+export function describePoint({ failure, leader, wasPaidFirst }: Failover): string {
   const { kind, method, state } = parsePoint(failure.point);
   const failed = `${leader.name} was ${failure.by === "kill" ? "killed" : "stopped"}`;
   const reply = state === undefined ? "its reply" : `its report of ${state}`;
-  return {
+  const text = {
     before: `${failed} before ${method} took effect.`,
     lost: `${failed} after it had handled ${method}, and ${reply} was lost.`,
     "in-flight": `${failed} with a payment in flight, which the next leader took over.`,
-    unpaid: `${failed} with an invoice open. The customer paid the next leader before your app reached it.`,
+    unpaid: `${failed} just before the customer went to pay.`,
   }[kind];
+  return wasPaidFirst ? `${text} The next leader was paid before your app reached it.` : text;
 }
 
 /** Lists calls with their outcomes, and counts those that repeat. Returns undefined for none. */

@@ -36,6 +36,8 @@ export type RunOutcome =
 
 /** Calls the user's functions, and decides when the app has had enough time. */
 export class HappyPath {
+  /** How many times `run` has been called. */
+  runCount = 0;
   readonly #settings: Pick<SweepSettings, "run" | "check" | "restart" | "patienceMs">;
   readonly #deps: HappyPathDeps;
   readonly #initialMsat: number;
@@ -58,6 +60,7 @@ export class HappyPath {
   async run(timeoutMs: number): Promise<RunOutcome> {
     const { books, realClock, signal } = this.#deps;
     signal.throwIfAborted();
+    this.runCount += 1;
     this.#beforeRunMsat = books.worthMsat;
     let outcome: RunOutcome | undefined;
     const ended = (async () => this.#settings.run())().then(
@@ -78,20 +81,26 @@ export class HappyPath {
   async judge(): Promise<readonly Finding[]> {
     const { points, realClock, signal } = this.#deps;
     let intervalMs = firstIntervalMs;
+    let previous: readonly Finding[] | undefined;
     for (let passes = 0; ; await realClock.sleep(intervalMs, signal)) {
       if (await this.#awaitFailover()) {
         this.#allow(this.#settings.patienceMs);
         passes = 0;
       }
-      const isLast = realClock.now() >= this.#deadlineMs;
+      const isLast = previous !== undefined && realClock.now() >= this.#deadlineMs;
       const findings = await this.#inspect();
       // The app may pass the armed point after `run` has ended, or during `check`.
       if (this.#hasNewFailover) continue;
       passes = findings.length === 0 ? passes + 1 : 0;
       if (isLast || passes === 2) {
         points.disarm();
-        return findings;
+        // News that is only just unsent may be on its way.
+        const isLasting = ({ kind, text }: Finding) =>
+          (kind !== "invoice" && kind !== "payment") ||
+          previous?.some((each) => each.text === text);
+        return findings.filter(isLasting);
       }
+      previous = findings;
       intervalMs = passes > 0 ? firstIntervalMs : Math.min(2 * intervalMs, maxIntervalMs);
     }
   }

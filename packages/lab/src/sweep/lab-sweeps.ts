@@ -8,12 +8,15 @@ import { Sweep } from "./sweep.ts";
 import type { FailAtOptions, SweepOptions, SweepReport } from "./sweep-options.ts";
 import { readFailure, readSweepOptions, type SweepSettings } from "./sweep-settings.ts";
 
+const paceIntervalMs = 10;
+/** Keeps an advance that is slower than real time from making the next one longer still. */
+const maxAdvanceMs = 500;
+
 /** Gives a lab's points to one user at a time: a sweep, or `failAt`. */
 export class LabSweeps {
   readonly #nodes: LabNodes;
   readonly #points: LabPoints;
   readonly #realClock: Clock;
-  #isSweeping = false;
 
   /** `realClock` is never paused. */
   constructor(nodes: LabNodes, points: LabPoints, realClock: Clock) {
@@ -45,7 +48,7 @@ export class LabSweeps {
         "cannot sweep: payments move no funds in a lab without channels. Open one first.",
       );
     }
-    this.#isSweeping = true;
+    this.#points.isSweeping = true;
     return this.#sweep(settings, signal);
   }
 
@@ -64,15 +67,26 @@ export class LabSweeps {
         books: new NodeBooks(this.#nodes),
         signal: link.signal,
       };
-      // An app runs in real time, so a virtual clock has to keep pace with it.
-      const pace = { keepsPace: true, timeoutMs: Number.POSITIVE_INFINITY };
-      return await waits.finish("sweep", new Sweep(settings, deps).run(), pace);
+      void this.#keepPace(link.signal).catch(() => {});
+      return await new Sweep(settings, deps).run();
     } catch (error) {
       throw cluster.peers.signal.aborted ? stopped("cannot sweep: the lab was stopped") : error;
     } finally {
-      link.unlink();
+      link.abort();
+      points.failover?.endOutage();
       points.disarm();
-      this.#isSweeping = false;
+      points.isSweeping = false;
+    }
+  }
+
+  /** Advances a virtual clock by the real time that passes, because the app runs in real time. */
+  async #keepPace(signal: AbortSignal): Promise<never> {
+    const clock = this.#realClock;
+    for (let lastMs = clock.now(); ; ) {
+      await clock.sleep(paceIntervalMs, signal);
+      const elapsedMs = clock.now() - lastMs;
+      lastMs += elapsedMs;
+      await this.#nodes.cluster.advanceIfPaused(Math.min(elapsedMs, maxAdvanceMs));
     }
   }
 
@@ -85,7 +99,7 @@ export class LabSweeps {
           `cannot ${description}: the lab has only peers. Start it with ${spell("nodes", 2)}.`,
       );
     }
-    if (this.#isSweeping) {
+    if (this.#points.isSweeping) {
       throw conflict(
         `cannot ${description}: a sweep is running. Wait for it, or start another lab.`,
       );

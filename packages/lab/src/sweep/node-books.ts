@@ -39,12 +39,15 @@ export class NodeBooks {
     return this.#channels.filter(({ isActive }) => isActive).length;
   }
 
-  /** Returns a function that counts the payments that start from now on, and succeed. */
-  countPayments(): () => number {
+  /** Returns a function that counts the payments that start from now on. A retry counts once. */
+  countPayments(): () => { readonly attempted: number; readonly succeeded: number } {
     const list = () => this.#activity?.payments.list() ?? [];
     const lastIndex = list()[0]?.index ?? 0;
-    return () =>
-      list().filter(({ index, status }) => index > lastIndex && status === "SUCCEEDED").length;
+    return () => {
+      const started = list().filter(({ index }) => index > lastIndex);
+      const succeeded = started.filter(({ status }) => status === "SUCCEEDED").length;
+      return { attempted: started.length, succeeded };
+    };
   }
 
   listOpenItems(): OpenItems {

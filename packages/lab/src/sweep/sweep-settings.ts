@@ -1,6 +1,6 @@
 import { checkOptions, is, outOfRange } from "@leaderlab/options";
 import type { ArmedFailure } from "../points/failover.ts";
-import { failureKinds, parsePoint } from "../points/point-names.ts";
+import { checkPoint, failureKinds } from "../points/point-names.ts";
 import type { FailAtOptions, SweepOptions } from "./sweep-options.ts";
 
 export type SweepSettings = ReturnType<typeof readSweepOptions>;
@@ -27,7 +27,7 @@ export function readSweepOptions(options: SweepOptions) {
   const words = only?.trim().split(/\s+/) ?? [];
   const kinds = failureKinds.filter((kind) => kind === words[0]);
   const onlyPoint = words.slice(kinds.length).join(" ") || undefined;
-  if (onlyPoint !== undefined) parsePoint(onlyPoint);
+  if (onlyPoint !== undefined) checkPoint(onlyPoint);
   return {
     run,
     check,
@@ -48,7 +48,7 @@ export function readFailure(
   const table = { by: is.oneOf(failureKinds), outage: readDuration };
   const { by = "kill", outage } = checkOptions<FailAtOptions>("failAt", options, table);
   if (point === null) return undefined;
-  parsePoint(is.string(point, "failAt: the point"));
+  checkPoint(is.string(point, "failAt: the point"));
   return { point, by, outageMs: Number(outage ?? defaultOutageMs) };
 }
 

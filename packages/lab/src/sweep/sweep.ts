@@ -35,7 +35,8 @@ export class Sweep {
   readonly #path: HappyPath;
   /** The most that a run without a failover has taken and spent. */
   readonly #clean = { durationMs: 0, spendCount: 0, activeChannelCount: 0 };
-  #lastFailover: Failover | undefined;
+  /** The latest failover, and how many of its later calls came before `run` was called again. */
+  #last: { readonly failover: Failover; ownCallCount?: number } | undefined;
 
   constructor(settings: SweepSettings, deps: SweepDeps) {
     this.#settings = settings;
@@ -51,16 +52,13 @@ export class Sweep {
     const failures = kinds.flatMap((by) => points.map((point) => ({ point, by, outageMs })));
     const trials: Trial[] = [];
     for (const failure of failures) {
-      log(`sweep ${trials.length + 1}/${failures.length}: ${nameFailure(failure)}`);
-      let trial = await this.#play(failure);
-      for (let n = 1; n < maxAttempts && !trial.isReached; n++) trial = await this.#play(failure);
-      // The app may have deferred a payment of an earlier run, so overspending has to happen twice.
-      if (trial.overspending) trial = await this.#play(failure);
-      if (trial.overspending) throw this.#reject([trial.overspending]);
+      await log(`sweep ${trials.length + 1}/${failures.length}: ${nameFailure(failure)}`);
+      const trial = await this.#reach(failure);
+      if (trial.overspending) throw await this.#confirm(failure, trial.overspending);
       trials.push(trial);
     }
     const report = createReport(trials, recorded, this.#settings);
-    log(report.message);
+    await log(report.message);
     return report;
   }
 
@@ -81,40 +79,58 @@ export class Sweep {
         const when = count === 0 ? "" : " when it is repeated";
         throw inconclusive(`the happy path fails${when}, even without a failover.`, findings);
       }
-      clean.spendCount = Math.max(clean.spendCount, countSpends());
+      clean.spendCount = Math.max(clean.spendCount, countSpends().attempted);
       for (const point of points.status.passed) passed.add(point);
     }
     clean.activeChannelCount = books.activeChannelCount;
-    const inCalls = [...passed].filter((point) => parsePoint(point).method !== undefined);
-    if (inCalls.length === 0) {
+    // A health check that runs in the background is no evidence.
+    if (![...passed].map(parsePoint).some(({ kind, state }) => kind === "before" || state)) {
       throw inconclusive(
-        "your app passed no point. Connect it to the lab's address, and let run wait for its calls.",
+        "your app passed no point that changes anything or reports a change. Connect it to the lab's address, and let run wait for its calls.",
       );
     }
     if (passed.size > maxSweptPoints) {
       throw inconclusive(`the happy path has more than ${maxSweptPoints} points. Split it up.`);
     }
     // A bug often shows at several points, and `unpaid` and `in-flight` are the easiest to understand.
+    const inCalls = [...passed].filter((point) => parsePoint(point).method !== undefined);
     return [...passed].filter((point) => !inCalls.includes(point)).concat(inCalls);
+  }
+
+  async #reach(failure: ArmedFailure): Promise<Trial> {
+    for (let attempt = 1; ; attempt++) {
+      const trial = await this.#play(failure);
+      if (trial.isReached || attempt === maxAttempts) return trial;
+    }
+  }
+
+  /** Replays a failover that has overspent, because the app may have deferred an earlier payment. */
+  async #confirm(failure: ArmedFailure, finding: Finding): Promise<Error> {
+    const { overspending } = await this.#reach(failure);
+    if (overspending) return this.#reject([overspending]);
+    return inconclusive(
+      `the node overspent after "${nameFailure(failure)}", but not in its replay. Your app pays twice at times, or defers payments. To rule out the latter, let check assert that nothing is pending.`,
+      [finding],
+    );
   }
 
   /** Runs the happy path with a failure armed, and then until it works again. */
   async #play(failure: ArmedFailure): Promise<Trial> {
     const { points } = this.#deps;
     await points.reset(failure);
-    const countSpends = this.#countSpends();
+    const judgeSpending = this.#watchSpending();
     const outcome = await this.#path.run(this.#runTimeoutMs);
     const findings = await this.#path.judge();
     const { failover } = points;
-    this.#lastFailover = failover ?? this.#lastFailover;
+    if (failover) this.#last = { failover };
     const isAbandoned = outcome.kind === "pending";
     const trial: Trial = { failure, isReached: failover !== undefined, isAbandoned, isLate: false };
-    const spent = () => this.#judgeSpending(countSpends());
-    await this.#requireRepair(trial, findings, async () => this.#path.judge(), spent);
-    [trial.overspending] = failover ? spent() : [];
-    if (trial.overspending) failover?.stopTracing();
+    await this.#requireRepair(trial, findings, () => this.#path.judge(), judgeSpending);
     if (failover === undefined && outcome.kind === "returned") return trial;
+    if (failover) this.#last = { failover, ownCallCount: failover.later.length };
+    const spent = judgeSpending();
     await this.#requireRepair(trial, await this.#recover(), () => this.#recover());
+    if (failover) [trial.overspending] = [...spent, ...judgeSpending()];
     return trial;
   }
 
@@ -155,7 +171,7 @@ export class Sweep {
       const outcome = await this.#path.run(this.#runTimeoutMs);
       const findings = [...(await this.#path.judge())];
       if (isLast && outcome.kind !== "returned" && findings.length === 0) {
-        const hasReconnected = this.#lastFailover?.hasReconnected ?? true;
+        const hasReconnected = this.#last?.failover.hasReconnected ?? true;
         const kind = hasReconnected ? "stalled" : "disconnected";
         findings.push({ ...describeRun(outcome, this.#runTimeoutMs), kind });
       }
@@ -171,24 +187,33 @@ export class Sweep {
   }
 
   /** Returns a function that counts the node's payments and on-chain sends from now on. */
-  #countSpends(): () => number {
+  #countSpends(): ReturnType<NodeBooks["countPayments"]> {
     const { books, points } = this.#deps;
     const [countPayments, sendCount] = [books.countPayments(), points.onChainSendCount];
-    return () => countPayments() + points.onChainSendCount - sendCount;
+    return () => {
+      const { attempted, succeeded } = countPayments();
+      const sent = points.onChainSendCount - sendCount;
+      return { attempted: attempted + sent, succeeded: succeeded + sent };
+    };
   }
 
-  /** It compares counts, because a happy path may choose other amounts each time. */
-  #judgeSpending(count: number): Finding[] {
-    const { spendCount } = this.#clean;
-    const text = `The node made ${pluralize(count, "payment")}, but only ${spendCount} without a failover.`;
-    return count > spendCount ? [{ kind: "spent", text }] : [];
+  /** Returns a function that judges the runs from now on. It compares counts, since amounts may vary. */
+  #watchSpending(): () => Finding[] {
+    const [countSpends, firstRun] = [this.#countSpends(), this.#path.runCount];
+    return () => {
+      const runCount = this.#path.runCount - firstRun;
+      const [count, allowed] = [countSpends().succeeded, runCount * this.#clean.spendCount];
+      const runs = runCount > 1 ? ` in ${runCount} runs` : "";
+      const text = `The node made ${pluralize(count, "payment")}${runs}, but only ${allowed} without a failover.`;
+      return count > allowed ? [{ kind: "spent", text }] : [];
+    };
   }
 
   #reject(findings: readonly Finding[]): Error {
     // A run that has missed its point says nothing about that point.
     const isInLaterRun = this.#deps.points.failover === undefined;
     const all = findings.map((finding) => ({ isInLaterRun, ...finding }));
-    return toVerdictError(this.#lastFailover, all, this.#settings);
+    return toVerdictError(this.#last, all, this.#settings);
   }
 }
 

@@ -1,6 +1,5 @@
 import type { Failover } from "../points/failover.ts";
 import { parsePoint } from "../points/point-names.ts";
-import { concernsPayments } from "../points/traced-call.ts";
 import type { Finding } from "./finding.ts";
 
 /** The failover guide has a row for each of these. */
@@ -27,10 +26,13 @@ export function chooseFix(failover: Failover, findings: readonly Finding[]): str
   if (has("disconnected")) return usualFixes.reconnect;
   if (has("held") || /^(Settle|Cancel)Invoice$/.test(method)) return usualFixes.resolveHold;
   if (has("invoice")) {
-    const hasResubscribed = failover.later.some(({ method }) => method === "SubscribeInvoices");
-    const hadStream = failover.interrupted.some(({ method }) => /^Subscribe.*Invoice/.test(method));
-    return hadStream && !hasResubscribed ? usualFixes.resubscribe : usualFixes.catchUp;
+    const hasDroppedStream = failover.interrupted.some(
+      ({ method }) =>
+        /^Subscribe.*Invoice/.test(method) &&
+        !failover.later.some((call) => call.method === method),
+    );
+    return hasDroppedStream ? usualFixes.resubscribe : usualFixes.catchUp;
   }
-  const isPayment = has("payment") || kind === "in-flight" || concernsPayments(method);
+  const isPayment = has("payment") || kind === "in-flight" || /Payment|^SendToRoute/.test(method);
   return isPayment ? usualFixes.trackPayment : usualFixes.bookOnce;
 }

@@ -69,12 +69,13 @@ export function inconclusive(reason: string, findings: readonly Finding[] = []):
 
 /** Creates the error that tells what went wrong after a failover, and how to replay it. */
 export function toVerdictError(
-  failover: Failover | undefined,
+  last: { readonly failover: Failover; readonly ownCallCount?: number } | undefined,
   findings: readonly Finding[],
   { patienceMs, restart }: SweepSettings,
 ): LabError {
-  if (failover === undefined)
+  if (last === undefined)
     return inconclusive("the happy path fails at times, even without a failover.", findings);
+  const { failover, ownCallCount } = last;
   const name = nameFailure(failover.failure);
   const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);
   const isProven = !has("stalled") && !has("unresolved");
@@ -88,7 +89,11 @@ export function toVerdictError(
       : `The sweep is inconclusive: it cannot go on after the failover "${name}".`,
     row("lnd:", describePoint(failover)),
     row("App saw:", describeCalls(failover.interrupted) ?? "Nothing, because it had no call open."),
-    row("App then:", describeCalls(failover.later) ?? "No further call reached a node."),
+    row(
+      "App then:",
+      describeCalls(failover.later.slice(0, ownCallCount)) ??
+        "No further call of this run reached a node.",
+    ),
     ...findings.map(({ text, isInLaterRun }) => row(isInLaterRun ? "Later run:" : "Result:", text)),
     ...(has("spent") ? [] : [row("Waited:", waited)]),
     ...(isProven ? [row("Usual fix:", chooseFix(failover, findings))] : []),
