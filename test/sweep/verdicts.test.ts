@@ -1,14 +1,18 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, test } from "node:test";
+import { nextTurn, poll } from "@leaderlab/clock";
+import { createRealClock } from "@leaderlab/clock/real";
 import { type SweepOptions, startLab } from "@leaderlab/lab";
+import { lightning } from "@leaderlab/proto/lnd";
+import { createRpcClient } from "@leaderlab/rpc/client";
 import { usualFixes } from "../../packages/lab/src/sweep/usual-fixes.ts";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 import { address, deposit, flows, labOptions, quietAndPatient, sweepWallet } from "./flows.ts";
 import { Wallet } from "./wallet.ts";
 
 const nothing = () => {};
-const impatient = { log: nothing, patience: "1s" };
+const impatient = { log: nothing, patience: "2s" };
 const failure = (message: RegExp) => ({ code: "LAB_SWEEP_FAILED", message });
 const inconclusive = (message: RegExp) => ({ code: "LAB_SWEEP_INCONCLUSIVE", message });
 
@@ -58,7 +62,7 @@ test("a sweep that proves nothing is inconclusive, and bad options are refused",
     ...inconclusive(/no such account\\x08/),
     cause,
   });
-  for (const bad of [{ check: undefined }, { only: "freeze" }, { patience: "2h" }, { patiense: 1 }])
+  for (const bad of [{ check: undefined }, { only: "freeze" }, { patience: "2h" }, { outrage: 1 }])
     await assert.rejects(sweep(bad), { code: "LAB_INVALID_ARGUMENT" });
 });
 
@@ -85,11 +89,11 @@ describe("an app that goes wrong", { concurrency: true }, () => {
   for (const [bug, flow, only, finding] of [
     ["no-catch-up", deposit, "kill unpaid", /never told that invoice/],
     ["settle-error-ignored", flows.escrow, "kill before:SettleInvoice", /still holds an HTLC/],
-    ["sendcoins-retry", flows.onChain, "stop lost:SendCoins", /2 payments, but only 1/],
+    ["sendcoins-retry", flows.onChain, "stop lost:SendCoins", /2 payments.*but only 1/],
   ] as const) {
     test(`fails for ${bug} even if its check sees nothing`, async () => {
       await using lab = await startLab(labOptions);
-      const patience = bug === "sendcoins-retry" ? "2m" : "1s";
+      const patience = bug === "sendcoins-retry" ? "2m" : "2s";
       await assert.rejects(
         sweepWallet(lab, flow, { patience, only, check: nothing }, bug),
         failure(finding),
@@ -149,8 +153,31 @@ test("a second payment is no pass, even if it comes in a later run or only once"
     };
     return lab.sweep({ ...quietAndPatient, only: "kill lost:SendCoins", run, check: nothing });
   };
-  await assert.rejects(sweep(2), failure(/3 payments in 2 runs/));
+  await assert.rejects(sweep(2), failure(/3 payments.* in 2 runs/));
   await assert.rejects(sweep(1), inconclusive(/overspent/));
+});
+
+test("the next failover waits for an app that subscribes again only slowly", async (t) => {
+  await using lab = await startLab({ nodes: 2 });
+  const follow = async () => {
+    const client = createRpcClient(lab.grpcHost, { ca: Buffer.from(lab.cert) });
+    const settings = { metadata: { macaroon: lab.macaroon } };
+    try {
+      for await (const _ of client.serverStream(lightning.methods.SubscribeInvoices, {}, settings));
+    } catch {}
+    client.close();
+  };
+  const pace = { timeoutMs: 600_000, intervalMs: 3000, signal: t.signal };
+  poll(createRealClock(), follow, pace).catch(nothing);
+  while ((await lab.counterparty.calls()).length === 0) await nextTurn();
+  const only = "lost:SubscribeInvoices:OPEN";
+  const { played } = await lab.sweep({
+    ...quietAndPatient,
+    only,
+    run: () => addInvoice(lab, 1),
+    check: nothing,
+  });
+  assert.deepEqual(played, [`kill ${only}`, `stop ${only}`]);
 });
 
 test("the failover guide has every usual fix", () => {

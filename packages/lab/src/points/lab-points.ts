@@ -24,16 +24,17 @@ const onChainSend = /^(SendCoins|SendMany|SendOutputs|OpenChannelSync|BatchOpenC
 
 /** Follows an app from point to point, and fails the leader at the one that is armed. */
 export class LabPoints {
-  readonly openCalls = new Set<TracedCall>();
   /** The failover of the current recording, once its point has been reached. */
   failover: Failover | undefined;
   /** Settles when that failover is over, and its payment has been let through. */
   recovery: Promise<void> = Promise.resolve();
   /** How many of the app's calls have sent coins on chain. */
   onChainSendCount = 0;
+  /** While it is set, `pay` waits for a leader by default. */
   isSweeping = false;
   readonly #nodes: LabNodes;
   readonly #realClock: Clock;
+  readonly #openCalls = new Set<TracedCall>();
   readonly #payments = new Set<Promise<unknown>>();
   #recording = new PointRecording();
   #armed: ArmedFailure | undefined;
@@ -59,6 +60,13 @@ export class LabPoints {
     };
   }
 
+  /** The methods of the subscriptions that the app has open. */
+  get subscriptions(): readonly string[] {
+    return [...this.#openCalls].flatMap(({ method, isSubscription }) =>
+      isSubscription ? method : [],
+    );
+  }
+
   get isFailingOver(): boolean {
     return this.failover !== undefined && this.failover.phase !== "over";
   }
@@ -70,6 +78,7 @@ export class LabPoints {
     await this.recovery.catch(() => {});
     const activity = this.#nodes.deps.lightning.activity?.get(this.#identity);
     this.#recording = new PointRecording(activity);
+    for (const call of this.#openCalls) delete call.lastState;
     this.failover = undefined;
     this.recovery = Promise.resolve();
     this.#armed = failure;
@@ -152,7 +161,7 @@ export class LabPoints {
   }
 
   #run(failover: Failover): Promise<void> {
-    const open = { calls: this.openCalls, payments: this.#payments };
+    const open = { calls: this.#openCalls, payments: this.#payments };
     this.#serving = failover.run(this.#nodes.lifecycle, this.#realClock, open);
     return this.#serving;
   }
@@ -176,7 +185,7 @@ export class LabPoints {
     // Probes and proxies call the methods that need no macaroon.
     if (getRequiredPermissions(path) === undefined) return undefined;
     const traced = { method, isSubscription: isSubscription(method) };
-    this.openCalls.add(traced);
+    this.#openCalls.add(traced);
     this.failover?.noteCall(traced);
     return createPointHook(call, traced, {
       pass: (name, subject) => {
@@ -198,7 +207,7 @@ export class LabPoints {
         if (news.some(({ subject }) => subject === failover.unreportedHash))
           failover.unreportedHash = undefined;
       },
-      onEnd: () => this.openCalls.delete(traced),
+      onEnd: () => this.#openCalls.delete(traced),
     });
   }
 }

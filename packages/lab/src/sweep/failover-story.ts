@@ -37,7 +37,7 @@ function describeCall({ method, settleIndex, lastState, end }: TracedCall): stri
 }
 
 function describeEnd(end: TracedCall["end"]): string {
-  if (end === undefined) return "is open";
+  if (end === undefined) return "is still running";
   if (end.code === "OK") return "ended with status OK";
   // A node cannot tell a client that cancels from a connection that closes.
   if (end.code === "CANCELLED") return "was disconnected";

@@ -1,4 +1,4 @@
-import { formatRoundedSeconds } from "@leaderlab/clock";
+import { formatRoundedSeconds, poll } from "@leaderlab/clock";
 import { pluralize } from "@leaderlab/options";
 import type { LabWaits } from "../nodes/lab-waits.ts";
 import type { ArmedFailure, Failover } from "../points/failover.ts";
@@ -35,8 +35,10 @@ export class Sweep {
   readonly #path: HappyPath;
   /** The most that a run without a failover has taken and spent. */
   readonly #clean = { durationMs: 0, spendCount: 0, activeChannelCount: 0 };
-  /** The latest failover, and how many of its later calls came before `run` was called again. */
-  #last: { readonly failover: Failover; ownCallCount?: number } | undefined;
+  /** The latest failover, and how many of its later calls came before a restart or another run. */
+  #last: { readonly failover: Failover; ownCallCount: number } | undefined;
+  /** The streams that the app keeps open between runs. */
+  #subscriptions: readonly string[] = [];
 
   constructor(settings: SweepSettings, deps: SweepDeps) {
     this.#settings = settings;
@@ -83,6 +85,7 @@ export class Sweep {
       for (const point of points.status.passed) passed.add(point);
     }
     clean.activeChannelCount = books.activeChannelCount;
+    this.#subscriptions = points.subscriptions;
     // A health check that runs in the background is no evidence.
     if (![...passed].map(parsePoint).some(({ kind, state }) => kind === "before" || state)) {
       throw inconclusive(
@@ -117,21 +120,30 @@ export class Sweep {
   /** Runs the happy path with a failure armed, and then until it works again. */
   async #play(failure: ArmedFailure): Promise<Trial> {
     const { points } = this.#deps;
+    await this.#awaitSubscriptions();
     await points.reset(failure);
     const judgeSpending = this.#watchSpending();
     const outcome = await this.#path.run(this.#runTimeoutMs);
     const findings = await this.#path.judge();
     const { failover } = points;
-    if (failover) this.#last = { failover };
+    if (failover) this.#last = { failover, ownCallCount: failover.later.length };
     const isAbandoned = outcome.kind === "pending";
     const trial: Trial = { failure, isReached: failover !== undefined, isAbandoned, isLate: false };
     await this.#requireRepair(trial, findings, () => this.#path.judge(), judgeSpending);
     if (failover === undefined && outcome.kind === "returned") return trial;
-    if (failover) this.#last = { failover, ownCallCount: failover.later.length };
     const spent = judgeSpending();
     await this.#requireRepair(trial, await this.#recover(), () => this.#recover());
     if (failover) [trial.overspending] = [...spent, ...judgeSpending()];
     return trial;
+  }
+
+  /** An app that also polls can work again long before its streams do, and would miss their points. */
+  async #awaitSubscriptions(): Promise<void> {
+    const { points, realClock, signal } = this.#deps;
+    const isOpen = (method: string) => points.subscriptions.includes(method);
+    const timeoutMs = this.#settings.patienceMs;
+    await poll(realClock, () => this.#subscriptions.every(isOpen), { timeoutMs, signal });
+    this.#subscriptions = this.#subscriptions.filter(isOpen);
   }
 
   /** Rejects if there are findings, unless they are gone after a restart of the app. */
@@ -204,7 +216,7 @@ export class Sweep {
       const runCount = this.#path.runCount - firstRun;
       const [count, allowed] = [countSpends().succeeded, runCount * this.#clean.spendCount];
       const runs = runCount > 1 ? ` in ${runCount} runs` : "";
-      const text = `The node made ${pluralize(count, "payment")}${runs}, but only ${allowed} without a failover.`;
+      const text = `The node made ${pluralize(count, "payment or send", "payments or sends")}${runs}, but only ${allowed} without a failover.`;
       return count > allowed ? [{ kind: "spent", text }] : [];
     };
   }

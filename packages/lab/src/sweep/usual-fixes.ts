@@ -9,13 +9,13 @@ export const usualFixes = {
   catchUp:
     "Pass your last settle_index. lnd replays nothing for an index of 0, so also look up your open invoices after each reconnect.",
   trackPayment:
-    "Call TrackPaymentV2 until the payment is final, and book its fee. Refund only after FAILED or NOT_FOUND.",
+    "Call TrackPaymentV2 until the payment is final, and book its fee. After FAILED or NOT_FOUND, refund it or send it again.",
   spendOnce:
     "Look for the first attempt before you send again. Keep a keysend's preimage, and give a transaction a label.",
   resolveHold:
-    "Open SubscribeSingleInvoice again after a reconnect, and repeat SettleInvoice or CancelInvoice until lnd answers.",
+    "Look the invoice up or reopen SubscribeSingleInvoice after an error, and repeat SettleInvoice or CancelInvoice until lnd answers.",
   bookOnce:
-    "A broken call may have taken effect, and news may arrive twice. Ask lnd, and book each hash once.",
+    "A broken call may have taken effect, and news may arrive twice. Ask lnd until it answers, and book each hash once.",
 } as const;
 
 /** Chooses the fix that fits what was observed. */

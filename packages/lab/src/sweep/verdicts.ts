@@ -45,12 +45,13 @@ export function createReport(
   const total = new Set([...recorded, ...points]).size;
   const note = (label: string, names: readonly string[]) =>
     names.length === 0 ? [] : [`  ${label}: ${names.join(", ")}.`];
+  const restarts = late.length === 0 ? "" : `, but needed ${pluralize(late.length, "restart")}`;
   const message = [
-    `Your app survived ${pluralize(played.length, "failover")}, at ${points.size} of its ${pluralize(total, "point")}.`,
+    `Your app survived ${pluralize(played.length, "failover")}, at ${points.size} of its ${pluralize(total, "point")}${restarts}.`,
     ...note("Not reached", unreached),
-    ...note("It caught up only after a restart", late),
+    ...note("Late, until the restart", late),
     ...note(
-      "check passed, but run never returned",
+      "check passed, but run was still waiting, so look for a request that hangs",
       list(({ isAbandoned }) => isAbandoned),
     ),
     `  Not tested: outages much longer than ${formatSeconds(outageMs)}, a second failure, split brain, and a crash of your app.`,
@@ -69,7 +70,7 @@ export function inconclusive(reason: string, findings: readonly Finding[] = []):
 
 /** Creates the error that tells what went wrong after a failover, and how to replay it. */
 export function toVerdictError(
-  last: { readonly failover: Failover; readonly ownCallCount?: number } | undefined,
+  last: { readonly failover: Failover; readonly ownCallCount: number } | undefined,
   findings: readonly Finding[],
   { patienceMs, restart }: SweepSettings,
 ): LabError {
@@ -105,7 +106,7 @@ export function toVerdictError(
           ),
         ]
       : []),
-    `To replay it, set the sweep's option only to "${name}".`,
+    `To replay it, set the option \`only\` to "${name}".`,
   ];
   return createError(isProven ? "LAB_SWEEP_FAILED" : "LAB_SWEEP_INCONCLUSIVE", lines, findings);
 }
