@@ -112,7 +112,7 @@ func TestAnAbandonedRunMayOutliveItsTest(t *testing.T) {
 			return nil
 		}
 		options := SweepOptions{Run: run, Check: checkNothing, Only: "kill lost:AddInvoice", Patience: 2 * time.Second}
-		if report := StartLightning(t).Sweep(options); !strings.Contains(report.Message, "run never returned") {
+		if report := StartLightning(t).Sweep(options); !strings.Contains(report.Message, "run was still waiting") {
 			t.Errorf("got %+v", report)
 		}
 	})

@@ -140,7 +140,7 @@ test(
 );
 
 test(
-  "disarming ends a long outage, and pay waits only for the failover at a point",
+  "arming another point ends a long outage, and pay waits only for the failover at a point",
   options,
   async () => {
     await using lab = await startLab(labOptions);

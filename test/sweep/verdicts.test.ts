@@ -67,7 +67,7 @@ test("a sweep that proves nothing is inconclusive, and bad options are refused",
 });
 
 test("a sweep excludes another, and ends when the lab stops during its failover", async () => {
-  const lab = await startLab({ nodes: 2 });
+  await using lab = await startLab({ nodes: 2 });
   const options: SweepOptions = {
     ...quietAndPatient,
     run: () => addInvoice(lab, 1),
@@ -167,7 +167,7 @@ test("the next failover waits for an app that subscribes again only slowly", asy
     } catch {}
     client.close();
   };
-  const pace = { timeoutMs: 600_000, intervalMs: 3000, signal: t.signal };
+  const pace = { timeoutMs: 600_000, intervalMs: 5000, signal: t.signal };
   poll(createRealClock(), follow, pace).catch(nothing);
   while ((await lab.counterparty.calls()).length === 0) await nextTurn();
   const only = "lost:SubscribeInvoices:OPEN";
@@ -178,6 +178,31 @@ test("the next failover waits for an app that subscribes again only slowly", asy
     check: nothing,
   });
   assert.deepEqual(played, [`kill ${only}`, `stop ${only}`]);
+});
+
+test("an app that only polls its balance is swept, because the balance changes", async () => {
+  await using lab = await startLab();
+  const run = () =>
+    lab.counterparty.fund("lnd", 5000).then(() => callRest(lab, "/v1/balance/blockchain"));
+  const { played } = await lab.sweep({
+    ...quietAndPatient,
+    only: "kill",
+    run,
+    check: ({ gainedInRunMsat }) => assert.equal(gainedInRunMsat, 5_000_000),
+  });
+  assert.deepEqual(played, ["kill lost:WalletBalance"]);
+});
+
+test("a failed payment that succeeds when it is sent again is no overspending", async () => {
+  await using lab = await startLab(labOptions);
+  const failOnce: typeof deposit = async (wallet) => {
+    await lab.counterparty.failNextPayment();
+    await flows.withdrawal(wallet, lab).catch(nothing);
+  };
+  // This variant of the wallet sends a broken payment again.
+  const only = "kill lost:SendPaymentV2:FAILED";
+  const { played } = await sweepWallet(lab, failOnce, { only }, "already-paid-is-failure");
+  assert.deepEqual([played, lab.status().channels[0]?.toBalance], [[only], 5_000_501]);
 });
 
 test("the failover guide has every usual fix", () => {

@@ -97,7 +97,7 @@ def test_an_abandoned_run_may_outlive_the_lab(lightning_lab):
             released.wait()
 
     report = lightning_lab.sweep(run, do_nothing, only="kill lost:AddInvoice", patience=2)
-    assert "run never returned" in report["message"]
+    assert "run was still waiting" in report["message"]
     lightning_lab.close()
     released.set()
     abandoned[0].join()

@@ -94,7 +94,7 @@ export class HappyPath {
       passes = findings.length === 0 ? passes + 1 : 0;
       if (isLast || passes === 2) {
         points.disarm();
-        // News that is only just unsent may be on its way.
+        // An event may still be on its way, so it counts only if it was missing the last time too.
         const isLasting = ({ kind, text }: Finding) =>
           (kind !== "invoice" && kind !== "payment") ||
           previous?.some((each) => each.text === text);

@@ -9,7 +9,7 @@ import type { FailAtOptions, SweepOptions, SweepReport } from "./sweep-options.t
 import { readFailure, readSweepOptions, type SweepSettings } from "./sweep-settings.ts";
 
 const paceIntervalMs = 10;
-/** Keeps an advance that is slower than real time from making the next one longer still. */
+/** Caps each advance, so that a slow machine does not build up a backlog. */
 const maxAdvanceMs = 500;
 
 /** Gives a lab's points to one user at a time: a sweep, or `failAt`. */

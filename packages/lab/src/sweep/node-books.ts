@@ -39,7 +39,7 @@ export class NodeBooks {
     return this.#channels.filter(({ isActive }) => isActive).length;
   }
 
-  /** Returns a function that counts the payments that start from now on. A retry counts once. */
+  /** Returns a function that counts new payments. Retries of the same hash count once. */
   countPayments(): () => { readonly attempted: number; readonly succeeded: number } {
     const list = () => this.#activity?.payments.list() ?? [];
     const lastIndex = list()[0]?.index ?? 0;

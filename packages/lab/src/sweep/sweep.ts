@@ -1,9 +1,9 @@
-import { formatRoundedSeconds, poll } from "@leaderlab/clock";
+import { abortable, formatRoundedSeconds, poll } from "@leaderlab/clock";
 import { pluralize } from "@leaderlab/options";
 import type { LabWaits } from "../nodes/lab-waits.ts";
 import type { ArmedFailure, Failover } from "../points/failover.ts";
 import type { LabPoints } from "../points/lab-points.ts";
-import { parsePoint } from "../points/point-names.ts";
+import { type Point, parsePoint } from "../points/point-names.ts";
 import { describeError, type Finding } from "./finding.ts";
 import { callbackTimeoutMs, HappyPath, type HappyPathDeps, type RunOutcome } from "./happy-path.ts";
 import type { NodeBooks } from "./node-books.ts";
@@ -48,7 +48,9 @@ export class Sweep {
 
   /** Rejects with a LabError at the first failure, or if the sweep proves nothing. */
   async run(): Promise<SweepReport> {
-    const { kinds, onlyPoint, outageMs, log } = this.#settings;
+    const { kinds, onlyPoint, outageMs } = this.#settings;
+    const log = (line: string) =>
+      abortable(Promise.resolve(this.#settings.log(line)), this.#deps.signal);
     const recorded = await this.#record();
     const points = onlyPoint === undefined ? recorded : [onlyPoint];
     const failures = kinds.flatMap((by) => points.map((point) => ({ point, by, outageMs })));
@@ -69,6 +71,7 @@ export class Sweep {
     const { points, books, realClock } = this.#deps;
     const clean = this.#clean;
     const passed = new Set<string>();
+    const initialMsat = books.worthMsat;
     for (let count = 0; count < cleanRuns; count++) {
       await points.reset();
       const [startMs, countSpends] = [realClock.now(), this.#countSpends()];
@@ -86,8 +89,11 @@ export class Sweep {
     }
     clean.activeChannelCount = books.activeChannelCount;
     this.#subscriptions = points.subscriptions;
+    const inCalls = [...passed].filter((point) => parsePoint(point).method !== undefined);
     // A health check that runs in the background is no evidence.
-    if (![...passed].map(parsePoint).some(({ kind, state }) => kind === "before" || state)) {
+    const isEvidence = ({ kind, state }: Point) =>
+      kind === "before" || state !== undefined || books.worthMsat !== initialMsat;
+    if (!inCalls.map(parsePoint).some(isEvidence)) {
       throw inconclusive(
         "your app passed no point that changes anything or reports a change. Connect it to the lab's address, and let run wait for its calls.",
       );
@@ -96,7 +102,6 @@ export class Sweep {
       throw inconclusive(`the happy path has more than ${maxSweptPoints} points. Split it up.`);
     }
     // A bug often shows at several points, and `unpaid` and `in-flight` are the easiest to understand.
-    const inCalls = [...passed].filter((point) => parsePoint(point).method !== undefined);
     return [...passed].filter((point) => !inCalls.includes(point)).concat(inCalls);
   }
 
@@ -132,12 +137,21 @@ export class Sweep {
     await this.#requireRepair(trial, findings, () => this.#path.judge(), judgeSpending);
     if (failover === undefined && outcome.kind === "returned") return trial;
     const spent = judgeSpending();
-    await this.#requireRepair(trial, await this.#recover(), () => this.#recover());
-    if (failover) [trial.overspending] = [...spent, ...judgeSpending()];
+    await this.#requireRepair(
+      trial,
+      await this.#recover(),
+      () => this.#recover(),
+      () => spent,
+    );
+    const spentLater = judgeSpending().map((finding) => ({ ...finding, isInLaterRun: true }));
+    if (failover) [trial.overspending] = [...spent, ...spentLater];
     return trial;
   }
 
-  /** An app that also polls can work again long before its streams do, and would miss their points. */
+  /**
+   * Waits until the app has reopened its subscriptions, and forgets those that stay closed. An app that
+   * also polls can work again long before its streams do.
+   */
   async #awaitSubscriptions(): Promise<void> {
     const { points, realClock, signal } = this.#deps;
     const isOpen = (method: string) => points.subscriptions.includes(method);
@@ -151,7 +165,7 @@ export class Sweep {
     trial: Trial,
     findings: readonly Finding[],
     judgeAgain: () => Promise<readonly Finding[]>,
-    listOthers: () => readonly Finding[] = () => [],
+    listOthers: () => readonly Finding[],
   ): Promise<void> {
     if (findings.length === 0) return;
     let remaining = findings;
