@@ -232,7 +232,7 @@ function listInstallArea() {
   const paths = ["test/installation", "test/platforms", "test/tooling"];
   const installing = suite(
     "",
-    named("test/installation", "installation node-versions containers environments"),
+    named("test/installation", "examples installation node-versions containers environments"),
     forNpm,
   );
   return listArea([...paths, ...named("test/interop", "fish-completion")], [installing]);
