@@ -15,7 +15,7 @@ import { installWithExamples, runExamples } from "./installed-examples.ts";
 const examples = findExamples();
 const oldExamples = listOldExamples();
 const needed = needs(parts.dash, parts.curl, parts.jq);
-const timeout = 300_000;
+const timeout = 600_000;
 
 let copy: InstalledCopy;
 before(
