@@ -44,6 +44,22 @@ export async function judgeIn(
   return states.map((state) => evaluation.judgement(state, spaces));
 }
 
+/** The result of `runProbeIn`. */
+export interface ProbeOutput {
+  /** Its standard output, followed by its standard error. */
+  readonly output: string;
+  /** Undefined if it never ends. */
+  readonly exitCode: number | undefined;
+}
+
+/** Runs a script once, against a node in this state. */
+export async function runProbeIn(state: HeldState, text: string): Promise<ProbeOutput> {
+  const options = { nodes: getSharedNodePool(), isWaiter: false, text };
+  const { run } = await (await ScriptEvaluation.read(["sh"], options)).at(state);
+  const exitCode = run.outcome === "ended" ? run.exitCode : undefined;
+  return { output: run.stdout + run.stderr, exitCode };
+}
+
 /** Parses a script. Returns its syntax tree, or the message and offset of its syntax error. */
 export async function tryReadScript(
   text: string,

@@ -40,33 +40,29 @@ export const coreQuestions = [
     advice: "Use a 180 s lease and a 45 s check, and kill a leader that is cut off.",
   },
   {
-    lesson: "half-are-left",
+    lesson: "proxy-lies",
     day: "Wednesday",
-    concept: "Quorum",
-    advice: "Run three or five members.",
+    concept: "Probes",
+    advice: "Pass only SERVER_ACTIVE.",
   },
   {
-    lesson: "etcd-away",
+    lesson: "postgres-has-no-lock",
     day: "Thursday",
-    concept: "Outages",
-    advice: "Restart lnd when it exits. Retrying the check can prolong split brain.",
+    concept: "Databases",
+    advice: "Keep etcd for the election.",
   },
   {
     lesson: "three-leaders",
     day: "Friday",
     concept: "Sessions",
-    advice: "A 180 s lease survives this outage, but not every longer one.",
+    advice: "Run lnd under the watchdog.",
   },
 ] as const;
 
-/** The questions of the core path in earlier versions. Stored progress may have a score for them. */
-export const formerCoreQuestions: readonly string[] = [
-  "crash-or-goodbye",
-  "two-leaders",
-  "half-are-left",
-  "timed-out",
-  "which-price",
-  "late-write",
+/** The core paths of earlier versions, newest first. Stored progress may have a score for them. */
+export const formerCorePaths: readonly (readonly string[])[] = [
+  ["crash-or-goodbye", "pay-again", "two-leaders", "half-are-left", "etcd-away", "three-leaders"],
+  ["crash-or-goodbye", "two-leaders", "half-are-left", "timed-out", "which-price", "late-write"],
 ];
 
 /** The names of the lessons on the core path, in order. */

@@ -40,6 +40,7 @@ export interface QuestionRun {
   readonly etcdTrace?: readonly EtcdSample[];
   readonly explanation?: Explanation;
   readonly labels?: DiagramLabels | undefined;
+  readonly probe?: { readonly command: string } | undefined;
 }
 
 /** A question together with its run, which is all that a saved page needs. */

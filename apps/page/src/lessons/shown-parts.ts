@@ -15,6 +15,7 @@ export const partNames = [
   "request",
   "probe",
   "wallet",
+  "write",
 ] as const;
 
 /**

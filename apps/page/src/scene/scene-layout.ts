@@ -1,5 +1,12 @@
-import type { Box } from "../view/cluster-layout.ts";
 import type { Scene } from "./scene.ts";
+
+/** A rectangle in view box units. */
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
 
 /** The positions of a scene's boxes, in view box units. */
 export interface SceneLayout {

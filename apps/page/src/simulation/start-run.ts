@@ -4,6 +4,7 @@ import { ScenarioRun, type TimedStep } from "@leaderlab/experiments/memory";
 import type { Expectation, ExpectationResult } from "@leaderlab/experiments/scenarios";
 import { StateHistory } from "@leaderlab/lnd-cluster/state";
 import type { LessonExpectation, LessonScenario } from "../lessons/lesson.ts";
+import { defaultProbe } from "./probe-request.ts";
 import { type Recordings, type RunHandle, TimelineRun } from "./run-handle.ts";
 
 /** Everything that determines a run. */
@@ -92,8 +93,6 @@ export async function judgeRun(
   });
   return (await Promise.all(results)).flat();
 }
-
-const defaultProbe = "lncli state | grep -q SERVER_ACTIVE";
 
 async function judgeProbe(
   expected: readonly State[],

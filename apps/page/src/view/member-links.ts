@@ -1,9 +1,5 @@
-import {
-  type ClusterState,
-  type FaultSpec,
-  findPartition,
-  type MemberView,
-} from "@leaderlab/lnd-cluster/state";
+import { type ClusterState, findPartition, type MemberView } from "@leaderlab/lnd-cluster/state";
+import { getFaultId } from "../faults.ts";
 
 /** A link between two etcd members, as displayed. */
 export interface MemberLink {
@@ -12,8 +8,9 @@ export interface MemberLink {
   readonly ends: readonly [from: string, to: string];
   /** `idle` means that one end is unresponsive or that there is no leader. */
   readonly appearance: "joined" | "idle" | "cut";
+  readonly isPartitioned: boolean;
   /** The fault that partitions the two, if any. */
-  readonly fault: FaultSpec | undefined;
+  readonly faultId: string | undefined;
 }
 
 /** With more members than this, only the leader's links and partitioned links are shown. */
@@ -37,7 +34,8 @@ export function viewMemberLinks(
         name: `${member.name}:${other.name}`,
         ends: [member.name, other.name],
         appearance,
-        fault,
+        isPartitioned: fault !== undefined,
+        faultId: fault && getFaultId(fault),
       };
     }),
   );

@@ -128,7 +128,7 @@ export class SimulationClient {
       return;
     }
     const kind = this.#pending[0]?.message.ask;
-    if (!["analyze", "trial", "trialFile", "lessonRun"].includes(kind ?? "")) return;
+    if (!["analyze", "trial", "trialFile", "lessonRun", "probe"].includes(kind ?? "")) return;
     this.#cancelTimeout = this.#deps.setTimer(probeTimeoutMs, () => {
       const [timedOutRequest, ...queuedRequests] = this.#stopWorker();
       const advice = "Check the probe for an endless loop, and try again.";

@@ -45,6 +45,8 @@ export class Simulation {
     switch (request.ask) {
       case "ping":
         return undefined;
+      case "probe":
+        return (await import("@leaderlab/check/shell")).runProbeIn(request.state, request.command);
       case "timeline":
         return this.#timeline.read(await request.file.text(), request.name);
       case "analyze":

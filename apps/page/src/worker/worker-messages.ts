@@ -1,3 +1,4 @@
+import type { ProbeOutput } from "@leaderlab/check/shell";
 import type { ExpectationResult } from "@leaderlab/experiments/scenarios";
 import type { EtcdSample, TraceRecord } from "@leaderlab/lnd-cluster/memory";
 import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
@@ -8,6 +9,7 @@ import type { TrialRecording } from "../incident/run-trial.ts";
 import type { TrialTask } from "../incident/trial-scheduler.ts";
 import type { CustomSettings } from "../lessons/custom-settings.ts";
 import type { Lesson } from "../lessons/lesson.ts";
+import type { ProbeRequest } from "../simulation/probe-request.ts";
 import type { RunSpec } from "../simulation/start-run.ts";
 import type { TimelineSummary } from "./timeline-batches.ts";
 
@@ -17,6 +19,8 @@ export type SimulationRequest =
   | { readonly ask: "ping" }
   /** Starts a run and simulates it up to a time. */
   | { readonly ask: "run"; readonly spec: RunSpec; readonly untilMs: number }
+  /** Runs a probe once. */
+  | ({ readonly ask: "probe" } & ProbeRequest)
   /** Continues the current run. */
   | { readonly ask: "extend"; readonly untilMs: number }
   /**
@@ -73,6 +77,7 @@ export interface LessonResult extends RunUpdate {
 export interface SimulationResponses {
   readonly ping: undefined;
   readonly run: RunUpdate;
+  readonly probe: ProbeOutput;
   readonly analyze: AnalysisProgress;
   readonly bounds: Bounds | undefined;
   readonly trialTask: Trial;

@@ -1,22 +1,18 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect } from "preact/hooks";
-import { minScale } from "../../src/view/cluster-layout.ts";
 import { type Size, useElementSize } from "../ui/use-size.ts";
+import type { DiagramControls } from "./diagram-controls.ts";
 
+/** How far a diagram may be scaled down before its text, which keeps its size, no longer fits. */
+const minScale = 0.83;
 /** The smallest text on the page, in pixels, plus a margin for rounding. */
 const minFontSize = 12.05;
 /** The largest scale of a diagram that is laid out for a phone but has a wider window. */
 const maxNarrowScale = 1.15;
 
 /** What the user can do in a diagram, and how much room it has. */
-export interface DiagramOptions {
-  readonly selected: string | undefined;
+export interface DiagramOptions extends DiagramControls {
   readonly isNarrow: boolean;
-  /** The room in pixels. */
-  readonly size: Size;
-  readonly onSelect: (name: string) => void;
-  /** Partitions or heals a link. Without it, links are not buttons. */
-  readonly onLink: ((link: string, isPartitioned: boolean) => void) | undefined;
 }
 
 interface DiagramFrameProps {

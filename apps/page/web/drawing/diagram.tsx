@@ -1,69 +1,79 @@
-import { useState } from "preact/hooks";
+import { countFirst } from "@leaderlab/lnd-cluster/state";
+import type { ShownParts } from "../../src/lessons/shown-parts.ts";
+import type { DrawingInput } from "../../src/mechanism/drawing/drawing-input.ts";
+import { viewDrawing } from "../../src/mechanism/drawing/view-drawing.ts";
+import type { FailoverStep } from "../../src/playground/failover-story.ts";
 import type { Action } from "../../src/run-link.ts";
-import { minFullWidth } from "../../src/view/cluster-layout.ts";
+import { ClientCast } from "../../src/scene/client-cast.ts";
 import type { Player } from "../player/player.ts";
-import { type Size, useWindowSize } from "../ui/use-size.ts";
-import type { ChannelChoice } from "./channels.tsx";
-import { ClusterDiagram, type DiagramGuide } from "./cluster-diagram.tsx";
-import type { DiagramOptions } from "./diagram-frame.tsx";
+import type { DiagramControls } from "./diagram-controls.ts";
+import { type ChannelChoice, Channels } from "./mechanism/channels.tsx";
+import { ClusterDrawing } from "./mechanism/cluster-drawing.tsx";
+import { MemberRows } from "./mechanism/member-rows.tsx";
+import { MomentContext } from "./mechanism/shown-part.tsx";
 import { SceneDiagram } from "./scene-diagram.tsx";
 
-/** How long a payment's animation takes per hop, in real time. */
-const hopMs = 500;
+/** The drawing searches its events on every frame, so a long run passes only the latest. */
+const maxEvents = 1000;
 
-interface DiagramProps extends Pick<DiagramOptions, "selected" | "onSelect"> {
+interface DiagramProps
+  extends Omit<DiagramControls, "onLink">,
+    Partial<Pick<DrawingInput, "parts" | "isGuessing" | "labels" | "probeCommand">> {
   readonly player: Player;
   readonly ttlMs: number;
-  /** Uses short rows whatever the window's height. */
-  readonly isCompact?: boolean;
-  /** Hides countdowns and states, which would give away the answer to a question. */
-  readonly isGuessing?: boolean;
-  /** Captions the diagram for a newcomer, and numbers the steps of a failover. */
-  readonly guide?: DiagramGuide | undefined;
+  /** The parts that a lesson's current moment names. A narrow drawing shows few others. */
+  readonly shows?: ShownParts | undefined;
+  /** Whether playback waits at that moment. */
+  readonly isAtMoment?: boolean;
+  /** The steps of a failover, which are numbered in the drawing. */
+  readonly steps?: readonly FailoverStep[] | undefined;
   readonly channel?: ChannelChoice;
   /** Called with the user's actions on links. */
   readonly onAction?: ((action: Action) => void) | undefined;
 }
 
-/** The diagram of a run at the player's cursor: lnd's cluster, or the scene of other programs. */
+/** A run at the player's cursor: lnd's cluster, etcd with its clients, or other programs. */
 export function Diagram(props: DiagramProps) {
-  const { player, ttlMs, selected, onSelect, onAction, isGuessing = false } = props;
-  const { state, cursorMs: atMs, leaseExpiries } = player;
-  const viewport = useWindowSize();
-  const [size, setSize] = useState<Size>({ width: 1060, height: 460 });
-  const scene = player.cast?.scene?.(state, atMs);
-  // Without their full width, members and channels go below the nodes, as on a phone.
-  const needsFullWidth = scene !== undefined || state.channels.length + state.members.length > 0;
-  const options: DiagramOptions = {
+  const { player, ttlMs, selected, onSelect, onAction, steps, labels, probeCommand } = props;
+  const { parts = [], shows = {}, isGuessing = false, isAtMoment = false } = props;
+  const { state, cast, events, leaseExpiries, cursorMs: atMs } = player;
+  const controls: DiagramControls = {
     selected,
-    size,
     onSelect,
-    isNarrow: viewport.width <= 640 || (needsFullWidth && size.width < minFullWidth),
     onLink:
       onAction && ((on, isPartitioned) => onAction({ verb: isPartitioned ? "heal" : "cut", on })),
   };
-  if (scene !== undefined)
-    return <SceneDiagram scene={scene} state={state} options={options} onResize={setSize} />;
-  if (state.nodes.length === 0) return <div class="cluster" />;
+  const scene = cast?.scene?.(state, atMs);
+  if (scene !== undefined) return <SceneDiagram scene={scene} state={state} controls={controls} />;
+  const end = countFirst(events, ({ seq }) => seq <= state.seq);
+  const input: DrawingInput = {
+    state,
+    atMs,
+    parts,
+    labels,
+    isGuessing,
+    probeCommand,
+    events: events.slice(Math.max(0, end - maxEvents), end),
+    mechanism: player.mechanism?.at(atMs),
+    leases: { ttlMs, expiries: leaseExpiries },
+    zeroMs: player.anchor?.event.atMs ?? 0,
+    pinned: [selected, steps?.[0]?.node],
+  };
+  if (cast === undefined && state.nodes.length === 0) return <div class="cluster" />;
   return (
-    <ClusterDiagram
-      state={state}
-      options={options}
-      onResize={setSize}
-      isCompact={props.isCompact === true || isShortWindow(viewport)}
-      guide={props.guide}
-      leases={{ leaseExpiries, isGuessing, atMs, ttlMs }}
-      money={{
-        atMs,
-        payments: player.lanes.payments,
-        hopMs: hopMs * player.speed,
-        channel: props.channel,
-      }}
-    />
+    <MomentContext value={{ shows, isEmphasized: isAtMoment && Object.keys(shows).length > 0 }}>
+      {cast instanceof ClientCast ? (
+        <MemberRows drawing={cast.view(input)} />
+      ) : (
+        <ClusterDrawing
+          {...controls}
+          drawing={viewDrawing(input)}
+          steps={steps}
+          isPlaying={player.isPlaying}
+        >
+          {parts.length === 0 && <Channels player={player} state={state} choice={props.channel} />}
+        </ClusterDrawing>
+      )}
+    </MomentContext>
   );
-}
-
-/** Whether the diagram and the timeline share a window that is too short for their full size. */
-export function isShortWindow({ width, height }: Size): boolean {
-  return width >= 1100 && height < 760;
 }

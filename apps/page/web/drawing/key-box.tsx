@@ -1,5 +1,5 @@
 import type { KeyView } from "../../src/scene/scene.ts";
-import type { Box } from "../../src/view/cluster-layout.ts";
+import type { Box } from "../../src/scene/scene-layout.ts";
 import { ordinal } from "../../src/view/node-view.ts";
 import { classes } from "../ui/classes.ts";
 import { Label } from "../ui/label.tsx";
@@ -59,7 +59,7 @@ export function KeyBox({ view, box }: { view: KeyView; box: Box }) {
 }
 
 /** The gap that a deleted key leaves. */
-export function MissingKey({ box, title, caption }: { box: Box; title: string; caption: string }) {
+function MissingKey({ box, title, caption }: { box: Box; title: string; caption: string }) {
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   return (
     <g>

@@ -1,42 +1,14 @@
-import { type ClusterState, type MemberView, viewMembers } from "@leaderlab/lnd-cluster/state";
-import { getFaultId } from "../../src/faults.ts";
+import type { MemberView } from "@leaderlab/lnd-cluster/state";
 import type { Scene } from "../../src/scene/scene.ts";
-import type { Box, MembersLayout } from "../../src/view/cluster-layout.ts";
-import { etcdStatus } from "../../src/view/etcd-status.ts";
-import { type MemberLink, viewMemberLinks } from "../../src/view/member-links.ts";
-import { asButton } from "../ui/button.tsx";
+import type { Box } from "../../src/scene/scene-layout.ts";
+import type { MemberLink } from "../../src/view/member-links.ts";
 import { classes } from "../ui/classes.ts";
 import { Label } from "../ui/label.tsx";
+import { asLinkButton, asSelectable } from "./diagram-controls.ts";
 import type { DiagramOptions } from "./diagram-frame.tsx";
 import { fitText } from "./fit-text.ts";
 import { Cross, Hourglass, type Point, Scissors } from "./icons.tsx";
 import { SelectionRing } from "./process-box.tsx";
-
-/** The etcd members, the links between them, and etcd's overall status. */
-export function Members(props: {
-  state: ClusterState;
-  layout: MembersLayout;
-  options: DiagramOptions;
-}) {
-  const { state, options } = props;
-  const { background, boxes, sentence } = props.layout;
-  const members = viewMembers(state);
-  const memberIndex = (name: string) => members.findIndex((member) => member.name === name);
-  return (
-    <>
-      {options.isNarrow && <MembersHeading x={background.x + 14} y={background.y + 22} />}
-      {viewMemberLinks(state, members).map((link) => {
-        const [from, to] = [memberIndex(link.ends[0]), memberIndex(link.ends[1])];
-        const path = pathBetween(boxes[from] as Box, boxes[to] as Box, to - from === 1);
-        return <MemberWire key={link.name} link={link} path={path} options={options} />;
-      })}
-      {members.map((member, index) => (
-        <MemberBox key={member.name} member={member} box={boxes[index] as Box} options={options} />
-      ))}
-      <QuorumStatus {...sentence} status={etcdStatus(state)} isNarrow={options.isNarrow} />
-    </>
-  );
-}
 
 /** Says whether etcd has a quorum, on two lines if the diagram is narrow. */
 export function QuorumStatus(
@@ -50,16 +22,6 @@ export function QuorumStatus(
   ));
 }
 
-/** The heading above the members, with the leader's icon. */
-export function MembersHeading({ x, y }: Point) {
-  return (
-    <g>
-      <Crown x={x} y={y - 14} />
-      <Label x={x + 28} y={y} class="quiet" text="etcd members" />
-    </g>
-  );
-}
-
 function Crown({ x, y }: Point) {
   return <path d={`M${x} ${y + 3}l5 5l5-8l5 8l5-5v13h-20z`} class="crown" />;
 }
@@ -67,13 +29,13 @@ function Crown({ x, y }: Point) {
 /** A member. It has an icon next to its name, so that no state is conveyed by colour alone. */
 export function MemberBox(props: { member: MemberView; box: Box; options: DiagramOptions }) {
   const { member, box } = props;
-  const { isNarrow, selected, onSelect } = props.options;
+  const { isNarrow, selected } = props.options;
   const { name, appearance } = member;
   const caption = isNarrow ? member.caption.replace("etcd l", "L") : member.caption;
   const [x, y] = [box.x + (isNarrow ? 10 : 16), box.y + box.height / 2];
   return (
     <g
-      {...asButton(() => onSelect(name), name === selected)}
+      {...asSelectable(name, props.options)}
       class={`member ${appearance}`}
       aria-label={describeMember(member, caption)}
       data-member={name}
@@ -118,39 +80,11 @@ export interface LinkPath {
   readonly middle: Point;
 }
 
-/** A cubic Bézier curve reaches this share of the way to its two control points. */
-const apexShare = 0.75;
-
-/** Returns a straight line between neighbours, or a curve around the members in between. */
-function pathBetween(from: Box, to: Box, areAdjacent: boolean): LinkPath {
-  const [ax, ay] = [from.x + from.width / 2, from.y + from.height / 2];
-  const [bx, by] = [to.x + to.width / 2, to.y + to.height / 2];
-  if (ax === bx && !areAdjacent) {
-    const edge = from.x + from.width;
-    const bend = Math.min(104, 34 + (by - ay) / 5);
-    const d = `M${edge} ${ay}C${edge + bend} ${ay + 30} ${edge + bend} ${by - 30} ${edge} ${by}`;
-    return { d, middle: { x: edge + bend * apexShare, y: (ay + by) / 2 } };
-  }
-  if (ay === by && !areAdjacent) {
-    const edge = from.y + from.height;
-    const bend = 34;
-    const d = `M${ax} ${edge}C${ax + 30} ${edge + bend} ${bx - 30} ${edge + bend} ${bx} ${edge}`;
-    return { d, middle: { x: (ax + bx) / 2, y: edge + bend * apexShare } };
-  }
-  return { d: `M${ax} ${ay}L${bx} ${by}`, middle: { x: (ax + bx) / 2, y: (ay + by) / 2 } };
-}
-
 /** The link between two members, as a button that partitions or heals it. */
 export function MemberWire(props: { link: MemberLink; path: LinkPath; options: DiagramOptions }) {
-  const { name, ends, appearance, fault } = props.link;
+  const { appearance, isPartitioned } = props.link;
   const { d, middle } = props.path;
-  const { onLink } = props.options;
-  const isPartitioned = appearance === "cut";
-  const button = onLink && {
-    ...asButton(() => onLink((fault && getFaultId(fault)) ?? name, isPartitioned)),
-    "aria-label": `${isPartitioned ? "Heal" : "Partition"} the link between ${ends.join(" and ")}`,
-    "data-link": name,
-  };
+  const button = asLinkButton(props.link, props.options.onLink);
   return (
     <g {...button} class={button ? "link peers" : "link idle"} data-look={appearance}>
       <path d={d} class="target" />

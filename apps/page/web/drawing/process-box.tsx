@@ -1,16 +1,14 @@
 import type { ProcessView } from "../../src/scene/scene.ts";
-import type { Box } from "../../src/view/cluster-layout.ts";
-import { asButton } from "../ui/button.tsx";
+import type { Box } from "../../src/scene/scene-layout.ts";
 import { Label } from "../ui/label.tsx";
-import type { DiagramOptions } from "./diagram-frame.tsx";
+import { asSelectable, type DiagramControls } from "./diagram-controls.ts";
 import { fitText } from "./fit-text.ts";
 import { Hourglass, keyShape } from "./icons.tsx";
 
 interface ProcessBoxProps {
   readonly process: ProcessView;
   readonly box: Box;
-  /** Makes the box a button. */
-  readonly selection?: Pick<DiagramOptions, "selected" | "onSelect">;
+  readonly selection: DiagramControls;
 }
 
 /** The estimated width of a character in each line of text, in SVG units. */
@@ -20,14 +18,14 @@ const iconWidth = 48;
 /** A process as a box with its name and state. Spaces separate its texts for screen readers. */
 export function ProcessBox({ process, box, selection }: ProcessBoxProps) {
   const { name, appearance, caption, note } = process;
-  const isSelected = name === selection?.selected;
+  const isSelected = name === selection.selected;
   const hasNote = note !== undefined && box.height >= 76;
   const padding = box.width < 245 ? 14 : 20;
   const [x, room] = [box.x + padding, box.width - padding];
   const y = box.y + box.height / 2 - (hasNote ? 10 : 0);
   return (
     <g
-      {...(selection && asButton(() => selection.onSelect(name), isSelected))}
+      {...asSelectable(name, selection)}
       class={`node ${appearance}`}
       data-node={name}
       data-look={appearance}

@@ -1,17 +1,16 @@
 import { type ClusterState, viewMembers } from "@leaderlab/lnd-cluster/state";
+import { useState } from "preact/hooks";
 import type { ProcessView, Scene } from "../../src/scene/scene.ts";
-import { layOutScene, type SceneLayout } from "../../src/scene/scene-layout.ts";
-import type { Box } from "../../src/view/cluster-layout.ts";
+import { type Box, layOutScene, type SceneLayout } from "../../src/scene/scene-layout.ts";
 import { viewMemberLinks } from "../../src/view/member-links.ts";
 import { classes } from "../ui/classes.ts";
 import { Label } from "../ui/label.tsx";
-import type { Size } from "../ui/use-size.ts";
+import { type Size, useWindowSize } from "../ui/use-size.ts";
+import { asLinkButton, type DiagramControls } from "./diagram-controls.ts";
 import { DiagramFrame, type DiagramOptions } from "./diagram-frame.tsx";
-import { asLinkButton } from "./etcd-link.tsx";
 import { Cross, type Point, Scissors } from "./icons.tsx";
 import { KeyBox } from "./key-box.tsx";
 import { type LinkPath, MemberBox, MemberWire, QuorumStatus } from "./members.tsx";
-import { OutsideBox } from "./outside-box.tsx";
 import { ProcessBox } from "./process-box.tsx";
 
 type Line = readonly [start: Point, end: Point];
@@ -19,20 +18,25 @@ type Line = readonly [start: Point, end: Point];
 interface SceneDiagramProps {
   readonly scene: Scene;
   readonly state: ClusterState;
-  readonly options: DiagramOptions;
-  readonly onResize: (size: Size) => void;
+  readonly controls: DiagramControls;
 }
 
+/** The width in pixels below which the stores go under the processes, as on a phone. */
+const minFullWidth = 880;
+
 /** Any processes, the members or backend that they talk to, and their keys. */
-export function SceneDiagram({ scene, state, options, onResize }: SceneDiagramProps) {
+export function SceneDiagram({ scene, state, controls }: SceneDiagramProps) {
   const { processes, stores, keys, status } = scene;
-  const { isNarrow } = options;
+  const [size, setSize] = useState<Size>();
+  const viewport = useWindowSize();
+  const isNarrow = (size ?? viewport).width < minFullWidth;
+  const options = { ...controls, isNarrow };
   const layout = layOutScene(scene, isNarrow);
   const findStore = (name?: string) =>
     layout.stores[stores.findIndex((store) => store.name === name)];
   const hasKeysTitle = keys !== undefined && (!isNarrow || stores.length === 0);
   return (
-    <DiagramFrame drawing={layout} onResize={onResize}>
+    <DiagramFrame drawing={layout} onResize={setSize}>
       <rect {...layout.background} rx={10} class="etcd-ground" />
       <ColumnTitle boxes={layout.processes} text={scene.processesTitle} />
       <ColumnTitle boxes={layout.stores} text={scene.storesTitle} />
@@ -113,7 +117,10 @@ function ProcessLink(props: { process: ProcessView; line: Line; options: Diagram
   const onLink = hasNoLink ? undefined : options.onLink;
   const isSilent = appearance === "dead" || (hasNoLink && appearance === "stranded");
   return (
-    <g {...asLinkButton(process, onLink)}>
+    <g
+      {...asLinkButton({ ends: [process.name, "etcd"], isPartitioned }, onLink)}
+      class={classes("link", !onLink && "idle")}
+    >
       <circle cx={middle.x} cy={middle.y} r={22} class="target" />
       <path d={d} class={isPartitioned ? "wire cut" : classes("wire", isSilent && "dead")} />
       {isPartitioned && <circle cx={middle.x} cy={middle.y} r={16} class="gap outside" />}
@@ -135,6 +142,7 @@ function ProcessLink(props: { process: ProcessView; line: Line; options: Diagram
 function SharedWork({ scene: { work, processes }, layout }: { scene: Scene; layout: SceneLayout }) {
   const box = layout.work;
   if (work === undefined || box === undefined) return null;
+  const middleX = box.x + box.width / 2;
   return (
     <>
       {processes.map(({ name, appearance }, index) => {
@@ -152,7 +160,9 @@ function SharedWork({ scene: { work, processes }, layout }: { scene: Scene; layo
         );
       })}
       <g class={classes(work.isProblem && "conflict")}>
-        <OutsideBox {...box} name="the job" caption={work.caption} />
+        <rect {...box} rx={9} class="box" />
+        <Label x={middleX} y={box.y + 28} at="middle" class="strong" text="the job" />
+        <Label x={middleX} y={box.y + 50} at="middle" class="quiet small" text={work.caption} />
       </g>
     </>
   );

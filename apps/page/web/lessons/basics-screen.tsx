@@ -1,12 +1,13 @@
 import { useState } from "preact/hooks";
 import { basicsDowntimeSeconds, basicsPauseSeconds, basicsSteps } from "../../src/course/basics.ts";
+import { viewBasics } from "../../src/course/basics-drawing.ts";
 import { basicsLesson, coreQuestions } from "../../src/course/curriculum.ts";
+import { ClusterDrawing } from "../drawing/mechanism/cluster-drawing.tsx";
 import { Screen } from "../screens/screen.tsx";
 import { useShortcuts } from "../screens/use-shortcuts.ts";
 import { Button } from "../ui/button.tsx";
 import { focusOnMount } from "../ui/focus-on-mount.ts";
 import { prefersReducedMotion, useFrames } from "../ui/frames.ts";
-import { BasicsDrawing } from "./basics-drawing.tsx";
 import type { LessonProgress } from "./lesson-progress.ts";
 import { Sentence } from "./prose.tsx";
 
@@ -25,7 +26,6 @@ export function BasicsScreen({ progress }: { progress: LessonProgress }) {
     else location.assign(firstQuestion);
   };
   useShortcuts({ N: () => goTo(step + 1) });
-  const current = Math.min(step, cards.length - 1);
   return (
     <Screen name="Lessons" layout="basics" title={basicsLesson.title}>
       <main class="solo">
@@ -37,56 +37,40 @@ export function BasicsScreen({ progress }: { progress: LessonProgress }) {
           <p class="quiet">Lesson 0. No background needed.</p>
           <a href={firstQuestion}>I know this: skip to lesson 1</a>
         </header>
-        <ol class="basics">
-          {cards.map(({ title }, index) => {
-            if (index === current) return <Card key={step} step={step} onGoTo={goTo} />;
-            return index < current ? (
-              <Card key={title} step={index} />
-            ) : (
-              <li key={title} class="upcoming" aria-hidden="true" />
-            );
-          })}
-        </ol>
+        <Card key={step} step={step} onGoTo={goTo} />
       </main>
     </Screen>
   );
 }
 
-/** Only the current card has `onGoTo`. */
-function Card({ step, onGoTo }: { step: number; onGoTo?: (step: number) => void }) {
+function Card({ step, onGoTo }: { step: number; onGoTo: (step: number) => void }) {
   const { title, text = "", action } = basicsSteps[step] ?? {};
   const number = Math.min(step + 1, cards.length);
   const earlierText = cards.slice(0, number - 1).map((card) => card.text);
   const downSeconds = useDownSeconds(step);
   return (
-    <li aria-current={onGoTo && "step"}>
+    <div class="basics">
       <div class="step-count">
         Step {number} of {cards.length}
         <progress max={cards.length} value={number} aria-hidden="true" />
       </div>
-      <BasicsDrawing step={step} downSeconds={downSeconds} />
-      {onGoTo ? (
-        <h2 ref={focusOnMount} tabIndex={-1} data-part="step-heading">
-          {title}
-        </h2>
-      ) : (
-        <h2>{title}</h2>
-      )}
+      <ClusterDrawing drawing={viewBasics(step, downSeconds)} isPlaying={false} />
+      <h2 ref={focusOnMount} tabIndex={-1} data-part="step-heading">
+        {title}
+      </h2>
       <p>
         <Sentence text={text} known={earlierText.join(" ")} />
       </p>
-      {onGoTo && (
-        <div class="step-buttons">
-          <Button class="main" onClick={() => onGoTo(step + 1)}>
-            {action}
-            <kbd>N</kbd>
-          </Button>
-          <Button class="plain" disabled={step === 0} onClick={() => onGoTo(step - 1)}>
-            Back
-          </Button>
-        </div>
-      )}
-    </li>
+      <div class="step-buttons">
+        <Button class="main" onClick={() => onGoTo(step + 1)}>
+          {action}
+          <kbd>N</kbd>
+        </Button>
+        <Button class="plain" disabled={step === 0} onClick={() => onGoTo(step - 1)}>
+          Back
+        </Button>
+      </div>
+    </div>
   );
 }
 

@@ -100,7 +100,7 @@ function CourseHeader({ course, friendsScore }: CourseProps) {
 function describePath({ score, formerScore }: LessonProgress): string {
   if (score) return "Your shop's week in review: what went wrong, and what to do about it.";
   if (formerScore)
-    return `You got ${describeScore(formerScore)} on the earlier core path. It now has new questions, and ends with a real incident.`;
+    return `You got ${describeScore(formerScore)} on the earlier core path. It now has new questions.`;
   return "Your shop's three payment servers have a bad week. Guess what happens, then watch why.";
 }
 

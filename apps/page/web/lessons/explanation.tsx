@@ -28,11 +28,14 @@ export function Takeaway({ session: { lesson, run } }: { session: LessonSession 
   );
 }
 
+/** The sections of a lesson's text that accompany its verdict. The others follow the fix. */
+export const verdictSections: readonly string[] = ["Why", "Reproduce it"];
+
 /** Explains a lesson's answer, and says how it was confirmed on real lnd. */
 export function Why({ session }: { session: LessonSession }) {
   const { lesson, idea, evidence, scenario } = session.lesson;
   const sum = session.run?.explanation?.sum;
-  const [why, steps] = ["Why", "Reproduce it"].map((name) =>
+  const [why, steps] = verdictSections.map((name) =>
     session.text.sections.find(({ title }) => title === name),
   );
   const realRun = realRuns.find((run) => run.lesson === lesson);

@@ -1,7 +1,7 @@
 import {
   corePath,
   coreQuestions,
-  formerCoreQuestions,
+  formerCorePaths,
   resolveLessonName,
   type Score,
 } from "../../src/course/curriculum.ts";
@@ -45,7 +45,7 @@ export class LessonProgress {
 
   /** The score of a reader who finished the core path of an earlier version. */
   get formerScore(): Score | undefined {
-    return this.#scoreOn(formerCoreQuestions);
+    return formerCorePaths.map((questions) => this.#scoreOn(questions)).find(Boolean);
   }
 
   /**

@@ -30,8 +30,12 @@ export class LessonSession extends QuestionSession {
     super(prompt, lesson.text);
     this.lesson = lesson;
     this.course = course;
-    for (const path of Object.keys(lesson.task.change)) {
-      this.chosen[path] = currentChoice(lesson, path);
+    this.#resetChoices();
+  }
+
+  #resetChoices(): void {
+    for (const path of Object.keys(this.lesson.task.change)) {
+      this.chosen[path] = currentChoice(this.lesson, path);
     }
   }
 
@@ -61,6 +65,13 @@ export class LessonSession extends QuestionSession {
   explain(): void {
     this.watch(this.guess);
     this.showAnswer();
+  }
+
+  /** Plays the lesson's solution, in place of the reader's choices. */
+  showSolution(): Promise<void> {
+    this.#resetChoices();
+    this.choose(this.lesson.task.solution);
+    return this.rerun();
   }
 
   /** Reruns the lesson with the current choices. */

@@ -1,14 +1,14 @@
 import { type ComponentChildren, Fragment } from "preact";
 import { corePath, lessonHash, nextOnPath } from "../../src/course/curriculum.ts";
 import { Button } from "../ui/button.tsx";
-import { ProbeTable, Takeaway, Why } from "./explanation.tsx";
+import { ProbeTable, Takeaway, verdictSections, Why } from "./explanation.tsx";
 import type { LessonSession } from "./lesson-session.ts";
 import { Prose, Unbroken } from "./prose.tsx";
 import { QuestionStep } from "./question-steps.tsx";
 import { SmallLanes } from "./small-lanes.tsx";
 import { Step, type StepButton } from "./step.tsx";
 import { useStepLayout } from "./step-context.ts";
-import { Goals, OwnSettings, TaskSettings } from "./task-form.tsx";
+import { ChosenSettings, Goals, OwnSettings, TaskSettings } from "./task-form.tsx";
 
 interface LessonStepProps {
   readonly session: LessonSession;
@@ -23,9 +23,9 @@ export function LessonStep({ session }: { session: LessonSession }) {
   if (phase === "repair") return <RepairStep session={session} lanes={lanes} />;
   if (phase === "rerun") return <RerunStep session={session} lanes={lanes} />;
   if (phase === "solved") return <SolvedStep session={session} lanes={lanes} />;
-  const fix = { caption: "Now fix it", onClick: () => session.goTo("repair") };
-  // On the core path the fix is optional, which keeps the path short.
-  const leadsOn = phase === "reveal" && corePath.includes(lesson.lesson);
+  const fix = { caption: "Now fix it", isProminent: true, onClick: () => session.goTo("repair") };
+  // The core path ends with a fix. Its other fixes are optional, which keeps it short.
+  const leadsOn = phase === "reveal" && corePath.slice(0, -1).includes(lesson.lesson);
   return (
     <QuestionStep
       session={session}
@@ -71,7 +71,7 @@ function RepairStep({ session, lanes }: LessonStepProps) {
     <Step
       heading={heading}
       next={{ caption: "Run again", onClick: () => session.rerun() }}
-      others={[{ caption: "Show a solution", onClick: () => session.choose(lesson.task.solution) }]}
+      others={[{ caption: "Show a solution", onClick: () => session.showSolution() }]}
     >
       {problem !== "" && (
         <p class="problem" role="alert">
@@ -113,7 +113,8 @@ function RerunStep({ session, lanes }: LessonStepProps) {
 function SolvedStep({ session, lanes }: LessonStepProps) {
   const { lesson, displayedRun, text } = session;
   const layout = useStepLayout();
-  const advice = layout === "strip" ? [] : text.sections.filter(({ title }) => title !== "Why");
+  const advice =
+    layout === "strip" ? [] : text.sections.filter(({ title }) => !verdictSections.includes(title));
   const Heading = layout === "phone" ? "h2" : "h3";
   const { cost } = lesson.task;
   return (
@@ -123,6 +124,7 @@ function SolvedStep({ session, lanes }: LessonStepProps) {
       others={[{ caption: "Try other settings", onClick: () => session.goTo("repair") }]}
     >
       {lanes}
+      <ChosenSettings session={session} />
       <Goals results={displayedRun?.pass ?? []} />
       {cost && (
         <p class="problem cost">

@@ -28,8 +28,8 @@ export function Recap({ course, score }: { course: Course; score: Score }) {
         })}
       </ol>
       <p>
-        No timer rules out a second leader. To make its writes harmless, use a fencing token:{" "}
-        <a href="#lesson=late-write">{course.titleOf("late-write")}</a>.
+        No timer rules out a late write. On Postgres, the fence refuses it:{" "}
+        <a href="#lesson=frozen">{course.titleOf("frozen")}</a>.
       </p>
     </section>
   );

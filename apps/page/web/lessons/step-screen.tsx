@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Diagram } from "../drawing/diagram.tsx";
-import { MechanismDiagram } from "../drawing/mechanism/mechanism-diagram.tsx";
+import type { DiagramControls } from "../drawing/diagram-controls.ts";
 import { headlineAtCursor } from "../player/headline-at-cursor.ts";
 import { usePage } from "../screens/page-context.ts";
 import { RunTools, type SharedRun } from "../screens/run-tools.tsx";
@@ -44,7 +44,7 @@ export function StepScreen({ session, link, question, children, ...screen }: Ste
   const [narrationSlot, setNarrationSlot] = useState<HTMLElement | null>(null);
   const diagram = isPhone && (
     <div class="small-mechanism">
-      <SessionMechanism session={session} />
+      <SessionDiagram session={session} ttlMs={ttlMs} />
     </div>
   );
   const steps = (
@@ -82,7 +82,6 @@ interface SessionStageProps {
 
 function SessionStage({ session, playback, ttlMs, children }: SessionStageProps) {
   const { player, phase, parts } = session;
-  const { isPresenting } = usePage();
   const { selected, select } = useSelection(player);
   const headline = headlineAtCursor(player);
   const isGuessing = phase === "guess";
@@ -92,20 +91,11 @@ function SessionStage({ session, playback, ttlMs, children }: SessionStageProps)
   };
   return (
     <Stage headline={headline} aside={children}>
-      {parts === undefined ? (
-        <Diagram
-          player={player}
-          ttlMs={ttlMs}
-          selected={selected}
-          onSelect={choose}
-          isGuessing={isGuessing}
-          isCompact={isPresenting}
-        />
-      ) : (
-        <div data-part="mechanism">
-          <SessionMechanism session={session} />
-        </div>
-      )}
+      <SessionDiagram
+        session={session}
+        ttlMs={ttlMs}
+        {...(parts === undefined && { selected, onSelect: choose })}
+      />
       <Timeline
         playback={playback}
         title={headline.title}
@@ -127,15 +117,20 @@ function SessionStage({ session, playback, ttlMs, children }: SessionStageProps)
   );
 }
 
-function SessionMechanism({ session }: { session: QuestionSession }) {
+function SessionDiagram({
+  session,
+  ...props
+}: DiagramControls & Pick<SessionStageProps, "session" | "ttlMs">) {
   const { player, shows, parts = [], displayedRun, phase, moment } = session;
   return (
-    <MechanismDiagram
+    <Diagram
+      {...props}
       player={player}
       parts={parts}
       shows={shows}
       isAtMoment={moment !== undefined}
       isGuessing={phase === "guess"}
+      probeCommand={displayedRun?.probe?.command}
       labels={displayedRun?.labels}
     />
   );

@@ -57,6 +57,17 @@ export function TaskSettings({ session }: { session: LessonSession }) {
   );
 }
 
+/** The settings in which the displayed run differs from the lesson's own. */
+export function ChosenSettings({ session: { lesson, chosen } }: { session: LessonSession }) {
+  return Object.entries(lesson.task.change)
+    .filter(([path]) => String(chosen[path]) !== currentChoice(lesson, path))
+    .map(([path, { label }]) => (
+      <p key={path} class="chosen-setting">
+        {label} <strong>{chosen[path]}</strong>
+      </p>
+    ));
+}
+
 function CodeField({
   label,
   onChange,

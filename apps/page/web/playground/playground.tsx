@@ -39,7 +39,7 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
     lastAction: view.lastAction,
   });
   const closePanel = () => {
-    document.querySelector<SVGElement>('.cluster [aria-pressed="true"]')?.focus();
+    document.querySelector<HTMLElement>('.cluster [aria-pressed="true"]')?.focus();
     setPanelWanted(false);
     view.release();
   };
@@ -60,7 +60,7 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
           <Diagram
             player={player}
             ttlMs={ttlMs}
-            guide={{ story }}
+            steps={story?.steps}
             selected={hasPanel ? selected : undefined}
             onSelect={view.select}
             channel={view.channel}

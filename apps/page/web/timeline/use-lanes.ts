@@ -1,7 +1,6 @@
 import { useMemo } from "preact/hooks";
 import type { LessonLane } from "../../src/mechanism/drawing/lesson-lanes.ts";
 import { selectVisibleNodes, viewNodes } from "../../src/view/node-view.ts";
-import { isShortWindow } from "../drawing/diagram.tsx";
 import type { Player } from "../player/player.ts";
 import { usePage } from "../screens/page-context.ts";
 import { useWindowSize } from "../ui/use-size.ts";
@@ -31,8 +30,8 @@ export function useLanes(
     const minHeight = (state.channels.length > 0 ? 1000 : 860) + (nodes.length - 3) * laneHeight;
     const crowdsMembers =
       state.members.length > 0 && viewport.height < minHeight && viewport.width >= 1100;
-    const isShort =
-      cast === undefined && (isPresenting || isShortWindow(viewport) || crowdsMembers);
+    const isShortWindow = viewport.width >= 1100 && viewport.height < 760;
+    const isShort = cast === undefined && (isPresenting || isShortWindow || crowdsMembers);
     return player.visibleLanes.filter(({ name, kind }) =>
       kind === "node"
         ? nodes.includes(name)

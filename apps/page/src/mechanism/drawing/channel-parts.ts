@@ -41,16 +41,6 @@ export function viewChannelCopy(name: string, input: DrawingInput): Part | undef
   };
 }
 
-/** Describes a node's link to the database once it has carried a late write. */
-export function viewLateWrite(name: string, input: DrawingInput): Part | undefined {
-  if (!input.parts.includes("channel")) return undefined;
-  const shows = `${name}.link`;
-  if (input.events.some((event) => event.kind === "fenced" && event.node === name))
-    return { shows, states: ["refused"], text: "late write refused", isProblem: false };
-  if (findLateWriter(input) !== name) return undefined;
-  return { shows, states: ["lateWrite"], text: "late write", isProblem: true };
-}
-
 /** Describes the stored channel, the channel itself, and the peer at its other end. */
 export function viewChannelAndPeer(input: DrawingInput): readonly ServiceBox[] {
   const current = findChannel(input.events);
@@ -61,7 +51,7 @@ export function viewChannelAndPeer(input: DrawingInput): readonly ServiceBox[] {
   return [
     {
       shows: "database",
-      title: "Your database",
+      title: "Database",
       states: [isLost ? "overwritten" : "fresh"],
       entries: [describeBalance(staleCopy ?? current)],
       text: isLost ? `overwritten by ${writer}` : "shared by all nodes",

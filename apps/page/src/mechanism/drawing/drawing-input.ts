@@ -1,19 +1,25 @@
 import { reachesEtcd, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { formatTick } from "../../view/format-time.ts";
-import { type DisplayedState, viewNodes } from "../../view/node-view.ts";
+import { type DisplayedState, servesWithoutElection, viewNodes } from "../../view/node-view.ts";
 import type { Countdown, MechanismView } from "../mechanism-view.ts";
 
-/** Everything that the drawing of a lesson with lnd nodes is made from. */
+/** Everything that the drawing of a cluster is made from. */
 export interface DrawingInput {
   readonly state: DisplayedState;
   /** The run's events up to `atMs`. */
   readonly events: readonly TimelineEvent[];
-  /** Undefined for a recording, which has no trace. */
+  /** Undefined without a trace, which only a lesson's simulation has. */
   readonly mechanism: MechanismView | undefined;
+  /** What is known of the leases without a trace. `expiries` has their deadlines, by lease ID. */
+  readonly leases: { readonly ttlMs: number; readonly expiries: ReadonlyMap<string, number> };
+  /** The nodes that keep their row in a large cluster. */
+  readonly pinned?: readonly (string | undefined)[];
+  /** The run's own readiness probe, if it has one. */
+  readonly probeCommand?: string | undefined;
   readonly atMs: number;
   /** The time from which displayed times are measured. */
   readonly zeroMs: number;
-  /** The parts that any moment of the lesson names. Most others are left out. */
+  /** The parts that any moment of a lesson names, which hides most others. Empty otherwise. */
   readonly parts: readonly string[];
   /** Hides countdowns and results, which would give away the answer. */
   readonly isGuessing: boolean;
@@ -39,9 +45,10 @@ export interface Part {
   readonly fraction?: number | undefined;
 }
 
-/** A box beside the rows, such as the clients, the wallet or the database. */
+/** A box beside the rows, such as the clients or the database. */
 export interface ServiceBox extends Part {
   readonly title: string;
+  readonly subtitle?: string;
   /** What it holds, one line each. */
   readonly entries?: readonly string[];
 }
@@ -49,6 +56,21 @@ export interface ServiceBox extends Part {
 /** Whether the lesson names one of these kinds of part, for any owner. */
 export function namesAny({ parts }: Pick<DrawingInput, "parts">, ...kinds: string[]): boolean {
   return parts.some((part) => kinds.includes(part.split(".")[1] ?? ""));
+}
+
+/** Whether the whole cluster is drawn, because no lesson selects its parts. */
+export function isWhole({ parts }: Pick<DrawingInput, "parts">): boolean {
+  return parts.length === 0;
+}
+
+/** Whether to draw parts that belong to the whole cluster, but that a lesson has to name. */
+export function draws(input: Pick<DrawingInput, "parts">, ...kinds: string[]): boolean {
+  return isWhole(input) || namesAny(input, ...kinds);
+}
+
+/** Whether the nodes elect a leader. */
+export function hasElection({ state }: DrawingInput): boolean {
+  return !state.isStandalone && !state.nodes.some(servesWithoutElection);
 }
 
 /** Returns the words whose condition holds. */

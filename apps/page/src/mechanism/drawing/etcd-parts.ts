@@ -1,10 +1,13 @@
 import { type KeyState, viewMembers } from "@leaderlab/lnd-cluster/state";
 import { etcdStatus } from "../../view/etcd-status.ts";
+import { isSilent, type NodeView } from "../../view/node-view.ts";
 import type { LeaseView } from "../mechanism-view.ts";
 import {
   type DrawingInput,
   formatLeft,
   fractionLeft,
+  hasElection,
+  isWhole,
   listStates,
   type Part,
 } from "./drawing-input.ts";
@@ -23,10 +26,8 @@ export function viewKeys(facts: NodeFacts, input: DrawingInput): readonly KeyPar
   const keys = input.state.queue.filter((key) => key.node === name);
   const own = keys.find((key) => key.lease === lease);
   return [
-    own === undefined
-      ? viewMissingKey(facts, input)
-      : viewKey(own, facts.view.appearance === "dead", input),
-    ...keys.filter((key) => key !== own).map((key) => viewKey(key, true, input)),
+    own === undefined ? viewMissingKey(facts, input) : viewKey(own, facts, input),
+    ...keys.filter((key) => key !== own).map((key) => viewKey(key, facts, input)),
   ];
 }
 
@@ -51,7 +52,8 @@ function viewMissingKey({ node, view }: NodeFacts, input: DrawingInput): KeyPart
   };
 }
 
-function viewKey(key: KeyState, isStale: boolean, input: DrawingInput): KeyPart {
+function viewKey(key: KeyState, { node, view }: NodeFacts, input: DrawingInput): KeyPart {
+  const isStale = key.lease !== node.lease || view.appearance === "dead";
   const place = input.state.queue.indexOf(key) + 1;
   const lease = input.mechanism?.queue.find((entry) => entry.lease.id === key.lease)?.lease;
   return {
@@ -59,8 +61,38 @@ function viewKey(key: KeyState, isStale: boolean, input: DrawingInput): KeyPart 
     states: listStates({ first: place === 1, queued: place > 1, stale: isStale }),
     text: withOwner(isStale ? "Stale key" : "Lease", key.node, input),
     place,
-    lease: { shows: `${key.node}.lease`, ...viewLease(lease, input.isGuessing) },
+    lease: {
+      shows: `${key.node}.lease`,
+      ...(input.mechanism
+        ? viewLease(lease, input.isGuessing)
+        : viewUntracedLease(key, !isStale && isRenewing(view, input), input)),
+    },
   };
+}
+
+/** Returns the time until a lease expires, or Infinity if it is not known to. */
+function getLeftMs(key: KeyState | undefined, { leases, atMs }: DrawingInput): number {
+  return Math.max(0, (leases.expiries.get(key?.lease ?? "") ?? Number.POSITIVE_INFINITY) - atMs);
+}
+
+/** Whether a node renews its lease on time: after a third of the TTL, or slightly later under load. */
+export function isRenewing(view: NodeView, input: DrawingInput): boolean {
+  const { state, leases } = input;
+  const leftMs = getLeftMs(state.queue[view.queuePosition - 1], input);
+  return !isSilent(view, state) && leftMs >= (leases.ttlMs * 2) / 3 - 1000;
+}
+
+/** Without a trace, single renewals are unknown, so a lease counts down only once they stop. */
+function viewUntracedLease(key: KeyState, isRenewed: boolean, input: DrawingInput) {
+  const { state, leases, isGuessing } = input;
+  const held = { states: ["held"], text: formatLeft(leases.ttlMs), fraction: 1 };
+  if (isGuessing) return held;
+  // Without a quorum, etcd neither renews nor expires leases.
+  const hasQuorum = state.members.length > 0 ? etcdStatus(state).hasMajority : state.isEtcdRunning;
+  if (!hasQuorum) return { states: ["frozen"], text: "paused" };
+  const leftMs = getLeftMs(key, input);
+  if (isRenewed || leftMs > leases.ttlMs) return held;
+  return { ...held, text: `${formatLeft(leftMs)} left`, fraction: leftMs / leases.ttlMs };
 }
 
 /** Describes the lease of a key that exists. A run without a trace has no `lease`. */
@@ -76,18 +108,23 @@ export function viewLease(lease: LeaseView | undefined, isGuessing: boolean): Om
 }
 
 /** Describes etcd as a whole, as the heading of the keys. */
-export function viewEtcd({ state, events, atMs, isGuessing }: DrawingInput): Part {
+export function viewEtcd(input: DrawingInput): Part {
+  const { state, events, atMs, isGuessing } = input;
   const shows = "etcd";
+  if (!hasElection(input)) return { shows, states: ["unused"], text: "no election in etcd" };
   const isDown = state.members.length === 0 && !state.isEtcdRunning && events.length > 0;
   if (isDown) return { shows, states: ["down"], text: "etcd is down", isProblem: true };
   if (state.members.length > 0 && !isGuessing && events.length > 0) {
-    if (!etcdStatus(state).hasMajority)
-      return { shows, states: ["noQuorum"], text: "etcd has no quorum", isProblem: true };
-    return { shows, states: ["up"], text: "etcd has quorum" };
+    const { hasMajority, sentence, isProblem } = etcdStatus(state);
+    const states = [hasMajority ? "up" : "noQuorum"];
+    if (isWhole(input)) return { shows, states, text: sentence.join(" "), isProblem };
+    const text = hasMajority ? "etcd has quorum" : "etcd has no quorum";
+    return { shows, states, text, isProblem: !hasMajority };
   }
   const starts = events.filter(({ kind }) => kind === "etcdStarted");
   const upMs = atMs - (starts.at(-1)?.atMs ?? 0);
-  if (starts.length < 2) return { shows, states: ["up"], text: "etcd: the oldest key wins" };
+  if (starts.length < 2 || isWhole(input))
+    return { shows, states: ["up"], text: "etcd: the oldest key wins" };
   const text = upMs < 1000 ? "etcd is back" : `etcd, back for ${Math.round(upMs / 1000)} s`;
   return { shows, states: ["up", "restarted"], text };
 }

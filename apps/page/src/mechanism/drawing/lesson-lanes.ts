@@ -54,9 +54,7 @@ export function listLessonLanes(input: LanesInput): readonly LessonLane[] {
     lanes.filter((lane) => isNamed && lane.kind === kind);
   const namesEtcd = owners.some((owner) => /^etcd(-|$)/.test(owner));
   const requests = new Set(parts.filter((part) => part.endsWith(".request")));
-  // In a lesson about the wallet, a node's request is its write, and not a customer's invoice.
-  const showsInvoices =
-    owners.includes("proxy") || (requests.size > 0 && !owners.includes("wallet"));
+  const showsInvoices = owners.includes("proxy") || requests.size > 0;
   const [members] = ofKind("members");
   return [
     ...ofKind("invoices", showsInvoices).map((lane) =>

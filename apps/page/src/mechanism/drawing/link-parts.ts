@@ -4,9 +4,12 @@ import {
   type DrawingInput,
   formatOffset,
   fractionLeft,
+  hasElection,
+  isWhole,
   namesAny,
   type Part,
 } from "./drawing-input.ts";
+import { isRenewing } from "./etcd-parts.ts";
 import type { NodeFacts } from "./node-parts.ts";
 
 /** A keep-alive on a link. */
@@ -31,7 +34,7 @@ export function viewLink(facts: NodeFacts, input: DrawingInput): LinkView {
   return {
     shows: `${facts.node.name}.link`,
     states: [state],
-    text: state === "partitioned" ? "partitioned" : state === "disconnected" ? "no connection" : "",
+    text: describeLink(state, facts, input),
     isProblem: state === "partitioned",
     keepAlives: isGuessing ? undefined : viewKeepAlives(facts, input),
     backoff: isGuessing ? undefined : viewBackoff(facts, input),
@@ -39,9 +42,17 @@ export function viewLink(facts: NodeFacts, input: DrawingInput): LinkView {
   };
 }
 
-function getLinkState({ view, participant }: NodeFacts, { state }: DrawingInput): string {
+function describeLink(state: string, { view }: NodeFacts, input: DrawingInput): string {
+  if (state === "partitioned") return state;
+  if (state === "disconnected") return "no connection";
+  if (!isWhole(input) || input.isGuessing || view.queuePosition !== 1) return "";
+  return isRenewing(view, input) ? "renews its lease" : "not renewing";
+}
+
+function getLinkState({ view, participant }: NodeFacts, input: DrawingInput): string {
+  const { state } = input;
   if (view.isPartitioned) return "partitioned";
-  if (view.appearance === "dead") return "none";
+  if (view.appearance === "dead" || !hasElection(input)) return "none";
   const member = state.members.find(({ name }) => name === view.member);
   const isListening = member?.isRunning ?? state.isEtcdRunning;
   const isConnected = (participant?.connection?.state ?? "connected") === "connected";

@@ -11,10 +11,12 @@ import { actsAsLeader, type NodeView } from "../../view/node-view.ts";
 import type { LeaderCheckResult, ParticipantView } from "../mechanism-view.ts";
 import {
   type DrawingInput,
+  draws,
   formatLeft,
   formatOffset,
   fractionLeft,
   hasEtcd,
+  isWhole,
   listStates,
   namesAny,
   type Part,
@@ -61,6 +63,7 @@ export function viewBox(facts: NodeFacts, input: DrawingInput): NodeBox {
     hasEtcd: (isGuessing && state.members.length > 0) || hasEtcd(node.name, input),
   });
   const isRestarted =
+    !isWhole(input) &&
     input.events.filter((event) => event.kind === "nodeStarted" && event.node === node.name)
       .length > 1;
   return {
@@ -76,9 +79,9 @@ export function viewBox(facts: NodeFacts, input: DrawingInput): NodeBox {
   };
 }
 
-/** Describes the state that lnd reports. Undefined unless the lesson is about it or about probes. */
+/** Describes the state that lnd reports. A lesson hides it unless it is about states or probes. */
 export function viewWallet({ node }: NodeFacts, input: DrawingInput): Part | undefined {
-  const isRelevant = input.labels?.showsProbe || namesAny(input, "wallet", "probe");
+  const isRelevant = input.labels?.showsProbe || draws(input, "wallet", "probe");
   if (!isRelevant || input.isGuessing || !node.state) return undefined;
   return { shows: `${node.name}.wallet`, states: [toCamelCase(node.state)], text: node.state };
 }

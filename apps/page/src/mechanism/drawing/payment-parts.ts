@@ -48,10 +48,10 @@ export function viewRecordAndPayee(input: DrawingInput): readonly ServiceBox[] {
     ({ invoice, satoshis }) => `${invoice}: ${formatSatoshis(satoshis)} sat paid`,
   );
   const record = {
-    shows: "record",
-    title: "Payment record",
+    shows: "database",
+    title: "Database",
     states,
-    text: "shared by all nodes",
+    text: "one record of payments",
     entries,
   };
   const payee = payments[0]?.to;

@@ -1,15 +1,19 @@
+import { viewMembers } from "@leaderlab/lnd-cluster/state";
+import { type MemberLink, viewMemberLinks } from "../../view/member-links.ts";
 import {
   describeOthers,
   type NodeView,
   selectVisibleNodes,
-  servesWithoutElection,
   viewNodes,
 } from "../../view/node-view.ts";
-import { viewChannelAndPeer, viewChannelCopy, viewLateWrite } from "./channel-parts.ts";
-import { type RouteView, viewClients, viewDatabase, viewRoute } from "./client-parts.ts";
+import { viewChannelAndPeer, viewChannelCopy } from "./channel-parts.ts";
+import { viewClients, viewRequest } from "./client-parts.ts";
+import { type DatabaseBox, viewDatabase, viewWrite } from "./database-parts.ts";
 import {
   type DrawingInput,
   formatLeft,
+  hasElection,
+  isWhole,
   namesAny,
   type Part,
   type ServiceBox,
@@ -18,23 +22,32 @@ import { type KeyPart, viewEtcd, viewKeys, viewMemberParts } from "./etcd-parts.
 import { type LinkView, showsKeepAlives, viewLink } from "./link-parts.ts";
 import { type NodeBox, viewBox, viewLeaderCheck, viewSession, viewWallet } from "./node-parts.ts";
 import { viewRecordAndPayee } from "./payment-parts.ts";
+import { type ProbePart, viewProbe } from "./probe-parts.ts";
 
 /** One node with its link and its keys. */
-export interface NodeRow extends RouteView {
+export interface NodeRow {
+  /** Whether the lesson never names the node. A short window then reduces it to one line. */
+  readonly isMinor: boolean;
+  /** Undefined if the node gets no traffic. */
+  readonly request: Part | undefined;
+  readonly probe: ProbePart | undefined;
   readonly box: NodeBox;
   readonly wallet: Part | undefined;
   readonly channelCopy: Part | undefined;
   readonly session: Part | undefined;
   readonly leaderCheck: Part | undefined;
-  readonly link: LinkView;
+  /** Undefined if etcd is not drawn. */
+  readonly link: LinkView | undefined;
+  readonly write: Part | undefined;
   /** The member at the end of the link. Undefined for a single-member etcd. */
   readonly member: Part | undefined;
   /** Empty without an election, and if the lesson names no key or lease. */
   readonly keys: readonly KeyPart[];
 }
 
-/** The drawing of a lesson with lnd nodes at one time. */
+/** The drawing of a cluster at one time. */
 export interface LndDrawing {
+  readonly isWhole: boolean;
   readonly nodesTitle: string;
   readonly linksTitle: string;
   readonly clients: ServiceBox | undefined;
@@ -45,36 +58,41 @@ export interface LndDrawing {
   readonly etcd: Part | undefined;
   /** The members that no row links to. */
   readonly otherMembers: readonly Part[];
-  /** What is behind the nodes: their database or payment record, and the peer that they pay. */
-  readonly stores: readonly ServiceBox[];
+  readonly memberLinks: readonly MemberLink[];
+  readonly database: DatabaseBox | undefined;
+  /** What a lesson draws behind the database: a channel, and the peer that the nodes pay. */
+  readonly peers: readonly ServiceBox[];
 }
 
 const minRows = 3;
 
 /** Describes everything that the drawing shows. */
 export function viewDrawing(input: DrawingInput): LndDrawing {
-  const { state, mechanism, labels } = input;
+  const { state, mechanism, labels, parts } = input;
   const views = viewNodes(state);
-  const shown = chooseRows(views, input.parts);
+  const shown = chooseRows(views, input);
   const members = viewMemberParts(input);
-  const hasElection = !state.nodes.some(servesWithoutElection);
-  const hasKeys =
-    hasElection && (input.parts.length === 0 || namesAny(input, "key", "lease", "watch"));
-  // The channel drawing already includes the database.
-  const database = input.parts.includes("channel") ? undefined : viewDatabase(input);
+  const hasKeys = isWhole(input) ? hasElection(input) : namesAny(input, "key", "lease", "watch");
+  const etcd = hasKeys || members.length > 0 ? viewEtcd(input) : undefined;
+  const [contents, ...peers] = viewLessonData(input);
+  const hasDatabase = isWhole(input) || parts.includes("database");
+  const database = hasDatabase ? { ...viewDatabase(input), ...contents } : undefined;
   const rows = state.nodes.flatMap((node, index) => {
     const view = views[index];
     if (view === undefined || !shown.has(view)) return [];
     const participant = mechanism?.participants.find(({ name }) => name === node.name);
     const facts = { node, view, participant };
     return {
-      ...viewRoute(node.name, input),
+      isMinor: !isWhole(input) && !isNamed(view, parts),
+      request: viewRequest(node.name, input),
+      probe: viewProbe(node, input),
       box: viewBox(facts, input),
       wallet: viewWallet(facts, input),
       channelCopy: viewChannelCopy(node.name, input),
       session: viewSession(facts, input),
       leaderCheck: viewLeaderCheck(facts, input),
-      link: { ...viewLink(facts, input), ...viewLateWrite(node.name, input) },
+      link: etcd && viewLink(facts, input),
+      write: database && viewWrite(node, input),
       member: members.find(({ shows }) => shows === node.member),
       keys: hasKeys ? viewKeys(facts, input) : [],
     };
@@ -82,33 +100,47 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
   const others = views.filter((view) => !shown.has(view));
   const everyMs = showsKeepAlives(input) ? mechanism?.keepAliveEveryMs : undefined;
   return {
+    isWhole: isWhole(input),
     nodesTitle: labels?.nodes ?? (views.length === 1 ? "lnd" : "lnd nodes sharing one wallet"),
     linksTitle: everyMs === undefined ? "" : `keep-alives, due every ${formatLeft(everyMs)}`,
     clients: viewClients(input),
     rows,
     others: others.length === 0 ? undefined : describeOthers(others),
-    etcd: hasKeys || members.length > 0 ? viewEtcd(input) : undefined,
+    etcd,
     otherMembers: members.filter((member) => !rows.some((row) => row.member === member)),
-    stores: [
-      ...(database ? [database] : []),
-      ...(input.parts.includes("record") ? viewRecordAndPayee(input) : []),
-      ...(input.parts.includes("channel") ? viewChannelAndPeer(input) : []),
-    ],
+    memberLinks: isWhole(input) ? viewMemberLinks(state, viewMembers(state)) : [],
+    database,
+    peers,
   };
 }
 
+/** Returns the contents of the database that a lesson is about, followed by what is behind it. */
+function viewLessonData(input: DrawingInput): readonly ServiceBox[] {
+  if (input.parts.includes("channel")) return viewChannelAndPeer(input);
+  return input.parts.includes("app") ? viewRecordAndPayee(input) : [];
+}
+
+function isNamed({ name }: NodeView, parts: readonly string[]): boolean {
+  return parts.some((part) => part.split(".")[0] === name);
+}
+
 /** Chooses the nodes that the lesson names, and then the most important of the others. */
-function chooseRows(views: readonly NodeView[], parts: readonly string[]): ReadonlySet<NodeView> {
-  const named = views.filter(({ name }) => parts.some((part) => part.split(".")[0] === name));
-  const candidates = new Set([...named, ...selectVisibleNodes(views)]);
+function chooseRows(views: readonly NodeView[], input: DrawingInput): ReadonlySet<NodeView> {
+  const named = views.filter((view) => isNamed(view, input.parts));
+  const candidates = new Set([...named, ...selectVisibleNodes(views, ...(input.pinned ?? []))]);
+  if (isWhole(input)) return candidates;
   return new Set([...candidates].slice(0, Math.max(minRows, named.length)));
 }
 
 /** Describes the drawing in sentences, for screen readers. */
 export function describeDrawing(drawing: LndDrawing): readonly string[] {
-  const { clients, rows, others, etcd, otherMembers, stores } = drawing;
+  const { clients, rows, others, etcd, otherMembers, database, peers } = drawing;
   const label = (name: string, part?: Part) => part?.text && `${name}: ${part.text}`;
-  const describeBox = (box: ServiceBox) => [label(box.title, box), ...(box.entries ?? [])];
+  const describeBox = (box: ServiceBox) => [
+    label(box.title, box),
+    box.subtitle,
+    ...(box.entries ?? []),
+  ];
   const describeKey = ({ place, states, text, lease }: KeyPart) => {
     if (place === undefined) return [text, lease.text].filter(Boolean).join(", ");
     return `${states.includes("stale") ? "Stale key" : "Key"}: number ${place} in line, lease: ${lease.text}`;
@@ -120,20 +152,22 @@ export function describeDrawing(drawing: LndDrawing): readonly string[] {
       box.note,
       row.wallet?.text,
       row.channelCopy?.text,
-      probe?.text,
-      label(request?.states.includes("claim") ? "Wallet" : "Requests", request),
+      label("Probe", probe),
+      label("Requests", request),
       label("Session", session),
       leaderCheck?.text,
       label("Link to etcd", link),
-      label("Keep-alives", link.keepAlives),
-      link.backoff?.text,
-      link.watch && `${box.shows} ${link.watch.text}`,
+      label("Keep-alives", link?.keepAlives),
+      link?.backoff?.text,
+      link?.watch && `${box.shows} ${link.watch.text}`,
       member && label(`Its member, ${member.shows}`, member),
+      label("Database", row.write),
       ...keys.map(describeKey),
     ]),
     [others],
     [etcd?.text, ...otherMembers.map((member) => label(member.shows, member))],
-    ...stores.map(describeBox),
+    database ? describeBox(database) : [],
+    ...peers.map(describeBox),
   ]
     .map((phrases) => phrases.filter(Boolean).join(". "))
     .filter((sentence) => sentence !== "")

@@ -1,6 +1,11 @@
 import type { ClientView } from "../../../src/scene/clients/client-parts.ts";
-import type { ClientsDrawing, MemberRow } from "../../../src/scene/clients/view-clients-drawing.ts";
+import {
+  type ClientsDrawing,
+  describeClientsDrawing,
+  type MemberRow,
+} from "../../../src/scene/clients/view-clients-drawing.ts";
 import { classes } from "../../ui/classes.ts";
+import { DrawingRegion } from "./drawing-region.tsx";
 import { QueuedKey } from "./gauges.tsx";
 import { ShownPart } from "./shown-part.tsx";
 
@@ -16,25 +21,27 @@ export function MemberRows({ drawing }: { drawing: ClientsDrawing }) {
   const { etcd, keysTitle, rows, namesRequests } = drawing;
   const hasKeys = keysTitle !== undefined;
   return (
-    <div
-      class={classes(
-        "mechanism-grid of-clients",
-        hasKeys && "has-keys",
-        namesRequests && "has-requests",
-      )}
-      aria-hidden="true"
-    >
-      <div class="member-row headings">
-        <span>clients</span>
-        <ShownPart as="span" part={etcd} class="etcd-title" />
-        {hasKeys && <span class="keys-title">{keysTitle}</span>}
+    <DrawingRegion sentences={describeClientsDrawing(drawing)}>
+      <div
+        class={classes(
+          "mechanism-grid of-clients",
+          hasKeys && "has-keys",
+          namesRequests && "has-requests",
+        )}
+        aria-hidden="true"
+      >
+        <div class="member-row headings">
+          <span>clients</span>
+          <ShownPart as="span" part={etcd} class="etcd-title" />
+          {hasKeys && <span class="keys-title">{keysTitle}</span>}
+        </div>
+        <div class="member-rows">
+          {rows.map((row) => (
+            <Row key={row.box.shows} {...row} />
+          ))}
+        </div>
       </div>
-      <div class="member-rows">
-        {rows.map((row) => (
-          <Row key={row.box.shows} {...row} />
-        ))}
-      </div>
-    </div>
+    </DrawingRegion>
   );
 }
 

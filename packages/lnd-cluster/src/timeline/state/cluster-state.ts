@@ -23,6 +23,8 @@ export interface NodeState {
   readonly hasLostKey?: boolean;
   /** Whether its last process failed a leader check, which shuts lnd down. */
   readonly hasFailedCheck?: boolean;
+  /** What became of its last process's use of the database after it was deposed, if it tried. */
+  readonly lateWrite?: "landed" | "refused" | undefined;
   /** The exit code and message of the node's last process. */
   readonly exit: { readonly code: number; readonly message?: string } | null;
 }
@@ -66,6 +68,10 @@ export interface ClusterState {
   /** Whether the timeline has `queued` events. Recordings before simulation revision 3 do not. */
   readonly hasQueuedEvents: boolean;
   readonly isEtcdRunning: boolean;
+  /** Whether Postgres answers. Undefined unless the nodes keep their data there. */
+  readonly isPostgresRunning?: boolean;
+  /** The node that opened the database last, which is the one that a fence admits. */
+  readonly databaseOpenedBy?: string;
   /** The etcd members. Empty for a single-member etcd. */
   readonly members: readonly MemberState[];
   readonly faults: readonly FaultState[];
@@ -116,6 +122,12 @@ function getChanges(before: ClusterState, event: TimelineEvent): Partial<Cluster
       return { isEtcdRunning: true };
     case "etcdStopped":
       return { isEtcdRunning: false };
+    case "postgresStarted":
+    case "postgresResumed":
+      return { isPostgresRunning: true };
+    case "postgresStopped":
+    case "postgresPaused":
+      return { isPostgresRunning: false };
     case "memberStarted":
     case "memberStopped":
     case "memberPaused":
@@ -193,9 +205,9 @@ function getProcessChanges(
   const change = (changes: Partial<NodeState>) => ({
     nodes: changeNode(before, event.node, changes),
   });
+  const { state, status, lateWrite } = before.nodes.find(({ name }) => name === event.node) ?? {};
   switch (event.kind) {
     case "nodeStarted": {
-      const state = before.nodes.find(({ name }) => name === event.node)?.state;
       const { member } = event;
       const started = {
         status: "running",
@@ -203,6 +215,7 @@ function getProcessChanges(
         exit: null,
         hasLostKey: false,
         hasFailedCheck: false,
+        ...(lateWrite && { lateWrite: undefined }),
         // A key that the previous process left behind does not belong to the new one.
         ...(!state && { lease: null }),
       } as const;
@@ -210,8 +223,18 @@ function getProcessChanges(
     }
     case "elected":
       return change({ isElected: true, lease: event.lease });
-    case "state":
-      return change({ state: event.state, status: "running" });
+    case "state": {
+      // lnd leaves WAITING_TO_START once it has opened its database.
+      const hasOpened = state === "WAITING_TO_START" && event.state !== state;
+      return {
+        ...change({ state: event.state, status: "running" }),
+        ...(hasOpened && { databaseOpenedBy: event.node }),
+      };
+    }
+    case "deposedWrite":
+      return change({ lateWrite: "landed" });
+    case "fenced":
+      return change({ lateWrite: "refused" });
     case "paused":
       return change({ isPaused: true });
     case "resumed":
@@ -224,8 +247,7 @@ function getProcessChanges(
       return change({ ...notRunning, status: "killed" });
     case "exited": {
       const { code, message } = event;
-      const wasStopping =
-        before.nodes.find(({ name }) => name === event.node)?.status === "stopping";
+      const wasStopping = status === "stopping";
       const exit = { code, ...(message !== undefined && { message }) };
       return change({ ...notRunning, status: wasStopping ? "stopped" : "exited", exit });
     }

@@ -1,0 +1,100 @@
+import type { NodeState } from "@leaderlab/lnd-cluster/state";
+import { type DisplayedState, viewNodes } from "../../view/node-view.ts";
+import { type DrawingInput, hasEtcd, type Part, type ServiceBox } from "./drawing-input.ts";
+
+/** What lnd keeps in its database, and why the next leader needs it. */
+export const databaseContents = {
+  wallet: "The keys and on-chain funds. They make all nodes one identity on the network.",
+  macaroons: "The root keys of lnd's access tokens, so one macaroon works on every node.",
+  channels: "The latest state of each channel. Overwriting it with an older one can lose funds.",
+  invoices: "Invoices and payments, so the next leader knows what has been paid.",
+};
+
+/** The cluster's database. */
+export interface DatabaseBox extends ServiceBox {
+  /** Explains the backend, and what keeps an old leader out. */
+  readonly about: readonly string[];
+  /** Each node's access, such as `lnd-1: can write`. */
+  readonly access: readonly string[];
+}
+
+const accessCaptions = {
+  writing: "can write",
+  blocked: "blocked",
+  fenced: "fenced out",
+  landed: "late write landed",
+  refused: "refused by the fence",
+};
+
+/** Returns whether a node can write now. Undefined unless it runs with the database open. */
+function findAccess(node: NodeState, input: DrawingInput) {
+  const { safeguards, databaseOpenedBy, isPostgresRunning, isStandalone } = input.state;
+  if (node.state === null || node.state === "WAITING_TO_START") return undefined;
+  if (node.lateWrite === "refused" || (safeguards?.fence && databaseOpenedBy !== node.name))
+    return "fenced";
+  const isReachable = isPostgresRunning ?? (isStandalone || hasEtcd(node.name, input));
+  return isReachable && !node.isPaused ? "writing" : "blocked";
+}
+
+/** Describes a node's access to the database. A late write stays in view until the node restarts. */
+export function viewWrite(node: NodeState, input: DrawingInput): Part | undefined {
+  const access = findAccess(node, input);
+  const latest = node.lateWrite ?? access;
+  if (latest === undefined) return undefined;
+  return {
+    shows: `${node.name}.write`,
+    states: [node.lateWrite, access].filter((word) => word !== undefined),
+    text: input.isGuessing ? "" : accessCaptions[latest],
+    isProblem:
+      latest === "landed" || latest === "blocked" || (latest === "writing" && !!node.hasLostKey),
+  };
+}
+
+/** Describes the database. It is contested while more than one node could come to write to it. */
+export function viewDatabase(input: DrawingInput): DatabaseBox {
+  const { state, isGuessing } = input;
+  const users = state.nodes.filter((node) => (findAccess(node, input) ?? "fenced") !== "fenced");
+  const isContested = users.length > 1;
+  const { backend, about } = describeBackend(state);
+  const views = viewNodes(state);
+  const box = {
+    shows: "database",
+    title: "Database",
+    subtitle: state.safeguards?.fence ? `${backend}, fenced` : backend,
+    entries: Object.keys(databaseContents),
+    about: [about, ...describeFence(state)],
+    access: state.nodes.map((node, index) => {
+      const closed = views[index]?.appearance === "dead" ? "not running" : "has not opened it";
+      return `${node.name}: ${viewWrite(node, input)?.text ?? closed}`;
+    }),
+    isProblem: isContested,
+  };
+  if (users[0] === undefined) return { ...box, states: ["unused"], text: "not in use" };
+  if (!isContested) return { ...box, states: ["owned"], text: `used by ${users[0].name}` };
+  const text = isGuessing ? `${users.length} leaders` : "one can overwrite another";
+  return { ...box, states: ["contested"], text };
+}
+
+function describeBackend({ isPostgresRunning, isStandalone }: DisplayedState) {
+  if (isPostgresRunning !== undefined)
+    return {
+      backend: "in Postgres",
+      about:
+        "All nodes share this database. lnd cannot elect a leader in Postgres, so a cluster still needs etcd.",
+    };
+  if (isStandalone) return { backend: "local", about: "Only this node uses the database." };
+  return {
+    backend: "in etcd",
+    about:
+      "All nodes share this database, which etcd replicates. It could be in Postgres instead, with only the election in etcd.",
+  };
+}
+
+function describeFence({ safeguards, isStandalone }: DisplayedState): readonly string[] {
+  if (safeguards === undefined || isStandalone) return [];
+  return [
+    safeguards.fence
+      ? "The fence admits only the node that opened it last. With real lnd, the fence needs Postgres."
+      : "Without the fence, it accepts a write from any node, even one that has lost its key.",
+  ];
+}

@@ -1,0 +1,48 @@
+import type { NodeState } from "@leaderlab/lnd-cluster/state";
+import { defaultProbe, type ProbeRequest } from "../../simulation/probe-request.ts";
+import { type DrawingInput, draws, type Part } from "./drawing-input.ts";
+
+/** A node's readiness, and what is needed to run its probe. */
+export interface ProbePart extends Part, ProbeRequest {
+  readonly node: string;
+  /** Says how readiness decides where the traffic goes. */
+  readonly routing: string;
+}
+
+export function showsProbes(input: DrawingInput): boolean {
+  return input.labels?.showsProbe === true || draws(input, "probe");
+}
+
+/**
+ * Returns the ready nodes. If periodic probes route the traffic, those are their recorded results.
+ * Otherwise they are the nodes on which the default probe would pass now.
+ */
+export function listReadyNodes({ state, probeCommand }: DrawingInput): readonly string[] {
+  const isRoutedByProbes = state.proxyTarget === undefined && state.ready !== undefined;
+  if (isRoutedByProbes || probeCommand !== undefined) return state.ready ?? [];
+  return state.nodes
+    .filter((node) => getProbedState(node) === "SERVER_ACTIVE")
+    .map(({ name }) => name);
+}
+
+function getProbedState({ state, isPaused }: NodeState): ProbeRequest["state"] {
+  return isPaused ? "hanging" : (state ?? "nothing-listening");
+}
+
+/** Describes a node's readiness probe. Undefined during the guess, and if the lesson hides it. */
+export function viewProbe(node: NodeState, input: DrawingInput): ProbePart | undefined {
+  if (!showsProbes(input) || input.isGuessing) return undefined;
+  const isReady = listReadyNodes(input).includes(node.name);
+  return {
+    shows: `${node.name}.probe`,
+    states: [isReady ? "passes" : "fails"],
+    text: isReady ? "ready" : "not ready",
+    node: node.name,
+    command: input.probeCommand ?? defaultProbe,
+    state: getProbedState(node),
+    routing:
+      input.state.proxyTarget === undefined
+        ? "Kubernetes or a load balancer repeats the probe, and sends clients to every node that passes."
+        : "The proxy checks each node's state too, and sends clients to one node at a time.",
+  };
+}
