@@ -1,6 +1,7 @@
 import { parseDuration } from "@leaderlab/clock";
 import type { EtcdSample, TraceRecord } from "@leaderlab/lnd-cluster/memory";
 import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { Safeguards } from "../view/safeguards.ts";
 import type { DiagramLabels, Lesson } from "./lesson.ts";
 import type { Explanation } from "./moments.ts";
 
@@ -38,6 +39,7 @@ export interface QuestionRun {
   readonly trace?: readonly TraceRecord[];
   /** The contents of etcd over time. If it is set, etcd's clients are drawn instead of lnd nodes. */
   readonly etcdTrace?: readonly EtcdSample[];
+  readonly safeguards?: Safeguards;
   readonly explanation?: Explanation;
   readonly labels?: DiagramLabels | undefined;
   readonly probe?: { readonly command: string } | undefined;

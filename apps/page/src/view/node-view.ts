@@ -10,6 +10,7 @@ import {
   roleNames,
   selectsEtcdLink,
 } from "@leaderlab/lnd-cluster/state";
+import type { Safeguards } from "./safeguards.ts";
 
 /** The cluster's state at one point in time, with the ongoing outage, if any. */
 export type DisplayedState = ClusterState & {
@@ -20,6 +21,8 @@ export type DisplayedState = ClusterState & {
   readonly programs?: readonly string[];
   /** Whether the lab runs a single node without an election, and so without etcd. */
   readonly isStandalone?: boolean;
+  /** Undefined where they are unknown, as in a recording. */
+  readonly safeguards?: Safeguards | undefined;
 };
 
 /** A node, as displayed. */

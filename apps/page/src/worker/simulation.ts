@@ -14,6 +14,7 @@ import {
   startRun,
   usesUnknownProgram,
 } from "../simulation/start-run.ts";
+import { getSafeguards } from "../view/safeguards.ts";
 import type { SimulationClient } from "./simulation-client.ts";
 import { TimelineBatches } from "./timeline-batches.ts";
 import type { RunUpdate, SimulationRequest, SimulationResponses } from "./worker-messages.ts";
@@ -85,6 +86,7 @@ export class Simulation {
           ...this.#buildUpdate(run, 0),
           ...(run.trace && { trace: run.trace }),
           ...(!scenario.startsNodes && { etcdTrace: run.etcdTrace ?? [] }),
+          ...(!scenario.recording && { safeguards: getSafeguards(scenario) }),
           stop: run.events.find((event) => isQuestionEvent(lesson.question, event)),
           answer: await findAnswer(lesson.question, run, scenario),
           pass: await judgeTask(lesson.task, run, scenario),

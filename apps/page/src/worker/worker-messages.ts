@@ -11,6 +11,7 @@ import type { CustomSettings } from "../lessons/custom-settings.ts";
 import type { Lesson } from "../lessons/lesson.ts";
 import type { ProbeRequest } from "../simulation/probe-request.ts";
 import type { RunSpec } from "../simulation/start-run.ts";
+import type { Safeguards } from "../view/safeguards.ts";
 import type { TimelineSummary } from "./timeline-batches.ts";
 
 /** A request from the page to the simulation worker. The `ask` field holds its kind. */
@@ -68,6 +69,7 @@ export interface LessonResult extends RunUpdate {
   readonly trace?: readonly TraceRecord[];
   /** The contents of etcd over time. Only set for lessons about etcd's own clients. */
   readonly etcdTrace?: readonly EtcdSample[];
+  readonly safeguards?: Safeguards;
   readonly pass: readonly ExpectationResult[];
   /** The lesson's readiness probe, if it has one, and the states in which it passes. */
   readonly probe: { readonly command: string; readonly readyIn: readonly string[] } | undefined;

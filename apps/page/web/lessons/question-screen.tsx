@@ -9,6 +9,7 @@ import {
 import type { QuestionWithRun } from "../../src/lessons/prompt.ts";
 import { readLink, writeLink } from "../../src/run-link.ts";
 import { formatTime } from "../../src/view/format-time.ts";
+import { getSafeguards } from "../../src/view/safeguards.ts";
 import { usePage } from "../screens/page-context.ts";
 import { LoadingScreen } from "../screens/screen.tsx";
 import { useLoading } from "../screens/use-loading.ts";
@@ -45,7 +46,7 @@ export function LinkedQuestionScreen({
     });
     if (result === undefined)
       throw new Error("The run in this link does not answer its question. Was the link cut short?");
-    return result;
+    return { ...result, run: { ...result.run, safeguards: getSafeguards(spec.scenario) } };
   });
   if (value === undefined) return <LoadingScreen name="Question" />;
   const runLink = writeLink(spec, stopMs);

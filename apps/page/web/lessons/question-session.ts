@@ -228,6 +228,7 @@ export class QuestionSession extends Store {
       event.kind === "invoiceFailed" ? event.atMs < run.stopMs : event.atMs <= run.stopMs,
     );
     this.player.load(this.phase === "guess" ? pastEvents : run.events, run.nowMs, atMs);
+    this.player.safeguards = run.safeguards;
     this.player.setTrace(run.trace, run.events);
     if (run.etcdTrace !== undefined) this.player.setCast(new ClientCast(run.events, run.etcdTrace));
     this.player.anchorAt(run.stopMs);

@@ -14,6 +14,7 @@ import type { Mechanism } from "../../src/mechanism/mechanism-view.ts";
 import type { Cast } from "../../src/scene/scene.ts";
 import { Lanes, type TimelineLane } from "../../src/view/lanes.ts";
 import type { DisplayedState } from "../../src/view/node-view.ts";
+import type { Safeguards } from "../../src/view/safeguards.ts";
 import { outageLine, recoveryLine, type StoryLine, storyLine } from "../../src/view/story.ts";
 import { Store } from "../ui/store.ts";
 import { type PendingCluster, placeholderState } from "./placeholder-state.ts";
@@ -53,6 +54,8 @@ export class Player extends Store {
   programs: readonly string[] = [];
   /** Whether a live lab has no etcd. */
   isStandalone = false;
+  /** Loading another run resets them to unknown. */
+  safeguards: Safeguards | undefined;
   isPlaying = false;
   /** Whether a live lab has stopped responding. */
   isOffline = false;
@@ -134,6 +137,7 @@ export class Player extends Store {
       failingNodes: listFailingNodes({ state, events: this.events }),
       programs: this.programs,
       isStandalone: this.isStandalone,
+      safeguards: this.safeguards,
     };
   }
 
@@ -207,6 +211,7 @@ export class Player extends Store {
     this.#mechanism = undefined;
     this.programs = [];
     this.isStandalone = false;
+    this.safeguards = undefined;
     this.#knownMs = knownMs;
     this.#presentMs = 0;
     this.#cursorMs = presentMs;

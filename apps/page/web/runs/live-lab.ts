@@ -1,6 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import type { FaultSpec } from "@leaderlab/lnd-cluster/state";
 import { quoteForShell } from "@leaderlab/options";
+import type { Safeguards } from "../../src/view/safeguards.ts";
 import { apiAddress } from "../screens/host.ts";
 
 /** The parts of a running cluster's snapshot that the page uses. */
@@ -9,6 +10,7 @@ export interface LiveSnapshot {
   readonly sessionTtlSeconds: number;
   readonly etcdEndpoints: readonly string[];
   readonly isOwnEtcd: boolean;
+  readonly safeguards?: Safeguards;
   readonly time: { readonly speed: number };
   readonly queue: readonly { readonly lease: string; readonly leaseRemainingMs: number | null }[];
   readonly nodes: readonly LiveNode[];

@@ -4,6 +4,7 @@ import { buildFault, getFaultId, isFaultType } from "../../src/faults.ts";
 import type { Action } from "../../src/run-link.ts";
 import { findShortfall } from "../../src/top-up.ts";
 import { clusterName } from "../../src/view/money-view.ts";
+import { getSafeguards } from "../../src/view/safeguards.ts";
 import { Player } from "../player/player.ts";
 import { apiAddress, liveHash } from "../screens/host.ts";
 import { Store } from "../ui/store.ts";
@@ -69,6 +70,7 @@ export class LiveRun extends Store implements RunSource {
       this.#receivedMs = performance.now();
       if (this.problem === offlineMessage) this.problem = "";
       this.player.isOffline = false;
+      this.player.safeguards = getSafeguards(this.#snapshot.safeguards);
       const { unixMs, queue } = this.#snapshot;
       const atMs = unixMs - this.#startUnixMs;
       this.#programs.update(this.#snapshot, atMs);

@@ -2,6 +2,7 @@ import { parseDuration } from "@leaderlab/clock";
 import type { TimedStep } from "@leaderlab/experiments/memory";
 import { type Action, maxRunMs, readLink, toStep, writeLink } from "../../src/run-link.ts";
 import type { RunSpec } from "../../src/simulation/start-run.ts";
+import { getSafeguards } from "../../src/view/safeguards.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import { Player } from "../player/player.ts";
 import { Store } from "../ui/store.ts";
@@ -76,6 +77,7 @@ export class SimulatedRun extends Store implements RunSource {
       this.#spec = spec;
       this.problem = problems[0] ?? "";
       this.player.load(events, nowMs, atMs);
+      this.player.safeguards = getSafeguards(spec.scenario);
     });
   }
 

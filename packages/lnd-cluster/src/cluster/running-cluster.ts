@@ -57,6 +57,7 @@ export interface RunningClusterDeps {
   /** The election's key prefix, including the namespace. */
   readonly electionPrefix: string;
   readonly sessionTtlSeconds: number;
+  readonly safeguards: ClusterSnapshot["safeguards"];
   /** Whether to watch the election keys with an etcd client. */
   readonly watchesElection: boolean;
   /** How often each invariant has been exercised. */
@@ -83,6 +84,7 @@ export class RunningCluster implements Cluster {
   readonly #postgres: EmbeddedPostgres | undefined;
   readonly #postgresDsn: string | null;
   readonly #electionPrefix: string;
+  readonly #safeguards: ClusterSnapshot["safeguards"];
   readonly #endpoints: readonly EtcdEndpoint[];
   /** etcd, its members and Postgres, by name. */
   readonly #servers = new Map<string, ServerProcess>();
@@ -114,6 +116,7 @@ export class RunningCluster implements Cluster {
     );
     this.sessionTtlSeconds = deps.sessionTtlSeconds;
     this.#electionPrefix = deps.electionPrefix;
+    this.#safeguards = deps.safeguards;
     this.#endpoints = endpoints;
     this.time = createRecordingTimeControl(runtime.time, runtime.clock, timeline);
     this.#checks = deps.checks;
@@ -318,6 +321,7 @@ export class RunningCluster implements Cluster {
       isEtcdRunning: this.etcd.isRunning,
       members: this.etcd.members,
       programs: this.#programLinkNames,
+      safeguards: this.#safeguards,
       isOwnEtcd: etcd !== undefined || etcdEndpoints.length === 0,
       electionPrefix: this.#electionPrefix,
       proxy: this.#proxy?.snapshot ?? null,

@@ -110,6 +110,8 @@ export interface ClusterSnapshot {
    * controlled.
    */
   readonly isOwnEtcd: boolean;
+  /** Whether the fence and the watchdog are simulated. Absent if neither is. */
+  readonly safeguards?: { readonly fence: boolean; readonly watchdog: boolean };
   readonly nodes: readonly NodeSnapshot[];
   /** The Lightning nodes outside the cluster. Absent if there are none. */
   readonly peers?: readonly PeerSnapshot[];
@@ -142,6 +144,7 @@ export interface SnapshotSources {
   /** The link names of external programs. */
   readonly programs: readonly string[];
   readonly isOwnEtcd: boolean;
+  readonly safeguards?: ClusterSnapshot["safeguards"];
   readonly proxy: ProxySnapshot | null;
 }
 
@@ -153,6 +156,7 @@ export function describeCluster(
   const nodes = cluster.nodes.map((node) => describeNode(node, remainingMs));
   const remainingMsByLease = new Map(nodes.map((node) => [node.lease, node.leaseRemainingMs]));
   const leader = findLeader(cluster);
+  const { safeguards } = cluster;
   const hasEtcd = cluster.etcdEndpoints.length > 0;
   return {
     unixMs: cluster.unixMs,
@@ -185,6 +189,7 @@ export function describeCluster(
       endpoint: endpoint.address,
     })),
     isOwnEtcd: cluster.isOwnEtcd,
+    ...((safeguards?.fence || safeguards?.watchdog) && { safeguards }),
     nodes,
     ...(cluster.peers.length > 0 && { peers: cluster.peers.map(describePeer) }),
     seq: cluster.timeline.events.at(-1)?.seq ?? 0,

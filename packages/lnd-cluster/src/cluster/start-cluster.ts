@@ -187,6 +187,7 @@ export async function startClusterOn(
       lightning,
       electionPrefix: prefix,
       sessionTtlSeconds,
+      safeguards: { fence: fence !== undefined, watchdog: options.watchdog ?? false },
       watchesElection,
       checks,
     });

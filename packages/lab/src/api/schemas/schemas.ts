@@ -70,6 +70,7 @@ export const schemas = {
       proxy: orNull({ type: "object" }),
     },
     {
+      safeguards: object({ fence: boolean, watchdog: boolean }),
       peers: listOf({ $ref: "#/components/schemas/Peer" }),
       node: {
         ...text,
