@@ -37,7 +37,7 @@ async function photographDiagram(url: string, path: string): Promise<void> {
   assert.ok(narrow);
   await narrow.goto(url);
   await narrow.locator("[data-look=keyless]").waitFor();
-  const box = await narrow.locator("svg.cluster").boundingBox();
+  const box = await narrow.locator(".cluster").boundingBox();
   assert.ok(box);
   const clip = { x: 0, y: box.y - 4, width: viewport.width, height: box.height + 8 };
   await narrow.screenshot({ path, clip, animations: "disabled" });

@@ -86,7 +86,7 @@ describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_
       assert.equal(await page.locator(".moments li").count(), lesson.moments.length);
       assert.equal(await page.locator(".marker").count(), lesson.moments.length);
 
-      const drawing = await page.locator(".cluster, .mechanism").allTextContents().then(String);
+      const drawing = await page.locator(".cluster").allTextContents().then(String);
       const story = [ask, lesson.text.split("\n## ")[0], JSON.stringify(lesson.moments)].join(" ");
       for (const [name] of story.matchAll(/\b(lnd|etcd|worker|shop)-\w\b/g)) {
         assert.ok(drawing.includes(name), `${name} is not in the drawing`);
@@ -94,9 +94,8 @@ describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_
       if (!lesson.scenario.startsNodes) assert.doesNotMatch(drawing, /lnd|wallet|invoice/);
 
       await button(page, "Now fix it").click();
-      await button(page, "Show a solution").click();
       await assertHidden("In a terminal", "Trade-off");
-      await page.keyboard.press("n");
+      await button(page, "Show a solution").click();
       await announced(page, "Solved.");
       assert.equal(await page.locator(".cost").count(), lesson.task.cost === undefined ? 0 : 1);
       assert.deepEqual(site.errors, []);

@@ -113,6 +113,7 @@ export const glossary: readonly Term[] = [
     "lock",
     "A queue of keys in etcd, in which the owner of the oldest key has exclusive access to something.",
   ),
+  term("macaroon", "macaroons?", "An access token for lnd's API."),
   term(
     "member",
     "members?",
@@ -123,6 +124,7 @@ export const glossary: readonly Term[] = [
     "partition(?:ed)?",
     "A network failure in which machines keep running but can't reach each other.",
   ),
+  term("Postgres", "Postgres", "A SQL database that can hold lnd's data in place of etcd."),
   term(
     "proxy",
     "prox(?:y|ies)",

@@ -11,8 +11,12 @@ const questions = coreQuestions.map((question) => {
   return { ...question, ...readLesson(text, question.lesson) };
 });
 
-test("every question is about the same three lnd nodes", () => {
-  for (const { lesson, scenario } of questions) {
-    assert.deepEqual([scenario.startsNodes, scenario.nodes], [true, 3], lesson);
-  }
+test("the path shows the election, a standby, a probe and the database, and ends with a cure", () => {
+  const shown = questions
+    .flatMap(({ moments }) => moments)
+    .flatMap(({ shows = {} }) => Object.entries(shows))
+    .map(([part, state]) => `${part}: ${state}`);
+  for (const idea of ["lnd-2.key: first", "lnd-2.wallet: waitingToStart", "lnd-2.probe: passes", "database: contested"])
+    assert.ok(shown.includes(idea), idea);
+  assert.deepEqual(Object.keys(questions.at(-1)?.task.solution ?? {}), ["watchdog"]);
 });

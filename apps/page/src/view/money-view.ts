@@ -92,26 +92,35 @@ export function viewChannel(channel: ChannelBalances, near = clusterName): Chann
 const connectsTo = ({ from, to }: ChannelBalances, name: string | undefined) =>
   from === name || to === name;
 
-const maxVisibleChannels = 6;
+/** Arranges the channels in rows of at most `length`. Each row is a path away from the cluster. */
+export function channelRows(
+  channels: readonly ChannelBalances[],
+  length: number,
+): readonly (readonly ChannelSide[])[] {
+  const clusterChannels = channels.filter((channel) => connectsTo(channel, clusterName));
+  const others = new Set(channels.filter((channel) => !clusterChannels.includes(channel)));
+  const rowFrom = (first: ChannelSide, maxLength: number): readonly ChannelSide[] => {
+    others.delete(first.channel);
+    const next = maxLength > 1 && [...others].find((channel) => connectsTo(channel, first.far));
+    return next ? [first, ...rowFrom(viewChannel(next, first.far), maxLength - 1)] : [first];
+  };
+  const rows = clusterChannels.map((channel) => rowFrom(viewChannel(channel), length));
+  for (const channel of others) rows.push(rowFrom(viewChannel(channel), length));
+  return rows;
+}
 
-/**
- * Returns the channels to draw, the cluster's own first. If there are too many, it prefers the
- * selected one and those with a payment in flight.
- */
+const maxVisibleChannels = 4;
+
+/** Limits the channels to draw, preferring the selected one and those with a payment in flight. */
 export function selectVisibleChannels(
   channels: readonly ChannelBalances[],
   selected: string | undefined,
 ): readonly ChannelSide[] {
-  const rankOwn = (channel: ChannelBalances) => Number(connectsTo(channel, clusterName));
-  const rankActive = ({ channelPoint, inFlight }: ChannelBalances) =>
-    channelPoint === selected ? 2 : Math.sign(inFlight);
-  const ordered = channels.toSorted((a, b) => rankOwn(b) - rankOwn(a));
-  const visible = ordered
-    .toSorted((a, b) => rankActive(b) - rankActive(a))
-    .slice(0, maxVisibleChannels);
-  return ordered
-    .filter((channel) => visible.includes(channel))
-    .map((channel) => viewChannel(channel));
+  const rank = ({ channel }: ChannelSide) =>
+    channel.channelPoint === selected ? 2 : Math.sign(channel.inFlight);
+  const sides = channelRows(channels, 2).flat();
+  const visible = sides.toSorted((a, b) => rank(b) - rank(a)).slice(0, maxVisibleChannels);
+  return sides.filter((side) => visible.includes(side));
 }
 
 /** Where a payment is drawn. `fraction` is how far along the hop it is, from 0 to 1. */

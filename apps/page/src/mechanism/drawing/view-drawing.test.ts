@@ -57,11 +57,12 @@ const failover: Script = [
   failed("proxy", 1500),
 ];
 
-function draw(script: Script, changes: Partial<DrawingInput> = {}) {
+function draw(script: Script, changes: Partial<DrawingInput> = {}, fence = false) {
   const events = buildTimeline(etcdStarts, ...script);
   const atMs = events.at(-1)?.atMs ?? 0;
-  const state = { ...new StateHistory(events).last, outage: measureService(events).at(atMs) };
-  const defaults = { mechanism: undefined, zeroMs: 0, parts: [], isGuessing: false };
+  const state = { ...new StateHistory(events).last, outage: measureService(events).at(atMs), safeguards: { fence, watchdog: false } };
+  const leases = { ttlMs: 60_000, expiries: new Map() };
+  const defaults = { leases, mechanism: undefined, zeroMs: 0, parts: [], isGuessing: false };
   return viewDrawing({ ...defaults, state, events, atMs, ...changes });
 }
 
@@ -146,9 +147,9 @@ test("probes, requests and wallet states are withheld while the reader is guessi
     describeDrawing(draw(roundRobin, { parts: ["lnd-2.probe"], isGuessing })).join("\n");
   assert.match(
     describe(false),
-    /lnd-2: Standby\. WAITING_TO_START\. probe passes\. Requests: failing/,
+    /lnd-2: Standby\. WAITING_TO_START\. Probe: ready\. Requests: failing/,
   );
-  assert.doesNotMatch(describe(true), /WAITING|probe|fail|served/);
+  assert.doesNotMatch(describe(true), /WAITING|ready|fail|served/);
 });
 
 test("a lesson's timeline has only the lanes that it names, and shows when etcd was away", () => {
@@ -214,8 +215,8 @@ test("a leader that is still backing off can't write, although etcd is back", ()
     { name: "lnd-1", connection: { state: "backoff" }, keepAlives: [], watches: [] },
   ];
   const mechanism = { participants, queue: [] } as unknown as DrawingInput["mechanism"];
-  const [row] = draw([leads("lnd-1")], { mechanism, parts: ["wallet"] }).rows;
-  assert.deepEqual([row?.box.text, row?.request?.text], ["Leader, no etcd", "blocked"]);
+  const [row] = draw([leads("lnd-1")], { mechanism, parts: ["database"] }).rows;
+  assert.deepEqual([row?.box.text, row?.write?.text], ["Leader, no etcd", "blocked"]);
 });
 
 test("a leader that still reaches its member is not said to have no etcd", () => {
@@ -243,17 +244,61 @@ test("requests to a killed node do not arrive, even while the reader is guessing
   ]);
 });
 
-test("a split brain is drawn as two versions of one wallet, and not as a proxy that serves", () => {
-  const { clients, rows } = draw([...failover, 5000, added("proxy")], { parts: ["wallet"] });
-  assert.deepEqual(
-    [clients?.states, clients?.entries],
-    [["contested"], ["lnd-1's version", "lnd-2's version"]],
-  );
-  assert.deepEqual(
-    rows.map(({ request }) => request?.isProblem),
-    [true, false],
-  );
-  assert.equal(draw(failover, { parts: ["lnd-1"] }).clients, undefined);
+const splitBrain: Script = [leads("lnd-1"), expires("lnd-1"), leads("lnd-2"), waits("lnd-3")];
+const onPostgres: EventInput = { kind: "postgresStarted", dsn: "" };
+
+/** Returns the database's state, followed by each node's access. */
+function listWrites(script: Script, fence = false) {
+  const { database, rows } = draw(script, {}, fence);
+  return [database?.states[0], ...rows.map(({ write }) => write?.states[0])];
+}
+
+test("in a split brain both leaders can write, unless the fence admits only the newer one", () => {
+  assert.deepEqual(listWrites(splitBrain), ["contested", "writing", "writing", undefined]);
+  assert.deepEqual(listWrites(splitBrain, true), ["owned", "fenced", "writing", undefined]);
+});
+
+test("the fence admits an old leader until its successor has opened the database", () => {
+  const script = [leads("lnd-1"), waits("lnd-2"), expires("lnd-1")];
+  assert.deepEqual(listWrites(script, true), ["owned", "writing", undefined]);
+});
+
+test("a late write stays in view after its node has exited, until the node restarts", () => {
+  const node = "lnd-1";
+  for (const [event, outcome] of [
+    [{ kind: "deposedWrite", node, lease: "1" }, "landed"],
+    [{ kind: "fenced", node }, "refused"],
+  ] as const) {
+    const script: Script = [...splitBrain, event, { kind: "exited", node, code: 0 }];
+    assert.deepEqual(listWrites(script).slice(0, 2), ["owned", outcome]);
+    assert.equal(listWrites([...script, waits(node)])[1], undefined);
+  }
+});
+
+test("a partition from etcd blocks writes only if the database is in etcd", () => {
+  const script = [leads("lnd-1"), cut("lnd-1:etcd")];
+  assert.equal(listWrites(script)[1], "blocked");
+  assert.equal(listWrites([onPostgres, ...script])[1], "writing");
+  assert.equal(listWrites([onPostgres, ...script, { kind: "postgresStopped" }])[1], "blocked");
+  assert.match(draw([onPostgres, ...script]).database?.subtitle ?? "", /Postgres/);
+});
+
+test("without a proxy, traffic goes to exactly the nodes that are ready", () => {
+  const listRoutes = (script: Script) =>
+    draw(script).rows.map(({ probe, request }) => `${probe?.states} ${request !== undefined}`);
+  assert.deepEqual(listRoutes(splitBrain), ["passes true", "passes true", "fails false"]);
+  assert.equal(listRoutes([...splitBrain, { kind: "paused", node: "lnd-1" }])[0], "fails false");
+  assert.equal(listRoutes(roundRobin)[2], "passes true");
+});
+
+test("a lesson hides the clients, the probes, etcd and the database unless it names them", () => {
+  const listParts = (parts: string[]) => {
+    const { clients, rows, etcd, database } = draw(failover, { parts });
+    return [clients, rows[0]?.probe, etcd, database].map(Boolean);
+  };
+  assert.deepEqual(listParts([]), [true, true, true, true]);
+  assert.deepEqual(listParts(["lnd-1"]), [false, false, false, false]);
+  assert.deepEqual(listParts(["database"]), [false, false, false, true]);
 });
 
 test("a retry shows the app's invoices and the record of payments, without leases", () => {
@@ -270,7 +315,7 @@ test("a retry shows the app's invoices and the record of payments, without lease
       leads("lnd-2"),
       pay("lnd-2", hash, hash !== "a"),
     ];
-    return describeDrawing(draw(script, { parts: ["app", "record"], isGuessing })).join(" ");
+    return describeDrawing(draw(script, { parts: ["app", "database"], isGuessing })).join(" ");
   };
   assert.match(
     retry("b"),
@@ -301,9 +346,9 @@ test("the database falls back to a frozen leader's copy of the channel only afte
     { kind: "resumed", node: "lnd-1" },
   ];
   const describeStores = (script: Script) =>
-    describeDrawing(draw(script, { parts: ["channel"] })).slice(-3);
+    describeDrawing(draw(script, { parts: ["channel", "database"] })).slice(-3);
   assert.deepEqual(describeStores(woken), [
-    "Your database: shared by all nodes. alice has 8 sat.",
+    "Database: shared by all nodes. in etcd. alice has 8 sat.",
     "Channel: open.",
     "alice: agrees. alice has 8 sat.",
   ]);
@@ -314,7 +359,7 @@ test("the database falls back to a frozen leader's copy of the channel only afte
       { kind: "channelClosed", by: "alice", isForced: true },
     ]),
     [
-      "Your database: overwritten by lnd-1. alice has 5 sat.",
+      "Database: overwritten by lnd-1. in etcd. alice has 5 sat.",
       "Channel: force closed.",
       "alice: disagrees. alice has 8 sat.",
     ],
