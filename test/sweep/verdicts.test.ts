@@ -53,10 +53,10 @@ test("a sweep that proves nothing is inconclusive, and bad options are refused",
     sweep({ only: "in-flight", patience: "1m" }),
     inconclusive(/did not reach in-flight/),
   );
-  await assert.rejects(
-    sweep({ run: () => callRest(lab, "/v1/getinfo") }),
-    inconclusive(/passed no point/),
-  );
+  for (const path of ["/v1/getinfo", `/v1/invoice/${"0".repeat(64)}`]) {
+    const run = () => callRest(lab, path).catch(nothing);
+    await assert.rejects(sweep({ run }), inconclusive(/passed no point/));
+  }
   await assert.rejects(sweep({ check: () => false }), inconclusive(/without a failover/));
   await assert.rejects(sweep({ run: () => Promise.reject(cause) }), {
     ...inconclusive(/no such account\\x08/),

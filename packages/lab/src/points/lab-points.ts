@@ -119,7 +119,7 @@ export class LabPoints {
     return invoices.some(({ request }) => request !== "" && lowerCase.includes(request));
   }
 
-  /** Keeps the app from the successor until it has been paid, however fast it reconnects. */
+  /** Delays the app's requests until this payment has ended, so that even a fast app misses it. */
   #delayAppUntil(payment: Promise<unknown>): void {
     const { failover } = this;
     const paid = this.#serving.then(async () => {

@@ -56,7 +56,7 @@ export class RemoteSweep {
     );
   }
 
-  /** Takes the next step. The last one stays, so that it can be read again. */
+  /** Returns the next step for the client. Once the sweep has ended, every call returns its verdict. */
   async next(): Promise<SweepStep> {
     if (this.#steps.length === 0) {
       await withTimeout(this.#realClock, longPollMs, this.#wakeup.wait()).catch(ignoreTimeout);

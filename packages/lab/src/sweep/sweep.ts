@@ -1,5 +1,6 @@
 import { abortable, formatRoundedSeconds, poll } from "@leaderlab/clock";
 import { pluralize } from "@leaderlab/options";
+import { statusCodes } from "@leaderlab/rpc";
 import type { LabWaits } from "../nodes/lab-waits.ts";
 import type { ArmedFailure, Failover } from "../points/failover.ts";
 import type { LabPoints } from "../points/lab-points.ts";
@@ -90,9 +91,9 @@ export class Sweep {
     clean.activeChannelCount = books.activeChannelCount;
     this.#subscriptions = points.subscriptions;
     const inCalls = [...passed].filter((point) => parsePoint(point).method !== undefined);
-    // A health check that runs in the background is no evidence.
+    // A health check that runs in the background is no evidence, and neither is a read that fails.
     const isEvidence = ({ kind, state }: Point) =>
-      kind === "before" || state !== undefined || books.worthMsat !== initialMsat;
+      kind === "before" || (state !== undefined && !(state in statusCodes)) || books.worthMsat !== initialMsat;
     if (!inCalls.map(parsePoint).some(isEvidence)) {
       throw inconclusive(
         "your app passed no point that changes anything or reports a change. Connect it to the lab's address, and let run wait for its calls.",
