@@ -19,8 +19,8 @@ const guesses = [
   ["How long are payments down?", 75, "Right"],
   ["How much does the supplier get", "5,000 sat", "The answer"],
   ["What stops lnd-1?", "It asks etcd", "Right"],
-  ["What happens to payments", "They carry on", "The answer"],
-  ["etcd is down for 40 s", "lnd-1 exits", "Right"],
+  ["How many requests fail", "All of them", "The answer: Two out of three"],
+  ["lnd-2 starts on the same database", "Both serve", "Right"],
   ["How many leaders do you get?", "Three", "Right"],
 ] as const;
 
@@ -128,7 +128,7 @@ function testVerdicts(site: Site): void {
 
 async function playBasics(page: Page): Promise<void> {
   const start = page.getByRole("link", { name: "Start: Leader election in one minute" });
-  const steps = ["Add a second server", "Add a referee", "Crash lnd-1"];
+  const steps = ["Add a second server", "Who picks the leader?", "Crash lnd-1"];
   for (const control of [start, ...steps.map((action) => button(page, action))]) {
     await control.waitFor();
     await onEveryScreen(page, laptop, async ({ name }) =>
@@ -138,14 +138,14 @@ async function playBasics(page: Page): Promise<void> {
   }
   await announced(page, "The lease runs out");
   await onEveryScreen(page, laptop, async ({ name }) => {
-    const picture = await page.locator(".basics [aria-current] svg").boundingBox();
+    const picture = await page.locator(".basics .cluster").boundingBox();
     const title = await page.locator("[data-part=step-heading]").boundingBox();
     assert.ok(picture !== null && title !== null);
     const isBeside = picture.x + picture.width <= title.x + 1;
     const isAbove = picture.y + picture.height <= title.y + 1;
     assert.ok(isBeside || isAbove, `${name}: the picture covers no text`);
   });
-  await page.getByRole("img", { name: "Its lease has 3 seconds left" }).waitFor();
+  await page.getByRole("listitem").filter({ hasText: /lnd-1.*3 s left/ }).waitFor();
   await button(page, /^lease$/).press("Enter");
   await page.getByRole("status").getByText("A timer in etcd").waitFor();
   await inEveryLook(page);
@@ -187,12 +187,21 @@ function testCorePath(site: Site): void {
       const player = screens[index % screens.length] ?? laptop;
       await t.test(`${row[0]} (${player.name})`, () => playQuestion(page, player, row));
     }
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await drawn(page);
+    assert.ok(await isOnScreen(page.locator('[data-lane="lnd-3"]')), "the finale fits");
+    await page.setViewportSize(laptop.viewport);
+    await page.locator("[data-part=next-step]", { hasText: "Now fix it" }).click();
+    await button(page, "Show a solution").click();
+    await announced(page, "Solved.");
+    await page.getByText("killed by a watchdog").waitFor();
+    assert.equal(await page.locator("[data-look=keyless]").count(), 0);
     await button(page, "See the recap").click();
     await announced(page, "4 of 6 outcomes predicted correctly");
     const recap = page.getByRole("region", { name: "Recap" }).getByRole("listitem");
     assert.equal(await recap.count(), guesses.length);
-    await recap.getByRole("link", { name: /missed: Wednesday.*Two of four members die/ }).waitFor();
-    await recap.getByText("Run three or five members.").waitFor();
+    await recap.getByRole("link", { name: /missed: Wednesday.*An HTTP health check/ }).waitFor();
+    await recap.getByText("Keep etcd for the election.").waitFor();
     await onEveryScreen(page, laptop, async ({ name, isPhone }) =>
       assert.ok(isPhone || (await isOnScreen(recap.last())), name),
     );
@@ -251,6 +260,10 @@ function testEarlierVersions(site: Site): void {
     await page.getByText("You got 5 of 6 on the earlier core path").waitFor();
     await page.getByRole("link", { name: /A network partition.*guessed right/ }).waitFor();
     await page.getByRole("link", { name: "Continue: A retried payment" }).waitFor();
+
+    const in050 = [...right.slice(0, 3), "pay-again", "etcd-away", "three-leaders"];
+    await store({ "leaderlab-first-guesses": in050.map((name) => [name, true]) });
+    await page.getByText("You got 6 of 6 on the earlier core path").waitFor();
 
     await store({
       "leaderlab-solved-lessons": ["wrong-second", "two-addresses"],

@@ -26,7 +26,7 @@ const findIllegibleTexts = `[
   return size < 11.95 || left < box.left - 1 || right > box.right + 1 || top < box.top - 1 || bottom > box.bottom + 1;
 }).map((text) => text.textContent)`;
 
-describe("the drawing of a lesson's lnd nodes", needs(parts.chromium), () => {
+describe("the drawing of a cluster", needs(parts.chromium), () => {
   const site = useLessonPage(laptop);
 
   async function openMoment(lesson: string, number: number) {
@@ -44,6 +44,26 @@ describe("the drawing of a lesson's lnd nodes", needs(parts.chromium), () => {
     }
     return page;
   }
+
+  test("a click on a probe shows its command, output and exit code in the node's state", async () => {
+    const page = await site.visit("#nodes=4&seed=1&do=10s.kill.lnd-3,10s.pause.lnd-4&at=12s");
+    const dialog = page.getByRole("dialog");
+    for (const [name, result] of [
+      [/^ready.*lnd-1/, /Exit code 0.*"SERVER_ACTIVE"/s],
+      [/^not ready.*lnd-2/, /Exit code 1.*"WAITING_TO_START"/s],
+      [/^not ready.*lnd-3/, /connection refused.*Exit code 1/s],
+      [/^not ready.*lnd-4/, /times out/],
+    ] as const) {
+      await button(page, name).click();
+      await dialog.filter({ hasText: "$ lncli state | grep", hasNotText: "Running" }).waitFor();
+      assert.match(await dialog.innerText(), result);
+      await page.keyboard.press("Escape");
+    }
+    await button(page, /^Database/).press("Enter");
+    assert.match(await dialog.innerText(), /in etcd.*macaroons.*lnd-1: can write/s);
+    await assertAccessible(page, "the database");
+    await page.keyboard.press("Escape");
+  });
 
   test("countdowns are withheld until the reader has guessed", async () => {
     const page = await site.visit("#lesson=crash-or-goodbye");

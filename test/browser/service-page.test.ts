@@ -119,7 +119,7 @@ describeInLooks("customer impact on the page", (look) => {
     await visit(`nodes=7&seed=1&do=${kills},6s.pause.lnd-1&at=9s`, "text=and 2 more, down");
     assert.equal(await page.locator('[data-lane^="lnd-"]').count(), 5);
     await inEveryLook(page, async () => {
-      await page.locator('[data-node="lnd-3"] .body').click({ position: { x: 130, y: 10 } });
+      await page.locator('[data-node="lnd-3"]').click();
       await page.locator('[data-node="lnd-3"][aria-pressed=true]').waitFor();
       await page.locator('[data-node="lnd-1"]').click();
       await page.getByText("no response (times out)").waitFor();
@@ -127,12 +127,11 @@ describeInLooks("customer impact on the page", (look) => {
     });
   });
 
-  test("the drawing switches to its narrow layout at the style sheet's breakpoint", async () => {
+  test("a phone has a button that brings up the faults", async () => {
     await visit("nodes=1&seed=1&at=10s", "text=No standby is in line.");
     for (const width of [640, 641, 1440]) {
       await page.setViewportSize({ width, height: 900 });
       await drawn(page);
-      assert.equal(await page.locator(".apps").count(), width === 640 ? 0 : 1);
       assert.equal(await part("break").isVisible(), width === 640);
     }
     await page.setViewportSize(look.viewport);
