@@ -145,7 +145,7 @@ async function playBasics(page: Page): Promise<void> {
     const isAbove = picture.y + picture.height <= title.y + 1;
     assert.ok(isBeside || isAbove, `${name}: the picture covers no text`);
   });
-  await page.getByRole("listitem").filter({ hasText: /lnd-1.*3 s left/ }).waitFor();
+  await page.getByText("3 s left", { exact: true }).waitFor();
   await button(page, /^lease$/).press("Enter");
   await page.getByRole("status").getByText("A timer in etcd").waitFor();
   await inEveryLook(page);

@@ -52,7 +52,7 @@ describe("the drawing of a cluster", needs(parts.chromium), () => {
       [/^ready.*lnd-1/, /Exit code 0.*"SERVER_ACTIVE"/s],
       [/^not ready.*lnd-2/, /Exit code 1.*"WAITING_TO_START"/s],
       [/^not ready.*lnd-3/, /connection refused.*Exit code 1/s],
-      [/^not ready.*lnd-4/, /times out/],
+      [/^not ready.*lnd-4/, /deadline exceeded.*Exit code 1 after \d+ s/s],
     ] as const) {
       await button(page, name).click();
       await dialog.filter({ hasText: "$ lncli state | grep", hasNotText: "Running" }).waitFor();
@@ -115,7 +115,7 @@ describe("the drawing of a cluster", needs(parts.chromium), () => {
     ["pay-again", 3],
     ["frozen", 3],
     ["its-etcd-answers", 3],
-    ["proxy-lies", 3],
+    ["proxy-lies", 2],
   ] as const) {
     test(`${lesson}: no text is smaller than 12 px or leaves its box`, async () => {
       const page = await openMoment(lesson, moment);

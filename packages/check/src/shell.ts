@@ -48,16 +48,16 @@ export async function judgeIn(
 export interface ProbeOutput {
   /** Its standard output, followed by its standard error. */
   readonly output: string;
-  /** Undefined if it never ends. */
-  readonly exitCode: number | undefined;
+  readonly exitCode: number;
+  /** The virtual time that it ran. Infinity if it never ends. */
+  readonly durationMs: number;
 }
 
 /** Runs a script once, against a node in this state. */
 export async function runProbeIn(state: HeldState, text: string): Promise<ProbeOutput> {
   const options = { nodes: getSharedNodePool(), isWaiter: false, text };
   const { run } = await (await ScriptEvaluation.read(["sh"], options)).at(state);
-  const exitCode = run.outcome === "ended" ? run.exitCode : undefined;
-  return { output: run.stdout + run.stderr, exitCode };
+  return { output: run.stdout + run.stderr, exitCode: run.exitCode, durationMs: run.durationMs };
 }
 
 /** Parses a script. Returns its syntax tree, or the message and offset of its syntax error. */

@@ -41,9 +41,10 @@ export function Probe({ part }: { part: ProbePart }) {
   );
 }
 
-function describeVerdict({ exitCode }: ProbeOutput): string {
-  if (exitCode === undefined) return "The command hangs, so the probe times out and fails.";
-  return `Exit code ${exitCode}: the probe ${exitCode === 0 ? "passes" : "fails"}.`;
+function describeVerdict({ exitCode, durationMs }: ProbeOutput): string {
+  if (!Number.isFinite(durationMs)) return "The command hangs, so the probe times out and fails.";
+  const delay = durationMs < 1000 ? "" : ` after ${Math.round(durationMs / 1000)} s`;
+  return `Exit code ${exitCode}${delay}: the probe ${exitCode === 0 ? "passes" : "fails"}.`;
 }
 
 function Transcript(props: ProbeRequest & { describe?: (result: ProbeOutput) => string }) {
