@@ -25,7 +25,10 @@ describe("injecting faults into a playground from the command line", { timeout }
       said: `${fault.id}  lnd-1:etcd is partitioned`,
       code: 0,
     });
-    assert.deepEqual(await lab.ask("heal", fault.id), { said: "no active faults", code: 0 });
+    assert.deepEqual(await lab.ask("heal", fault.id), {
+      said: `healed ${fault.id} (${fault.words})\nno active faults`,
+      code: 0,
+    });
     assert.deepEqual((await lab.get<ClusterSnapshot>("snapshot")).faults, []);
 
     // The invariants hold although two nodes led.

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { TestProcess } from "../harness/child-process.ts";
 import { root } from "../tidy/source-files.ts";
 
-test("npm start runs the playground, and Ctrl-C makes npm exit with 0", async () => {
+test("npm start runs the playground with the proxy, and Ctrl-C makes npm exit with 0", async () => {
   await using npm = new TestProcess(
     [
       "npm",
@@ -24,6 +24,7 @@ test("npm start runs the playground, and Ctrl-C makes npm exit with 0", async ()
       isGroup: true,
     },
   );
+  assert.ok(JSON.parse(await npm.line(/"kind":"ready"/)).proxy);
   await npm.line(/"state":"SERVER_ACTIVE"/);
   assert.deepEqual(await npm.kill("SIGINT"), { code: 0, signal: null });
 });

@@ -39,9 +39,13 @@ export const healCommand: LabCommand<typeof healFlags> = {
     if (healsAllFaults === args.length > 0) {
       throw new UsageError("expected fault ids, such as fault-1, or --all");
     }
+    const before = await api.get<readonly FaultSnapshot[]>("faults");
     let remaining: readonly FaultSnapshot[] = [];
     if (healsAllFaults) remaining = await api.delete("faults");
     for (const id of args) remaining = await api.delete(`faults/${encodeURIComponent(id)}`);
-    return { json: remaining, text: formatFaults(remaining) };
+    const healed = before
+      .filter(({ id }) => healsAllFaults || args.includes(id))
+      .map(({ id, words }) => `healed ${id} (${words})\n`);
+    return { json: remaining, text: healed.join("") + formatFaults(remaining) };
   },
 };

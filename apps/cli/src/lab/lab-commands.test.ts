@@ -199,17 +199,29 @@ test("faults are listed, and healed by id or all at once", async () => {
   const left = [{ id: "fault-3", words: "a\nb", remainingMs: null }];
   await assertExchange("faults", "GET faults", left, "fault-3  a\\nb");
   await assertExchange("faults --json", "GET faults", left, JSON.stringify(left));
-  await assertExchange("heal --all", "DELETE faults", [], "no active faults");
-  await assertExchange("heal a --json", "DELETE faults/a", [], "[]");
-  await assertExchange("heal a b/c --json", "DELETE faults/a; DELETE faults/b%2Fc", [], "[]");
+  await assertExchange("heal --all", "GET faults; DELETE faults", [], "no active faults");
+  const healed = await lab("heal --all", (count: number) => Response.json(count === 1 ? left : []));
+  assert.match(healed.seen, /^healed fault-3 .*\nno active faults/);
+  await assertExchange("heal a --json", "GET faults; DELETE faults/a", [], "[]");
+  await assertExchange(
+    "heal a b/c --json",
+    "GET faults; DELETE faults/a; DELETE faults/b%2Fc",
+    [],
+    "[]",
+  );
 });
 
 test("time is shown, stopped, advanced and sped up", async () => {
   await assertExchange("time", "GET time", { speed: 1 }, "real time");
   for (const [words, body, speed, printed] of [
     ["pause", '{"action":"pause"}', 0, "time is stopped"],
-    ["advance 1m", '{"action":"advance","ms":60000}', 0, "time is stopped"],
-    ["advance 0s", '{"action":"advance","ms":0}', 0, "time is stopped"],
+    [
+      "advance 1m",
+      '{"action":"advance","ms":60000}',
+      0,
+      "advanced the clock by 1m; time is stopped",
+    ],
+    ["advance 0s", '{"action":"advance","ms":0}', 0, "advanced the clock by 0s; time is stopped"],
     ["speed 2.5", '{"action":"speed","speed":2.5}', 2.5, "2.5 × real time"],
   ] as const) {
     await assertExchange(`time ${words}`, `POST time ${body}`, { speed }, printed);

@@ -28,9 +28,14 @@ export const timeCommand: LabCommand = {
     const { mode, speed } = reply;
     const text =
       speed === 0 ? "time is stopped" : speed === 1 ? "real time" : `${speed} × real time`;
-    return { json: { mode, speed }, text };
+    return { json: { mode, speed }, text: describeMove(args) + text };
   },
 };
+
+function describeMove([action, duration]: readonly string[]): string {
+  if (action === "advance") return `advanced the clock by ${duration}; `;
+  return action === "step" ? "advanced the clock by one step; " : "";
+}
 
 function buildRequest(args: readonly string[]): object | undefined {
   const [action, value, ...extraArgs] = args;

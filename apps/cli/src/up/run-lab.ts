@@ -169,6 +169,14 @@ function printEvents(
     if (!isJson && event.kind.startsWith("invoice")) return;
     if (!(isStarting && isStartupStep(event))) print(event);
     isStarting &&= !nodes.some(isServing);
+    // A node that was told to stop has the status "stopped", also when the lab shuts down.
+    const node = nodes.find(({ name }) => "node" in event && name === event.node);
+    const hasEndedItself =
+      event.kind === "exited"
+        ? node?.status === "exited"
+        : event.kind === "killed" && event.killedBy;
+    if (!isJson && hasEndedItself && nodes.length > 1 && !nodes.some(({ isUp }) => isUp))
+      terminal.out(`  Every node is down. Start one with \`leaderlab start ${node?.name}\`.\n`);
   });
 }
 
