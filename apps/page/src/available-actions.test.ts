@@ -84,3 +84,10 @@ test("the suggested action repairs what is broken, and otherwise kills the leade
   const memberStops = { kind: "memberStopped", member: "etcd-2" } as const;
   assert.equal(suggest(members(2), memberStops, killed), "start etcd-2");
 });
+
+test("in a split brain, the suggestion is to kill the leader without a key", () => {
+  for (const deposed of ["lnd-1", "lnd-2"]) {
+    const state = stateAfter(leads("lnd-1"), leads("lnd-2"), expires(deposed));
+    assert.deepEqual(suggestAction(state)?.action, { verb: "kill", on: deposed });
+  }
+});

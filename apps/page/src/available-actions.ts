@@ -80,6 +80,10 @@ export function suggestAction(state: DisplayedState): FaultButton | undefined {
     const on = getFaultId(fault.spec) ?? fault.id;
     return { action: { verb: "heal", on }, caption: "Heal the partition", effect: "", key: "C" };
   }
+  // A split brain is ended by killing a deposed leader, never the one whose key is first.
+  const leaders = nodes.filter(actsAsLeader);
+  const deposed = leaders.find(({ queuePosition }) => queuePosition !== 1);
+  if (deposed && leaders.length > 1) return listFaultButtons(state, deposed.name)[0];
   // Members come first, because a dead leader's lease never runs out without a quorum.
   const repair = [...state.members, ...nodes]
     .flatMap(({ name }) => listAvailableActions(state, name))
@@ -92,7 +96,7 @@ export function suggestAction(state: DisplayedState): FaultButton | undefined {
       state.queue[0]?.node === repair.action.on;
     return { ...repair, isDisabled: isFailingOver };
   }
-  const leader = nodes.find(actsAsLeader);
+  const [leader] = leaders;
   const [kill] = listFaultButtons(state, (leader ?? nodes[0])?.name ?? "");
   return kill && { ...kill, isDisabled: leader === undefined };
 }

@@ -1,5 +1,6 @@
 import { parseDuration } from "@leaderlab/clock";
 import type { TimedStep } from "@leaderlab/experiments/memory";
+import { minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
 import { buildFault, type FaultType, formatFaultId, isFaultType } from "./faults.ts";
 import type { LessonScenario } from "./lessons/lesson.ts";
 import type { RunSpec } from "./simulation/start-run.ts";
@@ -50,6 +51,11 @@ export function playgroundScenario(
   };
 }
 
+/** Whether a lease TTL is long enough for the watchdog. */
+export function allowsWatchdog(ttl: string): boolean {
+  return (parseDuration(ttl) ?? 0) >= minWatchdogTtlSeconds * 1000;
+}
+
 const nodeVerbs = ["kill", "stop", "start", "pause", "resume"] as const;
 
 /** A user action: a verb and its target. */
@@ -86,6 +92,8 @@ export function writeLink({ scenario, seed, steps }: RunSpec, atMs?: number): st
     scenario.etcdMembers !== undefined && `members=${scenario.etcdMembers}`,
     scenario.ttl !== defaults.ttl && `ttl=${scenario.ttl}`,
     scenario.peers.length > 0 && `peers=${scenario.peers.length}`,
+    scenario.fence === true && "fence=1",
+    scenario.watchdog === true && "watchdog=1",
     `seed=${seed}`,
     actions.length > 0 && `do=${actions.join(",")}`,
     atMs !== undefined && `at=${formatLinkTime(atMs)}`,
@@ -111,14 +119,14 @@ function formatAction(step: TimedStep["step"]): string {
 export function readLink(hash: string): LinkedRun {
   const problems: string[] = [];
   const fields = new URLSearchParams(hash.replace(/^#/, ""));
-  const knownParams = new Set(["nodes", "members", "peers", "ttl", "seed", "do", "at", "view"]);
+  const knownParams = new Set("nodes members peers ttl fence watchdog seed do at view".split(" "));
   for (const name of fields.keys()) {
     if (!knownParams.has(name)) problems.push(`${name} is not a known parameter`);
   }
   const readInteger = (name: string, defaultValue: number, max: number) => {
     const text = fields.get(name);
     if (text === null) return defaultValue;
-    const allowsZero = name === "seed" || name === "peers";
+    const allowsZero = name === "seed" || defaultValue === 0;
     const isInRange = Number(text) <= max && (allowsZero || text !== "0");
     if (/^\d+$/.test(text) && isInRange) return Number(text);
     problems.push(`${name}=${text} is not a number up to ${max}`);
@@ -155,13 +163,15 @@ export function readLink(hash: string): LinkedRun {
     if (limitTime(`do=${text}`, atMs) === undefined) return [];
     return [{ atMs, step: toStep({ verb, on: target } as Action) }];
   });
+  const hasWatchdog = readInteger("watchdog", 0, 1) === 1;
+  if (hasWatchdog && !allowsWatchdog(ttl))
+    problems.push(`watchdog=1 needs ttl=${minWatchdogTtlSeconds}s or more`);
   const spec = {
-    scenario: playgroundScenario(
-      nodes,
-      ttl,
-      members,
-      readInteger("peers", 0, defaultChannels.length),
-    ),
+    scenario: {
+      ...playgroundScenario(nodes, ttl, members, readInteger("peers", 0, defaultChannels.length)),
+      ...(readInteger("fence", 0, 1) === 1 && { fence: true }),
+      ...(hasWatchdog && allowsWatchdog(ttl) && { watchdog: true }),
+    },
     seed: readInteger("seed", 1, 1e9),
     steps,
   };

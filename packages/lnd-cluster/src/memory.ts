@@ -8,6 +8,7 @@
  */
 
 export { readLeaderSettings } from "@leaderlab/lnd-sim";
+export { minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
 export { CrashLoop } from "./clients/crash-loop.ts";
 export { EtcdPrograms } from "./clients/etcd-programs.ts";
 export { etcdRequestSchema } from "./clients/etcd-request.ts";
@@ -47,7 +48,6 @@ export { ScenarioNetwork } from "./lightning/scenario-network.ts";
 export { watchLedger } from "./lightning/watch-ledger.ts";
 export { parseEtcdFlags } from "./runtimes/etcd-flags.ts";
 export { forkRandom } from "./runtimes/memory/fork-random.ts";
-export { minWatchdogTtlSeconds } from "./runtimes/watchdog.ts";
 export type { EtcdSample, LeaseSample, ReplicaSample } from "./trace/etcd-samples.ts";
 export { sampleEtcd } from "./trace/etcd-samples.ts";
 export type { TraceRecord } from "./trace/trace-record.ts";

@@ -41,7 +41,7 @@ export {
   noticesInTime,
   parseElectionOptions,
 } from "./election-settings.ts";
-export { leaderDefaults, sessionTtlSeconds } from "./leader-defaults.ts";
+export { leaderDefaults, minWatchdogTtlSeconds, sessionTtlSeconds } from "./leader-defaults.ts";
 export { lndCosts, predictionFlags } from "./lnd-costs.ts";
 export {
   type LndState,

@@ -73,6 +73,14 @@ export function describeConnection(
   return all.filter((each) => each.kind !== "peer").length > 1 ? `lnd (${name})` : "lnd";
 }
 
+/** Warns that the address of one of a cluster's nodes does not follow the leader. */
+export function describePinning(node: NodeConnection, all: readonly NodeConnection[]): string {
+  if (node.kind !== "node" || all.filter(({ kind }) => kind === "node").length < 2) return "";
+  const hasProxy = all.some(({ kind }) => kind === "proxy");
+  const advice = hasProxy ? "choose “lnd (proxy)”" : "start the lab with --proxy";
+  return `Reaches ${node.name} only. To follow the leader, ${advice}.`;
+}
+
 /**
  * Describes one process of a cluster, such as `lnd-2: standby`. `describeRole` needs the timeline,
  * whereas this view polls only each process's state and whether it leads.

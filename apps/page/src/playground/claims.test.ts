@@ -92,6 +92,9 @@ const claims: readonly (readonly [RegExp, Check])[] = [
   [/(lnd-\d)'s key stays first/, (f, name) => f.lab.queue[0]?.node === name],
   [/No standby is in line/, (f) => f.lab.queue.length <= f.leaders],
   [/No standby is running/, (f) => f.lab.nodes.filter(({ state }) => state).length === f.leaders],
+  [/lost the lease/, (f) => f.lab.nodes.some(({ leaseRemainingMs }) => leaseRemainingMs === null)],
+  [/leader check and exited/, (f) => f.lab.nodes.some(({ status }) => status === "exited")],
+  [/To recover/, (f) => f.lab.nodes.every(({ state }) => state === null)],
   [/while etcd is down/, (f) => !f.lab.isEtcdRunning],
   [
     /while etcd has no leader/,
@@ -101,7 +104,7 @@ const claims: readonly (readonly [RegExp, Check])[] = [
   [/Stop lnd-\d: its key stays/, (f) => f.waits && f.place > 0],
 ];
 /** These say nothing about the cluster's state. playground.test.ts checks the figures. */
-const otherSentences = /^(Downtime|With lnd’s default)|like SIGTERM|^$/;
+const otherSentences = /^(Downtime|With lnd’s default|lnd gives up)|like SIGTERM|^$/;
 
 /** Starts a cluster, and follows its timeline as the live screen does. */
 async function openLab(seed: number, etcdMembers = 1) {
@@ -230,7 +233,8 @@ for (let seed = 1; seed <= seedCount; seed++) {
         assertTrue(sentences, cluster, context);
         assert.equal(
           lesson !== undefined,
-          readFacts(cluster.snapshot(), cluster, "").leaders > 1,
+          readFacts(cluster.snapshot(), cluster, "").leaders > 1 ||
+            /lost the lease/.test(sentences.join()),
           context,
         );
         // etcd's own election ends without an action, and with it the claim.
@@ -267,5 +271,8 @@ test("the three leaders that follow a restart of etcd are explained", async () =
       /^lnd-1, lnd-2 and lnd-3 failed to renew their leases after an etcd outage/,
     );
     assert.equal(lesson, "three-leaders");
+    const end = await lab.advance(180_000);
+    assert.match(end.detail, /Each node .* etcd outage.* exited\..*start a node/);
+    assert.equal(end.lesson, "three-leaders");
   }
 });

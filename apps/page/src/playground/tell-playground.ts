@@ -45,7 +45,7 @@ export function introduceCluster(nodeCount: number): Headline {
 export function tellPlayground(facts: PlaygroundFacts): Headline & { clauses?: readonly Clause[] } {
   const { status, state, story } = facts;
   const leaders = viewNodes(state).filter(actsAsLeader);
-  if (facts.isOffline || leaders.length > 1) return status;
+  if (facts.isOffline || status.lesson !== undefined) return status;
   if (story === undefined) {
     const isCalm = leaders.length === 1 && !status.isProblem && state.payments.length === 0;
     return facts.isUntouched && isCalm && state.queue.length > 1

@@ -50,6 +50,12 @@ const frozen = (member: string) => ({ kind: "memberPaused", member }) as const;
 const follows = (member: string, leader: string | null, term: number) =>
   ({ kind: "memberFollows", member, leader, term }) as const;
 
+test("a node that has reported no state yet is just starting", () => {
+  const state = initialState(["lnd-1"]);
+  const nodes = state.nodes.map((node) => ({ ...node, status: "running" }) as const);
+  assert.equal(viewNodes({ ...state, nodes })[0]?.caption, "Starting");
+});
+
 test("the headline of one leader names the worst thing about it, or else its successor", () => {
   const payment = {
     kind: "paymentSent",
@@ -138,7 +144,7 @@ test("a split brain gets its cause and its lesson", () => {
     ],
     [
       [etcdStops, etcdStarts, expires("b"), ...failover],
-      "three-leaders: a and b failed to renew their leases after an etcd outage, and lead without a key.",
+      "three-leaders: a and b failed to renew their leases after an etcd outage, and lead without a key. lnd gives up its lease after one TTL without a reply.",
     ],
     [
       [

@@ -16,7 +16,7 @@ import {
   servesWithoutElection,
   viewNodes,
 } from "./node-view.ts";
-import { explainSplitBrain } from "./split-brain.ts";
+import { explainExits, explainSplitBrain } from "./split-brain.ts";
 import { describeNextInLine, describeSuccessor, describeThreat } from "./succession.ts";
 
 /** The status line at the top of the page: who leads, and what that means. */
@@ -28,7 +28,7 @@ export interface Headline {
   readonly title: string;
   readonly detail: string;
   readonly isProblem: boolean;
-  /** The lesson that explains a split brain. */
+  /** The lesson that explains a split brain, or why every node is down. */
   readonly lesson?: string;
 }
 
@@ -43,14 +43,8 @@ export function buildHeadline(
   if (nodes.length === 0 && state.isEtcdRunning) return noNodesHeadline;
   const actingLeaders = nodes.filter(actsAsLeader);
   const downtime = state.outage && `Downtime: ${formatDuration(atMs - state.outage.fromMs)}.`;
-  if (actingLeaders.length > 1) {
-    const names = actingLeaders.map(({ name }) => name);
-    const title =
-      names.length === 2
-        ? `Split brain: ${names.join(" and ")} are both acting as leader.`
-        : `Split brain: ${names.length} leaders, one wallet.`;
-    return { title, ...explainSplitBrain(state, history), isProblem: true };
-  }
+  if (actingLeaders.length > 1)
+    return { ...describeLeaders(actingLeaders, state), ...explainSplitBrain(state, history) };
   const [leader] = actingLeaders;
   const isFailing = leader !== undefined && state.failingNodes?.includes(leader.name) === true;
   if (state.isStandalone && nodes[0] !== undefined && (leader === undefined || isFailing)) {
@@ -58,7 +52,7 @@ export function buildHeadline(
     const title = leader ? `Invoices are failing on ${name}.` : `${name} isn't serving.`;
     return { title, detail: downtime ?? "", isProblem: true };
   }
-  if (leader === undefined) return describeNoLeader(state, atMs);
+  if (leader === undefined) return describeNoLeader(state, atMs, history);
   const { name } = leader;
   if (state.nodes.some((node) => node.name === name && isShuttingDown(node)))
     return { title: `${name} is shutting down.`, detail: downtime ?? "", isProblem: true };
@@ -79,6 +73,19 @@ export function buildHeadline(
     describePayments(state) ??
     describeNextInLine(state);
   return { title: `${name} is the leader.`, detail, isProblem: false };
+}
+
+function describeLeaders(leaders: readonly NodeView[], { safeguards, outage }: DisplayedState) {
+  const count = leaders.length;
+  if (safeguards?.fence) {
+    const title = `${count} nodes act as leader, but the fence lets only one write.`;
+    return { title, isProblem: outage !== undefined };
+  }
+  const title =
+    count === 2
+      ? `Split brain: ${leaders.map(({ name }) => name).join(" and ")} are both acting as leader.`
+      : `Split brain: ${count} leaders, one wallet.`;
+  return { title, isProblem: true };
 }
 
 /** Describes an outage during which one node leads, which need not be the one that fails. */
@@ -130,7 +137,7 @@ function describePayments(state: ClusterState): string | undefined {
   return `${formatSatoshis(satoshis)} sat are in flight from ${displayName(from, state)} to ${displayName(to, state)}.`;
 }
 
-function describeNoLeader(state: DisplayedState, atMs: number): Headline {
+function describeNoLeader(state: DisplayedState, atMs: number, history: StateHistory): Headline {
   const { outage, windows } = state;
   const next = describeSuccessor(state);
   const noLeaderWindow = windows.find(({ window }) => window === "noLeader");
@@ -140,9 +147,11 @@ function describeNoLeader(state: DisplayedState, atMs: number): Headline {
     outage === undefined
       ? `No leader for ${formatDuration(atMs - noLeaderWindow.sinceMs)}.`
       : `Downtime: ${formatDuration(atMs - outage.fromMs)}.`;
+  const exits = explainExits(state, history);
   return {
+    ...exits,
     title: "No leader: the service is down.",
-    detail: `${durationText} ${next}`,
+    detail: `${durationText} ${exits?.detail ?? next}`,
     isProblem: true,
   };
 }

@@ -91,7 +91,7 @@ function addDetail(role: string, { state }: NodeState, queuePosition: number): s
   if (role === roleNames.waits)
     return `${role}, ${queuePosition === 1 ? "first" : ordinal(queuePosition)} in line`;
   const isStarting = role === roleNames.starting || role === roleNames.runs;
-  return isStarting && state !== "WAITING_TO_START" ? `${role}: ${state}` : role;
+  return isStarting && state && state !== "WAITING_TO_START" ? `${role}: ${state}` : role;
 }
 
 /** Formats an ordinal such as `2nd`, `3rd` or `11th`. */

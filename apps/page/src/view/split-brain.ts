@@ -51,7 +51,7 @@ function hasSlowEtcd({ name }: NodeState, { faults }: ClusterState): boolean {
   );
 }
 
-/** Says in one sentence how several nodes came to act as leader, and names the lesson about that. */
+/** Says how several nodes came to act as leader, and names the lesson about that. */
 export function explainSplitBrain(
   state: ClusterState,
   history: StateHistory,
@@ -77,7 +77,27 @@ export function explainSplitBrain(
   const sentence = [...new Set(losses.map(({ when }) => when))]
     .map((when) => describeLosses(losses.filter((loss) => loss.when === when)))
     .join("; ");
-  return { detail: `${sentence}.`, lesson: losses[0]?.lesson ?? defaultLesson };
+  const reason = losses[0]?.when === "after an etcd outage" ? ` ${sessionRule}` : "";
+  return { detail: `${sentence}.${reason}`, lesson: losses[0]?.lesson ?? defaultLesson };
+}
+
+const sessionRule = "lnd gives up its lease after one TTL without a reply.";
+
+/** If every node is down, and some exited by themselves, says why and how to go on. */
+export function explainExits({ nodes, isEtcdRunning }: ClusterState, history: StateHistory) {
+  const exited = nodes.filter((node) => node.status === "exited" && node.hasFailedCheck);
+  if (exited.length === 0 || nodes.some(({ state }) => state !== null)) return undefined;
+  const losses = exited.map((node) => findKeyLoss(node, history));
+  const { when, lesson } = losses[0] as KeyLoss;
+  const who =
+    exited.length === nodes.length ? "Each node" : exited.map(({ name }) => name).join(" and ");
+  const cause =
+    when && losses.every((loss) => loss.when === when) ? ` lost the lease ${when},` : "";
+  const next = isEtcdRunning ? "a node" : "etcd and a node";
+  return {
+    detail: `${who}${cause} failed a leader check and exited. To recover, start ${next}.`,
+    ...(cause !== "" && { lesson }),
+  };
 }
 
 interface KeyLoss {

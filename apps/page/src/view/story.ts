@@ -100,7 +100,7 @@ function describe(
         "problem",
       ];
     case "fenced":
-      return [`The database refused ${event.node}, which began shutting down`];
+      return [`The fence refused ${event.node}, which began shutting down`];
     case "exited":
       return [`${event.node} exited`];
     default:

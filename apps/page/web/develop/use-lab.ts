@@ -47,12 +47,16 @@ export function useLab(): Lab {
   return lab;
 }
 
-/** Polls the lab while the page is visible. `appName` is the app's connection, by default the first. */
+/** Polls the lab while the page is visible. `appName` defaults to the proxy, or else the leader. */
 export function usePolledLab(appName: string): { lab: Lab | undefined; isOffline: boolean } {
   const [poll, setPoll] = useState<{ reading: LabReading | undefined; isOffline: boolean }>();
   const { reading, isOffline = false } = poll ?? {};
   const nodes = reading?.connections.nodes ?? [];
-  const appConnection = nodes.find(({ name }) => name === appName) ?? nodes[0];
+  const appConnection =
+    nodes.find(({ name }) => name === appName) ??
+    nodes.find(({ kind }) => kind === "proxy") ??
+    nodes.find(({ isLeader }) => isLeader) ??
+    nodes[0];
   const appPeer = appConnection?.kind === "peer" ? appConnection.name : undefined;
   const order = useRef({ sent: 0, shown: 0 });
   const refresh = useCallback(async () => {

@@ -5,6 +5,7 @@ import { Diagram } from "../drawing/diagram.tsx";
 import type { LiveRun } from "../runs/live-run.ts";
 import { RunPanel, RunProblem } from "../runs/run-panel.tsx";
 import { PastNotice } from "../runs/run-screen.tsx";
+import { SafeguardStatus } from "../runs/safeguard-bar.tsx";
 import type { RunView } from "../runs/use-run.ts";
 import { RunTools } from "../screens/run-tools.tsx";
 import { Screen } from "../screens/screen.tsx";
@@ -56,6 +57,7 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
           isOffline={view.isOffline}
           aside={aside}
         >
+          <SafeguardStatus run={run} />
           {!hasPanel && <RunProblem message={run.problem} />}
           <Diagram
             player={player}

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from "preact/hooks";
-import { playgroundScenario, writeLink } from "../../src/run-link.ts";
+import { allowsWatchdog, playgroundScenario, writeLink } from "../../src/run-link.ts";
 import type { RunSpec } from "../../src/simulation/start-run.ts";
 import { SelectField } from "../ui/fields.tsx";
 
@@ -35,7 +35,12 @@ export function ClusterForm({ spec: { scenario, seed } }: { spec: RunSpec }) {
       Number(next.members),
       Number(next.peers),
     );
-    location.hash = writeLink({ scenario: chosen, seed, steps: [] });
+    const watchdog = scenario.watchdog && allowsWatchdog(next.ttl);
+    location.hash = writeLink({
+      scenario: { ...chosen, fence: scenario.fence, watchdog },
+      seed,
+      steps: [],
+    });
   };
   return (
     <details>

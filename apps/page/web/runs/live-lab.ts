@@ -6,10 +6,11 @@ import { apiAddress } from "../screens/host.ts";
 
 /** The parts of a running cluster's snapshot that the page uses. */
 export interface LiveSnapshot {
-  readonly unixMs: number;
+  readonly atMs: number;
   readonly sessionTtlSeconds: number;
   readonly etcdEndpoints: readonly string[];
   readonly isOwnEtcd: boolean;
+  readonly postgres: string | null;
   readonly safeguards?: Safeguards;
   readonly time: { readonly speed: number };
   readonly queue: readonly { readonly lease: string; readonly leaseRemainingMs: number | null }[];

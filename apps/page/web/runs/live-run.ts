@@ -16,6 +16,9 @@ const offlineMessage = `Can't reach the lab. If it has stopped, start it as befo
   liveHash === "#develop" ? "`leaderlab up --dir FOLDER`" : "`npm start` or `leaderlab up`"
 }, and this page will reconnect.`;
 
+/** A lab sends two snapshots a second. If they stop, it has stalled, and so has its clock. */
+const maxSnapshotAgeMs = 750;
+
 /** Follows a running cluster. `leaderlab up` serves this page alongside its API. */
 export class LiveRun extends Store implements RunSource {
   readonly name = "Live";
@@ -25,8 +28,6 @@ export class LiveRun extends Store implements RunSource {
   #snapshot: LiveSnapshot | undefined;
   /** The browser's time when the snapshot arrived. */
   #receivedMs = 0;
-  /** The lab's wall-clock time at the start of its timeline. */
-  #startUnixMs = 0;
   #lastSeq = 0;
   problem = "";
 
@@ -71,8 +72,7 @@ export class LiveRun extends Store implements RunSource {
       if (this.problem === offlineMessage) this.problem = "";
       this.player.isOffline = false;
       this.player.safeguards = getSafeguards(this.#snapshot.safeguards);
-      const { unixMs, queue } = this.#snapshot;
-      const atMs = unixMs - this.#startUnixMs;
+      const { atMs, queue } = this.#snapshot;
       this.#programs.update(this.#snapshot, atMs);
       this.player.recordLeaseExpiries(
         queue.map(
@@ -89,8 +89,8 @@ export class LiveRun extends Store implements RunSource {
 
   prefetch(): void {
     if (this.#snapshot === undefined || this.problem === offlineMessage) return;
-    const { unixMs, time } = this.#snapshot;
-    const atMs = unixMs - this.#startUnixMs + (performance.now() - this.#receivedMs) * time.speed;
+    const ageMs = Math.min(performance.now() - this.#receivedMs, maxSnapshotAgeMs);
+    const atMs = this.#snapshot.atMs + ageMs * this.#snapshot.time.speed;
     this.player.extend([], atMs);
     this.player.movePresent(atMs);
   }
@@ -147,8 +147,7 @@ export class LiveRun extends Store implements RunSource {
   }
 
   #begin(events: readonly TimelineEvent[], before?: ClusterState): void {
-    const [first] = events;
-    this.#startUnixMs = first === undefined ? 0 : first.unixMs - first.atMs;
+    this.#snapshot = undefined;
     this.#lastSeq = events.at(-1)?.seq ?? 0;
     const lastMs = events.at(-1)?.atMs ?? 0;
     this.#programs.reset();

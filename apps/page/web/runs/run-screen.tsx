@@ -1,6 +1,7 @@
 import { type ComponentChildren, createPortal } from "preact";
 import { useState } from "preact/hooks";
 import { introduceCluster } from "../../src/playground/tell-playground.ts";
+import { describeInterventions } from "../../src/view/safeguards.ts";
 import { Diagram } from "../drawing/diagram.tsx";
 import type { Player } from "../player/player.ts";
 import { RunTools } from "../screens/run-tools.tsx";
@@ -10,6 +11,7 @@ import { Timeline } from "../timeline/timeline.tsx";
 import { Transport } from "../timeline/transport.tsx";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
+import { useWindowSize } from "../ui/use-size.ts";
 import { FaultButtons } from "./fault-buttons.tsx";
 import { RunPanel } from "./run-panel.tsx";
 import type { RunView } from "./use-run.ts";
@@ -17,26 +19,39 @@ import type { RunView } from "./use-run.ts";
 interface RunScreenProps {
   readonly view: RunView;
   readonly isLoading?: boolean;
+  /** Controls that stay in sight: in the panel, or on the stage if the panel is below it. */
+  readonly switches?: ComponentChildren;
   /** The panel's controls that are specific to the run's source. */
   readonly children?: ComponentChildren;
 }
 
 /** A simulated or recorded run: the panel, the diagram and the full timeline. */
-export function RunScreen({ view, isLoading, children }: RunScreenProps) {
+export function RunScreen({ view, isLoading, switches, children }: RunScreenProps) {
   const { run, player, playback, headline, selected, onAction } = view;
   const { ttlMs } = run;
+  const isWide = useWindowSize().width >= 1100;
+  const detail = `${describeInterventions(view.state, player.events)} ${headline.detail}`.trim();
   const tools = <RunTools player={player} ttlMs={ttlMs} link={run.link} hasQuiz />;
   return (
     <Screen name={run.name} layout="run" title={headline.title} isLoading={isLoading} tools={tools}>
-      <RunPanel view={view} opening={<Introduction player={player} />}>
+      <RunPanel
+        view={view}
+        opening={
+          <>
+            <Introduction player={player} />
+            {isWide && switches}
+          </>
+        }
+      >
         {children}
       </RunPanel>
       <Stage
-        headline={headline}
+        headline={{ ...headline, detail }}
         spoken={view.spoken}
         lesson={headline.lesson}
         aside={<PastNotice view={view} />}
       >
+        {!isWide && switches}
         <Diagram
           player={player}
           ttlMs={ttlMs}

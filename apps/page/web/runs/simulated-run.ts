@@ -2,7 +2,7 @@ import { parseDuration } from "@leaderlab/clock";
 import type { TimedStep } from "@leaderlab/experiments/memory";
 import { type Action, maxRunMs, readLink, toStep, writeLink } from "../../src/run-link.ts";
 import type { RunSpec } from "../../src/simulation/start-run.ts";
-import { getSafeguards } from "../../src/view/safeguards.ts";
+import { getSafeguards, type Safeguards } from "../../src/view/safeguards.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import { Player } from "../player/player.ts";
 import { Store } from "../ui/store.ts";
@@ -75,7 +75,7 @@ export class SimulatedRun extends Store implements RunSource {
       const untilMs = atMs + this.#lookaheadMs;
       const { events, nowMs, problems } = await this.#simulation.request("run", { spec, untilMs });
       this.#spec = spec;
-      this.problem = problems[0] ?? "";
+      this.problem = problems[0]?.replace(/^step \d+/, "An action was skipped") ?? "";
       this.player.load(events, nowMs, atMs);
       this.player.safeguards = getSafeguards(spec.scenario);
     });
@@ -89,8 +89,22 @@ export class SimulatedRun extends Store implements RunSource {
     const atMs = Math.round(cursorMs);
     const earlierSteps = this.#spec.steps.filter((step) => step.atMs <= atMs);
     const step: TimedStep = { atMs, step: toStep(action) };
-    await this.show({ ...this.#spec, steps: [...earlierSteps, step] }, atMs);
-    if (isPast) this.earlier.push(previous);
+    if (isPast || earlierSteps.length < this.#spec.steps.length) this.earlier.push(previous);
+    await this.#play({ ...this.#spec, steps: [...earlierSteps, step] }, atMs);
+  }
+
+  /** Switches safeguards on or off, and plays the same actions again from the first one. */
+  async replayWith(safeguards: Partial<Safeguards>): Promise<void> {
+    while (this.#pendingRequest !== undefined) await this.#pendingRequest;
+    const { scenario, steps } = this.#spec;
+    // The switch moves at once, while the run is still being simulated.
+    this.#spec = { ...this.#spec, scenario: { ...scenario, ...safeguards } };
+    this.player.setPlaying(false);
+    await this.#play(this.#spec, steps[0]?.atMs);
+  }
+
+  async #play(spec: RunSpec, atMs: number | undefined): Promise<void> {
+    await this.show(spec, atMs);
     this.player.setPlaying(true);
     history.replaceState(null, "", `#${writeLink(this.#spec)}`);
   }

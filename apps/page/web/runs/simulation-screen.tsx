@@ -4,6 +4,7 @@ import { useStore } from "../ui/store.ts";
 import { ClusterForm } from "./cluster-form.tsx";
 import { Offer } from "./offer.tsx";
 import { RunScreen } from "./run-screen.tsx";
+import { SafeguardSwitches } from "./safeguard-bar.tsx";
 import type { SimulatedRun } from "./simulated-run.ts";
 import { useRun } from "./use-run.ts";
 
@@ -22,7 +23,7 @@ export function SimulationScreen({
     return run.open(visit.hash);
   }, visit);
   return (
-    <RunScreen view={view} isLoading={isLoading}>
+    <RunScreen view={view} isLoading={isLoading} switches={<SafeguardSwitches run={run} />}>
       <ClusterForm spec={run.spec} />
       {run.earlier.length > 0 && <h3>Earlier runs</h3>}
       {run.earlier.map(({ spec, presentMs }, index) => (

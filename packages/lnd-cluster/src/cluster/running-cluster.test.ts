@@ -31,6 +31,7 @@ test("a snapshot shows the leader, the queue with its leases, and each fault wit
   const { nodes, queue, faults, ...rest } = cluster.snapshot();
   assert.deepEqual(rest, {
     unixMs: cluster.clock.unixNow(),
+    atMs: cluster.clock.now(),
     seq: cluster.timeline.events.length,
     leader: "lnd-1",
     electionPrefix: "ns/vote",

@@ -57,6 +57,8 @@ export interface RunningClusterDeps {
   /** The election's key prefix, including the namespace. */
   readonly electionPrefix: string;
   readonly sessionTtlSeconds: number;
+  /** The clock's time at the start of the timeline. */
+  readonly startMs: number;
   readonly safeguards: ClusterSnapshot["safeguards"];
   /** Whether to watch the election keys with an etcd client. */
   readonly watchesElection: boolean;
@@ -84,6 +86,7 @@ export class RunningCluster implements Cluster {
   readonly #postgres: EmbeddedPostgres | undefined;
   readonly #postgresDsn: string | null;
   readonly #electionPrefix: string;
+  readonly #startMs: number;
   readonly #safeguards: ClusterSnapshot["safeguards"];
   readonly #endpoints: readonly EtcdEndpoint[];
   /** etcd, its members and Postgres, by name. */
@@ -116,6 +119,7 @@ export class RunningCluster implements Cluster {
     );
     this.sessionTtlSeconds = deps.sessionTtlSeconds;
     this.#electionPrefix = deps.electionPrefix;
+    this.#startMs = deps.startMs;
     this.#safeguards = deps.safeguards;
     this.#endpoints = endpoints;
     this.time = createRecordingTimeControl(runtime.time, runtime.clock, timeline);
@@ -315,6 +319,7 @@ export class RunningCluster implements Cluster {
       postgres: this.#postgresDsn,
       sessionTtlSeconds,
       unixMs: this.#runtime.clock.unixNow(),
+      atMs: this.#runtime.clock.now() - this.#startMs,
       keys: this.#queue.list(nodes.length + maxExtraKeys),
       faults: this.faults,
       time: this.time,

@@ -81,6 +81,8 @@ export interface FaultSnapshot {
 export interface ClusterSnapshot {
   /** The time of the snapshot, in Unix milliseconds. */
   readonly unixMs: number;
+  /** The time on the timeline. Unlike `unixMs`, it stands still while the lab is suspended. */
+  readonly atMs?: number;
   /**
    * The election keys, oldest first. The first key belongs to the leader. Every other contender
    * waits for the key ahead of its own to be deleted.
@@ -128,6 +130,7 @@ type LeaseLookup = ((lease: bigint) => number | undefined) | undefined;
 /** The inputs of a snapshot. */
 export interface SnapshotSources {
   readonly unixMs: number;
+  readonly atMs: number;
   /** The election keys, oldest first. */
   readonly keys: readonly ElectionKey[];
   readonly electionPrefix: string;
@@ -160,6 +163,7 @@ export function describeCluster(
   const hasEtcd = cluster.etcdEndpoints.length > 0;
   return {
     unixMs: cluster.unixMs,
+    atMs: cluster.atMs,
     queue: cluster.keys.map(({ lease, id, leaseId }) => ({
       lease,
       node: id,

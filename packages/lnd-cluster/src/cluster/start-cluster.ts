@@ -8,6 +8,7 @@ import {
   type LightningNetwork,
 } from "@leaderlab/lnd-sim";
 import { DatabaseFence } from "@leaderlab/lnd-sim/postgres";
+import { minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
 import type { HistoryLimits } from "@leaderlab/rpc";
 import type { StartedDatabase } from "../database/start-database.ts";
 import { selectsEtcdLink } from "../faults/link-name.ts";
@@ -21,7 +22,6 @@ import type {
 } from "../runtimes/cluster-runtime.ts";
 import { type DatabaseChoice, type EtcdEndpoint, hasElection } from "../runtimes/node-flags.ts";
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
-import { minWatchdogTtlSeconds } from "../runtimes/watchdog.ts";
 import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import { createTimeline, type Timeline } from "../timeline/timeline.ts";
 import type { Cluster } from "./cluster-api.ts";
@@ -142,7 +142,8 @@ export async function startClusterOn(
   settings: RuntimeSettings = {},
 ): Promise<Cluster> {
   const { etcd: externalEndpoints, openDatabase, watchesElection = true, canCreateNode } = settings;
-  const timeline = createTimeline(runtime.clock);
+  const startMs = runtime.clock.now();
+  const timeline = createTimeline(runtime.clock, startMs);
   const sessionTtlSeconds = getTtlSeconds(options);
   const { backend, fence } = chooseStorage(options);
   const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
@@ -180,6 +181,7 @@ export async function startClusterOn(
       ...startedDatabase,
       runtime,
       timeline,
+      startMs,
       etcd,
       endpoints,
       nodes,

@@ -8,12 +8,6 @@ import {
 } from "@leaderlab/election";
 import type { EtcdConnection } from "@leaderlab/lnd-sim";
 
-/**
- * The shortest TTL that a lab accepts with the watchdog. lnd renews after a third of the TTL, so a
- * much shorter lease comes within the watchdog's margin although nothing is wrong.
- */
-export const minWatchdogTtlSeconds = 10;
-
 /** How long the script waits for one etcdctl command. */
 const commandTimeoutMs = 5000;
 /** How long lnd has to create its key, and how often the watchdog looks for it. */

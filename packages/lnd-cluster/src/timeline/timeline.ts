@@ -23,9 +23,8 @@ const maxEvents = 10_000;
 /** Old events are dropped in batches of this size, because each removal shifts the whole array. */
 const dropBatchSize = 1000;
 
-/** Creates an empty timeline that starts now. */
-export function createTimeline(clock: Clock): Timeline {
-  const startMs = clock.now();
+/** Creates an empty timeline that starts at `startMs` on the clock. */
+export function createTimeline(clock: Clock, startMs = clock.now()): Timeline {
   const events: TimelineEvent[] = [];
   const listeners = new Set<(event: TimelineEvent) => void>();
   const pendingEvents: TimelineEvent[] = [];

@@ -3,6 +3,7 @@ import {
   type AppLocation,
   chooseHost,
   describeConnection,
+  describePinning,
   formatEnv,
   hexToBase64,
   lndconnectUri,
@@ -63,7 +64,9 @@ export function ConnectionSummary(
   props: ConnectProps & { isExpanded: boolean; children: ComponentChildren },
 ) {
   const { node, settings, isExpanded, children } = props;
-  const { host } = chooseHost(useLab().connections, settings.location);
+  const { connections } = useLab();
+  const { host } = chooseHost(connections, settings.location);
+  const warning = describePinning(node, connections.nodes);
   const scopeName = scopes.find(([value]) => value === settings.scope)?.[1];
   const env = formatEnv(node, settings.scope, host);
   return (
@@ -78,6 +81,7 @@ export function ConnectionSummary(
       <p class="quiet">
         <code>{withHost(node.grpcHost, host)}</code>, {scopeName} macaroon
       </p>
+      {warning && <small>{warning}</small>}
     </div>
   );
 }

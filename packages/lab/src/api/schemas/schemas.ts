@@ -70,6 +70,7 @@ export const schemas = {
       proxy: orNull({ type: "object" }),
     },
     {
+      atMs: { ...number, description: "The time on the timeline." },
       safeguards: object({ fence: boolean, watchdog: boolean }),
       peers: listOf({ $ref: "#/components/schemas/Peer" }),
       node: {

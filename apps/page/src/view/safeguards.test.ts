@@ -1,0 +1,24 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { StateHistory } from "@leaderlab/lnd-cluster/state";
+import { buildTimeline, expires, leads, waits } from "../testing/timelines.ts";
+import { describeInterventions } from "./safeguards.ts";
+
+test("an intervention is told from when it happens until its node restarts", () => {
+  const events = buildTimeline(
+    leads("a"),
+    expires("a"),
+    1,
+    { kind: "fenced", node: "a" },
+    2,
+    { kind: "killed", node: "a", killedBy: "watchdog", reason: "its key is gone" },
+    3,
+    waits("a"),
+    { kind: "killed", node: "a" },
+  );
+  const history = new StateHistory(events);
+  const named = [0, 1, 2, 3].map((atMs) =>
+    describeInterventions(history.at(atMs), events).match(/fence|watchdog/g),
+  );
+  assert.deepEqual(named, [null, ["fence"], ["fence", "watchdog"], null]);
+});

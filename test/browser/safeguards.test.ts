@@ -1,0 +1,51 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { openPage } from "../harness/browser.ts";
+import { assertAccessible } from "../harness/every-look.ts";
+import { freePorts } from "../harness/lab-command.ts";
+import { leaderlab } from "../harness/leaderlab.ts";
+import { describeInLooks } from "../harness/looks.ts";
+
+async function startLab(...flags: readonly string[]) {
+  const up = leaderlab(["up", "--json", ...freePorts, ...flags]);
+  const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/)) as { webUrl: string };
+  await up.line(/"state":"SERVER_ACTIVE"/);
+  const post = (path: string) => fetch(new URL(`api/${path}`, webUrl), { method: "POST" });
+  return Object.assign(up, { webUrl, post });
+}
+
+describeInLooks("the fence and the watchdog", (look) => {
+  test("a switch replays a simulated split brain with the cure, and the link keeps it", async () => {
+    await using lab = await startLab();
+    await using opened = await openPage(`${lab.webUrl}#ttl=10s&do=10s.cut.lnd-1:etcd`, look);
+    const { page } = opened;
+    await page.getByRole("heading", { name: /^Split brain/ }).waitFor();
+    await page.getByRole("switch", { name: "Fence" }).click();
+    await page
+      .getByText(/the fence (lets|locked)/i)
+      .first()
+      .waitFor();
+    await page.getByRole("switch", { name: "Watchdog" }).click();
+    await page.getByText(/watchdog killed lnd-1/).waitFor();
+    await page.reload();
+    await page.getByText(/watchdog killed lnd-1/).waitFor();
+    assert.equal(await page.getByRole("switch", { checked: true }).count(), 2);
+    await assertAccessible(page, "the switches");
+    assert.deepEqual(opened.errors, []);
+  });
+
+  test("a live lab names its fence, and Develop says that its address is one node's", async () => {
+    await using lab = await startLab("--fence");
+    await lab.post("nodes/lnd-1/pause");
+    await lab.line(/"kind":"failover"/);
+    await lab.post("nodes/lnd-1/resume");
+    await using opened = await openPage(lab.webUrl, look);
+    const { page } = opened;
+    await page.getByRole("heading", { name: /fence/ }).waitFor();
+    await page.getByRole("button", { name: /Fence on.*Watchdog off/ }).click();
+    await page.getByText("--watchdog").waitFor();
+    await assertAccessible(page, "the help");
+    await page.goto(`${lab.webUrl}#develop`);
+    await page.getByText(/lnd-2 only.*--proxy/).waitFor();
+  });
+});
