@@ -6,11 +6,12 @@ import { ensureInstalled, requireNode } from "./install.mjs";
 requireNode();
 ensureInstalled("run");
 await build();
-process.argv.splice(2, 0, "up", ...chooseProxyFlags(process.argv.slice(2).join(" ")));
+process.argv.splice(2, 0, "up", ...chooseProxyFlags());
 await import("../apps/cli/bin/leaderlab.js");
 
 /** Adds the proxy, so that an app follows the leader. A stored lab keeps its own settings. */
-function chooseProxyFlags(flags) {
+function chooseProxyFlags() {
+  const flags = process.argv.slice(2).join(" ");
   if (/--(dir|proxy|nodes[ =]0)\b/.test(flags)) return [];
   return /--(rpc|rest)-port[ =]/.test(flags) ? ["--proxy-ports", "0,0,0"] : ["--proxy"];
 }

@@ -35,9 +35,9 @@ export function ClusterForm({ spec: { scenario, seed } }: { spec: RunSpec }) {
       Number(next.members),
       Number(next.peers),
     );
-    const watchdog = scenario.watchdog && allowsWatchdog(next.ttl);
+    const watchdog = scenario.watchdog === true && allowsWatchdog(next.ttl);
     location.hash = writeLink({
-      scenario: { ...chosen, fence: scenario.fence, watchdog },
+      scenario: { ...chosen, fence: scenario.fence === true, watchdog },
       seed,
       steps: [],
     });

@@ -1,7 +1,6 @@
 import { minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
 import { allowsWatchdog } from "../../src/run-link.ts";
 import { describeInterventions } from "../../src/view/safeguards.ts";
-import { Button } from "../ui/button.tsx";
 import { Command } from "../ui/copy-button.tsx";
 import { Menu } from "../ui/menu.tsx";
 import type { LiveRun } from "./live-run.ts";
@@ -17,7 +16,8 @@ export function SafeguardSwitches({ run }: { run: SimulatedRun }) {
   return (
     <div class="safeguards">
       {(["fence", "watchdog"] as const).map((name) => (
-        <Button
+        <button
+          type="button"
           key={name}
           role="switch"
           aria-checked={spec.scenario[name] === true}
@@ -25,7 +25,7 @@ export function SafeguardSwitches({ run }: { run: SimulatedRun }) {
           onClick={() => run.replayWith({ [name]: !spec.scenario[name] })}
         >
           {name === "fence" ? "Fence" : "Watchdog"}
-        </Button>
+        </button>
       ))}
       <Menu caption="About">{() => <Definitions />}</Menu>
       <p class="quiet">{hint}</p>

@@ -40,6 +40,7 @@ test("a snapshot shows the leader, the queue with its leases, and each fault wit
     etcdEndpoints: ["http://10.0.0.1:2379"],
     isEtcdRunning: true,
     isOwnEtcd: true,
+    safeguards: { fence: false, watchdog: false },
     postgres: null,
     proxy: null,
     members: [],

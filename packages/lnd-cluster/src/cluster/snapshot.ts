@@ -112,7 +112,7 @@ export interface ClusterSnapshot {
    * controlled.
    */
   readonly isOwnEtcd: boolean;
-  /** Whether the fence and the watchdog are simulated. Absent if neither is. */
+  /** Whether the fence and the watchdog are simulated. */
   readonly safeguards?: { readonly fence: boolean; readonly watchdog: boolean };
   readonly nodes: readonly NodeSnapshot[];
   /** The Lightning nodes outside the cluster. Absent if there are none. */
@@ -147,7 +147,7 @@ export interface SnapshotSources {
   /** The link names of external programs. */
   readonly programs: readonly string[];
   readonly isOwnEtcd: boolean;
-  readonly safeguards?: ClusterSnapshot["safeguards"];
+  readonly safeguards: NonNullable<ClusterSnapshot["safeguards"]>;
   readonly proxy: ProxySnapshot | null;
 }
 
@@ -159,7 +159,6 @@ export function describeCluster(
   const nodes = cluster.nodes.map((node) => describeNode(node, remainingMs));
   const remainingMsByLease = new Map(nodes.map((node) => [node.lease, node.leaseRemainingMs]));
   const leader = findLeader(cluster);
-  const { safeguards } = cluster;
   const hasEtcd = cluster.etcdEndpoints.length > 0;
   return {
     unixMs: cluster.unixMs,
@@ -193,7 +192,7 @@ export function describeCluster(
       endpoint: endpoint.address,
     })),
     isOwnEtcd: cluster.isOwnEtcd,
-    ...((safeguards?.fence || safeguards?.watchdog) && { safeguards }),
+    safeguards: cluster.safeguards,
     nodes,
     ...(cluster.peers.length > 0 && { peers: cluster.peers.map(describePeer) }),
     seq: cluster.timeline.events.at(-1)?.seq ?? 0,
