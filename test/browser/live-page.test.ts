@@ -80,7 +80,7 @@ describeInLooks("service in a running cluster", (look) => {
     const title = page.locator("[data-part=title]");
     await title.getByText("Three lnd nodes share one wallet.").waitFor();
     const controls = page.locator(":is(a, button, select, summary, [tabindex='0']):visible");
-    assert.equal(await controls.count(), look.isPhone ? 11 : 14);
+    assert.equal(await controls.count(), look.isPhone ? 15 : 18);
     await page.getByRole("button", { name: "More", exact: true }).click();
     await page.locator("[data-part=save]").click();
     await page.keyboard.press("e");
@@ -142,7 +142,7 @@ describeInLooks("service in a running cluster", (look) => {
     await holdPayment(ready);
     await (look.isPhone
       ? page.locator(".payment-mark")
-      : page.getByText("pays 2500 sat")
+      : page.getByText("pays 2,500 sat")
     ).waitFor();
     await page.evaluate('location.hash = "#cluster"');
     await up.line(/"kind":"invoicesPaused"/);
@@ -196,7 +196,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     await looks(page, "lnd-2", "leads");
     await page.getByText("Downtime ended").waitFor();
     assert.equal(await payment.count(), 1);
-    assert.equal(await page.locator("[data-wallet]").getAttribute("data-wallet"), "lnd-2");
+    assert.match(await page.locator(".database").innerText(), /lnd-2/);
     const channels = (await (await fetch(`${ready.webUrl}api/channels`)).json()) as {
       inFlight: number;
     }[];
@@ -245,7 +245,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     await openPanel(page);
     await page.getByRole("button", { name: "Full timeline" }).click();
     const member = (name: string) => page.locator(`[data-member="${name}"]`);
-    await page.getByText("3 of 3 members are up: etcd has quorum.").waitFor();
+    await page.locator(".headings").getByText("3 of 3 members are up: etcd has quorum").waitFor();
     const leader = await page.locator("[data-member][data-look=leads]").getAttribute("data-member");
     const [one = "", other = ""] = ["etcd-1", "etcd-2", "etcd-3"].filter((name) => name !== leader);
 
@@ -261,7 +261,10 @@ describe("the page of a running cluster in Chromium", options, () => {
     await page.getByText("increases with each election").waitFor();
     await page.keyboard.press("c");
     await page.locator(`[data-member="${one}"][data-look=cut]`).waitFor();
-    await page.getByText("2 of 3 members are connected: etcd has quorum.").waitFor();
+    await page
+      .locator(".headings")
+      .getByText("2 of 3 members are connected: etcd has quorum")
+      .waitFor();
     assert.match(
       (await member(one).getAttribute("aria-label")) ?? "",
       /^etcd-\d Partitioned from etcd-\d and etcd-\d, member, used by lnd-\d$/,

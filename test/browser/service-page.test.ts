@@ -116,7 +116,10 @@ describeInLooks("customer impact on the page", (look) => {
 
   test("dead and frozen nodes are labeled as such", async () => {
     const kills = [3, 4, 5, 6, 7].map((node) => `5s.kill.lnd-${node}`).join();
-    await visit(`nodes=7&seed=1&do=${kills},6s.pause.lnd-1&at=9s`, "text=and 2 more, down");
+    await visit(
+      `nodes=7&seed=1&do=${kills},6s.pause.lnd-1&at=9s`,
+      ".footer >> text=and 2 more, down",
+    );
     assert.equal(await page.locator('[data-lane^="lnd-"]').count(), 5);
     await inEveryLook(page, async () => {
       await page.locator('[data-node="lnd-3"]').click();

@@ -16,7 +16,12 @@ test("the path shows the election, a standby, a probe and the database, and ends
     .flatMap(({ moments }) => moments)
     .flatMap(({ shows = {} }) => Object.entries(shows))
     .map(([part, state]) => `${part}: ${state}`);
-  for (const idea of ["lnd-2.key: first", "lnd-2.wallet: waitingToStart", "lnd-2.probe: passes", "database: contested"])
+  for (const idea of [
+    "lnd-2.key: first",
+    "lnd-2.wallet: waitingToStart",
+    "lnd-2.probe: passes",
+    "database: contested",
+  ])
     assert.ok(shown.includes(idea), idea);
   assert.deepEqual(Object.keys(questions.at(-1)?.task.solution ?? {}), ["watchdog"]);
 });

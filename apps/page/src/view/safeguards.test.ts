@@ -18,7 +18,7 @@ test("an intervention is told from when it happens until its node restarts", () 
   );
   const history = new StateHistory(events);
   const named = [0, 1, 2, 3].map((atMs) =>
-    describeInterventions(history.at(atMs), events).match(/fence|watchdog/g),
+    describeInterventions(history.at(atMs)).match(/fence|watchdog/g),
   );
   assert.deepEqual(named, [null, ["fence"], ["fence", "watchdog"], null]);
 });

@@ -1,4 +1,4 @@
-import { type ClusterState, countFirst, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
+import type { ClusterState } from "@leaderlab/lnd-cluster/state";
 
 /** Which defences against a split brain a cluster has. */
 export interface Safeguards {
@@ -14,24 +14,15 @@ export function getSafeguards({
   return { fence, watchdog };
 }
 
-/** Says what each safeguard did last, unless the node that it stopped has been started again. */
-export function describeInterventions(
-  state: ClusterState,
-  events: readonly TimelineEvent[],
-): string {
-  const past = events.slice(
-    0,
-    countFirst(events, ({ seq }) => seq <= state.seq),
-  );
-  const fenced = past.findLast((event) => event.kind === "fenced");
-  const killed = past
-    .filter((event) => event.kind === "killed")
-    .findLast(({ killedBy }) => killedBy);
-  const isCurrent = ({ node, seq }: { node: string; seq: number }) =>
-    !past.some((event) => event.seq > seq && event.kind === "nodeStarted" && event.node === node);
+/** Says which nodes each safeguard has stopped, until they are started again. */
+export function describeInterventions({ nodes }: ClusterState): string {
+  const list = (some: typeof nodes) => some.map(({ name }) => name).join(" and ");
+  const fenced = nodes.filter(({ lateWrite }) => lateWrite === "refused");
+  const killed = nodes.filter(({ watchdogReason }) => watchdogReason !== undefined);
+  const reason = killed.length === 1 ? `: ${killed[0]?.watchdogReason}` : "";
   return [
-    fenced && isCurrent(fenced) && `The fence locked ${fenced.node} out of the database.`,
-    killed && isCurrent(killed) && `The watchdog killed ${killed.node}: ${killed.reason}.`,
+    fenced.length > 0 && `The fence locked ${list(fenced)} out of the database.`,
+    killed.length > 0 && `The watchdog killed ${list(killed)}${reason}.`,
   ]
     .filter(Boolean)
     .join(" ");

@@ -43,10 +43,3 @@ export function StepBadge({ x, y, number }: Point & { number: number }) {
     </g>
   );
 }
-
-/** Returns the SVG path of a key icon that is 36 units wide at size 1. */
-export function keyShape({ x, y }: Point, size = 1): string {
-  const scaled = (units: number) => units * size;
-  const ring = `a${scaled(8)} ${scaled(8)} 0 1 0`;
-  return `M${x + scaled(2)} ${y}${ring} ${scaled(16)} 0${ring} ${-scaled(16)} 0M${x + scaled(18)} ${y}h${scaled(18)}v${scaled(7)}M${x + scaled(29)} ${y}v${scaled(6)}`;
-}

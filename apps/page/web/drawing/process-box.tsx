@@ -3,7 +3,7 @@ import type { Box } from "../../src/scene/scene-layout.ts";
 import { Label } from "../ui/label.tsx";
 import { asSelectable, type DiagramControls } from "./diagram-controls.ts";
 import { fitText } from "./fit-text.ts";
-import { Hourglass, keyShape } from "./icons.tsx";
+import { Hourglass } from "./icons.tsx";
 
 interface ProcessBoxProps {
   readonly process: ProcessView;
@@ -68,12 +68,10 @@ export function SelectionRing({ x, y, width, height }: Box) {
   );
 }
 
-const keyIcon = keyShape({ x: 0, y: 0 });
+const keyIcon = "M2 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0M18 0h18v7M29 0v6";
 const icons: Partial<Record<ProcessView["appearance"], string>> = {
   leads: keyIcon,
-  failing: keyIcon,
   keyless: `${keyIcon}M4 13L32-13`,
-  starting: "M6-9l12 9l-12 9M20-9l12 9l-12 9",
   frozen: "M16-9v18M28-9v18",
   dead: "M14-9l18 18M32-9l-18 18",
   stranded: "M26-10v12m0 4v4",

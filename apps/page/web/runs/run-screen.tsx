@@ -30,7 +30,7 @@ export function RunScreen({ view, isLoading, switches, children }: RunScreenProp
   const { run, player, playback, headline, selected, onAction } = view;
   const { ttlMs } = run;
   const isWide = useWindowSize().width >= 1100;
-  const detail = `${describeInterventions(view.state, player.events)} ${headline.detail}`.trim();
+  const detail = `${describeInterventions(view.state)} ${headline.detail}`.trim();
   const tools = <RunTools player={player} ttlMs={ttlMs} link={run.link} hasQuiz />;
   return (
     <Screen name={run.name} layout="run" title={headline.title} isLoading={isLoading} tools={tools}>

@@ -51,7 +51,7 @@ export function SafeguardStatus({ run: { player, snapshot } }: { run: LiveRun })
   return (
     <div class="safeguards">
       {safeguards && <Menu caption={caption}>{help}</Menu>}
-      <p role="status">{describeInterventions(state, player.events)}</p>
+      <p role="status">{describeInterventions(state)}</p>
     </div>
   );
 }

@@ -93,7 +93,9 @@ export class Sweep {
     const inCalls = [...passed].filter((point) => parsePoint(point).method !== undefined);
     // A health check that runs in the background is no evidence, and neither is a read that fails.
     const isEvidence = ({ kind, state }: Point) =>
-      kind === "before" || (state !== undefined && !(state in statusCodes)) || books.worthMsat !== initialMsat;
+      kind === "before" ||
+      (state !== undefined && !(state in statusCodes)) ||
+      books.worthMsat !== initialMsat;
     if (!inCalls.map(parsePoint).some(isEvidence)) {
       throw inconclusive(
         "your app passed no point that changes anything or reports a change. Connect it to the lab's address, and let run wait for its calls.",

@@ -117,7 +117,8 @@ export function viewEtcd(input: DrawingInput): Part {
   if (state.members.length > 0 && !isGuessing && events.length > 0) {
     const { hasMajority, sentence, isProblem } = etcdStatus(state);
     const states = [hasMajority ? "up" : "noQuorum"];
-    if (isWhole(input)) return { shows, states, text: sentence.join(" "), isProblem };
+    if (isWhole(input))
+      return { shows, states, text: sentence.join(" ").replace(/\.$/, ""), isProblem };
     const text = hasMajority ? "etcd has quorum" : "etcd has no quorum";
     return { shows, states, text, isProblem: !hasMajority };
   }

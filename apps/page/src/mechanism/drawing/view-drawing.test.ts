@@ -60,7 +60,11 @@ const failover: Script = [
 function draw(script: Script, changes: Partial<DrawingInput> = {}, fence = false) {
   const events = buildTimeline(etcdStarts, ...script);
   const atMs = events.at(-1)?.atMs ?? 0;
-  const state = { ...new StateHistory(events).last, outage: measureService(events).at(atMs), safeguards: { fence, watchdog: false } };
+  const state = {
+    ...new StateHistory(events).last,
+    outage: measureService(events).at(atMs),
+    safeguards: { fence, watchdog: false },
+  };
   const leases = { ttlMs: 60_000, expiries: new Map() };
   const defaults = { leases, mechanism: undefined, zeroMs: 0, parts: [], isGuessing: false };
   return viewDrawing({ ...defaults, state, events, atMs, ...changes });

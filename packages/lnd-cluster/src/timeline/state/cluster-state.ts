@@ -23,8 +23,10 @@ export interface NodeState {
   readonly hasLostKey?: boolean;
   /** Whether its last process failed a leader check, which shuts lnd down. */
   readonly hasFailedCheck?: boolean;
-  /** What became of its last process's use of the database after it was deposed, if it tried. */
+  /** Whether the database accepted or refused its last process after that was deposed. */
   readonly lateWrite?: "landed" | "refused" | undefined;
+  /** Why its watchdog killed its last process, if it did. */
+  readonly watchdogReason?: string | undefined;
   /** The exit code and message of the node's last process. */
   readonly exit: { readonly code: number; readonly message?: string } | null;
 }
@@ -205,7 +207,8 @@ function getProcessChanges(
   const change = (changes: Partial<NodeState>) => ({
     nodes: changeNode(before, event.node, changes),
   });
-  const { state, status, lateWrite } = before.nodes.find(({ name }) => name === event.node) ?? {};
+  const { state, status, lateWrite, watchdogReason } =
+    before.nodes.find(({ name }) => name === event.node) ?? {};
   switch (event.kind) {
     case "nodeStarted": {
       const { member } = event;
@@ -216,6 +219,7 @@ function getProcessChanges(
         hasLostKey: false,
         hasFailedCheck: false,
         ...(lateWrite && { lateWrite: undefined }),
+        ...(watchdogReason && { watchdogReason: undefined }),
         // A key that the previous process left behind does not belong to the new one.
         ...(!state && { lease: null }),
       } as const;
@@ -244,7 +248,11 @@ function getProcessChanges(
     case "stopping":
       return change({ status: "stopping" });
     case "killed":
-      return change({ ...notRunning, status: "killed" });
+      return change({
+        ...notRunning,
+        status: "killed",
+        ...(event.killedBy && { watchdogReason: event.reason }),
+      });
     case "exited": {
       const { code, message } = event;
       const wasStopping = status === "stopping";

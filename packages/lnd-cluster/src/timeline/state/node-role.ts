@@ -93,8 +93,8 @@ export function getNodeAppearance(node: NodeState, queuePosition: number): NodeA
   return node.hasLostKey ? "stranded" : "runs";
 }
 
-function describeExit({ status, exit }: NodeState): string {
-  if (status === "killed") return "Killed";
+function describeExit({ status, exit, watchdogReason }: NodeState): string {
+  if (status === "killed") return watchdogReason ? "Killed by watchdog" : "Killed";
   if (status === "exited") {
     // A recording that only polled the node has no exit code.
     return exit && exit.code === undefined ? "Exited" : `Exited (code ${exit?.code ?? 1})`;
