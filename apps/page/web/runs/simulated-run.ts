@@ -89,8 +89,8 @@ export class SimulatedRun extends Store implements RunSource {
     const atMs = Math.round(cursorMs);
     const earlierSteps = this.#spec.steps.filter((step) => step.atMs <= atMs);
     const step: TimedStep = { atMs, step: toStep(action) };
-    if (isPast || earlierSteps.length < this.#spec.steps.length) this.earlier.push(previous);
     await this.#play({ ...this.#spec, steps: [...earlierSteps, step] }, atMs);
+    if (isPast || earlierSteps.length < previous.spec.steps.length) this.earlier.push(previous);
   }
 
   /** Switches safeguards on or off, and plays the same actions again from the first one. */
