@@ -218,13 +218,13 @@ test("a node has an appearance and a caption for each lifecycle state", () => {
   const inState = (state: "LOCKED" | "SERVER_ACTIVE") => ({ kind: "state", node, state }) as const;
   for (const [script, expected] of [
     [[started], "runs: Starting"],
-    [[started, inState("LOCKED")], "runs: Starting: LOCKED"],
+    [[started, inState("LOCKED")], "runs: Starting"],
     [[started, inState("SERVER_ACTIVE")], "leads: Serving"],
     [[waits(node), expires(node)], "stranded: Standby, no key"],
     [[{ ...started, member: "etcd-1" }], "runs: Starting"],
     [[waits(node, "etcd-1"), expires(node)], "stranded: Standby, no key"],
     [[waits(node), elected(node)], "starting: Taking over"],
-    [[waits(node), elected(node), inState("LOCKED")], "starting: Taking over: LOCKED"],
+    [[waits(node), elected(node), inState("LOCKED")], "starting: Taking over"],
     [[leads(node), stopping], "leads: Shutting down"],
     [[leads(node), expires(node)], "keyless: Acts as leader, no key"],
     [[leads(node), { kind: "paused", node }], "frozen: Frozen"],
@@ -236,7 +236,7 @@ test("a node has an appearance and a caption for each lifecycle state", () => {
   }
   assert.deepEqual(
     viewNodes(failing(leads("a"), waits("b"))).map(({ caption }) => caption),
-    ["Leader, invoices failing", "Standby, 2nd in line"],
+    ["Leader, invoices failing", "Standby"],
   );
   assert.equal(viewNodes(initialState(["a"]))[0]?.hasLostKey, false);
   assert.deepEqual(

@@ -75,7 +75,7 @@ describe("an etcd of three members, of which etcd-3 leads", () => {
     const nodes = (seconds: number) => viewNodes(stateAt(seconds)).map(({ caption }) => caption);
     const more = (seconds: number) =>
       buildHeadline(stateAt(seconds), seconds * 1000, new StateHistory()).detail;
-    assert.deepEqual(nodes(30), ["Leader", "Standby, no key", "Standby, 2nd in line"]);
+    assert.deepEqual(nodes(30), ["Leader", "Standby, no key", "Standby"]);
     assert.equal(more(30), "lnd-2 has lost its key, but may still take over without one.");
     assert.equal(nodes(45)[1], "Standby, no key");
     assert.equal(more(45), "lnd-2 has lost its key, but may still take over without one.");

@@ -7,7 +7,6 @@ import {
   type Outage,
   placeOf,
   reachesEtcd,
-  roleNames,
   selectsEtcdLink,
 } from "@leaderlab/lnd-cluster/state";
 import type { Safeguards } from "./safeguards.ts";
@@ -78,20 +77,12 @@ function viewNode(state: DisplayedState, node: NodeState): NodeView {
   return {
     name: node.name,
     appearance,
-    caption: addDetail(role, node, queuePosition),
+    caption: role,
     queuePosition,
     isPartitioned: isPartitioned(state, node.name),
     member: node.member,
     hasLostKey: node.hasLostKey ?? false,
   };
-}
-
-/** Adds a standby's place in line, or how far a startup has come. */
-function addDetail(role: string, { state }: NodeState, queuePosition: number): string {
-  if (role === roleNames.waits)
-    return `${role}, ${queuePosition === 1 ? "first" : ordinal(queuePosition)} in line`;
-  const isStarting = role === roleNames.starting || role === roleNames.runs;
-  return isStarting && state && state !== "WAITING_TO_START" ? `${role}: ${state}` : role;
 }
 
 /** Formats an ordinal such as `2nd`, `3rd` or `11th`. */

@@ -26,7 +26,7 @@ test("the headline, the nodes and the lanes show a stale leader", async () => {
   assert.deepEqual(looks(60_000), ["leads", "waits", "waits"]);
   assert.deepEqual(
     viewNodes(history.at(60_000)).map(({ caption }) => caption),
-    ["Leader", "Standby, 2nd in line", "Standby, 3rd in line"],
+    ["Leader", "Standby", "Standby"],
   );
   assert.equal(sentence(125_000), "Split brain: lnd-1 and lnd-2 are both acting as leader.");
   assert.deepEqual(looks(125_000), ["keyless", "leads", "waits"]);
@@ -132,7 +132,7 @@ test("dead nodes say how they ended, and are not counted as waiting", () => {
   const views = viewNodes({ ...state, nodes, queue: [{ lease: "1", node: "c" }] });
   assert.deepEqual(
     views.map(({ caption }) => caption),
-    ["Exited (code 0)", "Exited (code 1)", "Standby, first in line"],
+    ["Exited (code 0)", "Exited (code 1)", "Standby"],
   );
   assert.equal(describeOthers(views), "and 3 more: 2 down, 1 on standby");
   assert.equal(describeOthers(views.slice(0, 2)), "and 2 more, down");
