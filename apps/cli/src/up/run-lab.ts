@@ -27,6 +27,7 @@ import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { renderBanner } from "./banner.ts";
 import { listenToKeys } from "./lab-keys.ts";
 import { openPage } from "./open-page.ts";
+import { timeFromFault } from "./time-failover.ts";
 import type { UpOptions } from "./up-options.ts";
 
 /**
@@ -157,7 +158,7 @@ function printEvents(
     terminal.out(
       isJson
         ? `${JSON.stringify(event)}\n`
-        : wrapColumns(renderEvent(event, style, clock), columns),
+        : wrapColumns(renderEvent(timeFromFault(event, timeline.events), style, clock), columns),
     );
   // Show every step if a node is held, because the user is waiting for that state.
   const isHeld = nodes.some(({ overrides }) => overrides.holdIn);

@@ -6,7 +6,7 @@ import { drawSchedule } from "./chaos.ts";
 import { simulate } from "./simulate.ts";
 
 /** The revision, and what its events of one seed hash to. If the events change, raise the revision and update both. */
-const expected = { revision: 11, events: "a4e1d2a4f663d34d" };
+const expected = { revision: 10, events: "c8fe8822c5b1e0a9" };
 
 test("a seed gives the events of its simulation revision", async () => {
   const options = { seed: 7, nodes: 3, ttlSeconds: 10, durationMs: 1_800_000 };

@@ -38,22 +38,3 @@ test("a failover lasts from the first sign of the leader's end until the next on
 test("the end of a follower starts no failover", async () => {
   assert.deepEqual(await failoversAfter({ kind: "killed", node: "c" }), []);
 });
-
-test("a freeze or a partition starts the failover, unless it ends before the leader is lost", async () => {
-  const expired = { kind: "leaseExpired", node: "a", lease: "1" } as const;
-  const cut = (link: string, kind: "blackhole" | "dropKeepAlives" = "blackhole") =>
-    ({ kind: "faultInjected", fault: "f", spec: { kind, link } }) as const;
-  const faults: readonly (readonly [EventBody, EventBody])[] = [
-    [
-      { kind: "paused", node: "a" },
-      { kind: "resumed", node: "a" },
-    ],
-    [cut("*:etcd", "dropKeepAlives"), { kind: "faultUndone", fault: "f" }],
-    [cut("a:etcd"), { kind: "faultUndone", fault: "f" }],
-  ];
-  for (const [start, end] of faults) {
-    assert.deepEqual(await failoversAfter(start, expired), [["a", "b", 4000]]);
-    assert.deepEqual(await failoversAfter(start, end, expired), [["a", "b", 3000]]);
-  }
-  assert.deepEqual(await failoversAfter(cut("b:etcd"), expired), [["a", "b", 3000]]);
-});

@@ -137,8 +137,8 @@ export type EventBody =
   | { readonly kind: "invoicesPaused" }
   | LedgerTimelineEvent
   /**
-   * A failover completed. It lasts from the kill, stop, freeze or partition of one leader, or else
-   * from its exit or the loss of its key, until the next reaches SERVER_ACTIVE.
+   * A failover completed. It lasts from the loss of one leader until the next reaches
+   * SERVER_ACTIVE.
    */
   | {
       readonly kind: "failover";
