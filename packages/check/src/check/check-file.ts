@@ -168,6 +168,7 @@ function toLintSettings(settings: CheckSettings) {
     readFile,
     kubernetes,
     shell: settings.shells?.[0],
+    fence: settings.fence,
     listFiles,
     manifests,
     asCluster,

@@ -5,6 +5,7 @@ import { fileKindOf } from "../formats/file-kinds.ts";
 import type { CheckReport } from "../model/check-report.ts";
 import { outcomeOf } from "../model/check-report.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
+import { readFence } from "../model/deployment/fence.ts";
 import { mayConcernLnd, mentionsElection } from "../model/files/relevance.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
@@ -12,7 +13,12 @@ import type { Finding } from "../model/finding.ts";
 import { isSameFinding } from "../model/finding.ts";
 import { checkText } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable, getContract } from "./check-settings.ts";
-import { joinsEtcdMembers, readHostFile, readHostProxy } from "./hosts/host-files.ts";
+import {
+  joinsEtcdMembers,
+  readHostFile,
+  readHostProxy,
+  readProxyUnit,
+} from "./hosts/host-files.ts";
 import { joinHosts } from "./hosts/join-hosts.ts";
 import { findIncludedSources } from "./included-sources.ts";
 import { findMountedSources, noticeObstacles, runMountedSource } from "./mounted-sources.ts";
@@ -49,6 +55,7 @@ export async function checkTogether(
   const project = {
     ...settings,
     isSingleNode: settings.isSingleNode ?? isSingleNodeFolder(sources),
+    fence: readFence(sources),
   };
   // The output of a tool is a whole deployment by itself.
   const joint = await simulateTogether(
@@ -75,6 +82,7 @@ export async function checkTogether(
       .filter((source) => !included.has(source))
       .flatMap((source) => readHostProxy(source, getSettings(source)) ?? []),
     sources.some(({ text }) => joinsEtcdMembers(text)),
+    unmounted.flatMap((source) => readProxyUnit(source) ?? []),
   );
   const checked: SourceText[] = [];
   const reports: CheckReport[] = [];
@@ -134,8 +142,8 @@ async function simulateTogether(
     /\b(?:Service|PodDisruptionBudget|\w*Secret|Certificate|Namespace)["\s,]|NetworkPolicy|rbac\.authorization|etcd|postgres/.test(
       source.text,
     ) ||
-    // The pods of a proxy need not mention lnd.
-    (settings.isSingleNode !== true && source.text.includes("containers"));
+    // A route and the pods of a proxy need not mention lnd.
+    (settings.isSingleNode !== true && source.text.includes("spec"));
   const manifests = sources.filter(({ text }) => /\bkind"?:\s*"?(?:ConfigMap|Secret)\b/.test(text));
   const deployments = sources
     .filter(isCandidate)

@@ -5,6 +5,7 @@ import type { NodeAddresses } from "../harness/proxies/proxy-lab.ts";
 import type { RunSettings } from "../harness/run/run-settings.ts";
 import type { CheckContract } from "../model/check-report.ts";
 import type { EvaluatedObjects } from "../model/cluster/evaluated-cluster.ts";
+import type { Fence } from "../model/deployment/fence.ts";
 import type { ProbeRole } from "../model/deployment/probe.ts";
 import type { Shell } from "../model/file-kind.ts";
 import type { SourceText } from "../model/files/source-text.ts";
@@ -55,6 +56,8 @@ export interface CheckSettings extends RunSettings {
   readonly etcdLatencyMs?: number;
   /** Whether the project has no election, so that its scripts need not handle standbys. `checkFiles` detects this for folders. */
   readonly isSingleNode?: boolean;
+  /** The fence that the checked files install. `checkFiles` sets this. */
+  readonly fence?: Fence | undefined;
   /** The manifests whose ConfigMaps and Secrets the file's pods can use. `checkFiles` sets this. */
   readonly manifests?: readonly SourceText[];
   /**
@@ -159,6 +162,7 @@ export const checkSettingTable: OptionTable<CheckSettings> = {
   isSingleNode: is.boolean,
   manifests: is.list(sourceRule),
   together: true,
+  fence: true,
   isOnMachine: is.boolean,
   isLintOnly: is.boolean,
   isStrict: is.boolean,

@@ -14,6 +14,7 @@ import type { Notice } from "../model/finding.ts";
 import { cleanPath } from "../model/route/file-mount.ts";
 import { checkSource } from "./check-file.ts";
 import type { CheckSettings } from "./check-settings.ts";
+import { isHostService } from "./hosts/host-files.ts";
 
 /** How a mounted file is used. */
 interface Mount {
@@ -53,6 +54,8 @@ export async function findMountedSources(
         .flatMap(({ expanded = [] }) => expanded);
       const hostNode = deployment.nodes?.find(({ effective }) => effective?.election === "yes");
       const nodes = { objects: noObjects, clusters: [], hostNode };
+      // The lnd.conf of a project that is one of several hosts must still be compared with the others.
+      if (isHostService(deployment)) continue;
       for (const { file } of locateMountedFiles(deployment)) {
         const path = cleanPath(file);
         const expanded = configs.find(({ main }) => locateWhole(main).file === file);

@@ -8,6 +8,7 @@ import { ProxyError } from "../harness/proxies/proxy-error.ts";
 import type { NodeAddresses } from "../harness/proxies/proxy-lab.ts";
 import { getUrlPort } from "../harness/url-port.ts";
 import { type CheckReport, collectEvidence } from "../model/check-report.ts";
+import { isLeaderProxy } from "../model/deployment/lnd-pools.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Notice } from "../model/finding.ts";
 import { redactText } from "../model/secrets/redactor.ts";
@@ -34,8 +35,12 @@ export async function runProxyFile(
   const source = toRunnableSource(main, settings);
   if (source === undefined || nodes === 0) return emptyResult;
   if (nodes === 1) {
-    const problem = `${source.file} names one node, so there is nothing to fail over to. List every node of the cluster, or point it at \`leaderlab proxy\`.`;
+    const problem = `${source.file} names one node, so there is nothing to fail over to. List every node of the cluster, or point it at \`leaderlab proxy\`. If it already does, check that proxy's unit with it, or put leaderlab in the backend's name.`;
     return { ...emptyResult, problems: [problem], isUnjudged: true };
+  }
+  if (facts.pools.some(({ pool }) => pool.saysLeaderProxy) && !isLeaderProxy(source.text)) {
+    const message = `${kind} in front of \`leaderlab proxy\` is only read: put leaderlab in the backend's name to run both`;
+    return { ...emptyResult, notices: [{ message }] };
   }
   if (!isEngine(kind)) return { ...emptyResult, notices: [createNotRunNotice(kind)] };
   const { onlyRead } = proxyEngines[kind];

@@ -4,7 +4,7 @@ import type { EvaluatedCluster, EvaluatedObjects } from "../model/cluster/evalua
 import type { DeclaredNode } from "../model/deployment/declared-node.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import { joinDeployments } from "../model/deployment/join-deployments.ts";
-import { lndPools } from "../model/deployment/lnd-pools.ts";
+import { lndPools, markLeaderProxies } from "../model/deployment/lnd-pools.ts";
 import { noObjects } from "../model/deployment/workload.ts";
 import type { LintSettings } from "../model/file-kind.ts";
 import type { Notice } from "../model/finding.ts";
@@ -64,8 +64,11 @@ export async function establishFacts(
   settings: LintSettings,
   outer?: Deployment,
 ): Promise<Facts> {
-  const { hostNode } = settings.together ?? {};
-  const deployment = withHostNode(await resolveDeployment(declared, settings), hostNode);
+  const { hostNode, leaderPorts } = settings.together ?? {};
+  const deployment = withHostNode(
+    await resolveDeployment(markLeaderProxies(declared, leaderPorts), settings),
+    hostNode,
+  );
   const { kubernetes, project, unit, pools = [], nodes: lnds = [] } = deployment;
   const probes = await runProbes(deployment, settings);
   const together = (kubernetes ?? hostNode) && settings.together;
@@ -73,6 +76,7 @@ export async function establishFacts(
     routes: [],
     mounted: [],
     repeatedIds: [],
+    leaderPorts: [],
     hostNode,
     ...(together ?? (await evaluateWhole(deployment, probes, settings))),
   };

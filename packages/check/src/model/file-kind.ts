@@ -1,6 +1,7 @@
 import type { CheckContract, ScenarioVerdict, Survival, TruthTable } from "./check-report.ts";
 import type { EvaluatedObjects } from "./cluster/evaluated-cluster.ts";
 import type { Deployment } from "./deployment/deployment.ts";
+import type { Fence } from "./deployment/fence.ts";
 import type { ProbedContainer, ProbeRole } from "./deployment/probe.ts";
 import type { SourceText } from "./files/source-text.ts";
 import type { Edit, Finding, Notice, Position } from "./finding.ts";
@@ -35,6 +36,8 @@ export interface LintSettings {
   readonly readFile?: ((path: string) => string | undefined) | undefined;
   /** Lists the names in a folder of the same project, by its path relative to the checked file. */
   readonly listFiles?: ((folder: string) => readonly string[]) | undefined;
+  /** The fence that the checked files install. `checkFiles` sets this. */
+  readonly fence?: Fence | undefined;
   /** The manifests that are checked together with this file. Pods can use their ConfigMaps and Secrets. */
   readonly manifests?: readonly SourceText[] | undefined;
   /** Checks each node without an election as if it were one of this many nodes with one. Default: as configured. */

@@ -64,7 +64,13 @@ function judgeLink(link: ResolvedLink, facts: Facts): JudgedLink {
   if (unread !== undefined && violations.every(isUnjudged) && !hasSharedIds)
     return { ...link, status: "unknown", advice: unread.advice, violations };
   if (status === "sound" && assumption !== undefined)
-    return { ...link, status: "unknown", advice: assumption, isAssumed: true, violations };
+    return {
+      ...link,
+      status: "unknown",
+      advice: assumption,
+      isAssumed: link.kind !== "entry",
+      violations,
+    };
   return { ...link, violations };
 }
 

@@ -4,6 +4,8 @@ import { resolveHostRoute } from "../../facts/route/resolve-routes.ts";
 import { resolveNode } from "../../harness/launch/resolve-node.ts";
 import type { EvaluatedObjects } from "../../model/cluster/evaluated-cluster.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import type { DeployedProxy } from "../../model/deployment/host.ts";
+import { markLeaderProxies } from "../../model/deployment/lnd-pools.ts";
 import type { StartedReplica } from "../../model/deployment/lnd-settings.ts";
 import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import { noObjects } from "../../model/deployment/workload.ts";
@@ -33,21 +35,35 @@ export async function joinHosts(
   files: readonly HostFile[],
   proxies: readonly HostProxy[],
   hasEtcdCluster: boolean,
+  leaderProxies: readonly DeployedProxy[],
 ): Promise<ReadonlyMap<SourceText, EvaluatedObjects>> {
   const joined = new Map<SourceText, EvaluatedObjects>();
+  const leaderPorts = leaderProxies.flatMap(({ listeners = [] }) =>
+    listeners.flatMap(({ port }) => port ?? []),
+  );
+  const base = { objects: noObjects, clusters: [], leaderPorts };
+  for (const { source } of proxies) joined.set(source, base);
   if (files.length + proxies.length < 2 || files.length > maxHostFiles) return joined;
   const hosts = await resolveHosts(files);
   const repeatedIds = findRepeatedHostIds(hosts.map(({ node }) => node));
   const groups = groupHosts(new Map(hosts.map(({ node, folder }) => [node, folder])));
   // With several clusters, the files do not say which proxy belongs to which.
   const fronts = groups.length === 1 ? proxies : [];
-  const setting = { proxies: fronts.map(({ deployment }) => deployment), hasEtcdCluster };
-  const toCommon = (hostNode: DeclaredNode) => ({ objects: noObjects, clusters: [], hostNode });
+  const setting = {
+    proxies: fronts.map(({ deployment }) => markLeaderProxies(deployment, leaderPorts)),
+    leaderPools: groups.length === 1 ? leaderProxies.flatMap(({ pools }) => pools) : [],
+    hasEtcdCluster,
+  };
+  const toCommon = (hostNode: DeclaredNode) => ({ ...base, hostNode });
   for (const { node, unit } of hosts)
     for (const { source } of unit) joined.set(source, toCommon(node));
   for (const group of groups) {
     const members = hosts.filter(({ node }) => group.members.some((item) => item.node === node));
-    const route = resolveRoute(members, group.isGuessed, setting);
+    const route = resolveRoute(
+      members,
+      group.isGuessed || group.members.length > members.length,
+      setting,
+    );
     const mistake = route.links.find(({ status }) => status === "broken")?.position;
     // The route appears in one report only: that of the file with the mistake, or else the first.
     const reporter = members.find(({ conf }) => conf.source.file === mistake?.file) ?? members[0];
@@ -104,15 +120,17 @@ async function resolveHosts(files: readonly HostFile[]) {
     const unit = findUnit(conf, units, confs);
     const [neighbor = conf] = listNearest(conf, clustered);
     const folder = findCommonFolder(conf, neighbor);
-    const declared = unit[0] === undefined ? conf.node : withConf(unit[0], conf);
+    const declared = unit[0] === undefined ? conf.node : withConf(unit[0], conf, clustered);
     const subject = `file ${conf.source.file.slice(root.length)}`;
     const resolved = await resolveNode({ ...declared, subject }, {});
     // An id with a specifier such as %H, a variable or a template may differ from host to host.
     const isLiteral = /^[a-z\d][\w.-]*$/i.test(
-      findLastEntry(declared.entries, "cluster.id")?.value ?? "",
+      findLastEntry(resolved.entries, "cluster.id")?.value ?? "",
     );
     const entries = resolved.entries.map((entry) =>
-      entry.isFlag && entry.name === "cluster.id" ? { ...entry, isOwn: !isLiteral } : entry,
+      entry.isFlag && entry.name === "cluster.id" && resolved.nodes === 1
+        ? { ...entry, isOwn: !isLiteral }
+        : entry,
     );
     hosts.push({ node: { ...resolved, entries }, folder, conf, unit });
   }

@@ -1,6 +1,7 @@
 import { checkOptions, is, type WithDurations } from "@leaderlab/options";
 import type { CheckReport } from "../../model/check-report.ts";
 import { isSkipped } from "../../model/check-report.ts";
+import { readFence } from "../../model/deployment/fence.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { checkText } from "../check-file.ts";
 import { checkTogether } from "../check-files.ts";
@@ -105,7 +106,9 @@ export function checkFile(
     const given = readSettings("checkFile", settings);
     const silencer = new Silencer([source], given);
     const readFile = silencer.track(source.file, given.readFile);
-    return checkText(source, { ...given, readFile }).then((report) => silencer.applyToOne(report));
+    return checkText(source, { ...given, readFile, fence: readFence([source]) }).then((report) =>
+      silencer.applyToOne(report),
+    );
   }
   return checkPaths([source], settings).then((reports) => {
     const [report = reports[0], ...others] = reports.filter((item) => !isSkipped(item));

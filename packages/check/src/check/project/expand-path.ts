@@ -11,7 +11,7 @@ const skippedNamePattern = /^(node_modules|vendor|\.(?!github$|circleci$|gitlab-
  * script.
  */
 const checkableNamePattern =
-  /\.(ya?ml|json|toml|cfg|conf|sh|bash|dash|ash|service)$|(^|[.-])(docker|container|caddy)file([.-]|$)|^[^.]+$/i;
+  /\.(ya?ml|json|toml|cfg|conf|sh|bash|dash|ash|service|sql)$|(^|[.-])(docker|container|caddy)file([.-]|$)|^[^.]+$/i;
 
 /** The files that one command-line path expands to. */
 export interface FoundFiles {
@@ -24,10 +24,11 @@ export interface FoundFiles {
  * many files.
  */
 export function expandPath(path: string): FoundFiles {
-  return walkPath(path, () => {});
+  const { files, isFolder } = walkPath(path, () => {});
+  return { files: files.filter((file) => !(isFolder && file.endsWith(".sql"))), isFolder };
 }
 
-/** Like `expandPath`, and calls `onLink` for each symbolic link, which is not among the files. */
+/** Like `expandPath`, but with SQL files, which may install the fence. Calls `onLink` for each symbolic link, which is not among the files. */
 export function walkPath(path: string, onLink: (link: string) => void): FoundFiles {
   if (path === "-" || statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) {
     return { files: [path], isFolder: false };

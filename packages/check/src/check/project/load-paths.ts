@@ -1,6 +1,7 @@
 import { readFile, stat } from "node:fs/promises";
 import { toPortablePath } from "@leaderlab/files/system";
 import { goReadError } from "@leaderlab/golang";
+import { mayConcernFence } from "../../model/deployment/fence.ts";
 import type { ProjectSource } from "../../model/files/expanded-config.ts";
 import { isBlank } from "../../model/files/is-blank.ts";
 import { SourceError } from "../../model/files/source-error.ts";
@@ -46,12 +47,13 @@ export async function loadPaths(
       if (files.length === 0) throw new Error(`${path} has no file that can be checked`);
       for (const file of files) {
         // A folder may also contain binaries, dumps and files that its owner cannot read.
+        const isSql = isFolder && file.endsWith(".sql");
         const source = await readSource(file).catch((error: unknown) => {
-          const hasRelevantName = /lnd|compose/i.test(file.slice(path.length));
+          const hasRelevantName = !isSql && /lnd|compose/i.test(file.slice(path.length));
           const mayHideDeployment = hasRelevantName && !(error instanceof SourceError);
           if (!isFolder || mayHideDeployment) fail(file, error);
         });
-        if (source === undefined) continue;
+        if (source === undefined || (isSql && !mayConcernFence(source.text))) continue;
         const depth = relative(path, file).split("/").length - 1;
         if (!isBlank(source.text))
           sources.set(

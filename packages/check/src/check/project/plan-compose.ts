@@ -6,6 +6,7 @@ import { SourceError } from "../../model/files/source-error.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { yamlRoots } from "../../model/files/yaml-document.ts";
 import { itemsAt, nodeAt, textAt } from "../../model/files/yaml-node.ts";
+import { cleanPath } from "../../model/route/file-mount.ts";
 import { findComposeReferences, withRelativePaths } from "./compose-paths.ts";
 import { basename, dirname } from "./host-path.ts";
 import { findRoot, refuseOutwardLinks } from "./outward-links.ts";
@@ -29,7 +30,11 @@ export function planComposeProjects(
       !/^apiVersion:/m.test(text),
   );
   const jobs: RenderJob[] = [];
-  const consumed = new Set<SourceText>();
+  // A file that others extend is a library of services, unless Compose would run it by itself.
+  const bases = files.flatMap(listExtendedFiles);
+  const consumed = new Set(
+    files.filter((source) => bases.includes(cleanPath(source.file)) && !isMain(source)),
+  );
   for (const source of files.toSorted((a, b) => Number(isMain(b)) - Number(isMain(a)))) {
     if (consumed.has(source)) continue;
     const siblings = files.filter(
@@ -56,6 +61,10 @@ export function planComposeProjects(
       target: source.file,
       inputs: [...references, ...loaded],
       fallback: own,
+      env: stubSecrets(
+        [...references, ...loaded],
+        createSiblingReader(source.file, { folders, onRefused() {} })(".env"),
+      ),
       refusal: refuseOutwardLinks(
         [...implicit.map(({ file }) => file), ...paths],
         findRoot(dirname(source.file), folders),
@@ -77,6 +86,26 @@ export function planComposeProjects(
 }
 
 const isMain = ({ file }: SourceText) => mainNames.includes(basename(file));
+
+/** Gives a placeholder to each credential that only the deploying shell has, since Compose would leave it empty. */
+function stubSecrets(files: readonly SourceText[], dotEnv = ""): NodeJS.ProcessEnv {
+  const text = [dotEnv, ...files.map((file) => file.text)].join("\n");
+  const names = [...text.matchAll(/(?<!\$)\$\{(\w+)(?::?\?|\})/g)].map(([, name = ""]) => name);
+  const unset = names.filter(
+    (name) =>
+      /DSN|PASS|PW(?!D)|SECRET/.test(name) &&
+      !new RegExp(`\\b${name}(?:=|: )(?!"?\\$\\{)`).test(text),
+  );
+  return Object.fromEntries(unset.map((name) => [name, `__${name}__`]));
+}
+
+function listExtendedFiles(source: SourceText): readonly string[] {
+  const services = nodeAt(yamlRoots(source)[0], "services");
+  return (services?.kind === "map" ? services.entries : [])
+    .flatMap(({ value }) => textAt(value, "extends", "file") ?? [])
+    .map((file) => cleanPath(`${dirname(source.file)}/${file}`))
+    .filter((file) => file !== cleanPath(source.file));
+}
 
 function findOverrideFile({ file }: SourceText): SourceText | undefined {
   return overrideNames.map((name) => readLocalFile(file.replace(/[^/]*$/, name))).find(Boolean);

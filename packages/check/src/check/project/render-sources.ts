@@ -95,7 +95,7 @@ export async function renderSources(
 }
 
 async function render(
-  { commands, obstacle, refusal, inputs }: RenderJob,
+  { commands, obstacle, refusal, inputs, env }: RenderJob,
   { isLintOnly, signal, onRun }: RenderOptions,
 ) {
   if (refusal !== undefined) return { error: refusal, hasRun: true };
@@ -116,7 +116,7 @@ async function render(
     if (argv[0] === "docker" && "error" in (await runTool([path, "compose", "version"], signal)))
       continue;
     onRun?.([describe(argv)]);
-    const result = await runTool([path, ...argv.slice(1)], signal);
+    const result = await runTool([path, ...argv.slice(1)], signal, env);
     if ("text" in result) return result;
     for (const input of inputs) redactor.learn(input);
     return { error: `${describe(argv)} failed: ${redactor.redact(result.error)}`, hasRun: true };

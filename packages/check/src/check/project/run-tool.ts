@@ -56,9 +56,13 @@ export function findTool(program: string): string | undefined {
 }
 
 /** Runs helm, kustomize or compose without a shell. Rejects only with the signal's reason. */
-export async function runTool([program, ...args]: Argv, signal?: AbortSignal): Promise<ToolResult> {
+export async function runTool(
+  [program, ...args]: Argv,
+  signal?: AbortSignal,
+  env: NodeJS.ProcessEnv = {},
+): Promise<ToolResult> {
   const options = {
-    env: createEnv(),
+    env: { ...env, ...createEnv() },
     timeout: timeoutMs,
     killSignal: "SIGKILL",
     maxBuffer: maxSourceBytes,

@@ -3,6 +3,7 @@ import type { ResolvedLink } from "../../model/route/resolved-route.ts";
 import type { Program, Surroundings } from "../../model/route/surroundings.ts";
 import { parseDsn } from "./addresses.ts";
 import { brokenLink, type Defect, soundLink, supplyOption, unknownLink } from "./create-link.ts";
+import { findSharedLogin } from "./database-login.ts";
 import { type Dialed, dialServer } from "./dial-server.ts";
 import { dialEtcd } from "./election-link.ts";
 import type { Member } from "./members.ts";
@@ -55,7 +56,7 @@ export function findDatabase(
     return { option, name, label, dialed: dialEtcd(member, surroundings) };
   }
   const entry = getEntry(member, dsnOption);
-  if (backend !== "postgres" || entry === undefined) return undefined;
+  if (backend !== "postgres" || !entry?.value) return undefined;
   const target = parseDsn(entry.value, member.env);
   if (target === undefined)
     return { option: dsnOption, name: entry.value, label: "another DSN", dialed: { key: "" } };
@@ -97,6 +98,14 @@ export function resolveDatabaseLink(
   }
   const name = isPostgres ? "Postgres" : "etcd database";
   const hasComputedName = [...databases.values()].some((item) => item?.name.includes("${!"));
+  // The fence needs a DSN for each node, and those are secrets, which the files rarely hold.
+  const hasOwnSecrets =
+    isPostgres && !hasComputedName && [...databases.values()].every(isUnreadDsn);
+  if (hasOwnSecrets && findSharedLogin(members).length === 0)
+    return {
+      ...soundLink("database", name, position),
+      assumption: "The nodes' DSNs were not read, and must all name one database.",
+    };
   const isAmbiguous =
     hasComputedName ||
     findOutlier(members, (member) => identifyDatabase(databases.get(member))) !== undefined ||
@@ -109,6 +118,9 @@ export function resolveDatabaseLink(
       }
     : soundLink("database", `shared ${name}`, position);
 }
+
+const isUnreadDsn = (database: Database | undefined) =>
+  database?.dialed?.key === "" && hasPlaceholder(database.name);
 
 /** Picks the defect to report, preferring an error to one that something outside the files could repair. */
 function pickDefect(first: Defect | undefined, second: Defect | undefined): Defect | undefined {
@@ -228,6 +240,8 @@ function checkSameDatabase(
   // Values that the files do not show may turn out to name the same database.
   const hasUnknownPart = hasPlaceholder(`${getKey(odd)} ${getKey(usual)}`);
   const mayShareName = a.name === b.name || hasPlaceholder(a.name + b.name);
+  const withoutUnknowns = (member: Member) => getKey(member)?.replace(/\$\{[^}]*\}/g, "");
+  if (withoutUnknowns(odd) === withoutUnknowns(usual)) return undefined;
   if (!isOneWorkload && hasUnknownPart && mayShareName) return undefined;
   // The election link compares the etcd servers.
   if (a.name === b.name && a.option !== dsnOption) return undefined;

@@ -1,6 +1,6 @@
-import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import { hasPlaceholder, unknownValue } from "../../model/deployment/launch.ts";
 import { parseDsn } from "./addresses.ts";
-import { getValue, type Member } from "./members.ts";
+import { getValue, locateFile, type Member } from "./members.ts";
 
 /** Returns two members that log in to Postgres as the same user, or none if the files show no such pair. */
 export function findSharedLogin(members: readonly Member[]): readonly Member[] {
@@ -10,7 +10,7 @@ export function findSharedLogin(members: readonly Member[]): readonly Member[] {
 }
 
 /** Returns a key that is equal for members with the same login, or undefined if it is unknown. */
-function identifyLogin(member: Member): string | undefined {
+export function identifyLogin(member: Member): string | undefined {
   const dsn = getValue(member, "db.postgres.dsn");
   if (dsn === undefined || getValue(member, "db.backend") !== "postgres") return undefined;
   const target = parseDsn(dsn, member.env);
@@ -19,6 +19,18 @@ function identifyLogin(member: Member): string | undefined {
   const login = target === undefined ? dsn : target.user;
   // A command may compute another value on each replica.
   if (login === undefined || login.includes("${!")) return undefined;
-  // A variable is the same on all replicas of a workload, but may differ between workloads.
-  return hasPlaceholder(login) ? `${member.node.subject} ${login}` : login;
+  // An unread value is identified by its source. Without one, it is known to be equal only within a workload.
+  const { program, node } = member;
+  const isUnitVariable = program === undefined && hasPlaceholder(login);
+  return isUnitVariable
+    ? `${member.name} ${login}`
+    : login.replace(/\$\{\?([^}]*)\}|\$\(\w+\)/g, (whole, name = whole) => {
+        const mount = name.startsWith("/") ? locateFile(member, name) : undefined;
+        const isShared = mount?.kind === "provided" || (mount?.kind === "volume" && mount.isShared);
+        // Each pod may have a file of its own at one path.
+        const owner = name.startsWith("/") ? member.name : node.subject;
+        return unknownValue(
+          isShared ? mount.id : (program?.envKeys?.get(name) ?? `${owner} ${name}`),
+        );
+      });
 }

@@ -12,6 +12,7 @@ import { explainMissingFile, listMountedDnsNames } from "./file-origin.ts";
 import {
   doubtMissingOption,
   explainUndefinedVariable,
+  findInMembers,
   findOutlier,
   getEntry,
   getValue,
@@ -21,6 +22,7 @@ import {
   quoteValue,
 } from "./members.ts";
 import { getEtcdOption, listClientUrls } from "./servers.ts";
+import { checkWatchdog } from "./watchdog-settings.ts";
 
 const hostOption = "db.etcd.host";
 const prefixOption = "cluster.etcd-election-prefix";
@@ -74,10 +76,22 @@ export function resolveElectionLink(
       status: "broken",
       sharedIds,
     };
+  const unguarded = findInMembers(members, (member) =>
+    checkWatchdog(member, getElectionPrefix(member), surroundings),
+  );
+  const unread =
+    unguarded?.doubt && "unread" in unguarded.doubt ? unguarded.doubt.unread : undefined;
+  if (unguarded !== undefined)
+    return unread === undefined
+      ? brokenLink("election", unguarded)
+      : unknownLink("election", text, `To compare the watchdog with lnd, ${unread}.`, position);
   const advice = explainUnknown(members, [...dialed.values()]);
   const unknown = (reason: string) => unknownLink("election", text, reason, position);
   if (advice !== undefined) return unknown(advice);
-  if (split !== undefined || [...dialed.values()].some((item) => item?.isLocal)) {
+  if (
+    (split !== undefined && !areListedTogether(members)) ||
+    [...dialed.values()].some((item) => item?.isLocal)
+  ) {
     const reason = "The files do not show that the nodes' etcd addresses lead to one etcd cluster.";
     return { ...unknown(reason), needsEtcdCluster: true };
   }
@@ -85,6 +99,17 @@ export function resolveElectionLink(
   return members.length === 1 && first.program !== undefined
     ? unknown("The files define no second node that could take over.")
     : soundLink("election", text, position);
+}
+
+/** Returns whether a watchdog names the etcd addresses of all nodes as the members of one cluster. */
+function areListedTogether(members: readonly Member[]): boolean {
+  const listed = members[0]?.watchdog?.env
+    .get("ETCDCTL_ENDPOINTS")
+    ?.split(",")
+    .map((url) => parseEtcdHost(url).host);
+  return members.every((member) =>
+    listed?.includes(parseEtcdHost(getValue(member, hostOption) ?? "").host),
+  );
 }
 
 /** Describes a member's election, without the values that come from a Secret. */

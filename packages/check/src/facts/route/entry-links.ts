@@ -19,6 +19,7 @@ import { describeAccess } from "./entry/client-access.ts";
 import { applyClients } from "./entry/clients.ts";
 import { applyLabelers, describeLabelAssumption } from "./entry/labelers.ts";
 import { resolveListenLink } from "./entry/listen-link.ts";
+import { applyReferences } from "./entry/references.ts";
 import { observeRoutedPools } from "./entry/routed-pools.ts";
 import { createTopology } from "./entry/topology.ts";
 import { type Entry, traceEntry } from "./entry/trace-entry.ts";
@@ -40,7 +41,11 @@ export async function resolveEntryLinks(
       ),
   };
   const { surroundings } = deployment;
-  const traced = applyLabelers(traceEntry(context), context, surroundings);
+  const traced = applyReferences(
+    applyLabelers(traceEntry(context), context, surroundings),
+    context,
+    surroundings,
+  );
   const entry = applyEntryPolicies(applyClients(traced, context, surroundings), surroundings);
   const front = resolveFrontLink(entry, context);
   const proxy =

@@ -9,7 +9,7 @@ import { cleanPath } from "../../model/route/file-mount.ts";
 import type { Program, Surroundings } from "../../model/route/surroundings.ts";
 import { getOwnerName } from "../../model/subject.ts";
 
-/** One lnd instance of a cluster. Only two replicas of a workload are listed, which is enough to compare them. */
+/** One lnd instance of a cluster. Only the first replicas of a workload are listed, which is enough to compare them. */
 export interface Member extends StartedReplica {
   readonly node: DeclaredNode;
   /** Its container. Undefined for an lnd.conf or a systemd unit. */

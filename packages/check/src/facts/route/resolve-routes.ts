@@ -1,4 +1,5 @@
 import type { Deployment } from "../../model/deployment/deployment.ts";
+import type { ProxiedPool } from "../../model/deployment/proxied-pool.ts";
 import type { Position } from "../../model/finding.ts";
 import type { NodeGroup, ResolvedLink, ResolvedRoute } from "../../model/route/resolved-route.ts";
 import type { ResultsByProbe } from "../probes/probe-results.ts";
@@ -28,6 +29,8 @@ export async function resolveRoutes(
 /** The other files in the check, for nodes that run on plain hosts. */
 export interface HostSetting {
   readonly proxies: readonly Deployment[];
+  /** The nodes that the units of `leaderlab proxy` list. */
+  readonly leaderPools?: readonly ProxiedPool[];
   /** Whether the files join several etcd addresses into one cluster. */
   readonly hasEtcdCluster: boolean;
 }
@@ -36,15 +39,21 @@ export interface HostSetting {
 export function resolveHostRoute(
   group: NodeGroup,
   anchor = group.nodes[0]?.launch?.position,
-  { proxies, hasEtcdCluster }: HostSetting = { proxies: [], hasEtcdCluster: false },
+  { proxies, leaderPools = [], hasEtcdCluster }: HostSetting = {
+    proxies: [],
+    hasEtcdCluster: false,
+  },
 ): ResolvedRoute {
-  const links = addNodeLinks(resolveHostEntry(group.nodes, proxies), group, {}).map((link) => {
-    const dialsEtcd = link.kind === "election" || link.kind === "database";
-    if (!hasEtcdCluster || !dialsEtcd || link.needsEtcdCluster !== true) return link;
-    const { advice: _advice, ...rest } = link;
-    const assumption = "The files set up an etcd cluster, but do not show that the nodes dial it.";
-    return { ...rest, status: "sound" as const, assumption };
-  });
+  const links = addNodeLinks(resolveHostEntry(group.nodes, proxies, leaderPools), group, {}).map(
+    (link) => {
+      const dialsEtcd = link.kind === "election" || link.kind === "database";
+      if (!hasEtcdCluster || !dialsEtcd || link.needsEtcdCluster !== true) return link;
+      const { advice: _advice, ...rest } = link;
+      const assumption =
+        "The files set up an etcd cluster, but do not show that the nodes dial it.";
+      return { ...rest, status: "sound" as const, assumption };
+    },
+  );
   return { group, links: anchorLinks(links, anchor), isPartial: true };
 }
 

@@ -56,7 +56,11 @@ export function readLeaderProxy(
 function parseNode({ text, position }: CommandWord): { grpc: PooledServer; rest?: PooledServer } {
   const [first = "", second] = text.replace(/^[^=]*=/, "").split(",");
   const [, host = first, grpc, rest] = /^(\[.*\]|[^:]*)(?::(\d+))?(?::(\d+))?$/.exec(first) ?? [];
-  const toServer = (address: string) => ({ name: address, ...parseHostAddress(address), position });
+  const toServer = (address: string) => ({
+    name: /^[^=]+(?==)/.exec(text)?.[0] ?? address,
+    ...parseHostAddress(address),
+    position,
+  });
   const restPort = grpc === undefined ? 8080 : rest;
   const restAddress = second ?? (restPort && `${host}:${restPort}`);
   return {

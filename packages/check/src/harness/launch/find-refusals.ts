@@ -45,7 +45,10 @@ export function findRefusals(input: NodeInput): readonly Refusal[] {
     ...(conf ? checkConf(conf, versionFlags) : []),
   ];
   const args = flags.flatMap(({ words }) => words);
-  if (refusals.length > 0 || !isComplete) return refusals;
+  if (refusals.length > 0) return refusals;
+  const refusedValue = findRefusedValue(input);
+  if (refusedValue !== undefined) return [refusedValue];
+  if (!isComplete) return [];
   const message = hasPlaceholder(`${args.join(" ")} ${conf?.text}`)
     ? checkEtcdHost(input)
     : loadConfig([...versionFlags, ...args], conf?.text);
@@ -53,6 +56,36 @@ export function findRefusals(input: NodeInput): readonly Refusal[] {
   const isSecret = conf?.locate([0, 0]).isSecret === true;
   const mayBeSetElsewhere = input.mayHaveHiddenConf && message.endsWith("must be set");
   return [{ message, position, isSecret, mayBeSetElsewhere }];
+}
+
+/** Matches the errors that an option which was not read could remove. */
+const curableError =
+  /must be (?:set|specified$|enabled)|without|bolt backend|credentials|channel size|backoff|real hops/;
+
+/** Finds a value that lnd refuses whatever the options that are not in the files may be. */
+function findRefusedValue({ entries, versionFlags, isComplete }: NodeInput): Refusal | undefined {
+  const isReplaced = (entry: ConfEntry) =>
+    !entry.isFlag && entries.some(({ name, isFlag }) => isFlag && name === entry.name);
+  const known = entries.filter(
+    (entry) =>
+      !hasPlaceholder(entry.name + entry.value) &&
+      !isReplaced(entry) &&
+      entry.name !== "configfile",
+  );
+  const load = (options: readonly ConfEntry[]) => {
+    const lines = options.map(({ name, value }) => `${name}=${value}`);
+    return loadConfig(
+      versionFlags,
+      ["db.postgres.dsn=unread", "db.etcd.host=unread", ...lines].join("\n"),
+    );
+  };
+  const message = load(known);
+  if (message === undefined || message.startsWith(confPath) || curableError.test(message))
+    return undefined;
+  const entry = known.findLast((item) => load(known.filter((other) => other !== item)) !== message);
+  // An empty value may be a blank that something outside the files fills in.
+  if (entry === undefined || (entry.value === "" && !isComplete)) return undefined;
+  return { message, position: entry.position, isSecret: entry.isSecret === true };
 }
 
 /** Looks for a missing etcd host among options whose values are not all known. Another option's value cannot supply it. */

@@ -29,6 +29,7 @@ const electionOptions: readonly string[] = [
 ];
 /** Simulating a failover takes time in proportion to the session TTL. */
 const maxTtlSeconds = 3600;
+const maxReplicas = 5;
 
 /**
  * Resolves a node's effective configuration from its arguments, environment, mounted files,
@@ -49,7 +50,7 @@ export async function resolveNode(
       : [
           `--sim.version=${release.api === "master" ? "master" : `0.${release.minor}.${release.patch}`}`,
         ];
-  const refusals = findRefusals({ ...replica, versionFlags, position: launch.position });
+
   const configured = detectElection(
     replica,
     launch.looksStandalone === true || isSingleNode,
@@ -58,7 +59,16 @@ export async function resolveNode(
   const isConverted = asCluster !== undefined && configured !== "yes" && node.isFile !== true;
   const election = isConverted ? "yes" : configured;
   const nodes = isConverted ? asCluster : (node.nodes ?? 1);
-  const second = nodes > 1 ? await startReplica(node, launch, 1) : undefined;
+  const replicas = [replica];
+  // Only files can give a later replica a mistake that the second one lacks.
+  const readsFiles = node.isUnit === true || Object.keys(replica.entrypoint.files).length > 0;
+  while (replicas.length < Math.min(nodes, readsFiles ? maxReplicas : 2))
+    replicas.push(await startReplica(node, launch, replicas.length));
+  const [, second] = replicas;
+  const refusals =
+    replicas
+      .map((item) => findRefusals({ ...item, versionFlags, position: launch.position }))
+      .find(({ length }) => length > 0) ?? [];
   const entries = [
     ...(launch.hostname && !isConverted ? [launch.hostname] : []),
     ...(election === "yes" && second ? markPerNodeValues(replica, second) : replica.entries),
@@ -74,7 +84,10 @@ export async function resolveNode(
   const keyParts = isConverted
     ? [node.subject]
     : names.map((name) => findLastEntry(entries, name)?.value ?? "");
-  const optionGaps = [...replica.gaps, ...findUnknownValues(entries, nodes)];
+  const optionGaps = [
+    ...(replicas.find((item) => item.gaps.length > 0)?.gaps ?? []),
+    ...findUnknownValues(entries, nodes),
+  ];
   const effective: EffectiveConfig = {
     election,
     electionKey: [launch.scope ?? "", ...keyParts].join(" "),
@@ -84,9 +97,7 @@ export async function resolveNode(
     refusals,
     localPorts: findLoopbackPorts(replica),
     shutdown,
-    replicas: isConverted
-      ? []
-      : [replica, ...(second ? [second] : [])].map((item) => toStartedReplica(item, node)),
+    replicas: isConverted ? [] : replicas.map((item) => toStartedReplica(item, node)),
     optionGaps,
     gaps: [
       ...optionGaps,
@@ -118,15 +129,17 @@ function toStartedReplica(replica: Replica, node: DeclaredNode): StartedReplica 
         : "unlikely",
     env,
     files: entrypoint.files,
+    watchdog: replica.watchdog,
   };
 }
 
 function detectElection(
-  { entries, conf, gaps, flags }: Replica,
+  { entries, conf, gaps, flags, watchdog }: Replica,
   looksStandalone: boolean,
   nodes = 1,
 ): ElectionUse {
-  if (enablesElection(entries)) return "yes";
+  // The watchdog lets lnd run only in an election.
+  if (enablesElection(entries) || (watchdog && gaps.length > 0)) return "yes";
   if (hasPlaceholder(findLastEntry(entries, "cluster.enable-leader-election")?.value ?? ""))
     return "unknown";
   const hasFlags = nodes <= 1 && flags.some(({ entry }) => isInformative(entry));
@@ -140,7 +153,7 @@ function markPerNodeValues({ entries }: Replica, other: Replica): readonly ConfE
     const isShared = other.entries.some(
       ({ name, value }) => name === entry.name && value === entry.value,
     );
-    return isShared && !entry.value.includes("${!") ? entry : { ...entry, isOwn: true };
+    return isShared && !/\$\{!|%[Hlim]/.test(entry.value) ? entry : { ...entry, isOwn: true };
   });
 }
 

@@ -2,19 +2,13 @@ import type { LndLaunch, MountedFile } from "../../model/deployment/launch.ts";
 import type { Shutdown } from "../../model/deployment/lnd-settings.ts";
 import { shellOf } from "../../model/deployment/read-probe.ts";
 import type { Notice } from "../../model/finding.ts";
-import type { Range } from "../../model/scripts/syntax.ts";
-import { literalText, ShellSyntaxError } from "../../model/scripts/syntax.ts";
 import { getSharedNodePool } from "../lab/node-pool.ts";
-import { programName } from "../scripts/adapt-script.ts";
 import { parseLncli } from "../scripts/programs/lncli.ts";
 import { programs } from "../scripts/programs/program-table.ts";
 import { ScriptEvaluation } from "../scripts/script-evaluation.ts";
 import { withScriptFile } from "../scripts/script-file.ts";
-import { startsDaemon } from "../scripts/startup-run.ts";
-import { commandsIn } from "../scripts/syntax/commands-in.ts";
-import { IsolatedScript } from "../scripts/worker/isolated-script.ts";
+import { findUnsignalledLnd } from "./lnd-process.ts";
 import type { EntrypointResult } from "./run-entrypoint.ts";
-import { unwrap } from "./run-entrypoint.ts";
 
 /**
  * Works out when lnd is asked to stop: by its preStop hook, by SIGTERM after that hook, or never,
@@ -79,29 +73,4 @@ async function runPreStop({ preStop, processes }: LndLaunch): Promise<HookResult
       },
     ],
   };
-}
-
-/** Returns the range of a command that starts lnd as a child of the shell, unless a trap stops it. */
-async function findUnsignalledLnd(text: string, isInline: boolean): Promise<Range | undefined> {
-  if (!/\blnd\b/.test(text) || /\btrap\b.*\b(?:(?:SIG)?TERM|15)\b/.test(text)) return undefined;
-  const script = await IsolatedScript.parse(text).catch((error: unknown) => {
-    if (!(error instanceof ShellSyntaxError)) throw error;
-  });
-  if (script === undefined) return undefined;
-  const commands = [...commandsIn(script.block)];
-  const subshells = commands.filter(
-    (item) => item.kind === "background" || (item.kind === "pipeline" && item.commands.length > 1),
-  );
-  const last = script.block.items.at(-1);
-  // With -c, dash, bash and BusyBox replace themselves with the last command.
-  const tail = last?.kind === "and-or" ? last.rest.at(-1)?.command : last;
-  return commands.find((command) => {
-    if (command.kind !== "simple") return false;
-    const words = command.words.map((word) => literalText(word) ?? "");
-    const [program = "", ...args] = unwrap(words);
-    if (programName(program) !== "lnd" || !startsDaemon(args)) return false;
-    if (subshells.some(({ range }) => range[0] <= command.range[0] && command.range[1] <= range[1]))
-      return true;
-    return words[0] !== "exec" && !(isInline && command === tail);
-  })?.range;
 }

@@ -2,10 +2,16 @@ import { singleQuote } from "@leaderlab/options";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { flagEntries } from "../../model/deployment/flag-entries.ts";
 import type { LndLaunch, MountedFile, ProcessSpec, Volume } from "../../model/deployment/launch.ts";
-import { defaultConfPath, findVolume, hasPlaceholder } from "../../model/deployment/launch.ts";
+import {
+  defaultConfPath,
+  findVolume,
+  hasPlaceholder,
+  isUnknownText,
+} from "../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
 import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
 import { shellOf } from "../../model/deployment/read-probe.ts";
+import type { WatchdogLaunch } from "../../model/deployment/watchdog.ts";
 import type { Notice } from "../../model/finding.ts";
 import type { StartupResult } from "../scripts/startup-run.ts";
 import type { ConfFile, Flag } from "./read-options.ts";
@@ -27,6 +33,7 @@ export interface Replica {
   readonly gaps: readonly Notice[];
   readonly env: ReadonlyMap<string, string>;
   readonly entrypoint: EntrypointResult;
+  readonly watchdog: WatchdogLaunch | undefined;
   /** The mounted files and inline scripts that the options may come from. */
   readonly origins: readonly MountedFile[];
 }
@@ -40,7 +47,7 @@ export async function startReplica(
   ordinal: number,
 ): Promise<Replica> {
   const { init = [], main } = launch.processes(ordinal);
-  const { files, unknownWriter } = await runInitContainers(init, main);
+  const { files, unknownWriter, absentFiles } = await runInitContainers(init, main);
   const entrypoint = await runEntrypoint(main, files);
   const { position } = launch;
   const origins = [
@@ -66,7 +73,11 @@ export async function startReplica(
   const isPartial = launch.isPartial || entrypoint.args === undefined;
   // An entrypoint that is not in the files may take lnd.conf from anywhere.
   const text =
-    found?.startsWith("${?") === false ? found : isPartial ? guessConf(origins, main) : undefined;
+    found !== undefined && !isUnknownText(found)
+      ? found
+      : isPartial
+        ? guessConf(origins, main)
+        : undefined;
   const conf =
     text === undefined
       ? undefined
@@ -74,7 +85,10 @@ export async function startReplica(
   const volume = findVolume(main.volumes, path);
   const isNamed = flags.some(({ entry }) => entry.name === "configfile");
   const writer = entrypoint.unknownWriter ?? unknownWriter;
+  const unsupplied = /\$\{!(\/[^}]*)\}/.exec(`${args.join(" ")} ${text}`)?.[1];
+  const [absent] = [...absentFiles, ...(entrypoint.absentFiles ?? [])];
   const problems = [
+    unsupplied !== undefined && describeAbsent(unsupplied),
     entrypoint.args === undefined &&
       !launch.isPartial &&
       `${main.argv[0]} could not be followed up to the start of lnd, so its options are unknown: check a copy whose command starts lnd directly`,
@@ -96,13 +110,37 @@ export async function startReplica(
   ];
   const isComplete =
     !isPartial && gaps.length === 0 && (conf !== undefined || volume?.isPersistent !== true);
+  // A file that is certainly absent hides no options, so what lnd refuses without it still counts.
+  if (absent !== undefined) gaps.push({ message: describeAbsent(absent), position });
   const entries = listEntries(conf, flags);
   const mayHaveHiddenConf =
     conf === undefined &&
     (!isOfficialImage(launch.image) || init.some((process) => mountsVolume(process, volume)));
-  const { env } = main;
-  return { flags, conf, entries, isComplete, mayHaveHiddenConf, gaps, env, entrypoint, origins };
+  const env = new Map([
+    ...main.env,
+    ...[...(entrypoint.env ?? [])].filter(([name]) => name.startsWith("PG")),
+  ]);
+  // The watchdog's variables show that an image's own entrypoint runs it.
+  const isGuardedByImage =
+    launch.isPartial && !node.isUnit && (env.has("WATCHDOG_ID") || env.has("WATCHDOG_PREFIX"));
+  const watchdog =
+    entrypoint.watchdog ?? (isGuardedByImage ? { ...main, isLndDetached: false } : undefined);
+  return {
+    flags,
+    conf,
+    entries,
+    watchdog,
+    isComplete,
+    mayHaveHiddenConf,
+    gaps,
+    env,
+    entrypoint,
+    origins,
+  };
 }
+
+const describeAbsent = (path: string) =>
+  `a start script reads ${path}, which nothing in the checked files supplies: mount it`;
 
 function listEntries(conf: ConfFile | undefined, flags: readonly Flag[]): readonly ConfEntry[] {
   return [
@@ -139,6 +177,7 @@ function guessConf(origins: readonly MountedFile[], { env }: ProcessSpec): strin
 async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec) {
   const shared = new Map<string, string>();
   let unknownWriter: string | undefined;
+  const absentFiles: string[] = [];
   const viewOf = ({ volumes }: ProcessSpec) =>
     Object.fromEntries(
       volumes.flatMap(({ id, path }) =>
@@ -152,20 +191,23 @@ async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec
   for (const process of init) {
     const sharesVolume = main.volumes.some((volume) => mountsVolume(process, volume));
     const mayWriteConf = [...process.argv, ...process.paths].some((word) =>
-      /conf|\.sh\b/.test(word),
+      /conf|dsn|postgres|\.(?:sh|env)\b/i.test(word),
     );
     if (!sharesVolume || !mayWriteConf) continue;
     const isCommand =
-      shellOf(process.argv) === undefined && process.readFile(process.argv[0] ?? "") === undefined;
+      !/sh$/.test(process.argv[0] ?? "") &&
+      shellOf(process.argv) === undefined &&
+      process.readFile(process.argv[0] ?? "") === undefined;
     const argv = isCommand ? ["sh", "-c", process.argv.map(singleQuote).join(" ")] : process.argv;
     const result = await runEntrypoint({ ...process, argv }, viewOf(process));
     unknownWriter ??= result.unknownWriter;
+    absentFiles.push(...(result.absentFiles ?? []));
     for (const [path, text] of Object.entries(result.files)) {
       const volume = findVolume(process.volumes, path);
       if (volume?.id !== undefined) shared.set(volume.id + path.slice(volume.path.length), text);
     }
   }
-  return { files: viewOf(main) as StartupResult["files"], unknownWriter };
+  return { files: viewOf(main) as StartupResult["files"], unknownWriter, absentFiles };
 }
 
 /** Returns whether a container mounts any part of another container's volume. */

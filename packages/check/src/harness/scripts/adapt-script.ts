@@ -4,6 +4,7 @@ import type {
   SimpleCommandNode,
   StatementNode,
   WordNode,
+  WordPartNode,
 } from "./just-bash.ts";
 
 /** The variable that replaces `$SECONDS`, and holds the virtual time since the script started. */
@@ -54,6 +55,8 @@ export function adaptScript(script: ScriptNode, jobs: StatementNode[]): void {
         return isPrompt(node as SimpleCommandNode) && !loopConditions.has(node)
           ? command("true")
           : adaptCommand(node as SimpleCommandNode);
+      case "ArithmeticExpansion":
+        return withExpandedOperands(node as Extract<WordPartNode, { type: "ArithmeticExpansion" }>);
       case "For":
         return withShortList(node as Extract<CommandNode, { type: "For" }>);
       case "Statement": {
@@ -141,6 +144,23 @@ function withShortList(node: Extract<CommandNode, { type: "For" }>): CommandNode
   const body: ScriptNode = { type: "Script", statements: [list] };
   const part = { type: "CommandSubstitution", body, legacy: false } as const;
   return { ...node, words: [{ type: "Word", parts: [part] }] };
+}
+
+/** The virtual shell reads `${HOSTNAME##*-}` in arithmetic as 0, so such an expression is expanded as a string first. */
+function withExpandedOperands(
+  node: Extract<WordPartNode, { type: "ArithmeticExpansion" }>,
+): WordPartNode {
+  const { originalText = "" } = node.expression;
+  if (!/\$\{\w+(?:[#%/]|:[ \d])|\$\(.*HOSTNAME/.test(originalText)) return node;
+  const value = `LAB_SUM="${originalText}"; echo $((LAB_SUM))`;
+  const statement = createStatement(
+    command("eval", { type: "Word", parts: [{ type: "SingleQuoted", value }] }),
+  );
+  return {
+    type: "CommandSubstitution",
+    body: { type: "Script", statements: [statement] },
+    legacy: false,
+  };
 }
 
 /** Renames `$SECONDS` to the variable that holds virtual time. */

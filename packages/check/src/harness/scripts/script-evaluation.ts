@@ -208,6 +208,7 @@ export class ScriptEvaluation {
     return new Map([
       ...runs.flatMap(({ run }) => [...run.unknown]),
       ...runs.flatMap(({ run }) => [...run.unknownOutputs]),
+      ...runs.flatMap(({ run }) => listUnknownFiles(run).map((path) => [path, undefined] as const)),
     ]);
   }
 
@@ -261,6 +262,13 @@ export class ScriptEvaluation {
         this.#results.set(key, { ...outcome, judgement: "unknown" });
       }
     }
+    // If a script fails even on a serving node after it missed a file, that file may be the cause.
+    const missesFile = (outcome?: RunOutcome) =>
+      outcome?.judgement === "no" && listUnknownFiles(outcome.run).length > 0;
+    if (missesFile(this.#results.get("SERVER_ACTIVE 2"))) {
+      for (const [key, outcome] of this.#results)
+        if (missesFile(outcome)) this.#results.set(key, { ...outcome, judgement: "unknown" });
+    }
     const runs = new Map([...this.#results].map(([key, { run }]) => [key, run]));
     this.#isDaemon = [...runs.values()].every(({ outcome }) => outcome === "waiting");
     if (!this.#isDaemon) return;
@@ -269,6 +277,13 @@ export class ScriptEvaluation {
       this.#results.set(key, { run, judgement: daemonJudgements?.get(key) ?? "unknown" });
     }
   }
+}
+
+/** Lists the files that a run missed, except for lnd's credentials, whose presence is simulated. */
+function listUnknownFiles({ missedFiles }: ScriptRun): readonly string[] {
+  return [...(missedFiles?.keys() ?? [])].filter(
+    (path) => !/\.(?:macaroon|ce?rt)$|\/\.lncli\//.test(path),
+  );
 }
 
 /** Returns the options that a command passes to its shell, as in `sh -ec`. */

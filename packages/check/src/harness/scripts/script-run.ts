@@ -1,6 +1,7 @@
 import type { MissedPort } from "../../model/deployment/listening-ports.ts";
 import type { SimpleCommand } from "../../model/scripts/syntax.ts";
 import type { ProgramResult } from "../lab/simulated-node.ts";
+import type { FileLookups } from "./file-lookups.ts";
 import type { ProgramRun } from "./machine.ts";
 import type { StartupResult } from "./startup-run.ts";
 
@@ -28,6 +29,8 @@ export interface ScriptRun extends ProgramResult {
   readonly usesUnknownOutput: boolean;
   /** Its first connection to a port on which lnd does not listen. */
   readonly missedPort?: MissedPort | undefined;
+  /** The files that it looked for and the virtual machine lacks. The real one may have them. */
+  readonly missedFiles?: FileLookups;
   /** Only present for a run as an entrypoint. */
   readonly startup?: StartupResult;
 }

@@ -1,7 +1,9 @@
+import { findGuardedCommand } from "../../model/deployment/watchdog.ts";
 import { literalText } from "../../model/scripts/syntax.ts";
 import type { ProgramResult } from "../lab/simulated-node.ts";
 import { adaptScript, internalPrograms, secondsVariable, wordText } from "./adapt-script.ts";
 import { visit } from "./external-variables.ts";
+import { recordLookups } from "./file-lookups.ts";
 import {
   type Bash,
   type Command,
@@ -30,7 +32,7 @@ import {
 import { programs } from "./programs/program-table.ts";
 import type { ScriptRun } from "./script-run.ts";
 import type { StartupResult } from "./startup-run.ts";
-import { snapshotFiles, startsDaemon } from "./startup-run.ts";
+import { filterUnknown, snapshotFiles, startsDaemon } from "./startup-run.ts";
 import { ScopeTimeoutError, VirtualTime } from "./virtual-time.ts";
 
 /**
@@ -41,6 +43,7 @@ const scriptPlaceholder = "own-script";
 const implicitPrograms: ReadonlySet<string> = new Set([
   "sh",
   "seq",
+  "echo",
   "jq",
   ...Object.values(internalPrograms),
 ]);
@@ -117,6 +120,8 @@ export class ShellSession {
   }
 
   async run(): Promise<ScriptRun> {
+    const fs = this.#shell?.fs;
+    const lookups = fs && recordLookups(fs);
     const { time } = this.#machine;
     const result = await time.within(Number.POSITIVE_INFINITY, async () =>
       this.#shell?.exec(scriptPlaceholder, { rawScript: true }),
@@ -125,6 +130,8 @@ export class ShellSession {
       result === "timeout" || !result ? programResult(124) : result;
     const isStopped =
       result === "timeout" || (exitCode === limitExitCode && limitReached.test(stderr));
+    const present = new Set(fs?.getAllPaths());
+    const missedFiles = new Map([...(lookups ?? [])].filter(([path]) => !present.has(path)));
     if (this.#isStartup && this.#shell !== undefined)
       this.#startup ??= { files: await snapshotFiles(this.#shell.fs) };
     const { queriedLnd, usedLncliOutput, unknown, unknownOutputs } = this.#machine;
@@ -139,6 +146,7 @@ export class ShellSession {
       queriedLnd,
       usedLncliOutput,
       missedPort: this.#machine.missedPort,
+      missedFiles,
       unknown,
       unknownOutputs,
       usesUnknownOutput: unknownOutputs.size > 0 || this.#script.comparesExternalVariable,
@@ -197,6 +205,8 @@ export class ShellSession {
   /** Runs one of the shell's own tools. A call with an option that it lacks counts as unknown. */
   #guardBuiltIn(name: string, { hasOldJq }: ScriptRunOptions): Command {
     const execute: Command["execute"] = async (args, context) => {
+      const unknown = this.#isStartup && (await filterUnknown(name, args, context));
+      if (unknown) return programResult(0, unknown);
       const result = (await context.origCommand?.(args)) ?? programResult(127);
       if (hasOldJq && name === "jq" && (await hasNoJqInput(args, context))) return programResult(0);
       const option = rejectsOption(result);
@@ -226,10 +236,9 @@ export class ShellSession {
       ...site?.use,
       ...(isNestedScript && { isRead: true }),
     };
-    if (this.#isStartup && name === "lnd" && startsDaemon(args)) {
-      this.#startup ??= { args, files: await snapshotFiles(context.fs) };
-      time.pass(Number.POSITIVE_INFINITY);
-    }
+    if (this.#isStartup) await this.#stopAtLnd(name, args, context);
+    const unknown = this.#isStartup && (await filterUnknown(name, args, context));
+    if (unknown) return programResult(0, unknown);
     if (name !== "date") this.#fastForward(site?.command ?? name, name === "sleep", context);
     const result = time.hasExpired
       ? programResult(1)
@@ -242,6 +251,19 @@ export class ShellSession {
     const run = { name, args, atMs, exitCode, command: site?.command };
     this.#programs.push(error === undefined ? run : { ...run, error });
     return result;
+  }
+
+  /** Ends an entrypoint's run if this call starts lnd or its watchdog. */
+  async #stopAtLnd(name: string, args: readonly string[], context: CommandContext): Promise<void> {
+    const guarded = findGuardedCommand([name, ...args]);
+    if (!guarded && !(name === "lnd" && startsDaemon(args))) return;
+    const env = new Map(Object.entries(context.exportedEnv ?? {}));
+    this.#startup ??= {
+      ...(guarded ? { guarded } : { args }),
+      env,
+      files: await snapshotFiles(context.fs),
+    };
+    this.#machine.time.pass(Number.POSITIVE_INFINITY);
   }
 
   /** Skips loop iterations that would repeat the previous ones. */

@@ -1,3 +1,4 @@
+import { isUnknownText } from "../../model/deployment/launch.ts";
 import type { CommandContext } from "./just-bash.ts";
 
 /** Runs a script as a container's entrypoint instead of as a probe. */
@@ -10,6 +11,10 @@ export interface StartupOptions {
 export interface StartupResult {
   /** lnd's arguments. Undefined if the script did not start lnd. */
   readonly args?: readonly string[];
+  /** The command that the script passed to the watchdog, if it did not start lnd itself. */
+  readonly guarded?: readonly string[];
+  /** The variables that it had exported. */
+  readonly env?: ReadonlyMap<string, string>;
   /** The text files at that moment, by absolute path. */
   readonly files: { readonly [path: string]: string };
 }
@@ -31,4 +36,20 @@ export async function snapshotFiles(fs: CommandContext["fs"]): Promise<StartupRe
 /** Returns whether these arguments make lnd run as a daemon, rather than print something and exit. */
 export function startsDaemon(args: readonly (string | undefined)[]): boolean {
   return !args.some((arg) => /^(?:--version|-V|--help|-h)$/.test(arg ?? ""));
+}
+
+/** Returns the output of a text filter whose whole input is unknown, which is another unknown value. */
+export async function filterUnknown(
+  name: string,
+  args: readonly string[],
+  { fs, cwd, stdin }: CommandContext,
+): Promise<string | undefined> {
+  if (!/^(?:jq|sed|awk|cut|base64|[ef]?grep)$/.test(name)) return undefined;
+  const path = fs.resolvePath(cwd, args.at(-1) ?? "");
+  const input =
+    String(stdin) ||
+    (fs.getAllPaths().includes(path) ? await fs.readFile(path).catch(() => "") : "");
+  if (!isUnknownText(input)) return undefined;
+  // The arguments may select a node's own part of the input, so they are part of the new value's name.
+  return `${input.trim().slice(0, -1)}.${args.join("").replace(/\W/g, "")}}\n`;
 }

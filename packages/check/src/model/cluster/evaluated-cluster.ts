@@ -62,6 +62,8 @@ export interface EvaluatedObjects {
   readonly mounted?: readonly Position[];
   /** For an lnd.conf or a systemd unit: its node, with the options of both. */
   readonly hostNode?: DeclaredNode | undefined;
+  /** For a proxy's configuration: the ports on which a systemd unit runs `leaderlab proxy`. */
+  readonly leaderPorts?: readonly number[];
   /** For an lnd.conf: the ids that repeat among all hosts. */
   readonly repeatedIds?: readonly SharedId[];
 }

@@ -1,4 +1,6 @@
+import type { ProcessSpec } from "./launch.ts";
 import { isOfficialImage, parseImageVersion } from "./lnd-image.ts";
+import { isWatchdogPath } from "./watchdog.ts";
 
 /**
  * The programs in every official lnd image: Alpine's BusyBox and tools, the shell's builtins that run
@@ -53,9 +55,28 @@ export function describeAbsence(image: string, program: string): string | undefi
 }
 
 /**
- * Returns where a container may have programs that its image lacks: in its mounts, or anywhere if one
- * of its commands may install something, as any script file can.
+ * Returns where a container may have programs that its image lacks: in its mounts, where its commands and
+ * their scripts copy files to, or anywhere if one of them installs packages or was not read.
  */
-export function listExtraPaths(mounts: readonly string[], commands: string): readonly string[] {
-  return /\b(?:apk|cp|mv|ln|install|chmod|tar)\s|\.sh\b/.test(commands) ? ["/"] : mounts;
+export function listExtraPaths(
+  mounts: readonly string[],
+  commands: string,
+  readFile: ProcessSpec["readFile"],
+): readonly string[] {
+  const texts = new Set([commands]);
+  for (const text of texts) {
+    for (const word of text.match(/[\w./-]+/g) ?? []) {
+      if (isWatchdogPath(word)) continue;
+      const script = word.startsWith("/") ? readFile(word)?.text.text : undefined;
+      if (script === undefined && word.endsWith(".sh")) return ["/"];
+      if (script !== undefined)
+        texts.add(script.replace(/^[ \t]*#.*/gm, "").replaceAll("\\\n", " "));
+    }
+  }
+  const copies =
+    [...texts].join("\n").match(/\b(?:apk|tar|cp|mv|ln|install|chmod)\s[^\n;&|]*/g) ?? [];
+  return [
+    ...mounts,
+    ...copies.map((copy) => /^(?!apk|tar).* "?(\/[\w./-]+)"?\s*$/.exec(copy)?.[1] ?? "/"),
+  ];
 }

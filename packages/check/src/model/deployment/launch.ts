@@ -16,6 +16,8 @@ export interface Volume {
   readonly path: string;
   /** Identifies the mounted folder among the containers of a pod, as `NAME` or `NAME/SUBPATH`. */
   readonly id?: string;
+  /** The part of the volume that is mounted, if it depends on the pod. */
+  readonly podPath?: string | undefined;
   /** Names the source if its content is not in the checked files, as in `ConfigMap lnd`. */
   readonly missing?: Notice;
   /** Whether it outlives the container, and so may hold files that were put there by hand. */
@@ -29,6 +31,8 @@ export interface ProcessSpec {
   readonly env: ReadonlyMap<string, string>;
   /** Whether it gets further variables from a source that is not in the checked files. */
   readonly hasUnknownEnv?: boolean;
+  /** Whether its image, or the shell that deploys it, may supply variables too. */
+  readonly mayInheritEnv?: boolean;
   readonly volumes: readonly Volume[];
   /** The paths of the mounted files, as far as they can be listed. */
   readonly paths: readonly string[];
@@ -46,6 +50,8 @@ export interface NodeProcesses {
 export interface LndLaunch {
   readonly position: Position;
   readonly image?: string | undefined;
+  /** The instructions that build on that image. */
+  readonly dockerfile?: string | undefined;
   /** Whether something that is not in the files, such as an image's own entrypoint, may add options. */
   readonly isPartial: boolean;
   /** Whether the files suggest a node without an election, in case its options do not tell. */
@@ -72,9 +78,12 @@ export const unknownValue = (name: string) => `\${?${name}}`;
 /** Stands for the output of a program that the virtual shell does not have. */
 export const unknownOutput = (program: string) => `\${!${program}}`;
 
-/** Returns whether a text contains a variable, a template expression or one of the placeholders above. */
+/** Returns whether a text is nothing but one of the placeholders above. */
+export const isUnknownText = (text: string) => /^\$\{[?!][^}]*\}\s*$/.test(text);
+
+/** Returns whether a text contains a variable, a template expression, a systemd specifier or one of the placeholders above. */
 export function hasPlaceholder(text: string): boolean {
-  return /\$[\w{(]|\{[{%\w]|<[\w -]+>|%[\w.]+%|__\w+__/.test(text);
+  return /\$[\w{(]|\{[{%\w]|<[\w -]+>|%[\w.]+%|__\w+__|@[A-Z_]+@|%[Hlim](?![a-zA-Z\d])/.test(text);
 }
 
 /** Returns the innermost volume that contains a path. */

@@ -1,3 +1,5 @@
+import type { Deployment } from "./deployment.ts";
+import { isLoopback } from "./host.ts";
 import { isGrpcPort, isRestPort, type ProxiedPool, peerPort } from "./proxied-pool.ts";
 
 /** Returns whether a name or host refers to `leaderlab proxy`, which finds the leader itself. */
@@ -10,6 +12,19 @@ export function leadsToLeaderProxy(pool: ProxiedPool): boolean {
   const { subject, servers, saysLeaderProxy = false } = pool;
   if (saysLeaderProxy || pool.choosesElsewhere === true || isLeaderProxy(subject)) return true;
   return servers.some(({ name, host }) => isLeaderProxy(`${name} ${host}`));
+}
+
+/** Marks the pools that forward to a `leaderlab proxy` on one of these ports of the same host. */
+export function markLeaderProxies(
+  deployment: Deployment,
+  ports: readonly number[] = [],
+): Deployment {
+  const pools = deployment.pools?.map((pool) =>
+    pool.servers.some(({ host, port = 0 }) => isLoopback(host) && ports.includes(port))
+      ? { ...pool, saysLeaderProxy: true }
+      : pool,
+  );
+  return { ...deployment, ...(pools && { pools }) };
 }
 
 /** Matches `lnd` as a word, or as the prefix of a name such as `lndgrpc`. */

@@ -1,6 +1,7 @@
 import type { LndRelease } from "@leaderlab/lnd-sim";
 import type { Notice, Position } from "../finding.ts";
 import type { ImageVersion } from "./lnd-image.ts";
+import type { WatchdogLaunch } from "./watchdog.ts";
 
 /** One lnd option, from an lnd.conf or a command line. */
 export interface ConfEntry {
@@ -96,6 +97,7 @@ export interface StartedReplica {
   readonly env: ReadonlyMap<string, string>;
   /** The files that its init containers and its entrypoint have read or written, by path. */
   readonly files: { readonly [path: string]: string };
+  readonly watchdog?: WatchdogLaunch | undefined;
 }
 
 /** Returns the last entry with this name, which is the one that takes effect. */

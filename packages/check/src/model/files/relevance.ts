@@ -12,6 +12,9 @@ const queryTrace =
 /** Returns whether a file found in a folder is worth parsing. */
 export function mayConcernLnd({ file, text, renderedFrom }: SourceText): boolean {
   if (renderedFrom !== undefined) return true;
+  if (file.endsWith(".sql")) return false;
+  // The services of a compose file may get everything from another file.
+  if (/^services:/m.test(text) && /\bextends:/.test(text)) return true;
   if (!anyTrace.test(text) && !/lnd[^/]*$/i.test(file)) return false;
   const isScript = /\.(?:ba|da|a)?sh$/.test(file) || text.startsWith("#!");
   if (isScript) return queryTrace.test(text);

@@ -18,7 +18,7 @@ export interface RouteLink {
   readonly advice?: string;
   /**
    * Whether an unknown link passed every static check and only a real run could verify it. Such a
-   * link passes `--strict`.
+   * link passes `--strict`. An entry link is never assumed.
    */
   readonly isAssumed?: boolean;
 }

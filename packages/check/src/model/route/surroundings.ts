@@ -34,6 +34,8 @@ export interface Program {
   readonly env: ReadonlyMap<string, string>;
   /** Where the variables of a Kubernetes container's `env` are set. */
   readonly envPositions?: ReadonlyMap<string, Position>;
+  /** The Secret and key that each of its variables refers to. */
+  readonly envKeys?: ReadonlyMap<string, string>;
   /** The commands of a Kubernetes container, its probes and its hooks. */
   readonly commands?: readonly KubeletCommand[];
   readonly serviceAccount?: string;
@@ -76,6 +78,19 @@ export interface DeclaredSecret {
   readonly dnsNames?: readonly string[];
 }
 
+/** A place at which an object, such as an Ingress, names a Service. */
+export interface ServiceReference {
+  /** The object, such as `TLSRoute api`. */
+  readonly subject: string;
+  readonly name: string;
+  readonly namespace: string | undefined;
+  /** The Service's port, by number or name. */
+  readonly port: string | undefined;
+  /** Whether the object is known to send clients to any of the Service's endpoints. */
+  readonly isRoute: boolean;
+  readonly position: Position;
+}
+
 /** The containers, Services, Secrets and NetworkPolicies of a deployment, which lnd's options may refer to. */
 export interface Surroundings {
   readonly programs: readonly Program[];
@@ -85,6 +100,7 @@ export interface Surroundings {
   readonly usedSecrets: readonly string[];
   /** Undefined outside Kubernetes. */
   readonly network?: NetworkRules;
+  readonly references?: readonly ServiceReference[];
   readonly roles?: readonly RbacRole[];
   readonly bindings?: readonly RbacBinding[];
 }
@@ -97,6 +113,7 @@ export function joinSurroundings(all: readonly Surroundings[]): Surroundings {
     secrets: all.flatMap(({ secrets }) => secrets),
     usedSecrets: all.flatMap(({ usedSecrets }) => usedSecrets),
     network: joinNetworkRules(all.flatMap(({ network }) => network ?? [])),
+    references: all.flatMap(({ references }) => references ?? []),
     roles: all.flatMap(({ roles }) => roles ?? []),
     bindings: all.flatMap(({ bindings }) => bindings ?? []),
   };

@@ -1,15 +1,25 @@
-import { findSharedLogin } from "../../facts/route/database-login.ts";
+import { findDatabase } from "../../facts/route/database-link.ts";
+import { findSharedLogin, identifyLogin } from "../../facts/route/database-login.ts";
+import type { Member } from "../../facts/route/members.ts";
 import { getEntry, listMembers } from "../../facts/route/members.ts";
+import type { Fence } from "../../model/deployment/fence.ts";
+import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import type { Surroundings } from "../../model/route/surroundings.ts";
 import type { CheckRule } from "../rule.ts";
+
+const defeatsFence = {
+  consequence: "split-brain",
+  doubt: { condition: "these nodes rely on the fence in the checked files" },
+} as const;
 
 /** ROUTE007: the fence tells the nodes apart by their logins. */
 export const sharedLogin: CheckRule = {
   id: "ROUTE007",
   family: "route",
   impact: { consequence: "unavoidable" },
-  title: "nodes that share a Postgres login cannot be fenced",
+  title: "a Postgres login that cannot be fenced",
   reason:
-    "lnd does not check that it still leads when it writes, so an old leader can corrupt a channel. Postgres can refuse such a write, but only if each node has a login of its own. The files do not show whether the fence is installed; `leaderlab drill` tests that.",
+    "lnd does not check that it still leads when it writes, so an old leader can corrupt a channel. Postgres can refuse such a write, but only if each node has a login of its own. If the checked files install the fence, a shared login, a superuser and a login that `add_node` never gets are mistakes. Only `leaderlab drill` shows that the fence works.",
   advice:
     "Give each node its own login, and install the fence and the watchdog as docs/guides/one-node-to-cluster.md describes. Until then, kill a frozen or partitioned leader before it can reach Postgres again.",
   example: {
@@ -18,16 +28,50 @@ export const sharedLogin: CheckRule = {
   },
   isUnsimulated: true,
   check: {
-    *deployment({ routes, deployment }) {
+    *deployment({ routes, deployment, settings: { fence } }) {
       for (const { group } of routes) {
-        const [one, other] = findSharedLogin(listMembers(group.nodes, deployment.surroundings));
+        const members = listMembers(group.nodes, deployment.surroundings);
+        for (const member of members) {
+          const match = fence && checkFencedLogin(member, fence, deployment.surroundings);
+          if (match)
+            yield {
+              ...match,
+              about: { name: group.subject },
+              position: getEntry(member, "db.postgres.dsn")?.position,
+            };
+        }
+        const [one, other] = findSharedLogin(members);
         if (one === undefined || other === undefined) continue;
         yield {
           about: { name: group.subject },
           message: `${one.name} and ${other.name} have the same Postgres login, so the database cannot refuse an old leader`,
           position: getEntry(other, "db.postgres.dsn")?.position,
+          ...(fence && { impact: defeatsFence, advice: "Give each node its own login." }),
         };
       }
     },
   },
 };
+
+/** Finds a login that the fence cannot lock out, or does not let in. */
+function checkFencedLogin(member: Member, fence: Fence, surroundings: Surroundings | undefined) {
+  const login = identifyLogin(member);
+  if (login === undefined || hasPlaceholder(login)) return undefined;
+  const admin =
+    findDatabase(member, surroundings)?.dialed?.server?.env.get("POSTGRES_USER") ?? "postgres";
+  if ([admin, ...fence.superusers].includes(login))
+    return {
+      message: `${member.name} logs in to Postgres as a superuser, which the fence cannot lock out`,
+      advice: "Give it an ordinary login of its own.",
+      impact: defeatsFence,
+    };
+  if (fence.logins.length === 0 || fence.logins.includes(login)) return undefined;
+  return {
+    message: `the Postgres login of ${member.name} is not registered with the fence, so that node cannot take over`,
+    advice: "Call lnd_fence.add_node for it.",
+    impact: {
+      consequence: "no-recovery",
+      doubt: { condition: "nothing else registers it" },
+    } as const,
+  };
+}

@@ -1,8 +1,14 @@
 import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
 import { isIpAddress, isLoopback } from "../../../model/deployment/host.ts";
-import { leadsToLeaderProxy, lndPools } from "../../../model/deployment/lnd-pools.ts";
+import {
+  isLeaderProxy,
+  leadsToLeaderProxy,
+  lndPools,
+} from "../../../model/deployment/lnd-pools.ts";
+import { findLastEntry } from "../../../model/deployment/lnd-settings.ts";
 import type { PooledServer, ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
+import { isGrpcPort } from "../../../model/deployment/proxied-pool.ts";
 import type { LinkDefect, ResolvedLink } from "../../../model/route/resolved-route.ts";
 import { breakLink, soundLink, unknownLink } from "../create-link.ts";
 import { apis, isListenerKnown, listPeerAddresses, listSockets } from "./sockets.ts";
@@ -12,40 +18,88 @@ const text = "how clients reach them";
 const isLocal = ({ host }: PooledServer) => isLoopback(host);
 
 /**
- * Compares nodes on plain hosts with the proxies that are checked with them. The files do not say
- * which address is which host, so only ports, interfaces and the number of servers are compared.
+ * Compares nodes on plain hosts with the proxies that are checked with them. The entry link is
+ * sound only if the files show which server of each pool is which node.
  */
 export function resolveHostEntry(
-  nodes: readonly DeclaredNode[],
+  declared: readonly DeclaredNode[],
   proxies: readonly Deployment[],
+  leaderPools: readonly ProxiedPool[],
 ): readonly ResolvedLink[] {
+  const nodes = declared.flatMap((node) =>
+    (node.effective?.replicas ?? [node]).map(({ entries }) => ({ ...node, entries })),
+  );
   const unknown = (advice: string) => [unknownLink("entry", text, advice, undefined)];
-  if (proxies.length === 0)
+  if (proxies.length + leaderPools.length === 0)
     return unknown("Check one cluster at a time, together with the configuration of its proxy.");
-  const assumption = "The files do not say which of the proxy's addresses is which host.";
-  const entry = { ...soundLink("entry", text, undefined), assumption };
+
   const peerPorts = nodes.flatMap(listPeerAddresses).map(({ port }) => port);
   const pools = proxies
     .flatMap(({ pools: all = [] }) => lndPools(all))
     .filter((pool) => !pool.servers.every(({ port }) => peerPorts.includes(port)));
-  const toNodes = pools.filter((pool) => !leadsToLeaderProxy(pool));
+  const toNodes = [...pools.filter((pool) => !leadsToLeaderProxy(pool)), ...leaderPools];
   // With a proxy on each node's host, the other pools may dial that proxy instead of lnd.
-  const hasLocalHop = pools.some(({ servers }) => servers.some(isLocal));
+  const hasLocalHop = toNodes.some(({ servers }) => servers.some(isLocal));
   const direct = hasLocalHop ? [] : toNodes;
-  const servers = direct.flatMap((pool) => pool.servers);
+  const servers = direct.flatMap(({ servers: all, check }) =>
+    all.flatMap((server) => {
+      const checkPort =
+        check.kind === "http" && check.path.startsWith("/v1/")
+          ? (server.checkPort ?? check.port)
+          : undefined;
+      return checkPort === undefined ? [server] : [server, { ...server, port: checkPort }];
+    }),
+  );
   const localServers = toNodes.flatMap((pool) => pool.servers).filter(isLocal);
   const isServed = ({ port }: PooledServer) =>
     nodes.some((node) => listSockets(node).some((socket) => (socket.port ?? port) === port));
   const stray = [...servers, ...localServers].find(
     (server) => server.port !== undefined && !isServed(server),
   );
-  if (stray !== undefined)
+  if (stray !== undefined && (isLocal(stray) || !nodes.some((node) => isNamed(node, stray))))
     return unknown(
       `No node listens on port ${stray.port}, which the proxy dials: correct the port, or vouch for what forwards it.`,
     );
   const missed = findMissedNodes(direct, nodes.length);
-  const closed = nodes.flatMap((node) => findClosedPort(node, servers) ?? []);
-  const listen = soundLink("listen", "a port on localhost only", undefined);
+  const findOwn = (node: DeclaredNode) =>
+    servers.filter(
+      (server) =>
+        isNamed(node, server) && nodes.every((other) => other === node || !isNamed(other, server)),
+    );
+  const closed = nodes.flatMap(
+    (node) => findClosedPort(node, servers) ?? findMissedSocket(node, findOwn(node), servers) ?? [],
+  );
+  const isTraced =
+    nodes.length > 1 &&
+    direct.length > 0 &&
+    nodes.every((node) => {
+      const own = findOwn(node);
+      // An address that only this node's certificate has is probably the one to dial.
+      const addresses = node.entries.filter(
+        ({ name, value }) =>
+          name === "tlsextraip" &&
+          nodes.every(
+            (other) => other === node || other.entries.every((item) => item.value !== value),
+          ),
+      );
+      const isElsewhere = ({ host }: PooledServer) =>
+        isIpAddress(host) && addresses.length > 0 && addresses.every(({ value }) => value !== host);
+      return (
+        !own.some(isElsewhere) &&
+        new Set(own.map(({ host }) => host)).size === 1 &&
+        direct.every((pool) => pool.servers.some((server) => own.includes(server)))
+      );
+    });
+  const advice =
+    direct.length === 0
+      ? "What moves clients to the leader's host was not followed."
+      : "The files do not say which of the proxy's servers is which node: name each after its cluster.id.";
+  const assumption = isTraced ? undefined : advice;
+  const entry = {
+    ...soundLink("entry", isTraced ? "behind a proxy" : text, undefined),
+    assumption,
+  };
+  const listen = soundLink("listen", "a port that the proxy cannot reach", undefined);
   return [
     missed === undefined ? entry : breakLink({ ...entry, defects: [missed] }, missed.position),
     ...(closed[0] ? [breakLink({ ...listen, defects: closed }, closed[0].position)] : []),
@@ -59,11 +113,15 @@ export function resolveHostEntry(
 function findMissedNodes(pools: readonly ProxiedPool[], count: number): LinkDefect | undefined {
   const isOneHost = ({ host, takes = "first" }: PooledServer) =>
     takes === "first" || isIpAddress(host);
-  const pool = pools.find(({ servers }) => {
+  const pool = pools.find(({ servers, subject }) => {
     const isAlike = ({ port }: PooledServer) => servers.some((server) => server.port === port);
     const alike = pools.flatMap((other) => other.servers).filter(isAlike);
     const addresses = new Set(alike.map(({ host, port }) => `${host}:${port}`));
-    return servers.length > 1 && alike.every(isOneHost) && addresses.size < count;
+    return (
+      (servers.length > 1 || isLeaderProxy(subject)) &&
+      alike.every(isOneHost) &&
+      addresses.size < count
+    );
   });
   return (
     pool && {
@@ -94,5 +152,47 @@ function findClosedPort(
     message: `the proxy dials port ${closed.port} of the host's address, but lnd serves ${closed.api} on localhost only`,
     advice: `Set ${option}=0.0.0.0:${closed.port}.`,
     position: (closed.entry ?? node.launch)?.position,
+  };
+}
+
+/** Returns whether a server has a node's id or folder as its name, or one of the addresses in its options. */
+function isNamed({ entries, subject }: DeclaredNode, { name, host }: PooledServer): boolean {
+  const simplify = (item: string) => item.toLowerCase().replace(/:\d+$|[-_]/g, "");
+  const own = entries
+    .filter((entry) => /^(?:cluster\.id|tlsextra\w+|(?:rpc|rest|)listen)$/.test(entry.name))
+    .map(({ value }) => value);
+  const names = [...own, ...subject.split(/[ /]|\.conf$/)].filter(Boolean).map(simplify);
+  return [name, host, host.replace(/\..*/, "")].some((item) => names.includes(simplify(item)));
+}
+
+/** Reports a node that does not listen where its `own` servers point. If none is known to be its own, one of `all` must reach each API. */
+function findMissedSocket(
+  node: DeclaredNode,
+  own: readonly PooledServer[],
+  all: readonly PooledServer[],
+): LinkDefect | undefined {
+  const sockets = listSockets(node);
+  const isOpen = ({ host, port }: PooledServer) =>
+    port === undefined ||
+    sockets.some(
+      (socket) =>
+        (socket.port ?? port) === port &&
+        (socket.scope !== "address" ||
+          socket.host === host ||
+          ![host, socket.host ?? ""].every(isIpAddress)),
+    );
+  const hosts =
+    own.length > 0 ? [own] : all.map(({ host }) => all.filter((item) => item.host === host));
+  const missed = hosts.map((servers) => servers.find((server) => !isOpen(server)));
+  const [server] = missed.every(Boolean) ? missed : [];
+  if (server === undefined || node.effective?.replicas[0]?.otherOptions === "possible")
+    return undefined;
+  const { option } = apis[isGrpcPort(server.port) ? "gRPC" : "REST"];
+  return {
+    subject: node.subject,
+    message: `the proxy dials ${server.host}:${server.port}, where the node of ${node.subject} does not listen`,
+    advice: `Correct the proxy's address, or set ${option}=0.0.0.0:${server.port}.`,
+    position: (findLastEntry(node.entries, option) ?? node.launch)?.position,
+    doubt: { condition: "nothing forwards that address to lnd" },
   };
 }

@@ -1,6 +1,7 @@
 import type { YamlEntry, YamlNode } from "../../../model/files/yaml-node.ts";
 import { itemsAt, nodeAt, textAt, toPlainValue } from "../../../model/files/yaml-node.ts";
 import type { Notice, Position } from "../../../model/finding.ts";
+import { readEnvFiles } from "./service-facts.ts";
 
 const toSet = (names: string) => new Set(names.split(/\s+/));
 
@@ -56,14 +57,17 @@ export function findComposeFeatures(
   const hasAlternatives =
     new Set(services.filter(({ isLnd }) => isLnd).map(({ node }) => profilesOf(node))).size > 1;
   const nested = [...dotEnv].filter(([, value]) => /\$[\w{]/.test(value)).map(([name]) => name);
-  return services.flatMap(({ node }) => {
+  return services.flatMap(({ node, isLnd }) => {
+    const test = nodeAt(node, "healthcheck");
+    const healthcheck = JSON.stringify(test ? toPlainValue(test) : "");
     const text = JSON.stringify(toPlainValue(node));
     const envFile = nodeAt(node, "env_file");
-    const envFiles = (envFile?.kind === "list" ? envFile.items : [envFile]).flatMap(
-      (item) => readFile(textAt(item, "path") ?? textAt(item) ?? "") ?? [],
-    );
-    const usesEnvFile = envFiles.some(
-      (content) => /\$\$|\.sh\b/.test(text) || /cluster/i.test(content),
+    const envFiles = readEnvFiles(node, readFile).filter((content) => content !== undefined);
+    const usesEnvFile = envFiles.some((content) =>
+      // lnd's own command gets the plain values of an env_file from the built-in loader.
+      isLnd && !content.includes("$")
+        ? /\$\$|\.sh\b/.test(healthcheck)
+        : /\$\$|\.sh\b/.test(text) || /cluster/i.test(content),
     );
     const variable = nested.find((name) => new RegExp(`\\$\\{?${name}\\b`).test(text));
     return [

@@ -1,6 +1,7 @@
 import { readSiblingScript } from "../../../harness/scripts/script-file.ts";
 import { findVolume, type ProcessSpec } from "../../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../../model/deployment/lnd-image.ts";
+import { isWatchdogPath } from "../../../model/deployment/watchdog.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
 import { nodeAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import { baseName, cleanPath, resolvePath } from "../../../model/route/file-mount.ts";
@@ -12,6 +13,7 @@ import type { MountContext } from "./service-facts.ts";
 export interface BuiltProcess extends Pick<ProcessSpec, "argv" | "env"> {
   /** The base image, if it is lnd's own and the Dockerfile keeps its binary. */
   readonly image: string | undefined;
+  readonly dockerfile: string;
   /** The mounted files, and those that are copied into the image. */
   readonly files: Pick<ProcessSpec, "paths" | "readFile">;
 }
@@ -55,7 +57,7 @@ export function readBuiltProcess(
     return folders.map((folder) => resolvePath(`/${folder}`, word)).find(readFile) ?? word;
   });
   const texts = [argv.join(" "), ...argv.map((word) => readFile(word)?.text.text ?? "")];
-  if (!texts.some((text) => startsLnd.test(text))) return undefined;
+  if (!texts.some((text) => startsLnd.test(text)) && !argv.some(isWatchdogPath)) return undefined;
   const destinations = copies.map(({ destination }) => destination);
   const confs = destinations.filter(isLndConf);
   const hasUnreadConf =
@@ -74,6 +76,7 @@ export function readBuiltProcess(
   return {
     argv,
     env: home === undefined ? env : new Map([["HOME", home], ...env]),
+    dockerfile: build.text.replace(/^\s*#.*/gm, ""),
     image: isOfficialImage(image) && !replacesLnd ? image : undefined,
     files: { paths: [...mounts.paths, ...confs.filter(readFile)], readFile },
   };
@@ -87,18 +90,17 @@ const isLndConf = (path: string) => /lnd[\w.-]*\.conf$/.test(path) && !path.incl
  */
 function readBuild(service: YamlNode, { interpolator, readFile }: MountContext) {
   const build = nodeAt(service, "build");
-  if (build === undefined || nodeAt(build, "target") || nodeAt(build, "dockerfile_inline"))
-    return undefined;
+  if (build === undefined || nodeAt(build, "target")) return undefined;
   const folder = interpolator.at(build) ?? interpolator.at(build, "context") ?? ".";
   if (/^[/~]|[:$]/.test(folder)) return undefined;
   const read = (path: string) =>
     readSiblingScript(build.position, cleanPath(`./${folder}/${path}`), readFile);
   const file = interpolator.at(build, "dockerfile") ?? "Dockerfile";
-  const text = read(file)?.text;
+  const text = interpolator.at(build, "dockerfile_inline") ?? read(file)?.text;
   // A build argument may select a different base image.
   if (text === undefined || (nodeAt(build, "args") && /^FROM +\$/im.test(text))) return undefined;
   try {
-    return { stage: readFinalStage({ file, text }), read };
+    return { stage: readFinalStage({ file, text }), read, text };
   } catch (error) {
     if (error instanceof SourceError) return undefined;
     throw error;

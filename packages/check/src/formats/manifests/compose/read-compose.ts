@@ -30,10 +30,7 @@ export const composeKind: FileKind = {
     if (roots.length === 0) return /compose[^/]*\.ya?ml$/.test(source.file);
     return roots.some((root) => nodeAt(root, "services")?.kind === "map");
   },
-  read: (source, settings) => ({
-    ...readCompose(source, settings),
-    pools: yamlRoots(source).flatMap(readLabelPools),
-  }),
+  read: readCompose,
 };
 
 /**
@@ -70,6 +67,11 @@ export function readCompose(
     return { ...item, node: serviceNode, isLnd: item.settings !== undefined, service };
   });
   const services = parsedServices.map(({ service }) => service);
+  const extended = parsedServices.map(({ service, node }) => ({
+    key: service.name,
+    keyPosition: service.position,
+    value: node,
+  }));
   const relevant = parsedServices.filter(({ isLnd, containers }) => isLnd || containers.length > 0);
   return {
     containers: parsedServices.flatMap(({ containers }) => containers),
@@ -88,6 +90,7 @@ export function readCompose(
       readHost(service.name, node, isLnd, { interpolator, root, readFile, listFiles }),
     ),
     project: { services },
+    pools: root ? readLabelPools(root, { ...root, kind: "map", entries: extended }) : [],
     surroundings: readSurroundings(
       parsedServices.map(({ service, node }) => ({ name: service.name, node })),
       { interpolator, root, readFile, listFiles },

@@ -6,8 +6,9 @@ import { createEntry } from "../../../model/deployment/lnd-settings.ts";
 import { nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import { findUnmodelledKeys } from "./compose-keys.ts";
 import type { ComposeInterpolator } from "./compose-texts.ts";
+import { readEnvFile } from "./compose-variables.ts";
 import type { BuiltProcess } from "./read-build.ts";
-import { readVariables } from "./service-facts.ts";
+import { readEnvFiles, readVariables } from "./service-facts.ts";
 
 /** The parts of a service that `readService` has already read. */
 interface ServiceParts {
@@ -17,13 +18,15 @@ interface ServiceParts {
   readonly argv: readonly string[];
   /** How its image starts lnd, if its Dockerfile shows that. */
   readonly built: BuiltProcess | undefined;
+  /** Reads a file of the project. */
+  readFile(path: string): string | undefined;
 }
 
 /** Reads the flags that an lnd service spells out, and how Docker starts it. */
 export function readServiceNode(
   service: string,
   node: YamlNode,
-  { interpolator, mounts, argv: words, built }: ServiceParts,
+  { interpolator, mounts, argv: words, built, readFile }: ServiceParts,
 ): DeclaredNode {
   const scalars = ["entrypoint", "command"].flatMap((field) => {
     const value = nodeAt(node, field);
@@ -39,8 +42,9 @@ export function readServiceNode(
   const position = nodeAt(node, "hostname")?.position ?? node.position;
   const variables = [...readVariables(node, interpolator)];
   const hasUnresolved = scalars.some(({ text }) => /\$[\w{]/.test(text.replaceAll("$$", "")));
-  const hasUnknownEnv =
-    hasUnresolved || !isOfficialImage(image) || nodeAt(node, "env_file") !== undefined;
+  const envFiles = readEnvFiles(node, readFile);
+  const hasUnknownEnv = envFiles.includes(undefined);
+  const mayInheritEnv = hasUnresolved || !isOfficialImage(image);
   const processes = (ordinal: number): NodeProcesses => {
     // Swarm fills in templates such as {{.Task.Slot}} for each replica.
     const fill = (text: string) =>
@@ -49,9 +53,12 @@ export function readServiceNode(
     const env = new Map([
       ...(built?.env ?? []),
       ["HOSTNAME", fill(hostname ?? ownName)],
+      ...readEnvFile(envFiles.join("\n")),
       ...variables.map(([name, { value }]) => [name, fill(value)] as const),
     ]);
-    return { main: { argv: argv.map(fill), env, hasUnknownEnv, ...mounts, ...built?.files } };
+    return {
+      main: { argv: argv.map(fill), env, hasUnknownEnv, mayInheritEnv, ...mounts, ...built?.files },
+    };
   };
   const isConfigured = ["command", "entrypoint", "environment", "env_file", "volumes"].some(
     (field) => nodeAt(node, field) !== undefined,
@@ -67,6 +74,7 @@ export function readServiceNode(
       position: scalars[0]?.position ?? node.position,
       image,
       isPartial,
+      dockerfile: built?.dockerfile,
       looksStandalone: isConfigured,
       hostname:
         hostname === undefined || hostname.includes("{{")

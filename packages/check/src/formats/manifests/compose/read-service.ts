@@ -6,6 +6,7 @@ import type {
 } from "../../../model/deployment/compose-project.ts";
 import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
 import { listExtraPaths } from "../../../model/deployment/image-programs.ts";
+import type { ProcessSpec } from "../../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../../model/deployment/lnd-image.ts";
 import {
   createWaiter,
@@ -21,6 +22,7 @@ import {
   type YamlNode,
 } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
+import { readEnvFile } from "./compose-variables.ts";
 import { readBuiltProcess } from "./read-build.ts";
 import { type ContainerCommand, readContainerCommand } from "./read-command-field.ts";
 import { isDisabled, readHealthcheck, unknownFields } from "./read-healthcheck.ts";
@@ -28,6 +30,7 @@ import { readServiceNode } from "./read-service-node.ts";
 import {
   type MountContext,
   mountsUnreadSettings,
+  readEnvFiles,
   readServiceMounts,
   readVariables,
   runsLnd,
@@ -61,7 +64,8 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
   const env = readVariables(node, interpolator);
   const containerVariables = [...env]
     .filter(([, { isLiteral }]) => isLiteral)
-    .map(([variable]) => variable);
+    .map(([variable]) => variable)
+    .concat([...readEnvFile(readEnvFiles(node, context.readFile).join("\n")).keys()]);
   const mounts = readServiceMounts(node, context);
   const find = (path: string) => mounts.readFile(path)?.text;
   const containerCommand = readContainerCommand(
@@ -78,7 +82,7 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
   const notices = healthcheck?.kind === "map" ? [...unknownFields(healthcheck, subject)] : [];
   const values = new Map([...env].map(([variable, { value }]) => [variable, value]));
   const containerFields = { ...(image !== undefined && { image }), env: values };
-  const extraPaths = findExtraPaths(node, mounts.volumes, command);
+  const extraPaths = findExtraPaths(node, mounts, command);
   const parsedProbe =
     healthcheck?.kind === "map"
       ? readHealthcheck(healthcheck, subject, { interpolator, containerVariables, find })
@@ -107,7 +111,13 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
   return {
     containers: probes.length === 0 ? [] : [{ name: subject, ...containerFields, probes }],
     settings: isLnd
-      ? readServiceNode(name, node, { interpolator, mounts, argv, built })
+      ? readServiceNode(name, node, {
+          interpolator,
+          mounts,
+          argv,
+          built,
+          readFile: context.readFile,
+        })
       : undefined,
     notices,
     service: {
@@ -128,14 +138,14 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
 /** Returns the paths at which a service may have programs that its image lacks. */
 function findExtraPaths(
   node: YamlNode,
-  volumes: readonly { readonly path: string }[],
+  { volumes, readFile }: Pick<ProcessSpec, "volumes" | "readFile">,
   command: ContainerCommand | undefined,
 ): readonly string[] {
   // A service that is built or extended may have any program, whatever its image is called.
   if (["build", "extends", "volumes_from", "post_start"].some((key) => nodeAt(node, key)))
     return ["/"];
   const paths = volumes.map(({ path }) => path);
-  return listExtraPaths(paths, command?.argv.join(" ") ?? "");
+  return listExtraPaths(paths, command?.argv.join(" ") ?? "", readFile);
 }
 
 function readRestartPolicy(node: YamlNode, { interpolator }: ServiceContext): string {

@@ -1,7 +1,9 @@
 import { readSiblingScript } from "../../../harness/scripts/script-file.ts";
 import type { MountedFile, ProcessSpec, Volume } from "../../../model/deployment/launch.ts";
 import { findVolume } from "../../../model/deployment/launch.ts";
+import { findGuardedCommand } from "../../../model/deployment/watchdog.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { baseName } from "../../../model/route/file-mount.ts";
 import type { ComposeInterpolator } from "./compose-texts.ts";
 
 /** Suffixes of images that are named after lnd but are only companion tools. */
@@ -19,7 +21,8 @@ export function runsLnd(
   interpolator: ComposeInterpolator,
 ): boolean {
   const [program = ""] = argv;
-  if (/(?:^|\/)lnd$/.test(program)) return true;
+  if (/(?:^|\/)lnd$/.test(program) || argv.some((_, at) => findGuardedCommand(argv.slice(at))))
+    return true;
   if (argv.some((word) => /(?:^|\s)(?:exec\s+)?(?:\S*\/)?lnd\s+(?:\\\s+)?"?(?:--|\$)/.test(word)))
     return true;
   const startsScript =
@@ -79,6 +82,16 @@ export function readVariables(
   );
 }
 
+/** Returns the content of each of a service's `env_file`s, or undefined for one that is not in the project. */
+export function readEnvFiles(
+  service: YamlNode,
+  readFile: MountContext["readFile"],
+): readonly (string | undefined)[] {
+  const field = nodeAt(service, "env_file");
+  const items = field?.kind === "list" ? field.items : field ? [field] : [];
+  return items.map((item) => readFile(textAt(item, "path") ?? textAt(item) ?? ""));
+}
+
 /** A volume or config of a service, with the way to read its files. */
 interface ServiceMount extends Volume {
   read?(relativePath: string): MountedFile | undefined;
@@ -101,9 +114,14 @@ export function readServiceMounts(
   const { interpolator, root, readFile } = context;
   const bind = (from: string, path: string, { position }: YamlNode): ServiceMount => {
     const read = (relativePath: string) => {
-      const text = from.startsWith(".")
-        ? readSiblingScript(service.position, from + relativePath, readFile)
-        : undefined;
+      // A service on the host's network stands for one host, whose lnd.conf is kept beside it, as for a systemd unit.
+      const file = from + relativePath;
+      const isHostConf =
+        textAt(service, "network_mode") === "host" && /^\/etc\/.*lnd\.conf$/.test(file);
+      const text =
+        from.startsWith(".") || isHostConf
+          ? readSiblingScript(service.position, isHostConf ? baseName(file) : file, readFile)
+          : undefined;
       return text && { text };
     };
     const message = `${from} is mounted as lnd's configuration, and is not among the checked files: create it there`;

@@ -79,7 +79,9 @@ export function resolveMounts(
   const volumes = itemsAt(container, "volumeMounts").map((mount): Volume => {
     const name = textAt(mount, "name") ?? "";
     const path = (textAt(mount, "mountPath") ?? "").replace(/\/+$/, "");
-    const subPath = textAt(mount, "subPath");
+    const expression = textAt(mount, "subPathExpr");
+    const podPath = expression && expandReferences(expression, resolveEnv(container, context).env);
+    const subPath = textAt(mount, "subPath") ?? podPath;
     const volume = itemsAt(context.podSpec, "volumes").find(
       (item) => textAt(item, "name") === name,
     );
@@ -93,11 +95,11 @@ export function resolveMounts(
     }
     if (sources.length === 0) {
       const id = subPath === undefined ? name : `${name}/${subPath}`;
-      return { path, id, isPersistent: nodeAt(volume, "emptyDir") === undefined };
+      return { path, id, podPath, isPersistent: nodeAt(volume, "emptyDir") === undefined };
     }
-    const missing = sources.find(({ data }) => data === undefined);
+    const missing = sources.find(({ data, isBlank }) => data === undefined || isBlank);
     const message = `${missing?.name} may hold lnd.conf, and is not among the checked files: pass its manifest too`;
-    return { path, ...(missing && { missing: { message, position: missing.position } }) };
+    return { path, podPath, ...(missing && { missing: { message, position: missing.position } }) };
   });
   return { volumes, paths: [...files.keys()], readFile: (path) => files.get(path) };
 }
@@ -115,11 +117,12 @@ function readVolumeSource(volume: YamlNode | undefined, findConfig: FindConfig) 
     return file === undefined ? [] : [[textAt(item, "path") ?? "", file] as const];
   });
   const data = all && (nodeAt(node, "items") === undefined ? all : new Map(items));
-  return [{ name: `${kind} ${name}`, position: node.position, data }];
+  // A Secret without data is filled in by something else.
+  return [{ name: `${kind} ${name}`, position: node.position, data, isBlank: all?.size === 0 }];
 }
 
 /** Returns where a container may have programs that its image lacks. */
-export function readExtraPaths(container: YamlNode): readonly string[] {
+export function readExtraPaths(container: YamlNode, context: PodEnvironment): readonly string[] {
   const words = [["command"], ["args"], ["lifecycle", "postStart", "exec", "command"]].flatMap(
     (path) => itemsAt(container, ...path),
   );
@@ -127,5 +130,5 @@ export function readExtraPaths(container: YamlNode): readonly string[] {
   const mounts = itemsAt(container, "volumeMounts").map(
     (mount) => textAt(mount, "mountPath") ?? "/",
   );
-  return listExtraPaths(mounts, commands);
+  return listExtraPaths(mounts, commands, resolveMounts(container, context).readFile);
 }

@@ -1,5 +1,6 @@
 import type { ProcessSpec } from "../../../model/deployment/launch.ts";
 import { shellOf } from "../../../model/deployment/read-probe.ts";
+import { isWatchdogPath } from "../../../model/deployment/watchdog.ts";
 import {
   itemsAt,
   textAt,
@@ -53,6 +54,7 @@ export function onlyRunsScript(
   const scripts = (text.match(/(?:\/[\w.-]+)+/g) ?? [])
     .flatMap((path) => readFile(path)?.text.text ?? [])
     .filter((file) => file.startsWith("#!"));
+  if (words.some(isWatchdogPath)) return false;
   const isKnown =
     scripts.length > 0 ||
     (shellOf(words) !== undefined && !/(?:entrypoint|start|run)[\w-]*\.sh\b/.test(text));

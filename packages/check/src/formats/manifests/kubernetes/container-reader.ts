@@ -233,7 +233,7 @@ export class ContainerReader {
         ...readImage(container),
         ...(run?.script !== undefined && { script: run.script }),
         isContainer: true,
-        extraPaths: readExtraPaths(container),
+        extraPaths: readExtraPaths(container, pod),
         ...readClientSettings(container, pod),
         ...(!(targetsHost(fieldNode) && pod.usesHostNetwork) && {
           localPorts: findLocalPorts(container),

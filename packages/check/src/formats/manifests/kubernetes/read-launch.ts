@@ -37,7 +37,8 @@ export function readLaunch(
     return {
       argv: node === container ? withImageEntrypoint(image, words, hasEntrypoint).argv : words,
       env: new Map([["HOSTNAME", hostname?.value ?? name], ...env]),
-      hasUnknownEnv: hasUnknownEnv === true || !isOfficialImage(readImage(node).image),
+      hasUnknownEnv: hasUnknownEnv === true,
+      mayInheritEnv: !isOfficialImage(readImage(node).image),
       ...resolveMounts(node, context),
     };
   };

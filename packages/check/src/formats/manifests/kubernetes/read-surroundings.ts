@@ -21,6 +21,7 @@ import { readNetworkRules } from "./read-network-rules.ts";
 import { type PodSource, textsAt } from "./read-pods.ts";
 import { namedPorts } from "./read-probe-field.ts";
 import { readRbac } from "./read-rbac.ts";
+import { readReferences } from "./read-references.ts";
 
 /** Reads the containers, Services, Secrets, NetworkPolicies and RBAC rules of a manifest. */
 export function readSurroundings(
@@ -37,6 +38,7 @@ export function readSurroundings(
     usedSecrets: pods.flatMap(({ pod }) => listSecretNames(pod.podSpec)),
     network: readNetworkRules(objects),
     ...readRbac(objects),
+    references: objects.flatMap(readReferences),
   };
 }
 
@@ -65,6 +67,19 @@ function readPrograms(pod: PodSource, findConfig: FindConfig): readonly Program[
           textAt(item, "name") ?? "",
           (nodeAt(item, "value") ?? item).position,
         ]),
+      ),
+      envKeys: new Map(
+        itemsAt(node, "env").flatMap((item) => {
+          const key = nodeAt(item, "valueFrom", "secretKeyRef");
+          return key
+            ? [
+                [
+                  textAt(item, "name") ?? "",
+                  `Secret ${textAt(key, "name")}/${textAt(key, "key")}`,
+                ] as const,
+              ]
+            : [];
+        }),
       ),
       commands: listCommands(node, argv),
       serviceAccount:

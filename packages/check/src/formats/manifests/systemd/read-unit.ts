@@ -1,6 +1,7 @@
 import {
   createSiblingLookup,
   type FindScript,
+  readSiblingScript,
   withScriptFile,
 } from "../../../harness/scripts/script-file.ts";
 import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
@@ -18,6 +19,7 @@ import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
 import { hasLine } from "../../../model/files/has-line.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import type { Notice } from "../../../model/finding.ts";
+import { baseName } from "../../../model/route/file-mount.ts";
 import { readUnitCommand, readUnitEnvironment, type UnitEnvironment } from "./unit-commands.ts";
 import {
   findUnmodelledSettings,
@@ -36,10 +38,15 @@ export const systemdKind: FileKind = {
 /** Matches a command that runs lnd, as a program or as a container image. */
 const lndCommand = /^[-@:+!]*(?:.*[\s/'"])?lnd(?::\S+)?(?:\s|$|['"])/s;
 
+/** Matches the line of a start script that runs lnd. */
+const lndExec = /^[ \t]*(?:exec +)?(?:(?:\S*bash )?\S*watchdog\S*[\s\\]+)?(?:\S*\/)?lnd +["$\\-]/m;
+
 /** Reads a service unit: the lnd that it starts, its flags, and any commands that wait for lnd. */
 export function readUnit(
   source: SourceText,
   { readFile = () => undefined, listFiles }: Pick<LintSettings, "readFile" | "listFiles"> = {},
+  /** Reads an `EnvironmentFile` of one of the hosts that share this unit. */
+  readHostFile = (_path: string, shared: string | undefined) => shared,
 ): Deployment {
   const unitFiles = withDropIns(source, readFile, listFiles);
   const settings = readUnitSettings(unitFiles);
@@ -47,16 +54,28 @@ export function readUnit(
   const isCompleteUnit = unitFiles.length > 1 || !source.file.endsWith(".conf");
   const unjudged: Notice[] = [];
   const execStart = settings.findLast(({ name }) => name === "ExecStart");
-  const isLnd = execStart !== undefined && lndCommand.test(execStart.value);
+  const findSibling = createSiblingLookup(source, readFile);
+  const find: FindScript = (path) => {
+    const installed = locateInstalledFile(source, path, (item) => readFile(item)?.startsWith("#!"));
+    return findSibling(path) ?? readSiblingScript(source, installed ?? "", readFile);
+  };
+  const startsLnd = (word: string) => word.startsWith("/") && lndExec.test(find(word)?.text ?? "");
+  const words = execStart?.value.split(/\s+/) ?? [];
+  const isLnd = lndCommand.test(execStart?.value ?? "") || words.some(startsLnd);
   const waitCommands = settings.filter(({ name, value }) => {
     const concernsLnd = isAboutLnd(value) || /wait\S*lnd|lnd\S*wait/.test(value);
     const isStartHook = /^Exec(Start(Pre|Post)|Condition)$/.test(name);
     const isWaitLoop = name === "ExecStart" && !isLnd && /\b(?:while|until)\b/.test(value);
     return concernsLnd && (isStartHook || isWaitLoop);
   });
-  const find = createSiblingLookup(source, readFile);
+
   const environment = readUnitEnvironment(settings, (path) =>
-    readInstalledFile(source, path, readFile),
+    readHostFile(
+      path,
+      readFile(
+        locateInstalledFile(source, path, (item) => readFile(item) !== undefined) ?? baseName(path),
+      ),
+    ),
   );
   const containers = waitCommands.flatMap((item) =>
     readWaitCommand(item, describeSetting(settings, item), { environment, unjudged, find }),
@@ -72,13 +91,13 @@ export function readUnit(
 }
 
 /**
- * Reads a file that a unit refers to by its installed path. Looks next to the unit first, then
+ * Finds a file that a unit refers to by its installed path. Looks next to the unit first, then
  * tries each suffix of the path, longest first, in every checked folder above the unit.
  */
-function readInstalledFile(
+function locateInstalledFile(
   { file, depth = 0 }: SourceText,
   path: string,
-  readFile: (path: string) => string | undefined,
+  exists: (path: string) => boolean | undefined,
 ): string | undefined {
   const names = path.split("/").filter((name) => name !== "" && name !== "..");
   const endings = names.map((_, index) => names.slice(index).join("/"));
@@ -89,11 +108,7 @@ function readInstalledFile(
       Array.from({ length: depth + 1 }, (_, up) => "../".repeat(up) + ending),
     ),
   ];
-  for (const candidate of new Set(candidates)) {
-    const text = readFile(candidate);
-    if (text !== undefined) return text;
-  }
-  return undefined;
+  return [...new Set(candidates)].find(exists);
 }
 
 function buildUnit(settings: readonly UnitSetting[], entries: readonly ConfEntry[]): ServiceUnit {
@@ -184,11 +199,18 @@ function readNode(
     : -1;
   const argv = imageIndex < 0 ? words : ["lnd", ...words.slice(imageIndex + 1)];
   const readFile = (path: string) => {
-    const text = /\.(?:conf|sh)$/.test(path) ? find(path) : undefined;
-    return text && { text };
+    const text = find(path);
+    return text && (/\.(?:conf|sh|env)$/.test(path) || text.text.startsWith("#!"))
+      ? { text }
+      : undefined;
   };
   const main = {
     ...environment,
+    env: new Map([
+      ["CREDENTIALS_DIRECTORY", "/run/credentials"],
+      ["RUNTIME_DIRECTORY", "/run/lnd"],
+      ...environment.env,
+    ]),
     argv,
     volumes: [{ path: "", isPersistent: true }],
     paths: [],

@@ -26,8 +26,10 @@ const serviceLabelPattern = /^traefik\.(http|tcp)\.services\.([^.]+)\.loadbalanc
  * service are its servers. Traefik skips a container whose healthcheck fails, but keeps existing
  * connections to it open.
  */
-export function readLabelPools(root: YamlNode): readonly ProxiedPool[] {
-  const services = nodeAt(root, "services");
+export function readLabelPools(
+  root: YamlNode,
+  services = nodeAt(root, "services"),
+): readonly ProxiedPool[] {
   const containers = services?.kind === "map" ? services.entries : [];
   const labels = containers.flatMap(({ key, value }) => readLabels(key, value));
   const subjects = new Set(labels.map(({ subject }) => subject));

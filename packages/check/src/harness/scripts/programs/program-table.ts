@@ -13,6 +13,7 @@ import { shell } from "./shells.ts";
 import {
   envsubst,
   hostname,
+  install,
   opaque,
   opaquePrograms,
   printAbridged,
@@ -51,6 +52,7 @@ export const programs: ReadonlyMap<string, ShellProgram> = new Map([
   ...entriesFor("date", date),
   ...entriesFor("grep egrep fgrep", grep),
   ...entriesFor("tail", tail),
+  ...entriesFor("install", install),
   ...entriesFor("xxd", xxd),
   ...entriesFor("hexdump", hexdump),
   ...entriesFor("od", od),

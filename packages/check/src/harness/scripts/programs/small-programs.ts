@@ -1,3 +1,4 @@
+import { programName } from "../adapt-script.ts";
 import {
   markPartialOutput,
   notModelled,
@@ -8,7 +9,7 @@ import {
 
 /** System programs that are irrelevant to a probe's result. They succeed without output. */
 export const quietPrograms =
-  "trap disown bg fg chown chgrp useradd groupadd usermod adduser addgroup logger sync tput install umount modprobe renice".split(
+  "trap disown bg fg chown chgrp useradd groupadd usermod adduser addgroup logger sync tput umount modprobe renice".split(
     " ",
   );
 
@@ -30,6 +31,17 @@ export const prints =
     if (!Object.hasOwn(outputs, args)) return notModelled(call, call.args[0] ?? "");
     return programResult(0, `${outputs[args]}\n`);
   };
+
+/** Simulates install as a copy of its last two arguments. It succeeds even if the file is not known. */
+export const install: ShellProgram = async ({ args, readFile, writeFile }) => {
+  const [source = "", target = ""] = args.slice(-2);
+  const text = args.includes("-d") ? undefined : await readFile(source).catch(() => undefined);
+  if (text !== undefined)
+    await writeFile(target.endsWith("/") ? target + programName(source) : target, text).catch(
+      () => {},
+    );
+  return programResult(0);
+};
 
 /** Simulates tail. The content of a log file is unknown. */
 export const tail: ShellProgram = async (call) => {

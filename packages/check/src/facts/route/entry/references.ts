@@ -1,0 +1,67 @@
+import type { LinkDefect } from "../../../model/route/resolved-route.ts";
+import type { ServiceReference, Surroundings } from "../../../model/route/surroundings.ts";
+import type { EntryContext } from "./backends.ts";
+import { mapServicePort, mayShareNamespace, selectPods } from "./select-pods.ts";
+import { apis } from "./sockets.ts";
+import { withoutKind } from "./topology.ts";
+import type { Entry } from "./trace-entry.ts";
+import { findApi, findPoolsAt } from "./trace-pools.ts";
+
+/** Adds the defects of the objects that name one of the cluster's Services, since each is a way in. */
+export function applyReferences(
+  entry: Entry,
+  context: EntryContext,
+  surroundings: Surroundings | undefined,
+): Entry {
+  const defects = (surroundings?.references ?? []).flatMap(
+    (item) => checkReference(item, entry, context) ?? [],
+  );
+  const side = entry.fronts.length > 0 ? "frontDefects" : "backendDefects";
+  return { ...entry, [side]: [...entry[side], ...defects] };
+}
+
+function checkReference(
+  { subject, name, namespace, port, isRoute, position }: ServiceReference,
+  entry: Entry,
+  context: EntryContext,
+): LinkDefect | undefined {
+  const service = context.services.find(
+    (item) => withoutKind(item) === name && mayShareNamespace(item.namespace, namespace),
+  );
+  const front = entry.fronts.find((item) => item.service !== service)?.service;
+  const useFront = `Name ${front?.name ?? "a Service that leads only to the leader"}.`;
+  const report = (
+    problem: string,
+    advice: string,
+    unread = isRoute ? undefined : "what this object does with it is not known",
+  ): LinkDefect => ({
+    subject,
+    message: `${subject} names Service ${name}, which ${problem}`,
+    advice,
+    position,
+    doubt: unread === undefined ? undefined : { unread },
+  });
+  if (service === undefined)
+    return isRoute && Number(port) === apis.gRPC.port
+      ? report("is not in the checked files", useFront, "pass its manifest too")
+      : undefined;
+  const pools = [...entry.pools.keys()];
+  const { pods, leaderLabel } = selectPods(service, context);
+  if (!pods.some(({ host }) => context.nodes.has(host) || pools.some((pool) => pool.host === host)))
+    return undefined;
+  const ports = service.ports.filter((item) =>
+    [undefined, item.name, `${item.port}`].includes(port),
+  );
+  if (ports.length === 0) return report(`has no port ${port ?? "at all"}`, "Use one of its ports.");
+  const reachesNodes = ports
+    .flatMap((item) => mapServicePort(item, pods).endpoints)
+    .some((item) => findApi(item, context) && findPoolsAt(item, pools).length === 0);
+  // Where readiness is meant to find the leader, the probe or the Service has the defect.
+  const findsLeader =
+    leaderLabel !== undefined ||
+    entry.readinessServices.includes(service) ||
+    !context.includesStandbys(service);
+  return reachesNodes && pods.length > 1 && !findsLeader
+    ? report("includes standbys, and they serve no requests", useFront)
+    : undefined;
+}

@@ -1,0 +1,115 @@
+import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
+import type { Doubt } from "../../model/policy.ts";
+import type { Surroundings } from "../../model/route/surroundings.ts";
+import { parseEtcdHost } from "./addresses.ts";
+import type { Defect } from "./create-link.ts";
+import { dialServer } from "./dial-server.ts";
+import type { Member } from "./members.ts";
+import { getValue } from "./members.ts";
+
+const minTtlSeconds = 10;
+
+/** Explains why a member's watchdog kills a healthy lnd, never starts it, or cannot kill it. `prefix` is that of its election. */
+export function checkWatchdog(
+  member: Member,
+  prefix: string,
+  surroundings: Surroundings | undefined,
+): Defect | undefined {
+  const { watchdog, program } = member;
+  if (watchdog === undefined) return undefined;
+  const { env, argv, hasUnknownEnv, mayInheritEnv } = watchdog;
+  const fail = (problem: string, advice: string, doubt?: Doubt): Defect => ({
+    text: "election under the watchdog",
+    member,
+    message: `the watchdog of ${member.name} ${problem}`,
+    advice,
+    position: member.node.launch?.position,
+    doubt,
+  });
+  const doubtDefault = (...names: readonly string[]): Doubt | undefined => {
+    const name = names.find((item) => !env.has(item));
+    if (name === undefined) return undefined;
+    if (hasUnknownEnv) return { unread: `add the file that sets ${name}` };
+    return mayInheritEnv ? { condition: `the image does not set ${name}` } : undefined;
+  };
+  // On a plain host the name is not known, and systemd calls it %H.
+  const hostname = program && !program.sharesNetworkOf ? member.env.get("HOSTNAME") : "%H";
+  const settings = [
+    {
+      option: "cluster.id",
+      names: ["WATCHDOG_ID"],
+      own: env.get("WATCHDOG_ID") || hostname,
+      lnd: getValue(member, "cluster.id") ?? hostname,
+    },
+    {
+      option: "election prefix",
+      names: [
+        "WATCHDOG_PREFIX",
+        ...(getValue(member, "db.etcd.namespace") || env.get("WATCHDOG_NAMESPACE")
+          ? ["WATCHDOG_NAMESPACE"]
+          : []),
+      ],
+      own: (env.get("WATCHDOG_NAMESPACE") ?? "") + (env.get("WATCHDOG_PREFIX") || "/leader/"),
+      lnd: prefix,
+    },
+  ];
+  for (const { option, names, own, lnd } of settings) {
+    // The watchdog lists every key below its prefix and a slash.
+    if (
+      own === lnd ||
+      (lnd === prefix && lnd.startsWith(`${own}/`)) ||
+      lnd?.includes(`${names[0]}}`)
+    )
+      continue;
+    const isUnknown =
+      hasPlaceholder(`${own} ${lnd}`) || (member.node.effective?.optionGaps?.length ?? 0) > 0;
+    const advice = `Let ${names.join(" and ")} match lnd's ${option}.`;
+    const doubt = isUnknown
+      ? { unread: `write out ${names[0]} and lnd's ${option}` }
+      : doubtDefault(...names);
+    return fail(
+      `looks for another ${option} than lnd's, so it kills lnd 30 s after each start`,
+      advice,
+      doubt,
+    );
+  }
+  if (Number(getValue(member, "cluster.leader-session-ttl")) < minTtlSeconds)
+    return fail(
+      `kills an lnd whose session TTL is below ${minTtlSeconds} s`,
+      "Raise cluster.leader-session-ttl.",
+    );
+  if (watchdog.isLndDetached || /(?:^|\/)(?:sudo|runuser)$/.test(argv[0] ?? ""))
+    return fail(
+      `kills only ${argv[0]}, which runs lnd as a child process`,
+      "Let the watchdog start lnd itself, or a script that ends with `exec lnd`.",
+      { condition: "an old leader outlives its watchdog" },
+    );
+  if (program === undefined) return undefined;
+  const { image, dockerfile = "" } = member.node.launch ?? {};
+  const mayHaveEtcdctl =
+    !isOfficialImage(image) ||
+    /etcd|^COPY \S*[/*] /m.test(dockerfile) ||
+    /\bPATH=|\bapk |\/etcdctl/.test(program.text) ||
+    program.env.has("PATH") ||
+    program.mountPaths.some((path) => /bin\b/.test(path));
+  if (!mayHaveEtcdctl)
+    return fail(
+      "needs etcdctl, which lnd's image lacks, so lnd is never started",
+      "Copy etcdctl into the image.",
+    );
+  const endpoints = env.get("ETCDCTL_ENDPOINTS");
+  if (endpoints === undefined && hasUnknownEnv) return undefined;
+  const problems = (endpoints ?? "localhost:2379")
+    .split(",")
+    .map((url) => dialServer(member, "etcd", parseEtcdHost(url), surroundings).problem);
+  const [problem] = problems.every(Boolean) ? problems : [];
+  return (
+    problem &&
+    fail(
+      `cannot reach etcd, so lnd is never started: ${problem.message}`,
+      "Set ETCDCTL_ENDPOINTS to the members of lnd's etcd.",
+      problem.doubt ?? doubtDefault("ETCDCTL_ENDPOINTS"),
+    )
+  );
+}

@@ -1,0 +1,56 @@
+import type { YamlNode } from "../../../model/files/yaml-node.ts";
+import { nodeAt, textAt, toPlainValue } from "../../../model/files/yaml-node.ts";
+import type { ServiceReference } from "../../../model/route/surroundings.ts";
+import { textsAt } from "./read-pods.ts";
+
+/** Kinds that name a Service without sending clients to it, or whose containers are followed instead. */
+const passiveKind =
+  /(?:Monitor|Scrape|ScrapeConfig|Probe|Rule|Policy|Certificate|Secret|ConfigMap|Role|Binding|Set|Deployment|Job|Pod|Transport|Definition)$/;
+const routeKind = /Ingress|Route|HTTPProxy|Virtual|TransportServer|Mapping|^Service$/;
+/** Matches the path of a field that holds a backend. Elsewhere, a bare name is not taken for a Service's. */
+const backendField =
+  /(?:(?:backend|service|destination|upstream|\.to)(?:Ref)?s?(?:\.?name|\.host)?|externalName)$/i;
+
+/** Lists the places at which an object of any kind may name a Service. */
+export function readReferences(root: YamlNode): readonly ServiceReference[] {
+  const kind = textAt(root, "kind") ?? "";
+  const subject = `${kind} ${textAt(root, "metadata", "name")}`;
+  const visit = (
+    node: YamlNode | undefined,
+    path: string,
+    parent?: YamlNode,
+  ): readonly ServiceReference[] => {
+    if (node === undefined || /selector$|labels$/i.test(path)) return [];
+    if (node.kind === "list") return node.items.flatMap((item) => visit(item, path));
+    if (node.kind === "map")
+      return node.entries.flatMap(({ key, value }) => visit(value, `${path}.${key}`, node));
+    const [, prefix, name, namespace, port] =
+      /^(?:\w+:\/\/|([\w-]+)\/)?([a-z][\w-]*)(?:\.([\w-]+)(?:\.svc[\w.]*)?)?(?::(\w+))?(?:[:/]\S*)?$/.exec(
+        node.text,
+      ) ?? [];
+    const isBackend = backendField.test(path) || /^\.\d+$/.test(path);
+    const isAddress = /\.svc\b|:\d{2,5}(?![\w.])/.test(node.text);
+    const isService = (textAt(parent, "kind") ?? "Service") === "Service";
+    if (name === undefined || !isService || !(isBackend || isAddress)) return [];
+    const field = nodeAt(parent, "port") ?? nodeAt(parent, "servicePort");
+    return [
+      {
+        subject,
+        name,
+        namespace:
+          prefix ??
+          namespace ??
+          textAt(parent, "namespace") ??
+          textAt(root, "metadata", "namespace"),
+        port: port ?? textAt(field) ?? textAt(field, "number") ?? textAt(field, "name"),
+        isRoute: isBackend && (isPortMap || routeKind.test(kind)) && !hasHealthCheck,
+        position: node.position,
+      },
+    ];
+  };
+  // ingress-nginx takes its TCP routes from a ConfigMap whose keys are ports.
+  const isPortMap = kind === "ConfigMap" && [...textsAt(root, "data").keys()].every(Number);
+  if (!isPortMap && passiveKind.test(kind)) return [];
+  const hasHealthCheck = /health-?check/i.test(JSON.stringify(toPlainValue(root)));
+  return visit(nodeAt(root, isPortMap ? "data" : "spec"), "");
+}
