@@ -61,6 +61,7 @@ function splitAuthority(
   const user = authority.slice(0, at + 1);
   if (!/^[A-Za-z0-9\-._:~!$&'()*+,;=%@]*$/.test(user))
     throw new GoValueError(goTexts.invalidUserInfo);
+  validateEscapes(user);
   return { user, host };
 }
 
