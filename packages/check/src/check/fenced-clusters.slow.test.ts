@@ -170,6 +170,7 @@ testEdits(hosts, [
     ["0.0.0.0:10009", "0.0.0.0:10010"],
   ],
   ["the watchdog needs the node's id", "ROUTE003", ["ID=lnd-2", "ID=lnd-1"]],
+
   ["the fence needs every login", "ROUTE007", ["lnd_2@", "lnd_3@"]],
   [
     "the fence cannot lock out a superuser",
@@ -180,6 +181,7 @@ testEdits(hosts, [
 
 testEdits(compose, [
   ["Compose services under the watchdog pass", "holds"],
+  ["lnd refuses a bad escape in a password", "START006", ["lnd_2@", "lnd_2:a%zz@"]],
   [
     "the watchdog needs the election's prefix",
     "ROUTE003",

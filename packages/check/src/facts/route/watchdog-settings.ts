@@ -1,5 +1,6 @@
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
+import type { WatchdogLaunch } from "../../model/deployment/watchdog.ts";
 import type { Doubt } from "../../model/policy.ts";
 import type { Surroundings } from "../../model/route/surroundings.ts";
 import { parseEtcdHost } from "./addresses.ts";
@@ -18,21 +19,78 @@ export function checkWatchdog(
 ): Defect | undefined {
   const { watchdog, program } = member;
   if (watchdog === undefined) return undefined;
-  const { env, argv, hasUnknownEnv, mayInheritEnv } = watchdog;
-  const fail = (problem: string, advice: string, doubt?: Doubt): Defect => ({
-    text: "election under the watchdog",
-    member,
-    message: `the watchdog of ${member.name} ${problem}`,
-    advice,
-    position: member.node.launch?.position,
-    doubt,
-  });
-  const doubtDefault = (...names: readonly string[]): Doubt | undefined => {
-    const name = names.find((item) => !env.has(item));
-    if (name === undefined) return undefined;
-    if (hasUnknownEnv) return { unread: `add the file that sets ${name}` };
-    return mayInheritEnv ? { condition: `the image does not set ${name}` } : undefined;
-  };
+  const { env, argv, hasUnknownEnv } = watchdog;
+
+  const mismatch = checkKey(member, watchdog, prefix);
+  if (mismatch !== undefined) return mismatch;
+  if (Number(getValue(member, "cluster.leader-session-ttl")) < minTtlSeconds)
+    return createDefect(
+      member,
+      `kills an lnd whose session TTL is below ${minTtlSeconds} s`,
+      "Raise cluster.leader-session-ttl.",
+    );
+  if (watchdog.isLndDetached || /(?:^|\/)(?:sudo|runuser)$/.test(argv[0] ?? ""))
+    return createDefect(
+      member,
+      `kills only ${argv[0]}, which runs lnd as a child process`,
+      "Let the watchdog start lnd itself, or a script that ends with `exec lnd`.",
+      { condition: "an old leader outlives its watchdog" },
+    );
+  if (program === undefined) return undefined;
+  const { image, dockerfile = "" } = member.node.launch ?? {};
+  const mayHaveEtcdctl =
+    !isOfficialImage(image) ||
+    /etcd|^COPY \S*[/*] /m.test(dockerfile) ||
+    /\bPATH=|\bapk |\/etcdctl/.test(program.text) ||
+    program.env.has("PATH") ||
+    program.mountPaths.some((path) => /bin\b/.test(path));
+  if (!mayHaveEtcdctl)
+    return createDefect(
+      member,
+      "needs etcdctl, which lnd's image lacks, so lnd is never started",
+      "Copy etcdctl into the image.",
+    );
+  const endpoints = env.get("ETCDCTL_ENDPOINTS");
+  if (endpoints === undefined && hasUnknownEnv) return undefined;
+  const problems = (endpoints ?? "localhost:2379")
+    .split(",")
+    .map((url) => dialServer(member, "etcd", parseEtcdHost(url), surroundings).problem);
+  const [problem] = problems.every(Boolean) ? problems : [];
+  return (
+    problem &&
+    createDefect(
+      member,
+      `cannot reach etcd, so lnd is never started: ${problem.message}`,
+      "Set ETCDCTL_ENDPOINTS to the members of lnd's etcd.",
+      problem.doubt ?? doubtDefault(watchdog, "ETCDCTL_ENDPOINTS"),
+    )
+  );
+}
+
+const createDefect = (member: Member, problem: string, advice: string, doubt?: Doubt): Defect => ({
+  text: "election under the watchdog",
+  member,
+  message: `the watchdog of ${member.name} ${problem}`,
+  advice,
+  position: member.node.launch?.position,
+  doubt,
+});
+
+/** Says how a variable that the files do not set could still have a value. */
+function doubtDefault(
+  { env, hasUnknownEnv, mayInheritEnv }: WatchdogLaunch,
+  ...names: readonly string[]
+): Doubt | undefined {
+  const name = names.find((item) => !env.has(item));
+  if (name === undefined) return undefined;
+  if (hasUnknownEnv) return { unread: `add the file that sets ${name}` };
+  return mayInheritEnv ? { condition: `the image does not set ${name}` } : undefined;
+}
+
+/** Compares the election key that the watchdog looks for with lnd's. */
+function checkKey(member: Member, watchdog: WatchdogLaunch, prefix: string): Defect | undefined {
+  const { env } = watchdog;
+  const { program } = member;
   // On a plain host the name is not known, and systemd calls it %H.
   const hostname = program && !program.sharesNetworkOf ? member.env.get("HOSTNAME") : "%H";
   const settings = [
@@ -67,49 +125,13 @@ export function checkWatchdog(
     const advice = `Let ${names.join(" and ")} match lnd's ${option}.`;
     const doubt = isUnknown
       ? { unread: `write out ${names[0]} and lnd's ${option}` }
-      : doubtDefault(...names);
-    return fail(
+      : doubtDefault(watchdog, ...names);
+    return createDefect(
+      member,
       `looks for another ${option} than lnd's, so it kills lnd 30 s after each start`,
       advice,
       doubt,
     );
   }
-  if (Number(getValue(member, "cluster.leader-session-ttl")) < minTtlSeconds)
-    return fail(
-      `kills an lnd whose session TTL is below ${minTtlSeconds} s`,
-      "Raise cluster.leader-session-ttl.",
-    );
-  if (watchdog.isLndDetached || /(?:^|\/)(?:sudo|runuser)$/.test(argv[0] ?? ""))
-    return fail(
-      `kills only ${argv[0]}, which runs lnd as a child process`,
-      "Let the watchdog start lnd itself, or a script that ends with `exec lnd`.",
-      { condition: "an old leader outlives its watchdog" },
-    );
-  if (program === undefined) return undefined;
-  const { image, dockerfile = "" } = member.node.launch ?? {};
-  const mayHaveEtcdctl =
-    !isOfficialImage(image) ||
-    /etcd|^COPY \S*[/*] /m.test(dockerfile) ||
-    /\bPATH=|\bapk |\/etcdctl/.test(program.text) ||
-    program.env.has("PATH") ||
-    program.mountPaths.some((path) => /bin\b/.test(path));
-  if (!mayHaveEtcdctl)
-    return fail(
-      "needs etcdctl, which lnd's image lacks, so lnd is never started",
-      "Copy etcdctl into the image.",
-    );
-  const endpoints = env.get("ETCDCTL_ENDPOINTS");
-  if (endpoints === undefined && hasUnknownEnv) return undefined;
-  const problems = (endpoints ?? "localhost:2379")
-    .split(",")
-    .map((url) => dialServer(member, "etcd", parseEtcdHost(url), surroundings).problem);
-  const [problem] = problems.every(Boolean) ? problems : [];
-  return (
-    problem &&
-    fail(
-      `cannot reach etcd, so lnd is never started: ${problem.message}`,
-      "Set ETCDCTL_ENDPOINTS to the members of lnd's etcd.",
-      problem.doubt ?? doubtDefault("ETCDCTL_ENDPOINTS"),
-    )
-  );
+  return undefined;
 }

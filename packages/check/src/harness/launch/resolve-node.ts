@@ -44,12 +44,7 @@ export async function resolveNode(
   const replica = await startReplica(node, launch, 0);
   const version = parseImageVersion(launch.image);
   const release = findRelease(version);
-  const versionFlags =
-    release === undefined
-      ? []
-      : [
-          `--sim.version=${release.api === "master" ? "master" : `0.${release.minor}.${release.patch}`}`,
-        ];
+  const versionFlags = toVersionFlags(release);
 
   const configured = detectElection(
     replica,
@@ -217,4 +212,12 @@ function findRelease(version: ImageVersion | undefined): LndRelease | undefined 
   const { minor, patch } = version;
   const series = Array.from({ length: 20 }, (_, step) => `0.${minor + step}`);
   return [`0.${minor}.${patch}`, ...series].map((text) => parseLndRelease(text)).find(Boolean);
+}
+
+function toVersionFlags(release: LndRelease | undefined): readonly string[] {
+  return release === undefined
+    ? []
+    : [
+        `--sim.version=${release.api === "master" ? "master" : `0.${release.minor}.${release.patch}`}`,
+      ];
 }

@@ -54,19 +54,7 @@ export async function startReplica(
     ...(launch.scripts ?? []).map((text) => ({ text })),
     ...[main, ...init].flatMap(listFiles),
   ];
-  const declared = [
-    ...origins
-      .filter(({ text }) => text.text.startsWith("#!"))
-      .flatMap(({ text }) => flagEntries([text])),
-    ...node.entries,
-  ];
-  // If the entrypoint cannot be followed, the flags that are written in the file are the best guess.
-  const args =
-    entrypoint.args ??
-    node.entries
-      .filter(({ name }) => isLndOption(name))
-      .map(({ name, value }) => (value === "" ? `--${name}` : `--${name}=${value}`));
-  const flags = splitFlags(args, declared, position);
+  const { args, flags } = readFlags(node, entrypoint, origins, launch);
   const path = findConfPath(flags, main);
   const mounted = main.readFile(path);
   const found = entrypoint.files[path] ?? mounted?.text.text;
@@ -116,27 +104,11 @@ export async function startReplica(
   const mayHaveHiddenConf =
     conf === undefined &&
     (!isOfficialImage(launch.image) || init.some((process) => mountsVolume(process, volume)));
-  const env = new Map([
-    ...main.env,
-    ...[...(entrypoint.env ?? [])].filter(([name]) => name.startsWith("PG")),
-  ]);
-  // The watchdog's variables show that an image's own entrypoint runs it.
-  const isGuardedByImage =
-    launch.isPartial && !node.isUnit && (env.has("WATCHDOG_ID") || env.has("WATCHDOG_PREFIX"));
-  const watchdog =
-    entrypoint.watchdog ?? (isGuardedByImage ? { ...main, isLndDetached: false } : undefined);
-  return {
-    flags,
-    conf,
-    entries,
-    watchdog,
-    isComplete,
-    mayHaveHiddenConf,
-    gaps,
-    env,
-    entrypoint,
-    origins,
-  };
+
+  const watchdog = entrypoint.watchdog ?? findImageWatchdog(node, main);
+  const options = { flags, conf, entries, isComplete, mayHaveHiddenConf };
+  const env = withPostgresEnv(main, entrypoint);
+  return { ...options, gaps, env, entrypoint, origins, watchdog };
 }
 
 const describeAbsent = (path: string) =>
@@ -214,4 +186,45 @@ async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec
 function mountsVolume({ volumes }: ProcessSpec, volume: Volume | undefined): boolean {
   const name = volume?.id?.split("/")[0];
   return name !== undefined && volumes.some(({ id }) => id?.split("/")[0] === name);
+}
+
+/** Infers from the watchdog's variables that an image's own entrypoint runs it. */
+function findImageWatchdog(
+  { launch, isUnit }: DeclaredNode,
+  main: ProcessSpec,
+): WatchdogLaunch | undefined {
+  const isConfigured = main.env.has("WATCHDOG_ID") || main.env.has("WATCHDOG_PREFIX");
+  return launch?.isPartial && !isUnit && isConfigured
+    ? { ...main, isLndDetached: false }
+    : undefined;
+}
+
+/** Adds the variables that an entrypoint exports for lnd's Postgres client. */
+function withPostgresEnv(main: ProcessSpec, entrypoint: EntrypointResult) {
+  return new Map([
+    ...main.env,
+    ...[...(entrypoint.env ?? [])].filter(([name]) => name.startsWith("PG")),
+  ]);
+}
+
+function readFlags(
+  node: DeclaredNode,
+  entrypoint: EntrypointResult,
+  origins: readonly MountedFile[],
+  { position }: LndLaunch,
+) {
+  const declared = [
+    ...origins
+      .filter(({ text }) => text.text.startsWith("#!"))
+      .flatMap(({ text }) => flagEntries([text])),
+    ...node.entries,
+  ];
+  // If the entrypoint cannot be followed, the flags that are written in the file are the best guess.
+  const args =
+    entrypoint.args ??
+    node.entries
+      .filter(({ name }) => isLndOption(name))
+      .map(({ name, value }) => (value === "" ? `--${name}` : `--${name}=${value}`));
+  const flags = splitFlags(args, declared, position);
+  return { args, flags };
 }

@@ -61,35 +61,14 @@ export function resolveHostEntry(
       `No node listens on port ${stray.port}, which the proxy dials: correct the port, or vouch for what forwards it.`,
     );
   const missed = findMissedNodes(direct, nodes.length);
-  const findOwn = (node: DeclaredNode) =>
-    servers.filter(
-      (server) =>
-        isNamed(node, server) && nodes.every((other) => other === node || !isNamed(other, server)),
-    );
+  const findOwn = (node: DeclaredNode) => listOwnServers(node, nodes, servers);
   const closed = nodes.flatMap(
     (node) => findClosedPort(node, servers) ?? findMissedSocket(node, findOwn(node), servers) ?? [],
   );
   const isTraced =
     nodes.length > 1 &&
     direct.length > 0 &&
-    nodes.every((node) => {
-      const own = findOwn(node);
-      // An address that only this node's certificate has is probably the one to dial.
-      const addresses = node.entries.filter(
-        ({ name, value }) =>
-          name === "tlsextraip" &&
-          nodes.every(
-            (other) => other === node || other.entries.every((item) => item.value !== value),
-          ),
-      );
-      const isElsewhere = ({ host }: PooledServer) =>
-        isIpAddress(host) && addresses.length > 0 && addresses.every(({ value }) => value !== host);
-      return (
-        !own.some(isElsewhere) &&
-        new Set(own.map(({ host }) => host)).size === 1 &&
-        direct.every((pool) => pool.servers.some((server) => own.includes(server)))
-      );
-    });
+    nodes.every((node) => isInEveryPool(node, nodes, direct));
   const advice =
     direct.length === 0
       ? "What moves clients to the leader's host was not followed."
@@ -195,4 +174,41 @@ function findMissedSocket(
     position: (findLastEntry(node.entries, option) ?? node.launch)?.position,
     doubt: { condition: "nothing forwards that address to lnd" },
   };
+}
+
+function listOwnServers(
+  node: DeclaredNode,
+  nodes: readonly DeclaredNode[],
+  servers: readonly PooledServer[],
+) {
+  return servers.filter(
+    (server) =>
+      isNamed(node, server) && nodes.every((other) => other === node || !isNamed(other, server)),
+  );
+}
+
+/** Returns whether each pool has a server that stands for this node, all at one address. */
+function isInEveryPool(
+  node: DeclaredNode,
+  nodes: readonly DeclaredNode[],
+  direct: readonly ProxiedPool[],
+): boolean {
+  const own = listOwnServers(
+    node,
+    nodes,
+    direct.flatMap(({ servers }) => servers),
+  );
+  // An address that only this node's certificate has is probably the one to dial.
+  const addresses = node.entries.filter(
+    ({ name, value }) =>
+      name === "tlsextraip" &&
+      nodes.every((other) => other === node || other.entries.every((item) => item.value !== value)),
+  );
+  const isElsewhere = ({ host }: PooledServer) =>
+    isIpAddress(host) && addresses.length > 0 && addresses.every(({ value }) => value !== host);
+  return (
+    !own.some(isElsewhere) &&
+    new Set(own.map(({ host }) => host)).size === 1 &&
+    direct.every((pool) => pool.servers.some((server) => own.includes(server)))
+  );
 }

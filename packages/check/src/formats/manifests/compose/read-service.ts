@@ -62,10 +62,7 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
   const subject = `service ${name}`;
   const image = interpolator.at(node, "image");
   const env = readVariables(node, interpolator);
-  const containerVariables = [...env]
-    .filter(([, { isLiteral }]) => isLiteral)
-    .map(([variable]) => variable)
-    .concat([...readEnvFile(readEnvFiles(node, context.readFile).join("\n")).keys()]);
+  const containerVariables = listContainerVariables(node, context);
   const mounts = readServiceMounts(node, context);
   const find = (path: string) => mounts.readFile(path)?.text;
   const containerCommand = readContainerCommand(
@@ -110,15 +107,7 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
   ];
   return {
     containers: probes.length === 0 ? [] : [{ name: subject, ...containerFields, probes }],
-    settings: isLnd
-      ? readServiceNode(name, node, {
-          interpolator,
-          mounts,
-          argv,
-          built,
-          readFile: context.readFile,
-        })
-      : undefined,
+    settings: isLnd ? readServiceNode(name, node, { ...context, mounts, argv, built }) : undefined,
     notices,
     service: {
       name,
@@ -199,4 +188,12 @@ function readDependencies(node: YamlNode): readonly ServiceDependency[] {
     const isOptional = booleanAt(value, "required") === false;
     return { service: key, until, position: value.position, ...(isOptional && { isOptional }) };
   });
+}
+
+/** Lists the variables that exist only inside the container. */
+function listContainerVariables(node: YamlNode, context: ServiceContext): readonly string[] {
+  return [...readVariables(node, context.interpolator)]
+    .filter(([, { isLiteral }]) => isLiteral)
+    .map(([variable]) => variable)
+    .concat([...readEnvFile(readEnvFiles(node, context.readFile).join("\n")).keys()]);
 }

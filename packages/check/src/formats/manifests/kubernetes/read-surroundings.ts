@@ -68,19 +68,7 @@ function readPrograms(pod: PodSource, findConfig: FindConfig): readonly Program[
           (nodeAt(item, "value") ?? item).position,
         ]),
       ),
-      envKeys: new Map(
-        itemsAt(node, "env").flatMap((item) => {
-          const key = nodeAt(item, "valueFrom", "secretKeyRef");
-          return key
-            ? [
-                [
-                  textAt(item, "name") ?? "",
-                  `Secret ${textAt(key, "name")}/${textAt(key, "key")}`,
-                ] as const,
-              ]
-            : [];
-        }),
-      ),
+      envKeys: readEnvKeys(node),
       commands: listCommands(node, argv),
       serviceAccount:
         textAt(podSpec, "serviceAccountName") || textAt(podSpec, "serviceAccount") || "default",
@@ -227,5 +215,21 @@ function listSecretNames(node: YamlNode): readonly string[] {
     /^secret(?:Ref|KeyRef)?$/.test(key)
       ? [textAt(value, "secretName") ?? textAt(value, "name") ?? ""]
       : listSecretNames(value),
+  );
+}
+
+function readEnvKeys(node: YamlNode): ReadonlyMap<string, string> {
+  return new Map(
+    itemsAt(node, "env").flatMap((item) => {
+      const key = nodeAt(item, "valueFrom", "secretKeyRef");
+      return key
+        ? [
+            [
+              textAt(item, "name") ?? "",
+              `Secret ${textAt(key, "name")}/${textAt(key, "key")}`,
+            ] as const,
+          ]
+        : [];
+    }),
   );
 }
