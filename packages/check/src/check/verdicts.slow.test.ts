@@ -42,11 +42,12 @@ for (const [link, slips] of [
   ["entry", labeled("leader")],
   ["unlock", [noPassword, sidecar("while true; do echo $PW | lncli unlock --stdin; done")]],
 ] as const) {
-  test(`an ${link} link through a sidecar that was not run gets no tick, but passes --strict`, async () => {
+  test(`an ${link} link through a sidecar that was not run gets no tick, and --strict insists only on the entry`, async () => {
     const files = edit(...slips);
-    assert.equal((await checkFolder(files)).outcome, "holds");
-    const { outcome, text } = await checkFolder(files, strict);
-    assert.equal(outcome, "holds");
+    const { outcome: lenient, text } = await checkFolder(files);
+    assert.equal(lenient, "holds");
+    const { outcome } = await checkFolder(files, strict);
+    assert.equal(outcome, link === "entry" ? "could-not-run" : "holds");
     assert.match(text, new RegExp(`\\? +a failover[^]*Not verified: the ${link} link`));
   });
 }
