@@ -65,6 +65,19 @@ describe("the drawing of a cluster", needs(parts.chromium), () => {
     await page.keyboard.press("Escape");
   });
 
+  test("an old leader's write lands, unless the fence refuses it", async () => {
+    for (const [fence, outcome] of [
+      [0, "landed"],
+      [1, "refused"],
+    ]) {
+      const faults = "do=10s.pause.lnd-1,45s.resume.lnd-1";
+      const page = await site.visit(`#fence=${fence}&ttl=20s&seed=1&${faults}&at=46s`);
+      await button(page, "Try a write").click();
+      await page.locator(`[data-shows="lnd-1.write"][data-state~=${outcome}]`).waitFor();
+      assert.match(page.url(), /46s\.write\.lnd-1/);
+    }
+  });
+
   test("countdowns are withheld until the reader has guessed", async () => {
     const page = await site.visit("#lesson=crash-or-goodbye");
     await announced(page, "How long");

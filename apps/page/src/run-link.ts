@@ -61,6 +61,8 @@ const nodeVerbs = ["kill", "stop", "start", "pause", "resume"] as const;
 /** A user action: a verb and its target. */
 export type Action =
   | { readonly verb: (typeof nodeVerbs)[number]; readonly on: string }
+  /** Asks one node directly for an invoice, which makes it write to the database. */
+  | { readonly verb: "write"; readonly on: string }
   /** `on` is `FROM:TO:SATOSHIS`. */
   | { readonly verb: "pay"; readonly on: string }
   | { readonly verb: FaultType | "heal"; readonly on: string };
@@ -73,6 +75,7 @@ export function toStep({ verb, on }: Action): TimedStep["step"] {
     return { inject, as: formatFaultId(verb, on) };
   }
   if (verb === "heal") return { undo: on };
+  if (verb === "write") return { call: { node: on, method: "AddInvoice" } };
   if (verb !== "pay") return { [verb]: on };
   const [from = "", to = "", satoshis] = on.split(":");
   return { pay: { from, to, satoshis: Number(satoshis) } };
@@ -110,6 +113,7 @@ function formatAction(step: TimedStep["step"]): string {
   const [first = ""] = step.as?.split(".") ?? [];
   if (step.inject !== undefined) return isFaultType(first) ? `${step.as}` : `cut.${step.as}`;
   if (step.undo !== undefined) return `heal.${step.undo}`;
+  if (step.call !== undefined) return `write.${step.call.node}`;
   if (step.pay !== undefined) return `pay.${step.pay.from}:${step.pay.to}:${step.pay.satoshis}`;
   const verb = nodeVerbs.find((type) => step[type] !== undefined);
   return `${verb}.${verb === undefined ? "" : step[verb]}`;
@@ -154,7 +158,7 @@ export function readLink(hash: string): LinkedRun {
     const target = on.join(".");
     const isValidAction = isFaultType(verb)
       ? buildFault(verb, target) !== undefined
-      : [...nodeVerbs, "heal"].includes(verb) ||
+      : [...nodeVerbs, "heal", "write"].includes(verb) ||
         /^pay\.[\w-]+:[\w-]+:[1-9]\d{0,7}$/.test(`${verb}.${target}`);
     if (atMs === undefined || !isValidAction || target === "") {
       problems.push(`do=${text} is not a valid action`);

@@ -4,7 +4,10 @@ import { causesOf, isPartition, type TimelineEvent } from "@leaderlab/lnd-cluste
  * Times a failover from the fault that caused it, for display. The event's own duration includes the
  * wait for the lease after a kill, but not after a freeze or a partition.
  */
-export function timeFromFault(event: TimelineEvent, events: readonly TimelineEvent[]): TimelineEvent {
+export function timeFromFault(
+  event: TimelineEvent,
+  events: readonly TimelineEvent[],
+): TimelineEvent {
   if (event.kind !== "failover") return event;
   const fault = causesOf(events, event).find((cause) => {
     if (cause.kind === "faultInjected")

@@ -99,6 +99,8 @@ function describe(
         `${event.node} ${describeFailedCheck(event.node, state)} and began shutting down`,
         "problem",
       ];
+    case "deposedWrite":
+      return [`${event.node} wrote to the database without a key`, "problem"];
     case "fenced":
       return [`The fence refused ${event.node}, which began shutting down`];
     case "exited":

@@ -7,6 +7,8 @@ export interface DiagramControls {
   readonly onSelect?: ((name: string) => void) | undefined;
   /** Partitions or heals a link. Without it, links are not buttons. */
   readonly onLink?: ((link: string, isPartitioned: boolean) => void) | undefined;
+  /** Makes a leader that has lost its key write to the database. */
+  readonly onWrite?: ((node: string) => void) | undefined;
 }
 
 /** Returns the props of a node's or a member's box. Screen readers skip one that does nothing. */

@@ -17,7 +17,7 @@ import { SceneDiagram } from "./scene-diagram.tsx";
 const maxEvents = 1000;
 
 interface DiagramProps
-  extends Omit<DiagramControls, "onLink">,
+  extends Pick<DiagramControls, "selected" | "onSelect">,
     Partial<Pick<DrawingInput, "parts" | "isGuessing" | "labels" | "probeCommand">> {
   readonly player: Player;
   readonly ttlMs: number;
@@ -28,7 +28,7 @@ interface DiagramProps
   /** The steps of a failover, which are numbered in the drawing. */
   readonly steps?: readonly FailoverStep[] | undefined;
   readonly channel?: ChannelChoice;
-  /** Called with the user's actions on links. */
+  readonly hidesLinkButtons?: boolean;
   readonly onAction?: ((action: Action) => void) | undefined;
 }
 
@@ -41,7 +41,10 @@ export function Diagram(props: DiagramProps) {
     selected,
     onSelect,
     onLink:
-      onAction && ((on, isPartitioned) => onAction({ verb: isPartitioned ? "heal" : "cut", on })),
+      onAction && !props.hidesLinkButtons
+        ? (on, isPartitioned) => onAction({ verb: isPartitioned ? "heal" : "cut", on })
+        : undefined,
+    onWrite: onAction && ((on) => onAction({ verb: "write", on })),
   };
   const scene = cast?.scene?.(state, atMs);
   if (scene !== undefined) return <SceneDiagram scene={scene} state={state} controls={controls} />;

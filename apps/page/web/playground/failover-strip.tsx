@@ -5,6 +5,7 @@ import {
   placeBadges,
   viewLeaderSpans,
 } from "../../src/playground/strip-layout.ts";
+import { HatchPattern } from "../drawing/diagram-frame.tsx";
 import { findFitting } from "../drawing/fit-text.ts";
 import { StepBadge } from "../drawing/icons.tsx";
 import type { Player } from "../player/player.ts";
@@ -59,6 +60,7 @@ export function FailoverStrip({ player, story, ttlMs }: FailoverStripProps) {
         height={bottom + 2}
         aria-hidden="true"
       >
+        <HatchPattern />
         <Future y={top} scale={scale} />
         <Label x={2} y={top + 15} class="strong" text="leader" />
         <Spans spans={viewLeaderSpans(lanes.all, scale.fromMs, cursorMs)} y={top} scale={scale} />

@@ -66,7 +66,8 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
             selected={hasPanel ? selected : undefined}
             onSelect={view.select}
             channel={view.channel}
-            onAction={hasPanel ? view.onAction : undefined}
+            onAction={view.onAction}
+            hidesLinkButtons={!hasPanel}
           />
           <History view={view} story={story} isFull={isFull} onToggle={() => setFull(!isFull)} />
         </Stage>

@@ -21,6 +21,7 @@ export interface DatabaseBox extends ServiceBox {
 const accessCaptions = {
   writing: "can write",
   blocked: "blocked",
+  frozen: "frozen",
   fenced: "fenced out",
   landed: "late write landed",
   refused: "refused by the fence",
@@ -33,7 +34,8 @@ function findAccess(node: NodeState, input: DrawingInput) {
   if (node.lateWrite === "refused" || (safeguards?.fence && databaseOpenedBy !== node.name))
     return "fenced";
   const isReachable = isPostgresRunning ?? (isStandalone || hasEtcd(node.name, input));
-  return isReachable && !node.isPaused ? "writing" : "blocked";
+  if (node.isPaused) return "frozen";
+  return isReachable ? "writing" : "blocked";
 }
 
 /** Describes a node's access to the database. A late write stays in view until the node restarts. */
@@ -46,7 +48,10 @@ export function viewWrite(node: NodeState, input: DrawingInput): Part | undefine
     states: [node.lateWrite, access].filter((word) => word !== undefined),
     text: input.isGuessing ? "" : accessCaptions[latest],
     isProblem:
-      latest === "landed" || latest === "blocked" || (latest === "writing" && !!node.hasLostKey),
+      latest === "landed" ||
+      latest === "blocked" ||
+      latest === "frozen" ||
+      (latest === "writing" && !!node.hasLostKey),
   };
 }
 

@@ -1,4 +1,4 @@
-import { viewMembers } from "@leaderlab/lnd-cluster/state";
+import { isShuttingDown, viewMembers } from "@leaderlab/lnd-cluster/state";
 import { type MemberLink, viewMemberLinks } from "../../view/member-links.ts";
 import {
   describeOthers,
@@ -39,6 +39,8 @@ export interface NodeRow {
   /** Undefined if etcd is not drawn. */
   readonly link: LinkView | undefined;
   readonly write: Part | undefined;
+  /** Whether it serves without a key, and has not tried to write since it lost that. */
+  readonly canWriteLate: boolean;
   /** The member at the end of the link. Undefined for a single-member etcd. */
   readonly member: Part | undefined;
   /** Empty without an election, and if the lesson names no key or lease. */
@@ -92,6 +94,7 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
       session: viewSession(facts, input),
       leaderCheck: viewLeaderCheck(facts, input),
       link: etcd && viewLink(facts, input),
+      canWriteLate: view.appearance === "keyless" && !node.lateWrite && !isShuttingDown(node),
       write: database && viewWrite(node, input),
       member: members.find(({ shows }) => shows === node.member),
       keys: hasKeys ? viewKeys(facts, input) : [],

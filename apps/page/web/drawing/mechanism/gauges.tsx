@@ -1,5 +1,6 @@
 import type { Part } from "../../../src/mechanism/drawing/drawing-input.ts";
 import type { KeyPart } from "../../../src/mechanism/drawing/etcd-parts.ts";
+import { ordinal } from "../../../src/view/node-view.ts";
 import { classes } from "../../ui/classes.ts";
 import { ShownPart } from "./shown-part.tsx";
 
@@ -49,7 +50,7 @@ export function QueuedKey({ part }: { part: KeyPart }) {
     <ShownPart part={part} inner={[lease]} class="key-box">
       <Gauge label={text} part={lease} />
       <div class="queue-place">
-        <b>{place}</b>
+        <b>{ordinal(place)}</b>
         <span>in line</span>
       </div>
     </ShownPart>

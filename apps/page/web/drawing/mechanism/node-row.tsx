@@ -2,6 +2,7 @@ import { useContext } from "preact/hooks";
 import type { LinkView } from "../../../src/mechanism/drawing/link-parts.ts";
 import type { LndDrawing, NodeRow } from "../../../src/mechanism/drawing/view-drawing.ts";
 import type { FailoverStep } from "../../../src/playground/failover-story.ts";
+import { Button } from "../../ui/button.tsx";
 import { classes } from "../../ui/classes.ts";
 import { asSelectable, type DiagramControls } from "../diagram-controls.ts";
 import { LinkButton, MemberBox } from "./boxes.tsx";
@@ -68,6 +69,15 @@ export function Row({ row, drawing, steps, isPlaying, ...controls }: RowsProps &
             <QueuedKey key={key.place ?? 0} part={key} />
           ))}
         </div>
+      )}
+      {controls.onWrite && row.canWriteLate && (
+        <Button
+          class="try-write"
+          title={`Ask ${name} for an invoice`}
+          onClick={() => controls.onWrite?.(name)}
+        >
+          Try a write
+        </Button>
       )}
       <ShownPart part={write} class="traffic write" aria-hidden="true">
         <span>{write?.text || null}</span>
