@@ -5,7 +5,7 @@
 #     -addext subjectAltName=DNS:lnd,DNS:localhost,IP:127.0.0.1 -keyout tls.key -out tls.cert
 #   kubectl create secret generic lnd-tls --from-file=tls.cert --from-file=tls.key
 #   kubectl apply -f examples/kubernetes.yaml && kubectl get pods --watch
-# Simulated nodes have no peer port. For a real lnd, whose peers must reach the leader too: leaderlab generate kubernetes
+# Simulated nodes have no peer port. For a real lnd, whose peers must reach the leader too: leaderlab generate kubernetes --fence
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { generatorNames, generators } from "@leaderlab/check/generate";
 import { readCommandLine } from "../command-line/command-line.ts";
@@ -36,6 +37,7 @@ test("each flag either changes a target's configuration or gets a warning", () =
     "proxy-address": ["--proxy=other:1:2"],
     "proxy-admin": ["--proxy-admin=1"],
     "bitcoin-network": ["--bitcoin-network=signet"],
+    fence: ["--fence"],
     contract: ["--contract=leader"],
   };
   assert.deepEqual([...Object.keys(samples), "json"], Object.keys(generateCommandLine.flags));
@@ -122,4 +124,14 @@ test("a manifest is for the chosen network, and says when to stop allowing a new
   const { text } = generate("kubernetes", "--bitcoin-network=signet");
   assert.match(text, /- --bitcoin\.signet\n.*\n.*bitcoind:38332\n/);
   assert.match(text, /# Remove this flag.*\n.*\n +- --wallet-unlock-allow-create/);
+});
+
+test("a fenced manifest has the shipped scripts, and as many logins as pods", () => {
+  const { text } = generate("kubernetes", "--fence", "--node=a", "--node=b");
+  for (const name of ["fence.sql", "watchdog.sh"]) {
+    const file = new URL(`../../../../examples/cluster/${name}`, import.meta.url);
+    assert.ok(text.replace(/^ {4}/gm, "").includes(readFileSync(file, "utf8")), name);
+  }
+  assert.match(text, /replicas: 2\n.*--set=replicas=2\n/s);
+  assert.match(generate("haproxy", "--fence").warnings.join(), /--fence is ignored/);
 });

@@ -11,6 +11,7 @@ import { choice, flag, repeatedFlag, toggle } from "../command-line/flag.ts";
 import { defaultNodePorts, parseNodeAddress } from "../command-line/node-address.ts";
 import { didYouMean } from "../command-line/suggestion.ts";
 import { UsageError } from "../command-line/usage-error.ts";
+import { readFenceFiles } from "./fence-files.ts";
 import { checkPeerPorts } from "./peer-ports.ts";
 import { describeUnusedFlags } from "./unused-flags.ts";
 
@@ -61,6 +62,9 @@ const flags = {
     names: bitcoinNetworks,
     initial: "mainnet",
   }),
+  fence: toggle(
+    "For kubernetes, and recommended: keep the data in Postgres, with a login for each pod, the fence and the watchdog. Without it, the data is in etcd, unfenced.",
+  ),
   contract: contractFlag,
   json: toggle("Print one JSON object, with the configuration as its text."),
 };
@@ -74,7 +78,7 @@ export const generateCommandLine: CommandLine<typeof flags, GenerateRequest> = {
   flags,
   examples: [
     "haproxy --node lnd-1=10.0.0.1 --node lnd-2=10.0.0.2 > haproxy.cfg",
-    "kubernetes --bitcoin-network signet > lnd.yaml",
+    "kubernetes --fence --bitcoin-network signet > lnd.yaml",
   ],
   notes: "Flags that the target ignores cause warnings on stderr. Exit code 0; 2 for bad input.",
   allowPositionals: true,
@@ -99,6 +103,7 @@ export const generateCommandLine: CommandLine<typeof flags, GenerateRequest> = {
       listen,
       leaderProxy: { ...proxy, adminPort },
       network: values["bitcoin-network"],
+      ...(values.fence && { fence: readFenceFiles() }),
     };
     const warnings = [
       ...describeUnusedFlags(target, options, given),

@@ -26,9 +26,11 @@ export function describeUnusedFlags(
         `--${name} is ignored for ${target}, which finds the leader without \`leaderlab proxy\`. Leave it out.`,
       );
   }
-  if (!isKubernetes && given.has("bitcoin-network"))
+  for (const name of ["bitcoin-network", "fence"].filter(
+    (flag) => !isKubernetes && given.has(flag),
+  ))
     warnings.push(
-      `--bitcoin-network is ignored for ${target}, which does not configure lnd. Leave it out.`,
+      `--${name} is ignored for ${target}, which does not configure lnd. Leave it out.`,
     );
   if (target === "envoy" && contract !== "serving")
     warnings.push(

@@ -22,6 +22,12 @@ export interface LeaderProxyAddress {
 /** Bitcoin networks, as lnd's flags name them. */
 export const bitcoinNetworks = ["mainnet", "testnet", "testnet4", "signet", "regtest"] as const;
 
+/** The texts of `fence.sql` and `watchdog.sh` in examples/cluster. */
+export interface FenceFiles {
+  readonly sql: string;
+  readonly watchdog: string;
+}
+
 /** Options for generating a reference configuration. */
 export interface GenerateOptions {
   /** The cluster's nodes. There must be at least two. */
@@ -32,6 +38,8 @@ export interface GenerateOptions {
   readonly leaderProxy: LeaderProxyAddress;
   /** The network of the nodes in a Kubernetes manifest. Default: `mainnet`. */
   readonly network?: (typeof bitcoinNetworks)[number];
+  /** Makes a Kubernetes manifest use Postgres, the fence and the watchdog. Default: data in etcd. */
+  readonly fence?: FenceFiles;
 }
 
 /** Defaults for options that are not given. */

@@ -1,6 +1,12 @@
 import { statesWithTraffic } from "@leaderlab/lnd-timing";
 import type { GenerateOptions } from "../../generate/generate-options.ts";
 import { getPeerPort } from "../../generate/peer-port.ts";
+import {
+  buildFencedStorage,
+  electionPrefix,
+  etcdStorage,
+  type StorageYaml,
+} from "./generate-storage.ts";
 
 const bitcoindRpcPorts = {
   mainnet: 8332,
@@ -22,10 +28,12 @@ export function generateKubernetes({
   nodes,
   contract,
   network = "mainnet",
+  fence,
 }: GenerateOptions): string {
   const [first] = nodes;
   const { grpcPort = 10_009, restPort = 8080 } = first ?? {};
   const ports = { grpcPort, restPort, peerPort: getPeerPort(first ?? {}) };
+  const storage = fence === undefined ? etcdStorage : buildFencedStorage(fence, nodes.length);
   return `# A leader-elected lnd cluster on ${network}. It needs an etcd and a bitcoind, at the addresses below, and two Secrets:
 #   kubectl create secret generic lnd --from-literal=wallet-password=… --from-literal=bitcoind-user=… \\
 #     --from-literal=bitcoind-password=…
@@ -38,9 +46,7 @@ export function generateKubernetes({
 # Then remove --wallet-unlock-allow-create below, apply this file again, and replace the pods as follows.
 # After a change, delete the standbys' pods, and 3 minutes later the leader's: until then the old standbys' keys in
 # the election queue would delay the next leader.
-# This cluster keeps its data in etcd, so it is unfenced: an old leader that comes back can corrupt a channel. For a
-# fenced cluster on Postgres, see node_modules/leaderlab/docs/guides/one-node-to-cluster.md.
-# \`leaderlab drill\` refuses mainnet, so rehearse with \`leaderlab generate kubernetes --bitcoin-network signet\`.
+${storage.header}# \`leaderlab drill\` refuses mainnet, so rehearse with \`leaderlab generate kubernetes${fence === undefined ? "" : " --fence"} --bitcoin-network signet\`.
 #
 ${buildServices(ports)}---
 apiVersion: apps/v1
@@ -68,12 +74,12 @@ spec:
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
         labelSelector: { matchLabels: { app: lnd } }
-${buildContainer(ports, network)}${buildProbes(grpcPort, contract)}      volumes:
+${buildContainer(ports, network, storage)}${buildProbes(grpcPort, contract)}      volumes:
       - name: wallet-password
         secret: { secretName: lnd, items: [{ key: wallet-password, path: wallet-password }] }
       - name: tls
         secret: { secretName: lnd-tls }
-`;
+${storage.volumes ?? ""}${storage.objects ?? ""}`;
 }
 
 /** Generates the Services for clients, for the pods' names, and for peers. */
@@ -105,11 +111,12 @@ ${service("lnd-peer", "  type: LoadBalancer\n", `  - { name: peer, port: ${peerP
 function buildContainer(
   { grpcPort, restPort, peerPort }: Ports,
   network: keyof typeof bitcoindRpcPorts,
+  storage: StorageYaml,
 ): string {
-  return `      containers:
+  return `${storage.initContainers ?? ""}      containers:
       - name: lnd
         image: lightninglabs/lnd:v0.21.0-beta
-        args:
+${storage.command ?? ""}        args:
         - --bitcoin.${network}
         - --bitcoin.node=bitcoind
         - --bitcoind.rpchost=bitcoind:${bitcoindRpcPorts[network]}
@@ -124,19 +131,12 @@ function buildContainer(
         # stay inactive after a failover. With only --externalhosts, lnd would keep announcing its old address too.
         # - --externalip=<external address of lnd-peer>:${peerPort}
         - --tlsextradomain=lnd
-        # etcd needs --max-txn-ops=16384 and --max-request-bytes=104857600. Remove disabletls if it uses TLS.
-        # lnd has no option for etcd's CA, so mount a private one, and name its file in the variable SSL_CERT_FILE.
-        - --db.backend=etcd
-        - --db.etcd.host=etcd:2379
+${storage.flags}        - --db.etcd.host=etcd:2379
         - --db.etcd.disabletls
         - --cluster.enable-leader-election
         - --cluster.leader-elector=etcd
-        - --cluster.etcd-election-prefix=/lnd/leader/
-        # With lnd's defaults, a leader that loses etcd can serve next to its successor for over a minute. With these
-        # values it is shutting down by then, but with channels that can hang: kill it before you repair the network.
-        # The cost: failover after a crash takes up to 3 minutes instead of 1.5, and a short etcd outage is a third more
-        # likely to restart the leader. \`leaderlab timing\` compares other values.
-        - --cluster.leader-session-ttl=180
+        - --cluster.etcd-election-prefix=${electionPrefix}
+${storage.timingComment}        - --cluster.leader-session-ttl=180
         - --healthcheck.leader.interval=45s
         # Two nodes with the same id would both believe that they lead; a pod's name is unique.
         - --cluster.id=$(POD_NAME)
@@ -151,7 +151,7 @@ function buildContainer(
           valueFrom: { secretKeyRef: { name: lnd, key: bitcoind-user } }
         - name: BITCOIND_PASSWORD
           valueFrom: { secretKeyRef: { name: lnd, key: bitcoind-password } }
-        ports:
+${storage.env ?? ""}        ports:
         - { name: grpc, containerPort: ${grpcPort} }
         - { name: rest, containerPort: ${restPort} }
         - { name: peer, containerPort: ${peerPort} }
@@ -160,7 +160,7 @@ function buildContainer(
         # lnd and lncli look for the certificate here by default.
         - { name: tls, mountPath: /root/.lnd/tls.cert, subPath: tls.cert, readOnly: true }
         - { name: tls, mountPath: /root/.lnd/tls.key, subPath: tls.key, readOnly: true }
-`;
+${storage.mounts ?? ""}`;
 }
 
 /**

@@ -1,0 +1,153 @@
+import type { FenceFiles } from "../../generate/generate-options.ts";
+
+/** The pieces of a generated manifest that depend on where lnd keeps its data. Each is whole lines of YAML. */
+export interface StorageYaml {
+  readonly header: string;
+  readonly flags: string;
+  /** The comment on the TTL and the leader check. */
+  readonly timingComment: string;
+  readonly initContainers?: string;
+  readonly command?: string;
+  readonly env?: string;
+  readonly mounts?: string;
+  readonly volumes?: string;
+  readonly objects?: string;
+}
+
+/** The election's key prefix, on which lnd and its watchdog must agree. */
+export const electionPrefix = "/lnd/leader/";
+
+/** Keeps the data in etcd, without safeguards. */
+export const etcdStorage: StorageYaml = {
+  header: `# This cluster keeps its data in etcd, so it is unfenced: an old leader that comes back can corrupt a channel. For a
+# new cluster, use \`leaderlab generate kubernetes --fence\` instead.
+`,
+  flags: `        # etcd needs --max-txn-ops=16384 and --max-request-bytes=104857600. Remove disabletls if it uses TLS.
+        # lnd has no option for etcd's CA, so mount a private one, and name its file in the variable SSL_CERT_FILE.
+        - --db.backend=etcd
+`,
+  timingComment: `        # With lnd's defaults, a leader that loses etcd can serve next to its successor for over a minute. With these
+        # values it is shutting down by then, but with channels that can hang: kill it before you repair the network.
+        # The cost: failover after a crash takes up to 3 minutes instead of 1.5, and a short etcd outage is a third more
+        # likely to restart the leader. \`leaderlab timing\` compares other values.
+`,
+};
+
+const postgresTls = "sslmode=verify-full&sslrootcert=/postgres/ca.crt";
+const caMount = "{ name: postgres-ca, mountPath: /postgres, readOnly: true }";
+const scriptsMount = "{ name: scripts, mountPath: /scripts, readOnly: true }";
+const sharedVolumes = `      - name: postgres-ca
+        secret: { secretName: lnd-postgres, items: [{ key: ca.crt, path: ca.crt }] }
+      - name: scripts
+        configMap: { name: lnd-scripts }
+`;
+
+/** Keeps the data in Postgres behind the fence, and runs lnd under the watchdog. */
+export function buildFencedStorage(files: FenceFiles, replicas: number): StorageYaml {
+  return {
+    header: `# The data is in Postgres 15 or newer, which needs TLS, an empty database \`lnd\`, and two more Secrets:
+#   kubectl create secret generic lnd-postgres --from-literal=password=… --from-file=ca.crt
+#   kubectl create secret generic lnd-postgres-admin --from-literal=user=… --from-literal=password=…
+# The first has a new password for the pods' logins, and Postgres's CA. The second is a superuser, for the Job lnd-fence.
+# Never force the deletion of a pod that may still run: its replacement has the same login, so the fence admits both.
+`,
+    flags: `        # The fence tells the pods apart by their logins. The password is in PGPASSWORD.
+        - --db.backend=postgres
+        - --db.postgres.dsn=postgres://$(POD_NAME)@postgres:5432/lnd?${postgresTls}
+        # etcd holds only the election. For TLS, remove disabletls, use https in ETCDCTL_ENDPOINTS, and name a private
+        # CA's file in the variables SSL_CERT_FILE and ETCDCTL_CACERT.
+`,
+    timingComment: `        # A failover after a crash takes up to 3 minutes. In return, the watchdog waits for an unreachable etcd for at
+        # least 100 s before it kills lnd. \`leaderlab timing\` compares other values.
+`,
+    initContainers: `      # The watchdog needs etcdctl, which lnd's image lacks. etcd's image has no cp, so it borrows a static one.
+      initContainers:
+      - name: copy-cp
+        image: busybox:1.37.0-musl
+        command: [cp, /bin/cp, /tools/cp]
+        volumeMounts: [{ name: tools, mountPath: /tools }]
+      - name: copy-etcdctl
+        image: quay.io/coreos/etcd:v3.6.5
+        command: [/tools/cp, /usr/local/bin/etcdctl, /tools/etcdctl]
+        volumeMounts: [{ name: tools, mountPath: /tools }]
+`,
+    command: `        # The watchdog kills lnd when it loses its election key, or is about to.
+        command: [bash, /scripts/watchdog.sh, lnd]
+`,
+    env: `        - name: PGPASSWORD
+          valueFrom: { secretKeyRef: { name: lnd-postgres, key: password } }
+        # These three must match lnd's flags.
+        - { name: WATCHDOG_ID, value: $(POD_NAME) }
+        - { name: WATCHDOG_PREFIX, value: ${electionPrefix} }
+        - { name: ETCDCTL_ENDPOINTS, value: "http://etcd:2379" }
+`,
+    mounts: `        - ${caMount}
+        - ${scriptsMount}
+        - { name: tools, mountPath: /usr/local/bin/etcdctl, subPath: etcdctl, readOnly: true }
+`,
+    volumes: `${sharedVolumes}      - name: tools
+        emptyDir: {}
+`,
+    objects: `---\n${buildFenceJob(replicas)}---\n${buildScripts(files)}`,
+  };
+}
+
+function buildFenceJob(replicas: number): string {
+  return `# Installs the fence, and creates a login for each pod. Until then, a pod that is elected exits.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: lnd-fence
+spec:
+  # Once the Job is gone, applying this file runs it again, which is safe while lnd runs.
+  ttlSecondsAfterFinished: 600
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+      - name: psql
+        image: postgres:17-alpine
+        command:
+        - psql
+        - --dbname=postgres://postgres:5432/lnd?${postgresTls}
+        - --set=ON_ERROR_STOP=1
+        # Keep this equal to the StatefulSet's replicas.
+        - --set=replicas=${replicas}
+        - --file=/scripts/fence.sql
+        - --file=/scripts/logins.sql
+        env:
+        - name: PGUSER
+          valueFrom: { secretKeyRef: { name: lnd-postgres-admin, key: user } }
+        - name: PGPASSWORD
+          valueFrom: { secretKeyRef: { name: lnd-postgres-admin, key: password } }
+        - name: POD_PASSWORD
+          valueFrom: { secretKeyRef: { name: lnd-postgres, key: password } }
+        volumeMounts:
+        - ${caMount}
+        - ${scriptsMount}
+      volumes:
+${sharedVolumes}`;
+}
+
+function buildScripts({ sql, watchdog }: FenceFiles): string {
+  const indent = (text: string) => text.trimEnd().replace(/^(?=.)/gm, "    ");
+  return `apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: lnd-scripts
+data:
+  logins.sql: |
+    \\getenv password POD_PASSWORD
+    -- This is one transaction, so no pod can log in before it is fenced. An existing login keeps its password.
+    BEGIN;
+    CREATE TEMP TABLE pods AS SELECT quote_ident('lnd-' || n) AS login FROM generate_series(0, :replicas - 1) AS n;
+    SELECT format('CREATE USER %s PASSWORD %L', login, :'password') FROM pods WHERE to_regrole(login) IS NULL \\gexec
+    SELECT lnd_fence.add_node(login::regrole) FROM pods;
+    COMMIT;
+    TABLE lnd_fence.status;
+  watchdog.sh: |
+${indent(watchdog)}
+  fence.sql: |
+${indent(sql)}
+`;
+}
