@@ -31,6 +31,7 @@ import { createStyle } from "../terminal/style.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { verdictCodes } from "../terminal/verdict-text.ts";
 import type { CompareOptions } from "./compare-options.ts";
+import { explainUnmet } from "./explain-unmet.ts";
 import { type PlayRealOptions, playReal } from "./play-real.ts";
 import { checkReportPath, defaultReportPath } from "./report-path.ts";
 
@@ -46,11 +47,12 @@ export async function compareReal(
   const { run, log } = await playWithLog(options, terminal);
   // The programs have stopped, so nothing is left to clean up.
   terminal.onSignal((signal) => terminal.end({ signal }));
-  const report = { ...(await compare(scenario, source, run, terminal)), log };
+  const { unmet, ...comparison } = await compare(scenario, source, run, terminal);
+  const report = { ...comparison, log };
   const writeError = await saveReport(reportPath, report, terminal);
   const savedPath = writeError === undefined ? reportPath : null;
   terminal.out(
-    isJson ? formatJson(report, run, savedPath) : formatText(report, run, savedPath, terminal),
+    isJson ? formatJson(report, run, savedPath) : formatText(report, unmet, savedPath, terminal),
   );
   if (writeError !== undefined) throw new SaveError(`the report was not saved: ${writeError}`);
   return { code: verdictCodes[report.verdict] };
@@ -98,7 +100,7 @@ async function compare(
   source: string,
   run: RealRun,
   terminal: Terminal,
-): Promise<Omit<ComparisonReport, "log">> {
+): Promise<Omit<ComparisonReport, "log"> & { readonly unmet: readonly string[] }> {
   const { lnd, etcd, postgres } = run.versions;
   const progress = createProgress(terminal);
   if (terminal.isStderrTty !== true) terminal.err(`Simulating ${predictionRuns} runs.\n`);
@@ -106,8 +108,10 @@ async function compare(
     onRun: (seed) => progress.show(`Simulating run ${seed} of ${predictionRuns}`),
   }).finally(progress.clear);
   const real = toFinishedRun(scenario, run);
+  const comparison = compareRuns(prediction, real, listDoubts(run));
   return {
-    ...compareRuns(prediction, real, listDoubts(run)),
+    ...comparison,
+    unmet: explainUnmet(run.outcome.verdicts, prediction.unmetCounts, comparison),
     scenario: {
       name: scenario.scenario,
       source,
@@ -167,17 +171,14 @@ function formatJson(report: ComparisonReport, run: RealRun, path: string | null)
 
 function formatText(
   report: ComparisonReport,
-  { outcome }: RealRun,
+  unmet: readonly string[],
   path: string | null,
   { hasColor, columns }: Terminal,
 ): string {
   const style = createStyle(hasColor);
-  const broken = outcome.verdicts.flatMap(({ expectation, problem }) =>
-    problem === undefined ? [] : `Broken on the real programs: ${expectation}: ${problem}`,
-  );
   const lines = [
     ...formatComparison(escapeStrings(report), columns),
-    ...escapeStrings(broken).map((line) => wrapText(line, columns)),
+    ...escapeStrings(unmet).map((line) => wrapText(line, columns)),
     ...(path === null ? [] : [escapeStrings(`Player: ${formatCommand(["replay", path])}`)]),
   ];
   const highlight = (line: string) => (line.endsWith("  DIFFERS") ? style.bad(line) : line);

@@ -14,6 +14,8 @@ export interface Prediction {
   readonly observations: readonly Observation[];
   /** The run that is closest to the median. */
   readonly typical: FinishedRun;
+  /** For each expectation that failed, the number of runs in which it did. */
+  readonly unmetCounts?: ReadonlyMap<string, number>;
 }
 
 /** The result of comparing a real run with its prediction. */

@@ -55,14 +55,22 @@ export async function predict(
 ): Promise<Prediction> {
   const { runs = predictionRuns, onRun } = options;
   const observations: Observation[] = [];
+  const unmetCounts = new Map<string, number>();
   for (let seed = 1; seed <= runs; seed++) {
     onRun?.(seed);
-    observations.push(observeRun(await simulateRun(scenario, seed)));
+    const run = await simulateRun(scenario, seed);
+    observations.push(observeRun(run));
+    for (const name of new Set(run.unmetExpectations))
+      unmetCounts.set(name, (unmetCounts.get(name) ?? 0) + 1);
     // Let the process handle signals.
     await nextTurn();
   }
   // Repeating one run costs less than keeping the events of all.
-  return { observations, typical: await simulateRun(scenario, findTypical(observations) + 1) };
+  return {
+    observations,
+    unmetCounts,
+    typical: await simulateRun(scenario, findTypical(observations) + 1),
+  };
 }
 
 /** Returns the index of the run whose moments are closest to the medians. */
@@ -137,6 +145,9 @@ export function toFinishedRun(
     events,
     endMs,
     failedStep: outcome.evidence.steps < steps.length ? outcome.verdicts[0]?.problem : undefined,
+    unmetExpectations: outcome.verdicts.flatMap(({ expectation, problem }) =>
+      problem === undefined ? [] : expectation,
+    ),
     repeatedCalls: [...new Set(repeatedCalls)],
   };
 }
