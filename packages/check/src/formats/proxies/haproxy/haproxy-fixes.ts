@@ -61,11 +61,13 @@ function insertAfter(file: HaproxyFile, { nextFrom: at, indent }: HaproxyLine, w
 }
 
 function bodyEdits({ checkLines, file }: FixContext): readonly Edit[] {
-  const { kind, option, expects } = checkLines;
+  const { kind, option, connects, sends, expects } = checkLines;
   if (kind !== "httpchk" || option === undefined || expects.length > 1) return [];
   const [expect] = expects;
+  // HAProxy runs the rules in order, and refuses a `send` after an `expect`.
+  const last = [...connects, ...sends].reduce((a, b) => (b.from > a.from ? b : a), option);
   return expect === undefined
-    ? insertAfter(file, option, expectServing)
+    ? insertAfter(file, last, expectServing)
     : replaceAt(file, expect, expectServing);
 }
 
