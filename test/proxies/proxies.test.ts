@@ -180,3 +180,32 @@ describe("in front of clusters", { concurrency: 2 }, () => {
     },
   );
 });
+
+test(
+  "a scenario in which the lab stalls is repeated until it has a verdict",
+  needs(haproxy),
+  async () => {
+    const clock = createRealClock();
+    const [now, sleep] = [clock.now.bind(clock), clock.sleep.bind(clock)];
+    // The clock jumps once, when the steady scenario begins its 4 s.
+    let jumpMs = 0;
+    clock.now = () => now() + jumpMs;
+    clock.sleep = (delayMs, signal) => {
+      if (delayMs === 4000) jumpMs = 1200;
+      return sleep(delayMs, signal);
+    };
+    const lines: string[] = [];
+    const [verdict] = await checkProxies([inFront(written("haproxy", "bare-httpchk.cfg"))], {
+      clock,
+      random: createSystemRandom(),
+      scenarios: ["steady"],
+      onScenario: (line) => lines.push(line),
+    });
+    assert.match(lines[0] ?? "", /no verdict/);
+    const unmet = verdict?.demands.flatMap(({ id, holds }) => (holds ? [] : id));
+    assert.ok(
+      unmet?.includes("leader-responds") && !unmet.includes("lab-health"),
+      lines.join("\n"),
+    );
+  },
+);

@@ -20,3 +20,6 @@ export {
   logLines,
   overallOutcome,
 } from "./report/index.ts";
+
+/** Loads the function that has an installed proxy test a configuration. */
+export const loadAskProxy = async () => (await import("./check/fix/ask-proxy.ts")).askProxy;

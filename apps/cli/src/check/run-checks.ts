@@ -73,6 +73,9 @@ async function checkAll(
   const settings = createSettings(options, terminal, {
     signal,
     onProgress: progress.show,
+    onScenario: terminal.isStderrTty
+      ? progress.show
+      : (line) => terminal.err(`${logLines(line).join(" ")}\n`),
     onRun: (commands) => {
       if (!isTable) return;
       progress.clear();
@@ -112,7 +115,9 @@ async function checkAll(
   });
 }
 
-type Callbacks = Pick<CheckSettings, "onProgress" | "onRun"> & { readonly signal: AbortSignal };
+type Callbacks = Pick<CheckSettings, "onProgress" | "onScenario" | "onRun"> & {
+  readonly signal: AbortSignal;
+};
 
 function createSettings(
   options: CheckOptions,

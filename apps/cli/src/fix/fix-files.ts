@@ -3,11 +3,13 @@ import {
   createSiblingReader,
   describeEmptyInput,
   findChartPart,
+  loadAskProxy,
 } from "@leaderlab/check/check";
 import {
   type Finding,
   type FixedFile,
   isBlank,
+  type LintFileSettings,
   type Notice,
   proposeFixes,
   SourceError,
@@ -96,13 +98,14 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
   if (chart?.kind === "template" && source.text.includes("{{")) return refuseChart();
   if (isBlank(source.text)) return reportError(describeEmptyInput(file));
   if (source.isUtf16 === true) return reportError(`${file} is UTF-16: save it as UTF-8 first`);
+  const settings = {
+    ...options.settings,
+    readFile: createSiblingReader(file),
+    listFiles: createSiblingLister(file),
+  };
   let fixed: FixedFile;
   try {
-    fixed = await proposeFixes(source, {
-      ...options.settings,
-      readFile: createSiblingReader(file),
-      listFiles: createSiblingLister(file),
-    });
+    fixed = await proposeFixes(source, settings);
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
     const { position } = error;
@@ -117,6 +120,7 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
   const isWritten = options.shouldWrite && fixed.text !== source.text;
   if (isWritten) {
     try {
+      await validateFix(source, fixed.text, settings, terminal);
       replaceFile(file, fixed.text);
     } catch (error) {
       return { ...reportError((error as Error).message), fixed };
@@ -124,6 +128,28 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
   }
   printCaveats(fixed, options, terminal);
   return { file, status: printSummary(file, fixed, terminal), fixed, isWritten };
+}
+
+/** Throws if the file's proxy refuses the fixed text, and prints a warning if it cannot be asked. */
+async function validateFix(
+  source: SourceText,
+  text: string,
+  settings: LintFileSettings,
+  terminal: Terminal,
+): Promise<void> {
+  const askProxy = await loadAskProxy();
+  const answer = await askProxy({ ...source, text }, settings, terminal.clock);
+  if (answer?.status === "not-asked")
+    printMessage(`${source.file} was not tested by its proxy: ${answer.reason}`, terminal);
+  if (answer?.status !== "refused") return;
+  const original = await askProxy(source, settings, terminal.clock);
+  const advice =
+    original?.status === "refused"
+      ? "The proxy refuses it without the fix too. Correct that first, or apply the patch yourself if your proxy is another version or loads more files."
+      : "Make the change yourself, as leaderlab check describes it.";
+  throw new Error(
+    `${source.file} was not changed. ${advice} With the fix, ${answer.reason.replaceAll("\n", " ")}`,
+  );
 }
 
 function printMessage(message: string, terminal: Terminal): void {

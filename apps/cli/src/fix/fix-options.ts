@@ -17,7 +17,9 @@ export interface FixOptions {
 const shells = ["dash", "bash", "busybox"] as const;
 
 const flags = {
-  write: toggle("Apply the patch."),
+  write: toggle(
+    "Apply the patch, unless the installed HAProxy, nginx or Caddy refuses the result.",
+  ),
   contract: checkContractFlag,
   ignore: ignoreFlag,
   kind: kindFlag(fileKinds),
@@ -39,7 +41,7 @@ export const fixCommandLine: CommandLine<typeof flags, FixOptions> = {
   name: "fix",
   forms: ["[flags] FILE ..."],
   about:
-    "Fixes what the rules find in a Kubernetes manifest, compose file, script or proxy configuration, and prints a patch that changes nothing else. For patch -p0 or git apply -p0, FILE must be a relative path within the current folder. Nothing runs on this machine. Unfixable findings are listed with the reason. Use - for standard input.",
+    "Fixes what the rules find in a Kubernetes manifest, compose file, script or proxy configuration, and prints a patch that changes nothing else. For patch -p0 or git apply -p0, FILE must be a relative path within the current folder. Nothing runs on this machine, except for the proxy's configuration test with --write. Unfixable findings are listed with the reason. Use - for standard input.",
   flags,
   examples: ["deploy/lnd.yaml | patch -p0", "--write probe.sh"],
   notes:

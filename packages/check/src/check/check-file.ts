@@ -18,6 +18,7 @@ import { runRules } from "../rules/run-rules.ts";
 import { toFinding } from "../rules/to-finding.ts";
 import type { AnalyzedFile } from "./analyze-file.ts";
 import { analyzeFile } from "./analyze-file.ts";
+import { hasCertainError } from "./certain-error.ts";
 import {
   type CheckSettings,
   checkSettingTable,
@@ -186,6 +187,14 @@ async function runFile(
 ): Promise<RunResults> {
   if (linted.kind in proxyFormats) {
     if (linted.judged === 0) return emptyResult;
+    // A mounted file's findings come from its deployment, which knows more about it.
+    if (
+      target !== "mounted-proxy" &&
+      hasCertainError(linted.violations.map(toFinding), source, settings)
+    ) {
+      const message = `${linted.kind} in front of a cluster, because the file has an error; correct that, and check again`;
+      return { ...emptyResult, notices: [{ message }] };
+    }
     const { runProxyFile } = await import("./run-proxy.ts");
     return runProxyFile(source, linted, settings);
   }

@@ -11,6 +11,7 @@ import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Finding } from "../model/finding.ts";
 import { isSameFinding } from "../model/finding.ts";
+import { hasCertainError } from "./certain-error.ts";
 import { checkText } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable, getContract } from "./check-settings.ts";
 import {
@@ -88,7 +89,8 @@ export async function checkTogether(
   const reports: CheckReport[] = [];
   const findings: Finding[] = [];
   let filesWithFixes = 0;
-  for (const source of sources) {
+  // A mounted proxy comes after its deployment, whose findings can make a run unnecessary.
+  for (const source of [...unmounted, ...mounted.keys()]) {
     settings.signal?.throwIfAborted();
     const {
       obstacle,
@@ -97,16 +99,14 @@ export async function checkTogether(
       isIncluded = included.has(source),
     } = mounted.get(source) ?? {};
     if (obstacle !== undefined || isIncluded) continue;
+    const known = findings.filter(({ position }) => position?.file === source.file);
+    if (mounted.has(source) && hasCertainError(known, source, getSettings(source))) continue;
     const hasNoFixes = filesWithFixes >= maxFilesWithFixes || settings.hasNoFixes === true;
     const check = mounted.has(source) ? runMountedSource : checkText;
     const together = hosts.get(source) ?? nodes;
     const report = await check(
       { ...source, ...(expanded && { expanded }) },
-      {
-        ...getSettings(source),
-        ...(together && { together }),
-        hasNoFixes,
-      },
+      { ...getSettings(source), ...(together && { together }), hasNoFixes },
     );
     if (report === undefined) continue;
     checked.push(source);

@@ -4,7 +4,7 @@ import { requirePosix } from "@leaderlab/files/system";
 import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
 import { evaluateScenario, withRecovery } from "../harness/proxies/evaluate-scenario.ts";
-import { measureLab } from "../harness/proxies/lab-health.ts";
+import { findLabFailure, measureLab } from "../harness/proxies/lab-health.ts";
 import {
   type LabScenario,
   type LabScenarioName,
@@ -62,6 +62,8 @@ export interface CheckProxiesOptions {
    * @internal How long to wait after a failed scenario for the proxy to recover. Default: no wait.
    */
   readonly recoveryMs?: number | undefined;
+  /** @internal Called with a line of text after each run of a scenario. */
+  readonly onScenario?: ((line: string) => void) | undefined;
   /** The scenarios to run. Must not be empty. Default: all. */
   readonly scenarios?: readonly LabScenarioName[];
   /**
@@ -78,6 +80,8 @@ const restartMs = 2000;
  * process, and a leader that is too busy to answer health checks would be blamed on the proxy.
  */
 const maxConcurrentScenarios = 3;
+/** For how long scenarios are repeated before a failure of the lab itself makes them inconclusive. */
+const maxRepeatMs = 180_000;
 /** The warm-up's timeout, and how many consecutive responses from the leader complete it. */
 const warmUpLimits = { timeoutMs: 10_000, responses: 6 };
 
@@ -114,13 +118,45 @@ export async function checkProxies(
   const limit = new ConcurrencyLimit(
     isRunning ? 1 : Math.ceil(maxConcurrentScenarios / Math.max(1, proxies.length)),
   );
-  const settled = await Promise.allSettled(
-    scenarios.map((name) => limit.take(() => runScenario(name, proxies, options))),
-  );
-  return settled.flatMap((item) => {
+  let { recoveryMs } = options;
+  const run = async (name: LabScenarioName) => {
+    const verdicts = await runScenario(name, proxies, { ...options, recoveryMs });
+    // One missed recovery is already an error, so later scenarios need not wait for theirs.
+    if (verdicts.every(hasMissedRecovery)) recoveryMs = undefined;
+    const count = `${scenarios.indexOf(name) + 1}/${scenarios.length}`;
+    for (const verdict of verdicts)
+      options.onScenario?.(
+        `${verdict.subject} [${count}] ${verdict.scenario}: ${describeRun(verdict)}`,
+      );
+    return { name, verdicts };
+  };
+  const settled = await Promise.allSettled(scenarios.map((name) => limit.take(() => run(name))));
+  const runs = settled.map((item) => {
     if (item.status === "rejected") throw item.reason as Error;
     return item.value;
   });
+  // Repeats run one at a time, which needs less of the machine.
+  const deadlineMs = options.clock.now() + maxRepeatMs;
+  for (const item of runs) {
+    while (item.verdicts.some(findLabFailure) && options.clock.now() < deadlineMs) {
+      const { verdicts } = await run(item.name);
+      item.verdicts = item.verdicts.map((old, index) =>
+        findLabFailure(old) === undefined ? old : (verdicts[index] ?? old),
+      );
+    }
+  }
+  return runs.flatMap(({ verdicts }) => verdicts);
+}
+
+const hasMissedRecovery = (verdict: ScenarioVerdict) =>
+  findLabFailure(verdict) === undefined &&
+  verdict.demands.some(({ id, holds }) => id === "recovers" && !holds);
+
+function describeRun(verdict: ScenarioVerdict): string {
+  const cause = findLabFailure(verdict);
+  if (cause !== undefined) return `no verdict, because ${cause}`;
+  const unmet = verdict.demands.find(({ holds }) => !holds);
+  return unmet === undefined ? "passed" : `missed "${unmet.name}"`;
 }
 
 /** Starting nodes is the most CPU-intensive step, so clusters start one at a time. */
@@ -199,7 +235,7 @@ async function runScenario(
  * A placeholder address for configurations that do not use `leaderlab proxy`. Nothing listens
  * there.
  */
-const placeholderProxy = { host: "127.0.0.1", grpcPort: 1, restPort: 1, adminPort: 1 };
+export const placeholderProxy = { host: "127.0.0.1", grpcPort: 1, restPort: 1, adminPort: 1 };
 
 /** Starts a proxy and whatever it depends on, and returns the endpoints for its clients. */
 async function startProxy(

@@ -98,6 +98,8 @@ export interface CheckSettings extends RunSettings {
   onRun?(commands: readonly string[]): void;
   /** Called with a short description of each step. */
   onProgress?(step: string): void;
+  /** @internal Called with a line of text after each run of a proxy's scenario. */
+  onScenario?(line: string): void;
 }
 
 /** Returns the contract to check, or the default. */
@@ -177,6 +179,7 @@ export const checkSettingTable: OptionTable<CheckSettings> = {
   },
   onRun: is.callback,
   onProgress: is.callback,
+  onScenario: is.callback,
 };
 
 /** `CheckSettings` as callers give them. The clock and the random source default to the real ones. */

@@ -80,10 +80,14 @@ function getRecoveryMs({ ttlSeconds, pools }: Facts): number {
   return Math.min(maxMs, Math.max(minMs, ttlSeconds * 1000, ...checkTimesMs));
 }
 
-const isEngine = (kind: string): kind is ProxyEngineName => kind in proxyEngines;
+/** Returns whether this kind of file belongs to a proxy that can be started. */
+export const isEngine = (kind: string): kind is ProxyEngineName => kind in proxyEngines;
 
 /** Returns the first directive of a configuration that runs a program, if any. */
-function findProgramDirective({ text }: SourceText, engine: ProxyEngineName): string | undefined {
+export function findProgramDirective(
+  { text }: SourceText,
+  engine: ProxyEngineName,
+): string | undefined {
   const { runsPrograms } = proxyEngines[engine];
   const found = text.split("\n").flatMap((line) => runsPrograms?.exec(line)?.[0].trim() ?? []);
   return found[0];
@@ -146,11 +150,19 @@ export async function checkRunningProxy(url: URL, settings: CheckSettings): Prom
 async function runScenarios(
   proxy: ProxyUnderTest,
   subject: string,
-  { clock, random, signal }: CheckSettings,
+  { clock, random, signal, onScenario }: CheckSettings,
   options: Pick<CheckProxiesOptions, "nodes" | "recoveryMs"> = {},
 ): Promise<RunResults> {
   try {
-    const scenarios = await checkProxy({ clock, random, proxy, subject, signal, ...options });
+    const scenarios = await checkProxy({
+      clock,
+      random,
+      proxy,
+      subject,
+      signal,
+      onScenario,
+      ...options,
+    });
     const causes = scenarios.flatMap((scenario) => findLabFailure(scenario) ?? []);
     if (causes.length === 0) return { ...emptyResult, scenarios };
     const problem = `${subject}: the lab itself failed in ${causes.length} of ${scenarios.length} scenarios: ${causes[0]}. Check again on an idle machine.`;

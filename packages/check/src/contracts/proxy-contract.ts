@@ -70,7 +70,8 @@ const placesRule = is.matching(
 
 /**
  * Returns the contract for a proxy in front of an lnd cluster, with one case per scenario. Each
- * case starts its own cluster and the real proxy on this machine, and takes several seconds.
+ * case starts its own cluster and the real proxy on this machine, and takes several seconds. If a
+ * busy machine disturbs a case, it is repeated for up to three minutes.
  *
  * @example
  * const proxy = { config: { file: "haproxy.cfg", text } };

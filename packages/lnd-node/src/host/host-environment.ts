@@ -48,8 +48,8 @@ export interface HostEnvironment {
    */
   readonly isSettingUp?: (() => boolean) | undefined;
   /**
-   * Whether nobody times the node's start, so that it can skip the delays that stand for lnd's work,
-   * and reuse derived keys.
+   * Whether nobody times the node's start, so that it can skip the delays and reads that stand for
+   * lnd's work, and reuse derived keys.
    * @internal
    */
   readonly startsQuickly?: (() => boolean) | undefined;

@@ -103,6 +103,8 @@ export class NodeDatabase {
     await this.#transact(step, {
       clock,
       isFast: (readMs) => {
+        // On a busy machine every read is slow, and making all of them would slow it down further.
+        if (machine.startsQuickly?.()) return true;
         const addedMs = link.getAddedDelayMs();
         return addedMs !== undefined && readMs - addedMs < nearbyMs;
       },

@@ -233,3 +233,14 @@ test("requests that a partitioned leader holds count against the proxy only afte
   assert.equal(after("1000-21000"), "");
   assert.equal(after("21000-41000"), "1 errors, the longest after 19000 ms");
 });
+
+test("a busy machine excuses neither traffic to a node that never led, nor streams to a frozen leader", () => {
+  const unmet = (seen: Seen) =>
+    judged({}, { stallMs: 3000, ...seen }).demands.flatMap(({ id, holds }) => (holds ? [] : id));
+  assert.deepEqual(unmet({ responses: "0-1 follower, 20000-20001 b" }), ["no-standby-traffic"]);
+  assert.ok(unmet({ responses: "2000-2001 b, 20000-20001 follower" }).includes("lab-health"));
+  const events = "0 a SERVER_ACTIVE, 1 a paused, 2000 b SERVER_ACTIVE, 21000 a resumed";
+  const frozen = { events, responses: "3000-3001 b", streams: [{}] };
+  assert.deepEqual(unmet(frozen), ["closes-streams"]);
+  assert.ok(unmet({ ...frozen, stallMs: 9000 }).includes("lab-health"));
+});

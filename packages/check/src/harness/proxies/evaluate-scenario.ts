@@ -57,14 +57,37 @@ export function evaluateScenario(
     holds || findLabFailure({ demands }) !== undefined
       ? undefined
       : explainLabFailure(scenario, lab.cluster.timeline.events, stalls);
-  return {
-    scenario: scenario.title,
-    subject,
-    holds,
-    demands: cause === undefined ? demands : [...demands, labFailure(cause)],
-    measures: collectMeasures(context),
-    lanes: buildLanes(lab.cluster, observation, { getEventTime, terms }),
-  };
+  const measures = collectMeasures(context);
+  const lanes = buildLanes(lab.cluster, observation, { getEventTime, terms });
+  const verdict = { scenario: scenario.title, subject, holds, demands, measures, lanes };
+  if (cause === undefined) return verdict;
+  const certain = demands.filter((demand) => demand.holds || isIndependentOfLoad(demand, context));
+  return certain.every((demand) => demand.holds)
+    ? { ...verdict, demands: [...demands, labFailure(cause)] }
+    : { ...verdict, demands: certain, measures: withoutLimits(measures) };
+}
+
+const withoutLimits = (measures: readonly Measure[]) =>
+  measures.map(({ limit: _limit, ...measure }) => measure);
+
+/** Returns whether a proxy would have missed a requirement on an idle machine too. */
+function isIndependentOfLoad({ id }: Requirement, context: EvaluationContext): boolean {
+  const { lab, observation, stalls, getEventTime } = context;
+  const { events } = lab.cluster.timeline;
+  if (id === "closes-streams") {
+    // The proxy has left the frozen leader, and then had far more time than any stall took.
+    return (
+      events.some(({ kind }) => kind === "resumed") &&
+      findLateProtocols(context).length === 0 &&
+      stalls.longestMs < proxyLimits.closeStreamsMs / 3
+    );
+  }
+  if (id !== "no-standby-traffic") return false;
+  // Until a node has exited, no standby has ever led, so not even a late health check can pass one.
+  const exit = events.find(({ kind }) => kind === "exited" || kind === "killed");
+  return observation.responses.some(
+    ({ kind, toMs }) => kind === "follower" && (exit === undefined || toMs < getEventTime(exit)),
+  );
 }
 
 /**
@@ -84,7 +107,7 @@ export function withRecovery(
   );
   if (!hasRecovered || !hadLeader || findLabFailure(verdict) === undefined)
     return { ...verdict, demands };
-  const measures = verdict.measures.map(({ limit: _limit, ...measure }) => measure);
+  const measures = withoutLimits(verdict.measures);
   return { ...verdict, holds: true, demands: demands.filter(({ holds }) => holds), measures };
 }
 

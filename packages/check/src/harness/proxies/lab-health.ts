@@ -7,8 +7,8 @@ import { requestGetInfo } from "./requests.ts";
 
 const sampleMs = 100;
 const controlIntervalMs = 1000;
-/** A stall of this length makes a healthy node miss a typical health check. */
-const maxStallMs = 2000;
+/** A stall of this length makes a healthy node miss a health check that runs every second. */
+const maxStallMs = 1000;
 /** A process that runs late for this share of the time cannot keep up with its nodes' work. */
 const maxLateRatio = 0.4;
 /** A takeover needs about a second. After one this slow, a scenario may have moved on without the successor. */

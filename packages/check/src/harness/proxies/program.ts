@@ -3,7 +3,7 @@ import { delimiter, join } from "node:path";
 import { type Clock, formatSeconds } from "@leaderlab/clock";
 import { getInstallHint } from "@leaderlab/files/system";
 import { ProcessGroup } from "@leaderlab/lnd-cluster/processes";
-import { ProxyError } from "./proxy-error.ts";
+import { ProxyError, RefusedConfigError } from "./proxy-error.ts";
 
 /** A proxy executable on this machine. */
 export interface Program {
@@ -108,7 +108,7 @@ export async function validate(
     );
   }
   if (code === 0) return;
-  throw new ProxyError(
+  throw new RefusedConfigError(
     `${program.name} refuses ${file} (as it was rewritten for the lab): ${dropInfoLines(runningProgram.output)}`,
   );
 }

@@ -62,7 +62,8 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
     folder: join(folder, "nodes"),
     nodes: places.length,
     ttl: labTimings.ttlSeconds,
-    hosts: (index) => ({ listen: getListenAddress(places, index) }),
+    // The nodes share this process, so the work of a full startup would stall all of them.
+    hosts: (index) => ({ listen: getListenAddress(places, index), startsQuickly: () => true }),
     lndFlags: (index) => [
       "--no-macaroons",
       `--alias=lnd-${index + 1}`,

@@ -1,6 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { poll } from "@leaderlab/clock";
+import { type Clock, poll } from "@leaderlab/clock";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { dropInfoLines, RunningProgram, validate } from "./program.ts";
@@ -34,7 +34,7 @@ export async function startEngine(
 ): Promise<StartedProxy> {
   const folder = join(lab.folder, engine.program.name);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
-  const rewritten = await rewriteForLab(engine, source, {
+  const targets = {
     nodes: lab.places,
     leaderProxy,
     idleScale,
@@ -42,11 +42,8 @@ export async function startEngine(
     nodeCertificates: lab.nodeCertificates,
     folder,
     freePort: () => findFreePort({ random: lab.random }),
-  });
-  const path = writeText(join(folder, engine.fileName), rewritten.text);
-  const env = engine.env?.(folder) ?? {};
-  const args = engine.validateArgs(path, folder);
-  await validate(engine.program, { args, folder, env }, { file: source.file, clock: lab.clock });
+  };
+  const { rewritten, path, env } = await writeValidatedCopy(engine, source, targets, lab.clock);
   const runningProgram = new RunningProgram(engine.program, {
     args: engine.runArgs(path, folder),
     folder,
@@ -61,6 +58,22 @@ export async function startEngine(
     await runningProgram.stop(lab.clock);
     throw error;
   }
+}
+
+/** Writes a rewritten copy of a configuration, and has the proxy test it. Rejects with a ProxyError. */
+export async function writeValidatedCopy(
+  engine: ProxyEngine,
+  source: SourceText,
+  targets: RewriteTargets,
+  clock: Clock,
+) {
+  const { folder } = targets;
+  const rewritten = await rewriteForLab(engine, source, targets);
+  const path = writeText(join(folder, engine.fileName), rewritten.text);
+  const env = engine.env?.(folder) ?? {};
+  const args = engine.validateArgs(path, folder);
+  await validate(engine.program, { args, folder, env }, { file: source.file, clock });
+  return { rewritten, path, env };
 }
 
 async function waitForEndpoints(

@@ -1,0 +1,85 @@
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import type { Clock } from "@leaderlab/clock";
+import { requirePosix, UnsupportedPlatformError } from "@leaderlab/files/system";
+import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import { createCertificate } from "@leaderlab/rpc/certificate";
+import { findFreePort } from "@leaderlab/rpc/ports";
+import { fileKindOf } from "../../formats/file-kinds.ts";
+import { proxyEngines, proxyFormats } from "../../formats/proxies/proxy-formats.ts";
+import type { RewriteTargets } from "../../harness/proxies/proxy-engine.ts";
+import { ProxyError, RefusedConfigError } from "../../harness/proxies/proxy-error.ts";
+import { writeText } from "../../harness/proxies/proxy-lab.ts";
+import { writeValidatedCopy } from "../../harness/proxies/start-proxy.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import { Redactor } from "../../model/secrets/redactor.ts";
+import { placeholderProxy } from "../check-proxy.ts";
+import { toRunnableSource } from "../included-sources.ts";
+import type { LintFileSettings } from "../linted-file.ts";
+import { findProgramDirective, isEngine } from "../run-proxy.ts";
+
+/** What an installed proxy says about a configuration. */
+export type ProxyAnswer =
+  | { readonly status: "accepted" }
+  | { readonly status: "refused" | "not-asked"; readonly reason: string };
+
+/**
+ * Runs a proxy's own configuration test, on the kind of copy that `check` starts it with. So the
+ * test needs none of the file's hosts, certificates or privileges. Resolves with undefined for a
+ * file that is not a proxy's.
+ */
+export async function askProxy(
+  main: SourceText,
+  settings: LintFileSettings,
+  clock: Clock,
+): Promise<ProxyAnswer | undefined> {
+  const kind = fileKindOf(main, settings.kind).name;
+  if (!(kind in proxyFormats)) return undefined;
+  const skip = (reason: string) => ({ status: "not-asked", reason }) as const;
+  if (!isEngine(kind)) return skip(`leaderlab does not run ${kind}`);
+  const engine = proxyEngines[kind];
+  const source = toRunnableSource(main, settings);
+  if (source === undefined) return skip("it includes a file that is missing");
+  if (engine.onlyRead?.pattern.test(source.text)) return skip(`it ${engine.onlyRead.reason}`);
+  if (findProgramDirective(source, kind) !== undefined) return skip("it runs a program");
+  const folder = createRunFolder("proxy");
+  try {
+    requirePosix("running a proxy", "Test the file where the proxy runs.");
+    await writeValidatedCopy(engine, source, await createTargets(folder, clock), clock);
+    return { status: "accepted" };
+  } catch (error) {
+    if (!(error instanceof ProxyError || error instanceof UnsupportedPlatformError)) throw error;
+    const redactor = new Redactor();
+    redactor.learn(source);
+    const reason = redactor.redact(error.message);
+    return error instanceof RefusedConfigError ? { status: "refused", reason } : skip(reason);
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+/** Creates stand-ins for a lab's addresses and certificates. */
+async function createTargets(folder: string, clock: Clock): Promise<RewriteTargets> {
+  const { cert, key } = await createCertificate({
+    curve: "P-256",
+    hash: "SHA-256",
+    name: [["CN", "localhost"]],
+    dnsNames: ["localhost"],
+    ipAddresses: ["127.0.0.1"],
+    notBefore: clock.unixNow(),
+    notAfter: clock.unixNow() + 3_600_000,
+    keyUsage: ["digitalSignature", "certSign"],
+    extendedKeyUsage: ["serverAuth"],
+    serialNumber: new Uint8Array(16).fill(1),
+  });
+  const pem = writeText(join(folder, "proxy.pem"), cert + key);
+  return {
+    nodes: [placeholderProxy],
+    leaderProxy: placeholderProxy,
+    certificate: { cert: pem, key: pem, both: pem },
+    nodeCertificates: pem,
+    idleScale: 1,
+    folder,
+    freePort: () => findFreePort(),
+  };
+}
