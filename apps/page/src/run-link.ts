@@ -61,7 +61,7 @@ const nodeVerbs = ["kill", "stop", "start", "pause", "resume"] as const;
 /** A user action: a verb and its target. */
 export type Action =
   | { readonly verb: (typeof nodeVerbs)[number]; readonly on: string }
-  /** Asks one node directly for an invoice, which makes it write to the database. */
+  /** Asks one node of a simulation directly for an invoice, which makes it write to the database. */
   | { readonly verb: "write"; readonly on: string }
   /** `on` is `FROM:TO:SATOSHIS`. */
   | { readonly verb: "pay"; readonly on: string }

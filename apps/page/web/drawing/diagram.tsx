@@ -17,7 +17,7 @@ import { SceneDiagram } from "./scene-diagram.tsx";
 const maxEvents = 1000;
 
 interface DiagramProps
-  extends Pick<DiagramControls, "selected" | "onSelect">,
+  extends Omit<DiagramControls, "onLink">,
     Partial<Pick<DrawingInput, "parts" | "isGuessing" | "labels" | "probeCommand">> {
   readonly player: Player;
   readonly ttlMs: number;
@@ -28,7 +28,7 @@ interface DiagramProps
   /** The steps of a failover, which are numbered in the drawing. */
   readonly steps?: readonly FailoverStep[] | undefined;
   readonly channel?: ChannelChoice;
-  readonly hidesLinkButtons?: boolean;
+  /** Called with the user's actions on links. */
   readonly onAction?: ((action: Action) => void) | undefined;
 }
 
@@ -40,11 +40,9 @@ export function Diagram(props: DiagramProps) {
   const controls: DiagramControls = {
     selected,
     onSelect,
+    onWrite: props.onWrite,
     onLink:
-      onAction && !props.hidesLinkButtons
-        ? (on, isPartitioned) => onAction({ verb: isPartitioned ? "heal" : "cut", on })
-        : undefined,
-    onWrite: onAction && ((on) => onAction({ verb: "write", on })),
+      onAction && ((on, isPartitioned) => onAction({ verb: isPartitioned ? "heal" : "cut", on })),
   };
   const scene = cast?.scene?.(state, atMs);
   if (scene !== undefined) return <SceneDiagram scene={scene} state={state} controls={controls} />;

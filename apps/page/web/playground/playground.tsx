@@ -66,8 +66,7 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
             selected={hasPanel ? selected : undefined}
             onSelect={view.select}
             channel={view.channel}
-            onAction={view.onAction}
-            hidesLinkButtons={!hasPanel}
+            onAction={hasPanel ? view.onAction : undefined}
           />
           <History view={view} story={story} isFull={isFull} onToggle={() => setFull(!isFull)} />
         </Stage>

@@ -116,7 +116,6 @@ export class LiveRun extends Store implements RunSource {
       );
       return this.send("DELETE", `faults/${encodeURIComponent(fault?.id ?? on)}`);
     }
-    if (verb === "write") return this.send("POST", "invoices", { payee: on, memo: "late write" });
     if (verb === "pay") return this.#pay(on);
     if (isFaultType(verb)) return this.send("POST", "faults", buildFault(verb, on));
     return this.send("POST", `nodes/${encodeURIComponent(on)}/${verb}`);

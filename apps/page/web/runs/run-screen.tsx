@@ -59,6 +59,7 @@ export function RunScreen({ view, isLoading, switches, children }: RunScreenProp
           onSelect={view.select}
           channel={view.channel}
           onAction={onAction}
+          onWrite={onAction && ((on) => onAction({ verb: "write", on }))}
         />
         <Timeline playback={playback} title={headline.title} selected={selected}>
           <Transport playback={playback} hasSpeed>

@@ -27,13 +27,19 @@ const accessCaptions = {
   refused: "refused by the fence",
 };
 
+/** A fenced lab stands in for Postgres without starting one, so its timeline does not say so. */
+function usesPostgres({ isPostgresRunning, safeguards }: DisplayedState): boolean {
+  return isPostgresRunning !== undefined || safeguards?.fence === true;
+}
+
 /** Returns whether a node can write now. Undefined unless it runs with the database open. */
 function findAccess(node: NodeState, input: DrawingInput) {
   const { safeguards, databaseOpenedBy, isPostgresRunning, isStandalone } = input.state;
   if (node.state === null || node.state === "WAITING_TO_START") return undefined;
   if (node.lateWrite === "refused" || (safeguards?.fence && databaseOpenedBy !== node.name))
     return "fenced";
-  const isReachable = isPostgresRunning ?? (isStandalone || hasEtcd(node.name, input));
+  const isReachable =
+    isPostgresRunning ?? (isStandalone || usesPostgres(input.state) || hasEtcd(node.name, input));
   if (node.isPaused) return "frozen";
   return isReachable ? "writing" : "blocked";
 }
@@ -80,14 +86,14 @@ export function viewDatabase(input: DrawingInput): DatabaseBox {
   return { ...box, states: ["contested"], text };
 }
 
-function describeBackend({ isPostgresRunning, isStandalone }: DisplayedState) {
-  if (isPostgresRunning !== undefined)
+function describeBackend(state: DisplayedState) {
+  if (usesPostgres(state))
     return {
       backend: "in Postgres",
       about:
         "All nodes share this database. lnd cannot elect a leader in Postgres, so a cluster still needs etcd.",
     };
-  if (isStandalone) return { backend: "local", about: "Only this node uses the database." };
+  if (state.isStandalone) return { backend: "local", about: "Only this node uses the database." };
   return {
     backend: "in etcd",
     about:
@@ -99,7 +105,7 @@ function describeFence({ safeguards, isStandalone }: DisplayedState): readonly s
   if (safeguards === undefined || isStandalone) return [];
   return [
     safeguards.fence
-      ? "The fence admits only the node that opened it last. With real lnd, the fence needs Postgres."
+      ? "The fence admits only the node that opened it last."
       : "Without the fence, it accepts a write from any node, even one that has lost its key.",
   ];
 }

@@ -282,6 +282,7 @@ test("a late write stays in view after its node has exited, until the node resta
 test("a partition from etcd blocks writes only if the database is in etcd", () => {
   const script = [leads("lnd-1"), cut("lnd-1:etcd")];
   assert.equal(listWrites(script)[1], "blocked");
+  assert.equal(listWrites(script, true)[1], "writing", "a fenced database is never in etcd");
   assert.equal(listWrites([onPostgres, ...script])[1], "writing");
   assert.equal(listWrites([onPostgres, ...script, { kind: "postgresStopped" }])[1], "blocked");
   assert.match(draw([onPostgres, ...script]).database?.subtitle ?? "", /Postgres/);
