@@ -63,6 +63,7 @@ const memberSweep = named("test/simulation/members", "members.slow");
 function listGate() {
   const costlyOrInRealTime = [
     ...named("apps/page/src/incident", "analyze-incident.slow"),
+    ...named("packages/check/src/check", "people-files.slow"),
     ...named("apps/cli/src/race", "race.slow"),
     ...named("packages/race/src", "start-race.slow live/live-harness.slow"),
     ...named(
@@ -78,7 +79,7 @@ function listGate() {
     // These are the first labs of the covering array. The cluster area runs all of them.
     seeds(7, labSequences),
     suite("", named("test/interop", "watchdog fence fence-setup")),
-    suite("", named("test/browser", "develop-page course")),
+    suite("", named("test/browser", "course")),
     suite("", select(["packages", "apps"], costlyOrInRealTime).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], needRealEtcd).filter(isSlow)),
     suite("", named("test/e2e", "playground lnd-payments regtest stored-lab check")),
@@ -86,7 +87,7 @@ function listGate() {
       "",
       named(
         "test",
-        "package.slow embedding/embedding embedding/start-contract embedding/start-lab embedding/lab-time embedding/lab-errors embedding/channel-failover embedding/paused-node embedding/fence embedding/watchdog",
+        "package.slow embedding/embedding embedding/start-contract embedding/start-lab embedding/lab-errors embedding/channel-failover embedding/paused-node embedding/fence embedding/watchdog",
       ),
     ),
     kills(3, labCrashes),

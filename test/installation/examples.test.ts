@@ -44,9 +44,9 @@ for (const runner of new Set(examples.map((example) => example.runner))) {
   });
 }
 
-// The gate runs only the two latest releases' examples, and not under the costly Jest and Vitest.
+// The gate runs only the latest release's examples, and not under the costly Jest and Vitest.
 const isThorough = process.env["LEADERLAB_THOROUGH"] === "1";
-for (const [release, changed] of [...oldExamples].slice(0, isThorough ? undefined : 2)) {
+for (const [release, changed] of [...oldExamples].slice(0, isThorough ? undefined : 1)) {
   for (const runner of new Set(changed.map((example) => example.runner))) {
     if (!isThorough && !runner.startsWith("node")) continue;
     test(`the examples of ${release} for ${runner} still run`, { ...needed, timeout }, async () => {
