@@ -49,7 +49,7 @@ export interface CheckSettings extends RunSettings {
   /** Reads another file of the same project, by its path relative to the checked file. */
   readFile?(path: string): string | undefined;
   /** Lists a folder of the same project, by its path relative to the checked file. */
-  listFiles?(folder: string): readonly string[];
+  listFiles?(folder: string, options?: { skipLinks: boolean }): readonly string[];
   /** Checks each node without an election as if it were one of this many nodes with one, from 2 to 12. Default: as configured. */
   readonly asCluster?: number;
   /** The round trip between the nodes and etcd, in milliseconds, up to 500. Default: 0, for a nearby etcd. */

@@ -1,8 +1,13 @@
 import assert from "node:assert/strict";
+import { mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
 import { test } from "node:test";
+import { overallOutcome } from "../report/conclusion.ts";
 import { checkFolder } from "../testing/check-folder.ts";
 import type { Slip } from "../testing/wired-clusters.ts";
 import { withSlips } from "../testing/wired-clusters.ts";
+import { checkPaths } from "./project/check-paths.ts";
 
 const conf = `rpclisten=0.0.0.0:10009
 restlisten=0.0.0.0:8080
@@ -106,6 +111,7 @@ function testEdits(
       const { mistakes, outcome, text } = await checkFolder(edited, { isStrict: true });
       const rules = new Set(mistakes.map((mistake) => mistake.split(" ")[1]));
       assert.equal([...rules].join() || outcome, expected, text);
+      assert.doesNotMatch(text, /hunter/);
     });
   }
 }
@@ -146,6 +152,12 @@ testEdits(kubernetes, [
   ["one key of a Secret is a shared login", "ROUTE007", ["dsn-$HOSTNAME", "dsn-0"]],
   ["a refused value is found beside an unread one", "START006", ["=postgres", "=POSTGRES"]],
   ["the watchdog needs etcdctl", "ROUTE003", officialImage],
+  [
+    "a load balancer's binding to standbys is not judged",
+    "could-not-run",
+    toStandbys,
+    ["TLSRoute", "TargetGroupBinding"],
+  ],
   ["a route to standbys is a mistake", "ROUTE001", toStandbys],
   [
     "an unknown object that names standbys is not judged",
@@ -170,7 +182,17 @@ testEdits(hosts, [
     ["0.0.0.0:10009", "0.0.0.0:10010"],
   ],
   ["the watchdog needs the node's id", "ROUTE003", ["ID=lnd-2", "ID=lnd-1"]],
-
+  ["lnd refuses a DSN from one host's EnvironmentFile", "START006", ["lnd_1@", "lnd_1:hunter/2@"]],
+  [
+    "a superuser is found across lines",
+    "ROUTE007",
+    ["SELECT", "CREATE ROLE lnd_2\nSUPERUSER; SELECT"],
+  ],
+  [
+    "an SQL comment creates no superuser",
+    "holds",
+    ["SELECT", "CREATE USER lnd_2 -- no superuser\n; SELECT"],
+  ],
   ["the fence needs every login", "ROUTE007", ["lnd_2@", "lnd_3@"]],
   [
     "the fence cannot lock out a superuser",
@@ -179,6 +201,19 @@ testEdits(hosts, [
   ],
 ]);
 
+test("the search for an EnvironmentFile follows no symbolic links", async (t) => {
+  const folder = await mkdtemp(join(tmpdir(), "leaderlab-hosts-"));
+  t.after(() => rm(folder, { recursive: true }));
+  for (const [file, text] of Object.entries(hosts)) {
+    const path = join(folder, file.endsWith(".env") ? "env" : "", file);
+    await mkdir(dirname(path), { recursive: true });
+    await writeFile(path, text);
+  }
+  await symlink(".", join(folder, "current"));
+  const reports = await checkPaths([folder], { isStrict: true, isLintOnly: true });
+  assert.equal(overallOutcome(reports), "holds");
+});
+
 testEdits(compose, [
   ["Compose services under the watchdog pass", "holds"],
   ["lnd refuses a bad escape in a password", "START006", ["lnd_2@", "lnd_2:a%zz@"]],
@@ -186,6 +221,22 @@ testEdits(compose, [
     "the watchdog needs the election's prefix",
     "ROUTE003",
     ["WATCHDOG_ID", "WATCHDOG_PREFIX=/x/\nWATCHDOG_ID"],
+  ],
+  ["a # in an env_file's value starts no comment", "START006", ["lnd_2@", "lnd_2:hunter#2@"]],
+  [
+    "a trap cannot forward the watchdog's SIGKILL",
+    "ROUTE003",
+    ["exec lnd", "trap 'kill 0' TERM\nlnd"],
+  ],
+  [
+    "another program's watchdog is no node",
+    "holds",
+    ["  proxy:", "  other: {image: alpine, command: [/watchdog.sh, bitcoind]}\n  proxy:"],
+  ],
+  [
+    "a dot in a jq filter sources no file",
+    "holds",
+    ["exec lnd", "echo 1 | jq 'if . then . else 2 end' || exit 1\nexec lnd"],
   ],
   ["a script under the watchdog must exec lnd", "ROUTE003", ["exec lnd", "lnd"]],
 ]);

@@ -1,7 +1,7 @@
 import { toNodeFlags } from "../harness/lab/node-flags.ts";
 import { resolveDeployment } from "../harness/launch/resolve-deployment.ts";
 import type { EvaluatedCluster, EvaluatedObjects } from "../model/cluster/evaluated-cluster.ts";
-import type { DeclaredNode } from "../model/deployment/declared-node.ts";
+import { type DeclaredNode, listRefusedFlags } from "../model/deployment/declared-node.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import { joinDeployments } from "../model/deployment/join-deployments.ts";
 import { lndPools, markLeaderProxies } from "../model/deployment/lnd-pools.ts";
@@ -131,6 +131,12 @@ function withHostNode(deployment: Deployment, node: DeclaredNode | undefined): D
   const isOpen = (notice: Notice) => !closedGaps.some(({ message }) => message === notice.message);
   return {
     ...deployment,
+    // A host's own EnvironmentFile may give a flag a value that lnd refuses.
+    nodes: nodes.map((own) =>
+      own.effective?.refusals.length === 0
+        ? { ...own, effective: { ...own.effective, refusals: listRefusedFlags(node) } }
+        : own,
+    ),
     unit: { ...unit, election, lndFlags: flags },
     notices: notices.filter(isOpen),
     unjudged: unjudged.filter(isOpen),

@@ -83,20 +83,11 @@ export function readProxyUnit(source: SourceText): DeployedProxy | undefined {
   if (!source.file.endsWith(".service") || !source.text.includes("leaderlab")) return undefined;
   const settings = readUnitSettings([source]);
   const start = settings.findLast(({ name }) => name === "ExecStart");
-  const { argv = [] } =
-    (start &&
-      readUnitCommand(
-        start,
-        readUnitEnvironment(settings, () => undefined),
-      )) ??
-    {};
-  return (
-    start &&
-    readLeaderProxy(
-      "",
-      argv.map((text) => ({ text, position: start.position })),
-    )
-  );
+  if (start === undefined) return undefined;
+  const environment = readUnitEnvironment(settings, () => undefined);
+  const argv = readUnitCommand(start, environment)?.argv ?? [];
+  const words = argv.map((text) => ({ text, position: start.position }));
+  return readLeaderProxy("", words);
 }
 
 /** Returns whether a file lists several members of one etcd, or starts a gateway to them. */
@@ -186,7 +177,7 @@ const maxSearchDepth = 5;
 /** Lists the checked folder's files that are named like an `EnvironmentFile`, or else after a host, as in `lnd-1.env`. */
 function listVersions({ source, settings }: HostFile, name: string): readonly string[] {
   const list = (folder: string, depth: number): readonly string[] =>
-    (settings.listFiles?.(folder) ?? [])
+    (settings.listFiles?.(folder, { skipLinks: true }) ?? [])
       .filter((item) => !/^\.|node_modules/.test(item))
       .flatMap((item) => [
         folder + item,

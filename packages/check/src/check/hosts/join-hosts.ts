@@ -3,7 +3,7 @@ import type { HostSetting } from "../../facts/route/resolve-routes.ts";
 import { resolveHostRoute } from "../../facts/route/resolve-routes.ts";
 import { resolveNode } from "../../harness/launch/resolve-node.ts";
 import type { EvaluatedObjects } from "../../model/cluster/evaluated-cluster.ts";
-import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import { type DeclaredNode, listRefusedFlags } from "../../model/deployment/declared-node.ts";
 import type { DeployedProxy } from "../../model/deployment/host.ts";
 import { markLeaderProxies } from "../../model/deployment/lnd-pools.ts";
 import type { StartedReplica } from "../../model/deployment/lnd-settings.ts";
@@ -77,6 +77,9 @@ export async function joinHosts(
       });
     }
   }
+  // A unit that several hosts share is reported once, so it gets a node that fails to start, if any.
+  for (const { node, unit } of hosts.filter((host) => listRefusedFlags(host.node).length > 0))
+    for (const { source } of unit) joined.set(source, toCommon(node));
   return joined;
 }
 

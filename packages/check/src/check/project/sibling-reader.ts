@@ -32,11 +32,14 @@ export function createSiblingReader(
 export function createSiblingLister(
   file: string,
   policy: LinkPolicy = {},
-): (folder: string) => readonly string[] {
-  return (folder) => {
+): (folder: string, options?: { skipLinks: boolean }) => readonly string[] {
+  return (folder, options) => {
     const sibling = locateSibling(file, folder, policy);
     try {
-      return sibling === undefined ? [] : readdirSync(sibling);
+      const entries = sibling === undefined ? [] : readdirSync(sibling, { withFileTypes: true });
+      return entries
+        .filter((entry) => !(options?.skipLinks && entry.isSymbolicLink()))
+        .map(({ name }) => name);
     } catch {
       return [];
     }

@@ -122,13 +122,13 @@ function checkKey(member: Member, watchdog: WatchdogLaunch, prefix: string): Def
       continue;
     const isUnknown =
       hasPlaceholder(`${own} ${lnd}`) || (member.node.effective?.optionGaps?.length ?? 0) > 0;
-    const advice = `Let ${names.join(" and ")} match lnd's ${option}.`;
+    const advice = `Set ${names.join(" and ")} to match lnd's ${option}.`;
     const doubt = isUnknown
       ? { unread: `write out ${names[0]} and lnd's ${option}` }
       : doubtDefault(watchdog, ...names);
     return createDefect(
       member,
-      `looks for another ${option} than lnd's, so it kills lnd 30 s after each start`,
+      `does not use lnd's ${option}, so it kills lnd 30 s after each start`,
       advice,
       doubt,
     );

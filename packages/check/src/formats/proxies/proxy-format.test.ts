@@ -246,7 +246,7 @@ test("Traefik's labels make one server of each container, checked by its healthc
   const label = (protocol: string, option: string) =>
     `traefik.${protocol}.services.s.loadbalancer.${option}`;
   const labelled = (services: string) =>
-    summary(poolFacts(inYaml(readLabelPools), `services: {${services}}`));
+    summary(poolFacts(inYaml(readLabelPools), `{${services}}`));
   await assertRows(labelled, [
     [
       `a: {labels: [${label("tcp", "server.port=1")}]}, b: {labels: {${label("tcp", "server.port: 2")}}}`,

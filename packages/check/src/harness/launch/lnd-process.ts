@@ -13,12 +13,17 @@ export function unwrap(argv: readonly string[]): readonly string[] {
   return inner === undefined || inner.length === 0 ? argv : unwrap(inner.map((word) => word ?? ""));
 }
 
-/** Returns the range of a command that starts lnd as a child of the shell, unless a trap stops it. */
+/** Like `findChildLnd`, unless the script has a trap that can forward SIGTERM. */
 export async function findUnsignalledLnd(
   text: string,
   isInline: boolean,
 ): Promise<Range | undefined> {
-  if (!/\blnd\b/.test(text) || /\btrap\b.*\b(?:(?:SIG)?TERM|15)\b/.test(text)) return undefined;
+  return /\btrap\b.*\b(?:(?:SIG)?TERM|15)\b/.test(text) ? undefined : findChildLnd(text, isInline);
+}
+
+/** Returns the range of a command that starts lnd as a child of the shell. */
+export async function findChildLnd(text: string, isInline: boolean): Promise<Range | undefined> {
+  if (!/\blnd\b/.test(text)) return undefined;
   const script = await IsolatedScript.parse(text).catch((error: unknown) => {
     if (!(error instanceof ShellSyntaxError)) throw error;
   });

@@ -18,7 +18,7 @@ import { programs } from "../scripts/programs/program-table.ts";
 import type { StartupResult } from "../scripts/startup-run.ts";
 import { IsolatedScript } from "../scripts/worker/isolated-script.ts";
 import { ScriptAbortedError } from "../scripts/worker/shell-worker.ts";
-import { findUnsignalledLnd, unwrap } from "./lnd-process.ts";
+import { findChildLnd, unwrap } from "./lnd-process.ts";
 
 /** What a container has done by the time that it starts lnd. */
 export interface EntrypointResult extends StartupResult {
@@ -73,8 +73,7 @@ export async function runEntrypoint(
     hasUnknownEnv,
   };
   const inner = await runProcess(watchdog, outer.files);
-  const isLndDetached =
-    (await findUnsignalledLnd(inner.scripts[0] ?? "", inner.isInline)) !== undefined;
+  const isLndDetached = (await findChildLnd(inner.scripts[0] ?? "", inner.isInline)) !== undefined;
   return {
     ...outer,
     ...inner,
@@ -117,7 +116,7 @@ async function runProcess(
   }
 }
 
-/** Runs a script again and again, each time with the files that the previous run looked for in vain. */
+/** Reruns a script, each time with the files that the previous run missed. */
 async function runWithFiles(
   script: { readonly text: string; readonly args: readonly string[] },
   process: ProcessSpec,
@@ -219,8 +218,9 @@ function collectFiles(process: ProcessSpec): StartupResult["files"] {
   return files;
 }
 
+/** Matches `. FILE`, but not the `then . else` of a jq filter. */
 const sourceCommand =
-  /(?<=(?:^|[;&]|\bthen)[ \t]*)(?:\.|source)[ \t]+((?:\$\([^)\n]*\)|[^\s;])+)/gm;
+  /(?=\.|source)(?<=(?:^|[;&]|\bthen)[ \t]*)(?:\.|source)[ \t]+(?!(?:else|elif|end)\b|[-+*|])((?:\$\([^)\n]*\)|[^\s;])+)/gm;
 
 /** Replaces `. FILE` with the file, since the virtual shell skips that command. */
 function inlineSourcedFiles(text: string, files: StartupResult["files"]): string {

@@ -8,3 +8,11 @@ export interface DeclaredNode extends LndSettings {
   /** Whether a systemd unit declares it. */
   readonly isUnit?: boolean;
 }
+
+/** Lists what lnd refuses on a node's command line, whatever its lnd.conf says. */
+export function listRefusedFlags({ effective, launch }: DeclaredNode) {
+  return (effective?.refusals ?? []).filter(
+    ({ position, mayBeSetElsewhere }) =>
+      position?.file === launch?.position.file && !mayBeSetElsewhere,
+  );
+}

@@ -7,6 +7,10 @@ export interface Fence {
   readonly superusers: readonly string[];
 }
 
+/** Matches a statement that makes a login a superuser. With `psql -c`, it may end without a semicolon. */
+const superuserStatement =
+  /\b(?:CREATE|ALTER) (?:USER|ROLE) "?([\w-]{1,63})(?:(?!(?:CREATE|ALTER|--) )[^;]){0,500}\sSUPERUSER\b(?![:=])/gi;
+
 /** Searches files of any kind for the fence's SQL. Returns undefined if none has it. */
 export function readFence(sources: readonly SourceText[]): Fence | undefined {
   const text = sources
@@ -19,9 +23,7 @@ export function readFence(sources: readonly SourceText[]): Fence | undefined {
     ...text.matchAll(/(?<!FUNCTION |Run: SELECT )lnd_fence\.add_node\((?:'"?([\w-]+)"?'\))?/g),
   ];
   const logins = calls.flatMap(([, login]) => login ?? []);
-  const superusers = [
-    ...text.matchAll(/\b(?:CREATE|ALTER) (?:USER|ROLE) "?([\w-]+)[^;\n]* SUPERUSER\b/gi),
-  ];
+  const superusers = [...text.matchAll(superuserStatement)];
   return {
     logins: logins.length === calls.length ? logins : [],
     superusers: superusers.flatMap(([, login]) => login ?? []),

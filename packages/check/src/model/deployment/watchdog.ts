@@ -15,7 +15,7 @@ export function findGuardedCommand(
 /** Returns whether a path has the name under which the watchdog is installed. */
 export const isWatchdogPath = (path: string) => /(?:^|\/)(?:lnd[-_])?watchdog(?:\.sh)?$/.test(path);
 
-/** The command and the variables that the watchdog gets.  */
+/** The command and the variables that the watchdog gets. */
 export interface WatchdogLaunch {
   readonly argv: readonly string[];
   readonly env: ReadonlyMap<string, string>;

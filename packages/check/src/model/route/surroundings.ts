@@ -78,7 +78,7 @@ export interface DeclaredSecret {
   readonly dnsNames?: readonly string[];
 }
 
-/** A place at which an object, such as an Ingress, names a Service. */
+/** A reference to a Service from another object, such as an Ingress. */
 export interface ServiceReference {
   /** The object, such as `TLSRoute api`. */
   readonly subject: string;

@@ -87,7 +87,7 @@ export function findUnescapedVariables(
 /** Parses the `NAME=value` lines of a `.env` file. */
 export function readEnvFile(text: string): ReadonlyMap<string, string> {
   const lines = text.matchAll(
-    /^\s*(?:export\s+)?([A-Za-z_]\w*)\s*=[ \t]*("[^"]*"|'[^']*'|[^\r\n#]*)/gm,
+    /^[ \t\uFEFF]*(?:export\s+)?([A-Za-z_]\w*)\s*=[ \t]*("[^"]*"|'[^']*'|.*?(?=(?<=[ \t])#|$))/gm,
   );
   return new Map(
     [...lines].map(([, name = "", value = ""]) => [

@@ -11,7 +11,7 @@ import type { SourceText } from "../../../model/files/source-text.ts";
 import { yamlRoots } from "../../../model/files/yaml-document.ts";
 import { nodeAt, textAt } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
-import { readServicePools } from "../../proxies/traefik/traefik-labels.ts";
+import { readLabelPools } from "../../proxies/traefik/traefik-labels.ts";
 import { settingsIn } from "../lnd-conf/read-conf.ts";
 import { findComposeFeatures, needsCompose } from "./compose-keys.ts";
 import { ComposeInterpolator } from "./compose-texts.ts";
@@ -90,7 +90,7 @@ export function readCompose(
       readHost(service.name, node, isLnd, { interpolator, root, readFile, listFiles }),
     ),
     project: { services },
-    pools: root ? readServicePools({ ...root, kind: "map", entries: extended }) : [],
+    pools: root ? readLabelPools({ ...root, kind: "map", entries: extended }) : [],
     surroundings: readSurroundings(
       parsedServices.map(({ service, node }) => ({ name: service.name, node })),
       { interpolator, root, readFile, listFiles },

@@ -21,8 +21,11 @@ export function runsLnd(
   interpolator: ComposeInterpolator,
 ): boolean {
   const [program = ""] = argv;
-  if (/(?:^|\/)lnd$/.test(program) || argv.some((_, at) => findGuardedCommand(argv.slice(at))))
-    return true;
+  // Other programs have watchdogs too, so this one must start lnd or a script.
+  const isGuarded = argv.some((_, at) =>
+    /lnd|entrypoint|start|\b(?:ba)?sh$/.test(findGuardedCommand(argv.slice(at))?.[0] ?? ""),
+  );
+  if (/(?:^|\/)lnd$/.test(program) || isGuarded) return true;
   if (argv.some((word) => /(?:^|\s)(?:exec\s+)?(?:\S*\/)?lnd\s+(?:\\\s+)?"?(?:--|\$)/.test(word)))
     return true;
   const startsScript =

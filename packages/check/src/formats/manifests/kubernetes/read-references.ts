@@ -5,13 +5,13 @@ import { textsAt } from "./read-pods.ts";
 
 /** Kinds that name a Service without sending clients to it, or whose containers are followed instead. */
 const passiveKind =
-  /(?:Monitor|Scrape|ScrapeConfig|Probe|Rule|Policy|Certificate|Secret|ConfigMap|Role|Binding|Set|Deployment|Job|Pod|Transport|Definition)$/;
+  /(?:Monitor|Scrape|ScrapeConfig|Probe|(?<!API)Rule|Policy|Certificate|Secret|ConfigMap|Role|RoleBinding|Set|Deployment|Job|Pod|Transport|Definition)$/;
 const routeKind = /Ingress|Route|HTTPProxy|Virtual|TransportServer|Mapping|^Service$/;
 /** Matches the path of a field that holds a backend. Elsewhere, a bare name is not taken for a Service's. */
 const backendField =
   /(?:(?:backend|service|destination|upstream|\.to)(?:Ref)?s?(?:\.?name|\.host)?|externalName)$/i;
 
-/** Lists the places at which an object of any kind may name a Service. */
+/** Lists the possible references to Services in an object of any kind. */
 export function readReferences(root: YamlNode): readonly ServiceReference[] {
   const kind = textAt(root, "kind") ?? "";
   const subject = `${kind} ${textAt(root, "metadata", "name")}`;

@@ -26,12 +26,7 @@ const serviceLabelPattern = /^traefik\.(http|tcp)\.services\.([^.]+)\.loadbalanc
  * service are its servers. Traefik skips a container whose healthcheck fails, but keeps existing
  * connections to it open.
  */
-export function readLabelPools(root: YamlNode): readonly ProxiedPool[] {
-  return readServicePools(nodeAt(root, "services"));
-}
-
-/** Like `readLabelPools`, for the map of services after `extends` and overrides are applied. */
-export function readServicePools(services: YamlNode | undefined): readonly ProxiedPool[] {
+export function readLabelPools(services: YamlNode | undefined): readonly ProxiedPool[] {
   const containers = services?.kind === "map" ? services.entries : [];
   const labels = containers.flatMap(({ key, value }) => readLabels(key, value));
   const subjects = new Set(labels.map(({ subject }) => subject));
