@@ -59,6 +59,9 @@ describe("the drawing of a cluster", needs(parts.chromium), () => {
       assert.match(await dialog.innerText(), result);
       await page.keyboard.press("Escape");
     }
+    await button(page, /1st in line/).click();
+    assert.match(await dialog.innerText(), /[\da-f]+ +lnd-1.*leader-session-ttl=60/s);
+    await page.keyboard.press("Escape");
     await button(page, /^Database/).press("Enter");
     assert.match(await dialog.innerText(), /in etcd.*macaroons.*lnd-1: can write/s);
     await assertAccessible(page, "the database");

@@ -87,7 +87,12 @@ test("the suggested action repairs what is broken, and otherwise kills the leade
 
 test("in a split brain, the suggestion is to kill the leader without a key", () => {
   for (const deposed of ["lnd-1", "lnd-2"]) {
-    const state = stateAfter(leads("lnd-1"), leads("lnd-2"), expires(deposed));
+    const state = stateAfter(
+      leads("lnd-1"),
+      leads("lnd-2"),
+      cut(`${deposed}:etcd`),
+      expires(deposed),
+    );
     assert.deepEqual(suggestAction(state)?.action, { verb: "kill", on: deposed });
   }
 });

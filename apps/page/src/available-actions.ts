@@ -75,15 +75,15 @@ export function listEtcdActions(state: DisplayedState): readonly AvailableAction
 export function suggestAction(state: DisplayedState): FaultButton | undefined {
   if (!state.isEtcdRunning && !state.isStandalone) return listEtcdActions(state)[0];
   const nodes = viewNodes(state);
+  // A deposed leader is killed before its partition is healed, which would let it write again.
+  const leaders = nodes.filter(actsAsLeader);
+  const deposed = leaders.find(({ queuePosition }) => queuePosition !== 1);
+  if (deposed && leaders.length > 1) return listFaultButtons(state, deposed.name)[0];
   const [fault] = state.faults.filter(({ spec }) => isPartition(spec));
   if (fault !== undefined) {
     const on = getFaultId(fault.spec) ?? fault.id;
     return { action: { verb: "heal", on }, caption: "Heal the partition", effect: "", key: "C" };
   }
-  // A split brain is ended by killing a deposed leader, never the one whose key is first.
-  const leaders = nodes.filter(actsAsLeader);
-  const deposed = leaders.find(({ queuePosition }) => queuePosition !== 1);
-  if (deposed && leaders.length > 1) return listFaultButtons(state, deposed.name)[0];
   // Members come first, because a dead leader's lease never runs out without a quorum.
   const repair = [...state.members, ...nodes]
     .flatMap(({ name }) => listAvailableActions(state, name))

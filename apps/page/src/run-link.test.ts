@@ -128,7 +128,7 @@ test("times beyond the length of a simulation are reported and ignored", () => {
 });
 
 test("a link carries the fence and the watchdog, which needs a long enough TTL", () => {
-  const link = "fence=1&watchdog=1&seed=1";
+  const link = "postgres=1&fence=1&watchdog=1&seed=1";
   assert.equal(writeLink(readLink(link).spec), link);
   assert.deepEqual(readLink("fence=0&watchdog=0"), readLink(""));
   const { spec, problems } = readLink("ttl=6s&watchdog=1");

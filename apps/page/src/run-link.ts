@@ -95,6 +95,7 @@ export function writeLink({ scenario, seed, steps }: RunSpec, atMs?: number): st
     scenario.etcdMembers !== undefined && `members=${scenario.etcdMembers}`,
     scenario.ttl !== defaults.ttl && `ttl=${scenario.ttl}`,
     scenario.peers.length > 0 && `peers=${scenario.peers.length}`,
+    scenario.database === "postgres" && "postgres=1",
     scenario.fence === true && "fence=1",
     scenario.watchdog === true && "watchdog=1",
     `seed=${seed}`,
@@ -123,7 +124,9 @@ function formatAction(step: TimedStep["step"]): string {
 export function readLink(hash: string): LinkedRun {
   const problems: string[] = [];
   const fields = new URLSearchParams(hash.replace(/^#/, ""));
-  const knownParams = new Set("nodes members peers ttl fence watchdog seed do at view".split(" "));
+  const knownParams = new Set(
+    "nodes members peers ttl postgres fence watchdog seed do at view".split(" "),
+  );
   for (const name of fields.keys()) {
     if (!knownParams.has(name)) problems.push(`${name} is not a known parameter`);
   }
@@ -173,6 +176,7 @@ export function readLink(hash: string): LinkedRun {
   const spec = {
     scenario: {
       ...playgroundScenario(nodes, ttl, members, readInteger("peers", 0, defaultChannels.length)),
+      ...(readInteger("postgres", 0, 1) === 1 && { database: "postgres" as const }),
       ...(readInteger("fence", 0, 1) === 1 && { fence: true }),
       ...(hasWatchdog && allowsWatchdog(ttl) && { watchdog: true }),
     },

@@ -19,6 +19,8 @@ export function checkTimelineFile(path: string): string | undefined {
 export interface RecordTimelineOptions {
   readonly path: string;
   readonly clock: Clock;
+  /** The settings that the events do not reveal, for the header. */
+  readonly options?: Readonly<Record<string, unknown>>;
   onProblem(problem: string): void;
 }
 
@@ -29,7 +31,7 @@ export interface RecordTimelineOptions {
  */
 export function recordTimeline(
   timeline: Pick<Timeline, "events" | "onEvent">,
-  { path, clock, onProblem }: RecordTimelineOptions,
+  { path, clock, options, onProblem }: RecordTimelineOptions,
 ): void {
   let hasFailed = false;
   const fail = (error?: Error) => {
@@ -43,7 +45,10 @@ export function recordTimeline(
       fail(error as Error);
     }
   };
-  const backlog = [timelineHeaderLine(), ...timeline.events.map(timelineEventLine)].join("");
+  const backlog = [
+    timelineHeaderLine(options && { options }),
+    ...timeline.events.map(timelineEventLine),
+  ].join("");
   if (isStream(path)) {
     const stream = new StreamWriter(path, clock, fail);
     stream.write(backlog);

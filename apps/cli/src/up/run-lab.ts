@@ -51,8 +51,15 @@ export async function runLab(
     const context = { defaults, clock, random, spell: spellFlag, warn, isUnattended, interrupted };
     lab = await launchLabWith(given, context);
     const { cluster } = lab;
-    if (timelinePath !== undefined)
-      recordTimeline(cluster.timeline, { path: timelinePath, clock, onProblem: warn });
+    if (timelinePath !== undefined) {
+      const { sessionTtlSeconds, safeguards } = cluster.snapshot();
+      recordTimeline(cluster.timeline, {
+        path: timelinePath,
+        clock,
+        options: { sessionTtlSeconds, ...safeguards },
+        onProblem: warn,
+      });
+    }
     printBanner(lab, options, terminal);
     // A peer's log ends with .log, so none can have this name.
     onReady(new LogFile(join(lab.logsFolder, "leaderlab.out"), warn));

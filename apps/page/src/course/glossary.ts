@@ -158,6 +158,11 @@ export const glossary: readonly Term[] = [
     "A server that is running but does no work until it becomes the leader.",
   ),
   term("TTL", "TTL", "Time to live: how long a lease lasts after its last renewal."),
+  term(
+    "watchdog",
+    "watchdog",
+    "A script beside lnd that kills it when its key in etcd is gone, or about to expire.",
+  ),
 ];
 
 /**

@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { writeTimeline } from "@leaderlab/lnd-cluster";
 import { StateHistory } from "@leaderlab/lnd-cluster/state";
 import { buildTimeline, expires, leads, waits } from "../testing/timelines.ts";
+import { TimelineBatches } from "../worker/timeline-batches.ts";
 import { describeInterventions } from "./safeguards.ts";
 
 test("an intervention is told from when it happens until its node restarts", () => {
@@ -21,4 +23,12 @@ test("an intervention is told from when it happens until its node restarts", () 
     describeInterventions(history.at(atMs)).match(/fence|watchdog/g),
   );
   assert.deepEqual(named, [null, ["fence"], ["fence", "watchdog"], null]);
+});
+
+test("a recording has safeguards only if its header lists them", () => {
+  const read = (options: Record<string, unknown>) =>
+    new TimelineBatches().read(writeTimeline(buildTimeline(leads("a")), { options }), "run")
+      .safeguards;
+  assert.deepEqual(read({ fence: true, watchdog: false }), { fence: true, watchdog: false });
+  assert.equal(read({}), undefined);
 });

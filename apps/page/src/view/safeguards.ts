@@ -14,9 +14,11 @@ export function getSafeguards({
   return { fence, watchdog };
 }
 
+const nameList = new Intl.ListFormat("en-GB");
+
 /** Says which nodes each safeguard has stopped, until they are started again. */
 export function describeInterventions({ nodes }: ClusterState): string {
-  const list = (some: typeof nodes) => some.map(({ name }) => name).join(" and ");
+  const list = (some: typeof nodes) => nameList.format(some.map(({ name }) => name));
   const fenced = nodes.filter(({ lateWrite }) => lateWrite === "refused");
   const killed = nodes.filter(({ watchdogReason }) => watchdogReason !== undefined);
   const reason = killed.length === 1 ? `: ${killed[0]?.watchdogReason}` : "";

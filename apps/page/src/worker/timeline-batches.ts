@@ -1,6 +1,7 @@
 import { type ComparisonReport, isReport, parseReport } from "@leaderlab/experiments/comparison";
 import { parseTimeline, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { type RaceReport, readRaceReport } from "../scene/race-report.ts";
+import type { Safeguards } from "../view/safeguards.ts";
 
 /** A summary of a parsed timeline file. */
 export interface TimelineSummary {
@@ -9,6 +10,8 @@ export interface TimelineSummary {
   readonly endMs: number;
   /** The lease TTL, if the file records it. */
   readonly ttlMs: number | undefined;
+  /** Set if the file records them. */
+  readonly safeguards?: Safeguards;
   /** Set if the file is the recording of a race. */
   readonly race?: RaceReport;
   /** Set if the file is the report of `scenario run --compare`, which holds its own events. */
@@ -28,13 +31,14 @@ export class TimelineBatches {
       return { count: 0, endMs: 0, ttlMs: undefined, comparison: parseReport(text, name) };
     const { events, header } = parseTimeline(text, name);
     this.#events = events;
-    const { sessionTtlSeconds, ttlSeconds } = header.options ?? {};
+    const { sessionTtlSeconds, ttlSeconds, fence, watchdog } = header.options ?? {};
     const race = readRaceReport(header.race, events);
     const ttl = sessionTtlSeconds ?? ttlSeconds;
     return {
       count: events.length,
       endMs: events.at(-1)?.atMs ?? 0,
       ttlMs: typeof ttl === "number" ? ttl * 1000 : undefined,
+      ...(typeof fence === "boolean" && { safeguards: { fence, watchdog: watchdog === true } }),
       ...(race && { race }),
     };
   }

@@ -8,11 +8,13 @@ const choices = {
   members: ["1", "3", "5"],
   peers: ["0", "1", "2"],
   ttl: ["6s", "30s", "60s", "90s"],
+  database: ["etcd", "Postgres"],
 };
 const labels = {
   nodes: "Nodes",
   members: "etcd members",
   ttl: "Lease TTL",
+  database: "Database",
   peers: "Peers with channels",
 };
 
@@ -22,6 +24,7 @@ export function ClusterForm({ spec: { scenario, seed } }: { spec: RunSpec }) {
     nodes: String(scenario.nodes),
     members: String(scenario.etcdMembers ?? 1),
     ttl: scenario.ttl,
+    database: scenario.database === "postgres" || scenario.fence ? "Postgres" : "etcd",
     peers: String(scenario.peers.length),
   };
   // A field shows the new value while the run is still being simulated.
@@ -37,7 +40,14 @@ export function ClusterForm({ spec: { scenario, seed } }: { spec: RunSpec }) {
     );
     const watchdog = scenario.watchdog === true && allowsWatchdog(next.ttl);
     location.hash = writeLink({
-      scenario: { ...chosen, fence: scenario.fence === true, watchdog },
+      scenario: {
+        ...chosen,
+        watchdog,
+        ...(next.database === "Postgres" && {
+          database: "postgres",
+          fence: scenario.fence === true,
+        }),
+      },
       seed,
       steps: [],
     });
@@ -52,7 +62,7 @@ export function ClusterForm({ spec: { scenario, seed } }: { spec: RunSpec }) {
             label={labels[name]}
             choices={[...new Set([...choices[name], values[name]])].map((value) => [
               value,
-              value.replace(/s$/, " s"),
+              value.replace(/(\d)s$/, "$1 s"),
             ])}
             value={values[name]}
             onChange={(value) => start({ ...values, [name]: value })}

@@ -9,6 +9,7 @@ export interface LiveSnapshot {
   readonly atMs: number;
   readonly sessionTtlSeconds: number;
   readonly etcdEndpoints: readonly string[];
+  readonly electionPrefix: string;
   readonly isOwnEtcd: boolean;
   readonly postgres: string | null;
   readonly safeguards?: Safeguards;
@@ -72,11 +73,11 @@ export function toSentence(text: string): string {
 /** Returns labelled, ready-to-paste commands for a shell on the lab's machine. */
 export function shellCommands(
   { restUrl, rpcAddress, tlsCertPath }: LiveNode,
-  etcdEndpoints: readonly string[],
+  { etcdEndpoints, electionPrefix }: LiveSnapshot,
 ): readonly (readonly [name: string, command: string])[] {
   const folder = tlsCertPath.replace(/[/\\][^/\\]*$/, "");
   const lndDir = quoteForShell(`--lnddir=${folder}`);
-  const etcdctl = `etcdctl --endpoints=${etcdEndpoints.join(",")} get --prefix ""`;
+  const etcdctl = `etcdctl --endpoints=${etcdEndpoints.join(",")} get --prefix ${quoteForShell(electionPrefix)}`;
   return [
     ["REST", `curl -sk ${restUrl}/v1/state`],
     [

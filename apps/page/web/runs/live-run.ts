@@ -101,9 +101,7 @@ export class LiveRun extends Store implements RunSource {
       return [["status", `etcdctl --endpoints=${member.endpoint} endpoint status -w table`]];
     }
     const liveNode = this.#snapshot?.nodes.find(({ name }) => name === node);
-    return liveNode === undefined
-      ? []
-      : shellCommands(liveNode, this.#snapshot?.etcdEndpoints ?? []);
+    return liveNode && this.#snapshot ? shellCommands(liveNode, this.#snapshot) : [];
   }
 
   async act({ verb, on }: Action): Promise<void> {

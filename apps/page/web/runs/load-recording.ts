@@ -31,10 +31,13 @@ export async function loadRecording(
     const file =
       typeof source === "string" ? await (await fetch(source, { signal })).blob() : source;
     const batches = new TimelineBatches();
-    const { race, comparison, ttlMs, endMs, count } = await (simulation?.request("timeline", {
-      file,
-      name,
-    }) ?? batches.read(await file.text(), name));
+    const { race, comparison, ttlMs, safeguards, endMs, count } = await (simulation?.request(
+      "timeline",
+      {
+        file,
+        name,
+      },
+    ) ?? batches.read(await file.text(), name));
     player.load([], endMs, 0);
     for (let from = 0; from < count; ) {
       const batch = await (simulation?.request("timelinePart", { from }) ??
@@ -42,6 +45,11 @@ export async function loadRecording(
       from += batch.length;
       player.append(batch);
     }
+    player.safeguards = safeguards;
+    player.isStandalone =
+      race === undefined &&
+      count > 0 &&
+      !player.events.some(({ kind }) => kind === "etcdStarted" || kind === "campaigning");
     player.reveal();
     if (race !== undefined) {
       player.setCast(new RaceCast(race));

@@ -30,7 +30,8 @@ export function RunScreen({ view, isLoading, switches, children }: RunScreenProp
   const { run, player, playback, headline, selected, onAction } = view;
   const { ttlMs } = run;
   const isWide = useWindowSize().width >= 1100;
-  const detail = `${describeInterventions(view.state)} ${headline.detail}`.trim();
+  const interventions = describeInterventions(view.state);
+  const detail = `${interventions} ${headline.detail}`.trim();
   const tools = <RunTools player={player} ttlMs={ttlMs} link={run.link} hasQuiz />;
   return (
     <Screen name={run.name} layout="run" title={headline.title} isLoading={isLoading} tools={tools}>
@@ -47,7 +48,7 @@ export function RunScreen({ view, isLoading, switches, children }: RunScreenProp
       </RunPanel>
       <Stage
         headline={{ ...headline, detail }}
-        spoken={view.spoken}
+        spoken={view.spoken ?? (interventions ? `${headline.title} ${interventions}` : undefined)}
         lesson={headline.lesson}
         aside={<PastNotice view={view} />}
       >

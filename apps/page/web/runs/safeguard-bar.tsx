@@ -12,7 +12,7 @@ export function SafeguardSwitches({ run }: { run: SimulatedRun }) {
   const isTtlShort = !allowsWatchdog(spec.scenario.ttl);
   const hint = isTtlShort
     ? `The watchdog needs a TTL of ${minWatchdogTtlSeconds} s or more.`
-    : "Flip a cure to replay your faults with it.";
+    : "Turn one on to replay your faults with it.";
   return (
     <div class="safeguards">
       {(["fence", "watchdog"] as const).map((name) => (

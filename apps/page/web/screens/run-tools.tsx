@@ -13,7 +13,7 @@ import { ShareDialog } from "./share-dialog.tsx";
 import { copyLink, isLoopback } from "./share-link.ts";
 
 /** A run, with whatever else is saved or shared along with its events. */
-export interface SharedRun extends Omit<SavedRun, "events"> {
+export interface SharedRun extends Omit<SavedRun, "events" | "safeguards"> {
   readonly player: Player;
   /** The URL fragment that opens it. Live and recorded runs have none. */
   readonly link?: string | undefined;
@@ -34,7 +34,8 @@ export function RunTools({ hasQuiz = false, more, ...run }: RunToolsProps) {
   const { togglePresenting, showShortcuts } = usePage();
   const [dialog, setDialog] = useState<DialogName>();
   const onClose = () => setDialog(undefined);
-  const saved = { events: player.events, ttlMs, race: run.race, comparison: run.comparison };
+  const { events, safeguards } = player;
+  const saved = { events, safeguards, ttlMs, race: run.race, comparison: run.comparison };
   // Others cannot open a loopback address, so a file is offered instead.
   const prefersFile = isLoopback && player.events.length > 0;
   const renderButtons = (closeMenu?: () => void) => {

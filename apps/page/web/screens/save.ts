@@ -6,11 +6,13 @@ import {
 } from "@leaderlab/lnd-cluster/state";
 import type { QuestionWithRun } from "../../src/lessons/prompt.ts";
 import type { RaceReport } from "../../src/scene/race-report.ts";
+import type { Safeguards } from "../../src/view/safeguards.ts";
 
 /** The data needed to save a run. */
 export interface SavedRun {
   readonly events: readonly TimelineEvent[];
   readonly ttlMs: number;
+  readonly safeguards?: Safeguards | undefined;
   readonly race?: RaceReport | undefined;
   readonly comparison?: ComparisonReport | undefined;
 }
@@ -31,10 +33,10 @@ export function saveEvents(run: SavedRun): void {
   else download("run.report.json", "application/json", timelineText(run));
 }
 
-function timelineText({ events, ttlMs, race, comparison }: SavedRun): string {
+function timelineText({ events, ttlMs, safeguards, race, comparison }: SavedRun): string {
   if (comparison !== undefined) return writeReport(comparison);
   const header = timelineHeaderLine({
-    options: { sessionTtlSeconds: ttlMs / 1000 },
+    options: { sessionTtlSeconds: ttlMs / 1000, ...safeguards },
     ...(race?.verdict && { race: { ...race, verdict: race.verdict } }),
   });
   return [header, ...events.map(timelineEventLine)].join("");

@@ -1,5 +1,5 @@
 import type { NodeState } from "@leaderlab/lnd-cluster/state";
-import { type DisplayedState, viewNodes } from "../../view/node-view.ts";
+import type { DisplayedState } from "../../view/node-view.ts";
 import { type DrawingInput, hasEtcd, type Part, type ServiceBox } from "./drawing-input.ts";
 
 /** What lnd keeps in its database, and why the next leader needs it. */
@@ -65,24 +65,36 @@ export function viewWrite(node: NodeState, input: DrawingInput): Part | undefine
 export function viewDatabase(input: DrawingInput): DatabaseBox {
   const { state, isGuessing } = input;
   const users = state.nodes.filter((node) => (findAccess(node, input) ?? "fenced") !== "fenced");
+  const writers = users.filter((node) => findAccess(node, input) === "writing");
   const isContested = users.length > 1;
   const { backend, about } = describeBackend(state);
-  const views = viewNodes(state);
   const box = {
     shows: "database",
     title: "Database",
     subtitle: state.safeguards?.fence ? `${backend}, fenced` : backend,
     entries: Object.keys(databaseContents),
     about: [about, ...describeFence(state)],
-    access: state.nodes.map((node, index) => {
-      const closed = views[index]?.appearance === "dead" ? "not running" : "has not opened it";
-      return `${node.name}: ${viewWrite(node, input)?.text ?? closed}`;
+    access: state.nodes.map((node) => {
+      const access = findAccess(node, input);
+      const closed = node.state === null ? "not running" : "has not opened it";
+      return `${node.name}: ${access ? accessCaptions[access] : closed}`;
     }),
     isProblem: isContested,
   };
   if (users[0] === undefined) return { ...box, states: ["unused"], text: "not in use" };
-  if (!isContested) return { ...box, states: ["owned"], text: `used by ${users[0].name}` };
-  const text = isGuessing ? `${users.length} leaders` : "one can overwrite another";
+  if (!isContested) {
+    const { name } = users[0];
+    const isCutOff = !isGuessing && findAccess(users[0], input) === "blocked";
+    return {
+      ...box,
+      states: ["owned"],
+      text: isCutOff ? `${name} can't reach it` : `used by ${name}`,
+    };
+  }
+  const text =
+    isGuessing || writers.length < 2
+      ? `${users.length} leaders have it open`
+      : "one can overwrite another";
   return { ...box, states: ["contested"], text };
 }
 
@@ -106,6 +118,6 @@ function describeFence({ safeguards, isStandalone }: DisplayedState): readonly s
   return [
     safeguards.fence
       ? "The fence admits only the node that opened it last."
-      : "Without the fence, it accepts a write from any node, even one that has lost its key.",
+      : "Unless it is a Postgres with the fence, it accepts a write even from a node that has lost its key.",
   ];
 }

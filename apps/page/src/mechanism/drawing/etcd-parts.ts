@@ -95,7 +95,7 @@ function viewUntracedLease(key: KeyState, isRenewed: boolean, input: DrawingInpu
   return { ...held, text: `${formatLeft(leftMs)} left`, fraction: leftMs / leases.ttlMs };
 }
 
-/** Describes the lease of a key that exists. A run without a trace has no `lease`. */
+/** Describes the lease of a key that exists, as the trace records it. */
 export function viewLease(lease: LeaseView | undefined, isGuessing: boolean): Omit<Part, "shows"> {
   if (lease === undefined) return { states: ["held"], text: "held" };
   if (isGuessing) return { states: [], text: "? s left" };

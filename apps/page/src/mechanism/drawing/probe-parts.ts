@@ -40,9 +40,14 @@ export function viewProbe(node: NodeState, input: DrawingInput): ProbePart | und
     node: node.name,
     command: input.probeCommand ?? defaultProbe,
     state: getProbedState(node),
-    routing:
-      input.state.proxyTarget === undefined
-        ? "Kubernetes or a load balancer repeats the probe, and sends clients to every node that passes."
-        : "The proxy checks each node's state too, and sends clients to one node at a time.",
+    routing: describeRouting(input),
   };
+}
+
+function describeRouting({ state, probeCommand }: DrawingInput): string {
+  if (state.proxyTarget !== undefined)
+    return "The proxy checks each node's state too, and sends clients to one node at a time.";
+  if (state.ready !== undefined && probeCommand === undefined)
+    return "It is only an example: this run records which nodes were ready, but not its probe.";
+  return "Kubernetes or a load balancer repeats the probe, and sends clients to every node that passes.";
 }

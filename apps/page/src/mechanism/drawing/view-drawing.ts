@@ -1,4 +1,4 @@
-import { isShuttingDown, viewMembers } from "@leaderlab/lnd-cluster/state";
+import { isShuttingDown, type KeyState, viewMembers } from "@leaderlab/lnd-cluster/state";
 import { type MemberLink, viewMemberLinks } from "../../view/member-links.ts";
 import {
   describeOthers,
@@ -39,7 +39,7 @@ export interface NodeRow {
   /** Undefined if etcd is not drawn. */
   readonly link: LinkView | undefined;
   readonly write: Part | undefined;
-  /** Whether it serves without a key, and has not tried to write since it lost that. */
+  /** Whether it serves without a key, and has not yet tried a late write. */
   readonly canWriteLate: boolean;
   /** The member at the end of the link. Undefined for a single-member etcd. */
   readonly member: Part | undefined;
@@ -60,6 +60,10 @@ export interface LndDrawing {
   readonly etcd: Part | undefined;
   /** The members that no row links to. */
   readonly otherMembers: readonly Part[];
+  /** The details behind the keys. Undefined in a lesson. */
+  readonly election:
+    | { readonly queue: readonly KeyState[]; readonly ttlSeconds: number }
+    | undefined;
   readonly memberLinks: readonly MemberLink[];
   readonly database: DatabaseBox | undefined;
   /** What a lesson draws behind the database: a channel, and the peer that the nodes pay. */
@@ -111,6 +115,9 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
     others: others.length === 0 ? undefined : describeOthers(others),
     etcd,
     otherMembers: members.filter((member) => !rows.some((row) => row.member === member)),
+    election: isWhole(input)
+      ? { queue: state.queue, ttlSeconds: input.leases.ttlMs / 1000 }
+      : undefined,
     memberLinks: isWhole(input) ? viewMemberLinks(state, viewMembers(state)) : [],
     database,
     peers,

@@ -6,7 +6,8 @@ import { Button } from "../../ui/button.tsx";
 import { classes } from "../../ui/classes.ts";
 import { asSelectable, type DiagramControls } from "../diagram-controls.ts";
 import { LinkButton, MemberBox } from "./boxes.tsx";
-import { Gauge, QueuedKey, TimerRing } from "./gauges.tsx";
+import { ElectionKeys } from "./election-keys.tsx";
+import { Gauge, TimerRing } from "./gauges.tsx";
 import { Probe } from "./probe.tsx";
 import { MomentContext, ShownPart } from "./shown-part.tsx";
 
@@ -64,17 +65,16 @@ export function Row({ row, drawing, steps, isPlaying, ...controls }: RowsProps &
       )}
       {member && <MemberBox part={member} controls={controls} />}
       {keys.length > 0 && (
-        <div class="key-boxes" data-step={findStep("key")} aria-hidden="true">
-          {keys.map((key) => (
-            <QueuedKey key={key.place ?? 0} part={key} />
-          ))}
-        </div>
+        <ElectionKeys row={row} election={drawing.election} step={findStep("key")} />
       )}
       {controls.onWrite && row.canWriteLate && (
         <Button
           class="try-write"
-          title={`Ask ${name} for an invoice`}
-          onClick={() => controls.onWrite?.(name)}
+          aria-label={`Try a write on ${name}`}
+          onClick={({ currentTarget }) => {
+            currentTarget.parentElement?.querySelector<HTMLElement>(".node-box")?.focus();
+            controls.onWrite?.(name);
+          }}
         >
           Try a write
         </Button>
