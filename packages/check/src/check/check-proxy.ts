@@ -274,12 +274,21 @@ async function observe(
   const { clock } = lab;
   const observations = endpoints.map((item) => new Observation(item, clock));
   for (const item of observations) {
-    if (scenario.idleScale === undefined) item.start();
+    if (scenario.idleScale === undefined) item.start({ backsOff: true });
     item.openStreams();
   }
-  const running = clock.sleep(1000).then(() => scenario.run({ lab, observations }));
+  const stateStreams = observations
+    .flatMap(({ streams }) => streams)
+    .filter(({ name }) => /state/i.test(name));
+  const haveStarted = () =>
+    stateStreams.every(({ messageCount, endedMs }) => messageCount > 0 || endedMs !== undefined);
   try {
-    await abortable(running, signal);
+    await clock.sleep(1000, signal);
+    // Only a stream that has reached the leader before the fault can show whether it is closed.
+    if (scenario.closesStreams)
+      await poll(clock, haveStarted, { timeoutMs: warmUpLimits.timeoutMs, signal });
+    signal?.throwIfAborted();
+    await abortable(scenario.run({ lab, observations }), signal);
     return observations;
   } finally {
     await Promise.all(observations.map((item) => item.stop()));

@@ -244,3 +244,9 @@ test("a busy machine excuses neither traffic to a node that never led, nor strea
   assert.deepEqual(unmet(frozen), ["closes-streams"]);
   assert.ok(unmet({ ...frozen, stallMs: 9000 }).includes("lab-health"));
 });
+
+test("streams that a stalled lab never started are no evidence that the proxy closes them", () => {
+  const seen = { responses: "0-3000 b", streams: [{ messageCount: 0 }], stallMs: 3000 };
+  const verdict = judged({}, seen);
+  assert.ok(!verdict.holds && findLabFailure(verdict) !== undefined);
+});

@@ -53,8 +53,13 @@ export function evaluateScenario(
       : failoverRequirements(context)),
   ];
   const holds = demands.every((demand) => demand.holds);
+  const { streams } = observation;
+  const lacksStreams =
+    scenario.closesStreams &&
+    streams.length > 0 &&
+    streams.every((item) => item.messageCount === 0);
   const cause =
-    holds || findLabFailure({ demands }) !== undefined
+    (holds && !lacksStreams) || findLabFailure({ demands }) !== undefined
       ? undefined
       : explainLabFailure(scenario, lab.cluster.timeline.events, stalls);
   const measures = collectMeasures(context);
@@ -63,7 +68,7 @@ export function evaluateScenario(
   if (cause === undefined) return verdict;
   const certain = demands.filter((demand) => demand.holds || isIndependentOfLoad(demand, context));
   return certain.every((demand) => demand.holds)
-    ? { ...verdict, demands: [...demands, labFailure(cause)] }
+    ? { ...verdict, holds: false, demands: [...demands, labFailure(cause)] }
     : { ...verdict, demands: certain, measures: withoutLimits(measures) };
 }
 

@@ -5,6 +5,8 @@ import { type OpenStream, openStreams } from "./streams.ts";
 
 /** The interval between requests on each protocol. */
 const periodMs = 400;
+/** By how much that interval grows for each millisecond that this process runs late, and at most. */
+const backoff = { factor: 10, maxMs: 1600 };
 /**
  * The maximum number of requests in flight per protocol. Requests overlap, so that a hanging
  * request does not block the next.
@@ -32,9 +34,13 @@ export class Observation {
     return (["grpc", "rest"] as const).filter((item) => this.endpoints[item] !== undefined);
   }
 
-  /** Starts sending requests, each over a new connection. */
-  start(): void {
-    for (const protocol of this.protocols) this.#requestLoops.push(this.#sendRequests(protocol));
+  /**
+   * Starts sending requests, each over a new connection. With `backsOff`, a busy process sends fewer,
+   * because their handshakes would pile up and stall the nodes.
+   */
+  start({ backsOff = false } = {}): void {
+    for (const protocol of this.protocols)
+      this.#requestLoops.push(this.#sendRequests(protocol, backsOff));
   }
 
   /** Opens streams to the node that currently responds. */
@@ -42,7 +48,7 @@ export class Observation {
     this.streams.push(...openStreams(this.endpoints, this.clock));
   }
 
-  async #sendRequests(protocol: Protocol): Promise<void> {
+  async #sendRequests(protocol: Protocol, backsOff: boolean): Promise<void> {
     const endpoint = this.endpoints[protocol];
     if (endpoint === undefined) return;
     const { clock } = this;
@@ -56,7 +62,10 @@ export class Observation {
         inFlight.add(item);
         void item.then(() => inFlight.delete(item));
       }
+      const dueMs = clock.now() + periodMs;
       await clock.sleep(periodMs, signal).catch(() => {});
+      const extraMs = Math.min(backoff.maxMs, backoff.factor * (clock.now() - dueMs));
+      if (backsOff && extraMs > 0) await clock.sleep(extraMs, signal).catch(() => {});
     }
     await Promise.all(inFlight);
   }
