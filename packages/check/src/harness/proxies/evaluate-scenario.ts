@@ -227,9 +227,7 @@ function requireLeaderResponses({ responses, protocols }: Observation): Requirem
   );
 }
 
-/**
- * A refused WebSocket is tolerated: not every proxy supports them, and not every client needs them.
- */
+/** A refused WebSocket is tolerated, because not every proxy or client uses them. */
 function isRefusedWebSocket({ name, closeReason }: Stream): boolean {
   return name.startsWith("WebSocket") && /refused with status/.test(closeReason);
 }
