@@ -100,7 +100,7 @@ ${table(["kind", "fields"], eventRows())}
 - In \`killed\`, \`killedBy\` is \`watchdog\` if the node's watchdog did it, and \`reason\` then says why.
 - In \`etcdAnswered\`, \`found\` is the current value if \`expects\` did not match, and \`isFencedOff\` means that the lock of \`fencedBy\` was gone.
 - A key that a step removes is a \`leaseExpired\` with \`removedBy\`: \`revokeLease\`, \`deleteKey\` or \`wipe\`. Passwords never appear in events.
-- A \`failover\` counts from when the leader was killed, began to stop or lost its lease. After a pause or a partition, clients can be down for longer than that.
+- A \`failover\` counts from when the leader was killed, began to stop or lost its lease. After a pause or a partition, clients can be down for longer than that, so the line that \`up\` prints counts from the fault.
 - \`isDryRun\` marks the page's own [dry runs](lab.md#downtime).
 `;
 }

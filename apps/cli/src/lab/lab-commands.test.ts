@@ -203,12 +203,8 @@ test("faults are listed, and healed by id or all at once", async () => {
   const healed = await lab("heal --all", (count: number) => Response.json(count === 1 ? left : []));
   assert.match(healed.seen, /^healed fault-3 .*\nno active faults/);
   await assertExchange("heal a --json", "GET faults; DELETE faults/a", [], "[]");
-  await assertExchange(
-    "heal a b/c --json",
-    "GET faults; DELETE faults/a; DELETE faults/b%2Fc",
-    [],
-    "[]",
-  );
+  const requests = "GET faults; DELETE faults/a; DELETE faults/b%2Fc";
+  await assertExchange("heal a b/c --json", requests, [], "[]");
 });
 
 test("time is shown, stopped, advanced and sped up", async () => {

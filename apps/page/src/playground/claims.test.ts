@@ -65,7 +65,7 @@ const claims: readonly (readonly [RegExp, Check])[] = [
     /: Acts as leader, no key|(leads?|over|leader) without a key/,
     (f) => f.isAwake && !f.waits && f.place === 0,
   ],
-  [/: Standby, (first|\d)/, (f, place) => f.waits && f.place === (Number(place) || 1)],
+  [/: Standby$/, (f) => f.waits && f.place > 0],
   [
     /: Standby, no key|may still take over/,
     (f) => f.waits && f.has("campaigning") && f.place === 0,
@@ -194,7 +194,7 @@ async function act(cluster: Cluster, { verb, on }: Action): Promise<unknown> {
   if (on === "etcd" && verb === "heal") return cluster.etcd.start();
   if (verb === "heal") return cluster.faults.find(({ spec }) => getFaultId(spec) === on)?.undo();
   if (isFaultType(verb)) return cluster.fault(buildFault(verb, on) ?? assert.fail());
-  assert.ok(verb !== "pay");
+  assert.ok(verb !== "pay" && verb !== "write");
   return cluster.process(on)[verb]();
 }
 

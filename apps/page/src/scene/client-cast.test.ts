@@ -28,6 +28,7 @@ async function play(file: string, { isSolved = false } = {}) {
       mechanism: mechanism?.at(atMs),
       atMs,
       zeroMs: stopMs,
+      leases: { ttlMs: 0, expiries: new Map() },
       parts: lesson.moments.flatMap(({ shows = {} }) => Object.keys(shows)),
       isGuessing,
     });

@@ -4,7 +4,7 @@ import { ScenarioRun, type TimedStep } from "@leaderlab/experiments/memory";
 import type { Expectation, ExpectationResult } from "@leaderlab/experiments/scenarios";
 import { StateHistory } from "@leaderlab/lnd-cluster/state";
 import type { LessonExpectation, LessonScenario } from "../lessons/lesson.ts";
-import { defaultProbe } from "./probe-request.ts";
+import { defaultProbe } from "../view/probe-request.ts";
 import { type Recordings, type RunHandle, TimelineRun } from "./run-handle.ts";
 
 /** Everything that determines a run. */

@@ -1,5 +1,9 @@
-import { type ClusterState, findPartition, type MemberView } from "@leaderlab/lnd-cluster/state";
-import { getFaultId } from "../faults.ts";
+import {
+  type ClusterState,
+  type FaultSpec,
+  findPartition,
+  type MemberView,
+} from "@leaderlab/lnd-cluster/state";
 
 /** A link between two etcd members, as displayed. */
 export interface MemberLink {
@@ -10,7 +14,7 @@ export interface MemberLink {
   readonly appearance: "joined" | "idle" | "cut";
   readonly isPartitioned: boolean;
   /** The fault that partitions the two, if any. */
-  readonly faultId: string | undefined;
+  readonly fault: FaultSpec | undefined;
 }
 
 /** With more members than this, only the leader's links and partitioned links are shown. */
@@ -35,7 +39,7 @@ export function viewMemberLinks(
         ends: [member.name, other.name],
         appearance,
         isPartitioned: fault !== undefined,
-        faultId: fault && getFaultId(fault),
+        fault,
       };
     }),
   );

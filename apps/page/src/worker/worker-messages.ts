@@ -9,8 +9,8 @@ import type { TrialRecording } from "../incident/run-trial.ts";
 import type { TrialTask } from "../incident/trial-scheduler.ts";
 import type { CustomSettings } from "../lessons/custom-settings.ts";
 import type { Lesson } from "../lessons/lesson.ts";
-import type { ProbeRequest } from "../simulation/probe-request.ts";
 import type { RunSpec } from "../simulation/start-run.ts";
+import type { ProbeRequest } from "../view/probe-request.ts";
 import type { Safeguards } from "../view/safeguards.ts";
 import type { TimelineSummary } from "./timeline-batches.ts";
 

@@ -1,3 +1,5 @@
+import type { FaultSpec } from "@leaderlab/lnd-cluster/state";
+import { getFaultId } from "../../src/faults.ts";
 import { asButton } from "../ui/button.tsx";
 
 /** What the user can do in a diagram. */
@@ -21,18 +23,18 @@ export interface LinkControl {
   readonly ends: readonly [from: string, to: string];
   readonly isPartitioned: boolean;
   /** The fault to heal, if it is not named after this link. */
-  readonly faultId?: string | undefined;
+  readonly fault?: FaultSpec | undefined;
 }
 
 /** Returns the props that make an element the button of a link, if links are buttons. */
 export function asLinkButton(
-  { ends, isPartitioned, faultId }: LinkControl,
+  { ends, isPartitioned, fault }: LinkControl,
   onLink: DiagramControls["onLink"],
 ) {
   if (onLink === undefined) return undefined;
   const link = ends.join(":");
   return {
-    ...asButton(() => onLink(faultId ?? link, isPartitioned)),
+    ...asButton(() => onLink((fault && getFaultId(fault)) ?? link, isPartitioned)),
     "aria-label": `${isPartitioned ? "partitioned: heal" : "Partition"} the link between ${ends.join(" and ")}`,
     "data-link": link,
   };

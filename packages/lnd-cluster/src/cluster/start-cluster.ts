@@ -194,10 +194,9 @@ export async function startClusterOn(
       checks,
     });
     if (options.proxy !== undefined) await cluster.openProxy(options.proxy);
-    if (options.startsNodes !== false) {
-      const { campaignTimeoutMs } = runtime;
+    const { campaignTimeoutMs } = runtime;
+    if (options.startsNodes !== false)
       for (const node of nodes) await startInTurn(node, cluster, { database, campaignTimeoutMs });
-    }
     return cluster;
   } catch (error) {
     // Ignore cleanup errors, so that they do not hide the startup error.

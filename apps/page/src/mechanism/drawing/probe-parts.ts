@@ -1,5 +1,5 @@
 import type { NodeState } from "@leaderlab/lnd-cluster/state";
-import { defaultProbe, type ProbeRequest } from "../../simulation/probe-request.ts";
+import { defaultProbe, type ProbeRequest } from "../../view/probe-request.ts";
 import { type DrawingInput, draws, type Part } from "./drawing-input.ts";
 
 /** A node's readiness, and what is needed to run its probe. */

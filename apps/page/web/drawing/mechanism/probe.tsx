@@ -1,7 +1,7 @@
 import type { ProbeOutput } from "@leaderlab/check/shell";
 import { useState } from "preact/hooks";
 import type { ProbePart } from "../../../src/mechanism/drawing/probe-parts.ts";
-import type { ProbeRequest } from "../../../src/simulation/probe-request.ts";
+import type { ProbeRequest } from "../../../src/view/probe-request.ts";
 import { usePage } from "../../screens/page-context.ts";
 import { isSavedPage } from "../../screens/save.ts";
 import { useLoading } from "../../screens/use-loading.ts";
