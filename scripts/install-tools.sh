@@ -11,11 +11,33 @@ require() {
   exit 1
 }
 
+as_root() {
+  if [ "$EUID" -eq 0 ]; then "$@"; else sudo "$@"; fi
+}
+
+# The service that each package starts.
+declare -A services=(
+  [caddy]=caddy [etcd-server]=etcd [haproxy]=haproxy [nginx]=nginx [postgresql]=postgresql [redis-server]=redis-server
+)
+
+# Tests start their own servers, and etcd's service would take the port that `npm start` needs.
+disable_service() {
+  if [ -d /run/systemd/system ]; then
+    as_root systemctl disable --now --quiet "$1"
+  elif [ -x "/etc/init.d/$1" ]; then
+    as_root service "$1" stop > /dev/null
+    as_root update-rc.d "$1" disable
+  fi
+}
+
+# Installs packages that are missing, and leaves none of their services running.
 apt_install() {
-  local sudo=()
-  [ "$EUID" -eq 0 ] || sudo=(sudo)
-  "${sudo[@]}" apt-get update -qq
-  "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$@" > /dev/null
+  local package
+  as_root apt-get update -qq
+  as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$@" > /dev/null
+  for package in "$@"; do
+    [ -z "${services[$package]:-}" ] || disable_service "${services[$package]}"
+  done
 }
 
 # etcd, etcdctl and etcdutl 3.6, built from their modules.

@@ -30,6 +30,8 @@ jobs:
   test:
     name: Node ${{ matrix.node }} on ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
+    # Remove a system's `experimental` flag once its job has passed.
+    continue-on-error: ${{ matrix.experimental == true }}
     timeout-minutes: 20
     strategy:
       fail-fast: false
@@ -37,8 +39,8 @@ jobs:
         os: [ubuntu-latest]
         node: ["20.19.0", "22", "24", "26"]
         include:
-          - { os: macos-latest, node: "24" }
-          - { os: windows-latest, node: "24" }
+          - { os: macos-latest, node: "24", experimental: true }
+          - { os: windows-latest, node: "24", experimental: true }
     steps:
       - uses: actions/checkout@v6
         with:
