@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ScenarioVerdict } from "../../model/check-report.ts";
-import { evaluateScenario } from "./evaluate-scenario.ts";
+import { evaluateScenario, withRecovery } from "./evaluate-scenario.ts";
 import { isSuccessReply, passesWith, summarizeReply } from "./health-check.ts";
 import { findLabFailure } from "./lab-health.ts";
 import type { LabScenario } from "./lab-scenarios.ts";
@@ -249,4 +249,10 @@ test("streams that a stalled lab never started are no evidence that the proxy cl
   const seen = { responses: "0-3000 b", streams: [{ messageCount: 0 }], stallMs: 3000 };
   const verdict = judged({}, seen);
   assert.ok(!verdict.holds && findLabFailure(verdict) !== undefined);
+  assert.ok(!withRecovery(verdict, true, 1).demands.some(({ id }) => id === "closes-streams"));
+});
+
+test("a failover passes only if a stream had started on each protocol", () => {
+  const streams = [{ messageCount: 0 }, { protocol: "rest", endedMs: 1000 }] as const;
+  assert.match(offences({}, { responses: "0-3000 b", streams }), /gRPC/);
 });

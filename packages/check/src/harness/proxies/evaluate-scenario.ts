@@ -53,13 +53,8 @@ export function evaluateScenario(
       : failoverRequirements(context)),
   ];
   const holds = demands.every((demand) => demand.holds);
-  const { streams } = observation;
-  const lacksStreams =
-    scenario.closesStreams &&
-    streams.length > 0 &&
-    streams.every((item) => item.messageCount === 0);
   const cause =
-    (holds && !lacksStreams) || findLabFailure({ demands }) !== undefined
+    holds || findLabFailure({ demands }) !== undefined
       ? undefined
       : explainLabFailure(scenario, lab.cluster.timeline.events, stalls);
   const measures = collectMeasures(context);
@@ -130,6 +125,9 @@ function requirement(
 const labFailure = (cause: string) =>
   requirement("lab-health", "the lab's cluster follows the scenario", [cause], "");
 
+const requireStreamsStarted = (violations: readonly string[], detail: string) =>
+  requirement("streams-start", "streams deliver their first message at once", violations, detail);
+
 /** Describes unexpected responses by their number and the first example. */
 function describeViolations(
   unexpected: readonly RequestResult[],
@@ -196,9 +194,7 @@ function steadyStateRequirements({
   const streamSummary = `${streams.length} streams${supportedStreams.length < streams.length ? "; WebSockets are not passed" : ""}`;
   return [
     ...(scenario.idleScale === undefined ? [requireLeaderResponses(observation)] : []),
-    requirement(
-      "streams-start",
-      "streams deliver their first message at once",
+    requireStreamsStarted(
       silentStreams.map((stream) => `nothing arrived on ${describeStream(stream)}`),
       streamSummary,
     ),
@@ -336,7 +332,7 @@ function longestErrorWaitMs({ observation, lab, getEventTime }: EvaluationContex
 /**
  * Requires streams to the first leader to close promptly, and before it resumes if it was paused.
  * A stream that has had no message does not count: HAProxy retries such a call on the next leader,
- * where it rightly stays open.
+ * where it rightly stays open. A protocol on which no stream started cannot pass.
  */
 function requireStreamsClosed(
   context: EvaluationContext,
@@ -354,6 +350,11 @@ function requireStreamsClosed(
     const deadlineMs = resumed === undefined ? limitMs : Math.min(limitMs, getEventTime(resumed));
     return endedMs === undefined || endedMs > deadlineMs;
   });
+  const silent = observation.protocols
+    .filter((name) => observation.streams.some(({ protocol }) => protocol === name))
+    .filter((name) => !streams.some(({ protocol }) => protocol === name))
+    .map((name) => `nothing arrived on any stream over ${protocolName(name)}`);
+  if (silent.length > 0 && lingeringStreams.length === 0) return requireStreamsStarted(silent, "");
   return requirement(
     "closes-streams",
     "streams to the old leader are cut",

@@ -5,7 +5,7 @@ import { type OpenStream, openStreams } from "./streams.ts";
 
 /** The interval between requests on each protocol. */
 const periodMs = 400;
-/** By how much that interval grows for each millisecond that this process runs late, and at most. */
+/** Each millisecond of event loop lag adds `factor` ms to that interval, up to `maxMs`. */
 const backoff = { factor: 10, maxMs: 1600 };
 /**
  * The maximum number of requests in flight per protocol. Requests overlap, so that a hanging
