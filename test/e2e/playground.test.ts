@@ -81,7 +81,8 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     await up.line(/"state":"SERVER_ACTIVE"/);
     const recorded = parseTimeline(readFileSync(path, "utf8"), path);
     const served = await (await fetch(`${webUrl}api/timeline?format=jsonl`)).text();
-    const { events } = parseTimeline(served, "the API's reply");
+    const { header, events } = parseTimeline(served, "the API's reply");
+    assert.deepEqual(header, recorded.header);
     assert.deepEqual(events.slice(0, recorded.events.length), recorded.events);
     assert.ok(events.some(({ kind, cause }) => kind === "elected" && cause !== undefined));
     await using refused = leaderlab(["up", "--timeline", join(path, "no-folder"), ...freePorts]);

@@ -75,7 +75,7 @@ export function listEtcdActions(state: DisplayedState): readonly AvailableAction
 export function suggestAction(state: DisplayedState): FaultButton | undefined {
   if (!state.isEtcdRunning && !state.isStandalone) return listEtcdActions(state)[0];
   const nodes = viewNodes(state);
-  // A deposed leader is killed before its partition is healed, which would let it write again.
+  // Kill a deposed leader first, because healing its partition would let it write again.
   const leaders = nodes.filter(actsAsLeader);
   const deposed = leaders.find(({ queuePosition }) => queuePosition !== 1);
   if (deposed && leaders.length > 1) return listFaultButtons(state, deposed.name)[0];

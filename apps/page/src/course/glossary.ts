@@ -161,7 +161,7 @@ export const glossary: readonly Term[] = [
   term(
     "watchdog",
     "watchdog",
-    "A script beside lnd that kills it when its key in etcd is gone, or about to expire.",
+    "A script that kills lnd when the node's election key is gone or about to expire.",
   ),
 ];
 

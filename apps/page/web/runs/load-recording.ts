@@ -46,9 +46,10 @@ export async function loadRecording(
       player.append(batch);
     }
     player.safeguards = safeguards;
+    // A long run has lost its first events, which would show its etcd.
     player.isStandalone =
       race === undefined &&
-      count > 0 &&
+      player.events[0]?.seq === 1 &&
       !player.events.some(({ kind }) => kind === "etcdStarted" || kind === "campaigning");
     player.reveal();
     if (race !== undefined) {

@@ -77,7 +77,8 @@ export function viewDatabase(input: DrawingInput): DatabaseBox {
     access: state.nodes.map((node) => {
       const access = findAccess(node, input);
       const closed = node.state === null ? "not running" : "has not opened it";
-      return `${node.name}: ${access ? accessCaptions[access] : closed}`;
+      if (access === undefined) return `${node.name}: ${closed}`;
+      return `${node.name}: ${isGuessing ? "has opened it" : accessCaptions[access]}`;
     }),
     isProblem: isContested,
   };
@@ -93,7 +94,7 @@ export function viewDatabase(input: DrawingInput): DatabaseBox {
   }
   const text =
     isGuessing || writers.length < 2
-      ? `${users.length} leaders have it open`
+      ? `${users.length} nodes have it open`
       : "one can overwrite another";
   return { ...box, states: ["contested"], text };
 }
@@ -118,6 +119,6 @@ function describeFence({ safeguards, isStandalone }: DisplayedState): readonly s
   return [
     safeguards.fence
       ? "The fence admits only the node that opened it last."
-      : "Unless it is a Postgres with the fence, it accepts a write even from a node that has lost its key.",
+      : "It accepts a write even from a node that has lost its key. Only Postgres with the fence refuses that.",
   ];
 }

@@ -48,6 +48,6 @@ function describeRouting({ state, probeCommand }: DrawingInput): string {
   if (state.proxyTarget !== undefined)
     return "The proxy checks each node's state too, and sends clients to one node at a time.";
   if (state.ready !== undefined && probeCommand === undefined)
-    return "It is only an example: this run records which nodes were ready, but not its probe.";
+    return "This command is only an example: the run recorded which nodes were ready, but not which probe it used.";
   return "Kubernetes or a load balancer repeats the probe, and sends clients to every node that passes.";
 }

@@ -30,7 +30,9 @@ export function ElectionKeys(props: {
             {election.queue.map(({ lease, node }) => `…/${lease}  ${node}`).join("\n") ||
               "(no keys)"}
           </pre>
-          <p>These flags of lnd set up such an election:</p>
+          <p>
+            lnd joins the election with <code>--db.etcd.host</code> and these flags:
+          </p>
           <pre>
             {[
               "enable-leader-election",

@@ -47,9 +47,14 @@ export const clusterRoutes = [
     replyType: "application/jsonl",
     handle({ cluster, response }, { format }) {
       const { events, before } = cluster.timeline;
-      if (format === "jsonl") response.type("application/jsonl").send(writeTimeline(events));
-      // The page also needs the state before the oldest event.
-      else response.json(format === "state" ? { before, events } : events);
+      if (format === "jsonl") {
+        const { sessionTtlSeconds, safeguards } = cluster.snapshot();
+        const options = { sessionTtlSeconds, ...safeguards };
+        response.type("application/jsonl").send(writeTimeline(events, { options }));
+      } else {
+        // The page also needs the state before the oldest event.
+        response.json(format === "state" ? { before, events } : events);
+      }
     },
   }),
   route("GET /api/invariants", {
