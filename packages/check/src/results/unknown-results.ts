@@ -56,7 +56,7 @@ function explainUnknown({ parsed, script, wait, callsUnknownProgram }: ProbeResu
   const { name, role } = parsed.probe;
   const unknown = [...(script?.unknown ?? [])];
   // grep's result is only unknown because its input is.
-  const [program, command] =
+  const [program = script?.unknownFiles[0], command] =
     unknown.find(([item]) => !/^[ef]?grep$/.test(item)) ?? unknown[0] ?? [];
   let cause = "its result in lnd's states is unknown";
   if (wait?.isOverLimit)

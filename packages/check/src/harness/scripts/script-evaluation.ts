@@ -208,8 +208,14 @@ export class ScriptEvaluation {
     return new Map([
       ...runs.flatMap(({ run }) => [...run.unknown]),
       ...runs.flatMap(({ run }) => [...run.unknownOutputs]),
-      ...runs.flatMap(({ run }) => listUnknownFiles(run).map((path) => [path, undefined] as const)),
     ]);
+  }
+
+  /** The files that it missed in the runs whose result is unknown. */
+  get unknownFiles(): readonly string[] {
+    return [...this.#results.values()].flatMap(({ judgement, run }) =>
+      judgement === "unknown" ? listUnknownFiles(run) : [],
+    );
   }
 
   async #run(state: HeldState, spaces: 1 | 2): Promise<RunOutcome> {
