@@ -1,0 +1,50 @@
+apiVersion: v1
+kind: Service
+metadata:
+  name: lnd-pods
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    app: lnd
+  ports:
+  - name: grpc
+    port: 10009
+    targetPort: grpc
+  - name: rest
+    port: 8080
+    targetPort: rest
+  - name: p2p
+    port: 9735
+    targetPort: p2p
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: lnd
+spec:
+  selector:
+    app: lnd
+  ports:
+  - name: grpc
+    port: 10009
+    targetPort: grpc
+  - name: rest
+    port: 8080
+    targetPort: rest
+  - name: p2p
+    port: 9735
+    targetPort: p2p
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: lnd-p2p
+spec:
+  type: LoadBalancer
+  selector:
+    app: lnd
+  ports:
+  - name: p2p
+    port: 9735
+    targetPort: p2p

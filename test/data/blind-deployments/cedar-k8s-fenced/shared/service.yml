@@ -1,0 +1,18 @@
+apiVersion: v1
+kind: Service
+metadata:
+  name: lnd
+spec:
+  type: LoadBalancer
+  selector:
+    app: lnd
+  ports:
+  - name: grpc
+    port: 10009
+    targetPort: grpc
+  - name: rest
+    port: 8080
+    targetPort: rest
+  - name: p2p
+    port: 9735
+    targetPort: p2p

@@ -1,0 +1,4 @@
+apiVersion: v2
+name: iris-lnd
+version: 1.2.0
+appVersion: v0.21.2-beta

@@ -1,0 +1,3 @@
+{{- define "lnd.fullname" -}}
+{{ printf "%s-lnd" .Release.Name | trunc 50 | trimSuffix "-" }}
+{{- end -}}
