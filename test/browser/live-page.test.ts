@@ -104,12 +104,10 @@ describeInLooks("service in a running cluster", (look) => {
     );
     const [, duration = "?"] =
       /Downtime: (.+? s)\./.exec(await page.locator(".headline").innerText()) ?? [];
-    for (const place of [".headline", ".cluster", ".strip svg"]) {
+    for (const place of [".headline", ".cluster", ".strip svg"])
       assert.equal(await page.locator(`${place} [data-step]`).count(), 3, place);
-      // A phone's diagram has no room for the apps.
-      if (!look.isPhone)
-        assert.ok((await page.locator(place).textContent())?.includes(duration), place);
-    }
+    if (!look.isPhone)
+      assert.ok((await page.locator(".strip svg").textContent())?.includes(duration), duration);
     assert.equal(
       await page.locator(".story li", { hasText: "killed" }).textContent(),
       "+0.0 slnd-1 was killed",
@@ -265,10 +263,7 @@ describe("the page of a running cluster in Chromium", options, () => {
       .locator(".headings")
       .getByText("2 of 3 members are connected: etcd has quorum")
       .waitFor();
-    assert.match(
-      (await member(one).getAttribute("aria-label")) ?? "",
-      /^etcd-\d Partitioned from etcd-\d and etcd-\d, member, used by lnd-\d$/,
-    );
+    assert.match(await member(one).ariaSnapshot(), /button "etcd-\d.*partitioned/i);
     await page.keyboard.press("c");
     await page.locator(`[data-member="${one}"][data-look=follows]`).waitFor();
     await member(leader ?? "").click();

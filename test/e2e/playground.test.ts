@@ -49,7 +49,8 @@ describe("leaderlab up", { concurrency: 2 }, () => {
   test("the start is short, and leads with the page and what to try next", async () => {
     await using up = leaderlab(["up", ...freePorts]);
     await up.line(/lnd-1 +SERVER_ACTIVE/);
-    const lines = up.output.split("\n").filter((line) => line.trim() !== "");
+    // A busy machine adds a line for each stall.
+    const lines = up.output.split("\n").filter((line) => !/^\s*$|suspended/.test(line));
     assert.match(lines.slice(0, 4).join("\n"), /ready in.*\n.*Page.*\n.*Try next\n.* kill lnd-1/);
     assert.ok(lines.length <= 13, up.output);
   });

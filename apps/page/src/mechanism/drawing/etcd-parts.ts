@@ -131,11 +131,12 @@ export function viewEtcd(input: DrawingInput): Part {
 }
 
 /** Describes each member of etcd. Empty for a single-member etcd. */
-export function viewMemberParts({ state }: DrawingInput): readonly Part[] {
-  return viewMembers(state).map(({ name, appearance, caption }) => ({
+export function viewMemberParts(input: DrawingInput): readonly Part[] {
+  return viewMembers(input.state).map(({ name, appearance, caption }) => ({
     shows: name,
     states: [appearance],
-    text: appearance === "leads" ? "etcd leader" : caption,
+    // Lessons about lnd leave out the Raft term.
+    text: appearance === "leads" && !isWhole(input) ? "etcd leader" : caption,
     isProblem: appearance === "cut" || appearance === "dead",
   }));
 }
