@@ -268,7 +268,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     await page.locator(`[data-member="${one}"][data-look=follows]`).waitFor();
     await member(leader ?? "").click();
     await page.keyboard.press("k");
-    await page.getByText(/etcd leader, term [3-9]/).waitFor();
+    await page.getByRole("button", { name: /etcd leader, term [3-9]/ }).waitFor();
     assert.deepEqual(errors, []);
   });
 

@@ -110,6 +110,7 @@ test("the first failed invoice of an outage is explained by the node that it was
     [[leads(node), { kind: "paused", node }], ": lnd-1 is frozen"],
     [[waits(node)], ": lnd-1 isn't the leader"],
     [[leads(node), cut("lnd-1:etcd")], ": lnd-1 is cut off from etcd"],
+    [[leads(node), cut("lnd-1:etcd"), { kind: "stopping", node }], ": lnd-1 is shutting down"],
     [[leads(node), etcdStops], ": lnd-1 is cut off from etcd"],
     [[leads(node)], ": invoices are failing on lnd-1"],
   ] as const) {

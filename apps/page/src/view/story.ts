@@ -4,6 +4,7 @@ import {
   type FaultSpec,
   formatSatoshis,
   isPartitioned,
+  isShuttingDown,
   type Outage,
   type TimelineEvent,
   viewMembers,
@@ -186,6 +187,8 @@ function describeCause(node: NodeView | undefined, state: ClusterState): string 
   if (node === undefined) return ": no node is available";
   if (node.appearance === "dead") return `: ${node.name} is down`;
   if (node.appearance === "frozen") return `: ${node.name} is frozen`;
+  if (state.nodes.some((item) => item.name === node.name && isShuttingDown(item)))
+    return `: ${node.name} is shutting down`;
   if (!actsAsLeader(node)) return `: ${node.name} isn't the leader`;
   // A node that serves without a lease has no election, and no etcd.
   const usesEtcd = state.nodes.some(({ lease }) => lease !== null);

@@ -114,11 +114,12 @@ function Incidents({
   const top = lanes[0]?.kind === "invoices" ? laneTop(lanes, 1) - 5 : 32;
   const label = createLabelRow(25, "bad strong small", scale);
   const incidents = visiblePeriods(player.cast?.incidents ?? player.lanes.incidents, scale);
+  const overlapCaption = player.safeguards?.fence ? "old leader fenced out:" : "split brain:";
   return incidents.map(({ window, fromMs, toMs = presentMs }) => {
     const covers = (outage: Outage) => outage.fromMs < toMs && (outage.toMs ?? presentMs) >= toMs;
     if (window === "noLeader" && outages.some(covers)) return null;
     const width = Math.max(minWidth, x(toMs) - x(fromMs));
-    const caption = window === "overlap" ? "split brain:" : "no leader:";
+    const caption = window === "overlap" ? overlapCaption : "no leader:";
     const hasLabel = width > 40 || (window === "overlap" && toMs > fromMs);
     return (
       <Fragment key={`${window} ${fromMs}`}>

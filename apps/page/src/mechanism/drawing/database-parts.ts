@@ -20,7 +20,7 @@ export interface DatabaseBox extends ServiceBox {
 
 const accessCaptions = {
   writing: "can write",
-  blocked: "blocked",
+  blocked: "cut off",
   frozen: "frozen",
   fenced: "fenced out",
   landed: "late write landed",
@@ -110,7 +110,7 @@ function describeBackend(state: DisplayedState) {
   return {
     backend: "in etcd",
     about:
-      "All nodes share this database, which etcd replicates. It could be in Postgres instead, with only the election in etcd.",
+      "All nodes share this database, which etcd replicates. It could be in Postgres instead, with only the election in etcd. Try that in Simulation, under Cluster settings.",
   };
 }
 

@@ -220,7 +220,7 @@ test("a leader that is still backing off can't write, although etcd is back", ()
   ];
   const mechanism = { participants, queue: [] } as unknown as DrawingInput["mechanism"];
   const [row] = draw([leads("lnd-1")], { mechanism, parts: ["database"] }).rows;
-  assert.deepEqual([row?.box.text, row?.write?.text], ["Leader, no etcd", "blocked"]);
+  assert.deepEqual([row?.box.text, row?.write?.text], ["Leader, no etcd", "cut off"]);
 });
 
 test("a leader that still reaches its member is not said to have no etcd", () => {

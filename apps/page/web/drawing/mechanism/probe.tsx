@@ -32,7 +32,7 @@ export function Probe({ part }: { part: ProbePart }) {
           {query && <p>What grep reads:</p>}
           {query && <Transcript command={query} state={state} />}
           <p class="quiet">
-            This ran against a simulated node in the same state as {node}. To test your own probe,
+            This runs against a simulated node in the same state as {node}. To test your own probe,
             use <code>leaderlab check</code>.
           </p>
         </PartDialog>
