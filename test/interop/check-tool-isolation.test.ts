@@ -130,7 +130,8 @@ test("no program of the project runs", tools, () => {
     ...inFolder("chart", chart),
     ...inFolder("plugin", { ...kustomization("generators: [g.yaml]"), "g.yaml": generator }),
     "plugin/run": script,
-    "lnd.env": "CLUSTER=1\n",
+    // Only Compose itself expands a variable in an env file.
+    "lnd.env": "CLUSTER=$HOME\n",
     "compose.yaml": `${service}    env_file: lnd.env\n  db:\n    provider: {type: "@ROOT/helm"}\n`,
     helm: script,
     kustomize: script,
