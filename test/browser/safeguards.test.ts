@@ -25,7 +25,7 @@ describeInLooks("the fence and the watchdog", (look) => {
       .getByText(/the fence (lets|locked)/i)
       .first()
       .waitFor();
-    assert.equal(await page.getByText(/^split brain: \d/).count(), 0);
+    await page.getByText("overlap (fenced):").waitFor({ state: "attached" });
     await page.getByRole("switch", { name: "Watchdog" }).click();
     await page.getByText(/watchdog killed lnd-1/).waitFor();
     await page.reload();

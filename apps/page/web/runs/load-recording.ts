@@ -46,7 +46,7 @@ export async function loadRecording(
       player.append(batch);
     }
     player.safeguards = safeguards;
-    // A long run has lost its first events, which would show its etcd.
+    // A long run may have dropped its earliest events, including `etcdStarted`.
     player.isStandalone =
       race === undefined &&
       player.events[0]?.seq === 1 &&

@@ -114,7 +114,7 @@ function Incidents({
   const top = lanes[0]?.kind === "invoices" ? laneTop(lanes, 1) - 5 : 32;
   const label = createLabelRow(25, "bad strong small", scale);
   const incidents = visiblePeriods(player.cast?.incidents ?? player.lanes.incidents, scale);
-  const overlapCaption = player.safeguards?.fence ? "old leader fenced out:" : "split brain:";
+  const overlapCaption = player.safeguards?.fence ? "overlap (fenced):" : "split brain:";
   return incidents.map(({ window, fromMs, toMs = presentMs }) => {
     const covers = (outage: Outage) => outage.fromMs < toMs && (outage.toMs ?? presentMs) >= toMs;
     if (window === "noLeader" && outages.some(covers)) return null;

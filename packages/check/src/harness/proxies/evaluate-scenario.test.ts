@@ -252,7 +252,7 @@ test("streams that a stalled lab never started are no evidence that the proxy cl
   assert.ok(!withRecovery(verdict, true, 1).demands.some(({ id }) => id === "closes-streams"));
 });
 
-test("a failover passes only if a stream had started on each protocol", () => {
+test("a stream on one protocol is no evidence that those on another are closed", () => {
   const streams = [{ messageCount: 0 }, { protocol: "rest", endedMs: 1000 }] as const;
   assert.match(offences({}, { responses: "0-3000 b", streams }), /gRPC/);
 });

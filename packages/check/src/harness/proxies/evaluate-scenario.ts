@@ -332,7 +332,7 @@ function longestErrorWaitMs({ observation, lab, getEventTime }: EvaluationContex
 /**
  * Requires streams to the first leader to close promptly, and before it resumes if it was paused.
  * A stream that has had no message does not count: HAProxy retries such a call on the next leader,
- * where it rightly stays open. A protocol on which no stream started cannot pass.
+ * where it rightly stays open. The requirement needs a started stream on each protocol.
  */
 function requireStreamsClosed(
   context: EvaluationContext,

@@ -211,7 +211,7 @@ export class ScriptEvaluation {
     ]);
   }
 
-  /** The files that it missed in the runs whose result is unknown. */
+  /** Files that the script could not find, in the runs whose result is unknown. */
   get unknownFiles(): readonly string[] {
     return [...this.#results.values()].flatMap(({ judgement, run }) =>
       judgement === "unknown" ? listUnknownFiles(run) : [],
