@@ -27,9 +27,9 @@ describeInLooks("the fence and the watchdog", (look) => {
       .waitFor();
     await page.getByText("overlap (fenced):").waitFor({ state: "attached" });
     await page.getByRole("switch", { name: "Watchdog" }).click();
-    await page.getByText(/watchdog killed lnd-1/).waitFor();
+    await page.locator("[data-part=more]", { hasText: "watchdog killed lnd-1" }).waitFor();
     await page.reload();
-    await page.getByText(/watchdog killed lnd-1/).waitFor();
+    await page.locator("[data-part=more]", { hasText: "watchdog killed lnd-1" }).waitFor();
     assert.equal(await page.getByRole("switch", { checked: true }).count(), 2);
     await assertAccessible(page, "the switches");
     assert.deepEqual(opened.errors, []);
