@@ -80,7 +80,7 @@ const restartMs = 2000;
  * process, and a leader that is too busy to answer health checks would be blamed on the proxy.
  */
 const maxConcurrentScenarios = 3;
-/** For how long scenarios are repeated before a failure of the lab itself makes them inconclusive. */
+/** How long to retry scenarios after lab failures before reporting them as inconclusive. */
 const maxRepeatMs = 180_000;
 /** The warm-up's timeout, and how many consecutive responses from the leader complete it. */
 const warmUpLimits = { timeoutMs: 10_000, responses: 6 };

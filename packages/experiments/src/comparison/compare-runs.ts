@@ -14,7 +14,7 @@ export interface Prediction {
   readonly observations: readonly Observation[];
   /** The run that is closest to the median. */
   readonly typical: FinishedRun;
-  /** For each expectation that failed, the number of runs in which it did. */
+  /** The number of failing runs for each expectation. */
   readonly unmetCounts?: ReadonlyMap<string, number>;
 }
 

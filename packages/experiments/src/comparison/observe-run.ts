@@ -15,7 +15,7 @@ export interface FinishedRun {
   readonly endMs: number;
   /** The error of the step that failed, if one did. */
   readonly failedStep?: string | undefined;
-  /** The expectations of the scenario that did not hold. */
+  /** The scenario's failed expectations. */
   readonly unmetExpectations?: readonly string[];
   /** The calls that the scenario repeats, such as `lnd-1's GetInfo`. Their number varies. */
   readonly repeatedCalls?: readonly string[];

@@ -27,7 +27,7 @@ const accessCaptions = {
   refused: "refused by the fence",
 };
 
-/** A fenced lab stands in for Postgres without starting one, so its timeline does not say so. */
+/** Returns whether the data is in Postgres. The simulated fence implies that, but emits no Postgres events. */
 function usesPostgres({ isPostgresRunning, safeguards }: DisplayedState): boolean {
   return isPostgresRunning !== undefined || safeguards?.fence === true;
 }

@@ -28,7 +28,7 @@ export function expandPath(path: string): FoundFiles {
   return { files: files.filter((file) => !(isFolder && file.endsWith(".sql"))), isFolder };
 }
 
-/** Like `expandPath`, but with SQL files, which may install the fence. Calls `onLink` for each symbolic link, which is not among the files. */
+/** Like `expandPath`, but includes SQL files, which may install the fence. Symbolic links are skipped and passed to `onLink`. */
 export function walkPath(path: string, onLink: (link: string) => void): FoundFiles {
   if (path === "-" || statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) {
     return { files: [path], isFolder: false };

@@ -87,7 +87,7 @@ export function planComposeProjects(
 
 const isMain = ({ file }: SourceText) => mainNames.includes(basename(file));
 
-/** Gives a placeholder to each credential that only the deploying shell has, since Compose would leave it empty. */
+/** Returns placeholders for credentials that are set at deploy time, which Compose would leave empty. */
 function stubSecrets(files: readonly SourceText[], dotEnv = ""): NodeJS.ProcessEnv {
   const text = [dotEnv, ...files.map((file) => file.text)].join("\n");
   const names = [...text.matchAll(/(?<!\$)\$\{(\w+)(?::?\?|\})/g)].map(([, name = ""]) => name);

@@ -5,7 +5,7 @@ import type { Argv } from "./run-tool.ts";
 export interface RenderJob {
   /** The path that names it in reports. */
   readonly target: string;
-  /** Further variables for the tool. */
+  /** Extra environment variables for the tool. */
   readonly env?: NodeJS.ProcessEnv;
   /** The files that it is made of. Its output replaces them. */
   readonly inputs: readonly SourceText[];

@@ -11,7 +11,7 @@ import { getValue } from "./members.ts";
 
 const minTtlSeconds = 10;
 
-/** Explains why a member's watchdog kills a healthy lnd, never starts it, or cannot kill it. `prefix` is that of its election. */
+/** Finds a misconfiguration in a member's watchdog. `prefix` is lnd's election prefix. */
 export function checkWatchdog(
   member: Member,
   prefix: string,

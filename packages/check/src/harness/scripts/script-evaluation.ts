@@ -285,7 +285,7 @@ export class ScriptEvaluation {
   }
 }
 
-/** Lists the files that a run missed, except for lnd's credentials, whose presence is simulated. */
+/** Lists the files that a run could not find. lnd's credentials are simulated, so they are excluded. */
 function listUnknownFiles({ missedFiles }: ScriptRun): readonly string[] {
   return [...(missedFiles?.keys() ?? [])].filter(
     (path) => !/\.(?:macaroon|ce?rt)$|\/\.lncli\//.test(path),

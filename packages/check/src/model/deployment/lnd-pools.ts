@@ -14,7 +14,7 @@ export function leadsToLeaderProxy(pool: ProxiedPool): boolean {
   return servers.some(({ name, host }) => isLeaderProxy(`${name} ${host}`));
 }
 
-/** Marks the pools that forward to a `leaderlab proxy` on one of these ports of the same host. */
+/** Marks the pools that forward to a `leaderlab proxy` on one of the given loopback ports. */
 export function markLeaderProxies(
   deployment: Deployment,
   ports: readonly number[] = [],

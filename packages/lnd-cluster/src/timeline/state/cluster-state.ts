@@ -23,7 +23,7 @@ export interface NodeState {
   readonly hasLostKey?: boolean;
   /** Whether its last process failed a leader check, which shuts lnd down. */
   readonly hasFailedCheck?: boolean;
-  /** Whether the database accepted or refused its last process after that was deposed. */
+  /** The outcome of a write that the node attempted after it was deposed. */
   readonly lateWrite?: "landed" | "refused" | undefined;
   /** Why its watchdog killed its last process, if it did. */
   readonly watchdogReason?: string | undefined;

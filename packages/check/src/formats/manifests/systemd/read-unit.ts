@@ -45,7 +45,7 @@ const lndExec = /^[ \t]*(?:exec +)?(?:(?:\S*bash )?\S*watchdog\S*[\s\\]+)?(?:\S*
 export function readUnit(
   source: SourceText,
   { readFile = () => undefined, listFiles }: Pick<LintSettings, "readFile" | "listFiles"> = {},
-  /** Reads an `EnvironmentFile` of one of the hosts that share this unit. */
+  /** Returns one host's version of an `EnvironmentFile`. Default: the shared version. */
   readHostFile = (_path: string, shared: string | undefined) => shared,
 ): Deployment {
   const unitFiles = withDropIns(source, readFile, listFiles);
