@@ -13,6 +13,8 @@ concurrency:
 
 jobs:
   build:
+    # A new repository has no Pages site, and its first push must not fail for that.
+    if: github.event.repository.has_pages || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     timeout-minutes: 20
     permissions:

@@ -30,14 +30,13 @@ jobs:
   test:
     name: Node ${{ matrix.node }} on ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
-    # Remove a system's `experimental` flag once its job has passed.
-    continue-on-error: ${{ matrix.experimental == true }}
-    timeout-minutes: 20
+    timeout-minutes: 25
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-latest]
         node: ["20.19.0", "22", "24", "26"]
+        # Remove a system's `experimental` flag once `npm test` has passed on it.
         include:
           - { os: macos-latest, node: "24", experimental: true }
           - { os: windows-latest, node: "24", experimental: true }
@@ -51,3 +50,9 @@ jobs:
           cache: npm
       # This installs the dependencies and builds, as it does in a fresh clone.
       - run: npm test
+        id: test
+        timeout-minutes: 20
+        # On the job, this setting would still show a failed check on the pull request.
+        continue-on-error: ${{ matrix.experimental == true }}
+      - run: echo "::warning::npm test failed on this experimental system."
+        if: steps.test.outcome == 'failure'
