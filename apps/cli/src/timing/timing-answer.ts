@@ -97,13 +97,13 @@ function describeWorstCase({ settings }: TimedNode): [headline: string, probeLag
   ];
 }
 
-/** Says which takeover the times assume, because a real one can be a thousand times longer. */
+/** Says which takeover the times assume, because a real one can be much longer. */
 function describeTakeover({ takeover }: TimingSettings, isVerbose: boolean): string {
   const assumption = `This assumes a takeover of up to ${seconds(takeover.maxMs)}`;
   if (takeover.maxMs !== defaultTakeover.maxMs)
     return `${assumption}. It grows with the node's history.`;
   const evidence = isVerbose
-    ? " Large nodes have taken 3 to 45 minutes. lnd made 637 etcd calls when empty, and 8,756 with 10 channels, 300 invoices and 200 payments."
+    ? " lnd made 637 etcd calls when empty, and 8,756 with 10 channels, 300 invoices and 200 payments."
     : "";
   return `${assumption}, as for a node without channels. It grows with history: measure yours with leaderlab drill, and pass --takeover.${evidence}`;
 }

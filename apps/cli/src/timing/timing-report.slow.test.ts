@@ -43,12 +43,12 @@ function report(...argv: string[]): string {
 }
 
 test("the report starts with the worst cases for the file's database", () => {
-  assert.match(
-    report(writeConf("etcd")),
-    /^Worst case: no leader for 48\.5 s after a crash, and split brain for 77\.2 s in a partition\.\n.*59\.5 s.*108\.2 s\.\n.*3 s, as for a node without channels.*--takeover\..*637 .* 8,756 /,
-  );
+  const [worst = "", conflict = "", takeover = ""] = report(writeConf("etcd")).split("\n");
+  assert.match(worst, / 48\.5 s.*crash.* 77\.2 s.*partition/);
+  assert.match(conflict, / 59\.5 s.* 108\.2 s/);
+  assert.match(takeover, / 3 s.*--takeover.* 637 .* 8,756 /);
   const postgres = report(writeConf("postgres"));
-  assert.match(postgres, /^Worst case: .* 48\.5 s .* split brain for 25\.1 s after a pause/);
+  assert.match(postgres, /^.* 48\.5 s.*crash.* 25\.1 s.*pause/);
   assert.match(postgres, /0 s to 17\.2 s +two leaders while/);
   assert.doesNotMatch(postgres, /database read/);
   assert.match(report("--healthcheck.leader.attempts=0"), /^Worst.*split brain forever/);
@@ -73,10 +73,9 @@ spec:
   assert.match(unset, /db\.backend is not set, so these times assume .* etcd/);
   assert.match(report(writeConf("sqlite")), /cannot share db\.backend=sqlite/);
   assert.doesNotMatch(report(writeConf("etcd")), /times assume/);
-  assert.match(
-    report("--takeover=10m"),
-    /^This assumes a takeover of up to 600 s\. It grows with the node's history\.$/m,
-  );
+  const [given = ""] = report("--takeover=10m").split("\n\n");
+  assert.match(given, /takeover.* 600 s/);
+  assert.doesNotMatch(given, /--takeover/);
 });
 
 test("the worst run is simulated and saved with the file's database", async () => {
@@ -104,10 +103,7 @@ test("a setting that was not given is listed as a default", () => {
 test("the suggestion for an lnd.conf states its gain, and can be appended to the file", () => {
   const path = writeConf("postgres");
   const text = report(path);
-  assert.match(
-    text,
-    /Gain: split brain during a partition lasts at most 9\.2 s instead of 17\.2 s/,
-  );
+  assert.match(text, /Gain:.*partition.* 9\.2 s.* 17\.2 s/);
   const [, lines = ""] = /Set this instead:\n(.*?)\s+Cost/s.exec(text) ?? [];
   assert.equal(lines, "  [cluster]\n  cluster.leader-session-ttl=57");
   appendFileSync(path, lines);

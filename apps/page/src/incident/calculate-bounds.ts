@@ -40,6 +40,6 @@ function describeAssumptions({ takeover, database }: TimingSettings): string {
   const data = database === "postgres" ? "a Postgres that stays reachable" : "lnd's data in etcd";
   const text = `All figures assume ${data}, and a takeover of ${seconds(takeover.maxMs)}`;
   return takeover.maxMs === defaultTakeover.maxMs
-    ? `${text}, as for a node without channels. Large nodes have taken 3 to 45 minutes, and “leaderlab drill” measures yours.`
+    ? `${text}, as for a node without channels. It grows with the node's history, and “leaderlab drill” measures yours.`
     : `${text}.`;
 }
