@@ -258,7 +258,7 @@ export const suiteLists = {
   },
   install: {
     tools:
-      "nodes wine haproxy shells fish python actionlint test-runners package-checks jest-29 test-environments",
+      "nodes wine chromium haproxy shells fish python actionlint test-runners package-checks jest-29 test-environments",
     listSuites: listInstallArea,
   },
 };

@@ -3,16 +3,19 @@ import { type Look, laptop } from "./looks.ts";
 import { parts } from "./required-part.ts";
 import { temporaryFolder } from "./temporary-folder.ts";
 
-/** Flags that disable Chromium's background network traffic. */
-const flags = [
-  "--no-sandbox",
-  "--disable-gpu",
-  "--disable-quic",
-  "--no-first-run",
-  "--disable-background-networking",
-  "--disable-component-update",
-  "--disable-sync",
-];
+/** Playwright's options for the installed Chromium, without its background network traffic. */
+export const launchOptions = {
+  executablePath: `/usr/bin/${parts.chromium.program}`,
+  args: [
+    "--no-sandbox",
+    "--disable-gpu",
+    "--disable-quic",
+    "--no-first-run",
+    "--disable-background-networking",
+    "--disable-component-update",
+    "--disable-sync",
+  ],
+};
 
 /** A page in headless Chromium and the errors that it reported. */
 export interface BrowserPage extends AsyncDisposable {
@@ -25,8 +28,7 @@ export interface BrowserPage extends AsyncDisposable {
 export async function openPage(url: string, look: Look = laptop): Promise<BrowserPage> {
   const folder = temporaryFolder();
   const browser: Browser = await chromium.launch({
-    executablePath: `/usr/bin/${parts.chromium.program}`,
-    args: flags,
+    ...launchOptions,
     env: { ...process.env, HOME: folder.path },
   });
   const page = await browser.newPage({

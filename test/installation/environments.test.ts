@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { entryPoints, importEach, readSnapshot } from "../compatibility/published-names.ts";
 import { assertTestsPassed } from "../embedding/documented-examples.ts";
+import { launchOptions } from "../harness/browser.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
@@ -95,6 +96,28 @@ for (const environment of ["node", "jsdom", "happy-dom"]) {
     const config = JSON.stringify({ test: { environment, include: ["vitest-suite.mjs"] } });
     writeFileSync(join(copy.folder, "jest-30/vitest.config.mjs"), `export default ${config};`);
     assertTestsPassed(await runNode("jest-30", "node_modules/vitest/vitest.mjs", "run"));
+  });
+}
+
+/** The source of Playwright's configuration, for each way in which the manual starts a lab. */
+const playwrightConfigs = {
+  fixture: '{ testMatch: "failover.spec.mjs" }',
+  globalSetup: '{ globalSetup: "./global-setup.mjs", grep: /globalSetup/ }',
+  webServer: "webServerConfig, { grep: /webServer/ }",
+};
+
+for (const [name, source] of Object.entries(playwrightConfigs)) {
+  const withChromium = { ...options, ...needs(parts.chromium, ...Object.values(projects)) };
+  test(`a lab works in Playwright's ${name}`, withChromium, async () => {
+    const project = join(copy.folder, "jest-30");
+    cpSync(join(copy.packageFolder, "examples/playwright"), project, { recursive: true });
+    const common = { testMatch: "playwright-suite.mjs", timeout: 120_000, use: { launchOptions } };
+    const config = `import { defineConfig } from "@playwright/test";
+import webServerConfig from "./web-server.config.mjs";
+export default defineConfig(${JSON.stringify(common)}, ${source});`;
+    writeFileSync(join(project, "playwright.config.mjs"), config);
+    const output = await runNode("jest-30", "node_modules/@playwright/test/cli.js", "test");
+    assert.match(output, /\b1 passed/);
   });
 }
 
