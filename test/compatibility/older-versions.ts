@@ -5,7 +5,14 @@ import { root } from "../tidy/source-files.ts";
 /** The baselines of which old programs, types and tables are kept: the first release and later commits. */
 export const olderVersions = ["0.1.0", "bfb3d79", "425fbad", "21be8df7", "f69a990f"] as const;
 /** Every version whose exports, flags and routes are listed. */
-export const listedVersions = [...olderVersions, "0.2.0", "0.3.0", "0.4.0", "0.5.0"] as const;
+export const listedVersions = [
+  ...olderVersions,
+  "0.2.0",
+  "0.3.0",
+  "0.4.0",
+  "0.5.0",
+  "0.6.0",
+] as const;
 export type OlderVersion = (typeof listedVersions)[number];
 
 /** Names each commit's files in `test/data` and `programs/` after the feature that it was the first baseline to have. */
@@ -19,6 +26,7 @@ const fileNames: Readonly<Record<OlderVersion, string>> = {
   "0.3.0": "0.3.0",
   "0.4.0": "0.4.0",
   "0.5.0": "0.5.0",
+  "0.6.0": "0.6.0",
 };
 
 /** A version's public surface: exported values by module, flags by command, and playground API routes. */
