@@ -3,6 +3,8 @@
 //
 // node --import tsx --conditions=source test/race/measure-races.ts --results FILE
 //   [--faulty SEEDS] [--mutants SEEDS] [--correct SEEDS] [--concurrency RACES] [--only REGEXP]
+//
+// The published figures use --faulty 3 --mutants 3 --correct 100 --concurrency 16.
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { availableParallelism, loadavg } from "node:os";
 import { parseArgs } from "node:util";
