@@ -101,6 +101,20 @@ describe("an app that goes wrong", { concurrency: true }, () => {
     });
   }
 
+  test("is told to repeat its lookup, and not how to subscribe, if it polls", async () => {
+    await using lab = await startLab({ nodes: 2 });
+    const sweep = lab.sweep({
+      ...impatient,
+      only: "kill lost:ListInvoices:SETTLED",
+      async run() {
+        await lab.counterparty.pay(await addInvoice(lab, 1000));
+        await callRest(lab, "/v1/invoices");
+      },
+      check: nothing,
+    });
+    await assert.rejects(sweep, failure(/never told that invoice.*until it answers/s));
+  });
+
   test("fails at the point that has left it deaf, and not at the next one", async () => {
     await using lab = await startLab({ nodes: 2 });
     using wallet = new Wallet(lab, "no-resubscribe");

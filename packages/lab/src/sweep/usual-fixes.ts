@@ -15,7 +15,7 @@ export const usualFixes = {
   resolveHold:
     "Look the invoice up or reopen SubscribeSingleInvoice after an error, and repeat SettleInvoice or CancelInvoice until lnd answers.",
   bookOnce:
-    "A broken call may have taken effect, and news may arrive twice. Ask lnd until it answers, and book each hash once.",
+    "A broken call may have taken effect, and an update may arrive twice. Ask lnd until it answers, and book each hash once.",
 } as const;
 
 /** Chooses the fix that fits what was observed. */
@@ -25,14 +25,17 @@ export function chooseFix(failover: Failover, findings: readonly Finding[]): str
   if (has("spent")) return usualFixes.spendOnce;
   if (has("disconnected")) return usualFixes.reconnect;
   if (has("held") || /^(Settle|Cancel)Invoice$/.test(method)) return usualFixes.resolveHold;
-  if (has("invoice")) {
-    const hasDroppedStream = failover.interrupted.some(
-      ({ method }) =>
-        /^Subscribe.*Invoice/.test(method) &&
-        !failover.later.some((call) => call.method === method),
-    );
-    return hasDroppedStream ? usualFixes.resubscribe : usualFixes.catchUp;
-  }
+  if (has("invoice")) return chooseInvoiceFix(failover);
   const isPayment = has("payment") || kind === "in-flight" || /Payment|^SendToRoute/.test(method);
   return isPayment ? usualFixes.trackPayment : usualFixes.bookOnce;
+}
+
+/** Chooses the fix for a missed settlement, by whether the app polls or subscribes. */
+function chooseInvoiceFix({ interrupted, later }: Failover): string {
+  const streams = [...interrupted, ...later].filter(({ method }) =>
+    /^Subscribe.*Invoice/.test(method),
+  );
+  if (streams.length === 0) return usualFixes.bookOnce;
+  const hasReopened = streams.every(({ method }) => later.some((call) => call.method === method));
+  return hasReopened ? usualFixes.catchUp : usualFixes.resubscribe;
 }
