@@ -42,9 +42,9 @@ test("the guide's scripts run on the guide's lab, and its wallet survives kill -
     assert.equal(status, 0, stderr);
     return stdout.trimEnd();
   };
-  const flags = upLine.trim().replace("leaderlab up --dir .lab --detach ", "").split(" ");
-  const dir = join(folder, ".lab");
-  const readBalance = "leaderlab bitcoin-cli --dir .lab getbalance";
+  const flags = upLine.trim().replace("leaderlab up --dir .regtest --detach ", "").split(" ");
+  const dir = join(folder, ".regtest");
+  const readBalance = "leaderlab bitcoin-cli --dir .regtest getbalance";
   let balance: string;
   {
     await using lab = await RunningLab.start(dir, ...flags);
@@ -55,10 +55,10 @@ test("the guide's scripts run on the guide's lab, and its wallet survives kill -
     assert.ok(Number(balance) > 300, balance);
   }
   await using _reopened = await RunningLab.start(dir);
-  sh("leaderlab bitcoin-cli --dir .lab -rpcuser=polar -rpcpassword=secret loadwallet miner");
+  sh("leaderlab bitcoin-cli --dir .regtest -rpcuser=polar -rpcpassword=secret loadwallet miner");
   assert.equal(sh(readBalance), balance);
   assert.match(
-    sh("set -a; . .lab/.env; leaderlab bitcoin-cli estimatesmartfee 6"),
+    sh("set -a; . .regtest/.env; leaderlab bitcoin-cli estimatesmartfee 6"),
     /"feerate": 0.00025000/,
   );
 });
