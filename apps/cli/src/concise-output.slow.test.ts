@@ -21,8 +21,8 @@ test("a probe passes in ten lines that mention split brain, and --verbose has it
   const text = await run(...argv);
   assert.ok(text.split("\n").length <= 10, text);
   assert.match(
-    text,
-    /readiness.*serving.*SIGSTOP.*lnd itself had split brain for 59\.9 s \(etcd outage\).*Not verified/s,
+    text.replace(/\s+/g, " "),
+    /readiness.*serving.*SIGSTOP.*watchdog.*split brain.*59\.9 s \(etcd outage\).*Not verified/s,
   );
   assert.match(await run(...argv, "--verbose"), /^✓ {2}LOCKED.*^✓ graceful stop/ms);
 });

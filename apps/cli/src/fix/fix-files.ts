@@ -126,8 +126,9 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
       return { ...reportError((error as Error).message), fixed };
     }
   }
-  printCaveats(fixed, options, terminal);
-  return { file, status: printSummary(file, fixed, terminal), fixed, isWritten };
+  const status = printSummary(file, fixed, terminal);
+  printCaveats(file, fixed, options, terminal);
+  return { file, status, fixed, isWritten };
 }
 
 /** Throws if the file's proxy refuses the fixed text, and prints a warning if it cannot be asked. */
@@ -156,11 +157,21 @@ function printMessage(message: string, terminal: Terminal): void {
   terminal.err(wrapText(`leaderlab fix: ${visibleText(message)}\n`, getStderrColumns(terminal)));
 }
 
-function printCaveats(fixed: FixedFile, { shouldWrite }: FixOptions, terminal: Terminal): void {
-  if (fixed.isDiffRedacted === true && !shouldWrite)
-    printMessage("the patch has secrets masked and will not apply; use --write", terminal);
-  if (fixed.diff !== "" && /^# Source: \S+\/templates\//m.test(fixed.text))
+function printCaveats(
+  file: string,
+  fixed: FixedFile,
+  { shouldWrite }: FixOptions,
+  terminal: Terminal,
+): void {
+  if (fixed.diff === "") return;
+  const isFromHelm = /^# Source: \S+\/templates\//m.test(fixed.text);
+  if (isFromHelm)
     printMessage("this is the output of helm; make the same change in the chart", terminal);
+  if (shouldWrite) return;
+  if (fixed.isDiffRedacted === true)
+    printMessage("the patch has secrets masked and will not apply; use --write", terminal);
+  else if (!isFromHelm && file !== "-")
+    printMessage(`${file} was not changed; pass --write to apply the patch`, terminal);
 }
 
 function describeChart(path: string, checkCommand = "leaderlab check"): string {

@@ -95,6 +95,7 @@ test("fix prints a patch that git and patch apply, and --write writes the same",
     assert.equal(code, 0, err);
     assert.equal(readFileSync(path, "utf8"), manifest);
     assert.match(err, /fixed {4}\S+:10:\d+ {2}PROBE001 /);
+    assert.match(err, /not changed.*--write/);
     const patch = out.replaceAll(path, "lnd.yaml");
     execFileSync("git", ["apply", "-p0", "--check", "-"], { cwd: folder, input: patch });
     execFileSync("git", ["-c", "core.autocrlf=false", "apply", "-p0", "-"], {

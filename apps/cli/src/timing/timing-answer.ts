@@ -113,7 +113,7 @@ function describeDatabase({ backend }: TimedNode): string {
   const limit = "With channels, a partitioned leader can take minutes longer to exit.";
   if (backend === "etcd") return `lnd's data is in etcd. ${limit}`;
   if (backend === "postgres")
-    return "lnd's data is in Postgres, so both leaders can write during split brain. These times assume that Postgres stays reachable: otherwise a start or shutdown can hang without a limit.";
+    return "These times leave out any fence or watchdog; without those, both leaders can write to Postgres. If Postgres is unreachable, a start or shutdown can hang without a limit.";
   const reason =
     backend === undefined ? "db.backend is not set" : `Nodes cannot share db.backend=${backend}`;
   return `${reason}, so these times assume that lnd's data is in etcd.\n${limit}`;

@@ -51,6 +51,7 @@ test("the report starts with the worst cases for the file's database", () => {
   assert.match(postgres, /^.* 48\.5 s.*crash.* 25\.1 s.*pause/);
   assert.match(postgres, /0 s to 17\.2 s +two leaders while/);
   assert.doesNotMatch(postgres, /database read/);
+  assert.match(postgres, /fence.*watchdog/);
   assert.match(report("--healthcheck.leader.attempts=0"), /^Worst.*split brain forever/);
 });
 

@@ -42,10 +42,13 @@ test("an overlap is blamed on lnd only if lnd had split brain, and not after a f
   assert.match(render({ scenarios: [lag] }), /20 s \(SIGSTOP\), within the probe's/);
   const split = (holds: boolean) =>
     render({ scenarios: [lag, { ...overlap("partition", 9000, 7000), holds }] });
-  assert.match(split(true), /lnd itself had split brain for 7 s \(partition\)/);
-  assert.doesNotMatch(split(false), /lnd itself/);
+  assert.match(split(true), /split brain.* 7 s \(partition\)/);
+  assert.doesNotMatch(split(false), /split brain.* 7 s/);
   for (const readyMs of [0, 40_000])
-    assert.doesNotMatch(render({ scenarios: [overlap("kill", readyMs, 0)] }), /were ready|itself/);
+    assert.doesNotMatch(
+      render({ scenarios: [overlap("kill", readyMs, 0)] }),
+      /were ready|had split brain/,
+    );
 });
 
 test("a failed scenario is left out only if a finding says all of it", () => {

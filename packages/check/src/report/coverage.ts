@@ -36,7 +36,7 @@ export function describeOverlap(reports: readonly CheckReport[]): readonly strin
   return [
     splitBrain === undefined
       ? `Several nodes were ready for ${duration}, within the probe's normal lag.`
-      : `lnd itself had split brain for ${duration}, which does not count against the probe: see leaderlab timing.`,
+      : `With no watchdog, lnd had split brain for ${duration}, which is not the probe's fault: see leaderlab timing.`,
   ];
 }
 
