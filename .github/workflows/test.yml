@@ -34,7 +34,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest]
+        os: [ubuntu-24.04]
         node: ["20.19.0", "22", "24", "26"]
         # Remove a system's `experimental` flag once `npm test` has passed on it.
         include:
