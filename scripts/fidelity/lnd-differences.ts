@@ -6,6 +6,8 @@ export const lndDifferences: Differences = {
     "There is no peer protocol, so nodes reach only other simulated nodes. ConnectPeer [ignores the host](reference/payments.md#connect-peers).",
   "Two leaders":
     "Of two leaders with one wallet, the one that last started or paid has the peers; real nodes keep taking them from each other, with a backoff. Only payments write late, and peers have no links: a partition of `NODE:etcd` also keeps the node from noticing that they hung up.",
+  "Watchdog and fence":
+    "The simulated [watchdog](reference/watchdog.md#in-a-lab) asks only its node's etcd member, and the script asks any. After a freeze, lnd always runs for 0.5 s before the kill; on a real host that time varies. A node that starts without etcd says `WAITING_TO_START` for 5 s before it exits, where the script starts no lnd. The simulated fence waits 3 s for the old leader only if the lab has a watchdog too, and the real one always does.",
   "Chain backend":
     "A lab's nodes share its chain. A standalone node behaves as with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino, it stays in RPC_ACTIVE.",
   "An old chain tip":
