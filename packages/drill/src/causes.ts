@@ -52,6 +52,10 @@ export const causes = {
       "It crashed, failed one of its health checks or was stopped, for example by a liveness probe.",
     repair: "Read its log, and make sure that another node runs.",
   },
+  unresponsive: {
+    likelyCause: "It hangs, its host is unreachable, or its machine or this one is overloaded.",
+    repair: "Read its log. If it kept running, drill again when the machines are less busy.",
+  },
   crashed: {
     likelyCause: "It cannot start with its settings, wallet password, database or chain backend.",
     repair: "Read its log, and make sure that another node runs.",

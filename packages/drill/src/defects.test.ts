@@ -225,3 +225,11 @@ for (const [name, [plant, status, stopCount, pattern]] of Object.entries(defects
     assert.ok(report.findings.at(-1)?.repair);
   });
 }
+
+test("a successor whose calls time out is not said to have crashed", async () => {
+  const lab = new FakeDeployment();
+  set(2, { finalState: "frozen" })(lab);
+  const finding = (await lab.drill()).findings.at(-1);
+  assert.match(finding?.message ?? "", /^lnd-2 .*timeout/);
+  assert.match(finding?.likelyCause ?? "", /overloaded/);
+});

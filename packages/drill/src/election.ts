@@ -68,8 +68,10 @@ function checkTerm({ node, first, last, served, hasRestarted }: Term, graceMs: n
   const outages = listOutages(node.since((hasServed ? last : first).sentMs));
   const hasRecovered = outages.at(-1)?.last !== node.latest;
   if (!hasRestarted && !isCrash(outages, hasRecovered ? outageGraceMs : graceMs)) return;
-  const end = hasRestarted ? "restarted" : `stopped answering (${outages[0]?.last.error})`;
+  const error = outages[0]?.last.error;
+  const end = hasRestarted ? "restarted" : `stopped answering (${error})`;
   const message = `${node.name} was elected, but ${end} after it reached ${last.state}`;
+  if (!hasRestarted && error === "timeout") throw fail("takeover", message, causes.unresponsive);
   throw fail("takeover", message, hasServed ? causes.exited : causes.crashed);
 }
 

@@ -79,7 +79,9 @@ export class FenceProbe {
    */
   explainUntested(): string | undefined {
     if (!this.#hasHung || this.outcome !== undefined) return undefined;
-    const advice = this.#isFenceable ? "; if a watchdog kills it, drill once without that" : "";
+    const advice = this.#isFenceable
+      ? "; if a watchdog kills it, see docs/guides/drill.md#with-a-watchdog"
+      : "";
     return `what a woken leader can read (it ended before a read was served or refused${advice})`;
   }
 }
