@@ -43,9 +43,9 @@ function report(...argv: string[]): string {
 }
 
 test("the report starts with the worst cases for the file's database", () => {
-  const [worst = "", conflict = "", takeover = ""] = report(writeConf("etcd")).split("\n");
+  const [worst = "", probeLag = "", takeover = ""] = report(writeConf("etcd")).split("\n");
   assert.match(worst, / 48\.5 s.*crash.* 77\.2 s.*partition/);
-  assert.match(conflict, / 59\.5 s.* 108\.2 s/);
+  assert.match(probeLag, / 59\.5 s.* 108\.2 s/);
   assert.match(takeover, / 3 s.*--takeover.* 637 .* 8,756 /);
   const postgres = report(writeConf("postgres"));
   assert.match(postgres, /^.* 48\.5 s.*crash.* 25\.1 s.*pause/);
