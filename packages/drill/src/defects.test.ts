@@ -233,3 +233,16 @@ test("a successor whose calls time out is not said to have crashed", async () =>
   assert.match(finding?.message ?? "", /^lnd-2 .*timeout/);
   assert.match(finding?.likelyCause ?? "", /overloaded/);
 });
+
+test("an earlier timeout does not hide a successor's crash", async () => {
+  const lab = new FakeDeployment();
+  const node = lab.node(2);
+  Object.defineProperty(node, "finalState", {
+    get() {
+      lab.clock.setTimer(6000, () => Object.assign(node, { state: "LOCKED" }));
+      lab.clock.setTimer(8000, () => lab.kill(node));
+      return "frozen";
+    },
+  });
+  assert.match((await lab.drill()).findings.at(-1)?.likelyCause ?? "", /cannot start/);
+});

@@ -68,7 +68,7 @@ function checkTerm({ node, first, last, served, hasRestarted }: Term, graceMs: n
   const outages = listOutages(node.since((hasServed ? last : first).sentMs));
   const hasRecovered = outages.at(-1)?.last !== node.latest;
   if (!hasRestarted && !isCrash(outages, hasRecovered ? outageGraceMs : graceMs)) return;
-  const error = outages[0]?.last.error;
+  const error = outages.at(-1)?.last.error;
   const end = hasRestarted ? "restarted" : `stopped answering (${error})`;
   const message = `${node.name} was elected, but ${end} after it reached ${last.state}`;
   if (!hasRestarted && error === "timeout") throw fail("takeover", message, causes.unresponsive);
