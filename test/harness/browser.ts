@@ -3,7 +3,7 @@ import { type Look, laptop } from "./looks.ts";
 import { parts } from "./required-part.ts";
 import { temporaryFolder } from "./temporary-folder.ts";
 
-/** Playwright's options for the installed Chromium, without its background network traffic. */
+/** Launch options for the system Chromium, with background networking disabled. */
 export const launchOptions = {
   executablePath: `/usr/bin/${parts.chromium.program}`,
   args: [

@@ -99,7 +99,7 @@ for (const environment of ["node", "jsdom", "happy-dom"]) {
   });
 }
 
-/** The source of Playwright's configuration, for each way in which the manual starts a lab. */
+/** The `defineConfig` arguments, as source code, for each documented Playwright setup. */
 const playwrightConfigs = {
   fixture: '{ testMatch: "failover.spec.mjs" }',
   globalSetup: '{ globalSetup: "./global-setup.mjs", grep: /globalSetup/ }',

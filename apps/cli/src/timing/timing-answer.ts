@@ -97,7 +97,7 @@ function describeWorstCase({ settings }: TimedNode): [headline: string, probeLag
   ];
 }
 
-/** Says which takeover the times assume, because a real one can be much longer. */
+/** Describes the assumed takeover time, which a real node can far exceed. */
 function describeTakeover({ takeover }: TimingSettings, isVerbose: boolean): string {
   const assumption = `This assumes a takeover of up to ${seconds(takeover.maxMs)}`;
   if (takeover.maxMs !== defaultTakeover.maxMs)

@@ -30,7 +30,7 @@ export function chooseFix(failover: Failover, findings: readonly Finding[]): str
   return isPayment ? usualFixes.trackPayment : usualFixes.bookOnce;
 }
 
-/** Chooses the fix for a missed settlement, by whether the app polls or subscribes. */
+/** Chooses the fix for a missed settlement, depending on whether the app polls or subscribes. */
 function chooseInvoiceFix({ interrupted, later }: Failover): string {
   const streams = [...interrupted, ...later].filter(({ method }) =>
     /^Subscribe.*Invoice/.test(method),
