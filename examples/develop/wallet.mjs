@@ -18,7 +18,7 @@ export function startWallet({ grpcHost, cert, macaroon }) {
     async withdraw(request) {
       const { id } = await retry(() => lightning.decodePaymentRequest({ lnd, request }));
       const payment = await retry(async () => {
-        // Sending the same invoice again is safe: lnd refuses it if it is paid or in flight.
+        // lnd refuses an invoice that is paid or in flight, unless it is an AMP invoice.
         await lightning.payViaPaymentRequest({ lnd, request }).catch(() => {});
         return (await lightning.getPayment({ lnd, id })).payment;
       });

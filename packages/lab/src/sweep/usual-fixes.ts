@@ -9,7 +9,7 @@ export const usualFixes = {
   catchUp:
     "Pass your last settle_index. lnd replays nothing for an index of 0, so also look up your open invoices after each reconnect.",
   trackPayment:
-    "Call TrackPaymentV2 until the payment is final, and book its fee. After FAILED or NOT_FOUND, refund it or send it again.",
+    "Call TrackPaymentV2 until the payment is final, and book its fee. Refund only after FAILED. NOT_FOUND is not final, so send the same invoice again, unless it is an AMP invoice.",
   spendOnce:
     "Look for the first attempt before you send again. Keep a keysend's preimage, and give a transaction a label.",
   resolveHold:
