@@ -1,0 +1,185 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { FakeSweepLab } from "../testing/fake-sweep.ts";
+
+const failure = (message: RegExp) => ({ code: "LAB_SWEEP_FAILED", message });
+const inconclusive = (message: RegExp) => ({ code: "LAB_SWEEP_INCONCLUSIVE", message });
+const forever = () => new Promise(() => {});
+
+test("a sweep plays unpaid and in-flight first, by kill and then by stop", async () => {
+  const lab = new FakeSweepLab();
+  const run = () => ["before:AddInvoice", "unpaid"].map((point) => lab.pass(point));
+  const { played } = await lab.sweep({ run });
+  assert.deepEqual(played, [
+    "kill unpaid",
+    "kill before:AddInvoice",
+    "stop unpaid",
+    "stop before:AddInvoice",
+  ]);
+  assert.equal(lab.lines[1], "sweep 2/4: kill before:AddInvoice");
+});
+
+test("a point counts as not reached after three runs without it", async () => {
+  const lab = new FakeSweepLab();
+  let runCount = 0;
+  const run = () => {
+    if (++runCount === 1) lab.pass("lost:GetInfo");
+    lab.pass("before:AddInvoice");
+  };
+  const { unreached } = await lab.sweep({ run, only: "kill" });
+  // Two clean runs, three misses, one with the fault, and one that shows the recovery.
+  assert.deepEqual([unreached, runCount], [["kill lost:GetInfo"], 7]);
+});
+
+test("the patience starts when the outage has ended", async () => {
+  const sweep = (catchUpMs: number) => {
+    const lab = new FakeSweepLab();
+    let rightAtMs = 0;
+    return lab.sweep({
+      only: "kill",
+      outage: "1m",
+      run() {
+        if (lab.pass("before:AddInvoice")) rightAtMs = lab.clock.now() + 60_000 + catchUpMs;
+      },
+      check: () => lab.clock.now() >= rightAtMs,
+    });
+  };
+  assert.equal((await sweep(9900)).played.length, 1);
+  await assert.rejects(sweep(10_500), failure(/check returned false.*Waited: +10 s/s));
+});
+
+test("books that are right only for a moment do not pass", async () => {
+  const lab = new FakeSweepLab();
+  let checksLeft = Number.POSITIVE_INFINITY;
+  const run = () => {
+    if (lab.pass("before:AddInvoice")) checksLeft = 1;
+  };
+  await assert.rejects(lab.sweep({ run, check: () => checksLeft-- > 0 }), failure(/ Result: /));
+});
+
+test("books that a restart repairs are late, and a restart that fails is inconclusive", async () => {
+  const sweep = (restart: () => void) => {
+    const lab = new FakeSweepLab();
+    let isWrong = false;
+    return lab.sweep({
+      run() {
+        if (lab.pass("before:AddInvoice") === "stop") isWrong = true;
+      },
+      check: () => !isWrong,
+      restart() {
+        restart();
+        isWrong = false;
+      },
+    });
+  };
+  assert.deepEqual((await sweep(() => {})).late, ["stop before:AddInvoice"]);
+  await assert.rejects(
+    sweep(() => assert.fail("no such file")),
+    inconclusive(/restart failed: no such file/),
+  );
+});
+
+test("a run that hangs after a fault is abandoned, and the pass says so", async () => {
+  const lab = new FakeSweepLab();
+  const { message } = await lab.sweep({
+    run: () => lab.pass("before:AddInvoice") === "kill" && forever(),
+  });
+  assert.match(message, /run was still waiting.*: kill before:AddInvoice\./);
+});
+
+test("a happy path that never works again is a failure only if the app stayed away", async () => {
+  for (const [later, verdict] of [
+    [[], failure(/Later run: run failed: down.*Connect again/s)],
+    [[{ method: "AddInvoice", lastState: "" }], inconclusive(/cannot go on/)],
+  ] as const) {
+    const lab = new FakeSweepLab();
+    let isDown = false;
+    const run = () => {
+      isDown ||= lab.pass("before:AddInvoice") !== undefined;
+      lab.points.failover?.later.push(...(later as readonly never[]));
+      if (isDown) throw new Error("down");
+    };
+    await assert.rejects(lab.sweep({ run }), verdict);
+  }
+});
+
+test("a second payment fails the sweep only if a replay confirms it", async () => {
+  for (const [repeats, verdict] of [
+    [2, failure(/made 2 payments or sends, but only 1/)],
+    [1, inconclusive(/but not in its replay/)],
+  ] as const) {
+    const lab = new FakeSweepLab();
+    let repeatsLeft = repeats;
+    const run = () => {
+      lab.paymentCount += lab.pass("before:SendCoins") && repeatsLeft-- > 0 ? 2 : 1;
+    };
+    await assert.rejects(lab.sweep({ run }), verdict);
+  }
+});
+
+test("a payment that its payee still holds is inconclusive, and an invoice that the app holds fails", async () => {
+  for (const [held, verdict] of [
+    [[], inconclusive(/still in flight/)],
+    [["ab"], failure(/still holds an HTLC/)],
+  ] as const) {
+    const lab = new FakeSweepLab();
+    const run = () => {
+      if (lab.pass("before:AddInvoice")) lab.openItems = { missed: [], held, inFlight: ["ab"] };
+    };
+    await assert.rejects(lab.sweep({ run }), verdict);
+  }
+});
+
+test("check gets the gain since the sweep began, and since the last run", async () => {
+  const lab = new FakeSweepLab();
+  lab.books.worthMsat = 500;
+  const gains = new Set<string>();
+  await lab.sweep({
+    only: "kill",
+    run() {
+      lab.books.worthMsat += 10;
+      lab.pass("before:AddInvoice");
+    },
+    check: ({ gainedMsat, gainedInRunMsat }) => gains.add(`${gainedMsat} ${gainedInRunMsat}`),
+  });
+  assert.deepEqual([...gains], ["10 10", "20 10", "30 10", "40 10"]);
+});
+
+test("the next fault waits for a subscription, but only once for one that stays closed", async () => {
+  for (const [closedMs, minMs, maxMs] of [
+    [4000, 8000, 9000],
+    [3_000_000, 10_000, 11_000],
+  ] as const) {
+    const lab = new FakeSweepLab();
+    const { subscriptions } = lab.points;
+    subscriptions.push("SubscribeInvoices");
+    const faultTimes: number[] = [];
+    const run = () => {
+      for (const point of ["before:AddInvoice", "lost:AddInvoice", "unpaid"]) {
+        if (!lab.pass(point)) continue;
+        faultTimes.push(lab.clock.now());
+        const closed = subscriptions.splice(0);
+        lab.clock.setTimer(closedMs, () => subscriptions.push(...closed));
+      }
+    };
+    await lab.sweep({ run, only: "kill" });
+    const elapsedMs = (faultTimes[2] ?? 0) - (faultTimes[0] ?? 0);
+    assert.ok(elapsedMs >= minMs && elapsedMs < maxMs, `${elapsedMs} ms`);
+  }
+});
+
+test("a happy path that fails, hangs or has too many points is inconclusive", async () => {
+  const sweep = (run: (lab: FakeSweepLab) => unknown) => {
+    const lab = new FakeSweepLab();
+    return lab.sweep({ run: () => run(lab) });
+  };
+  await assert.rejects(sweep(forever), inconclusive(/run did not return within 60 s/));
+  await assert.rejects(
+    sweep((lab) => assert.equal(lab.paymentCount++, 0)),
+    inconclusive(/fails when it is repeated/),
+  );
+  await assert.rejects(
+    sweep((lab) => Array.from({ length: 201 }, (_, i) => lab.pass(`before:AddInvoice#${i + 2}`))),
+    inconclusive(/more than 200 points/),
+  );
+});
