@@ -31,6 +31,9 @@ export {
 } from "./payments/scripted-payments.ts";
 export { blindedPayee } from "./routing/blinded-route.ts";
 export { createLightningServer, type LightningServerOptions } from "./server/lightning-server.ts";
+export { readStateUpdates, type StateUpdate, stateReaders } from "./server/state-updates.ts";
+export { isShutdownStatus } from "./server/stream-shutdown.ts";
+export { listSimulatedMethods } from "./services/list-endpoints.ts";
 export {
   type ApiUsage,
   type ApiUse,

@@ -6,7 +6,7 @@ import type { LabCommand } from "./lab-command.ts";
 /** Implements `leaderlab points`. */
 export const pointsCommand: LabCommand = {
   about:
-    "Lists the points that your app has passed, oldest first. A point is a moment at which `fail-at` can fail the leader. The list starts over with each `fail-at`.",
+    "Lists the points that your app has passed, oldest first. A point is a moment at which `fail-at` can inject a fault. The list starts over with each `fail-at`.",
   flags: {},
   examples: [""],
   async run({ api, args }) {
@@ -14,7 +14,9 @@ export const pointsCommand: LabCommand = {
     const status = await api.get<PointsStatus>("points");
     const { passed, armed, failedAt } = status;
     const lines = [
-      ...passed.map((point) => (point === failedAt ? `${point}  (the leader failed here)` : point)),
+      ...passed.map((point) =>
+        point === failedAt ? `${point}  (the fault was injected here)` : point,
+      ),
       ...(passed.length === 0 ? ["your app has passed no point yet"] : []),
       ...(armed === null ? [] : [`${armed} is armed, and has not been reached`]),
     ];
@@ -23,31 +25,48 @@ export const pointsCommand: LabCommand = {
 };
 
 const flags = {
-  stop: toggle("Stops the leader gracefully, instead of killing it."),
+  stop: { ...toggle("The same as the FAULT stop."), isHidden: true },
   outage: flag({
     placeholder: "DURATION",
-    help: "The least time for which no node serves. Default: 100ms.",
+    help: "The least time for which the fault lasts. Default: 100ms.",
     read: duration,
   }),
 };
 
+/** What each fault does. */
+const effects = new Map([
+  ["kill", "the leader will be killed"],
+  ["stop", "the leader will be stopped"],
+  ["disconnect", "the connection will break"],
+  ["reboot", "lnd will answer with the errors of a restart"],
+  ["stall", "the payment will be delayed"],
+]);
+const faultList = [...effects.keys()].join(", ");
+
 /** Implements `leaderlab fail-at`. */
 export const failAtCommand: LabCommand<typeof flags> = {
-  form: "POINT",
-  about: `Kills the leader once, when your app next reaches a point. The node then comes back as a standby.
+  form: "[FAULT] POINT",
+  about: `Injects a fault once, when your app next reaches a point. By default it kills the leader, which comes back as a standby.
 
-\`leaderlab points\` lists the points that your app has passed. The POINT none disarms it.`,
+FAULT is one of ${faultList}. \`leaderlab points\` lists the points that your app has passed. The POINT none disarms it.`,
   flags,
-  examples: ["unpaid", "lost:SendPaymentV2:SUCCEEDED --stop"],
+  examples: ["unpaid", "stop lost:SendPaymentV2:SUCCEEDED", "stall in-flight --outage 30s"],
   async run({ api, args, flags: { stop, outage } }) {
-    const [point, ...extraArgs] = args;
-    if (point === undefined || extraArgs.length > 0)
+    // A sweep's report quotes the fault and the point as one argument.
+    const words = [...(stop ? ["stop"] : []), ...args.flatMap((arg) => arg.trim().split(/\s+/))];
+    const [by = "kill", point] = words.length === 1 ? [undefined, ...words] : words;
+    const effect = effects.get(by);
+    if (point === undefined || words.length > 2)
       throw new UsageError(
         "expected one point, such as unpaid; `leaderlab points` lists your app's",
       );
-    const body = point === "none" ? {} : { point, by: stop ? "stop" : "kill", outageMs: outage };
+    if (effect === undefined)
+      throw new UsageError(
+        `expected one point, after at most one of ${faultList}; only a sweep can crash your app`,
+      );
+    const body = point === "none" ? {} : { point, by, outageMs: outage };
     const status = await api.post<PointsStatus>("points/fail-at", body);
-    const text = `the leader will be ${stop ? "stopped" : "killed"} when your app reaches ${point}`;
+    const text = `${effect} when your app reaches ${point}`;
     return { json: status, text: status.armed === null ? "no point is armed" : text };
   },
 };

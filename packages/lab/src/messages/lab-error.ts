@@ -12,6 +12,34 @@ const codes = [
 
 export type LabErrorCode = (typeof codes)[number];
 
+/** A fault that your app did not survive in a sweep. */
+export interface SweepFailure {
+  /** Such as `kill`. */
+  readonly fault: string;
+  /** Such as `in-flight`. */
+  readonly point: string;
+  /** What was wrong afterwards. Test a finding's `kind`, because its `text` may change. */
+  readonly findings: readonly {
+    readonly kind: FindingKind;
+    readonly text: string;
+    /** Whether it showed only when the happy path ran again, without a new fault. */
+    readonly isInLaterRun: boolean;
+  }[];
+  /** Failures with the same findings have the same number, counted from 1. */
+  readonly group: number;
+}
+
+/** `unresolved` and `stalled` are no proof of a mistake in the app. */
+export type FindingKind =
+  | "check"
+  | "invoice"
+  | "payment"
+  | "held"
+  | "spent"
+  | "unresolved"
+  | "stalled"
+  | "disconnected";
+
 /**
  * Why `startLab` or a method of a lab has failed. Test its `code`, because messages may change.
  *
@@ -30,10 +58,18 @@ export class LabError extends Error {
    * - `LAB_CONFLICT`: the state of the lab, its folder or its ports does not allow the call.
    * - `LAB_UNAVAILABLE`: a node that the call needs is offline, or did not answer in time.
    * - `LAB_STOPPED`: the lab was stopped.
-   * - `LAB_SWEEP_FAILED`: your app did not survive one of a sweep's failovers.
+   * - `LAB_SWEEP_FAILED`: your app did not survive one of a sweep's faults.
    * - `LAB_SWEEP_INCONCLUSIVE`: a sweep could prove nothing, as when your app never connected.
    */
   readonly code: LabErrorCode;
+  /** The kind of the fault after which a sweep has first failed, such as `kill`. */
+  declare readonly fault?: string;
+  /** The point of that fault, such as `in-flight`. */
+  declare readonly point?: string;
+  /** What was wrong after that fault, or else why a sweep is inconclusive. */
+  declare readonly findings?: SweepFailure["findings"];
+  /** All failures of a sweep, in the order in which they were played. */
+  declare readonly failures?: readonly SweepFailure[];
   readonly #message: LabMessage;
 
   /** @internal */

@@ -47,6 +47,11 @@ export interface LabStatus extends Pick<NetworkStatus, "missedEvents" | "eventCo
   /** The nodes, then the peers. */
   readonly nodes: readonly NodeDetails[];
   readonly channels: readonly ChannelBalances[];
+  /**
+   * What your node has gained in its channels and on chain since the lab started, after fees. A loss
+   * is negative.
+   */
+  readonly gainedMsat: number;
   /** Explanations of the app's failed calls that a setting of the lab would fix. */
   readonly hints: readonly string[];
 }

@@ -97,6 +97,13 @@ test("keepsPace never lets a paused clock jump, and holdsClock never moves it", 
   }
 });
 
+test("keepsPace does not fall behind on a machine whose timers fire late", async () => {
+  const { cluster, waits } = setUp(0, 0);
+  cluster.resolutionMs = 50;
+  const { ms } = await cluster.measure(waits.poll(never, { keepsPace: true, timeoutMs: 5000 }));
+  assert.ok(ms - cluster.advancedMs < 50, `${cluster.advancedMs} ms in ${ms} ms`);
+});
+
 test("a timeout counts the slower of the lab's time and real time", async () => {
   for (const [speed, expectedMs] of [
     [0.5, 2000],

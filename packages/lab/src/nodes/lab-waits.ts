@@ -18,6 +18,8 @@ const pollIntervalMs = 5;
 const quietMs = 50;
 /** How far a paused clock then moves between two polls. */
 const fastForwardMs = 250;
+/** Caps each advance at real pace, so that a slow machine does not build up a backlog. */
+const maxCatchUpMs = 500;
 
 /** The options of a wait. */
 export interface WaitOptions {
@@ -27,10 +29,7 @@ export interface WaitOptions {
   readonly description?: string | undefined;
   /** Default: 30 s more than the TTL. */
   readonly timeoutMs?: number;
-  /**
-   * Advances a paused clock no faster than real time. Use it for work that emits no timeline
-   * events.
-   */
+  /** Advances a paused clock by the real time that passes. Use it for work that emits no events. */
   readonly keepsPace?: boolean;
   /** Never advances a paused clock. */
   readonly holdsClock?: boolean;
@@ -82,6 +81,7 @@ export class LabWaits {
     let [unblockedMs, progressMs, waitedMs] = [clock.now(), clock.now(), 0];
     let lastEvent = cluster.timeline.events.at(-1);
     let reported: string | undefined;
+    let polledMs = clock.now() - pollIntervalMs;
     while (!(await isDone())) {
       this.#stopSignal.throwIfAborted();
       signal?.throwIfAborted();
@@ -99,8 +99,11 @@ export class LabWaits {
       lastEvent = cluster.timeline.events.at(-1);
       const canSkip = nowMs - progressMs >= quietMs && waitedMs < timeoutMs - finalStretchMs;
       const pace = canSkip && !keepsPace ? "fast" : "real";
+      const stepMs = keepsPace ? Math.min(nowMs - polledMs, maxCatchUpMs) : pollIntervalMs;
+      polledMs = nowMs;
       // Time cannot remove an obstacle, so a call that fails leaves a paused clock where it was.
-      waitedMs += await this.#delay(holdsClock || obstacle !== undefined ? "held" : pace, wakeUp);
+      const isOnHold = holdsClock || obstacle !== undefined;
+      waitedMs += await this.#delay(isOnHold ? "held" : pace, stepMs, wakeUp);
     }
     return undefined;
   }
@@ -167,11 +170,15 @@ export class LabWaits {
   }
 
   /**
-   * Sleeps between polls, and advances a paused clock at the given pace. Returns the time to count
+   * Sleeps between polls, and advances a paused clock by `stepMs`, or fast. Returns the time to count
    * toward the timeout: real time if the clock is held, and otherwise the lab's time without stalls
    * and concurrent advances.
    */
-  async #delay(pace: "held" | "real" | "fast", wakeUp?: AbortSignal): Promise<number> {
+  async #delay(
+    pace: "held" | "real" | "fast",
+    stepMs: number,
+    wakeUp?: AbortSignal,
+  ): Promise<number> {
     const [cluster, realClock] = [this.#cluster, this.#realClock];
     const [labMs, realMs] = [cluster.clock.now(), realClock.now()];
     const movesClock = pace !== "held" && cluster.time.speed === 0;
@@ -182,7 +189,7 @@ export class LabWaits {
     const woken = new LinkedAbortController(this.#stopSignal, wakeUp);
     await realClock.sleep(pollIntervalMs, woken.signal).catch(() => {});
     woken.unlink();
-    if (movesClock && !woken.signal.aborted) await cluster.advanceIfPaused(pollIntervalMs);
+    if (movesClock && !woken.signal.aborted) await cluster.advanceIfPaused(stepMs);
     const elapsedMs = realClock.now() - realMs;
     return pace === "held" ? elapsedMs : Math.min(cluster.clock.now() - labMs, elapsedMs);
   }

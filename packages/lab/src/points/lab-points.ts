@@ -1,32 +1,32 @@
-import { type Clock, withTimeout } from "@leaderlab/clock";
+import type { Clock } from "@leaderlab/clock";
 import type { StuckPayment } from "@leaderlab/ledger";
 import { type ClusterNode, findLeader } from "@leaderlab/lnd-cluster";
 import {
-  type CallHook,
   type Counterparty,
   clusterName,
   getRequiredPermissions,
+  lndErrors,
 } from "@leaderlab/lnd-sim";
 import type { Call } from "@leaderlab/rpc";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import { takesCalls } from "../nodes/takes-calls.ts";
-import { type ArmedFailure, Failover, flushResponses } from "./failover.ts";
-import { createPointHook } from "./point-hook.ts";
+import { AppCall } from "./app-call.ts";
+import type { ArmedFault } from "./fault-kinds.ts";
+import { runFault } from "./faults/run-fault.ts";
+import { flushResponses, Injection } from "./injection.ts";
+import { sendsOnChain } from "./point-names.ts";
 import { PointRecording } from "./point-recording.ts";
 import type { PointsStatus } from "./points-status.ts";
-import { isSubscription, type TracedCall } from "./traced-call.ts";
+import { isSubscription } from "./traced-call.ts";
 
-/** How long a payment stays in flight after a failover, unless the app asks about it sooner. */
+/** How long a payment stays in flight after a fault, unless the app asks about it sooner. */
 const maxInFlightMs = 3000;
-/** How long the app's requests wait for the customer's payment, which may itself need the app. */
-const maxDelayMs = 5000;
-const onChainSend = /^(SendCoins|SendMany|SendOutputs|OpenChannelSync|BatchOpenChannel)$/;
 
-/** Follows an app from point to point, and fails the leader at the one that is armed. */
+/** Follows an app from point to point, and injects a fault at the one that is armed. */
 export class LabPoints {
-  /** The failover of the current recording, once its point has been reached. */
-  failover: Failover | undefined;
-  /** Settles when that failover is over, and its payment has been let through. */
+  /** The fault of the current recording, once its point has been reached. */
+  injection: Injection | undefined;
+  /** Settles when that fault is over, and its payment has been let through. */
   recovery: Promise<void> = Promise.resolve();
   /** How many of the app's calls have sent coins on chain. */
   onChainSendCount = 0;
@@ -34,14 +34,10 @@ export class LabPoints {
   isSweeping = false;
   readonly #nodes: LabNodes;
   readonly #realClock: Clock;
-  readonly #openCalls = new Set<TracedCall>();
+  readonly #openCalls = new Map<AppCall, ClusterNode>();
   readonly #payments = new Set<Promise<unknown>>();
   #recording = new PointRecording();
-  #armed: ArmedFailure | undefined;
-  /** Settles when the latest failover has a successor. */
-  #serving: Promise<void> = Promise.resolve();
-  /** What the app's requests to that successor wait for. */
-  #delay: Promise<void> | undefined;
+  #armed: ArmedFault | undefined;
 
   /** `realClock` is never paused. */
   constructor(nodes: LabNodes, realClock: Clock) {
@@ -56,39 +52,39 @@ export class LabPoints {
     return {
       passed: [...this.#recording.points],
       armed: this.#armed?.point ?? null,
-      failedAt: this.failover?.failure.point ?? null,
+      failedAt: this.injection?.fault.point ?? null,
     };
   }
 
   /** The methods of the subscriptions that the app has open. */
   get subscriptions(): readonly string[] {
-    return [...this.#openCalls].flatMap(({ method, isSubscription }) =>
-      isSubscription ? method : [],
+    return [...this.#openCalls.keys()].flatMap(({ trace, cut }) =>
+      isSubscription(trace) && !cut ? trace.method : [],
     );
   }
 
-  get isFailingOver(): boolean {
-    return this.failover !== undefined && this.failover.phase !== "over";
+  /** Whether a fault has begun, and lnd does not serve the app again yet. */
+  get isInjecting(): boolean {
+    return this.injection !== undefined && this.injection.phase !== "over";
   }
 
-  /** Finishes the last failover, starts a new recording, and arms a failure if one is given. */
-  async reset(failure?: ArmedFailure): Promise<void> {
+  /** Finishes the last fault, starts a new recording, and arms a fault if one is given. */
+  async reset(fault?: ArmedFault): Promise<void> {
     this.disarm();
-    this.failover?.endOutage();
+    this.injection?.endEarly();
     await this.recovery.catch(() => {});
-    const activity = this.#nodes.deps.lightning.activity?.get(this.#identity);
-    this.#recording = new PointRecording(activity);
-    for (const call of this.#openCalls) delete call.lastState;
-    this.failover = undefined;
+    this.#recording = new PointRecording(this.#activity);
+    for (const { trace } of this.#openCalls.keys()) trace.lastState = undefined;
+    this.injection = undefined;
     this.recovery = Promise.resolve();
-    this.#armed = failure;
+    this.#armed = fault;
   }
 
   disarm(): void {
     this.#armed = undefined;
   }
 
-  /** Makes the counterparty's `pay` pass the point `unpaid`, and outwait a failover at any point. */
+  /** Makes the counterparty's `pay` pass the point `unpaid`, and outwait a fault at any point. */
   wrapPay(pay: Counterparty["pay"]): Counterparty["pay"] {
     return (invoice, options) => {
       const send = (wait: boolean) => {
@@ -98,11 +94,14 @@ export class LabPoints {
         payment.then(forget, forget);
         return payment;
       };
-      const failover = this.#isOwnInvoice(invoice) && this.#pass("unpaid", invoice);
-      if (failover) this.#track(this.#runAfterFlush(failover));
-      if (!this.isFailingOver) return send(this.isSweeping);
-      const payment = this.#serving.then(() => send(true));
-      this.#delayAppUntil(payment);
+      const started = this.#isOwnInvoice(invoice) && this.#pass("unpaid", invoice);
+      if (started) this.#track(this.#runAfterFlush(started));
+      const { injection } = this;
+      // A stall slows down only the payment at its point, and never the app.
+      const isStall = injection?.fault.kind === "stall";
+      if (!injection || !this.isInjecting || (isStall && !started)) return send(this.isSweeping);
+      const payment = injection.serving.then(() => send(true));
+      if (!isStall) injection.delayAppUntil(payment, this.#realClock);
       return payment;
     };
   }
@@ -111,37 +110,27 @@ export class LabPoints {
     return this.#nodes.getPubkey(clusterName) ?? "";
   }
 
+  get #activity() {
+    return this.#nodes.deps.lightning.activity?.get(this.#identity);
+  }
+
   /** `text` may be a URI, or in upper case. */
   #isOwnInvoice(text: unknown): boolean {
-    const invoices =
-      this.#nodes.deps.lightning.activity?.get(this.#identity)?.invoices.list() ?? [];
+    const invoices = this.#activity?.invoices.list() ?? [];
     const lowerCase = String(text).toLowerCase();
     return invoices.some(({ request }) => request !== "" && lowerCase.includes(request));
   }
 
-  /** Delays the app's requests until this payment has ended, so that even a fast app misses it. */
-  #delayAppUntil(payment: Promise<unknown>): void {
-    const { failover } = this;
-    const paid = this.#serving.then(async () => {
-      await withTimeout(this.#realClock, maxDelayMs, payment);
-      if (failover) failover.wasPaidFirst = true;
-    });
-    const delay = Promise.allSettled([this.#delay, paid]).then(() => {
-      if (this.#delay === delay) this.#delay = undefined;
-    });
-    this.#delay = delay;
-  }
-
-  /** Returns whether a payment has to stay in flight, because the leader now fails. */
+  /** Returns whether a payment has to stay in flight, because the fault now begins. */
   #passInFlight(payment: StuckPayment): boolean {
-    const failover = payment.from === this.#identity && this.#pass("in-flight", payment.hash);
-    if (!failover) return false;
+    const injection = payment.from === this.#identity && this.#pass("in-flight", payment.hash);
+    if (!injection) return false;
     const { deps, lifecycle } = this.#nodes;
-    failover.unreportedHash = payment.hash;
+    if (injection.fault.kind !== "stall") injection.unreportedHash = payment.hash;
     const hasAsked = () =>
-      failover.unreportedHash === undefined ||
-      failover.later.some(({ end }) => end?.message === "payment is in transition");
-    const recovery = this.#runAfterFlush(failover)
+      injection.unreportedHash === undefined ||
+      injection.later.some(({ end }) => end?.message === lndErrors.paymentInFlight.text());
+    const recovery = this.#runAfterFlush(injection)
       .then(() => lifecycle.waits.poll(hasAsked, { timeoutMs: maxInFlightMs, holdsClock: true }))
       .then(flushResponses)
       .finally(() => deps.lightning.failures?.stuck.release(payment, "delivered"));
@@ -149,65 +138,64 @@ export class LabPoints {
     return true;
   }
 
-  /** Records a point. If it is the armed one, returns a failover for the caller to run. */
-  #pass(name: string, subject?: string): Failover | undefined {
+  /** Records a point. If it is the armed one, returns a fault for the caller to run. */
+  #pass(name: string, subject?: string, node?: ClusterNode): Injection | undefined {
     const leader = findLeader(this.#nodes.cluster);
-    if (leader === undefined || !takesCalls(leader) || this.isFailingOver) return undefined;
-    const point = this.#recording.add(name, subject);
-    if (this.#armed === undefined || point !== this.#armed.point) return undefined;
-    this.failover = new Failover(this.#armed, leader);
+    if (!leader || (node ?? leader) !== leader || !takesCalls(leader) || this.isInjecting) return;
+    const [point, armed] = [this.#recording.add(name, subject), this.#armed];
+    if (armed === undefined || point !== armed.point) return;
+    this.injection = new Injection(armed, leader);
     this.disarm();
-    return this.failover;
+    return this.injection;
   }
 
-  #run(failover: Failover): Promise<void> {
-    const open = { calls: this.#openCalls, payments: this.#payments };
-    this.#serving = failover.run(this.#nodes.lifecycle, this.#realClock, open);
-    return this.#serving;
+  #run(injection: Injection, trigger?: AppCall): Promise<void> {
+    const calls = [...this.#openCalls].flatMap(([call, node]) =>
+      node === injection.leader ? call : [],
+    );
+    const [{ lifecycle }, realClock, payments] = [this.#nodes, this.#realClock, this.#payments];
+    return runFault({ injection, lifecycle, realClock, calls, trigger, payments });
   }
 
   /** Like `#run`, for a point that loses no message: what the node is about to send still arrives. */
-  #runAfterFlush(failover: Failover): Promise<void> {
-    this.#serving = flushResponses().then(() => this.#run(failover));
-    return this.#serving;
+  #runAfterFlush(injection: Injection): Promise<void> {
+    return flushResponses().then(() => this.#run(injection));
   }
 
   #track(recovery: Promise<void>): void {
     const { cluster, lifecycle } = this.#nodes;
     this.recovery = recovery;
     recovery.catch(({ message }: Error) => {
-      if (!cluster.peers.signal.aborted) lifecycle.warn(`the failover did not finish: ${message}`);
+      // A sweep rejects with the error itself.
+      if (cluster.peers.signal.aborted || this.injection?.signal.aborted || this.isSweeping) return;
+      lifecycle.warn(`the fault at the point did not finish: ${message}`);
     });
   }
 
-  #hook(node: ClusterNode, call: Call): CallHook | undefined {
-    const { name: method, path } = call.method;
+  #hook(node: ClusterNode, call: Call): AppCall | undefined {
     // Probes and proxies call the methods that need no macaroon.
-    if (getRequiredPermissions(path) === undefined) return undefined;
-    const traced = { method, isSubscription: isSubscription(method) };
-    this.#openCalls.add(traced);
-    this.failover?.noteCall(traced);
-    return createPointHook(call, traced, {
+    if (getRequiredPermissions(call.method.path) === undefined) return undefined;
+    const appCall: AppCall = new AppCall(call, {
       pass: (name, subject) => {
-        const failover = node === findLeader(this.#nodes.cluster) && this.#pass(name, subject);
-        if (failover) this.#track(this.#run(failover));
+        const injection = this.#pass(name, subject, node);
+        if (injection) this.#track(this.#run(injection, appCall));
       },
-      isStale: (news) => this.#recording.isFull || this.#recording.isStale(news),
-      getFailure: () => {
-        const { leader, phase, failure } = this.failover ?? {};
-        return leader === node && phase === "failing" ? failure?.by : undefined;
-      },
-      getDelay: () => (this.failover?.phase === "pending" ? undefined : this.#delay),
+      isArmed: (name) => name === this.#armed?.point,
+      isStale: (update) => this.#recording.isFull || this.#recording.isStale(update),
+      admit: () => this.injection?.admit(appCall),
       onResponse: () => {
-        if (onChainSend.test(method)) this.onChainSendCount += 1;
+        if (sendsOnChain(call.method.name)) this.onChainSendCount += 1;
       },
-      onSent: (news) => {
-        const { failover } = this;
-        if (failover === undefined || failover.phase === "pending") return;
-        if (news.some(({ subject }) => subject === failover.unreportedHash))
-          failover.unreportedHash = undefined;
+      onSent: (updates) => {
+        const { injection } = this;
+        if (injection === undefined || injection.phase === "pending") return;
+        if (updates.some(({ hash }) => hash === injection.unreportedHash))
+          injection.unreportedHash = undefined;
       },
-      onEnd: () => this.#openCalls.delete(traced),
+      onEnd: () => this.#openCalls.delete(appCall),
     });
+    this.#openCalls.set(appCall, node);
+    this.injection?.noteCall(appCall, node);
+    return appCall;
   }
 }

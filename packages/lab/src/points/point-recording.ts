@@ -1,8 +1,7 @@
-import type { NodeActivity } from "@leaderlab/lnd-sim";
-import type { News } from "./read-news.ts";
+import type { NodeActivity, StateUpdate } from "@leaderlab/lnd-sim";
 
 /** The most points that one recording holds. */
-const maxPoints = 1000;
+export const maxPoints = 1000;
 
 /** Names and numbers the points that an app passes from now on. */
 export class PointRecording {
@@ -10,12 +9,12 @@ export class PointRecording {
   readonly points: string[] = [];
   readonly #subjects = new Map<string, Set<unknown>>();
   /** The state of each recent invoice and payment when the recording began, by its index. */
-  readonly #known: Record<"invoices" | "payments", ReadonlyMap<number, string>>;
+  readonly #known: Record<"invoice" | "payment", ReadonlyMap<number, string>>;
 
   constructor(activity?: Pick<NodeActivity, "invoices" | "payments">) {
     this.#known = {
-      invoices: new Map(activity?.invoices.list().map(({ index, state }) => [index, state])),
-      payments: new Map(activity?.payments.list().map(({ index, status }) => [index, status])),
+      invoice: new Map(activity?.invoices.list().map(({ index, state }) => [index, state])),
+      payment: new Map(activity?.payments.list().map(({ index, status }) => [index, status])),
     };
   }
 
@@ -36,7 +35,7 @@ export class PointRecording {
   }
 
   /** Whether a state is older than the recording, and so must not shift the numbers. */
-  isStale({ item, state }: News): boolean {
+  isStale({ item, state }: StateUpdate): boolean {
     if (item === undefined) return false;
     const known = this.#known[item.kind];
     const [newestIndex = 0] = known.keys();

@@ -2,8 +2,8 @@
 export interface PointsStatus {
   /** Oldest first, and at most 1,000. */
   readonly passed: readonly string[];
-  /** The point at which the leader is going to fail. */
+  /** The point at which a fault is going to be injected. */
   readonly armed: string | null;
-  /** The point at which it has failed. */
+  /** The point at which it has been injected. */
   readonly failedAt: string | null;
 }

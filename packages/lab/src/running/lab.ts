@@ -96,7 +96,7 @@ export interface Lab
    * two, with UNAVAILABLE and the proxy's TLS alert 80.
    */
   waitForLeader(): Promise<LabNode>;
-  /** Returns the nodes, the leader, the channels with their balances, and the block height. */
+  /** Returns the nodes, the leader, the channels, the block height, and what your node has gained. */
   status(): LabStatus;
 
   /** Starts a new peer with 1 BTC and no channel. */
@@ -131,8 +131,8 @@ export interface Lab
   heal(): Promise<void>;
 
   /**
-   * Runs your app's happy path, and then again with a failover at each of its points, by `kill` and
-   * by `stop`. It rejects with `LAB_SWEEP_FAILED` at the first one that your app does not survive, and
+   * Runs your app's happy path, and then again with each fault at each of its points. It
+   * rejects with `LAB_SWEEP_FAILED` at the first one that your app does not survive, and
    * with `LAB_SWEEP_INCONCLUSIVE` if it can prove nothing.
    *
    * @example
@@ -142,11 +142,12 @@ export interface Lab
    * });
    */
   sweep(options: SweepOptions): Promise<SweepReport>;
-  /** Returns the points that your app has passed: the moments at which the leader can fail. */
+  /** Returns the points that your app has passed: the moments at which a fault can be injected. */
   points(): PointsStatus;
   /**
-   * Makes the leader fail once, when your app next reaches a point, and then come back as a standby.
-   * It resolves as soon as the point is armed. `null` arms none. Either way, `points` starts over.
+   * Injects a fault once, when your app next reaches a point. By default the leader is killed, and
+   * comes back as a standby. It resolves as soon as the point is armed, and rejects if the point can
+   * never be reached. `null` arms none. Either way, `points` starts over.
    *
    * @example
    * await lab.failAt("lost:SendPaymentV2:SUCCEEDED", { by: "stop" });

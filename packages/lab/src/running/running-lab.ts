@@ -175,6 +175,7 @@ export class RunningLab implements LaunchedLab {
       envPath: deps.paths.env,
       nodes: this.nodes.describe(),
       channels: events.reduce(nextState, before).channels,
+      gainedMsat: this.sweeps.gainedMsat,
       hints: deps.logs.hints,
       missedEvents,
       eventCounts,

@@ -71,7 +71,7 @@ export async function startNodes(options: LabSettings, deps: StartNodesDeps): Pr
     paths,
     lightning,
     isSettingUp: () => !isReady,
-    startsQuickly: (): boolean => !isReady || points.isFailingOver,
+    startsQuickly: (): boolean => !isReady || points.isInjecting,
   };
   const cluster = await startLabCluster(nodeDeps);
   const lifecycle = new LabLifecycle(cluster, deps.realClock, warn);

@@ -1,26 +1,22 @@
 import { inspect, stripVTControlCharacters } from "node:util";
+import type { FindingKind } from "../messages/lab-error.ts";
 import type { OpenItems } from "./node-books.ts";
 
 const maxErrorLength = 600;
 
 /** Something that is wrong after a run. */
 export interface Finding {
-  /** `unresolved` and `stalled` are no proof of a mistake in the app. */
-  readonly kind:
-    | "check"
-    | "invoice"
-    | "payment"
-    | "held"
-    | "spent"
-    | "unresolved"
-    | "stalled"
-    | "disconnected";
+  readonly kind: FindingKind;
   /** A sentence, which may quote any text. */
   readonly text: string;
   readonly cause?: unknown;
-  /** Whether it showed only when the happy path ran again, without a new failover. */
+  /** Whether it showed only when the happy path ran again, without a new fault. */
   readonly isInLaterRun?: boolean;
 }
+
+/** Whether findings show a mistake of the app, and not only that the sweep cannot go on. */
+export const isProof = (findings: readonly Finding[]) =>
+  findings.every(({ kind }) => kind !== "stalled" && kind !== "unresolved");
 
 /** Returns what the lab can see without the user's `check`. */
 export function judgeOpenItems({ missed, held, inFlight }: OpenItems): Finding[] {

@@ -1,27 +1,28 @@
 import {
   abortable,
   type Clock,
+  formatRoundedSeconds,
   formatSeconds,
   ignoreTimeout,
   poll,
   withTimeout,
 } from "@leaderlab/clock";
+import type { ArmedFault } from "../points/fault-kinds.ts";
 import type { LabPoints } from "../points/lab-points.ts";
 import { describeError, type Finding, judgeOpenItems } from "./finding.ts";
 import type { NodeBooks } from "./node-books.ts";
+import { inconclusive } from "./sweep-errors.ts";
 import type { SweepSettings } from "./sweep-settings.ts";
 
 /** The pause between two checks. It doubles while they fail. */
 const firstIntervalMs = 10;
 const maxIntervalMs = 250;
-/** How long a verdict waits for the app's subscriptions, whose replays can still change its books. */
-const resubscribeTimeoutMs = 2000;
-/** The least time that `check`, `restart` or the first `run` may take. */
-export const callbackTimeoutMs = 60_000;
+/** The least time that the first `run`, or any other of the user's functions, may take. */
+const minCallbackTimeoutMs = 60_000;
 
 /** The dependencies of `HappyPath`. */
 export interface HappyPathDeps {
-  readonly points: Pick<LabPoints, "failover" | "recovery" | "disarm">;
+  readonly points: Pick<LabPoints, "injection" | "recovery" | "subscriptions" | "reset" | "disarm">;
   readonly books: Pick<NodeBooks, "worthMsat" | "listOpenItems">;
   /** A clock that is never paused. */
   readonly realClock: Clock;
@@ -29,52 +30,58 @@ export interface HappyPathDeps {
   readonly signal: AbortSignal;
 }
 
-/** How a call of `run` has ended. */
+/** How a run has ended. `finding` describes it, unless it has returned. */
 export type RunOutcome =
-  | { readonly kind: "returned" | "pending" }
-  | { readonly kind: "threw"; readonly error: unknown };
+  | { readonly kind: "returned"; readonly finding?: undefined }
+  | { readonly kind: "threw" | "pending"; readonly finding: Finding };
 
 /** Calls the user's functions, and decides when the app has had enough time. */
 export class HappyPath {
-  /** How many times `run` has been called. */
+  /** How many runs have begun. */
   runCount = 0;
-  readonly #settings: Pick<SweepSettings, "run" | "check" | "restart" | "patienceMs">;
+  /** The streams that the app keeps open between runs. A verdict waits for them. */
+  subscriptions: readonly string[] = [];
+  readonly #settings: SweepSettings;
   readonly #deps: HappyPathDeps;
   readonly #initialMsat: number;
   #beforeRunMsat: number;
-  /** The last failover that has been waited for. */
-  #awaited: LabPoints["failover"];
+  /** The last fault that has been waited for. */
+  #awaited: LabPoints["injection"];
   #deadlineMs = 0;
 
-  constructor(
-    settings: Pick<SweepSettings, "run" | "check" | "restart" | "patienceMs">,
-    deps: HappyPathDeps,
-  ) {
+  constructor(settings: SweepSettings, deps: HappyPathDeps) {
     this.#settings = settings;
     this.#deps = deps;
     this.#initialMsat = deps.books.worthMsat;
     this.#beforeRunMsat = this.#initialMsat;
   }
 
-  /** Calls `run`, and abandons it after `timeoutMs`, which starts over after a failover. */
-  async run(timeoutMs: number): Promise<RunOutcome> {
-    const { books, realClock, signal } = this.#deps;
-    signal.throwIfAborted();
+  /** How long one of the user's functions may take without a fault. */
+  get callbackTimeoutMs(): number {
+    return Math.max(minCallbackTimeoutMs, this.#settings.patienceMs);
+  }
+
+  /**
+   * Calls `setup`, `afterSetup` and `run`. It abandons a function after `timeoutMs`, which starts
+   * over after a fault.
+   */
+  async run(timeoutMs: number, afterSetup?: () => Promise<void>): Promise<RunOutcome> {
+    this.#deps.signal.throwIfAborted();
     this.runCount += 1;
-    this.#beforeRunMsat = books.worthMsat;
-    let outcome: RunOutcome | undefined;
-    const ended = (async () => this.#settings.run())().then(
-      () => (outcome = { kind: "returned" }),
-      (error) => (outcome = { kind: "threw", error }),
-    );
-    this.#allow(timeoutMs);
-    while (outcome === undefined && realClock.now() < this.#deadlineMs) {
-      await withTimeout(realClock, maxIntervalMs, ended, { signal }).catch(ignoreTimeout);
-      if (await this.#awaitFailover()) this.#allow(timeoutMs);
+    this.#beforeRunMsat = this.#deps.books.worthMsat;
+    if (this.#settings.setup) {
+      const outcome = await this.#callOrAbandon("setup", timeoutMs);
+      if (outcome.finding) return outcome;
     }
-    // An abandoned run has used up the patience.
-    if (outcome !== undefined) this.#allow(this.#settings.patienceMs);
-    return outcome ?? { kind: "pending" };
+    await afterSetup?.();
+    return this.#callOrAbandon("run", timeoutMs);
+  }
+
+  /** Like `run`, with a new recording of points, and with a fault armed. */
+  async runWith(fault: ArmedFault, timeoutMs: number): Promise<RunOutcome> {
+    const { points } = this.#deps;
+    await points.reset();
+    return this.run(timeoutMs, () => points.reset(fault));
   }
 
   /** Waits until nothing is wrong twice in a row, or returns what is wrong when the patience ends. */
@@ -83,14 +90,15 @@ export class HappyPath {
     let intervalMs = firstIntervalMs;
     let previous: readonly Finding[] | undefined;
     for (let passes = 0; ; await realClock.sleep(intervalMs, signal)) {
-      if (await this.#awaitFailover()) {
+      if (await this.#awaitFault()) {
         this.#allow(this.#settings.patienceMs);
         passes = 0;
       }
+      await this.#awaitSubscriptions();
       const isLast = previous !== undefined && realClock.now() >= this.#deadlineMs;
       const findings = await this.#inspect();
       // The app may pass the armed point after `run` has ended, or during `check`.
-      if (this.#hasNewFailover) continue;
+      if (this.#hasNewFault) continue;
       passes = findings.length === 0 ? passes + 1 : 0;
       if (isLast || passes === 2) {
         points.disarm();
@@ -105,60 +113,104 @@ export class HappyPath {
     }
   }
 
-  /** Restarts the app, which then gets the whole patience again. Rejects if `restart` does. */
+  /** Kills the app. If `crash` fails, it rejects with the sweep's verdict. */
+  crash(): Promise<void> {
+    return this.#control("crash", "your app was not killed.");
+  }
+
+  /** Restarts the app, which then gets the whole patience again. It rejects like `crash`. */
   async restart(): Promise<void> {
-    await this.#call(() => this.#settings.restart?.());
+    await this.#control("restart", "your app did not restart.");
     this.#allow(this.#settings.patienceMs);
+  }
+
+  async #callOrAbandon(name: "setup" | "run", timeoutMs: number): Promise<RunOutcome> {
+    const { realClock, signal } = this.#deps;
+    let outcome: RunOutcome | undefined;
+    const ended = (async () => this.#settings[name]?.())().then(
+      () => (outcome = { kind: "returned" }),
+      (cause) => (outcome = { kind: "threw", finding: describeFailure(name, cause) }),
+    );
+    this.#allow(timeoutMs);
+    while (outcome === undefined && realClock.now() < this.#deadlineMs) {
+      await withTimeout(realClock, maxIntervalMs, ended, { signal }).catch(ignoreTimeout);
+      if (await this.#awaitFault()) this.#allow(timeoutMs);
+    }
+    // An abandoned run has used up the patience.
+    if (outcome !== undefined) this.#allow(this.#settings.patienceMs);
+    const text = `${name} did not return within ${formatRoundedSeconds(timeoutMs, 0)}.`;
+    return outcome ?? { kind: "pending", finding: { kind: "stalled", text } };
   }
 
   #allow(ms: number): void {
     this.#deadlineMs = this.#deps.realClock.now() + ms;
   }
 
-  get #hasNewFailover(): boolean {
-    const { failover } = this.#deps.points;
-    return failover !== undefined && failover !== this.#awaited;
+  get #hasNewFault(): boolean {
+    const { injection } = this.#deps.points;
+    return injection !== undefined && injection !== this.#awaited;
   }
 
-  /** Waits for a failover that has begun since the last call, and returns whether there was one. */
-  async #awaitFailover(): Promise<boolean> {
-    if (!this.#hasNewFailover) return false;
-    const { points, realClock, signal } = this.#deps;
-    const { failover } = points;
-    this.#awaited = failover;
+  /** Waits for a fault that has begun since the last call, and returns whether there was one. */
+  async #awaitFault(): Promise<boolean> {
+    if (!this.#hasNewFault) return false;
+    const { points, signal } = this.#deps;
+    this.#awaited = points.injection;
     await abortable(points.recovery, signal);
-    const timeoutMs = Math.min(resubscribeTimeoutMs, this.#settings.patienceMs);
-    await poll(realClock, () => failover?.hasResubscribed, {
-      timeoutMs,
-      intervalMs: firstIntervalMs,
-      signal,
-    });
     return true;
   }
 
+  /**
+   * Waits until the app has reopened its subscriptions, whose replays can still change its books, and
+   * whose points the next run needs. It forgets those that stay closed.
+   */
+  async #awaitSubscriptions(): Promise<void> {
+    const { points, realClock, signal } = this.#deps;
+    const isOpen = (method: string) => points.subscriptions.includes(method);
+    const isDone = () => this.#hasNewFault || this.subscriptions.every(isOpen);
+    const options = { timeoutMs: this.#settings.patienceMs, intervalMs: firstIntervalMs, signal };
+    if (!(await poll(realClock, isDone, options)))
+      this.subscriptions = this.subscriptions.filter(isOpen);
+  }
+
   async #inspect(): Promise<Finding[]> {
-    const { books, signal } = this.#deps;
+    const { books } = this.#deps;
     const { worthMsat } = books;
     const gain = {
       gainedMsat: worthMsat - this.#initialMsat,
       gainedInRunMsat: worthMsat - this.#beforeRunMsat,
     };
+    const ending = await this.#call("check", () => this.#settings.check(gain));
     const findings: Finding[] = [];
-    try {
-      // A comparison that is returned, and not asserted, must not pass by accident.
-      const result = await this.#call(() => this.#settings.check(gain));
-      if (result === false) findings.push({ kind: "check", text: "check returned false." });
-    } catch (cause) {
-      signal.throwIfAborted();
-      findings.push({ kind: "check", text: `check failed: ${describeError(cause)}`, cause });
-    }
+    if ("cause" in ending)
+      findings.push({ ...describeFailure("check", ending.cause), kind: "check" });
+    // A comparison that is returned, and not asserted, must not pass by accident.
+    else if (ending.result === false)
+      findings.push({ kind: "check", text: "check returned false." });
     return [...findings, ...judgeOpenItems(books.listOpenItems())];
   }
 
-  #call(callback: () => unknown): Promise<unknown> {
-    const { realClock, signal } = this.#deps;
-    const timeoutMs = Math.max(callbackTimeoutMs, this.#settings.patienceMs);
-    const createError = () => new Error(`it did not return within ${formatSeconds(timeoutMs)}`);
-    return withTimeout(realClock, timeoutMs, (async () => callback())(), { signal, createError });
+  async #control(name: "crash" | "restart", problem: string): Promise<void> {
+    const ending = await this.#call(name, () => this.#settings[name]?.());
+    if ("cause" in ending) throw inconclusive(problem, [describeFailure(name, ending.cause)]);
   }
+
+  /** Returns how a function has ended. One that hangs says nothing about the app, and ends the sweep. */
+  #call(name: string, callback: () => unknown): Promise<{ result: unknown } | { cause: unknown }> {
+    const { realClock, signal } = this.#deps;
+    const timeoutMs = this.callbackTimeoutMs;
+    const ending = (async () => callback())().then(
+      (result) => ({ result }),
+      (cause) => ({ cause }),
+    );
+    const createError = () =>
+      inconclusive(
+        `${name} did not return within ${formatSeconds(timeoutMs)}. Give its requests a timeout.`,
+      );
+    return withTimeout(realClock, timeoutMs, ending, { signal, createError });
+  }
+}
+
+function describeFailure(name: string, cause: unknown): Finding {
+  return { kind: "stalled", text: `${name} failed: ${describeError(cause)}`, cause };
 }

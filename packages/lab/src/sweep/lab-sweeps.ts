@@ -2,48 +2,52 @@ import { type Clock, LinkedAbortController } from "@leaderlab/clock";
 import { allowsDirectPayments } from "@leaderlab/lnd-sim";
 import { conflict, stopped } from "../messages/refusals.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
+import type { LabTraits } from "../points/check-point.ts";
 import type { LabPoints } from "../points/lab-points.ts";
 import { NodeBooks } from "./node-books.ts";
-import { Sweep } from "./sweep.ts";
+import { sweep } from "./sweep.ts";
 import type { FailAtOptions, SweepOptions, SweepReport } from "./sweep-options.ts";
-import { readFailure, readSweepOptions, type SweepSettings } from "./sweep-settings.ts";
-
-const paceIntervalMs = 10;
-/** Caps each advance, so that a slow machine does not build up a backlog. */
-const maxAdvanceMs = 500;
+import { readFault, readSweepOptions, type SweepSettings } from "./sweep-settings.ts";
 
 /** Gives a lab's points to one user at a time: a sweep, or `failAt`. */
 export class LabSweeps {
   readonly #nodes: LabNodes;
   readonly #points: LabPoints;
   readonly #realClock: Clock;
+  readonly #initialMsat: number;
 
   /** `realClock` is never paused. */
   constructor(nodes: LabNodes, points: LabPoints, realClock: Clock) {
     this.#nodes = nodes;
     this.#points = points;
     this.#realClock = realClock;
+    this.#initialMsat = new NodeBooks(nodes).worthMsat;
+  }
+
+  /** What your node has gained since the lab started. */
+  get gainedMsat(): number {
+    return new NodeBooks(this.#nodes).worthMsat - this.#initialMsat;
   }
 
   /** Implements `Lab.failAt`. */
   async failAt(point: string | null, options?: FailAtOptions): Promise<void> {
-    const failure = readFailure(point, options);
     this.#requireIdle("arm a point");
-    await this.#points.reset(failure);
+    await this.#points.reset(readFault(point, options, this.#traits));
   }
 
   /** Implements `Lab.sweep`, but throws at once if the sweep cannot start. `signal` cancels it. */
   start(options: SweepOptions, signal?: AbortSignal): Promise<SweepReport> {
-    const settings = readSweepOptions(options);
-    const { cluster, deps } = this.#nodes;
+    const { cluster } = this.#nodes;
     this.#requireIdle("sweep");
+    const traits = this.#traits;
+    const settings = readSweepOptions(options, traits);
     if (cluster.nodes.length > 1 && cluster.proxy === undefined) {
       throw conflict(
         (spell) =>
           `cannot sweep: nothing leads your app to the next leader. Start the lab with ${spell("proxy", true)}.`,
       );
     }
-    if (allowsDirectPayments(deps.lightning)) {
+    if (!traits.hasChannels) {
       throw conflict(
         "cannot sweep: payments move no funds in a lab without channels. Open one first.",
       );
@@ -67,27 +71,24 @@ export class LabSweeps {
         books: new NodeBooks(this.#nodes),
         signal: link.signal,
       };
-      void this.#keepPace(link.signal).catch(() => {});
-      return await new Sweep(settings, deps).run();
+      // The app runs in real time, so a virtual clock has to keep up with it.
+      const pace = { keepsPace: true, timeoutMs: Number.POSITIVE_INFINITY, signal: link.signal };
+      waits.poll(() => false, pace).catch(() => {});
+      return await sweep(settings, deps);
     } catch (error) {
       throw cluster.peers.signal.aborted ? stopped("cannot sweep: the lab was stopped") : error;
     } finally {
       link.abort();
-      points.failover?.endOutage();
+      points.injection?.endEarly();
       points.disarm();
       points.isSweeping = false;
     }
   }
 
-  /** Advances a virtual clock by the real time that passes, because the app runs in real time. */
-  async #keepPace(signal: AbortSignal): Promise<never> {
-    const clock = this.#realClock;
-    for (let lastMs = clock.now(); ; ) {
-      await clock.sleep(paceIntervalMs, signal);
-      const elapsedMs = clock.now() - lastMs;
-      lastMs += elapsedMs;
-      await this.#nodes.cluster.advanceIfPaused(Math.min(elapsedMs, maxAdvanceMs));
-    }
+  get #traits(): LabTraits {
+    const { cluster, deps } = this.#nodes;
+    const versions = cluster.nodes.map(({ version }) => version);
+    return { versions, hasChannels: !allowsDirectPayments(deps.lightning) };
   }
 
   #requireIdle(description: string): void {

@@ -3,7 +3,7 @@ import { clusterName, type MissedEvent } from "@leaderlab/lnd-sim";
 import { isLive } from "../nodes/close-channels.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 
-/** What is left to do at your node, apart from what was already open when the sweep began. */
+/** What is left to do at your node, apart from the items that are ignored. */
 export interface OpenItems {
   /** The changes that the app has not been sent. */
   readonly missed: readonly MissedEvent[];
@@ -13,7 +13,7 @@ export interface OpenItems {
   readonly inFlight: readonly string[];
 }
 
-/** Reads your node's funds and payments from memory, so that the app cannot notice it. */
+/** Reads your node's funds and payments directly, because an RPC would count as one of the app's calls. */
 export class NodeBooks {
   readonly #lightning: LabNodes["deps"]["lightning"];
   readonly #identity: string;
@@ -22,8 +22,13 @@ export class NodeBooks {
   constructor(nodes: LabNodes) {
     this.#lightning = nodes.deps.lightning;
     this.#identity = nodes.getPubkey(clusterName) ?? "";
-    const { missed, inFlight } = this.listOpenItems();
-    this.#ignored = new Set([...missed.map(({ paymentHash }) => paymentHash), ...inFlight]);
+  }
+
+  /** Leaves the items that are open now out of all later lists. */
+  ignoreOpenItems(): void {
+    const { missed, held, inFlight } = this.listOpenItems();
+    for (const hash of [...missed.map(({ paymentHash }) => paymentHash), ...held, ...inFlight])
+      this.#ignored.add(hash);
   }
 
   /** The node's side of its channels, plus its coins, whether they are confirmed or not. */

@@ -1,12 +1,15 @@
-import { type Clock, ignoreTimeout, Wakeup, withTimeout } from "@leaderlab/clock";
+import { type Clock, ignoreTimeout, poll, Wakeup, withTimeout } from "@leaderlab/clock";
+import type { LabError } from "../messages/lab-error.ts";
 import { conflict, notFound } from "../messages/refusals.ts";
 import type { LabSweeps } from "./lab-sweeps.ts";
 import type { SweepGain, SweepOptions, SweepReport } from "./sweep-options.ts";
 
 /** How long a request for the next step waits, which is well below the usual HTTP timeouts. */
 const longPollMs = 10_000;
+/** How long a client may take to ask for its next step, once another wants the lab. */
+const livenessTimeoutMs = 5000;
 
-type Callback = "run" | "check" | "restart";
+type Callback = "setup" | "run" | "check" | "crash" | "restart";
 
 /** What a client of the HTTP API has to do next. */
 export type SweepStep =
@@ -14,10 +17,15 @@ export type SweepStep =
   | { readonly action: "log"; readonly message: string }
   | { readonly action: "wait" }
   | ({ readonly action: "end"; readonly status: "pass" } & SweepReport)
-  | { readonly action: "end"; readonly status: "fail" | "inconclusive"; readonly message: string };
+  | ({ readonly action: "end"; readonly status: "fail" | "inconclusive" } & Pick<
+      LabError,
+      "message" | "fault" | "point" | "findings" | "failures"
+    >);
 
 /** The options of a sweep whose functions are in another process. */
-export interface RemoteSweepOptions extends Pick<SweepOptions, "patience" | "outage" | "only"> {
+export interface RemoteSweepOptions extends Omit<SweepOptions, Callback | "log"> {
+  readonly canSetUp?: boolean | undefined;
+  readonly canCrash?: boolean | undefined;
   readonly canRestart?: boolean | undefined;
 }
 
@@ -33,31 +41,35 @@ export class RemoteSweep {
   readonly #canceled = new AbortController();
   readonly #ended: Promise<void>;
   #lastStepId = 0;
+  #requestCount = 0;
 
   /** Starts the sweep. Throws if it cannot start. */
   constructor(
     sweeps: Pick<LabSweeps, "start">,
     realClock: Clock,
-    { canRestart, ...options }: RemoteSweepOptions,
+    { canSetUp, canCrash, canRestart, ...options }: RemoteSweepOptions,
   ) {
     this.#realClock = realClock;
     const callbacks = {
       run: () => this.#call("run"),
       check: (gain: SweepGain) => this.#call("check", gain),
+      setup: canSetUp ? () => this.#call("setup") : undefined,
+      crash: canCrash ? () => this.#call("crash") : undefined,
       restart: canRestart ? () => this.#call("restart") : undefined,
       log: (message: string) => this.#push({ action: "log", message }),
     };
     this.#ended = sweeps.start({ ...options, ...callbacks }, this.#canceled.signal).then(
       (report) => this.#push({ action: "end", status: "pass", ...report }),
-      ({ code, message }) => {
+      ({ code, message, fault, point, findings, failures }) => {
         const status = code === "LAB_SWEEP_FAILED" ? "fail" : "inconclusive";
-        this.#push({ action: "end", status, message });
+        this.#push({ action: "end", status, message, fault, point, findings, failures });
       },
     );
   }
 
-  /** Returns the next step for the client. Once the sweep has ended, every call returns its verdict. */
+  /** Removes and returns the next step. The last one, with the verdict, is never removed. */
   async next(): Promise<SweepStep> {
+    this.#requestCount += 1;
     if (this.#steps.length === 0) {
       await withTimeout(this.#realClock, longPollMs, this.#wakeup.wait()).catch(ignoreTimeout);
     }
@@ -78,6 +90,16 @@ export class RemoteSweep {
   cancel(): Promise<void> {
     this.#canceled.abort(conflict("the sweep was canceled"));
     return this.#ended;
+  }
+
+  /** Cancels the sweep if its client has stopped asking for steps, as when its test was killed. */
+  async cancelIfAbandoned(): Promise<void> {
+    const count = this.#requestCount;
+    // This answers a request that is waiting, so a live client asks again at once.
+    this.#wakeup.wake();
+    const isOverOrAlive = () => this.#steps.at(-1)?.action === "end" || this.#requestCount > count;
+    const options = { timeoutMs: livenessTimeoutMs, intervalMs: 10 };
+    if (!(await poll(this.#realClock, isOverOrAlive, options))) await this.cancel();
   }
 
   #call(action: Callback, gain?: SweepGain): Promise<void> {

@@ -4,15 +4,15 @@ import type { Duration } from "@leaderlab/clock";
 export interface SweepGain {
   /** Since the sweep began. */
   readonly gainedMsat: number;
-  /** Since `run` was last called. Use it if each run has an app or an account of its own. */
+  /** Since the last run began, with its `setup`. Use it if each run has an app or an account of its own. */
   readonly gainedInRunMsat: number;
 }
 
 /** The options of `Lab.failAt`. */
 export interface FailAtOptions {
-  /** Default: `kill`. */
-  readonly by?: "kill" | "stop" | undefined;
-  /** The least real time for which no node serves. Default: 100 ms. */
+  /** The fault. Default: `kill`. */
+  readonly by?: "kill" | "stop" | "disconnect" | "reboot" | "stall" | undefined;
+  /** The least real time for which the fault lasts. Default: 100 ms. */
   readonly outage?: Duration | undefined;
 }
 
@@ -20,28 +20,38 @@ export interface FailAtOptions {
 export interface SweepOptions extends Pick<FailAtOptions, "outage"> {
   /**
    * Takes your app through its happy path, and waits for the outcome. It is called many times, and
-   * may throw after a failover.
+   * may throw after a fault.
    */
   readonly run: () => unknown;
   /** Throws unless your app's books are right. It is retried for as long as `patience` allows. */
   readonly check: (gain: SweepGain) => unknown;
+  /** Prepares each run, for example by funding a new account. No fault is injected into it. */
+  readonly setup?: (() => unknown) | undefined;
   /** Restarts your app with its data. If that repairs the books, they count as late, and not wrong. */
   readonly restart?: (() => unknown) | undefined;
-  /** How long your app may take to catch up after a failover, in real time. Default: 10 s. */
+  /** Kills your app without warning, and waits for its exit. It adds the fault `crash`, and needs `restart`. */
+  readonly crash?: (() => unknown) | undefined;
+  /** Adds the fault `stall`, which delays a payment this long. Make it longer than your app's timeouts. */
+  readonly stall?: Duration | undefined;
+  /** Adds the fault `reboot`, in which lnd answers with the errors of a restart. Default: false. */
+  readonly reboot?: boolean | undefined;
+  /** Goes on after a failure, and groups the failures that have the same findings. Default: false. */
+  readonly keepGoing?: boolean | undefined;
+  /** How long your app may take to catch up after a fault, in real time. Default: 10 s. */
   readonly patience?: Duration | undefined;
-  /** Plays only `kill`, `stop`, one point, or one failover such as `kill unpaid`. */
+  /** Plays only one kind of fault, one point, or both, as in `kill unpaid`. */
   readonly only?: string | undefined;
-  /** Receives a line for each failover, and the summary of a pass. Default: standard error. */
+  /** Receives a line for each fault, and the summary of a pass. Default: standard error. */
   readonly log?: ((line: string) => void) | undefined;
 }
 
-/** A sweep that has passed. Each failover is named as `only` takes it. */
+/** A sweep that has passed. Each fault is named as `only` takes it. */
 export interface SweepReport {
   /** What was played, and what was left out. */
   readonly message: string;
   readonly played: readonly string[];
-  /** The failovers whose point your app passed at first, but did not reach again. */
+  /** The faults whose point your app passed at first, but did not reach again. */
   readonly unreached: readonly string[];
-  /** The failovers after which your app needed `restart`. */
+  /** The faults after which your app needed `restart`. */
   readonly late: readonly string[];
 }

@@ -96,7 +96,7 @@ test("a happy path that never works again is a failure only if the app stayed aw
     let isDown = false;
     const run = () => {
       isDown ||= lab.pass("before:AddInvoice") !== undefined;
-      lab.points.failover?.later.push(...(later as readonly never[]));
+      lab.points.injection?.later.push(...(later as readonly never[]));
       if (isDown) throw new Error("down");
     };
     await assert.rejects(lab.sweep({ run }), verdict);

@@ -1,5 +1,6 @@
-import type { Failover } from "../points/failover.ts";
-import { parsePoint } from "../points/point-names.ts";
+import { parsePoint, sendsPayment } from "../points/point-names.ts";
+import type { TracedCall } from "../points/traced-call.ts";
+import type { FaultStory } from "./fault-story.ts";
 import type { Finding } from "./finding.ts";
 
 /** The failover guide has a row for each of these. */
@@ -16,22 +17,35 @@ export const usualFixes = {
     "Look the invoice up or reopen SubscribeSingleInvoice after an error, and repeat SettleInvoice or CancelInvoice until lnd answers.",
   bookOnce:
     "A broken call may have taken effect, and an update may arrive twice. Ask lnd until it answers, and book each hash once.",
+  resume:
+    "Store each invoice and payment before you hand it out or send it. At startup, look up all that are pending.",
+  outlastTimeout:
+    "A timeout is not a failure. Keep the item pending, and ask lnd until it is final.",
+  retryLookup:
+    "A lookup that fails says nothing about the payment or invoice. Keep it pending, and ask again.",
 } as const;
 
 /** Chooses the fix that fits what was observed. */
-export function chooseFix(failover: Failover, findings: readonly Finding[]): string {
+export function chooseFix({ fault, calls }: FaultStory, findings: readonly Finding[]): string {
   const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);
-  const { kind, method = "" } = parsePoint(failover.failure.point);
+  const { kind, method = "" } = parsePoint(fault.point);
   if (has("spent")) return usualFixes.spendOnce;
   if (has("disconnected")) return usualFixes.reconnect;
+  if (fault.kind === "crash") return usualFixes.resume;
+  if (fault.kind === "stall") return usualFixes.outlastTimeout;
+  if (fault.kind === "reboot" && calls.later.some(isFailedLookup)) return usualFixes.retryLookup;
   if (has("held") || /^(Settle|Cancel)Invoice$/.test(method)) return usualFixes.resolveHold;
-  if (has("invoice")) return chooseInvoiceFix(failover);
-  const isPayment = has("payment") || kind === "in-flight" || /Payment|^SendToRoute/.test(method);
-  return isPayment ? usualFixes.trackPayment : usualFixes.bookOnce;
+  if (has("invoice")) return chooseInvoiceFix(calls);
+  if (has("payment") || kind === "in-flight" || sendsPayment(method) || /Payment/.test(method))
+    return usualFixes.trackPayment;
+  return fault.kind === "disconnect" ? usualFixes.spendOnce : usualFixes.bookOnce;
 }
 
+const isFailedLookup = ({ method, end }: TracedCall) =>
+  /^(Lookup|Track|List)/.test(method) && end?.code === "UNKNOWN";
+
 /** Chooses the fix for a missed settlement, depending on whether the app polls or subscribes. */
-function chooseInvoiceFix({ interrupted, later }: Failover): string {
+function chooseInvoiceFix({ interrupted, later }: FaultStory["calls"]): string {
   const streams = [...interrupted, ...later].filter(({ method }) =>
     /^Subscribe.*Invoice/.test(method),
   );

@@ -1,7 +1,8 @@
 import { createVirtualClock } from "@leaderlab/clock";
-import { type ArmedFailure, Failover } from "../points/failover.ts";
+import type { ArmedFault } from "../points/fault-kinds.ts";
+import { Injection } from "../points/injection.ts";
 import type { OpenItems } from "../sweep/node-books.ts";
-import { Sweep, type SweepDeps } from "../sweep/sweep.ts";
+import { sweep } from "../sweep/sweep.ts";
 import type { SweepOptions } from "../sweep/sweep-options.ts";
 import { readSweepOptions } from "../sweep/sweep-settings.ts";
 
@@ -12,24 +13,27 @@ export class FakeSweepLab {
   /** How many payments the node has made. */
   paymentCount = 0;
   openItems: OpenItems = { missed: [], held: [], inFlight: [] };
-  #armed: ArmedFailure | undefined;
+  #armed: ArmedFault | undefined;
   readonly points = {
-    status: { passed: [] as string[] },
+    status: { passed: [] as string[], armed: null, failedAt: null },
     subscriptions: [] as string[],
-    failover: undefined as Failover | undefined,
+    injection: undefined as Injection | undefined,
     recovery: Promise.resolve(),
     onChainSendCount: 0,
     disarm: () => {
       this.#armed = undefined;
     },
-    reset: async (failure?: ArmedFailure) => {
-      Object.assign(this.points, { status: { passed: [] }, failover: undefined });
-      this.#armed = failure;
+    reset: async (fault?: ArmedFault) => {
+      Object.assign(this.points, { status: { passed: [] }, injection: undefined });
+      this.#armed = fault;
     },
   };
   readonly books = {
     worthMsat: 0,
     activeChannelCount: 1,
+    ignoreOpenItems: () => {
+      this.openItems = { missed: [], held: [], inFlight: [] };
+    },
     listOpenItems: () => this.openItems,
     countPayments: () => {
       const initial = this.paymentCount;
@@ -42,28 +46,34 @@ export class FakeSweepLab {
 
   /** Passes a point. If it is the armed one, returns the kind of its fault. */
   pass(point: string): string | undefined {
-    const failure = this.#armed;
+    const fault = this.#armed;
     this.points.status.passed.push(point);
-    if (failure?.point !== point) return undefined;
+    if (fault?.point !== point) return undefined;
     this.#armed = undefined;
-    this.points.failover = new Failover(failure, { name: "lnd-1" } as never);
-    this.points.recovery = this.clock.sleep(failure.outageMs);
-    return failure.by;
+    const { kind, app, durationMs } = fault;
+    this.points.injection = new Injection(fault, { name: "lnd-1" } as never);
+    this.points.recovery =
+      kind === "crash" && app ? app.kill().then(app.start) : this.clock.sleep(durationMs);
+    this.points.recovery.catch(() => {});
+    return kind;
   }
 
   /** Runs a sweep on the virtual clock. By default, the app only creates an invoice. */
   async sweep(options: Partial<SweepOptions>) {
-    const settings = readSweepOptions({
-      run: () => this.pass("before:AddInvoice"),
-      check: () => {},
-      log: (line) => this.lines.push(line),
-      ...options,
-    });
+    const settings = readSweepOptions(
+      {
+        run: () => this.pass("before:AddInvoice"),
+        check: () => {},
+        log: (line) => this.lines.push(line),
+        ...options,
+      },
+      { versions: ["master"], hasChannels: true },
+    );
     const { points, books, clock: realClock } = this;
     const [waits, { signal }] = [{ poll: async () => undefined }, new AbortController()];
-    const deps = { points, books, waits, realClock, signal } as unknown as SweepDeps;
+    const deps = { points, books, waits, realClock, signal };
     let hasEnded = false;
-    const report = new Sweep(settings, deps).run().finally(() => {
+    const report = sweep(settings, deps).finally(() => {
       hasEnded = true;
     });
     report.catch(() => {});

@@ -36,6 +36,8 @@ export interface StuckPayment {
   readonly request: string;
   /** Whether one of its HTLCs has reached the payee. */
   readonly hasArrived?: boolean;
+  /** Whether only a timer of this process will release it. The next process then does so at once. */
+  readonly isTemporary?: boolean;
   /** Once released, it is `delivered` to its payee, or `rejected` on the payee's behalf. */
   readonly state: "waiting" | "delivered" | "rejected";
 }

@@ -248,6 +248,11 @@ export class ClusterNode extends ConnectableNode {
     void this.#stop({ staysDown: false });
   }
 
+  /** @internal Ends the open streams as a graceful shutdown would, but keeps serving. */
+  async endStreams(): Promise<void> {
+    await this.#lnd?.endStreams?.();
+  }
+
   /** Kills the process if it is running, and erases its files. A remote database keeps its data. */
   async wipe(): Promise<void> {
     const { host, timeline } = this.#deps;

@@ -19,6 +19,8 @@ export interface NodeProcess
     | undefined;
   /** Only a simulated node has overrides. */
   readonly overrides?: LndNode["overrides"];
+  /** @internal Only a simulated node can end its streams without stopping. */
+  readonly endStreams?: LndNode["endStreams"];
   /** @internal Only a simulated node can have a watchdog. */
   readonly watchdog?: Watchdog;
 }

@@ -21,7 +21,7 @@ export function toStuckPayment(from: string, payment: PaymentRecord): Omit<Stuck
 export class StuckPayments {
   /** Whether the next payment gets stuck. */
   isArmed = false;
-  /** @internal Decides whether a payment gets stuck when one of its HTLCs has been sent. */
+  /** @internal Decides whether a payment gets stuck for a while, once one of its HTLCs has been sent. */
   shouldStick: ((payment: StuckPayment) => boolean) | undefined;
   readonly #payments: Map<string, StuckPayment>;
   readonly #changes = createBroadcast<void>();
@@ -29,8 +29,11 @@ export class StuckPayments {
   /** `payments` is the ledger's table if there is one, so that a stored lab keeps them. */
   constructor(payments = new Map<string, StuckPayment>()) {
     this.#payments = payments;
-    // A payment from outside ended with the process that sent it.
-    for (const payment of this.list()) if (payment.from === "") this.onEnd(payment);
+    for (const payment of this.list()) {
+      // A payment from outside ended with the process that sent it.
+      if (payment.from === "") this.onEnd(payment);
+      else if (payment.isTemporary) this.release(payment, "delivered");
+    }
   }
 
   /** The payments that got stuck and have not ended, including those that were released. */
@@ -56,7 +59,7 @@ export class StuckPayments {
 
   /** @internal Called when an HTLC has been sent, and before its payee sees it. */
   onSent(sent: Omit<StuckPayment, "state">): void {
-    const payment = { ...sent, state: "waiting" } as const;
+    const payment = { ...sent, state: "waiting", isTemporary: true } as const;
     if (this.get(payment) === undefined && this.shouldStick?.(payment)) this.#set(payment);
   }
 

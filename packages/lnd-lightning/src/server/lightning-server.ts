@@ -82,6 +82,7 @@ export function createLightningServer(
         .filter(({ method }) => hasMethod(release, method.path))
         .map((endpoint) => (usesPostgres ? withPostgresReads(endpoint, getStore) : endpoint))
         .map((endpoint) => shutdown.wrap(adaptToVersion(release, endpoint))),
+    endStreams: () => shutdown.endOpenStreams(),
     routerOptions: () => ({
       interceptors: [
         (call) => services?.deliveries && observeCall(call, services.deliveries, node),

@@ -11,6 +11,7 @@ import {
 } from "../deliveries/tracked-item.ts";
 import { sha256Hex } from "../htlc/amp.ts";
 import { peekPaymentHash } from "../payment-request/request-fields.ts";
+import { readStateUpdates, type StateUpdate } from "./state-updates.ts";
 
 /** The fields with which the observed requests and responses name an invoice or a payment. */
 interface Message {
@@ -38,7 +39,7 @@ interface MethodRule {
   readonly getHash?: (request: Message) => string;
   /** Returns the hash of the item that a response makes the app's own, even if it never arrives. */
   readonly getClaim?: (response: Message, hash: string) => string;
-  /** Records the states in a response. `hash` is that of the request. */
+  /** Records a state that a response only implies. `hash` is that of the request. */
   readonly onResponse?: (note: NoteState, response: never, hash: string) => void;
 }
 
@@ -55,21 +56,15 @@ function readPaymentHash({ payment_request, payment_hash, payment_hash_string }:
   }
 }
 
-function onInvoice(note: NoteState, { state, r_hash, amp_invoice_state }: lnd.InvoiceInput): void {
-  if (state === "OPEN") return;
-  const sets = Object.values(amp_invoice_state ?? {}).map((set) => Number(set.settle_index ?? 0));
-  const isAmpPayment = state === "SETTLED" && sets.length > 0;
-  const progress = state === "ACCEPTED" ? heldProgress : finalProgress;
-  note("invoice", toHex(r_hash), isAmpPayment ? heldProgress + Math.max(...sets) : progress);
+/** Returns the progress that an update stands for, or undefined if the app need not act on it. */
+function getProgress({ state, ampSettleIndex }: StateUpdate): number | undefined {
+  if (state === "SETTLED" && ampSettleIndex !== undefined) return heldProgress + ampSettleIndex;
+  if (state === "ACCEPTED") return heldProgress;
+  return /^(SETTLED|CANCELED|SUCCEEDED|FAILED)$/.test(state) ? finalProgress : undefined;
 }
 
-function onPayment(note: NoteState, { status, payment_hash }: lnd.PaymentInput): void {
-  if (status === "SUCCEEDED" || status === "FAILED")
-    note("payment", toHex(payment_hash), finalProgress);
-}
-
-const readInvoice: MethodRule = { kind: "invoice", role: "read", onResponse: onInvoice };
-const followPayments: MethodRule = { kind: "payment", role: "follow", onResponse: onPayment };
+const readInvoice: MethodRule = { kind: "invoice", role: "read" };
+const followPayments: MethodRule = { kind: "payment", role: "follow" };
 /** These calls respond with the outcome of their payment, but not always with its hash. */
 const sendAndWait: MethodRule = {
   kind: "payment",
@@ -103,12 +98,7 @@ const rules: Readonly<Record<string, MethodRule>> = {
     getHash: ({ r_hash, r_hash_str }) => r_hash_str?.toLowerCase() || toHex(r_hash),
   },
   LookupInvoiceV2: { ...readInvoice, getHash: ({ payment_hash }) => toHex(payment_hash) },
-  ListInvoices: {
-    ...readInvoice,
-    onResponse(note, { invoices = [] }: lnd.ListInvoiceResponseInput) {
-      for (const invoice of invoices) onInvoice(note, invoice);
-    },
-  },
+  ListInvoices: readInvoice,
   SubscribeInvoices: { ...readInvoice, role: "follow" },
   SubscribeSingleInvoice: {
     ...readInvoice,
@@ -118,10 +108,11 @@ const rules: Readonly<Record<string, MethodRule>> = {
   SettleInvoice: resolveInvoice(({ preimage }) => sha256Hex(toHex(preimage))),
   CancelInvoice: resolveInvoice(({ payment_hash }) => toHex(payment_hash)),
   SendPaymentV2: {
-    ...sendAndWait,
+    kind: "payment",
+    role: "send",
+    getHash: readPaymentHash,
     // An AMP payment gets its hash only when it starts.
     getClaim: ({ payment_hash }) => toHex(payment_hash),
-    onResponse: onPayment,
   },
   SendPayment: sendAndWait,
   SendPaymentSync: sendAndWait,
@@ -131,13 +122,7 @@ const rules: Readonly<Record<string, MethodRule>> = {
   TrackPayment: { ...sendAndWait, role: "follow" },
   TrackPaymentV2: { ...followPayments, getHash: readPaymentHash },
   TrackPayments: followPayments,
-  ListPayments: {
-    kind: "payment",
-    role: "read",
-    onResponse(note, { payments = [] }: lnd.ListPaymentsResponseInput) {
-      for (const payment of payments) onPayment(note, payment);
-    },
-  },
+  ListPayments: { kind: "payment", role: "read" },
   SubscribeHtlcEvents: {
     kind: "payment",
     role: "other",
@@ -189,6 +174,10 @@ export function observeCall(
     },
     response(message) {
       if (getClaim) log.claim(kind, getClaim(message as Message, hash ?? ""));
+      for (const update of readStateUpdates(method, message)) {
+        const progress = getProgress(update);
+        if (progress !== undefined) note(kind, update.hash, progress);
+      }
       onResponse?.(note, message as never, hash ?? "");
       return "pass";
     },

@@ -1,5 +1,6 @@
 import { nextTurn } from "@leaderlab/clock";
 import { LndError } from "@leaderlab/lnd-node";
+import type { MethodDefinition } from "@leaderlab/proto";
 import type { Call, Endpoint } from "@leaderlab/rpc";
 
 const ok = null;
@@ -42,6 +43,17 @@ const endings: Readonly<Record<string, Ending>> = {
   RegisterSpendNtfn: notifierStopping,
 };
 
+function findEnding({ path, name }: MethodDefinition): Ending | undefined {
+  // The Lightning service of older versions has a SendPayment too, which was not recorded.
+  return path === "/lnrpc.Lightning/SendPayment" ? undefined : endings[name];
+}
+
+/** Whether a graceful shutdown ends an unfinished stream of this method with this error, or with OK. */
+export function isShutdownStatus(method: MethodDefinition, error: Error | undefined): boolean {
+  const ending = findEnding(method);
+  return (typeof ending === "function" ? ending(undefined) : ending) === (error?.message ?? ok);
+}
+
 type StreamHandler = (request: unknown, call: Call) => AsyncIterable<unknown>;
 
 /** Ends a node's streams when it shuts down gracefully. Mirrors: lnd rpcServer.Stop. */
@@ -52,18 +64,21 @@ export class StreamShutdown {
   /** Returns an endpoint whose stream ends at `stop`, or the same one if lnd leaves it open. */
   wrap(endpoint: Endpoint): Endpoint {
     const { method, handler } = endpoint;
-    // The Lightning service of older versions has a SendPayment too, which was not recorded.
-    const ending =
-      method.path === "/lnrpc.Lightning/SendPayment" ? undefined : endings[method.name];
+    const ending = findEnding(method);
     if (ending === undefined || !handler) return endpoint;
     const serve: StreamHandler = (request, call) =>
       this.#serve((inner) => (handler as StreamHandler)(request, inner), call, ending);
     return { ...endpoint, handler: serve as Endpoint["handler"] };
   }
 
-  /** Ends the streams, and resolves when their last frames have been written. */
-  async stop(): Promise<void> {
+  /** Ends the open streams and all later ones. */
+  stop(): Promise<void> {
     this.#hasStopped = true;
+    return this.endOpenStreams();
+  }
+
+  /** Ends the open streams, and resolves when their last frames have been written. */
+  async endOpenStreams(): Promise<void> {
     if (this.#open.size === 0) return;
     for (const controller of this.#open) controller.abort();
     // The handlers finish in the first turn, and their transports flush in the second.
@@ -85,7 +100,7 @@ export class StreamShutdown {
     } finally {
       this.#open.delete(controller);
     }
-    if (!this.#hasStopped || call.signal.aborted) return;
+    if (!controller.signal.aborted || call.signal.aborted) return;
     const error = typeof ending === "function" ? ending(last) : ending;
     if (error !== ok) throw new LndError("refusedValue", error);
   }

@@ -1,9 +1,18 @@
 import { type BuiltInDeps, createBuiltInEndpoints } from "@leaderlab/lnd-node";
+import type { MethodDefinition } from "@leaderlab/proto";
 import type { Endpoint } from "@leaderlab/rpc";
+import { hasMethod } from "../versions/as-version.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 import { createLndEndpoints } from "./lnd-services.ts";
 
-/** Lists every endpoint without starting a node, for generated docs. Do not call the handlers. */
+/** Lists every endpoint without starting a node. Do not call the handlers. */
 export function listEndpoints(): readonly Endpoint[] {
   return createLndEndpoints(createBuiltInEndpoints({} as BuiltInDeps), {} as HandlerDeps);
+}
+
+/** Lists the methods that a simulated node of this version has a handler for. */
+export function listSimulatedMethods(version: string): readonly MethodDefinition[] {
+  return listEndpoints().flatMap(({ method, handler }) =>
+    handler && hasMethod(version, method.path) ? method : [],
+  );
 }

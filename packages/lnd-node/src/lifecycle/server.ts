@@ -24,6 +24,8 @@ export interface Server {
   createEndpoints(builtIn: readonly Endpoint[]): readonly Endpoint[];
   /** Returns extra options for the router. Called together with `createEndpoints`. */
   routerOptions?(): Pick<RouterOptions, "interceptors" | "view">;
+  /** @internal Ends the open streams as a graceful shutdown would, but keeps serving. */
+  endStreams?(): Promise<void>;
   /** Creates the server's services in the UNLOCKED state. A rejection makes the node exit. */
   open(wallet: UnlockedWallet): Promise<ServerHooks>;
 }

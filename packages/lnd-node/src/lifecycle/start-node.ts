@@ -59,6 +59,8 @@ export interface LndNode extends AsyncDisposable {
   readonly knobs: SimulationOverrides;
   /** Stops the node immediately, like `kill -9`: it neither resigns nor logs anything. */
   kill(): Promise<NodeExit>;
+  /** @internal Ends the open streams as a graceful shutdown would, but keeps serving. */
+  readonly endStreams?: Server["endStreams"] | undefined;
 }
 
 /**
@@ -187,6 +189,7 @@ function runNode(
     restAddresses: ports.restAddresses,
     exited,
     stop,
+    endStreams: server.endStreams,
     overrides: lifecycle.overrides,
     knobs: lifecycle.overrides,
     kill: () => {

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { notFound } from "../../messages/refusals.ts";
-import { failureKinds } from "../../points/point-names.ts";
+import { labFaultKinds } from "../../points/fault-kinds.ts";
 import { RemoteSweep } from "../../sweep/remote-sweep.ts";
 import { number, object } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
@@ -9,9 +9,9 @@ import { type ApiContext, route } from "./route.ts";
 
 const params = { sweep: "The id of the latest sweep." };
 const milliseconds = z.number("a number of milliseconds").optional();
-const outageMs = milliseconds.describe("The least time for which no node serves. Default 100.");
+const outageMs = milliseconds.describe("The least time for which a fault lasts. Default 100.");
 
-/** The routes that fail the leader at one of the app's points, or at each in turn. */
+/** The routes that inject a fault at one of the app's points, or at each in turn. */
 export const sweepRoutes = [
   route("GET /api/points", {
     summary: "The points that your app has passed since the lab started, or since one was armed.",
@@ -20,15 +20,16 @@ export const sweepRoutes = [
     handle: ({ lab }) => requireLab(lab).points(),
   }),
   route("POST /api/points/fail-at", {
-    summary: "Arms a point, so that the leader fails when your app next reaches it.",
+    summary: "Arms a point, so that a fault is injected when your app next reaches it.",
     body: z.object({
       point: z.string().optional().describe("Such as lost:SendCoins. Without it, none is armed."),
-      by: z.enum(failureKinds).optional().describe("Default kill."),
+      by: z.enum(labFaultKinds).optional().describe("Default kill."),
       outageMs,
     }),
     reply: ref("Points"),
     errors: [409],
-    async handle({ lab }, { point, by, outageMs }) {
+    async handle({ lab, sweep }, { point, by, outageMs }) {
+      await sweep.current?.cancelIfAbandoned();
       await requireLab(lab).failAt(point ?? null, { by, outage: outageMs });
       return requireLab(lab).points();
     },
@@ -38,15 +39,22 @@ export const sweepRoutes = [
     body: z.object({
       patienceMs: milliseconds.describe("How long your app may take to catch up. Default 10000."),
       outageMs,
-      only: z.string().optional().describe("kill, stop, a point, or both, as in kill unpaid."),
+      stallMs: milliseconds.describe("Adds the fault stall, which delays a payment this long."),
+      reboot: z.boolean().optional().describe("Adds the fault reboot."),
+      keepGoing: z.boolean().optional().describe("Whether to go on after a failure."),
+      only: z.string().optional().describe("A fault, a point, or both, as in kill unpaid."),
+      canSetUp: z.boolean().optional().describe("Whether the client takes setup steps."),
       canRestart: z.boolean().optional().describe("Whether the client can restart the app."),
+      canCrash: z.boolean().optional().describe("Adds the fault crash. It needs canRestart."),
     }),
     reply: object({ id: number }),
     status: 201,
     errors: [409],
-    handle({ lab, sweep }, { patienceMs: patience, outageMs: outage, ...options }) {
+    async handle({ lab, sweep }, { patienceMs, outageMs, stallMs, ...options }) {
       const { sweeps, deps } = requireLab(lab);
-      sweep.current = new RemoteSweep(sweeps, deps.realClock, { patience, outage, ...options });
+      const durations = { patience: patienceMs, outage: outageMs, stall: stallMs };
+      await sweep.current?.cancelIfAbandoned();
+      sweep.current = new RemoteSweep(sweeps, deps.realClock, { ...durations, ...options });
       return { id: ++sweep.id };
     },
   }),
@@ -59,7 +67,7 @@ export const sweepRoutes = [
   }),
   route("POST /api/sweeps/{sweep}/result", {
     params,
-    summary: "Reports that a run, check or restart has ended.",
+    summary: "Reports that the function of a step has ended.",
     body: z.object({
       id: z.int("a whole number").describe("The id of the step."),
       error: z.string().optional().describe("Why it failed, if it did."),

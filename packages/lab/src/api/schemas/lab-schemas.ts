@@ -28,6 +28,7 @@ const channel = object({
   toBalance: number,
   inFlight: number,
 });
+const findings = listOf(object({ kind: text, text, isInLaterRun: boolean }));
 
 /** The schemas of the routes that describe and change the lab, by name. */
 export const labSchemas = {
@@ -39,6 +40,7 @@ export const labSchemas = {
     envPath: text,
     nodes: listOf(nodeDetails),
     channels: listOf(channel),
+    gainedMsat: number,
     hints: listOf(text),
     ...deliveryFields,
   }),
@@ -47,7 +49,7 @@ export const labSchemas = {
   ClosedChannel: closedChannel,
   Points: object({ passed: listOf(text), armed: orNull(text), failedAt: orNull(text) }),
   SweepStep: object(
-    { action: oneOf("run", "check", "restart", "log", "wait", "end") },
+    { action: oneOf("setup", "run", "check", "crash", "restart", "log", "wait", "end") },
     {
       id: number,
       gainedMsat: number,
@@ -57,6 +59,10 @@ export const labSchemas = {
       played: listOf(text),
       unreached: listOf(text),
       late: listOf(text),
+      fault: text,
+      point: text,
+      findings,
+      failures: listOf(object({ fault: text, point: text, findings, group: number })),
     },
   ),
 };

@@ -1,0 +1,102 @@
+import {
+  type CallHook,
+  isShutdownStatus,
+  readStateUpdates,
+  type StateUpdate,
+} from "@leaderlab/lnd-sim";
+import type { Call, MessageOutcome, RpcError } from "@leaderlab/rpc";
+import { isWrite } from "./point-names.ts";
+import type { TracedCall } from "./traced-call.ts";
+
+/** What the hook of one call needs from the lab. */
+export interface AppCallDeps {
+  /** Records a point, and injects the fault if it is the armed one. */
+  pass(name: string, subject?: string): void;
+  isArmed(name: string): boolean;
+  isStale(update: StateUpdate): boolean;
+  /** Returns a promise while a request has to wait, and throws to refuse it. */
+  admit(): Promise<unknown> | undefined;
+  /** Called for each response, even a lost one. */
+  onResponse(): void;
+  /** Called for each response that is not lost. */
+  onSent(updates: readonly StateUpdate[]): void;
+  onEnd(): void;
+}
+
+/** How a call is cut off. A graceful cut still lets through the status that a shutdown sends. */
+export type Cut = "abrupt" | "graceful";
+
+/** The hook of one of the app's calls. It finds the call's points, and traces what the app is sent. */
+export class AppCall implements CallHook {
+  readonly trace: { -readonly [Key in keyof TracedCall]: TracedCall[Key] };
+  readonly path: string;
+  /** Once it is set, no more messages of the call arrive, in either direction. */
+  cut: Cut | undefined;
+  /** If it is set, it decides when the request at the point arrives, even after a cut. */
+  lateRequest: Promise<MessageOutcome> | undefined;
+  readonly #call: Call;
+  readonly #deps: AppCallDeps;
+  readonly #writes: boolean;
+  #hasSentStatus = false;
+
+  constructor(call: Call, deps: AppCallDeps) {
+    this.trace = { method: call.method.name };
+    this.path = call.method.path;
+    this.#call = call;
+    this.#deps = deps;
+    this.#writes = isWrite(call.method);
+  }
+
+  /** Whether the app has canceled the call, or its connection has closed. */
+  get isAborted(): boolean {
+    return this.#call.signal.aborted;
+  }
+
+  request(message: unknown): MessageOutcome | Promise<MessageOutcome> {
+    const { trace } = this;
+    if (this.cut) return "lose";
+    if (trace.method === "SubscribeInvoices") {
+      trace.settleIndex = Number((message as { settle_index?: unknown }).settle_index ?? 0);
+    }
+    if (this.#writes) this.#deps.pass(`before:${trace.method}`);
+    if (this.cut) return this.lateRequest ?? "lose";
+    return this.#deps.admit()?.then(() => (this.isAborted ? "lose" : "pass")) ?? "pass";
+  }
+
+  response(message: unknown): MessageOutcome {
+    const [deps, { method }] = [this.#deps, this.trace];
+    deps.onResponse();
+    if (this.cut) return "lose";
+    const updates = readStateUpdates(method, message);
+    const fresh = updates.filter((update) => !deps.isStale(update));
+    for (const { state, hash } of fresh) this.#passLost(`${method}:${state}`, hash);
+    // A response with a state is listed under that state, but can also be armed without it.
+    if (updates.length === 0 || method.startsWith("List") || deps.isArmed(`lost:${method}`))
+      this.#passLost(method);
+    if (this.cut) return "lose";
+    deps.onSent(updates);
+    this.trace.lastState = (fresh.at(-1) ?? updates.at(-1))?.state ?? "";
+    return "pass";
+  }
+
+  status(error: RpcError | undefined): MessageOutcome {
+    if (this.isAborted) return "pass";
+    if (error !== undefined && !this.cut) this.#passLost(`${this.trace.method}:${error.code}`);
+    const isShutdown = this.cut === "graceful" && isShutdownStatus(this.#call.method, error);
+    this.#hasSentStatus = !this.cut || isShutdown;
+    return this.#hasSentStatus ? "pass" : "lose";
+  }
+
+  end(error: RpcError | undefined): void {
+    const isSent = !this.isAborted && (!this.cut || this.#hasSentStatus);
+    this.trace.end = isSent
+      ? { code: error?.code ?? "OK", message: error?.message ?? "" }
+      : { code: "CANCELLED", message: "" };
+    this.#deps.onEnd();
+  }
+
+  /** Every call that changes something is a point of its own, while repeated reads share one. */
+  #passLost(name: string, hash = ""): void {
+    this.#deps.pass(`lost:${name}`, hash || (this.#writes ? undefined : ""));
+  }
+}

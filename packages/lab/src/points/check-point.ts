@@ -1,0 +1,62 @@
+import { getRequiredPermissions, listSimulatedMethods, stateReaders } from "@leaderlab/lnd-sim";
+import { nearest } from "@leaderlab/options";
+import type { MethodDefinition } from "@leaderlab/proto";
+import { invalid } from "../messages/refusals.ts";
+import { type FaultKind, findRestriction } from "./fault-kinds.ts";
+import { isErrorCode, isWrite, type Point, parsePoint, quotePoint } from "./point-names.ts";
+import { maxPoints } from "./point-recording.ts";
+
+/** What decides which points a lab has. */
+export interface LabTraits {
+  /** The lnd versions of its nodes. */
+  readonly versions: readonly string[];
+  readonly hasChannels: boolean;
+}
+
+/** Throws if a user's point is malformed, or if the fault could never be injected there. */
+export function checkPoint(name: string, kind: FaultKind | undefined, lab: LabTraits): void {
+  const point = parsePoint(name);
+  const restriction = kind && findRestriction(kind, point);
+  const problem =
+    findProblem(point, lab) ?? (restriction && `The fault ${kind} exists only ${restriction}.`);
+  if (problem) throw invalid(`${quotePoint(name)} can never be reached. ${problem}`);
+}
+
+function findProblem(point: Point, { versions, hasChannels }: LabTraits): string | undefined {
+  const { kind, method, number } = point;
+  if (number > maxPoints) return `The lab counts only the first ${maxPoints} points.`;
+  if (kind === "in-flight" && !hasChannels)
+    return "Payments arrive at once in a lab without channels. Open one first.";
+  if (method === undefined) return undefined;
+  const methods = [...new Set(versions)]
+    .flatMap(listSimulatedMethods)
+    .filter(({ path }) => getRequiredPermissions(path) !== undefined);
+  const named = methods.filter(({ name }) => name === method);
+  if (named.length > 0) return findMethodProblem(point, method, named);
+  const meant = nearest(
+    method,
+    methods.map(({ name }) => name),
+  );
+  const hint = meant ? `Did you mean ${meant}?` : "Use a gRPC name, such as SendPaymentV2.";
+  return `This lab's lnd version has no simulated method of that name that needs a macaroon. ${hint}`;
+}
+
+function findMethodProblem(
+  { kind, state, number }: Point,
+  method: string,
+  definitions: readonly MethodDefinition[],
+): string | undefined {
+  const writes = definitions.some(isWrite);
+  if (kind === "before") return writes ? undefined : `${method} only reads. Use its lost: point.`;
+  const { states = [], hasHashes = false } = stateReaders[method] ?? {};
+  const isState = state !== undefined && states.includes(state);
+  if (state !== undefined && !isState && (!isErrorCode(state) || state === "CANCELLED")) {
+    const choices = states.length > 0 ? `${states.join(", ")} or ` : "";
+    const meant = nearest(state, states);
+    if (meant) return `Did you mean ${meant}?`;
+    return `${method} can only report ${choices}an error code such as NOT_FOUND.`;
+  }
+  if (number === 1 || (isState && hasHashes)) return undefined;
+  if (state === undefined && states.length > 0) return `Name a state too: ${states.join(", ")}.`;
+  return writes ? undefined : `${method} only reads, so it has this point only once.`;
+}

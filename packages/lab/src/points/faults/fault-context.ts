@@ -1,0 +1,55 @@
+import { type Clock, LinkedAbortController, poll } from "@leaderlab/clock";
+import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
+import type { AppCall, Cut } from "../app-call.ts";
+import { flushResponses, type Injection } from "../injection.ts";
+
+/** What a fault works with. A fault is a function of this, which resolves when it is over. */
+export interface FaultContext {
+  readonly injection: Injection;
+  readonly lifecycle: LabLifecycle;
+  /** A clock that is never paused. */
+  readonly realClock: Clock;
+  /** The app's calls that the leader had open when the fault began. */
+  readonly calls: readonly AppCall[];
+  /** The call that has reached the point, unless that is `unpaid` or `in-flight`. */
+  readonly trigger: AppCall | undefined;
+  /** The counterparty's payments that are under way. */
+  readonly payments: Iterable<Promise<unknown>>;
+}
+
+/** Loses all further messages of the leader's calls, and of new ones until service is resumed. */
+export function cutCalls({ calls, injection }: FaultContext, cut: Cut): void {
+  for (const call of calls) call.cut = cut;
+  injection.cutsNewCalls = cut;
+}
+
+/** Resets the app's connections to the leader and to the proxy. It can connect again at once. */
+export async function resetConnections({ injection, lifecycle }: FaultContext): Promise<void> {
+  const { cluster } = lifecycle;
+  await flushResponses();
+  injection.cutsNewCalls = undefined;
+  for (const target of [injection.leader.name, ...(cluster.proxy ? ["proxy"] : [])]) {
+    const reset = await cluster.fault({ kind: "reset", link: `client:${target}` });
+    await reset.undo();
+  }
+}
+
+/**
+ * Waits for `timeoutMs` of real time, or until `isDone` returns true or the fault has to end.
+ * Returns whether `isDone` did. Rejects if the lab stops.
+ */
+export async function waitFor(
+  { injection, lifecycle, realClock }: FaultContext,
+  timeoutMs: number,
+  isDone?: () => boolean,
+): Promise<boolean> {
+  const stopSignal = lifecycle.cluster.peers.signal;
+  const link = new LinkedAbortController(injection.signal, stopSignal);
+  const { signal } = link;
+  const waiting = isDone
+    ? poll(realClock, isDone, { timeoutMs, intervalMs: 5, signal })
+    : realClock.sleep(timeoutMs, signal);
+  const result = await waiting.catch(() => false).finally(() => link.unlink());
+  stopSignal.throwIfAborted();
+  return result === true;
+}

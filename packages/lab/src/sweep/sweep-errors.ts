@@ -1,0 +1,128 @@
+/** The errors with which a sweep fails or is inconclusive. */
+import { formatSeconds } from "@leaderlab/clock";
+import { pluralize, visibleText } from "@leaderlab/options";
+import { LabError, type LabErrorCode, type SweepFailure } from "../messages/lab-error.ts";
+import { isFailover, nameFault } from "../points/fault-kinds.ts";
+import type { FaultStory } from "./fault-story.ts";
+import { type Finding, isProof } from "./finding.ts";
+import { groupFailures } from "./group-failures.ts";
+import type { SweepSettings } from "./sweep-settings.ts";
+import { chooseFix } from "./usual-fixes.ts";
+
+const inconclusivePrefix = "The sweep is inconclusive: ";
+
+/** A fault after which something was wrong. */
+export interface Failure {
+  readonly story: FaultStory;
+  readonly findings: readonly Finding[];
+}
+
+/** How far a sweep got. */
+export interface Progress {
+  readonly triedCount: number;
+  readonly plannedCount: number;
+  /** Why it could not go on. */
+  readonly interruption: Error | undefined;
+}
+
+/** Creates the error of a sweep that proves nothing. */
+export function inconclusive(reason: string, findings: readonly Finding[] = []): LabError {
+  const lines = [`${inconclusivePrefix}${reason}`, ...findings.map(({ text }) => `  ${text}`)];
+  return createError("LAB_SWEEP_INCONCLUSIVE", lines, findings);
+}
+
+export const isInconclusive = (error: unknown): error is LabError =>
+  error instanceof LabError && error.code === "LAB_SWEEP_INCONCLUSIVE";
+
+/** Creates the error that tells what went wrong after each fault, and how to replay it. */
+export function toVerdictError(
+  failures: readonly Failure[],
+  progress: Progress,
+  settings: SweepSettings,
+): LabError {
+  const groups = groupFailures(failures);
+  const reports = groups.map((group) => describeGroup(group, settings));
+  const lines = settings.keepsGoing
+    ? [
+        ...describeProgress(failures, groups.length, progress),
+        ...reports.flatMap((report) => ["", ...report]),
+      ]
+    : reports.flat();
+  const proven = failures.find(({ findings }) => isProof(findings));
+  const first = proven ?? (failures[0] as Failure);
+  const code = proven ? "LAB_SWEEP_FAILED" : "LAB_SWEEP_INCONCLUSIVE";
+  const toFields = ({ story: { fault } }: Failure) => ({ fault: fault.kind, point: fault.point });
+  return Object.assign(createError(code, lines, first.findings), toFields(first), {
+    failures: failures.map(
+      (failure): SweepFailure => ({
+        ...toFields(failure),
+        findings: toData(failure.findings),
+        group: groups.findIndex((group) => group.includes(failure)) + 1,
+      }),
+    ),
+  });
+}
+
+function describeProgress(
+  failures: readonly Failure[],
+  groupCount: number,
+  { triedCount, plannedCount, interruption }: Progress,
+): string[] {
+  const ways = groupCount > 1 ? `, in ${groupCount} ways` : "";
+  const summary = `The sweep tried ${triedCount} of ${pluralize(plannedCount, "fault")}, and ${failures.length} went wrong${ways}.`;
+  const reason = interruption?.message.replace(inconclusivePrefix, "It stopped early: ");
+  return [summary, ...(reason?.split("\n") ?? [])];
+}
+
+/** Describes the first failure of a group, and names the others. */
+function describeGroup(
+  group: readonly Failure[],
+  { patienceMs, restart }: SweepSettings,
+): string[] {
+  const [{ story, findings }, ...others] = group as [Failure, ...Failure[]];
+  const name = nameFault(story.fault);
+  const subject = `the ${isFailover(story.fault) ? "failover" : "fault"} "${name}"`;
+  const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);
+  const waited = restart
+    ? `${formatSeconds(patienceMs)}, and as long again after a restart.`
+    : `${formatSeconds(patienceMs)}. If your app catches up later, raise patience or supply restart.`;
+  const rows: [string, string | false][] = [
+    [story.fault.kind === "crash" ? "Fault:" : "lnd:", story.cause],
+    ["App saw:", story.appSaw],
+    ["App then:", story.appThen],
+    ...findings.map(({ text, isInLaterRun }): [string, string] => [
+      isInLaterRun ? "Later run:" : "Result:",
+      text,
+    ]),
+    ["Waited:", !has("spent") && waited],
+    ["Usual fix:", isProof(findings) && chooseFix(story, findings)],
+    [
+      "Look for:",
+      has("stalled") && "a lock that your app still holds, or an account or channel without funds.",
+    ],
+    [
+      "Also at:",
+      others.length > 0 && `${others.map((other) => nameFault(other.story.fault)).join(", ")}.`,
+    ],
+  ];
+  return [
+    isProof(findings)
+      ? `Your app did not survive ${subject}.`
+      : `${inconclusivePrefix}it cannot go on after ${subject}.`,
+    ...rows.flatMap(([label, text]) => (text ? `  ${label.padEnd(11)}${text}` : [])),
+    `To replay it, set the option \`only\` to "${name}".`,
+  ];
+}
+
+function toData(findings: readonly Finding[]): SweepFailure["findings"] {
+  return findings.map(({ kind, text, isInLaterRun = false }) => ({ kind, text, isInLaterRun }));
+}
+
+function createError(code: LabErrorCode, lines: readonly string[], findings: readonly Finding[]) {
+  const cause = findings.find((finding) => finding.cause !== undefined)?.cause;
+  const error = new LabError(lines.map(visibleText).join("\n"), {
+    code,
+    ...(cause !== undefined && { cause }),
+  });
+  return Object.assign(error, { findings: toData(findings) });
+}

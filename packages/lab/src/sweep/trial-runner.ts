@@ -1,0 +1,167 @@
+import { pluralize } from "@leaderlab/options";
+import { type ArmedFault, type Fault, nameFault } from "../points/fault-kinds.ts";
+import { wasAnswered } from "../points/traced-call.ts";
+import { type FaultStory, tellStory } from "./fault-story.ts";
+import type { Finding } from "./finding.ts";
+import type { HappyPath } from "./happy-path.ts";
+import type { Baseline } from "./record-baseline.ts";
+import { countSpends, type SweepDeps } from "./sweep-deps.ts";
+import { type Failure, inconclusive } from "./sweep-errors.ts";
+import type { SweepSettings } from "./sweep-settings.ts";
+
+/** How many runs may miss a point before it counts as not reached. */
+const maxAttempts = 3;
+const firstRetryMs = 100;
+const maxRetryMs = 1000;
+/** How long channels may take to become active after a failover. */
+const reconnectTimeoutMs = 5000;
+
+/** The result of playing one fault. */
+export interface Trial {
+  readonly fault: Fault;
+  readonly isReached: boolean;
+  /** Whether `run` was still pending when the sweep went on. */
+  readonly isAbandoned: boolean;
+  /** Whether the app needed a restart. */
+  isLate: boolean;
+  /** It belongs to an earlier fault if this one was not reached. */
+  failure?: Failure;
+  overspending?: Finding | undefined;
+}
+
+type Judge = () => Promise<readonly Finding[]>;
+
+/** Plays one fault at a time, and judges the app after each. */
+export class TrialRunner {
+  readonly #path: HappyPath;
+  readonly #baseline: Baseline;
+  readonly #settings: SweepSettings;
+  readonly #deps: SweepDeps;
+  /** The latest fault, unless the app has been found healthy since it failed there. */
+  #story: FaultStory | undefined;
+
+  constructor(path: HappyPath, baseline: Baseline, settings: SweepSettings, deps: SweepDeps) {
+    this.#path = path;
+    this.#baseline = baseline;
+    this.#settings = settings;
+    this.#deps = deps;
+  }
+
+  /** Plays a fault. Rejects if the result can be blamed on no fault. */
+  async play(fault: ArmedFault): Promise<Trial> {
+    const trial = await this.#reach(fault);
+    if (trial.overspending === undefined) return trial;
+    // The app may have deferred an earlier payment, so only a replay proves that it paid twice.
+    const replay = await this.#reach(fault);
+    if (replay.failure) return replay;
+    if (replay.overspending) return this.#fail(replay, [replay.overspending]);
+    throw inconclusive(
+      `the node overspent after "${nameFault(fault)}", but not in its replay. Your app pays twice at times, or defers payments. To rule out the latter, let check assert that nothing is pending.`,
+      [trial.overspending],
+    );
+  }
+
+  /** Sets aside what a failure has left open. Rejects unless the happy path then works again. */
+  async resume(): Promise<void> {
+    this.#deps.books.ignoreOpenItems();
+    const findings = await this.#recover();
+    this.#story = undefined;
+    if (findings.length === 0) return;
+    throw inconclusive(
+      "the happy path does not work again. To go on after a failure, give each run an account of its own, compare it with gainedInRunMsat, and supply restart.",
+      findings,
+    );
+  }
+
+  async #reach(fault: ArmedFault): Promise<Trial> {
+    for (let attempt = 1; ; attempt++) {
+      const trial = await this.#playOnce(fault);
+      if (trial.isReached || trial.failure || attempt === maxAttempts) return trial;
+    }
+  }
+
+  /** Runs the happy path with a fault armed, and then until it works again. */
+  async #playOnce(fault: ArmedFault): Promise<Trial> {
+    const judgeSpending = this.#watchSpending();
+    const outcome = await this.#path.runWith(fault, this.#runTimeoutMs);
+    const findings = await this.#path.judge();
+    const { injection } = this.#deps.points;
+    if (injection) this.#story = tellStory(injection);
+    const isAbandoned = outcome.kind === "pending";
+    const trial: Trial = { fault, isReached: injection !== undefined, isAbandoned, isLate: false };
+
+    const wrong = await this.#repair(trial, findings, () => this.#path.judge());
+    const spent = judgeSpending();
+    if (wrong.length > 0) return this.#fail(trial, [...wrong, ...spent]);
+    if (!trial.isReached && outcome.kind === "returned") return trial;
+
+    const wrongLater = await this.#repair(trial, await this.#recover(), () => this.#recover());
+    if (wrongLater.length > 0) return this.#fail(trial, [...wrongLater, ...spent]);
+    if (trial.isReached) [trial.overspending] = [...spent, ...inLaterRun(judgeSpending())];
+    return trial;
+  }
+
+  /** Returns the findings that are left after a restart of the app, if the user has supplied one. */
+  async #repair(trial: Trial, findings: readonly Finding[], judge: Judge) {
+    if (findings.length === 0 || this.#settings.restart === undefined) return findings;
+    await this.#path.restart();
+    const remaining = await judge();
+    trial.isLate = remaining.length === 0;
+    return remaining;
+  }
+
+  /**
+   * Repeats the happy path until it works, and returns what is wrong otherwise. Without this, an app
+   * that one fault has left without a subscription would fail at the next, whose replay would pass.
+   */
+  async #recover(): Promise<readonly Finding[]> {
+    const { books, waits, points, realClock, signal } = this.#deps;
+    await waits.poll(() => books.activeChannelCount >= this.#baseline.activeChannelCount, {
+      timeoutMs: reconnectTimeoutMs,
+      signal,
+    });
+    const untilMs = realClock.now() + this.#settings.patienceMs;
+    for (let delayMs = firstRetryMs; ; delayMs = Math.min(2 * delayMs, maxRetryMs)) {
+      const isLast = realClock.now() >= untilMs;
+      const { finding } = await this.#path.run(this.#runTimeoutMs);
+      const findings = await this.#path.judge();
+      if (finding === undefined || findings.length > 0) return inLaterRun(findings);
+      if (isLast) {
+        const hasReconnected = points.injection?.later.some(wasAnswered) ?? true;
+        return inLaterRun([hasReconnected ? finding : { ...finding, kind: "disconnected" }]);
+      }
+      await realClock.sleep(delayMs, signal);
+    }
+  }
+
+  get #runTimeoutMs(): number {
+    return this.#settings.patienceMs + 2 * this.#baseline.durationMs;
+  }
+
+  /** Returns a function that judges the runs from now on. It compares counts, since amounts may vary. */
+  #watchSpending(): () => Finding[] {
+    const [getSpends, firstRun] = [countSpends(this.#deps), this.#path.runCount];
+    return () => {
+      const runCount = this.#path.runCount - firstRun;
+      const [count, allowed] = [getSpends().succeeded, runCount * this.#baseline.spendCount];
+      const runs = runCount > 1 ? ` in ${runCount} runs` : "";
+      const text = `The node made ${pluralize(count, "payment or send", "payments or sends")}${runs}, but only ${allowed} without a fault.`;
+      return count > allowed ? [{ kind: "spent", text }] : [];
+    };
+  }
+
+  #fail(trial: Trial, findings: readonly Finding[]): Trial {
+    const story = this.#story;
+    if (story === undefined)
+      throw inconclusive("the happy path fails at times, even without a fault.", findings);
+    // A run that has missed its point says nothing about that point.
+    return {
+      ...trial,
+      failure: { story, findings: trial.isReached ? findings : inLaterRun(findings) },
+    };
+  }
+}
+
+function inLaterRun(findings: readonly Finding[]): Finding[] {
+  return findings.map((finding) => ({ ...finding, isInLaterRun: true }));
+}
