@@ -6,17 +6,17 @@ import (
 	"time"
 )
 
-// PointsStatus lists the moments in your app's traffic at which the leader can fail.
+// PointsStatus lists the moments in your app's traffic at which a fault can be injected.
 type PointsStatus struct {
 	Passed   []string // The first 1,000 points that your app has passed.
-	Armed    string   // The point at which the leader is going to fail, or empty.
-	FailedAt string   // The point at which the leader has failed, or empty.
+	Armed    string   // The point at which a fault is going to be injected, or empty.
+	FailedAt string   // The point at which it has been injected, or empty.
 }
 
 // FailAtOptions are the options of FailAt.
 type FailAtOptions struct {
-	By     string        // "kill" (the default) or "stop".
-	Outage time.Duration // The least time for which no node serves. The default is 100 ms.
+	By     string        // "kill" (the default), "stop", "disconnect", "reboot" or "stall".
+	Outage time.Duration // The least time for which the fault lasts. The default is 100 ms.
 }
 
 // Points returns the points that your app has passed since the lab started, or since one was armed.
@@ -25,7 +25,7 @@ func (lab *LightningLab) Points() PointsStatus {
 	return request[PointsStatus](lab, "points", nil)
 }
 
-// FailAt makes the leader fail once, when your app next reaches a point such as "lost:SendCoins". An empty point
+// FailAt injects a fault once, when your app next reaches a point such as "lost:SendCoins". An empty point
 // disarms it. Either way, Points starts over.
 func (lab *LightningLab) FailAt(point string, options ...FailAtOptions) {
 	lab.t.Helper()

@@ -15,7 +15,7 @@ const maxErrorRunes = 700
 
 // SweepOptions are the options of Sweep. Run and Check are required.
 //
-// Errors are expected after a failover, so Run, Check and Restart must return them, and not report them to the test.
+// Errors are expected after a fault, so the functions must return them, and not report them to the test.
 // Each call gets its own goroutine and its own handle to the lab. Where a method would fail the test, that handle ends
 // the goroutine and fails only the call, as does a panic. Do not keep the handle after the call.
 type SweepOptions struct {
@@ -24,26 +24,33 @@ type SweepOptions struct {
 	Run func(lab *LightningLab) error
 	// Check returns an error unless your app's books are right. It is retried.
 	Check func(lab *LightningLab, gain SweepGain) error
-	// Restart restarts your app with its data. If that repairs the books, the failover passes as late.
+	// Setup prepares each run, for example by funding a new account. No fault is injected into it.
+	Setup func(lab *LightningLab) error
+	// Restart restarts your app with its data. If that repairs the books, the fault passes as late.
 	Restart func(lab *LightningLab) error
+	// Crash kills your app without warning, and waits for its exit. It adds the fault "crash", and needs Restart.
+	Crash func(lab *LightningLab) error
 
-	Patience time.Duration // How long your app may take to catch up. The default is 10 seconds.
-	Outage   time.Duration // The least time for which no node serves. The default is 100 ms.
-	Only     string        // Plays only "kill", "stop", one point, or one failover such as "kill unpaid".
+	Stall     time.Duration // Adds the fault "stall", which delays a payment this long. Exceed your app's timeouts.
+	Reboot    bool          // Adds the fault "reboot", in which lnd answers with the errors of a restart.
+	KeepGoing bool          // Goes on after a failure, and groups the failures that have the same findings.
+	Patience  time.Duration // How long your app may take to catch up. The default is 10 seconds.
+	Outage    time.Duration // The least time for which a fault lasts. The default is 100 ms.
+	Only      string        // Plays only one kind of fault, one point, or both, as in "kill unpaid".
 }
 
 // SweepGain is what your node has gained in its channels and on chain, after fees. A loss is negative.
 type SweepGain struct {
 	GainedMsat      int64 // Since the sweep began.
-	GainedInRunMsat int64 // Since Run was last called.
+	GainedInRunMsat int64 // Since the last run began, with its Setup.
 }
 
-// SweepReport describes a sweep that has passed. Each failover is named as Only takes it.
+// SweepReport describes a sweep that has passed. Each fault is named as Only takes it.
 type SweepReport struct {
 	Message   string // What was played, and what was left out.
 	Played    []string
-	Unreached []string // The failovers whose point your app passed at first, but did not reach again.
-	Late      []string // The failovers after which your app needed Restart.
+	Unreached []string // The faults whose point your app passed at first, but did not reach again.
+	Late      []string // The faults after which your app needed Restart.
 }
 
 type sweepStep struct {
@@ -53,8 +60,8 @@ type sweepStep struct {
 	SweepReport
 }
 
-// Sweep runs your app's happy path, and then again with a failover at each of its points, by kill and by stop. It logs
-// its progress. It fails the test at the first failover that your app does not survive, or if it is inconclusive.
+// Sweep runs your app's happy path, and then again with each fault at each of its points. It logs its progress. It
+// fails the test at the first fault that your app does not survive, or if it is inconclusive.
 func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 	lab.t.Helper()
 	if options.Run == nil || options.Check == nil {
@@ -63,9 +70,18 @@ func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 	started := request[struct{ ID int }](lab, "sweeps", struct {
 		PatienceMs int64  `json:"patienceMs,omitempty"`
 		OutageMs   int64  `json:"outageMs,omitempty"`
+		StallMs    int64  `json:"stallMs,omitempty"`
+		Reboot     bool   `json:"reboot,omitempty"`
+		KeepGoing  bool   `json:"keepGoing,omitempty"`
 		Only       string `json:"only,omitempty"`
-		CanRestart bool   `json:"canRestart"`
-	}{options.Patience.Milliseconds(), options.Outage.Milliseconds(), options.Only, options.Restart != nil})
+		CanSetUp   bool   `json:"canSetUp,omitempty"`
+		CanCrash   bool   `json:"canCrash,omitempty"`
+		CanRestart bool   `json:"canRestart,omitempty"`
+	}{
+		options.Patience.Milliseconds(), options.Outage.Milliseconds(), options.Stall.Milliseconds(),
+		options.Reboot, options.KeepGoing, options.Only,
+		options.Setup != nil, options.Crash != nil, options.Restart != nil,
+	})
 
 	path := fmt.Sprintf("sweeps/%d", started.ID)
 	var step sweepStep
@@ -77,6 +93,10 @@ func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 	for step.Action != "end" {
 		step = request[sweepStep](lab, path+"/next", struct{}{})
 		switch step.Action {
+		case "setup":
+			lab.startStep(path, step.ID, options.Setup)
+		case "crash":
+			lab.startStep(path, step.ID, options.Crash)
 		case "run":
 			lab.startStep(path, step.ID, options.Run)
 		case "check":
@@ -92,6 +112,12 @@ func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 		lab.t.Fatalf("leaderlab: %s", step.Message)
 	}
 	return step.SweepReport
+}
+
+// GainedMsat returns what your node has gained in its channels and on chain since the lab started, after fees.
+func (lab *LightningLab) GainedMsat() int64 {
+	lab.t.Helper()
+	return request[SweepGain](lab, "lab", nil).GainedMsat
 }
 
 // startStep calls a function in the background and posts its result. The lab decides how long to wait for that.

@@ -6,6 +6,7 @@ import contextlib
 import dataclasses
 import inspect
 import os
+import queue
 import sys
 import threading
 import traceback
@@ -15,6 +16,7 @@ from ._verdict import InconclusiveError
 
 # A character takes up to 12 bytes in JSON, and the API accepts 16 kB. The lab shows only the first 600 characters.
 _MAX_ERROR_CHARACTERS = 700
+_BACKGROUND_ACTIONS = ("setup", "run", "crash")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -22,7 +24,7 @@ class SweepGain:
     """What your node has gained in its channels and on chain, after fees. A loss is negative."""
 
     gained_msat: int  # Since the sweep began.
-    gained_in_run_msat: int  # Since `run` was last called.
+    gained_in_run_msat: int  # Since the last run began, with its `setup`.
 
 
 class Sweep:
@@ -43,7 +45,8 @@ class Sweep:
     def play(self, options: dict[str, Any]) -> Any:
         """Start the sweep, and return its report if it passes."""
         __tracebackhide__ = True
-        started = self._send("POST", "sweeps", {**options, "canRestart": "restart" in self._callbacks})
+        abilities = {"canSetUp": "setup", "canCrash": "crash", "canRestart": "restart"}
+        started = self._send("POST", "sweeps", {**options, **{key: True for key, name in abilities.items() if name in self._callbacks}})
         self._path = f"sweeps/{started['id']}"
         try:
             end = self._take_steps()
@@ -53,24 +56,42 @@ class Sweep:
             raise
         if end["status"] == "pass":
             return {name: value for name, value in end.items() if name not in ("action", "status")}
-        raise AssertionError(end["message"]) if end["status"] == "fail" else InconclusiveError(end["message"])
+        error = AssertionError(end["message"]) if end["status"] == "fail" else InconclusiveError(end["message"])
+        for name, default in (("fault", None), ("point", None), ("findings", []), ("failures", [])):
+            setattr(error, name, end.get(name, default))
+        raise error
 
     def _take_steps(self) -> Any:
+        steps: queue.Queue[Any] = queue.Queue()
+        threading.Thread(target=self._poll, args=(steps,), name="leaderlab-sweep-poll", daemon=True).start()
         while True:
-            step = self._send("POST", f"{self._path}/next", {})
+            step = steps.get()
+            if isinstance(step, BaseException):
+                raise step
             if self._usage_error is not None:
                 raise self._usage_error
             action = step["action"]
             if action == "end":
                 return step
-            if action == "run":
-                threading.Thread(target=self._run, args=(step,), name="leaderlab-sweep-run", daemon=True).start()
-            elif action == "check":
+            if action == "check":
                 self._complete(step, SweepGain(step["gainedMsat"], step["gainedInRunMsat"]))
             elif action == "restart":
                 self._complete(step)
             elif action == "log":
                 self._callbacks["log"](step["message"])
+
+    def _poll(self, steps: queue.Queue[Any]) -> None:
+        """Ask for steps even while `check` runs, because a crash can be due then, and because a silent client counts as dead."""
+        try:
+            while True:
+                step = self._send("POST", f"{self._path}/next", {})
+                if step["action"] in _BACKGROUND_ACTIONS:
+                    threading.Thread(target=self._run, args=(step,), name=f"leaderlab-sweep-{step['action']}", daemon=True).start()
+                steps.put(step)
+                if step["action"] == "end":
+                    return
+        except BaseException as error:
+            steps.put(error)
 
     def _run(self, step: Any) -> None:
         # An abandoned run may end after its sweep, or after the lab.
@@ -87,7 +108,7 @@ class Sweep:
         try:
             result = self._callbacks[name](*args)
         except BaseException as error:  # pytest.fail does not raise an Exception.
-            if name != "run" and isinstance(error, (KeyboardInterrupt, SystemExit)):
+            if name not in _BACKGROUND_ACTIONS and isinstance(error, (KeyboardInterrupt, SystemExit)):
                 raise
             return _describe_error(error)
         if inspect.isawaitable(result) or inspect.isasyncgen(result) or inspect.isgenerator(result):

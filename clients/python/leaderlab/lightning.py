@@ -172,41 +172,59 @@ class LightningLab:
         run: Callable[[], object],
         check: Callable[[SweepGain], object],
         *,
+        setup: Callable[[], object] | None = None,
         restart: Callable[[], object] | None = None,
+        crash: Callable[[], object] | None = None,
+        stall: float | None = None,
+        reboot: bool = False,
+        keep_going: bool = False,
         patience: float | None = None,
         outage: float | None = None,
         only: str | None = None,
         log: Callable[[str], object] | None = None,
     ) -> Any:
-        """Run your app's happy path, and then again with a failover at each of its points, by kill and by stop.
+        """Run your app's happy path, and then again with each fault at each of its points.
 
-        Return a "message", and the failovers that were "played", "unreached" and "late". Raise AssertionError at the
-        first one that your app does not survive, and InconclusiveError if the sweep can prove nothing.
+        Return a "message", and the faults that were "played", "unreached" and "late". Raise AssertionError at the first
+        one that your app does not survive, and InconclusiveError if the sweep can prove nothing. Both have the
+        attributes `fault`, `point`, `findings` and `failures`.
 
         Args:
-            run: Takes your app through its happy path, and waits for the outcome. It may raise after a failover. Each
-                call gets a daemon thread, so that it can be abandoned. The other functions run on the calling thread.
+            run: Takes your app through its happy path, and waits for the outcome. It may raise after a fault. Each call
+                of it, `setup` or `crash` gets a daemon thread. The other functions run on the calling thread.
             check: Raises or returns False unless your app's books are right. It is retried. Its argument has the
-                node's `gained_msat` since the sweep began, and `gained_in_run_msat` since `run` was last called.
-            restart: Restarts your app with its data. If that repairs the books, the failover passes as late.
+                node's `gained_msat` since the sweep began, and `gained_in_run_msat` since the last run began.
+            setup: Prepares each run, for example by funding a new account. No fault is injected into it.
+            restart: Restarts your app with its data. If that repairs the books, the fault passes as late.
+            crash: Kills your app without warning, and waits for its exit. It adds the fault "crash", and needs `restart`.
+            stall: Adds the fault "stall", which delays a payment by this many seconds. Exceed your app's timeouts.
+            reboot: Adds the fault "reboot", in which lnd answers with the errors of a restart.
+            keep_going: Goes on after a failure, and groups the failures that have the same findings.
             patience: How many seconds your app may take to catch up. The default is 10.
-            outage: The least number of seconds for which no node serves. The default is 0.1.
-            only: Plays only "kill", "stop", one point, or one failover such as "kill unpaid".
-            log: Receives a line for each failover, and the summary of a pass. The default is standard error.
+            outage: The least number of seconds for which a fault lasts. The default is 0.1.
+            only: Plays only one kind of fault, one point, or both, as in "kill unpaid".
+            log: Receives a line for each fault, and the summary of a pass. The default is standard error.
         """
         __tracebackhide__ = True
-        callbacks = {"run": run, "check": check, **_without_none({"restart": restart, "log": log})}
-        options = {"patienceMs": _to_milliseconds(patience), "outageMs": _to_milliseconds(outage), "only": only}
+        callbacks = {"run": run, "check": check, **_without_none({"setup": setup, "restart": restart, "crash": crash, "log": log})}
+        durations = {"patienceMs": patience, "outageMs": outage, "stallMs": stall}
+        options = {name: _to_milliseconds(seconds) for name, seconds in durations.items()}
+        options.update(only=only, reboot=reboot or None, keepGoing=keep_going or None)
         return Sweep(self._send, callbacks).play(_without_none(options))
 
+    def gained_msat(self) -> int:
+        """Return what your node has gained in its channels and on chain since the lab started, after fees."""
+        return int(self._request("lab")["gainedMsat"])
+
     def points(self) -> Any:
-        """Return the points that your app has "passed", the one that is "armed", and the one that the leader "failedAt"."""
+        """Return the points that your app has "passed", the one that is "armed", and the one that it has "failedAt"."""
         return self._request("points")
 
     def fail_at(self, point: str | None, *, by: str = "kill", outage: float | None = None) -> None:
-        """Make the leader fail once, by "kill" or "stop", when your app next reaches a point such as "lost:SendCoins".
+        """Inject a fault once, when your app next reaches a point such as "lost:SendCoins".
 
-        No node serves for at least `outage` seconds, 0.1 by default. None disarms the point. Either way, `points` starts over.
+        `by` is "kill", "stop", "disconnect", "reboot" or "stall". The fault lasts at least `outage` seconds, 0.1 by
+        default. None disarms the point. Either way, `points` starts over.
         """
         self._request("points/fail-at", {"point": point, "by": by, "outageMs": _to_milliseconds(outage)})
 
