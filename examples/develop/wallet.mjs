@@ -1,39 +1,130 @@
-// A custodial wallet whose books survive a failover. It never mistakes a broken call for an outcome.
+// A custodial wallet whose books survive every fault of a sweep. It never mistakes an error for an outcome.
+import { once } from "node:events";
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { request } from "node:https";
+import { json } from "node:stream/consumers";
 import { setTimeout } from "node:timers/promises";
-import * as lightning from "lightning";
 
-export function startWallet({ grpcHost, cert, macaroon }) {
-  const { lnd } = lightning.authenticatedLndGrpc({ socket: grpcHost, cert: btoa(cert), macaroon });
-  const wallet = {
-    balanceMsat: 0,
-    /** Returns an invoice, and a promise that resolves when its payment has been credited. */
-    async deposit(tokens) {
-      const { id, request } = await lightning.createInvoice({ lnd, tokens });
-      const isPaid = async () => (await lightning.getInvoice({ lnd, id })).is_confirmed;
-      const credited = retry(isPaid).then(() => {
-        wallet.balanceMsat += tokens * 1000;
-      });
-      return { invoice: request, credited };
-    },
-    async withdraw(request) {
-      const { id } = await retry(() => lightning.decodePaymentRequest({ lnd, request }));
-      const payment = await retry(async () => {
-        // lnd refuses an invoice that is paid or in flight, unless it is an AMP invoice.
-        await lightning.payViaPaymentRequest({ lnd, request }).catch(() => {});
-        return (await lightning.getPayment({ lnd, id })).payment;
-      });
-      wallet.balanceMsat -= Number(payment.mtokens); // This includes the fee.
-    },
-  };
-  return wallet;
+const { LND_REST_URL, LND_CERT_PATH, LND_MACAROON_HEX, WALLET_FILE } = process.env;
+const tls = {
+  ca: readFileSync(LND_CERT_PATH),
+  headers: { "Grpc-Metadata-macaroon": LND_MACAROON_HEX },
+};
+const feeLimitMsat = 50_000;
+
+// Balances are in millisatoshis, by user. Deposits and withdrawals are stored by their payment hash.
+const db = existsSync(WALLET_FILE)
+  ? JSON.parse(readFileSync(WALLET_FILE, "utf8"))
+  : { balances: {}, deposits: {}, withdrawals: {} };
+const getBalance = (user) => db.balances[`user ${user}`] ?? 0;
+
+/** Changes a balance, and stores that together with every other change to `db`. */
+function book(user, msat) {
+  db.balances[`user ${user}`] = getBalance(user) + msat;
+  writeFileSync(`${WALLET_FILE}.new`, JSON.stringify(db), { flush: true });
+  renameSync(`${WALLET_FILE}.new`, WALLET_FILE);
 }
 
-/** Repeats `attempt` until it has a result, for about a minute. */
-async function retry(attempt) {
-  for (let count = 0; count < 1200; count++) {
-    const result = await attempt().catch(() => undefined);
-    if (result) return result;
-    await setTimeout(50);
+async function deposit({ user, sats }) {
+  const { r_hash, payment_request } = await lnd("/v1/invoices", { value: sats });
+  const hash = Buffer.from(r_hash, "base64").toString("hex");
+  db.deposits[hash] = { user, isPending: true };
+  book(user, 0);
+  void finishDeposit(hash);
+  return { invoice: payment_request };
+}
+
+async function finishDeposit(hash) {
+  const { amt_paid_msat } = await retry(() => readFinalInvoice(hash));
+  db.deposits[hash].isPending = false;
+  book(db.deposits[hash].user, Number(amt_paid_msat));
+}
+
+async function withdraw({ user, invoice }) {
+  const decoded = await lnd(`/v1/payreq/${encodeURIComponent(invoice)}`);
+  const [hash, msat] = [decoded.payment_hash, Number(decoded.num_msat)];
+  // lnd pays an AMP invoice as often as it is sent, so `pay` could not send it again.
+  if (msat === 0 || decoded.features[30]) throw new Error("This kind of invoice is not supported.");
+  if (db.withdrawals[hash]) throw new Error("This invoice is paid, or is being paid.");
+  if (getBalance(user) < msat + feeLimitMsat) throw new Error("The balance is too low.");
+  db.withdrawals[hash] = { user, invoice, msat, isPending: true };
+  book(user, -msat - feeLimitMsat);
+  if (!(await finishWithdrawal(hash))) throw new Error("The payment failed, and was refunded.");
+  return {};
+}
+
+async function finishWithdrawal(hash) {
+  const { user, invoice, msat } = db.withdrawals[hash];
+  const payee = db.deposits[hash]?.user;
+  const { status, fee_msat } = await retry(() => (payee ? cancelOwn(hash) : pay(invoice, hash)));
+  if (status !== "SUCCEEDED") {
+    delete db.withdrawals[hash];
+    book(user, msat + feeLimitMsat);
+    return false;
   }
-  throw new Error("The outcome is still unknown. Ask lnd again before you refund anything.");
+  db.withdrawals[hash].isPending = false;
+  if (payee) db.balances[`user ${payee}`] = getBalance(payee) + msat;
+  book(user, feeLimitMsat - Number(fee_msat));
+  return true;
 }
+
+/** Returns a payment's outcome. It is safe to repeat, since lnd refuses an invoice that is paid or in flight. */
+async function pay(payment_request, hash) {
+  const limits = { fee_limit_msat: feeLimitMsat, timeout_seconds: 60, no_inflight_updates: true };
+  const id = encodeURIComponent(Buffer.from(hash, "hex").toString("base64url").padEnd(44, "="));
+  return lnd("/v2/router/send", { payment_request, ...limits }).catch((error) => {
+    if (!/already paid|in transition|invoice expired/.test(error.message)) throw error;
+    return lnd(`/v2/router/track/${id}?no_inflight_updates=true`);
+  });
+}
+
+/** One of our own invoices is paid in the books, once nobody else can pay it through lnd. */
+async function cancelOwn(hash) {
+  const payment_hash = Buffer.from(hash, "hex").toString("base64");
+  await lnd("/v2/invoices/cancel", { payment_hash }).catch(() => {});
+  const { state } = await readFinalInvoice(hash);
+  return { status: state === "CANCELED" ? "SUCCEEDED" : "FAILED", fee_msat: 0 };
+}
+
+async function readFinalInvoice(hash) {
+  const invoice = await lnd(`/v1/invoice/${hash}`);
+  if (!["SETTLED", "CANCELED"].includes(invoice.state)) throw new Error("It is still open.");
+  return invoice;
+}
+
+/** Repeats `attempt` until it has a result. Giving up would leave the outcome unknown. */
+async function retry(attempt) {
+  for (;;) {
+    const result = await attempt().catch(() => setTimeout(100));
+    if (result) return result;
+  }
+}
+
+/** Calls lnd's REST API, with a timeout of 2 s. A stream must have exactly one message. */
+async function lnd(path, body) {
+  const options = { ...tls, method: body ? "POST" : "GET", signal: AbortSignal.timeout(2000) };
+  const call = request(LND_REST_URL + path, options).on("error", () => {});
+  const [response] = await once(call.end(JSON.stringify(body)), "response");
+  const reply = await json(response);
+  if (response.statusCode !== 200 || reply.error) throw new Error((reply.error ?? reply).message);
+  return reply.result ?? reply;
+}
+
+// Finish whatever the last process left pending.
+for (const hash in db.deposits) if (db.deposits[hash].isPending) void finishDeposit(hash);
+for (const hash in db.withdrawals) if (db.withdrawals[hash].isPending) void finishWithdrawal(hash);
+
+const routes = new Map([
+  ["/deposit", deposit],
+  ["/withdraw", withdraw],
+  ["/balance", ({ user }) => ({ sats: getBalance(user) / 1000 })],
+]);
+const server = createServer(async (incoming, response) => {
+  try {
+    response.end(JSON.stringify(await routes.get(incoming.url)(await json(incoming))));
+  } catch (error) {
+    response.writeHead(400).end(error.message);
+  }
+});
+server.listen(0, "127.0.0.1", () => console.log(`http://127.0.0.1:${server.address().port}`));

@@ -1,21 +1,32 @@
 import assert from "node:assert/strict";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
 import { startLab } from "leaderlab";
-import { startWallet } from "./wallet.mjs";
+import * as app from "./adapter.mjs";
 
-test("a deposit and a withdrawal survive a failover at any point", async (t) => {
+test("a withdrawal survives each fault at each point", async (t) => {
   const lab = await startLab({ nodes: 2 });
+  const dir = mkdtempSync(join(tmpdir(), "wallet-"));
+  t.after(() => app.kill().then(() => rmSync(dir, { recursive: true })));
   t.after(() => lab.stop());
-  const wallet = startWallet(lab); // Start your own app here.
+  await app.start(lab, dir);
+  const user = await app.createUser();
 
   await lab.sweep({
-    async run() {
-      const deposit = await wallet.deposit(1800);
-      await lab.counterparty.pay(deposit.invoice);
-      await deposit.credited;
-      const { invoice } = await lab.counterparty.createInvoice({ satoshis: 500 });
-      await wallet.withdraw(invoice);
+    async setup() {
+      await lab.counterparty.pay(await user.deposit(1800));
+      while ((await user.balance()) < 1800);
     },
-    check: ({ gainedMsat }) => assert.equal(wallet.balanceMsat, gainedMsat),
+    async run() {
+      const { invoice } = await lab.counterparty.createInvoice({ satoshis: 500 });
+      await user.withdraw(invoice);
+    },
+    check: async ({ gainedMsat }) => assert.equal(await user.balance(), gainedMsat / 1000),
+    crash: app.kill,
+    restart: () => app.kill().then(() => app.start(lab, dir)),
+    stall: "3s",
+    reboot: true,
   });
 });
