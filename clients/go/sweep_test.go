@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -94,6 +95,28 @@ func TestAFaultyAppFailsASweepUnlessARestartRepairsIt(t *testing.T) {
 	options.Run, options.Check, options.Restart = app.sellWithoutRetry, app.checkBooks, app.reconcile
 	if report := lab.Sweep(options); !slices.Equal(report.Late, []string{lostSettlement}) {
 		t.Errorf("got %+v", report)
+	}
+}
+
+func TestASweepPlaysTheOptionalFaults(t *testing.T) {
+	lab, app := StartLightning(t), newShop()
+	var setups, crashes atomic.Int32
+	report := lab.Sweep(SweepOptions{
+		Run: app.sellWithoutRetry,
+		Check: func(lab *LightningLab, gain SweepGain) error {
+			return errors.Join(app.reconcile(lab), app.checkBooks(lab, gain))
+		},
+		Setup:   func(*LightningLab) error { setups.Add(1); return nil },
+		Crash:   func(*LightningLab) error { crashes.Add(1); return nil },
+		Restart: runNothing,
+		Only:    "unpaid", Stall: 200 * time.Millisecond, Reboot: true, KeepGoing: true, Patience: time.Minute,
+	})
+	want := []string{"kill unpaid", "stop unpaid", "reboot unpaid", "stall unpaid", "crash unpaid"}
+	if !slices.Equal(report.Played, want) || crashes.Load() != 1 || setups.Load() == 0 {
+		t.Errorf("got %+v, after %d setups and %d crashes", report, setups.Load(), crashes.Load())
+	}
+	if got := lab.GainedMsat(); got != app.revenueMsat {
+		t.Errorf("gained %d msat, but booked %d", got, app.revenueMsat)
 	}
 }
 

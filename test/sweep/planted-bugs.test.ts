@@ -5,19 +5,20 @@ import { depositAndWithdrawal, flows, labOptions, sweepWallet } from "./flows.ts
 import { type Bug, plantedBugs } from "./planted-bugs.ts";
 
 for (const [name, flow] of Object.entries(flows)) {
-  test(`the correct wallet survives the failovers that show its bugs, and all others: ${name}`, async () => {
+  test(`the correct wallet survives the faults that show its bugs, and all others: ${name}`, async () => {
     await using lab = await startLab(labOptions);
-    const { played, late } = await sweepWallet(lab, flow);
+    const { played, late } = await sweepWallet(lab, flow, { reboot: true, stall: 500 });
     assert.deepEqual(late, []);
-    for (const [owner, failover] of Object.values(plantedBugs))
-      if (owner === name) assert.ok(played.includes(failover), `${failover} is not in ${played}`);
+    for (const [owner, fault] of Object.values(plantedBugs))
+      if (owner === name) assert.ok(played.includes(fault), `${fault} is not in ${played}`);
   });
 }
 
 for (const [bug, [flow, only, fix]] of Object.entries(plantedBugs)) {
   test(`"${only}" catches ${bug}`, async () => {
     await using lab = await startLab(labOptions);
-    await assert.rejects(sweepWallet(lab, flows[flow], { only, patience: "2s" }, bug as Bug), {
+    const options = { only, patience: "2s", reboot: true };
+    await assert.rejects(sweepWallet(lab, flows[flow], options, bug as Bug), {
       code: "LAB_SWEEP_FAILED",
       message: new RegExp(`Usual fix: .*${fix.source}.*\\n.*"${only}"`),
     });
@@ -36,6 +37,14 @@ for (const options of otherLabs) {
     for (const only of ["unpaid", "in-flight", "lost:SendPaymentV2:SUCCEEDED"]) {
       const { played } = await sweepWallet(lab, depositAndWithdrawal, { only });
       assert.deepEqual(played, [`kill ${only}`, `stop ${only}`]);
+    }
+    for (const only of ["disconnect", "reboot in-flight", "stall"]) {
+      const { late } = await sweepWallet(lab, depositAndWithdrawal, {
+        only,
+        reboot: true,
+        stall: 200,
+      });
+      assert.deepEqual(late, []);
     }
     assert.ok(lab.status().nodes.every(({ state }) => state !== null));
   });

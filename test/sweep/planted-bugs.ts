@@ -1,4 +1,4 @@
-/** The wallet's bugs: the flow that has each, a failover that shows it, and a part of the usual fix. */
+/** The wallet's bugs: the flow that has each, a fault that shows it, and a part of the usual fix. */
 export const plantedBugs = {
   "no-resubscribe": ["deposits", "kill unpaid", /Subscribe again/],
   "resubscribe-on-error-only": ["deposits", "stop unpaid", /Subscribe again/],
@@ -7,10 +7,13 @@ export const plantedBugs = {
   "credit-twice": ["deposits", "kill unpaid#2", /each hash once/],
   "refund-on-broken-call": ["withdrawal", "stop in-flight", /TrackPaymentV2/],
   "pending-forever": ["withdrawal", "kill before:SendPaymentV2", /NOT_FOUND/],
+  "refund-on-not-found": ["withdrawal", "disconnect before:SendPaymentV2", /NOT_FOUND/],
+  "refund-on-lnd-error": ["withdrawal", "reboot in-flight", /says nothing/],
   "already-paid-is-failure": ["withdrawal", "kill lost:SendPaymentV2:SUCCEEDED", /TrackPaymentV2/],
   "fee-lost-on-recovery": ["withdrawal", "kill in-flight", /its fee/],
   "keysend-new-preimage": ["keysend", "stop lost:SendPaymentV2:SUCCEEDED", /preimage/],
-  "sendcoins-retry": ["onChain", "kill lost:SendCoins", /label/],
+  "sendcoins-retry": ["onChain", "kill lost:SendCoins", /outpoints/],
+  "label-lookup-is-final": ["onChain", "disconnect before:SendCoins", /outpoints/],
   "escrow-no-rewatch": [
     "escrow",
     "kill lost:SubscribeSingleInvoice:ACCEPTED",

@@ -153,3 +153,86 @@ test(
     await assert.rejects(lab.counterparty.pay(invoice), { reason: "payee_offline" });
   },
 );
+
+const sendRequest = (payment_request: string) => ({
+  payment_request,
+  timeout_seconds: 600,
+  no_inflight_updates: true,
+});
+
+for (const [name, send] of Object.entries(transports)) {
+  test(
+    `after a disconnect over ${name}, lnd answers NOT_FOUND and then pays`,
+    options,
+    async () => {
+      await using lab = await startLab(labOptions);
+      const { invoice, paymentHash } = await lab.counterparty.createInvoice({ satoshis: 1000 });
+      const id = `${Buffer.from(paymentHash, "hex").toString("base64url")}=`;
+      const track = () => callRest(lab, `/v2/router/track/${id}?no_inflight_updates=true`);
+      await lab.failAt("before:SendPaymentV2", { by: "disconnect" });
+      await send(lab, sendRequest(invoice), (text) => assert.fail(String(text))).catch(() => {});
+      assert.equal((await track()).error.message, "payment isn't initiated");
+      await lab.failAt(null);
+      while ((await track()).result?.status !== "SUCCEEDED");
+      assert.deepEqual([lab.status().gainedMsat, lab.status().leader], [-1_000_000, "lnd-1"]);
+    },
+  );
+}
+
+test("after a disconnect, a payment that is sent again comes second", options, async () => {
+  await using lab = await startLab({ web: false, lndVersion: "0.18" });
+  const { invoice } = await lab.counterparty.createInvoice({ satoshis: 1000, outcome: "hold" });
+  await lab.failAt("before:SendPayment", { by: "disconnect", outage: "1h" });
+  const client = createRpcClient(lab.grpcHost, { ca: Buffer.from(lab.cert) });
+  const metadata = { macaroon: lab.macaroon };
+  const call = client.bidi(lnd.lightning.methods.SendPayment, { metadata });
+  call.send({ payment_request: invoice });
+  await assert.rejects(call[Symbol.asyncIterator]().next(), { code: "UNAVAILABLE" });
+  client.close();
+  const { error } = await callRest(lab, "/v2/router/send", sendRequest(invoice));
+  assert.equal(error.message, "payment is in transition");
+});
+
+test("a reboot ends a payment's stream, and answers with each startup error", options, async () => {
+  await using lab = await startLab(labOptions);
+  const { invoice } = await lab.counterparty.createInvoice({ satoshis: 1000 });
+  await lab.failAt("in-flight", { by: "reboot", outage: "1h" });
+  const { error } = await callRest(lab, "/v2/router/send", sendRequest(invoice));
+  const messages = [error.message];
+  while (messages.length < 4) messages.push((await callRest(lab, "/v1/payments")).message);
+  assert.deepEqual(messages, [
+    "routerrpc server shutting down",
+    "waiting to start, RPC services not available",
+    "wallet locked, unlock it to enable full RPC access",
+    "the RPC server is in the process of starting up, but not yet ready to accept calls",
+  ]);
+  await lab.failAt(null);
+  assert.equal((await callRest(lab, "/v1/payments?include_incomplete=true")).payments.length, 1);
+});
+
+test("a stall delays only the payment at its point", options, async () => {
+  await using lab = await startLab({ web: false });
+  const [slow, fast] = [await addInvoice(lab, 1000), await addInvoice(lab, 2000)];
+  await lab.failAt("unpaid", { by: "stall", outage: "1h" });
+  const paid = lab.counterparty.pay(slow);
+  await lab.counterparty.pay(fast);
+  const { invoices } = await callRest(lab, "/v1/invoices");
+  assert.deepEqual([invoices[0].state, lab.status().gainedMsat], ["OPEN", 2_000_000]);
+  await lab.failAt(null);
+  assert.equal((await paid).status, "settled");
+});
+
+test("a lost: point without a state matches the method's first reply", options, async () => {
+  await using lab = await startLab({ web: false });
+  const hash = (await lab.counterparty.lookupInvoice(await addInvoice(lab, 1))).paymentHash;
+  const { invoice } = await lab.counterparty.createInvoice({ satoshis: 1000 });
+  for (const [point, call] of [
+    ["lost:LookupInvoice", () => callRest(lab, `/v1/invoice/${hash}`)],
+    ["lost:SendPaymentV2", () => callRest(lab, "/v2/router/send", sendRequest(invoice))],
+  ] as const) {
+    await lab.failAt(point);
+    await assert.rejects(call());
+    assert.equal(lab.points().failedAt, point);
+    await lab.waitForLeader();
+  }
+});

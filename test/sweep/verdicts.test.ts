@@ -57,7 +57,7 @@ test("a sweep that proves nothing is inconclusive, and bad options are refused",
     const run = () => callRest(lab, path).catch(nothing);
     await assert.rejects(sweep({ run }), inconclusive(/passed no point/));
   }
-  await assert.rejects(sweep({ check: () => false }), inconclusive(/without a failover/));
+  await assert.rejects(sweep({ check: () => false }), inconclusive(/without a fault/));
   await assert.rejects(sweep({ run: () => Promise.reject(cause) }), {
     ...inconclusive(/no such account\\x08/),
     cause,
@@ -217,6 +217,42 @@ test("a failed payment that succeeds when it is sent again is no overspending", 
   const only = "kill lost:SendPaymentV2:FAILED";
   const { played } = await sweepWallet(lab, failOnce, { only }, "already-paid-is-failure");
   assert.deepEqual([played, lab.status().channels[0]?.toBalance], [[only], 5_000_501]);
+});
+
+test("the default sweep fails a wallet that refunds after NOT_FOUND", async () => {
+  await using lab = await startLab(labOptions);
+  await assert.rejects(
+    sweepWallet(lab, flows.withdrawal, { patience: "5s" }, "refund-on-not-found"),
+    {
+      ...failure(/App then: +TrackPaymentV2 failed with NOT_FOUND/),
+      fault: "disconnect",
+      point: "before:SendPaymentV2",
+    },
+  );
+});
+
+test("App saw names no error that the app was not sent", async () => {
+  await using lab = await startLab({ nodes: 2, lndVersion: "0.18" });
+  const run = async () => {
+    const { invoice } = await lab.counterparty.createInvoice({ satoshis: 500 });
+    await callRest(lab, "/v1/channels/transactions", { payment_request: invoice });
+  };
+  for (const only of ["kill in-flight", "stop in-flight"]) {
+    await assert.rejects(
+      lab.sweep({ ...impatient, only, run, check: nothing }),
+      failure(/App saw: +SendPaymentSync was disconnected\.\n/),
+    );
+  }
+});
+
+test("a crash that leaves the app's connections open proves nothing", async () => {
+  await using lab = await startLab();
+  const options = { only: "crash", run: () => addInvoice(lab, 1), check: nothing };
+  await assert.rejects(
+    lab.sweep({ ...impatient, ...options, crash: nothing, restart: nothing }),
+    inconclusive(/AddInvoice was still open after crash/),
+  );
+  assert.match(await addInvoice(lab, 1), /^lnbcrt/);
 });
 
 test("the failover guide has every usual fix", () => {

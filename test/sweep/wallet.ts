@@ -9,8 +9,8 @@ import type { RpcError } from "@leaderlab/rpc";
 import { type CallSettings, createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import type { Bug } from "./planted-bugs.ts";
 
-const { AddInvoice, DecodePayReq, GetTransactions, LookupInvoice, SendCoins, SubscribeInvoices } =
-  lnd.lightning.methods;
+const { AddInvoice, DecodePayReq, LookupInvoice, SubscribeInvoices } = lnd.lightning.methods;
+const { GetTransactions, ListUnspent, SendCoins } = lnd.lightning.methods;
 const { AddHoldInvoice, SettleInvoice, SubscribeSingleInvoice } = lnd.invoices.methods;
 const { SendPaymentV2, TrackPaymentV2 } = lnd.router.methods;
 const clock = createRealClock();
@@ -32,7 +32,7 @@ async function readOutcome(updates: AsyncIterable<lnd.Payment>): Promise<Outcome
   throw new Error("the payment's stream ended early");
 }
 
-/** Returns an error handler that takes one status code for a failed payment. */
+/** Returns an error handler that treats this status code as a failed payment, and rethrows others. */
 const failOn = (code: string) => (error: RpcError) =>
   error.code === code ? failed : Promise.reject(error);
 
@@ -67,12 +67,23 @@ export class Wallet implements Disposable {
 
   async withdraw(payment_request: string): Promise<void> {
     const { payment_hash, num_msat } = await this.#call(DecodePayReq, { pay_req: payment_request });
+    const hash = Buffer.from(payment_hash, "hex");
     const send = () => this.#send({ payment_request });
     const recover = () => {
-      if (this.#bug === "refund-on-broken-call") return failed;
-      if (this.#bug === "already-paid-is-failure")
-        return this.#retry(() => send().catch(failOn("ALREADY_EXISTS")));
-      return this.#track(Buffer.from(payment_hash, "hex"));
+      switch (this.#bug) {
+        case "refund-on-broken-call":
+          return failed;
+        case "already-paid-is-failure":
+          return this.#retry(() => send().catch(failOn("ALREADY_EXISTS")));
+        case "pending-forever":
+          return this.#retry(() => this.#track(hash));
+        case "refund-on-not-found":
+          return this.#retry(() => this.#track(hash).catch(failOn("NOT_FOUND")));
+        case "refund-on-lnd-error":
+          return this.#retry(() => this.#sendOrTrack(send, hash).catch(failOn("UNKNOWN")));
+        default:
+          return this.#retry(() => this.#sendOrTrack(send, hash));
+      }
     };
     await this.#book(Number(num_msat), send().catch(recover));
   }
@@ -81,22 +92,26 @@ export class Wallet implements Disposable {
     const attempt = () => {
       const { preimage, hash } = createSecret();
       const records = { dest_custom_records: { [keysendRecord]: preimage } };
-      const sent = this.#send({
-        dest: Buffer.from(pubkey, "hex"),
-        amt,
-        payment_hash: hash,
-        ...records,
-      });
-      return this.#bug === "keysend-new-preimage" ? sent : sent.catch(() => this.#track(hash));
+      const fields = { dest: Buffer.from(pubkey, "hex"), amt, payment_hash: hash, ...records };
+      const send = () => this.#send(fields);
+      if (this.#bug === "keysend-new-preimage") return send();
+      return this.#retry(() => this.#sendOrTrack(send, hash));
     };
     await this.#book(amt * 1000, this.#retry(attempt));
   }
 
   async sendOnChain(addr: string, amount: number): Promise<void> {
     const label = createSecret().hash.toString("hex");
-    const send = () =>
-      this.#call(SendCoins, { addr, amount, label, sat_per_vbyte: 2, spend_unconfirmed: true });
-    await (this.#bug === "sendcoins-retry" ? this.#retry(send) : send().catch(() => {}));
+    const { utxos } = await this.#call(ListUnspent, { min_confs: 0, max_confs: 1_000_000 });
+    const [largest] = utxos.toSorted((a, b) => Number(b.amount_sat) - Number(a.amount_sat));
+    // Two transactions that spend the same coin cannot both be made.
+    const isPinned = this.#bug !== "sendcoins-retry" && this.#bug !== "label-lookup-is-final";
+    const outpoints = isPinned && largest?.outpoint ? [largest.outpoint] : [];
+    const request = { addr, amount, label, outpoints, sat_per_vbyte: 2, spend_unconfirmed: true };
+    const send = () => this.#call(SendCoins, request);
+    const isSpent = (error: RpcError) => /not eligible/.test(error.message);
+    if (this.#bug === "label-lookup-is-final") await send().catch(() => {});
+    else await this.#retry(() => send().then(Boolean, isSpent));
     const { transactions } = await this.#retry(() => this.#call(GetTransactions, {}));
     const sent = transactions.find((transaction) => transaction.label === label);
     if (sent === undefined) throw new Error("nothing was sent");
@@ -179,15 +194,19 @@ export class Wallet implements Disposable {
     );
   }
 
-  async #track(payment_hash: Uint8Array): Promise<Outcome> {
-    const track = () =>
-      this.#use((client) =>
-        readOutcome(client.serverStream(TrackPaymentV2, { payment_hash }, this.#settings)),
-      );
-    const outcome = await this.#retry(() =>
-      this.#bug === "pending-forever" ? track() : track().catch(failOn("NOT_FOUND")),
+  /** Sends a payment again. If lnd already has it, returns the outcome of that attempt. */
+  #sendOrTrack(send: () => Promise<Outcome>, hash: Uint8Array): Promise<Outcome> {
+    return send().catch(async (error: RpcError) => {
+      if (error.code !== "ALREADY_EXISTS") throw error;
+      const outcome = await this.#track(hash);
+      return this.#bug === "fee-lost-on-recovery" ? { ...outcome, fee_msat: "0" } : outcome;
+    });
+  }
+
+  #track(payment_hash: Uint8Array): Promise<Outcome> {
+    return this.#use((client) =>
+      readOutcome(client.serverStream(TrackPaymentV2, { payment_hash }, this.#settings)),
     );
-    return this.#bug === "fee-lost-on-recovery" ? { ...outcome, fee_msat: "0" } : outcome;
   }
 
   readonly #call: RpcClient["unary"] = (method, request) =>

@@ -74,6 +74,8 @@ def test_a_faulty_app_fails_with_the_story(cluster):
     with pytest.raises(AssertionError, match=f'did not survive the failover "{LOST_SETTLEMENT}"') as failure:
         cluster.sweep(shop.sell_without_retry, shop.check_books, only=LOST_SETTLEMENT, patience=2)
     assert failure.type is AssertionError
+    assert f"{failure.value.fault} {failure.value.point}" == LOST_SETTLEMENT
+    assert [finding["kind"] for finding in failure.value.findings] == ["check", "invoice"]
     failure.match(r"AssertionError at test_sweep.py:\d+ in `assert sum\(")
 
 
@@ -84,6 +86,25 @@ def test_an_app_that_needs_a_restart_is_late(cluster):
     )
     assert report["late"] == [LOST_SETTLEMENT]
     assert lines == [f"sweep 1/1: {LOST_SETTLEMENT}", report["message"]]
+
+
+def test_the_optional_faults_are_played(cluster):
+    shop, calls, initial_msat = Shop(cluster), [], cluster.gained_msat()
+    report = cluster.sweep(
+        lambda: cluster.pay(shop.checkout()),
+        lambda gain: shop.revenue_msat() == gain.gained_msat,
+        setup=lambda: calls.append("setup"),
+        crash=lambda: calls.append("crash"),
+        restart=lambda: calls.append("restart"),
+        stall=0.2,
+        reboot=True,
+        keep_going=True,
+        only="unpaid",
+        patience=60,
+    )
+    assert report["played"] == [f"{fault} unpaid" for fault in ["kill", "stop", "reboot", "stall", "crash"]]
+    assert calls[-4:] == ["setup", "crash", "restart", "setup"]
+    assert cluster.gained_msat() - initial_msat == shop.revenue_msat() > 0
 
 
 def test_an_abandoned_run_may_outlive_the_lab(lightning_lab):

@@ -288,7 +288,16 @@ test("fail-at arms or disarms a point, and points says whether it was reached", 
     'POST points/fail-at {"point":"unpaid","by":"stop","outageMs":2000}',
   ]);
   assert.deepEqual((await lab("fail-at none", armed)).requests, ["POST points/fail-at {}"]);
-  assert.deepEqual((await lab("fail-at")).ending, { code: 2 });
+  assert.deepEqual((await lab("fail-at stall unpaid", armed)).requests, [
+    'POST points/fail-at {"point":"unpaid","by":"stall"}',
+  ]);
+  for (const line of [
+    "fail-at",
+    "fail-at --stop",
+    "fail-at crash unpaid",
+    "fail-at kill unpaid --stop",
+  ])
+    assert.deepEqual((await lab(line)).ending, { code: 2 }, line);
   assert.match((await lab("points", armed)).seen, /^lost:GetInfo\nunpaid is armed/);
 });
 

@@ -56,7 +56,7 @@ FAULT is one of ${faultList}. \`leaderlab points\` lists the points that your ap
     const words = [...(stop ? ["stop"] : []), ...args.flatMap((arg) => arg.trim().split(/\s+/))];
     const [by = "kill", point] = words.length === 1 ? [undefined, ...words] : words;
     const effect = effects.get(by);
-    if (point === undefined || words.length > 2)
+    if (point === undefined || effects.has(point) || words.length > 2)
       throw new UsageError(
         "expected one point, such as unpaid; `leaderlab points` lists your app's",
       );

@@ -7,7 +7,9 @@ import type { SweepGain, SweepOptions, SweepReport } from "./sweep-options.ts";
 /** How long a request for the next step waits, which is well below the usual HTTP timeouts. */
 const longPollMs = 10_000;
 /** How long a client may take to ask for its next step, once another wants the lab. */
-const livenessTimeoutMs = 5000;
+const livenessTimeoutMs = 15_000;
+/** The same for a client whose last request broke off. */
+const reconnectTimeoutMs = 1000;
 
 type Callback = "setup" | "run" | "check" | "crash" | "restart";
 
@@ -42,6 +44,7 @@ export class RemoteSweep {
   readonly #ended: Promise<void>;
   #lastStepId = 0;
   #requestCount = 0;
+  #hasHungUp = false;
 
   /** Starts the sweep. Throws if it cannot start. */
   constructor(
@@ -70,12 +73,18 @@ export class RemoteSweep {
   /** Removes and returns the next step. The last one, with the verdict, is never removed. */
   async next(): Promise<SweepStep> {
     this.#requestCount += 1;
+    this.#hasHungUp = false;
     if (this.#steps.length === 0) {
       await withTimeout(this.#realClock, longPollMs, this.#wakeup.wait()).catch(ignoreTimeout);
     }
     const [step = { action: "wait" } as const] = this.#steps;
     if (step.action !== "end") this.#steps.shift();
     return step;
+  }
+
+  /** Records that the client closed its connection while it was waiting for a step. */
+  noteHangUp(): void {
+    this.#hasHungUp = true;
   }
 
   /** Records the result of a step. */
@@ -88,7 +97,9 @@ export class RemoteSweep {
 
   /** Ends the sweep, and resolves when the lab can start another. */
   cancel(): Promise<void> {
-    this.#canceled.abort(conflict("the sweep was canceled"));
+    this.#canceled.abort(
+      conflict("the sweep was canceled, or its client stopped asking for steps"),
+    );
     return this.#ended;
   }
 
@@ -98,8 +109,8 @@ export class RemoteSweep {
     // This answers a request that is waiting, so a live client asks again at once.
     this.#wakeup.wake();
     const isOverOrAlive = () => this.#steps.at(-1)?.action === "end" || this.#requestCount > count;
-    const options = { timeoutMs: livenessTimeoutMs, intervalMs: 10 };
-    if (!(await poll(this.#realClock, isOverOrAlive, options))) await this.cancel();
+    const timeoutMs = this.#hasHungUp ? reconnectTimeoutMs : livenessTimeoutMs;
+    if (!(await poll(this.#realClock, isOverOrAlive, { timeoutMs }))) await this.cancel();
   }
 
   #call(action: Callback, gain?: SweepGain): Promise<void> {

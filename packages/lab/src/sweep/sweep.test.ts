@@ -151,15 +151,15 @@ test("the next fault waits for a subscription, but only once for one that stays 
     [3_000_000, 10_000, 11_000],
   ] as const) {
     const lab = new FakeSweepLab();
-    const { subscriptions } = lab.points;
-    subscriptions.push("SubscribeInvoices");
+    const subscribe = () => Object.assign(lab.points, { subscriptions: ["SubscribeInvoices"] });
+    subscribe();
     const faultTimes: number[] = [];
     const run = () => {
       for (const point of ["before:AddInvoice", "lost:AddInvoice", "unpaid"]) {
         if (!lab.pass(point)) continue;
         faultTimes.push(lab.clock.now());
-        const closed = subscriptions.splice(0);
-        lab.clock.setTimer(closedMs, () => subscriptions.push(...closed));
+        lab.points.subscriptions = [];
+        lab.clock.setTimer(closedMs, subscribe);
       }
     };
     await lab.sweep({ run, only: "kill" });
@@ -182,4 +182,51 @@ test("a happy path that fails, hangs or has too many points is inconclusive", as
     sweep((lab) => Array.from({ length: 201 }, (_, i) => lab.pass(`before:AddInvoice#${i + 2}`))),
     inconclusive(/more than 200 points/),
   );
+});
+
+test("a function that hangs is no verdict on the app", async () => {
+  for (const name of ["check", "crash", "restart"]) {
+    const lab = new FakeSweepLab();
+    const hang = () => lab.points.injection && forever();
+    await assert.rejects(
+      lab.sweep({ only: "crash", crash: () => {}, restart: () => {}, [name]: hang }),
+      inconclusive(new RegExp(`: ${name} did not return within 60 s`)),
+    );
+  }
+});
+
+test("each fault is played only where it exists, and only if it is on", async () => {
+  const play = async (options: object) => {
+    const lab = new FakeSweepLab();
+    const points = ["before:AddInvoice", "before:SendCoins", "in-flight"];
+    const { played } = await lab.sweep({
+      run: () => points.map((point) => lab.pass(point)),
+      ...options,
+    });
+    return played.filter((name) => !/^(kill|stop)/.test(name)).join(", ");
+  };
+  assert.equal(await play({}), "disconnect before:SendCoins");
+  assert.equal(
+    await play({ only: "in-flight", stall: "5s", reboot: true, crash() {}, restart() {} }),
+    "reboot in-flight, stall in-flight, crash in-flight",
+  );
+  for (const options of [{ only: "stall" }, { only: "reboot unpaid" }, { crash() {} }])
+    await assert.rejects(play(options), { code: "LAB_INVALID_ARGUMENT" });
+  await assert.rejects(
+    new FakeSweepLab().sweep({ only: "disconnect" }),
+    inconclusive(/did not reach a point that has the fault disconnect/),
+  );
+});
+
+test("setup has no points and no faults, but its gain counts", async () => {
+  const lab = new FakeSweepLab();
+  const { played } = await lab.sweep({
+    only: "kill",
+    setup() {
+      assert.equal(lab.pass("unpaid") ?? lab.pass("before:AddInvoice"), undefined);
+      lab.books.worthMsat += 7;
+    },
+    check: ({ gainedInRunMsat }) => gainedInRunMsat === 7,
+  });
+  assert.deepEqual(played, ["kill before:AddInvoice"]);
 });

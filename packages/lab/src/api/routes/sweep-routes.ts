@@ -63,7 +63,11 @@ export const sweepRoutes = [
     summary: "Takes the sweep's next step. After 10 s without one, the action is wait.",
     reply: ref("SweepStep"),
     errors: [404],
-    handle: (context) => requireSweep(context).next(),
+    handle(context) {
+      const [sweep, { response }] = [requireSweep(context), context];
+      response.once("close", () => response.writableEnded || sweep.noteHangUp());
+      return sweep.next();
+    },
   }),
   route("POST /api/sweeps/{sweep}/result", {
     params,

@@ -1,0 +1,119 @@
+// Whole reports, as users read them.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { LabError } from "../messages/lab-error.ts";
+import { FakeSweepLab } from "../testing/fake-sweep.ts";
+import type { SweepOptions } from "./sweep-options.ts";
+import { usualFixes } from "./usual-fixes.ts";
+
+const points = ["in-flight", "before:SendPaymentV2"];
+
+/** Sweeps a withdrawal, whose books are off by `errors[fault]` in the run of that fault. */
+function sweepWithdrawal(errors: Record<string, number>, options: Partial<SweepOptions> = {}) {
+  const lab = new FakeSweepLab();
+  let balanceMsat = 0;
+  return lab.sweep({
+    run() {
+      balanceMsat = -500;
+      lab.books.worthMsat -= 500;
+      for (const point of points) {
+        const kind = lab.pass(point);
+        if (kind === undefined || lab.points.injection === undefined) continue;
+        balanceMsat += errors[`${kind} ${point}`] ?? 0;
+        const end = { code: "NOT_FOUND", message: "payment isn't initiated" } as const;
+        lab.points.injection.later.push({ method: "TrackPaymentV2", end });
+        lab.points.injection.interrupted = [
+          { method: "SendPaymentV2", end: { code: "CANCELLED", message: "" } },
+        ];
+      }
+    },
+    check: ({ gainedInRunMsat }) => assert.equal(balanceMsat, gainedInRunMsat),
+    ...options,
+  });
+}
+
+const getError = (sweep: Promise<unknown>) =>
+  sweep.then(
+    () => assert.fail("the sweep passed"),
+    (error: LabError) => error,
+  );
+
+test("a pass names the faults that were off", async () => {
+  assert.equal(
+    (await sweepWithdrawal({})).message,
+    `Your app survived 4 failovers and 1 other fault, at 2 of its 2 points.
+  Turned off: reboot (the errors of a restarting lnd), stall (a payment that outlasts your app's timeouts), crash (a crash of your app).
+  Not tested: outages much longer than 0.1 s, a second fault, and split brain.`,
+  );
+});
+
+test("a failure tells its story, and has its fault, point and findings as fields", async () => {
+  const error = await getError(sweepWithdrawal({ "disconnect before:SendPaymentV2": 500 }));
+  assert.equal(
+    error.message,
+    `Your app did not survive the fault "disconnect before:SendPaymentV2".
+  lnd:       The connection broke while SendPaymentV2 was waiting inside lnd, which carried it out later.
+  App saw:   SendPaymentV2 was disconnected.
+  App then:  TrackPaymentV2 failed with NOT_FOUND "payment isn't initiated".
+  Result:    check failed: got 0, expected -500
+  Waited:    10 s. If your app catches up later, raise patience or supply restart.
+  Usual fix: ${usualFixes.trackPayment}
+To replay it, set the option \`only\` to "disconnect before:SendPaymentV2".`,
+  );
+  const fields = {
+    fault: "disconnect",
+    point: "before:SendPaymentV2",
+    findings: [{ kind: "check", text: "check failed: got 0, expected -500", isInLaterRun: false }],
+  };
+  const { fault, point, findings, failures } = error;
+  assert.deepEqual({ fault, point, findings }, fields);
+  assert.deepEqual(failures, [{ ...fields, group: 1 }]);
+});
+
+test("keepGoing groups the failures that have the same findings", async () => {
+  const errors = { "kill in-flight": 500, "stop in-flight": 499, "crash before:SendPaymentV2": -5 };
+  const error = await getError(
+    sweepWithdrawal(errors, { keepGoing: true, crash() {}, restart() {} }),
+  );
+  assert.equal(
+    error.message,
+    `The sweep tried 7 of 7 faults, and 3 went wrong, in 2 ways.
+
+Your app did not survive the failover "kill in-flight".
+  lnd:       lnd-1 was killed with a payment in flight, which the next leader took over.
+  App saw:   SendPaymentV2 was disconnected.
+  App then:  TrackPaymentV2 failed with NOT_FOUND "payment isn't initiated".
+  Result:    check failed: got 0, expected -500
+  Waited:    10 s, and as long again after a restart.
+  Usual fix: ${usualFixes.trackPayment}
+  Also at:   stop in-flight.
+To replay it, set the option \`only\` to "kill in-flight".
+
+Your app did not survive the fault "crash before:SendPaymentV2".
+  Fault:     Your app was killed before SendPaymentV2 took effect.
+  App saw:   SendPaymentV2 was disconnected.
+  App then:  TrackPaymentV2 failed with NOT_FOUND "payment isn't initiated".
+  Result:    check failed: got -505, expected -500
+  Waited:    10 s, and as long again after a restart.
+  Usual fix: ${usualFixes.resume}
+To replay it, set the option \`only\` to "crash before:SendPaymentV2".`,
+  );
+  assert.deepEqual(
+    error.failures?.map(({ group }) => group),
+    [1, 1, 2],
+  );
+});
+
+test("keepGoing stops, and blames no later fault, if the books stay wrong", async () => {
+  let isWrong = false;
+  const lab = new FakeSweepLab();
+  const run = () => {
+    if (lab.pass("before:AddInvoice")) isWrong = true;
+  };
+  const error = await getError(lab.sweep({ keepGoing: true, run, check: () => !isWrong }));
+  assert.deepEqual([error.code, error.failures?.length], ["LAB_SWEEP_FAILED", 1]);
+  assert.match(
+    error.message,
+    /^The sweep tried 1 of 2 faults, and 1 went wrong\.\nIt stopped early: .*gainedInRunMsat.*\n {2}check returned false\.\n\n/,
+  );
+});
