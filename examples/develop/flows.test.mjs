@@ -98,12 +98,14 @@ function checkBooks(balances, gainedSats) {
 
 /** Repeats `attempt` until it stops throwing. */
 async function eventually(attempt, timeoutMs = 20_000) {
-  for (const deadline = AbortSignal.timeout(timeoutMs); ; await setTimeout(50)) {
+  const deadline = AbortSignal.timeout(timeoutMs);
+  for (let delayMs = 20; ; delayMs = Math.min(1.5 * delayMs, 500)) {
     try {
       return await attempt();
     } catch (error) {
       if (deadline.aborted) throw error;
     }
+    await setTimeout(delayMs);
   }
 }
 

@@ -7,9 +7,9 @@ import { json } from "node:stream/consumers";
 import { setTimeout } from "node:timers/promises";
 
 const { LND_REST_URL, LND_CERT_PATH, LND_MACAROON_HEX, WALLET_FILE } = process.env;
-const tls = {
+const connection = {
   ca: readFileSync(LND_CERT_PATH),
-  headers: { "Grpc-Metadata-macaroon": LND_MACAROON_HEX },
+  headers: { "Grpc-Metadata-macaroon": LND_MACAROON_HEX, "Grpc-Timeout": "2S" },
 };
 const feeLimitMsat = 50_000;
 
@@ -71,9 +71,11 @@ async function finishWithdrawal(hash) {
 
 /** Returns a payment's outcome. It is safe to repeat, since lnd refuses an invoice that is paid or in flight. */
 async function pay(payment_request, hash) {
-  const limits = { fee_limit_msat: feeLimitMsat, timeout_seconds: 60, no_inflight_updates: true };
-  const id = encodeURIComponent(Buffer.from(hash, "hex").toString("base64url").padEnd(44, "="));
-  return lnd("/v2/router/send", { payment_request, ...limits }).catch((error) => {
+  const limits = { fee_limit_msat: feeLimitMsat, timeout_seconds: 60 };
+  // With cancelable and a deadline, a request that we have given up on cannot start after a refund.
+  const body = { payment_request, ...limits, cancelable: true, no_inflight_updates: true };
+  const id = `${Buffer.from(hash, "hex").toString("base64url")}=`;
+  return lnd("/v2/router/send", body).catch((error) => {
     if (!/already paid|in transition|invoice expired/.test(error.message)) throw error;
     return lnd(`/v2/router/track/${id}?no_inflight_updates=true`);
   });
@@ -101,9 +103,13 @@ async function retry(attempt) {
   }
 }
 
-/** Calls lnd's REST API, with a timeout of 2 s. A stream must have exactly one message. */
+/** Calls lnd's REST API, with a deadline of 2 s. A stream must have exactly one message. */
 async function lnd(path, body) {
-  const options = { ...tls, method: body ? "POST" : "GET", signal: AbortSignal.timeout(2000) };
+  const options = {
+    ...connection,
+    method: body ? "POST" : "GET",
+    signal: AbortSignal.timeout(2500),
+  };
   const call = request(LND_REST_URL + path, options).on("error", () => {});
   const [response] = await once(call.end(JSON.stringify(body)), "response");
   const reply = await json(response);

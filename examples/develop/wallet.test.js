@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { setTimeout } from "node:timers/promises";
 import { startLab } from "leaderlab";
 import * as app from "./adapter.mjs";
 
@@ -13,17 +14,16 @@ test("a withdrawal survives each fault at each point", async (t) => {
   t.after(() => lab.stop());
   await app.start(lab, dir);
   const user = await app.createUser();
+  await lab.counterparty.pay(await user.deposit(100_000));
+  while ((await user.balance()) === 0) await setTimeout(50);
 
   await lab.sweep({
-    async setup() {
-      await lab.counterparty.pay(await user.deposit(1800));
-      while ((await user.balance()) < 1800);
-    },
     async run() {
       const { invoice } = await lab.counterparty.createInvoice({ satoshis: 500 });
       await user.withdraw(invoice);
     },
-    check: async ({ gainedMsat }) => assert.equal(await user.balance(), gainedMsat / 1000),
+    check: async ({ gainedMsat }) =>
+      assert.equal(await user.balance(), 100_000 + gainedMsat / 1000),
     crash: app.kill,
     restart: () => app.kill().then(() => app.start(lab, dir)),
     stall: "3s",

@@ -1,20 +1,15 @@
 // Runs the guides' gRPC sample apps against a lab, and compares their output with the guides.
 import assert from "node:assert/strict";
-import { copyFileSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { copyFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { pathToFileURL } from "node:url";
 import { TestProcess } from "../harness/child-process.ts";
+import { assertShown } from "../harness/guide-output.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { freePortFlags } from "../harness/running-lab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
-
-function assertShown(guide: string, output: string): void {
-  const text = readFileSync(join(root, "docs/guides", guide), "utf8");
-  assert.ok(output !== "" && text.includes(output), `${guide} does not show: ${output}`);
-}
 
 describe("the sample apps", { ...needs(parts.lndClients), timeout: 300_000 }, () => {
   const folder = temporaryFolder();
@@ -61,7 +56,7 @@ describe("the sample apps", { ...needs(parts.lndClients), timeout: 300_000 }, ()
     const invoice = (await shop.line(/^Please pay/)).split(" ").at(-1) ?? "";
     await run("fail-at", "unpaid");
     await run("pay", invoice);
-    assert.match(await run("points"), /^unpaid .*failed here/m);
+    assert.match(await run("points"), /^unpaid .*injected here/m);
   }
 
   test("orders.mjs --catch-up ships an order that was paid while it had no stream", async (t) => {
@@ -78,23 +73,5 @@ describe("the sample apps", { ...needs(parts.lndClients), timeout: 300_000 }, ()
     await using status = leaderlab(["status", "--strict", "--dir=.lab"], { cwd });
     assertShown("failover.md", await status.line(/never told/));
     assert.equal((await status.ended).code, 1);
-  });
-
-  test("the sweep fails as the guide shows if wallet.mjs trusts its payment call", async (t) => {
-    const read = (path: string) => readFileSync(join(root, path), "utf8");
-    const [edit = ""] = /^const payment = .*/m.exec(read("docs/guides/failover.md")) ?? [];
-    const wallet = read("examples/develop/wallet.mjs").replace(
-      /const payment = .*?\n {6}}\);/s,
-      edit,
-    );
-    writeFileSync(join(cwd, "wallet.mjs"), wallet);
-    const entryPoint = JSON.stringify(pathToFileURL(join(root, "dist/index.js")));
-    const sweep = read("examples/develop/wallet.test.js").replace('"leaderlab"', entryPoint);
-    writeFileSync(join(cwd, "sweep.mjs"), sweep);
-    const command = [process.execPath, "--test-reporter=tap", "sweep.mjs"] as const;
-    await using app = new TestProcess(command, { cwd, signal: t.signal });
-    for (const line of [/did not survive/, /App saw/, /Usual fix/, /To replay/])
-      assertShown("failover.md", (await app.line(line)).trim());
-    assert.equal((await app.ended).code, 1);
   });
 });

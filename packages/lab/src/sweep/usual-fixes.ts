@@ -10,9 +10,9 @@ export const usualFixes = {
   catchUp:
     "Pass your last settle_index. lnd replays nothing for an index of 0, so also look up your open invoices after each reconnect.",
   trackPayment:
-    "Call TrackPaymentV2 until the payment is final, and book its fee. Refund only after FAILED. NOT_FOUND is not final, so send the same invoice again, unless it is an AMP invoice.",
+    "Send the same invoice again until lnd answers, unless it is an AMP invoice. If it is paid, in flight or expired, call TrackPaymentV2 until the payment is final, and book its fee. NOT_FOUND is never a reason to refund.",
   spendOnce:
-    "Look for the first attempt before you send again. Keep a keysend's preimage, and give a transaction a label.",
+    "A broken call can take effect after a lookup has found nothing, so make a second one harmless. Keep a keysend's preimage, and give every attempt of SendCoins the same outpoints.",
   resolveHold:
     "Look the invoice up or reopen SubscribeSingleInvoice after an error, and repeat SettleInvoice or CancelInvoice until lnd answers.",
   bookOnce:
