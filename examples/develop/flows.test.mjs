@@ -72,10 +72,13 @@ const flows = {
 async function hold({ user, createInvoice, counterparty }, release) {
   const invoice = await createInvoice(3000, "hold");
   const withdrawal = user.withdraw(invoice);
-  let hasFailed = false;
-  withdrawal.catch(() => (hasFailed = true));
+  // After a fault, the app may still send the payment, although the user's request has ended.
+  let isOver = false;
+  void mayFail(withdrawal)
+    .then(() => setTimeout(4000, undefined, { ref: false }))
+    .then(() => (isOver = true));
   const isHeld = async () => (await counterparty.lookupInvoice(invoice)).state === "held";
-  await mayFail(eventually(async () => assert.ok(hasFailed || (await isHeld()))));
+  await mayFail(eventually(async () => assert.ok(isOver || (await isHeld()))));
   if (!(await isHeld())) {
     await counterparty.cancelInvoice(invoice);
     await withdrawal;

@@ -12,6 +12,7 @@ const connection = {
   headers: { "Grpc-Metadata-macaroon": LND_MACAROON_HEX, "Grpc-Timeout": "2S" },
 };
 const feeLimitMsat = 50_000;
+const timeoutMs = 2500; // A little longer than the deadline that lnd gets.
 
 // Balances are in millisatoshis, by user. Deposits and withdrawals are stored by their payment hash.
 const db = existsSync(WALLET_FILE)
@@ -36,9 +37,9 @@ async function deposit({ user, sats }) {
 }
 
 async function finishDeposit(hash) {
-  const { amt_paid_msat } = await retry(() => readFinalInvoice(hash));
+  const { state, amt_paid_msat } = await retry(() => readFinalInvoice(hash));
   db.deposits[hash].isPending = false;
-  book(db.deposits[hash].user, Number(amt_paid_msat));
+  book(db.deposits[hash].user, state === "SETTLED" ? Number(amt_paid_msat) : 0);
 }
 
 async function withdraw({ user, invoice }) {
@@ -46,6 +47,8 @@ async function withdraw({ user, invoice }) {
   const [hash, msat] = [decoded.payment_hash, Number(decoded.num_msat)];
   // lnd pays an AMP invoice as often as it is sent, so `pay` could not send it again.
   if (msat === 0 || decoded.features[30]) throw new Error("This kind of invoice is not supported.");
+  const expiryMs = 1000 * (Number(decoded.timestamp) + Number(decoded.expiry));
+  if (expiryMs < Date.now() + 10_000) throw new Error("This invoice has expired, or is about to.");
   if (db.withdrawals[hash]) throw new Error("This invoice is paid, or is being paid.");
   if (getBalance(user) < msat + feeLimitMsat) throw new Error("The balance is too low.");
   db.withdrawals[hash] = { user, invoice, msat, isPending: true };
@@ -54,11 +57,12 @@ async function withdraw({ user, invoice }) {
   return {};
 }
 
-async function finishWithdrawal(hash) {
+/** Resolves with whether it was paid. One that lnd keeps refusing stays pending, for a person to check. */
+async function finishWithdrawal(hash, isResumed = false) {
   const { user, invoice, msat } = db.withdrawals[hash];
   const payee = db.deposits[hash]?.user;
-  const { status, fee_msat } = await retry(() => (payee ? cancelOwn(hash) : pay(invoice, hash)));
-  if (status !== "SUCCEEDED") {
+  const { status, fee_msat } = await (payee ? cancelOwn(hash) : pay(invoice, hash, isResumed));
+  if (status === "FAILED") {
     delete db.withdrawals[hash];
     book(user, msat + feeLimitMsat);
     return false;
@@ -69,23 +73,34 @@ async function finishWithdrawal(hash) {
   return true;
 }
 
-/** Returns a payment's outcome. It is safe to repeat, since lnd refuses an invoice that is paid or in flight. */
-async function pay(payment_request, hash) {
-  const limits = { fee_limit_msat: feeLimitMsat, timeout_seconds: 60 };
-  // With cancelable and a deadline, a request that we have given up on cannot start after a refund.
-  const body = { payment_request, ...limits, cancelable: true, no_inflight_updates: true };
+/** Returns a payment's outcome. Repeating a call is safe, since lnd refuses an invoice that is paid or in flight. */
+async function pay(invoice, hash, isResumed) {
   const id = `${Buffer.from(hash, "hex").toString("base64url")}=`;
-  return lnd("/v2/router/send", body).catch((error) => {
-    if (!/already paid|in transition|invoice expired/.test(error.message)) throw error;
-    return lnd(`/v2/router/track/${id}?no_inflight_updates=true`);
-  });
+  const track = () => lnd(`/v2/router/track/${id}?no_inflight_updates=true`);
+  let mayHaveBrokenCall = isResumed;
+  const outcome = await retry(() =>
+    send(invoice).catch((error) => {
+      mayHaveBrokenCall = true;
+      if (!/already paid|in transition|invoice expired/.test(error.message)) throw error;
+      return track();
+    }),
+  );
+  if (outcome.status === "SUCCEEDED" || !mayHaveBrokenCall) return outcome;
+  // A broken call can still start the payment until its deadline.
+  await setTimeout(timeoutMs);
+  return retry(track);
+}
+
+function send(payment_request) {
+  const limits = { fee_limit_msat: feeLimitMsat, timeout_seconds: 60, cancelable: true };
+  return lnd("/v2/router/send", { payment_request, ...limits, no_inflight_updates: true });
 }
 
 /** One of our own invoices is paid in the books, once nobody else can pay it through lnd. */
 async function cancelOwn(hash) {
   const payment_hash = Buffer.from(hash, "hex").toString("base64");
-  await lnd("/v2/invoices/cancel", { payment_hash }).catch(() => {});
-  const { state } = await readFinalInvoice(hash);
+  const cancel = () => lnd("/v2/invoices/cancel", { payment_hash }).catch(() => {});
+  const { state } = await retry(() => cancel().then(() => readFinalInvoice(hash)));
   return { status: state === "CANCELED" ? "SUCCEEDED" : "FAILED", fee_msat: 0 };
 }
 
@@ -103,12 +118,12 @@ async function retry(attempt) {
   }
 }
 
-/** Calls lnd's REST API, with a deadline of 2 s. A stream must have exactly one message. */
+/** Calls lnd's REST API, and throws its errors. A stream must have exactly one message. */
 async function lnd(path, body) {
   const options = {
     ...connection,
     method: body ? "POST" : "GET",
-    signal: AbortSignal.timeout(2500),
+    signal: AbortSignal.timeout(timeoutMs),
   };
   const call = request(LND_REST_URL + path, options).on("error", () => {});
   const [response] = await once(call.end(JSON.stringify(body)), "response");
@@ -119,7 +134,8 @@ async function lnd(path, body) {
 
 // Finish whatever the last process left pending.
 for (const hash in db.deposits) if (db.deposits[hash].isPending) void finishDeposit(hash);
-for (const hash in db.withdrawals) if (db.withdrawals[hash].isPending) void finishWithdrawal(hash);
+for (const hash in db.withdrawals)
+  if (db.withdrawals[hash].isPending) void finishWithdrawal(hash, true);
 
 const routes = new Map([
   ["/deposit", deposit],

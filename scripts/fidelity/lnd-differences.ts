@@ -15,7 +15,7 @@ export const lndDifferences: Differences = {
   "A failover at a point":
     "[`fail-at` and a sweep](reference/sweep.md#points) skip the wait for the lease and the successor's startup, so the outage lasts about 0.1 s unless you set `outage`. A real cluster is down for seconds or minutes.",
   "Other faults at a point":
-    "A [`reboot`](reference/sweep.md#faults) answers with lnd's startup errors, but the node keeps running, and its port never closes. After a `disconnect`, lnd always knows that the caller has gone, and a second request never overtakes the first. On a real network, either can [cost a payment](guides/failover.md#when-a-refund-is-safe).",
+    "A [`reboot`](reference/sweep.md#faults) answers with lnd's startup errors, but the node keeps running, and its port never closes. After a `disconnect`, lnd always knows that the caller has gone, and a second request never overtakes the first. Real lnd guarantees neither, which can [cost a payment](guides/failover.md#when-a-refund-is-safe). The fault is not played for `SettleInvoice` and `CancelInvoice`, which real lnd also finishes without their caller.",
   "Chain notifier":
     "RegisterConfirmationsNtfn and RegisterSpendNtfn stay open after their event. lnd ends them with status OK 144 blocks later.",
   Databases:

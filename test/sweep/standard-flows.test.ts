@@ -61,7 +61,7 @@ describe("the standard flows", { concurrency: 2 }, () => {
       "forgets its withdrawals in a crash",
       "withdrawal",
       "crash",
-      [/^for \(const hash in db.withdrawals\).*/m, ""],
+      ["void finishWithdrawal(hash, true)", ""],
       /tried 4 of 4 faults, and 3 went wrong.*"crash in-flight".*At startup/s,
     ],
     [

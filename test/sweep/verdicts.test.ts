@@ -255,6 +255,21 @@ test("a crash that leaves the app's connections open proves nothing", async () =
   assert.match(await addInvoice(lab, 1), /^lnbcrt/);
 });
 
+test("a crash that throws leaves none of the app's calls hanging", async () => {
+  await using lab = await startLab();
+  let call: Promise<unknown> | undefined;
+  const sweep = lab.sweep({
+    ...impatient,
+    only: "crash",
+    run: () => (call = addInvoice(lab, 1)),
+    check: nothing,
+    crash: () => assert.fail("no such process"),
+    restart: nothing,
+  });
+  await assert.rejects(sweep, inconclusive(/crash failed: no such process/));
+  await assert.rejects(Promise.resolve(call), { code: "ECONNRESET" });
+});
+
 test("the failover guide has every usual fix", () => {
   const guide = readFileSync(new URL("../../docs/guides/failover.md", import.meta.url), "utf8");
   for (const fix of Object.values(usualFixes))

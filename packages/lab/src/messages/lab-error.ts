@@ -62,7 +62,7 @@ export class LabError extends Error {
    * - `LAB_SWEEP_INCONCLUSIVE`: a sweep could prove nothing, as when your app never connected.
    */
   readonly code: LabErrorCode;
-  /** The kind of the fault after which a sweep has first failed, such as `kill`. */
+  /** The kind of the fault that has decided a sweep's verdict, such as `kill`. */
   declare readonly fault?: string;
   /** The point of that fault, such as `in-flight`. */
   declare readonly point?: string;

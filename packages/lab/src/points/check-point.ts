@@ -57,6 +57,6 @@ function findMethodProblem(
     return `${method} can only report ${choices}an error code such as NOT_FOUND.`;
   }
   if (number === 1 || (isState && hasHashes)) return undefined;
-  if (state === undefined && states.length > 0) return `Name a state too: ${states.join(", ")}.`;
+  if (state === undefined && hasHashes) return `Name a state too: ${states.join(", ")}.`;
   return writes ? undefined : `${method} only reads, so it has this point only once.`;
 }

@@ -24,6 +24,8 @@ export class Injection {
   wasPaidFirst = false;
   /** The payment that is kept in flight, until a node has reported it to the app. */
   unreportedHash: string | undefined;
+  /** How many of the app's requests a reboot has refused, not counting subscriptions. */
+  refusedCount = 0;
   /** How the leader's new calls are cut off. */
   cutsNewCalls: Cut | undefined;
   /** Sees each later request. It can delay one with a promise, and refuse one by throwing. */

@@ -15,9 +15,10 @@ export interface TracedCall {
 export const isSubscription = ({ method }: TracedCall) =>
   /^Subscribe(?!Single)|^TrackPayments$|Interceptor$|Acceptor$|Modifier$/.test(method);
 
-/** Whether a node has sent the app a response or a status. */
-export const wasAnswered = ({ lastState, end }: TracedCall) =>
-  lastState !== undefined || (end !== undefined && end.code !== "CANCELLED");
+/** Whether a call is not a subscription, and a node has sent it a response or a status. */
+export const isAnsweredRequest = (call: TracedCall) =>
+  !isSubscription(call) &&
+  (call.lastState !== undefined || (call.end !== undefined && !wasDisconnected(call)));
 
-/** Whether a call that the app makes for one answer, such as a lookup, has got it. */
-export const isAnsweredRequest = (call: TracedCall) => !isSubscription(call) && wasAnswered(call);
+/** Whether a call has ended without a status. */
+export const wasDisconnected = ({ end }: TracedCall) => end?.code === "CANCELLED";

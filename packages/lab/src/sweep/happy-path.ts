@@ -8,7 +8,9 @@ import {
   withTimeout,
 } from "@leaderlab/clock";
 import type { ArmedFault } from "../points/fault-kinds.ts";
+import { AppSurvivedError } from "../points/faults/crash.ts";
 import type { LabPoints } from "../points/lab-points.ts";
+import { isSubscription } from "../points/traced-call.ts";
 import { describeError, type Finding, judgeOpenItems } from "./finding.ts";
 import type { NodeBooks } from "./node-books.ts";
 import { inconclusive } from "./sweep-errors.ts";
@@ -17,6 +19,8 @@ import type { SweepSettings } from "./sweep-settings.ts";
 /** The pause between two checks. It doubles while they fail. */
 const firstIntervalMs = 10;
 const maxIntervalMs = 250;
+/** How long after a fault the patience starts, if the app has subscriptions to reopen. */
+const resubscribeGraceMs = 2000;
 /** The least time that the first `run`, or any other of the user's functions, may take. */
 const minCallbackTimeoutMs = 60_000;
 
@@ -41,6 +45,8 @@ export class HappyPath {
   runCount = 0;
   /** The streams that the app keeps open between runs. A verdict waits for them. */
   subscriptions: readonly string[] = [];
+  /** The subscriptions that have stayed closed since the app last started. */
+  readonly #abandonedSubscriptions = new Set<string>();
   readonly #settings: SweepSettings;
   readonly #deps: HappyPathDeps;
   readonly #initialMsat: number;
@@ -48,6 +54,8 @@ export class HappyPath {
   /** The last fault that has been waited for. */
   #awaited: LabPoints["injection"];
   #deadlineMs = 0;
+  /** No deadline starts before this time. */
+  #graceEndMs = 0;
 
   constructor(settings: SweepSettings, deps: HappyPathDeps) {
     this.#settings = settings;
@@ -91,7 +99,7 @@ export class HappyPath {
     let previous: readonly Finding[] | undefined;
     for (let passes = 0; ; await realClock.sleep(intervalMs, signal)) {
       if (await this.#awaitFault()) {
-        this.#allow(this.#settings.patienceMs);
+        this.#resetDeadline(this.#settings.patienceMs);
         passes = 0;
       }
       await this.#awaitSubscriptions();
@@ -121,7 +129,8 @@ export class HappyPath {
   /** Restarts the app, which then gets the whole patience again. It rejects like `crash`. */
   async restart(): Promise<void> {
     await this.#control("restart", "your app did not restart.");
-    this.#allow(this.#settings.patienceMs);
+    this.#abandonedSubscriptions.clear();
+    this.#resetDeadline(this.#settings.patienceMs);
   }
 
   async #callOrAbandon(name: "setup" | "run", timeoutMs: number): Promise<RunOutcome> {
@@ -131,19 +140,19 @@ export class HappyPath {
       () => (outcome = { kind: "returned" }),
       (cause) => (outcome = { kind: "threw", finding: describeFailure(name, cause) }),
     );
-    this.#allow(timeoutMs);
+    this.#resetDeadline(timeoutMs);
     while (outcome === undefined && realClock.now() < this.#deadlineMs) {
       await withTimeout(realClock, maxIntervalMs, ended, { signal }).catch(ignoreTimeout);
-      if (await this.#awaitFault()) this.#allow(timeoutMs);
+      if (await this.#awaitFault()) this.#resetDeadline(timeoutMs);
     }
     // An abandoned run has used up the patience.
-    if (outcome !== undefined) this.#allow(this.#settings.patienceMs);
+    if (outcome !== undefined) this.#resetDeadline(this.#settings.patienceMs);
     const text = `${name} did not return within ${formatRoundedSeconds(timeoutMs, 0)}.`;
     return outcome ?? { kind: "pending", finding: { kind: "stalled", text } };
   }
 
-  #allow(ms: number): void {
-    this.#deadlineMs = this.#deps.realClock.now() + ms;
+  #resetDeadline(ms: number): void {
+    this.#deadlineMs = Math.max(this.#deps.realClock.now(), this.#graceEndMs) + ms;
   }
 
   get #hasNewFault(): boolean {
@@ -154,23 +163,31 @@ export class HappyPath {
   /** Waits for a fault that has begun since the last call, and returns whether there was one. */
   async #awaitFault(): Promise<boolean> {
     if (!this.#hasNewFault) return false;
-    const { points, signal } = this.#deps;
+    const { points, realClock, signal } = this.#deps;
     this.#awaited = points.injection;
-    await abortable(points.recovery, signal);
+    await abortable(points.recovery, signal).catch((error) => {
+      throw error instanceof AppSurvivedError ? inconclusive(error.message) : error;
+    });
+    if (this.#awaited?.interrupted.some(isSubscription))
+      this.#graceEndMs = realClock.now() + Math.min(resubscribeGraceMs, this.#settings.patienceMs);
     return true;
   }
 
   /**
    * Waits until the app has reopened its subscriptions, whose replays can still change its books, and
-   * whose points the next run needs. It forgets those that stay closed.
+   * whose points the next run needs. It waits only once for one that stays closed.
    */
   async #awaitSubscriptions(): Promise<void> {
     const { points, realClock, signal } = this.#deps;
-    const isOpen = (method: string) => points.subscriptions.includes(method);
-    const isDone = () => this.#hasNewFault || this.subscriptions.every(isOpen);
+    const listMissing = () =>
+      this.subscriptions.filter(
+        (method) =>
+          !points.subscriptions.includes(method) && !this.#abandonedSubscriptions.has(method),
+      );
+    const isDone = () => this.#hasNewFault || listMissing().length === 0;
     const options = { timeoutMs: this.#settings.patienceMs, intervalMs: firstIntervalMs, signal };
-    if (!(await poll(realClock, isDone, options)))
-      this.subscriptions = this.subscriptions.filter(isOpen);
+    if (await poll(realClock, isDone, options)) return;
+    for (const method of listMissing()) this.#abandonedSubscriptions.add(method);
   }
 
   async #inspect(): Promise<Finding[]> {

@@ -47,5 +47,6 @@ test("a sweep whose client asks again goes on, and ends with its findings", asyn
     status: "inconclusive",
     message: "The sweep is inconclusive: no reason.\n  It hung.",
     findings: [{ kind: "stalled", text: "It hung.", isInLaterRun: false }],
+    failures: [],
   });
 });

@@ -52,7 +52,7 @@ test("a failure tells its story, and has its fault, point and findings as fields
   assert.equal(
     error.message,
     `Your app did not survive the fault "disconnect before:SendPaymentV2".
-  lnd:       The connection broke while SendPaymentV2 was waiting inside lnd, which carried it out later.
+  lnd:       The connection broke while SendPaymentV2 was waiting inside lnd, which went on with it later.
   App saw:   SendPaymentV2 was disconnected.
   App then:  TrackPaymentV2 failed with NOT_FOUND "payment isn't initiated".
   Result:    check failed: got 0, expected -500

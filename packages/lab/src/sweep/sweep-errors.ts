@@ -3,7 +3,7 @@ import { formatSeconds } from "@leaderlab/clock";
 import { pluralize, visibleText } from "@leaderlab/options";
 import { LabError, type LabErrorCode, type SweepFailure } from "../messages/lab-error.ts";
 import { isFailover, nameFault } from "../points/fault-kinds.ts";
-import type { FaultStory } from "./fault-story.ts";
+import type { FaultDescription } from "./describe-fault.ts";
 import { type Finding, isProof } from "./finding.ts";
 import { groupFailures } from "./group-failures.ts";
 import type { SweepSettings } from "./sweep-settings.ts";
@@ -13,7 +13,7 @@ const inconclusivePrefix = "The sweep is inconclusive: ";
 
 /** A fault after which something was wrong. */
 export interface Failure {
-  readonly story: FaultStory;
+  readonly description: FaultDescription;
   readonly findings: readonly Finding[];
 }
 
@@ -51,7 +51,10 @@ export function toVerdictError(
   const proven = failures.find(({ findings }) => isProof(findings));
   const first = proven ?? (failures[0] as Failure);
   const code = proven ? "LAB_SWEEP_FAILED" : "LAB_SWEEP_INCONCLUSIVE";
-  const toFields = ({ story: { fault } }: Failure) => ({ fault: fault.kind, point: fault.point });
+  const toFields = ({ description: { fault } }: Failure) => ({
+    fault: fault.kind,
+    point: fault.point,
+  });
   return Object.assign(createError(code, lines, first.findings), toFields(first), {
     failures: failures.map(
       (failure): SweepFailure => ({
@@ -79,30 +82,31 @@ function describeGroup(
   group: readonly Failure[],
   { patienceMs, restart }: SweepSettings,
 ): string[] {
-  const [{ story, findings }, ...others] = group as [Failure, ...Failure[]];
-  const name = nameFault(story.fault);
-  const subject = `the ${isFailover(story.fault) ? "failover" : "fault"} "${name}"`;
+  const [{ description, findings }, ...others] = group as [Failure, ...Failure[]];
+  const name = nameFault(description.fault);
+  const subject = `the ${isFailover(description.fault) ? "failover" : "fault"} "${name}"`;
   const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);
   const waited = restart
     ? `${formatSeconds(patienceMs)}, and as long again after a restart.`
     : `${formatSeconds(patienceMs)}. If your app catches up later, raise patience or supply restart.`;
   const rows: [string, string | false][] = [
-    [story.fault.kind === "crash" ? "Fault:" : "lnd:", story.cause],
-    ["App saw:", story.appSaw],
-    ["App then:", story.appThen],
+    [description.fault.kind === "crash" ? "Fault:" : "lnd:", description.cause],
+    ["App saw:", description.appSaw],
+    ["App then:", description.appThen],
     ...findings.map(({ text, isInLaterRun }): [string, string] => [
       isInLaterRun ? "Later run:" : "Result:",
       text,
     ]),
     ["Waited:", !has("spent") && waited],
-    ["Usual fix:", isProof(findings) && chooseFix(story, findings)],
+    ["Usual fix:", isProof(findings) && chooseFix(description, findings)],
     [
       "Look for:",
       has("stalled") && "a lock that your app still holds, or an account or channel without funds.",
     ],
     [
       "Also at:",
-      others.length > 0 && `${others.map((other) => nameFault(other.story.fault)).join(", ")}.`,
+      others.length > 0 &&
+        `${others.map((other) => nameFault(other.description.fault)).join(", ")}.`,
     ],
   ];
   return [
@@ -124,5 +128,5 @@ function createError(code: LabErrorCode, lines: readonly string[], findings: rea
     code,
     ...(cause !== undefined && { cause }),
   });
-  return Object.assign(error, { findings: toData(findings) });
+  return Object.assign(error, { findings: toData(findings), failures: [] });
 }

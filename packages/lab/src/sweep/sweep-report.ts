@@ -49,6 +49,10 @@ export function createReport(
       list(({ isAbandoned }) => isAbandoned),
     ),
     ...note(
+      "Your app made no request while lnd answered with errors",
+      list(({ hasRefusedNothing }) => hasRefusedNothing),
+    ),
+    ...note(
       "Turned off",
       offKinds.map((kind) => `${kind} (${optionalFaults[kind]})`),
     ),

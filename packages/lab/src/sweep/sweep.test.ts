@@ -91,6 +91,7 @@ test("a happy path that never works again is a failure only if the app stayed aw
   for (const [later, verdict] of [
     [[], failure(/Later run: run failed: down.*Connect again/s)],
     [[{ method: "AddInvoice", lastState: "" }], inconclusive(/cannot go on/)],
+    [[{ method: "SubscribeInvoices" }], inconclusive(/cannot go on/)],
   ] as const) {
     const lab = new FakeSweepLab();
     let isDown = false;
@@ -229,4 +230,53 @@ test("setup has no points and no faults, but its gain counts", async () => {
     check: ({ gainedInRunMsat }) => gainedInRunMsat === 7,
   });
   assert.deepEqual(played, ["kill before:AddInvoice"]);
+});
+
+test("a run that keeps failing after a stall is not blamed on a connection", async () => {
+  const lab = new FakeSweepLab();
+  let isDown = false;
+  const run = () => {
+    lab.pass("before:AddInvoice");
+    isDown ||= lab.pass("unpaid") !== undefined;
+    if (isDown) throw new Error("over the daily limit");
+  };
+  await assert.rejects(
+    lab.sweep({ run, only: "stall", stall: "1s" }),
+    inconclusive(/cannot go on/),
+  );
+});
+
+test("an app with a subscription gets two seconds on top of the patience", async () => {
+  const lab = new FakeSweepLab();
+  let rightAtMs = 0;
+  const run = () => {
+    if (!lab.pass("before:AddInvoice") || !lab.points.injection) return;
+    lab.points.injection.interrupted = [{ method: "SubscribeInvoices" }];
+    rightAtMs = lab.clock.now() + 11_900;
+  };
+  const { played } = await lab.sweep({ run, check: () => lab.clock.now() >= rightAtMs });
+  assert.equal(played.length, 2);
+});
+
+test("after a restart, the verdict waits again for a subscription that had stayed closed", async () => {
+  const lab = new FakeSweepLab();
+  const subscribe = () => Object.assign(lab.points, { subscriptions: ["SubscribeInvoices"] });
+  subscribe();
+  let isWrong = false;
+  const { late } = await lab.sweep({
+    run() {
+      if (lab.pass("before:AddInvoice")) [isWrong, lab.points.subscriptions] = [true, []];
+    },
+    check: () => !isWrong,
+    restart() {
+      isWrong = false;
+      lab.clock.setTimer(3000, subscribe);
+    },
+  });
+  assert.deepEqual([late.length, lab.points.subscriptions.length], [2, 1]);
+});
+
+test("a pass names the reboots whose errors the app never met", async () => {
+  const { message } = await new FakeSweepLab().sweep({ only: "reboot", reboot: true });
+  assert.match(message, /made no request .*: reboot before:AddInvoice\./);
 });

@@ -1,7 +1,8 @@
 import { pluralize } from "@leaderlab/options";
-import { type ArmedFault, type Fault, nameFault } from "../points/fault-kinds.ts";
-import { wasAnswered } from "../points/traced-call.ts";
-import { type FaultStory, tellStory } from "./fault-story.ts";
+import { type ArmedFault, type Fault, isFailover, nameFault } from "../points/fault-kinds.ts";
+import type { Injection } from "../points/injection.ts";
+import { wasDisconnected } from "../points/traced-call.ts";
+import { describeFault, type FaultDescription } from "./describe-fault.ts";
 import type { Finding } from "./finding.ts";
 import type { HappyPath } from "./happy-path.ts";
 import type { Baseline } from "./record-baseline.ts";
@@ -24,7 +25,9 @@ export interface Trial {
   readonly isAbandoned: boolean;
   /** Whether the app needed a restart. */
   isLate: boolean;
-  /** It belongs to an earlier fault if this one was not reached. */
+  /** Whether it was a reboot during which the app made no request. */
+  readonly hasRefusedNothing: boolean;
+  /** What went wrong. If this fault's point was not reached, the previous fault is blamed. */
   failure?: Failure;
   overspending?: Finding | undefined;
 }
@@ -37,8 +40,8 @@ export class TrialRunner {
   readonly #baseline: Baseline;
   readonly #settings: SweepSettings;
   readonly #deps: SweepDeps;
-  /** The latest fault, unless the app has been found healthy since it failed there. */
-  #story: FaultStory | undefined;
+  /** The latest fault that was injected. A failure is blamed on it. */
+  #lastFault: FaultDescription | undefined;
 
   constructor(path: HappyPath, baseline: Baseline, settings: SweepSettings, deps: SweepDeps) {
     this.#path = path;
@@ -65,7 +68,7 @@ export class TrialRunner {
   async resume(): Promise<void> {
     this.#deps.books.ignoreOpenItems();
     const findings = await this.#recover();
-    this.#story = undefined;
+    this.#lastFault = undefined;
     if (findings.length === 0) return;
     throw inconclusive(
       "the happy path does not work again. To go on after a failure, give each run an account of its own, compare it with gainedInRunMsat, and supply restart.",
@@ -86,18 +89,23 @@ export class TrialRunner {
     const outcome = await this.#path.runWith(fault, this.#runTimeoutMs);
     const findings = await this.#path.judge();
     const { injection } = this.#deps.points;
-    if (injection) this.#story = tellStory(injection);
-    const isAbandoned = outcome.kind === "pending";
-    const trial: Trial = { fault, isReached: injection !== undefined, isAbandoned, isLate: false };
+    if (injection) this.#lastFault = describeFault(injection);
+    const trial: Trial = {
+      fault,
+      isReached: injection !== undefined,
+      isAbandoned: outcome.kind === "pending",
+      isLate: false,
+      hasRefusedNothing: fault.kind === "reboot" && injection?.refusedCount === 0,
+    };
 
-    const wrong = await this.#repair(trial, findings, () => this.#path.judge());
-    const spent = judgeSpending();
-    if (wrong.length > 0) return this.#fail(trial, [...wrong, ...spent]);
+    const remaining = await this.#repair(trial, findings, () => this.#path.judge());
+    const spendFindings = judgeSpending();
+    if (remaining.length > 0) return this.#fail(trial, [...remaining, ...spendFindings]);
     if (!trial.isReached && outcome.kind === "returned") return trial;
 
-    const wrongLater = await this.#repair(trial, await this.#recover(), () => this.#recover());
-    if (wrongLater.length > 0) return this.#fail(trial, [...wrongLater, ...spent]);
-    if (trial.isReached) [trial.overspending] = [...spent, ...inLaterRun(judgeSpending())];
+    const laterFindings = await this.#repair(trial, await this.#recover(), () => this.#recover());
+    if (laterFindings.length > 0) return this.#fail(trial, [...laterFindings, ...spendFindings]);
+    if (trial.isReached) [trial.overspending] = [...spendFindings, ...inLaterRun(judgeSpending())];
     return trial;
   }
 
@@ -127,8 +135,8 @@ export class TrialRunner {
       const findings = await this.#path.judge();
       if (finding === undefined || findings.length > 0) return inLaterRun(findings);
       if (isLast) {
-        const hasReconnected = points.injection?.later.some(wasAnswered) ?? true;
-        return inLaterRun([hasReconnected ? finding : { ...finding, kind: "disconnected" }]);
+        const isGone = points.injection !== undefined && hasStayedAway(points.injection);
+        return inLaterRun([isGone ? { ...finding, kind: "disconnected" } : finding]);
       }
       await realClock.sleep(delayMs, signal);
     }
@@ -151,15 +159,23 @@ export class TrialRunner {
   }
 
   #fail(trial: Trial, findings: readonly Finding[]): Trial {
-    const story = this.#story;
-    if (story === undefined)
+    const description = this.#lastFault;
+    if (description === undefined)
       throw inconclusive("the happy path fails at times, even without a fault.", findings);
     // A run that has missed its point says nothing about that point.
     return {
       ...trial,
-      failure: { story, findings: trial.isReached ? findings : inLaterRun(findings) },
+      failure: { description, findings: trial.isReached ? findings : inLaterRun(findings) },
     };
   }
+}
+
+/** Whether a failover has closed the app's connections, and none of its calls has reached a node since. */
+function hasStayedAway({ fault, later }: Injection): boolean {
+  return (
+    isFailover(fault) &&
+    later.every((call) => wasDisconnected(call) && call.lastState === undefined)
+  );
 }
 
 function inLaterRun(findings: readonly Finding[]): Finding[] {

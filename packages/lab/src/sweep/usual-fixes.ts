@@ -1,6 +1,6 @@
 import { parsePoint, sendsPayment } from "../points/point-names.ts";
 import type { TracedCall } from "../points/traced-call.ts";
-import type { FaultStory } from "./fault-story.ts";
+import type { FaultDescription } from "./describe-fault.ts";
 import type { Finding } from "./finding.ts";
 
 /** The failover guide has a row for each of these. */
@@ -26,7 +26,10 @@ export const usualFixes = {
 } as const;
 
 /** Chooses the fix that fits what was observed. */
-export function chooseFix({ fault, calls }: FaultStory, findings: readonly Finding[]): string {
+export function chooseFix(
+  { fault, calls }: FaultDescription,
+  findings: readonly Finding[],
+): string {
   const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);
   const { kind, method = "" } = parsePoint(fault.point);
   if (has("spent")) return usualFixes.spendOnce;
@@ -45,7 +48,7 @@ const isFailedLookup = ({ method, end }: TracedCall) =>
   /^(Lookup|Track|List)/.test(method) && end?.code === "UNKNOWN";
 
 /** Chooses the fix for a missed settlement, depending on whether the app polls or subscribes. */
-function chooseInvoiceFix({ interrupted, later }: FaultStory["calls"]): string {
+function chooseInvoiceFix({ interrupted, later }: FaultDescription["calls"]): string {
   const streams = [...interrupted, ...later].filter(({ method }) =>
     /^Subscribe.*Invoice/.test(method),
   );

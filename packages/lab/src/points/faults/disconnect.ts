@@ -16,7 +16,7 @@ const effectTimeoutMs = 1000;
  * asked about it. Real lnd does that when its database is slow: it goes on with a call whose caller
  * has gone, and knows nothing of the call until the first write commits.
  *
- * If the app spends again meanwhile, the first request goes first, as it would in lnd's database.
+ * If the app spends again meanwhile, the first request goes first, as it usually does in lnd's database.
  */
 export async function disconnect(context: FaultContext): Promise<void> {
   const { injection, trigger } = context;

@@ -36,7 +36,7 @@ export async function resetConnections({ injection, lifecycle }: FaultContext): 
 
 /**
  * Waits for `timeoutMs` of real time, or until `isDone` returns true or the fault has to end.
- * Returns whether `isDone` did. Rejects if the lab stops.
+ * Resolves with true only if `isDone` returned true. Rejects if the lab stops.
  */
 export async function waitFor(
   { injection, lifecycle, realClock }: FaultContext,

@@ -8,7 +8,7 @@ import { isSubscription, type TracedCall } from "../points/traced-call.ts";
 const maxListedCalls = 6;
 
 /** What happened in the run of one fault. */
-export interface FaultStory {
+export interface FaultDescription {
   readonly fault: Fault;
   /** What the fault did, and when. */
   readonly cause: string;
@@ -21,7 +21,7 @@ export interface FaultStory {
 }
 
 /** Describes a fault, and the app's calls up to now. */
-export function tellStory(injection: Injection): FaultStory {
+export function describeFault(injection: Injection): FaultDescription {
   const { fault, later } = injection;
   // A stall leaves subscriptions alone.
   const interrupted = injection.interrupted.filter(
@@ -41,11 +41,11 @@ function describeCause({ fault, leader, wasPaidFirst }: Injection): string {
   const duration = formatSeconds(fault.durationMs);
   if (fault.kind === "stall") {
     return kind === "unpaid"
-      ? `The customer paid only after ${duration}.`
+      ? `The customer waited ${duration} before paying.`
       : `The payment stayed in flight for ${duration}.`;
   }
   if (fault.kind === "disconnect")
-    return `The connection broke while ${method} was waiting inside lnd, which carried it out later.`;
+    return `The connection broke while ${method} was waiting inside lnd, which went on with it later.`;
   const event = {
     kill: `${leader.name} was killed`,
     stop: `${leader.name} was stopped`,
