@@ -8,7 +8,7 @@ export const plantedBugs = {
   "refund-on-broken-call": ["withdrawal", "stop in-flight", /TrackPaymentV2/],
   "pending-forever": ["withdrawal", "kill before:SendPaymentV2", /NOT_FOUND/],
   "refund-on-not-found": ["withdrawal", "disconnect before:SendPaymentV2", /NOT_FOUND/],
-  "refund-on-lnd-error": ["withdrawal", "reboot in-flight", /says nothing/],
+  "refund-on-failed-lookup": ["withdrawal", "reboot in-flight", /says nothing/],
   "already-paid-is-failure": ["withdrawal", "kill lost:SendPaymentV2:SUCCEEDED", /TrackPaymentV2/],
   "fee-lost-on-recovery": ["withdrawal", "kill in-flight", /its fee/],
   "keysend-new-preimage": ["keysend", "stop lost:SendPaymentV2:SUCCEEDED", /preimage/],

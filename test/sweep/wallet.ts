@@ -79,8 +79,8 @@ export class Wallet implements Disposable {
           return this.#retry(() => this.#track(hash));
         case "refund-on-not-found":
           return this.#retry(() => this.#track(hash).catch(failOn("NOT_FOUND")));
-        case "refund-on-lnd-error":
-          return this.#retry(() => this.#sendOrTrack(send, hash).catch(failOn("UNKNOWN")));
+        case "refund-on-failed-lookup":
+          return this.#retry(() => this.#track(hash).catch(failOn("UNKNOWN")));
         default:
           return this.#retry(() => this.#sendOrTrack(send, hash));
       }

@@ -56,14 +56,11 @@ FAULT is one of ${faultList}. \`leaderlab points\` lists the points that your ap
     const words = [...(stop ? ["stop"] : []), ...args.flatMap((arg) => arg.trim().split(/\s+/))];
     const [by = "kill", point] = words.length === 1 ? [undefined, ...words] : words;
     const effect = effects.get(by);
-    if (point === undefined || effects.has(point) || words.length > 2)
+    if (effect === undefined || point === undefined || effects.has(point) || words.length > 2) {
       throw new UsageError(
-        "expected one point, such as unpaid; `leaderlab points` lists your app's",
+        `expected one point, such as unpaid; \`leaderlab points\` lists your app's. A fault may come before it: ${faultList}`,
       );
-    if (effect === undefined)
-      throw new UsageError(
-        `expected one point, after at most one of ${faultList}; only a sweep can crash your app`,
-      );
+    }
     const body = point === "none" ? {} : { point, by, outageMs: outage };
     const status = await api.post<PointsStatus>("points/fail-at", body);
     const text = `${effect} when your app reaches ${point}`;

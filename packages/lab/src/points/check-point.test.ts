@@ -17,7 +17,7 @@ for (const [name, message] of [
   ["lost:AddInvoice:OPEN", /can only report an error code/],
   ["lost:AddInvoice:OK", /can only report an error code/],
   ["lost:GetState", /needs a macaroon/],
-  ["before:SendPaymentSync", /lnd version has no simulated method/],
+  ["before:SendPaymentSync", /lnd version simulates/],
   ["before:LookupInvoiceV2", /only reads/],
   ["lost:GetInfo#2", /only once/],
   ["lost:TrackPaymentV2:NOT_FOUND#2", /only once/],

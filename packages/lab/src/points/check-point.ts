@@ -38,7 +38,7 @@ function findProblem(point: Point, { versions, hasChannels }: LabTraits): string
     methods.map(({ name }) => name),
   );
   const hint = meant ? `Did you mean ${meant}?` : "Use a gRPC name, such as SendPaymentV2.";
-  return `This lab's lnd version has no simulated method of that name that needs a macaroon. ${hint}`;
+  return `It names no method that this lab's lnd version simulates, and that needs a macaroon. ${hint}`;
 }
 
 function findMethodProblem(

@@ -77,7 +77,7 @@ test("keepGoing groups the failures that have the same findings", async () => {
   );
   assert.equal(
     error.message,
-    `The sweep tried 7 of 7 faults, and 3 went wrong, in 2 ways.
+    `The sweep tried 7 of 7 faults, and 3 went wrong, with 2 different results.
 
 Your app did not survive the failover "kill in-flight".
   lnd:       lnd-1 was killed with a payment in flight, which the next leader took over.

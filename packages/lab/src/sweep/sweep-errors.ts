@@ -71,8 +71,8 @@ function describeProgress(
   groupCount: number,
   { triedCount, plannedCount, interruption }: Progress,
 ): string[] {
-  const ways = groupCount > 1 ? `, in ${groupCount} ways` : "";
-  const summary = `The sweep tried ${triedCount} of ${pluralize(plannedCount, "fault")}, and ${failures.length} went wrong${ways}.`;
+  const results = groupCount > 1 ? `, with ${groupCount} different results` : "";
+  const summary = `The sweep tried ${triedCount} of ${pluralize(plannedCount, "fault")}, and ${failures.length} went wrong${results}.`;
   const reason = interruption?.message.replace(inconclusivePrefix, "It stopped early: ");
   return [summary, ...(reason?.split("\n") ?? [])];
 }

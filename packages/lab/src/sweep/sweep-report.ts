@@ -57,7 +57,7 @@ export function createReport(
       offKinds.map((kind) => `${kind} (${optionalFaults[kind]})`),
     ),
     ...note("Not tested", [
-      ...(onlyKind || onlyPoint ? ["whatever the option only leaves out"] : []),
+      ...(onlyKind || onlyPoint ? ["the faults that `only` leaves out"] : []),
       `outages much longer than ${formatSeconds(outageMs)}, a second fault, and split brain`,
     ]),
   ].join("\n");
