@@ -25,8 +25,8 @@ test("every test file is where a task discovers it", () => {
   const folders = ["test", ...workspaces.map(({ folder }) => folder)];
   const isFound = (path: string) =>
     /\.tsx?$/.test(path) && folders.some((folder) => path.startsWith(`${folder}/`));
-  // test/embedding and test/race run the examples.
-  const isSample = (path: string) => /^test\/(data|parts)\/|^examples\/.*\.test\.js$/.test(path);
+  // test/embedding, test/race and test/sweep run the examples.
+  const isSample = (path: string) => /^test\/(data|parts)\/|^examples\/.*\.test\.m?js$/.test(path);
   assert.deepEqual(
     testFiles.filter((path) => !isFound(path) && !isSample(path)),
     [],

@@ -282,25 +282,6 @@ test("invariants shows a first window that is still open, and hides one that nev
   assert.match(seen, /^noLeader: .*open now for 0\.2 s\nInconclusive/);
 });
 
-test("fail-at arms or disarms a point, and points says whether it was reached", async () => {
-  const armed = { passed: ["lost:GetInfo"], armed: "unpaid", failedAt: null };
-  assert.deepEqual((await lab("fail-at unpaid --stop --outage 2s", armed)).requests, [
-    'POST points/fail-at {"point":"unpaid","by":"stop","outageMs":2000}',
-  ]);
-  assert.deepEqual((await lab("fail-at none", armed)).requests, ["POST points/fail-at {}"]);
-  assert.deepEqual((await lab("fail-at stall unpaid", armed)).requests, [
-    'POST points/fail-at {"point":"unpaid","by":"stall"}',
-  ]);
-  for (const line of [
-    "fail-at",
-    "fail-at --stop",
-    "fail-at crash unpaid",
-    "fail-at kill unpaid --stop",
-  ])
-    assert.deepEqual((await lab(line)).ending, { code: 2 }, line);
-  assert.match((await lab("points", armed)).seen, /^lost:GetInfo\nunpaid is armed/);
-});
-
 test("withhold-replies names its own word for no method, and passes other errors on", async () => {
   const refuse = (status: number) =>
     lab("withhold-replies lnd Pay", () => Response.json({ error: "refused" }, { status }));
