@@ -29,7 +29,11 @@ const flows = {
     async run({ user, createInvoice, counterparty }) {
       const invoice = await createInvoice(3000);
       await counterparty.failNextPayment("no_route");
-      await mayFail(user.withdraw(invoice));
+      const isPaid = await user.withdraw(invoice).then(
+        () => true,
+        () => false,
+      );
+      if (isPaid) return { skipReason: "the app retries by itself, or pays over its own route" };
       await user.withdraw(invoice);
     },
   },
@@ -145,7 +149,7 @@ for (const [name, flow] of Object.entries(flows)) {
       nodes: 2,
       peers: ["alice", "bob"],
       channels: ["lnd:alice=16000000,15000000", "alice:bob=16000000"],
-      lndFlags: ["--bitcoin.basefee=5000"],
+      lndFlags: ["--bitcoin.basefee=5000", "--bitcoin.feerate=0"],
       ...labOptions,
     });
     const dir = mkdtempSync(join(tmpdir(), "flows-"));
@@ -154,10 +158,15 @@ for (const [name, flow] of Object.entries(flows)) {
     await app.start(lab, dir);
     const steps = createSteps(lab, flow);
 
-    await steps.setup();
-    await steps.run();
-    await setTimeout(500); // The books can be right for a moment, just before a wrong entry.
-    await eventually(() => steps.check({ gainedInRunMsat: lab.status().gainedMsat }));
+    try {
+      await steps.setup();
+      const { skipReason } = (await steps.run()) ?? {};
+      if (skipReason) return t.skip(skipReason);
+      await setTimeout(500); // The books can be right for a moment, just before a wrong entry.
+      await eventually(() => steps.check({ gainedInRunMsat: lab.status().gainedMsat }));
+    } catch (cause) {
+      throw new Error(`The flow fails without any fault: ${cause.message}`, { cause });
+    }
 
     await lab.sweep({
       ...steps,

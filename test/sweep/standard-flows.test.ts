@@ -56,6 +56,15 @@ describe("the standard flows", { concurrency: 2 }, () => {
     });
   }
 
+  test("skip the retry of an app whose first attempt does not fail", async () => {
+    const retry: Edit = [
+      "await finishWithdrawal(hash))",
+      "await send(invoice).then(() => finishWithdrawal(hash)))",
+    ];
+    const { code, output } = await runFlow("retry after a failure", { "wallet.mjs": retry });
+    assert.deepEqual([code, /# the app retries by itself/.test(output)], [0, true], output);
+  });
+
   const mistakes: readonly [name: string, flow: string, only: string, Edit, verdict: RegExp][] = [
     [
       "forgets its withdrawals in a crash",
@@ -83,7 +92,7 @@ describe("the standard flows", { concurrency: 2 }, () => {
       "overpaid deposit",
       "kill",
       ["Number(amt_paid_msat)", "10_000_000"],
-      /the users lose money: the users have 10000 \+ 0 sat, and the node gained 15000/,
+      /without any fault: the users lose money: the users have 10000 \+ 0 sat, and the node gained 15000/,
     ],
     [
       "pays its own invoice twice",

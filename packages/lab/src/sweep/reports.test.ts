@@ -112,8 +112,16 @@ test("keepGoing stops, and blames no later fault, if the books stay wrong", asyn
   };
   const error = await getError(lab.sweep({ keepGoing: true, run, check: () => !isWrong }));
   assert.deepEqual([error.code, error.failures?.length], ["LAB_SWEEP_FAILED", 1]);
+  assert.deepEqual(lab.lines, ["sweep 1/2: kill before:AddInvoice", "  check returned false."]);
   assert.match(
     error.message,
     /^The sweep tried 1 of 2 faults, and 1 went wrong\.\nIt stopped early: .*gainedInRunMsat.*\n {2}check returned false\.\n\n/,
   );
+});
+
+test("a failure names the calls that the app made after its restart", async () => {
+  const lab = new FakeSweepLab();
+  const restart = () => lab.points.injection?.later.push({ method: "ListPayments" });
+  const error = await getError(lab.sweep({ restart, check: () => !lab.points.injection }));
+  assert.match(error.message, /App then: +ListPayments is still running/);
 });

@@ -45,7 +45,7 @@ export function createReport(
     ...note("Not reached", unreached),
     ...note("Late, until the restart", late),
     ...note(
-      "check passed, but run was still waiting, so look for a request that hangs",
+      "check passed, but run was still waiting, perhaps for a request that hangs",
       list(({ isAbandoned }) => isAbandoned),
     ),
     ...note(

@@ -1,4 +1,5 @@
 import { abortable } from "@leaderlab/clock";
+import { visibleText } from "@leaderlab/options";
 import { type ArmedFault, findRestriction, nameFault } from "../points/fault-kinds.ts";
 import { parsePoint } from "../points/point-names.ts";
 import { HappyPath } from "./happy-path.ts";
@@ -32,7 +33,11 @@ export async function sweep(settings: SweepSettings, deps: SweepDeps): Promise<S
         await runner.resume();
       }
       await log(`sweep ${trials.length + 1}/${faults.length}: ${nameFault(fault)}`);
-      trials.push(await runner.play(fault));
+      const trial = await runner.play(fault);
+      trials.push(trial);
+      // A long sweep may be interrupted before its report.
+      const [finding] = trial.failure?.findings ?? [];
+      if (finding && settings.keepsGoing) await log(`  ${visibleText(finding.text)}`);
     }
   } catch (error) {
     // A sweep that cannot go on still reports the failures that it has found.

@@ -89,7 +89,6 @@ export class TrialRunner {
     const outcome = await this.#path.runWith(fault, this.#runTimeoutMs);
     const findings = await this.#path.judge();
     const { injection } = this.#deps.points;
-    if (injection) this.#lastFault = describeFault(injection);
     const trial: Trial = {
       fault,
       isReached: injection !== undefined,
@@ -99,6 +98,8 @@ export class TrialRunner {
     };
 
     const remaining = await this.#repair(trial, findings, () => this.#path.judge());
+    // What the app does after a restart is part of the description.
+    if (injection) this.#lastFault = describeFault(injection);
     const spendFindings = judgeSpending();
     if (remaining.length > 0) return this.#fail(trial, [...remaining, ...spendFindings]);
     if (!trial.isReached && outcome.kind === "returned") return trial;
