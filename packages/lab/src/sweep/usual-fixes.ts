@@ -18,7 +18,7 @@ export const usualFixes = {
   bookOnce:
     "A broken call may have taken effect, and an update may arrive twice. Ask lnd until it answers, and book each hash once.",
   resume:
-    "Store each invoice and payment before you hand it out or send it. At startup, look up each pending invoice, and send each pending payment again.",
+    "Store each invoice and payment before you hand it out or send it. At startup, look up each pending invoice, and send each pending payment again, unless it is an AMP payment.",
   outlastTimeout:
     "A timeout is not a failure. Keep the item pending, and ask lnd until it is final.",
   retryLookup:
