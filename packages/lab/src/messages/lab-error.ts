@@ -25,11 +25,11 @@ export interface SweepFailure {
     /** Whether it showed only when the happy path ran again, without a new fault. */
     readonly isInLaterRun: boolean;
   }[];
-  /** Failures with the same findings have the same number, counted from 1. */
+  /** The 1-based index of its group. Failures are grouped by their findings. */
   readonly group: number;
 }
 
-/** `unresolved` and `stalled` are no proof of a mistake in the app. */
+/** The kind of a finding. `unresolved` and `stalled` make the verdict inconclusive. */
 export type FindingKind =
   | "check"
   | "invoice"

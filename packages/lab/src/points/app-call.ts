@@ -14,7 +14,7 @@ export interface AppCallDeps {
   pass(name: string, subject?: string): void;
   isArmed(name: string): boolean;
   isStale(update: StateUpdate): boolean;
-  /** Returns a promise while a request has to wait, and throws to refuse it. */
+  /** Gates a request: returns a promise to delay it, or throws to reject it. */
   admit(): Promise<unknown> | undefined;
   /** Called for each response, even a lost one. */
   onResponse(): void;
@@ -32,7 +32,7 @@ export class AppCall implements CallHook {
   readonly path: string;
   /** Once it is set, no more messages of the call arrive, in either direction. */
   cut: Cut | undefined;
-  /** If it is set, it decides when the request at the point arrives, even after a cut. */
+  /** Set by a disconnect. The request is delivered or dropped when it resolves, despite the cut. */
   lateRequest: Promise<MessageOutcome> | undefined;
   readonly #call: Call;
   readonly #deps: AppCallDeps;

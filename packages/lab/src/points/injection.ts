@@ -59,7 +59,7 @@ export class Injection {
     if (node === this.leader) call.cut = this.cutsNewCalls;
   }
 
-  /** Returns a promise while a request has to wait, and throws to refuse it. */
+  /** Gates a request: returns a promise to delay it, or throws to reject it. */
   admit(call: AppCall): Promise<unknown> | undefined {
     return this.phase === "pending" ? undefined : (this.onRequest?.(call) ?? this.#delay);
   }

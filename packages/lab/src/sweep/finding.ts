@@ -14,7 +14,7 @@ export interface Finding {
   readonly isInLaterRun?: boolean;
 }
 
-/** Whether findings show a mistake of the app, and not only that the sweep cannot go on. */
+/** Whether the findings prove a bug in the app. Otherwise the verdict is inconclusive. */
 export const isProof = (findings: readonly Finding[]) =>
   findings.every(({ kind }) => kind !== "stalled" && kind !== "unresolved");
 

@@ -54,7 +54,7 @@ export class HappyPath {
   /** The last fault that has been waited for. */
   #awaited: LabPoints["injection"];
   #deadlineMs = 0;
-  /** No deadline starts before this time. */
+  /** When the grace period for resubscribing ends. Timeouts count from no earlier than this. */
   #graceEndMs = 0;
 
   constructor(settings: SweepSettings, deps: HappyPathDeps) {

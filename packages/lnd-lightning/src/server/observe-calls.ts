@@ -56,7 +56,7 @@ function readPaymentHash({ payment_request, payment_hash, payment_hash_string }:
   }
 }
 
-/** Returns the progress that an update stands for, or undefined if the app need not act on it. */
+/** Maps an update to a `sentProgress` value, or to undefined if it is not held or final. */
 function getProgress({ state, ampSettleIndex }: StateUpdate): number | undefined {
   if (state === "SETTLED" && ampSettleIndex !== undefined) return heldProgress + ampSettleIndex;
   if (state === "ACCEPTED") return heldProgress;
