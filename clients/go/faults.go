@@ -35,6 +35,7 @@ func (lab *LightningLab) FailAt(point string, options ...FailAtOptions) {
 		OutageMs int64  `json:"outageMs,omitempty"`
 	}{Point: point}
 	if len(options) > 0 {
+		checkDuration(lab.t, "Outage", options[0].Outage)
 		body.By, body.OutageMs = options[0].By, options[0].Outage.Milliseconds()
 	}
 	request[struct{}](lab, "points/fail-at", body)

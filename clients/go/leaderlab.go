@@ -145,6 +145,8 @@ func (lab *Lab) Heal(name string) {
 
 // Advance moves etcd's clock forward, so that leases expire. The copies' clocks are not affected.
 func (lab *Lab) Advance(duration time.Duration) {
+	lab.t.Helper()
+	checkDuration(lab.t, "the argument of Advance", duration)
 	lab.request("POST", "time", map[string]any{"action": "pause"}, nil)
 	lab.request("POST", "time", map[string]any{"action": "advance", "ms": duration.Milliseconds()}, nil)
 	lab.request("POST", "time", map[string]any{"action": "resume"}, nil)
@@ -209,6 +211,7 @@ func (lab *Lab) runPostponed() {
 
 func (lab *Lab) checkNeverTwo(begins, ends string) {
 	lab.t.Helper()
+	checkDuration(lab.t, "TTL", lab.TTL)
 	time.Sleep(2 * minOverlap) // An overlap may have only just begun.
 	run := history{now: time.Now(), cutLinks: lab.cutLinks, usedLinks: map[string]bool{}}
 	rules := judgeRules{hasBackend: lab.backend != "", ttl: lab.TTL, allowFreezeOverlap: lab.AllowFreezeOverlap}
@@ -235,6 +238,7 @@ func (lab *Lab) checkNeverTwo(begins, ends string) {
 // test on timeout, or if the process exits without printing it.
 func (c *Copy) Await(text string) {
 	c.lab.t.Helper()
+	checkDuration(c.lab.t, "Limit", c.lab.Limit)
 	found, finished := false, false
 	waitUntil(c.lab.Limit, func() bool {
 		finished = c.process.finished.Load() // Read first, so that the search includes the last line.

@@ -67,6 +67,9 @@ func (lab *LightningLab) Sweep(options SweepOptions) SweepReport {
 	if options.Run == nil || options.Check == nil {
 		lab.t.Fatalf("leaderlab: a sweep needs both Run and Check; set them in SweepOptions")
 	}
+	checkDuration(lab.t, "Patience", options.Patience)
+	checkDuration(lab.t, "Outage", options.Outage)
+	checkDuration(lab.t, "Stall", options.Stall)
 	started := request[struct{ ID int }](lab, "sweeps", struct {
 		PatienceMs int64  `json:"patienceMs,omitempty"`
 		OutageMs   int64  `json:"outageMs,omitempty"`
