@@ -91,7 +91,11 @@ test("without a standby, or without consent, nothing is stopped", async () => {
 
 test("a defect that appears while the operator is asked prevents the stop", async () => {
   const lab = new FakeDeployment();
-  const report = await lab.drill({ confirm: async () => Boolean(set(2, { state: "down" })(lab)) });
+  const confirm = async () => {
+    lab.node(2).state = "down";
+    return true;
+  };
+  const report = await lab.drill({ confirm });
   assert.deepEqual([report.status, lab.commands], ["fail", []]);
 });
 

@@ -37,7 +37,7 @@ export interface AppliedToxic {
  * FaultError if the cluster lacks the target or does not support the operation.
  */
 export interface FaultTargets {
-  /** The cluster's runtime. */
+  /** The cluster's runtime. The old name stays, because programs implement this interface. */
   readonly fabric: RuntimeKind;
   /** Adds a toxic to every matching link, including open connections. */
   addToxic(applied: AppliedToxic): Undo | Promise<Undo>;

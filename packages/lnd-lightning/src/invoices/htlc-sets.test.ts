@@ -64,38 +64,91 @@ const after = (invoice: InvoiceRecord, ...payments: IncomingPayment[]) =>
     invoice,
   );
 
-test("an HTLC that does not fit its invoice is refused with lnd's reason", () => {
-  const [ampPart] = ampParts(word("3"));
-  const [halfPaid, full] = [after(plain, half()), Array(2000).fill({ state: "CANCELED" })];
-  for (const [invoice, payment, refusal] of [
-    [plain, part(), undefined],
-    [plain, part({}, 118), "INVOICE_EXPIRY_TOO_SOON"],
-    [{ ...plain, finalCltvDelta: 20 }, part(), "INVOICE_EXPIRY_TOO_SOON"],
-    [plain, part({ paymentAddr: word("9") }), "ADDRESS_MISMATCH"],
-    [plain, part({ amountMsat: 999n }), "SET_TOTAL_TOO_LOW"],
-    [{ ...plain, valueMsat: "0" }, part({ amountMsat: 0n }), "SET_TOTAL_TOO_LOW"],
-    [{ ...plain, valueMsat: "0" }, part({ amountMsat: 1n }), undefined],
-    [halfPaid, half({ totalMsat: "1001" }), "SET_TOTAL_MISMATCH"],
-    [after(plain, part()), part(), "INVOICE_NOT_OPEN"],
-    [{ ...plain, htlcs: full }, part(), "INVOICE_NOT_OPEN"],
-    [{ ...plain, htlcs: full.slice(1) }, part(), undefined],
-    [plain, part(keysend), undefined],
-    [plain, part({ paymentAddr: "" }), "ADDRESS_MISMATCH"],
-    [plain, part({ ...keysend, amountMsat: 999n }), "INVOICE_UNDERPAID"],
-    [{ ...plain, state: "CANCELED" }, part(keysend), "INVOICE_CANCELED"],
-    [halfPaid, part(keysend), "MPP_IN_PROGRESS"],
-    [plain, ampPart, "HTLC_INVOICE_TYPE_MISMATCH"],
-    [amp, part(), "HTLC_INVOICE_TYPE_MISMATCH"],
-    [amp, { ...ampPart, paymentAddr: "" }, "AMP_ERROR"],
-    [amp, ampParts(word("0"))[0], "AMP_ERROR"],
-    [{ ...amp, settledSets: { [word("3")]: 1 } }, ampPart, "INVOICE_NOT_OPEN"],
-    [after(amp, ampPart), { ...ampParts(word("3"))[1], hash }, "AMP_RECONSTRUCTION"],
-  ] as const) {
+const [ampPart] = ampParts(word("3"));
+const halfPaid = after(plain, half());
+const full = Array(2000).fill({ state: "CANCELED" });
+
+for (const [description, invoice, payment, refusal] of [
+  ["that pays the full amount", plain, part(), undefined],
+  ["that expires one block too soon", plain, part({}, 118), "INVOICE_EXPIRY_TOO_SOON"],
+  [
+    "that expires before a longer final CLTV delta",
+    { ...plain, finalCltvDelta: 20 },
+    part(),
+    "INVOICE_EXPIRY_TOO_SOON",
+  ],
+  ["with another payment address", plain, part({ paymentAddr: word("9") }), "ADDRESS_MISMATCH"],
+  ["that is 1 msat short", plain, part({ amountMsat: 999n }), "SET_TOTAL_TOO_LOW"],
+  [
+    "of 0 msat for an invoice without an amount",
+    { ...plain, valueMsat: "0" },
+    part({ amountMsat: 0n }),
+    "SET_TOTAL_TOO_LOW",
+  ],
+  [
+    "of 1 msat for an invoice without an amount",
+    { ...plain, valueMsat: "0" },
+    part({ amountMsat: 1n }),
+    undefined,
+  ],
+  [
+    "whose total differs from that of its set",
+    halfPaid,
+    half({ totalMsat: "1001" }),
+    "SET_TOTAL_MISMATCH",
+  ],
+  ["for a settled invoice", after(plain, part()), part(), "INVOICE_NOT_OPEN"],
+  ["for an invoice that has 2,000 HTLCs", { ...plain, htlcs: full }, part(), "INVOICE_NOT_OPEN"],
+  ["for an invoice that has 1,999 HTLCs", { ...plain, htlcs: full.slice(1) }, part(), undefined],
+  ["of a keysend", plain, part(keysend), undefined],
+  ["without a payment address", plain, part({ paymentAddr: "" }), "ADDRESS_MISMATCH"],
+  [
+    "of a keysend that is 1 msat short",
+    plain,
+    part({ ...keysend, amountMsat: 999n }),
+    "INVOICE_UNDERPAID",
+  ],
+  [
+    "of a keysend for a canceled invoice",
+    { ...plain, state: "CANCELED" },
+    part(keysend),
+    "INVOICE_CANCELED",
+  ],
+  ["of a keysend for a half-paid invoice", halfPaid, part(keysend), "MPP_IN_PROGRESS"],
+  ["of an AMP payment for a plain invoice", plain, ampPart, "HTLC_INVOICE_TYPE_MISMATCH"],
+  ["of a plain payment for an AMP invoice", amp, part(), "HTLC_INVOICE_TYPE_MISMATCH"],
+  [
+    "of an AMP payment without a payment address",
+    amp,
+    { ...ampPart, paymentAddr: "" },
+    "AMP_ERROR",
+  ],
+  ["of an AMP payment whose set ID is zero", amp, ampParts(word("0"))[0], "AMP_ERROR"],
+  [
+    "of an AMP set that is already settled",
+    { ...amp, settledSets: { [word("3")]: 1 } },
+    ampPart,
+    "INVOICE_NOT_OPEN",
+  ],
+  [
+    "whose hash does not match its AMP shares",
+    after(amp, ampPart),
+    { ...ampParts(word("3"))[1], hash },
+    "AMP_RECONSTRUCTION",
+  ],
+] as const) {
+  test(`an HTLC ${description} is ${refusal ? `refused with ${refusal}` : "accepted"}`, () => {
     assert.equal(addHtlc(invoice, payment, 0).refusal, refusal);
-  }
+  });
+}
+
+test("a set for a settled invoice is refused as not open, whatever else is wrong with it", () => {
   assertHas(refuseSet(after(plain, part()), part(), "AMP_ERROR", 0), {
     refusal: "INVOICE_NOT_OPEN",
   });
+});
+
+test("the payer learns of an MPP timeout, but not that it has underpaid", () => {
   assert.deepEqual(
     [toPayeeFailure("MPP_INVOICE_TIMEOUT").code, toPayeeFailure("INVOICE_UNDERPAID").code],
     ["MPP_TIMEOUT", "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS"],

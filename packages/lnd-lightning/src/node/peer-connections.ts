@@ -116,7 +116,7 @@ export class PeerConnections {
   }
 
   /** Reconnects a disconnected process once its backoff has passed. */
-  async takeBack(): Promise<void> {
+  async reconnectAfterBackoff(): Promise<void> {
     await this.#idle;
     if (this.#state === "idle") this.#reconnect();
   }

@@ -34,33 +34,21 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
       requireStarted(deps);
       if (addr === null) throw new LndError("noPeerAddress");
       const peer = parsePublicKey(readHex(addr.pubkey)).toString("hex");
-      const { ledger, identity } = getServices();
+      const { ledger, identity, connections } = getServices();
       if (ledger === undefined) throw new LndError("notSimulated", "ConnectPeer");
       if (peer === identity) throw new LndError("selfConnection");
       const address = parsePeerAddress(addr.host);
-      const { text } = address;
-      const { connections } = getServices();
-      if (connections?.has(peer))
+      if (connections?.has(peer)) {
         throw new LndError("peerAlreadyConnected", `${peer}@${ledger.nodeOf(peer)?.address}`);
-      if (!perm) await waitForPeer(peer, getServices());
-      await connections?.takeBack();
-      const target = ledger.nodeOf(peer);
-      const listeners = ledger.nodes.filter(
-        (node) =>
-          ledger.isOnline(node.identity) &&
-          (ledger.peers.ignoresPorts ? node === target : acceptsPeersAt(node, address)),
-      );
-      if (target && !target.frozen && listeners.includes(target))
-        ledger.connect(identity, peer, false);
-      else if (!perm) {
-        // Nodes that all use the default port would have to be on different hosts.
-        const isOtherNode = listeners.length === 1 && !(target && acceptsPeersAt(target, address));
-        throw isOtherNode
-          ? new LndError("handshakeClosed")
-          : new LndError("connectionRefused", text);
       }
-      if (perm && target) ledger.peers.redial(identity, peer);
-      return { status: `connection to ${peer}@${text} initiated` };
+      if (!perm) await waitForPeer(peer, getServices());
+      await connections?.reconnectAfterBackoff();
+      const dialError = findDialError(ledger, peer, address);
+      if (dialError === undefined) ledger.connect(identity, peer, false);
+      // A permanent connection is retried in the background, so its caller sees no error.
+      else if (!perm) throw dialError;
+      if (perm && ledger.nodeOf(peer)) ledger.peers.redial(identity, peer);
+      return { status: `connection to ${peer}@${address.text} initiated` };
     },
     DisconnectPeer({ pub_key }) {
       requireStarted(deps);
@@ -87,6 +75,26 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
       getServices().streams.messages.subscribe(call.signal),
     SubscribePeerEvents: (_request, call) => getServices().streams.peers.subscribe(call.signal),
   };
+}
+
+/** Returns the error of dialing `peer` at `address`, or undefined if it accepts the connection. */
+function findDialError(
+  ledger: Ledger,
+  peer: string,
+  address: ReturnType<typeof parsePeerAddress>,
+): LndError | undefined {
+  const target = ledger.nodeOf(peer);
+  const listeners = ledger.nodes.filter(
+    (node) =>
+      ledger.isOnline(node.identity) &&
+      (ledger.peers.ignoresPorts ? node === target : acceptsPeersAt(node, address)),
+  );
+  if (target && !target.frozen && listeners.includes(target)) return undefined;
+  // Nodes that all use the default port would have to be on different hosts.
+  const isOtherNode = listeners.length === 1 && !(target && acceptsPeersAt(target, address));
+  return isOtherNode
+    ? new LndError("handshakeClosed")
+    : new LndError("connectionRefused", address.text);
 }
 
 function describePeer(
