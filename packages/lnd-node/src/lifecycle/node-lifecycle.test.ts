@@ -102,6 +102,18 @@ test("the life cycle opens its server when unlocked, and calls each hook in its 
   ]);
 });
 
+test("no password opens a wallet from --noseedbackup, until ChangePassword sets one", async () => {
+  const node = await run(await start("--noseedbackup"));
+  const hello = Buffer.from("hello");
+  const refused = /invalid passphrase for master public key/;
+  await assert.rejects(node.call(UnlockWallet, { wallet_password: hello }), refused);
+  const change = { new_password: password };
+  await assert.rejects(node.call(ChangePassword, { ...change, current_password: hello }), refused);
+  await node.call(ChangePassword, change);
+  await clock.advance(1000);
+  assert.equal(node.process.state, "SERVER_ACTIVE");
+});
+
 test("a node whose start fails stops the services that it has opened", async () => {
   let stopping: AbortSignal | undefined;
   const createServer: CreateServer = () => ({

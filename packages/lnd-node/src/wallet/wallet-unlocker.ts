@@ -17,6 +17,14 @@ const rootKeyBytes = 32;
 /** The wallet password with `--noseedbackup`. Mirrors: lnd lnwallet.DefaultPrivatePassphrase. */
 export const defaultPassword = Buffer.from("hello");
 
+/**
+ * Returns the password to try for one that a user gave. lnd uses it as both the private and the public
+ * passphrase. With `--noseedbackup` the two differ, so no password opens such a wallet.
+ */
+export function toWalletPassword(given: Buffer): Buffer {
+  return given.equals(defaultPassword) ? Buffer.alloc(0) : given;
+}
+
 /** The dependencies of the WalletUnlocker service. */
 export interface WalletUnlockerDeps {
   readonly clock: Clock;
@@ -68,14 +76,15 @@ export function createWalletUnlockerService(
       return { admin_macaroon: adminMacaroon };
     },
     async UnlockWallet(request) {
-      await loader.unlock(request.wallet_password, readUnlockOptions(request));
+      await loader.unlock(toWalletPassword(request.wallet_password), readUnlockOptions(request));
       return {};
     },
     async ChangePassword(request) {
       if (!(await loader.exists())) throw new LndError("walletNotFound");
       if (request.new_password.length < minPasswordBytes) throw new LndError("passwordTooShort");
       const requestPassword = request.current_password;
-      const currentPassword = requestPassword.length === 0 ? defaultPassword : requestPassword;
+      const currentPassword =
+        requestPassword.length === 0 ? defaultPassword : toWalletPassword(requestPassword);
       const { stateless_init: statelessInit, new_macaroon_root_key: replaceRootKey } = request;
       const adminMacaroon = await loader.changePassword(currentPassword, request.new_password, {
         statelessInit,
