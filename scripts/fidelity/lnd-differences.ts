@@ -43,7 +43,7 @@ export const lndDifferences: Differences = {
   "Integer overflow":
     "Responses may differ where a negative number, NaN or a value above 2^53 makes lnd's arithmetic wrap around or lose precision.",
   Configuration:
-    "`--db.etcd.certfile` and `--db.etcd.keyfile` (as lnd's election guide spells them), the flags of lnd's test builds and a missing network only cause a warning; `--sim.strict` rejects them. Host names are not resolved while flags are parsed.",
+    "`--db.etcd.certfile` and `--db.etcd.keyfile` (as lnd's election guide spells them), the flags of lnd's test builds and a missing network only cause a warning; `--sim.strict` rejects them. Host names are not resolved while flags are parsed. Where lnd or lncli repeats a flag or a line of lnd.conf that [may hold a password](reference/troubleshooting.md#secrets-in-errors), `xxxxx` or `***` stands in its place.",
   lncli:
     "Commands that `lncli --help` does not list are refused, as are `--profile`, `--socksproxy` and the backup flags of `create`. The help, the errors for invalid JSON and the PSBT prompts are our own, and Ctrl-C at a prompt exits at once. The spacing of its JSON does not follow the version, so read it with `jq`. The real lncli works too, but 0.18 reports every refused call as `Wallet is encrypted`.",
 };

@@ -215,7 +215,7 @@ test("the flags of the other commands reach their options", async () => {
     },
     "race -- worker --jsno": { "race.program.command": ["worker", "--jsno"] },
   });
-  await assert.rejects(optionsOf("up now"), /Unexpected argument 'now'/);
+  await assert.rejects(optionsOf("up now"), /argument 1 is unexpected/);
   await assert.rejects(optionsOf("up --ttl soon"), /whole seconds, such as 30s, not "soon"/);
   await assert.rejects(optionsOf("up --ttl 1000001ms"), /in whole seconds/);
 });

@@ -1,4 +1,6 @@
+import { existsSync } from "node:fs";
 import { visibleText } from "@leaderlab/check/visible-text";
+import { hideArguments } from "@leaderlab/options";
 import { CommandError, SaveError, UsageError } from "./command-line/usage-error.ts";
 import { getStderrColumns } from "./terminal/stderr-columns.ts";
 import type { ExitStatus, Terminal } from "./terminal/terminal.ts";
@@ -13,6 +15,7 @@ const expectedErrors = new Set(["ForeignFilesError", "UnsupportedPlatformError"]
 /** The command that failed. */
 interface ErrorContext {
   readonly name: string | undefined;
+  readonly args?: readonly string[];
   readonly isJson: boolean;
   /** The exit code of an error that has none of its own. */
   readonly failureCode: number;
@@ -24,12 +27,17 @@ interface ErrorContext {
  */
 export function reportError(
   error: unknown,
-  { name, isJson, failureCode }: ErrorContext,
+  { name, args = [], isJson, failureCode }: ErrorContext,
   terminal: Terminal,
 ): ExitStatus {
   const known = error instanceof CommandError ? error : undefined;
   const exitCode = known?.exitCode ?? failureCode;
-  const message = known?.message ?? describeUnexpected(error, terminal.env);
+  // The name of a file that exists is no password, whatever its shape.
+  const unknownArgs = args.map((arg) => (existsSync(arg.replace(/^--[\w-]+=/, "")) ? "" : arg));
+  const message = hideArguments(
+    known?.message ?? describeUnexpected(error, terminal.env),
+    unknownArgs,
+  );
   if (isJson && !(error instanceof SaveError)) {
     const json = { kind: "error", error: message, ...known?.details, exitCode };
     terminal.out(`${JSON.stringify(json)}\n`);

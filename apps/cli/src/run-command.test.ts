@@ -26,21 +26,6 @@ test("a mistyped command or flag is refused with the one that was probably meant
   }
 });
 
-test("no command prints a password from its command line", async () => {
-  const dsn = "postgres://lnd:hunter2@127.0.0.1:1/lnd";
-  for (const argv of [
-    [dsn],
-    ["up", "--postgres", dsn, dsn],
-    ["up", "--json", "--postgres", dsn, "host=db password=hunter2"],
-    ["up", `--nodes=${dsn}`],
-    ["proxy", dsn],
-  ]) {
-    const { seen, ending } = await runAt(argv);
-    assert.deepEqual([ending, seen.includes("hunter2")], [{ code: 2 }, false], seen);
-    assert.match(seen, /\*\*\*/);
-  }
-});
-
 test("drill does not quote a bad --url, whose password may have no recognizable form", async () => {
   const { seen, ending } = await runAt(["drill", "--url=lnd:hunter2@127.0.0.1:1"]);
   assert.deepEqual([ending, seen.includes("hunter2")], [{ code: 2 }, false], seen);

@@ -1,3 +1,4 @@
+import { quoteInput } from "@leaderlab/options";
 import { InputError } from "./command-line/usage-error.ts";
 import { findCommand, listCommands } from "./command-table.ts";
 import { formatOverview } from "./format-overview.ts";
@@ -43,7 +44,7 @@ export async function runCommand(
   const rawStdout = name === "fix" && !isJson && rawTerminal.isStdoutTty !== true;
   const terminal =
     entry?.topic === "dropIn"
-      ? rawTerminal
+      ? createMaskingTerminal(rawTerminal, argv, { keepsJson: true })
       : createMaskingTerminal(createEscapingTerminal(rawTerminal, { rawStdout }), argv);
   if (name === "--version" || name === "-V" || name === "-v") {
     return runCommand(args.includes("--json") ? ["version", "--json"] : ["version"], rawTerminal);
@@ -75,5 +76,7 @@ async function rejectUnknownCommand(name: string | undefined, terminal: Terminal
   if (hint === "") terminal.err(`${formatOverview()}\n`);
   if (name === undefined) throw new InputError("a command is required");
   const advice = hint && `${hint} \`leaderlab help\` lists all commands`;
-  throw new InputError(`unknown ${name.startsWith("-") ? "flag" : "command"} "${name}"${advice}`);
+  throw new InputError(
+    `unknown ${name.startsWith("-") ? "flag" : "command"} ${quoteInput(name, "in the first argument")}${advice}`,
+  );
 }

@@ -18,7 +18,7 @@ import {
   resolveSettings,
 } from "./options/lab-settings.ts";
 import { checkListenAddresses } from "./options/listen-hosts.ts";
-import { checkLndFlags } from "./options/lnd-flags.ts";
+import { checkLndFlags, listFlagNotices } from "./options/lnd-flags.ts";
 import { buildNetworkPlan, getDefaultNetwork } from "./options/network-plan.ts";
 import { CleanupStack } from "./running/cleanup-stack.ts";
 import type { LaunchedLab } from "./running/launched-lab.ts";
@@ -92,6 +92,9 @@ async function attemptStart(
     settings = stored?.options ?? planNetwork(settings, folder);
     const started = await startNodes(settings, { ...deps, stored });
     cleanup.defer(started.stop);
+    if (!isTransient) {
+      for (const notice of listFlagNotices(settings.lndFlags, folder)) context.warn(notice);
+    }
     const bitcoind = isTransient
       ? undefined
       : await serveBitcoind(settings, started.cluster.lightning, deps.random);

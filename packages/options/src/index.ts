@@ -13,6 +13,7 @@ export { formatTable } from "./format-table.ts";
 export { nearest } from "./near-names.ts";
 export { inflect, pluralize } from "./pluralize.ts";
 export { quoteForShell, singleQuote } from "./quote-for-shell.ts";
+export { hideArguments, isHarmless, quoteInput } from "./quote-input.ts";
 export { invalidType, outOfRange, type Rule, wrongType } from "./rule.ts";
 export * as is from "./rules.ts";
 export { visibleLines, visibleText } from "./visible-text.ts";

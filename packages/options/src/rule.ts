@@ -1,3 +1,5 @@
+import { quoteInput } from "./quote-input.ts";
+
 /**
  * Validates one argument and returns it in its normal form. `name` begins the error message, as in
  * `startLnd: seed`.
@@ -36,10 +38,8 @@ function explain(name: string, expected: string, value: unknown): string {
   return `${name} must be ${expected}, not ${describe(value)}.`;
 }
 
-/** Quotes only short, plain text, because a misplaced DSN, flag or macaroon may be a secret. */
 function describe(value: unknown): string {
-  if (typeof value === "string")
-    return /^[\w .,+-]{0,32}$/.test(value) ? `"${value}"` : "the given text";
+  if (typeof value === "string") return quoteInput(value);
   if (typeof value === "bigint") return `${value}n`;
   if (typeof value === "function") return "a function";
   if (Array.isArray(value)) return "an array";

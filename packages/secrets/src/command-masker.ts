@@ -1,32 +1,86 @@
 import { findSecrets } from "./find-secrets.ts";
 import { type Range, replaceRanges } from "./ranges.ts";
 import { secretPlaceholder } from "./secret-masker.ts";
+import { plainName } from "./secret-names.ts";
 
 /** A path, which names a secret's file and is needed to understand an error. */
 const pathPattern = /^[/.~]|\.macaroon$/;
+const secretFlag = new RegExp(String.raw`^-[\w.-]*${plainName}$`, "i");
+const leadingFlags = String.raw`^(?:-[\w.-]+[= ]){0,2}`;
+
+/** An argument that is one setting or one login. Its password may contain any character. */
+const wholeArgumentPatterns = [
+  String.raw`${leadingFlags}[\w.-]*${plainName}[ :]+(.+)`,
+  String.raw`${leadingFlags}(?:-|\w+\.)[\w.-]*${plainName}=(.+)`,
+  String.raw`${leadingFlags}(?:\w+://)?[\w.@-]*:(?!//|\d{1,5}[/ ,])(.+)@(?!sha256:)`,
+].map((pattern) => new RegExp(pattern, "dis"));
+
+/** How many characters before a secret identify a repetition of its argument. */
+const contextLength = 4;
+
+interface Secret {
+  readonly value: string;
+  /** The text before the value in its argument. Empty if the value is the whole argument. */
+  readonly context: string;
+}
 
 /**
- * Returns a function that masks the secrets of a command line in that command's output. It masks a
- * value only if the user passed it, and only where it reads as a secret, such as in a URL or after
- * `password=`. So a generated macaroon stays, and the password `postgres` garbles no sentence.
+ * Returns a function that masks the secrets of a command line in that command's output. It covers the
+ * texts that cannot choose what they quote: reports, and the messages of lnd, etcd and Node.
+ *
+ * Only a value that the user passed is masked, so a generated macaroon stays. An ordinary word is
+ * masked only where it reads as a secret, so the password `postgres` garbles no sentence.
  */
 export function createCommandMasker(argv: readonly string[]): (text: string) => string {
-  const given = argv.flatMap((word) => {
-    const find = (mode: "careful" | "greedy") =>
-      findSecrets(word, mode).map((range) => word.slice(...range));
-    return [...find("careful"), ...find("greedy").filter((value) => !pathPattern.test(value))];
-  });
-  const secrets = [...new Set(given.flatMap((secret) => [secret, escapeForJson(secret)]))];
+  const secrets = argv
+    .flatMap((word, index) => listSecrets(word, argv[index - 1]))
+    .flatMap((secret) => [secret, { ...secret, value: escapeForJson(secret.value) }]);
   if (secrets.length === 0) return (text) => text;
+  // A parser may split a value at any punctuation, and then quote one part.
+  const parts = secrets.flatMap(({ value }) => value.split(/[^a-z\d]+/i)).filter(isDistinctive);
+  const uniqueParts = [...new Set(parts)];
   return (text) => {
-    const ranges = findSecrets(text, "greedy").flatMap(([start]) =>
-      secrets
-        .filter((secret) => text.startsWith(secret, start))
-        .map((secret): Range => [start, start + secret.length])
-        .filter(([, end]) => !/[a-z0-9]/i.test(text.charAt(end))),
+    const secretStarts = findSecrets(text, "greedy").map(([start]) => start);
+    const values = secrets.flatMap(({ value, context }) =>
+      findWord(text, value).filter(
+        ([start]) =>
+          secretStarts.includes(start) ||
+          (context === "" ? value.length >= contextLength : text.endsWith(context, start)),
+      ),
     );
+    const ranges = [...values, ...uniqueParts.flatMap((part) => findWord(text, part))];
     return replaceRanges(text, ranges, () => secretPlaceholder);
   };
+}
+
+function listSecrets(word: string, previousWord = ""): readonly Secret[] {
+  if (secretFlag.test(previousWord) && /^[^-]/.test(word) && !pathPattern.test(word)) {
+    return [{ value: word, context: "" }];
+  }
+  const ranges = [
+    ...findSecrets(word, "careful"),
+    ...findSecrets(word, "greedy").filter((range) => !pathPattern.test(word.slice(...range))),
+    ...wholeArgumentPatterns.flatMap((pattern) => pattern.exec(word)?.indices?.slice(1) ?? []),
+  ].filter((range) => range !== undefined);
+  return ranges.map(([start, end]) => ({
+    value: word.slice(start, end),
+    context: word.slice(Math.max(0, start - contextLength), start),
+  }));
+}
+
+/** Whether a text is too unusual to appear in the output by coincidence. */
+function isDistinctive(text: string): boolean {
+  return text.length >= 6 && !/^(?:[A-Z]?[a-z]+|\d+)$/.test(text);
+}
+
+/** Finds the occurrences of `word` that no letter or digit follows. */
+function findWord(text: string, word: string): readonly Range[] {
+  const ranges: Range[] = [];
+  for (let start = text.indexOf(word); start >= 0; start = text.indexOf(word, start + 1)) {
+    const end = start + word.length;
+    if (!/[a-z\d]/i.test(text.charAt(end))) ranges.push([start, end]);
+  }
+  return ranges;
 }
 
 const escapeForJson = (text: string) => JSON.stringify(text).slice(1, -1);

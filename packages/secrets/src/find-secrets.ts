@@ -33,6 +33,8 @@ const namedPatterns = [
   raw`${ambiguousName}(?:[ \t]*=|\\?["']?:(?=[ \t]{0,8}\\?["']?[\w+/=-]{16}))[ \t]*(?![ \t])${notPathOrNumber}${value}`,
   // In an lnd.conf, the value is the rest of the line, which may be commented out.
   raw`^[ \t;#]*\w+\.[\w.-]{0,60}${plainName}[ \t]*=[ \t]*${notPlaceholder}(\S(?:[^\r\n]*\S)?)`,
+  // A setting or a login that has slipped onto the end of another line of an lnd.conf.
+  raw`^\w+\.[\w.-]{1,60}=[^\s=]{1,200}[ \t]{1,8}(?![\s;#])(?=[^\n]{0,300}(?:${plainName}|@))([^\r\n]+)`,
   // `--password …`
   `${flag}${plainName}${nextArgument}${value}`,
   `${flag}${ambiguousName}${nextArgument}${notPathOrNumber}${value}`,
@@ -51,6 +53,8 @@ const positionalPatterns = [
   raw`\bpostgres(?:ql)?://[^\s:/@"']{0,256}:${notReference}([^\s"']{1,200})@`,
   // The same after a login of the form `user@server`, as on Azure. It excludes `user@host:5432/`.
   raw`\bpostgres(?:ql)?://[^\s:/@"']{1,256}@[^\s:/@"'[]{1,256}:(?!\d{1,5}[/,?])${notReference}([^\s"']{1,200})@`,
+  // A login before an address without a scheme. It excludes an image's tag and digest.
+  raw`(?<![^\s="'])\w{1,64}:(?!//)${notReference}([^\s"']{1,200})@(?!sha\d)[\w.-]{1,255}:\d`,
   // The DSN of Go's MySQL driver.
   raw`\w:${notReference}([^\s:]{1,256})@(?:tcp|unix)\(`,
   // curl's `-u user:…`, and HAProxy's `stats auth user:…`

@@ -12,6 +12,7 @@ import {
 } from "@leaderlab/check/lint";
 import { type ReportFormatName, reportFormats } from "@leaderlab/check/report";
 import type { RuleId } from "@leaderlab/check/rules";
+import { quoteInput } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseMs } from "../command-line/duration.ts";
 import {
@@ -247,13 +248,13 @@ function readCommand(text: string): string {
 
 function readKubernetes(text: string): string {
   if (isKubernetesVersion(text)) return text;
-  throw new UsageError(`--kubernetes takes a version such as 1.35, not "${text}"`);
+  throw new UsageError(`--kubernetes takes a version such as 1.35, not ${quoteInput(text)}`);
 }
 
 function readTimeout(text: string): number {
   const ms = parseMs("--timeout", text);
   if (ms > 0 && ms <= 600_000) return ms;
-  throw new UsageError(`--timeout takes a duration above 0 and up to 10m, not "${text}"`);
+  throw new UsageError(`--timeout takes a duration above 0 and up to 10m, not ${quoteInput(text)}`);
 }
 
 function readNode(text: string) {
@@ -264,7 +265,7 @@ function readNode(text: string) {
 function readAddress(text: string) {
   const [, host, port] = new RegExp(`^(.+):${portPattern}$`).exec(text) ?? [];
   if (host !== undefined) return { host, port: parsePort("grpc", port) };
-  throw new UsageError(`--grpc takes HOST:PORT such as localhost:10009, not "${text}"`);
+  throw new UsageError(`--grpc takes HOST:PORT such as localhost:10009, not ${quoteInput(text)}`);
 }
 
 function parsePort(flagName: string, text = ""): number {

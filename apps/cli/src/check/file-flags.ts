@@ -1,4 +1,5 @@
 import { ruleIdOf } from "@leaderlab/check/rules";
+import { quoteInput } from "@leaderlab/options";
 import { choice, repeatedFlag } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 
@@ -31,7 +32,7 @@ export const ignoreFlag = repeatedFlag({
     const rule = ruleIdOf(text);
     if (rule !== undefined) return rule;
     throw new UsageError(
-      `--ignore takes one rule, such as TIME003, not "${text}"; leaderlab explain lists them`,
+      `--ignore takes one rule, such as TIME003, not ${quoteInput(text)}; leaderlab explain lists them`,
     );
   },
 });

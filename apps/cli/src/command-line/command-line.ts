@@ -1,4 +1,5 @@
 import { parseArgs } from "node:util";
+import { isHarmless } from "@leaderlab/options";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { type Flag, type Flags, type FlagValues, listVisibleFlags } from "./flag.ts";
 import { type CommandHelp, formatHelp, formatShortUsage } from "./format-help.ts";
@@ -92,7 +93,7 @@ function rejectMistypedFlag(
   const shortNames = Object.values(flags).map(({ short }) => short);
   for (const text of argv) {
     if (text === "--") return;
-    const [, dashes, name = "", letter] = /^(--?)(([^-=])[^=]+)/.exec(text) ?? [];
+    const [, dashes, name = "", letter] = /^(--?)(([^-=])[^=\s]+)/.exec(text) ?? [];
     // `-oFILE` is a short flag with its value attached.
     if (dashes === undefined || (dashes === "-" && shortNames.includes(letter))) continue;
     if (dashes === "--" && (known.has(name) || name === "help")) continue;
@@ -100,7 +101,7 @@ function rejectMistypedFlag(
     if (suggestion === undefined && positionals.includes(name.toUpperCase())) {
       throw new UsageError(`${name.toUpperCase()} is an argument; leave out ${dashes}${name}`);
     }
-    if (suggestion === undefined) continue;
+    if (suggestion === undefined || !isHarmless(name)) continue;
     const advice = `\`leaderlab ${command} --help\` lists all flags`;
     throw new InputError(`unknown flag ${dashes}${name}; did you mean --${suggestion}? ${advice}`);
   }
@@ -126,8 +127,8 @@ function parse(flags: Flags, argv: readonly string[], allowPositionals: boolean)
     ] as const;
   });
   const options = { ...Object.fromEntries(rows), help: { type: "boolean", short: "h" } as const };
+  const config = { args: [...argv], options, allowPositionals, tokens: true } as const;
   try {
-    const config = { args: [...argv], options, allowPositionals, tokens: true } as const;
     const { tokens, positionals } = parseArgs(config);
     const values = new Map<string, readonly string[]>();
     const spellings = new Map<string, string>();
@@ -139,9 +140,19 @@ function parse(flags: Flags, argv: readonly string[], allowPositionals: boolean)
     }
     return { values, positionals, spellings };
   } catch (error) {
-    const { message } = error as Error;
-    // Drop Node's hint about positional arguments that start with a dash, which is rarely the
-    // problem.
-    throw new UsageError(message.replace(/\. To specify a positional argument .*$/s, ""));
+    const { code, message } = error as NodeJS.ErrnoException;
+    // Node's other messages quote the argument, which may be a password that was split off its flag.
+    if (code === "ERR_PARSE_ARGS_INVALID_OPTION_VALUE") throw new UsageError(message);
+    for (const token of parseArgs({ ...config, strict: false, allowPositionals: true }).tokens) {
+      const position = `argument ${token.index + 1}`;
+      if (token.kind === "positional" && !allowPositionals) {
+        throw new UsageError(`${position} is unexpected: this command takes only flags`);
+      }
+      if (token.kind === "option" && !Object.hasOwn(options, token.name)) {
+        const name = isHarmless(token.rawName) ? `'${token.rawName}'` : `in ${position}`;
+        throw new UsageError(`Unknown option ${name}`);
+      }
+    }
+    throw error;
   }
 }

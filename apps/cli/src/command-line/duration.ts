@@ -1,4 +1,5 @@
 import { parseDuration } from "@leaderlab/clock";
+import { quoteInput } from "@leaderlab/options";
 import { UsageError } from "./usage-error.ts";
 
 /** The unit of a bare number, for the flags that accept one. */
@@ -16,7 +17,7 @@ export function parseMs(name: string, text: string, bareUnit?: BareUnit): number
   if (ms !== undefined) return ms;
   const example = /^\d{1,9}$/.test(text) ? `${text}s` : "10s";
   throw new UsageError(
-    `${name} takes a duration such as ${example}, 1m30s or 250ms, not "${text}"`,
+    `${name} takes a duration such as ${example}, 1m30s or 250ms, not ${quoteInput(text)}`,
   );
 }
 
@@ -36,6 +37,6 @@ export function parseWholeUnits(name: string, text: string, range: DurationRange
   const units = unit === "s" ? "seconds" : "milliseconds";
   const limits = max === Number.MAX_SAFE_INTEGER ? "" : ` from ${min}${unit} to ${max}${unit}`;
   throw new UsageError(
-    `${name} takes a duration${limits} in whole ${units}, such as ${unit === "s" ? "30s" : "250ms"}, not "${text}"`,
+    `${name} takes a duration${limits} in whole ${units}, such as ${unit === "s" ? "30s" : "250ms"}, not ${quoteInput(text)}`,
   );
 }

@@ -1,3 +1,4 @@
+import { quoteInput } from "@leaderlab/options";
 import { parseMs, parseWholeUnits } from "./duration.ts";
 import { parseInteger } from "./integer.ts";
 import { UsageError } from "./usage-error.ts";
@@ -105,7 +106,7 @@ export function oneOf<Name extends string>(names: readonly Name[]): ValueParser<
     const found = names.find((candidate) => candidate === text);
     if (found !== undefined) return found;
     const list = `${names.slice(0, -1).join(", ")} or ${names.at(-1)}`;
-    throw new UsageError(`--${name} takes ${list}, not "${text}"`);
+    throw new UsageError(`--${name} takes ${list}, not ${quoteInput(text)}`);
   };
 }
 
@@ -137,5 +138,7 @@ export const duration: ValueParser<number> = (text, name) => parseMs(`--${name}`
 export function readVariable(text: string, name: string): readonly [string, string] {
   const [, variable, value] = /^([A-Za-z_]\w*)=(.*)$/s.exec(text) ?? [];
   if (variable !== undefined && value !== undefined) return [variable, value];
-  throw new UsageError(`--${name} takes NAME=TEXT, such as LOG_LEVEL=debug, not "${text}"`);
+  throw new UsageError(
+    `--${name} takes NAME=TEXT, such as LOG_LEVEL=debug, not ${quoteInput(text)}`,
+  );
 }

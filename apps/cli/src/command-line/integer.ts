@@ -1,3 +1,4 @@
+import { quoteInput } from "@leaderlab/options";
 import { UsageError } from "./usage-error.ts";
 
 /**
@@ -7,5 +8,7 @@ import { UsageError } from "./usage-error.ts";
 export function parseInteger(name: string, text: string, min: number, max: number): number {
   const value = Number(text);
   if (/^\d+$/.test(text) && value >= min && value <= max) return value;
-  throw new UsageError(`--${name} takes a whole number from ${min} to ${max}, not "${text}"`);
+  throw new UsageError(
+    `--${name} takes a whole number from ${min} to ${max}, not ${quoteInput(text)}`,
+  );
 }

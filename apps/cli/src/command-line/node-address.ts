@@ -1,3 +1,4 @@
+import { quoteInput } from "@leaderlab/options";
 import { UsageError } from "./usage-error.ts";
 
 /** The placeholder of `--node` in the commands that need to know where a node listens. */
@@ -26,7 +27,7 @@ export function parseNodeAddress(
     /^(?:([^=]+)=)?(.+?)(?::(\d+)(?::(\d+))?)?$/.exec(text) ?? [];
   if (!hostPattern.test(host)) {
     throw new UsageError(
-      `--${flagName} takes ${form}, such as lnd-1=127.0.0.1:10009:8080, not "${text}"`,
+      `--${flagName} takes ${form}, such as lnd-1=127.0.0.1:10009:8080, not ${quoteInput(text)}`,
     );
   }
   const parsePort = (digits: string) => {

@@ -1,5 +1,5 @@
 import { nearRules, ruleIdOf, ruleIds, ruleLines, ruleTable } from "@leaderlab/check/rules";
-import { wrapText } from "@leaderlab/options";
+import { quoteInput, wrapText } from "@leaderlab/options";
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { toggle } from "../command-line/flag.ts";
 import { InputError } from "../command-line/usage-error.ts";
@@ -59,5 +59,5 @@ function findRule(text: string): (typeof ruleIds)[number] {
     similar.length > 0
       ? `did you mean ${similar.join(", ")}?`
       : `available rules:\n${ruleIds.join(" ")}`;
-  throw new InputError(`unknown rule "${text}"; ${hint}`);
+  throw new InputError(`unknown rule ${quoteInput(text, "in the argument")}; ${hint}`);
 }

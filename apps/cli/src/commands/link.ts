@@ -1,7 +1,7 @@
 import { createSeededRandom } from "@leaderlab/clock";
 import { formatLinkName, type LinkName, parseLinkName } from "@leaderlab/lnd-cluster/faults";
 import { type Address, startStandaloneLink } from "@leaderlab/lnd-cluster/links";
-import { wrapText } from "@leaderlab/options";
+import { quoteInput, wrapText } from "@leaderlab/options";
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { flag, integerBetween, port, toggle } from "../command-line/flag.ts";
 import { CommandError, UsageError } from "../command-line/usage-error.ts";
@@ -97,13 +97,15 @@ export const runLink = defineCommand(linkCommandLine, async (options, terminal) 
 function readName(text: string): LinkName {
   const name = parseLinkName(text);
   if (name !== undefined) return name;
-  throw new UsageError(`--name takes FROM:TO, not "${text}"`);
+  throw new UsageError(`--name takes FROM:TO, not ${quoteInput(text)}`);
 }
 
 function readAddress(text: string, name: string): Address {
   const [, host, digits] = /^(\[[0-9a-fA-F:]+\]|[A-Za-z0-9._-]+):(\d{1,5})$/.exec(text) ?? [];
   if (host === undefined || digits === undefined) {
-    throw new UsageError(`--${name} takes HOST:PORT, such as 127.0.0.1:2379, not "${text}"`);
+    throw new UsageError(
+      `--${name} takes HOST:PORT, such as 127.0.0.1:2379, not ${quoteInput(text)}`,
+    );
   }
   return { host: host.replace(/^\[|\]$/g, ""), port: port(digits, name) };
 }

@@ -1,4 +1,5 @@
 import { type Backend, parseAddress, type SocketAddress } from "@leaderlab/leader-proxy";
+import { quoteInput } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyString,
@@ -145,7 +146,9 @@ function readUrl(text: string): SocketAddress {
 function readAddress(text: string, name: string): SocketAddress {
   const address = parseAddress(text);
   if (address?.port) return address;
-  throw new UsageError(`--${name} takes a host and a port, such as lnd:10009, not "${text}"`);
+  throw new UsageError(
+    `--${name} takes a host and a port, such as lnd:10009, not ${quoteInput(text)}`,
+  );
 }
 
 function readCommand(text: string, name: string): string {

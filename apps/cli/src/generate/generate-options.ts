@@ -5,6 +5,7 @@ import {
   generateDefaults,
   generatorNames,
 } from "@leaderlab/check/generate";
+import { quoteInput } from "@leaderlab/options";
 import { contractFlag } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { choice, flag, repeatedFlag, toggle } from "../command-line/flag.ts";
@@ -124,14 +125,14 @@ function readNode(text: string) {
   const isPlain = (word: string) => /^[A-Za-z0-9][\w.-]*$/.test(word);
   if (isPlain(node.host) && isPlain(node.name ?? "lnd")) return node;
   throw new UsageError(
-    `--node takes a name and a host of letters, digits, dots, _ and -, not "${text}"`,
+    `--node takes a name and a host of letters, digits, dots, _ and -, not ${quoteInput(text)}`,
   );
 }
 
 /** Parses `[HOST:]GRPC[:REST[:PEER]]`. An error message shows `form`. */
 function readAddress(text: string, name: string, form: string) {
   const match = /^(?:([\w.*-]*[.*a-zA-Z-][\w.*-]*)?:)?(\d+)(?::(\d+)(?::(\d+))?)?$/.exec(text);
-  if (match === null) throw new UsageError(`--${name} takes ${form}, not "${text}"`);
+  if (match === null) throw new UsageError(`--${name} takes ${form}, not ${quoteInput(text)}`);
   const [, host = "", grpc = "", rest = "8080", peer] = match;
   return {
     host: host === "*" ? "" : host,

@@ -1,3 +1,4 @@
+import { quoteInput } from "@leaderlab/options";
 import { anyString, flag, toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import type { LabCommand } from "./lab-command.ts";
@@ -88,5 +89,5 @@ export function parseAmount(text: string): number {
   if (integerPart !== "" && fraction.length <= decimals) {
     return Number(integerPart) * scale + Number(fraction.padEnd(decimals, "0") || "0");
   }
-  throw new UsageError(`expected an amount such as 100000 or 0.5btc, not "${text}"`);
+  throw new UsageError(`expected an amount such as 100000 or 0.5btc, not ${quoteInput(text)}`);
 }

@@ -22,7 +22,7 @@ export function createEtcdCommand(action: "stop" | "start"): LabCommand {
     flags: {},
     examples: [""],
     async run({ api, args }) {
-      if (args.length > 0) throw new UsageError(`unexpected argument "${args[0]}"`);
+      if (args.length > 0) throw new UsageError("this command takes no arguments");
       return controlEtcd(api, action);
     },
   };

@@ -20,7 +20,7 @@ export const faultsCommand: LabCommand = {
   flags: {},
   examples: [""],
   async run({ api, args }) {
-    if (args.length > 0) throw new UsageError(`unexpected argument "${args[0]}"`);
+    if (args.length > 0) throw new UsageError("this command takes no arguments");
     const faults = await api.get<readonly FaultSnapshot[]>("faults");
     return { json: faults, text: formatFaults(faults) };
   },

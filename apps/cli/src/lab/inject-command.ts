@@ -9,6 +9,7 @@ import {
   preferredFaultName,
   resolveFaultName,
 } from "@leaderlab/lnd-cluster/faults";
+import { quoteInput } from "@leaderlab/options";
 import { parseMs } from "../command-line/duration.ts";
 import { duration, type Flag, flag } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
@@ -127,6 +128,6 @@ function flagHint(kind: FaultName): string {
 /** Parses a numeric flag. A time may have a sign and a unit, and is in milliseconds without one. */
 function parseNumber(name: string, text: string, isTime: boolean): number {
   if (/^-?\d+(\.\d+)?$/.test(text)) return Number(text);
-  if (!isTime) throw new UsageError(`--${name} takes a number, not "${text}"`);
+  if (!isTime) throw new UsageError(`--${name} takes a number, not ${quoteInput(text)}`);
   return (text.startsWith("-") ? -1 : 1) * parseMs(`--${name}`, text.replace(/^-/, ""));
 }

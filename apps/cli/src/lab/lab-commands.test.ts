@@ -354,7 +354,7 @@ test("invariants exits with 0 only for a pass, and with 2 when there is no evide
 test("bad arguments are refused with exit code 2, before any request", async () => {
   const refused: readonly (readonly [RegExp, ...string[]])[] = [
     [/expected one node/, "kill", "kill a b"],
-    [/unexpected argument "a"/, "etcd-stop a", "faults a"],
+    [/takes no arguments/, "etcd-stop a", "faults a"],
     [/takes no arguments/, "invariants a"],
     [/expected one kind of fault: partition, /, "fault", "fault reset loss"],
     [/\. Its flags: --link, /, "fault loss", "fault partition"],

@@ -1,3 +1,4 @@
+import { quoteInput } from "@leaderlab/options";
 import { parseMs } from "../command-line/duration.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import type { LabCommand } from "./lab-command.ts";
@@ -51,5 +52,5 @@ function buildRequest(args: readonly string[]): object | undefined {
 
 function parseSpeed(text: string): number {
   if (/^\d+(\.\d+)?$/.test(text)) return Number(text);
-  throw new UsageError(`speed takes a number from 0 to 1000, not "${text}"`);
+  throw new UsageError(`speed takes a number from 0 to 1000, not ${quoteInput(text)}`);
 }

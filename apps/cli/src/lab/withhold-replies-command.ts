@@ -1,3 +1,4 @@
+import { quoteInput } from "@leaderlab/options";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
 import { LabError } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";
@@ -21,7 +22,7 @@ The name lnd means the leader. METHOD is a gRPC name, and covers its REST route 
         // The API's own message describes the JSON field, where none is spelled null.
         if (!(error instanceof LabError) || error.httpStatus !== 400) throw error;
         throw new InputError(
-          `METHOD takes none or an lnd method that needs a macaroon, such as SendPaymentV2, not "${method}"`,
+          `METHOD takes none or an lnd method that needs a macaroon, such as SendPaymentV2, not ${quoteInput(method)}`,
         );
       });
     const effect =

@@ -4,6 +4,7 @@ import {
   parseLndRelease,
   versionChoices,
 } from "@leaderlab/lnd-sim/versions";
+import { quoteInput } from "@leaderlab/options";
 import { flag } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 
@@ -30,7 +31,7 @@ export function versionFlag(purpose: string) {
         const { api } = release;
         return { text, api, release, label: /\.\d+\./.test(text) ? formatRelease(release) : api };
       }
-      throw new UsageError(`--${name} takes ${versionChoices}, not "${text}"`);
+      throw new UsageError(`--${name} takes ${versionChoices}, not ${quoteInput(text)}`);
     },
   });
 }

@@ -5,6 +5,7 @@ import {
   type SocketAddress,
   type TrafficContract,
 } from "@leaderlab/leader-proxy";
+import { quoteInput } from "@leaderlab/options";
 import { contractFlag } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
@@ -212,7 +213,7 @@ function listenAddress(text: string, name: string): SocketAddress | undefined {
   if (text === "off") return undefined;
   const address = parseAddress(/^:?\d+$/.test(text) ? `127.0.0.1:${text.replace(":", "")}` : text);
   if (address !== undefined) return address;
-  throw new UsageError(`--${name} takes HOST:PORT, PORT or off, not "${text}"`);
+  throw new UsageError(`--${name} takes HOST:PORT, PORT or off, not ${quoteInput(text)}`);
 }
 
 function readEtcdOptions(values: Values): ProxyEtcd | undefined {

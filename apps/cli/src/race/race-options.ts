@@ -1,3 +1,4 @@
+import { quoteInput } from "@leaderlab/options";
 import {
   defaultMarkers,
   placeholders,
@@ -269,13 +270,13 @@ function readPattern(text: string, name: string): string | RegExp {
 function readPath(text: string, name: string): string {
   if (text.startsWith("/")) return text;
   throw new UsageError(
-    `--${name} takes a path such as /leader, not "${text}"; the program gets its port as PORT`,
+    `--${name} takes a path such as /leader, not ${quoteInput(text)}; the program gets its port as PORT`,
   );
 }
 
 function readKey(text: string, name: string): string {
   if (text.includes("{name}")) return text;
   throw new UsageError(
-    `--${name} takes a key with the copy's name, such as working/{name}, not "${text}"; the program gets it as LAB_NAME`,
+    `--${name} takes a key with the copy's name, such as working/{name}, not ${quoteInput(text)}; the program gets it as LAB_NAME`,
   );
 }

@@ -1,5 +1,6 @@
 import type { HeldPorts } from "@leaderlab/check/lab";
 import { type HeldState, heldStates } from "@leaderlab/check/lint";
+import { quoteInput } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyString,
@@ -116,7 +117,7 @@ function parseNode(text: string, index: number): RequestedNode {
     /^(?:([\w.-]+):)?([\w-]+)(?:=(\d+)(?:\/(\d+))?)?$/.exec(text.trim()) ?? [];
   if (state === "") {
     throw new UsageError(
-      `--ports takes [NAME:]STATE=REST[/GRPC], separated by commas, not "${text}"`,
+      `--ports takes [NAME:]STATE=REST[/GRPC], separated by commas, not ${quoteInput(text)}`,
     );
   }
   const port = (digits: string) => parseInteger("ports", digits, 0, maxPort);
@@ -127,7 +128,9 @@ function parseNode(text: string, index: number): RequestedNode {
 export function parseState(text: string): HeldState {
   const found = heldStates.find((state) => state.toLowerCase() === text.trim().toLowerCase());
   if (found !== undefined) return found;
-  throw new UsageError(`unknown state "${text}"; states: ${heldStates.join(", ")}`);
+  throw new UsageError(
+    `unknown state ${quoteInput(text, "in the list")}; states: ${heldStates.join(", ")}`,
+  );
 }
 
 function validateNodes(nodes: readonly RequestedNode[]): void {

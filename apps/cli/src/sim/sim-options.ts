@@ -1,4 +1,5 @@
 import { type FaultProfile, faultProfiles } from "@leaderlab/experiments/fault-profiles";
+import { quoteInput } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseMs } from "../command-line/duration.ts";
 import {
@@ -147,5 +148,7 @@ export const simCommandLine: CommandLine<typeof flags, SimOptions> = {
 function readLength(text: string, name: string): number {
   const ms = parseMs(`--${name}`, text, name === "hours" ? "h" : undefined);
   if (ms > 0 && ms <= maxHours * msPerHour) return Math.round(ms);
-  throw new UsageError(`--${name} takes a duration above 0 and up to ${maxHours}h, not "${text}"`);
+  throw new UsageError(
+    `--${name} takes a duration above 0 and up to ${maxHours}h, not ${quoteInput(text)}`,
+  );
 }

@@ -1,12 +1,23 @@
 import { createCommandMasker } from "@leaderlab/secrets";
 import type { Terminal } from "./terminal.ts";
 
-/** Wraps a terminal so that no message has to mask a secret that it quotes from `argv`. */
-export function createMaskingTerminal(terminal: Terminal, argv: readonly string[]): Terminal {
-  const mask = createCommandMasker(argv);
+/** The environment variables that leaderlab and its drop-in programs take settings from. */
+const settingVariables = /^(?:LEADERLAB_API$|BITCOIND_RPC_URL$|LNCLI_|ETCD_)/;
+
+/**
+ * Wraps a terminal so that it prints no secret from `argv` or from the variables. With `keepsJson`,
+ * JSON on standard output is unchanged, because a drop-in program's replies are data.
+ */
+export function createMaskingTerminal(
+  terminal: Terminal,
+  argv: readonly string[],
+  { keepsJson = false } = {},
+): Terminal {
+  const names = Object.keys(terminal.env).filter((name) => settingVariables.test(name));
+  const mask = createCommandMasker([...argv, ...names.map((name) => terminal.env[name] ?? "")]);
   return {
     ...terminal,
-    out: (text) => terminal.out(mask(text)),
+    out: (text) => terminal.out(keepsJson && text.startsWith("{") ? text : mask(text)),
     err: (text) => terminal.err(mask(text)),
   };
 }

@@ -1,4 +1,5 @@
 import { maxEtcdLatencyMs } from "@leaderlab/lnd-timing";
+import { quoteInput } from "@leaderlab/options";
 import { anyString, duration, flag } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 
@@ -11,7 +12,7 @@ export function etcdLatencyFlag(condition = "") {
       const ms = duration(text, name);
       if (ms <= maxEtcdLatencyMs) return ms;
       throw new UsageError(
-        `--etcd-latency takes a round trip of up to ${maxEtcdLatencyMs}ms, such as 20ms, not "${text}"`,
+        `--etcd-latency takes a round trip of up to ${maxEtcdLatencyMs}ms, such as 20ms, not ${quoteInput(text)}`,
       );
     },
   });

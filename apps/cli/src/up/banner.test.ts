@@ -44,6 +44,7 @@ test("the banner mentions a feature only when the lab has it", async () => {
     [{ peers: [bob] }, /: outside the cluster/],
     [{ peers: [bob] }, /lncli --node bob payinvoice/],
     [{ lightning }, /Pay +over channels .*--direct-payments/],
+    [{ lightning, peers: [bob] }, /fund bob .*\n.* open-channel bob lnd .*\n.* addinvoice/],
     [{ isDetached: true }, /`npx --no leaderlab down` stops it/],
     [
       {

@@ -280,6 +280,7 @@ function nextCommands(info: BannerInfo): string[] {
     ...(peer === undefined
       ? []
       : [
+          ...prepareChannel(peer.name, "lnd", info),
           `${labCommand("lncli --node lnd", info)} addinvoice 1000`,
           `${labCommand(`lncli --node ${peer.name}`, info)} payinvoice --force PAYMENT_REQUEST`,
           labCommand("mine 6", info),
@@ -290,9 +291,21 @@ function nextCommands(info: BannerInfo): string[] {
 function storedLabCommands(info: BannerInfo, dir: string): string[] {
   const payer = info.peers[info.snapshot.nodes.length === 0 ? 1 : 0];
   const lncli = `${program} lncli --dir ${dir}`;
+  const payee = info.snapshot.nodes.length === 0 ? info.peers[0]?.name : "lnd";
   return [
+    ...(payer && payee ? prepareChannel(payer.name, payee, info) : []),
     `${lncli} addinvoice 1000`,
     ...(payer ? [labCommand("pay PAYMENT_REQUEST", info)] : []),
     labCommand("mine 6", info),
+  ];
+}
+
+/** Returns the commands that a payment needs first, if the lab has no channel to carry it. */
+function prepareChannel(payer: string, payee: string, info: BannerInfo): string[] {
+  const { lightning } = info;
+  if (lightning.ledger?.channels.length || allowsDirectPayments(lightning)) return [];
+  return [
+    labCommand(`fund ${payer} 1btc`, info),
+    labCommand(`open-channel ${payer} ${payee} 1000000`, info),
   ];
 }

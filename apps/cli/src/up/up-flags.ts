@@ -8,6 +8,7 @@ import {
   type ProxyPorts,
   usualPorts,
 } from "@leaderlab/lab/options";
+import { quoteInput } from "@leaderlab/options";
 import {
   anyString,
   choice,
@@ -220,16 +221,18 @@ export const upFlags = {
 function readProxyPorts(text: string): ProxyPorts {
   const [grpcPort, restPort, adminPort, ...extra] = text.split(",").map((item) => {
     if (/^\d{1,5}$/.test(item) && Number(item) <= maxPort) return Number(item);
-    throw new UsageError(`--proxy-ports takes GRPC,REST,ADMIN, such as 0,0,0, not "${text}"`);
+    throw new UsageError(
+      `--proxy-ports takes GRPC,REST,ADMIN, such as 0,0,0, not ${quoteInput(text)}`,
+    );
   });
   if (grpcPort !== undefined && restPort !== undefined && adminPort !== undefined) {
     if (extra.length === 0) return { grpcPort, restPort, adminPort };
   }
-  throw new UsageError(`--proxy-ports takes three ports: GRPC,REST,ADMIN, not "${text}"`);
+  throw new UsageError(`--proxy-ports takes three ports: GRPC,REST,ADMIN, not ${quoteInput(text)}`);
 }
 
 function readSpeed(text: string): number {
   const speed = Number(text);
   if (/^\d+(\.\d+)?$/.test(text) && speed <= maxSpeed) return speed;
-  throw new UsageError(`--speed takes a number from 0 to ${maxSpeed}, not "${text}"`);
+  throw new UsageError(`--speed takes a number from 0 to ${maxSpeed}, not ${quoteInput(text)}`);
 }

@@ -1,5 +1,6 @@
 import { clusterName } from "@leaderlab/lnd-sim";
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/versions";
+import { quoteInput } from "@leaderlab/options";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { invalid } from "../messages/refusals.ts";
 import { peerNamePattern, toLndFlag } from "../options/lab-options.ts";
@@ -21,7 +22,7 @@ export function checkPeerName(name: string, hasCluster: boolean): void {
   }
   if (peerNamePattern.test(name)) return;
   throw invalid(
-    `${JSON.stringify(name.slice(0, 80))} cannot name a peer. Use up to 31 of a-z, 0-9, _ and -, starting with a letter; an alias can be any text.`,
+    `${quoteInput(name)} cannot name a peer. Use up to 31 of a-z, 0-9, _ and -, starting with a letter; an alias can be any text.`,
   );
 }
 
@@ -33,18 +34,21 @@ export function applyChanges(settings: NodeSettings, changes: NodeChanges): Node
     throw invalid(`an alias has at most ${maxAliasBytes} bytes, and no control characters`);
   }
   if (version !== "" && parseLndRelease(version) === undefined) {
-    throw invalid(`there is no lnd version "${version.slice(0, 80)}". Use ${versionChoices}.`);
+    throw invalid(
+      `there is no lnd version ${quoteInput(version, "like the given one")}. Use ${versionChoices}.`,
+    );
   }
   if (flags.length > maxFlags) throw invalid(`a node takes at most ${maxFlags} flags`);
   // lnd ignores a word that is not a flag, and everything after `--`.
   const ignored = flags.find((flag) => !/^--?[^-]/.test(flag));
   if (ignored !== undefined) {
-    throw invalid(`${JSON.stringify(ignored.slice(0, 80))} is not an lnd flag. Leave it out.`);
+    const position = `flag ${flags.indexOf(ignored) + 1}`;
+    throw invalid(`${quoteInput(ignored, position)} is not an lnd flag. Leave it out.`);
   }
   // Overrides can keep a node from starting, and a stored lab would then never open again.
   const refused = flags.find((flag) => isSetByLab(flag) || /^--sim\.(?!lag\b)/.test(flag));
   if (refused !== undefined) {
-    throw invalid(`${refused.split("=")[0]} cannot be set for one node. Leave it out.`);
+    throw invalid(`${refused.split(/[=\s]/)[0]} cannot be set for one node. Leave it out.`);
   }
   return { ...settings, alias, version, flags };
 }

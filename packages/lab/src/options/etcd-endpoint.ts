@@ -1,3 +1,4 @@
+import { quoteInput } from "@leaderlab/options";
 import { OptionError } from "../messages/lab-error.ts";
 
 const maxPort = 65_535;
@@ -7,14 +8,14 @@ export function parseEtcdEndpoint(url: string): { address: string; isTls: boolea
   const [, scheme = "http", host, port] =
     /^(?:(https?):\/\/)?(\[[0-9a-fA-F:]+\]|[A-Za-z0-9._-]+):(\d{1,5})\/?$/.exec(url.trim()) ?? [];
   if (host === undefined || Number(port) > maxPort) {
-    // The URL must not be echoed if it may contain a password.
     if (url.includes("@"))
       throw new OptionError(
         (spell) =>
           `${spell("etcd")} takes a URL without credentials; pass them with ${spell("etcdUser")}`,
       );
     throw new OptionError(
-      (spell) => `${spell("etcd")} takes a URL such as http://127.0.0.1:2379, not "${url}"`,
+      (spell) =>
+        `${spell("etcd")} takes a URL such as http://127.0.0.1:2379, not ${quoteInput(url)}`,
     );
   }
   return { address: `${host}:${port}`, isTls: scheme === "https" };

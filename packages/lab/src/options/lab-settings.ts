@@ -1,6 +1,7 @@
 import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
 import type { NetworkPlan } from "@leaderlab/lnd-cluster/formats";
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/release";
+import { quoteInput } from "@leaderlab/options";
 import { defaultBitcoind } from "../folder/lab-info.ts";
 import { readLabDir } from "../folder/lab-paths.ts";
 import { OptionError } from "../messages/lab-error.ts";
@@ -204,7 +205,7 @@ function collectLndFlags(given: LabOptions): readonly string[] {
   const { lndVersion, lag, lndFlags = [] } = given;
   if (lndVersion !== undefined && parseLndRelease(lndVersion) === undefined) {
     throw new OptionError(
-      (spell) => `${spell("lndVersion")} takes ${versionChoices}, not "${lndVersion}"`,
+      (spell) => `${spell("lndVersion")} takes ${versionChoices}, not ${quoteInput(lndVersion)}`,
     );
   }
   return [

@@ -1,4 +1,5 @@
 import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-sim";
+import { hideArguments } from "@leaderlab/options";
 import { OptionError } from "../messages/lab-error.ts";
 import type { LabSettings } from "./lab-settings.ts";
 
@@ -14,7 +15,7 @@ const storedFlags =
  */
 export function checkLndFlags({ lndFlags, dir, network }: LabSettings, folder: string): LndConfig {
   for (const flag of lndFlags) {
-    const [, long, short] = /^--([^=]+)|^-(.)/.exec(flag) ?? [];
+    const [, long, short] = /^--([\w.-]+)|^-(.)/.exec(flag) ?? [];
     const name = long ?? short ?? "";
     const text = long === undefined ? `-${name}` : `--${name}`;
     if (dir !== undefined && (pathFlags.test(name) || storedFlags.test(name))) {
@@ -32,13 +33,19 @@ export function checkLndFlags({ lndFlags, dir, network }: LabSettings, folder: s
   const parsed = parseLndConfig([`--lnddir=${folder}`, "--bitcoin.regtest", ...lndFlags]);
   if (parsed.outcome === "config") return parsed.config;
   throw new OptionError(
-    `lnd rejects its flags: ${parsed.stderr.at(-1) ?? "it exits at once with them"}`,
+    `lnd rejects its flags: ${hideArguments(parsed.stderr.at(-1) ?? "it exits at once with them", lndFlags)}`,
   );
+}
+
+/** Returns a notice for each of these lnd flags that is accepted, but has no effect here. */
+export function listFlagNotices(flags: readonly string[], folder: string): readonly string[] {
+  const parsed = parseLndConfig([`--lnddir=${folder}`, "--bitcoin.regtest", ...flags]);
+  return parsed.outcome === "config" ? parsed.notices : [];
 }
 
 /** Whether a flag sets one of a node's files, ports or databases, which the lab determines. */
 export function isSetByLab(flag: string): boolean {
-  const [, long, short] = /^--([^=]+)|^-(.)/.exec(flag) ?? [];
+  const [, long, short] = /^--([\w.-]+)|^-(.)/.exec(flag) ?? [];
   const name = long ?? short ?? "";
   return (
     pathFlags.test(name) ||

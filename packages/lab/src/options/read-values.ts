@@ -6,6 +6,7 @@ import {
   maxFolderBytes,
   parseChannelOrder,
 } from "@leaderlab/lnd-sim/network-options";
+import { quoteInput } from "@leaderlab/options";
 import { OptionError } from "../messages/lab-error.ts";
 import { loopback, peerNamePattern } from "./lab-options.ts";
 
@@ -16,7 +17,7 @@ export function readPeers(names: readonly string[]): readonly string[] {
   if (invalid !== undefined) {
     throw new OptionError(
       (spell) =>
-        `${spell("peers")} takes names made of a-z, 0-9, _ and -, starting with a letter: "${invalid}". Choose another name; it need not match a container's.`,
+        `${spell("peers")} takes names made of a-z, 0-9, _ and -, starting with a letter: ${quoteInput(invalid, "one of them is not")}. Choose another name; it need not match a container's.`,
     );
   }
   if (names.length > maxPeers)
@@ -29,7 +30,7 @@ export function readChannel(text: string | ChannelOrder): ChannelOrder {
   if (order !== undefined) return order;
   throw new OptionError(
     (spell) =>
-      `${spell("channels")} takes FROM:TO=SATOSHIS, such as lnd:bob=1000000, not "${text}"`,
+      `${spell("channels")} takes FROM:TO=SATOSHIS, such as lnd:bob=1000000, not ${quoteInput(String(text))}`,
   );
 }
 
@@ -45,7 +46,7 @@ export function readListenAddress(text: string, name: string): string {
   if (isIP(host) !== 0 && !host.includes("%")) return host;
   throw new OptionError(
     (spell) =>
-      `${spell(name)} takes an IP address without a port, such as 0.0.0.0 or 192.168.1.20, not "${text}"`,
+      `${spell(name)} takes an IP address without a port, such as 0.0.0.0 or 192.168.1.20, not ${quoteInput(text)}`,
   );
 }
 

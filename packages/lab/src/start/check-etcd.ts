@@ -3,6 +3,7 @@ import { withDeadline } from "@leaderlab/election";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
 import { channelOptionsFor } from "@leaderlab/rpc/client";
+import type { LabMessage, Spelling } from "../messages/lab-message.ts";
 
 const timeoutMs = 5000;
 
@@ -13,7 +14,7 @@ const timeoutMs = 5000;
 export async function checkEtcd(
   endpoints: readonly EtcdEndpoint[],
   clock: Clock,
-): Promise<string | undefined> {
+): Promise<LabMessage | undefined> {
   for (const { address, isTls, insecureSkipVerify, user } of endpoints) {
     const client = createEtcd3Client({
       endpoints: [address],
@@ -27,10 +28,22 @@ export async function checkEtcd(
       await withDeadline(clock, timeoutMs, (signal) => client.get({ key }, signal));
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      return `etcd at ${address} does not answer: ${reason}`;
+      const problem = `etcd at ${address} does not answer: ${reason.replace(/[.\s]+$/, "")}`;
+      return (spell) => `${problem}. ${suggestRemedy(reason, spell)}`;
     } finally {
       client.close();
     }
   }
   return undefined;
+}
+
+function suggestRemedy(reason: string, spell: Spelling): string {
+  if (/certificate required|bad certificate/i.test(reason)) {
+    return "A lab cannot present a client certificate. Use an etcd that requires none.";
+  }
+  const skip = `pass ${spell("etcdInsecureSkipVerify", true)}`;
+  if (/altnames/i.test(reason)) return `Use a host that its certificate names, or ${skip}.`;
+  if (/certificate/i.test(reason)) return `To accept its certificate without a check, ${skip}.`;
+  if (/authenticat|user name|permission/i.test(reason)) return `Check ${spell("etcdUser")}.`;
+  return `Check that it runs, and that ${spell("etcd")} has its address and scheme.`;
 }

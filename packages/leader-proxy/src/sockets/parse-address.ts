@@ -1,3 +1,5 @@
+import { quoteInput } from "@leaderlab/options";
+
 /** The address of a TCP port. */
 export interface SocketAddress {
   readonly host: string;
@@ -16,6 +18,7 @@ export function parseAddress(text: string): SocketAddress | undefined {
 /** Like `parseAddress`, but throws a TypeError if the address is invalid. */
 export function requireAddress(text: string): SocketAddress {
   const address = parseAddress(text);
-  if (address === undefined) throw new TypeError(`"${text}" is not a valid HOST:PORT address`);
+  if (address === undefined)
+    throw new TypeError(`${quoteInput(text)} is not a valid HOST:PORT address`);
   return address;
 }

@@ -1,3 +1,4 @@
+import { quoteInput } from "@leaderlab/options";
 import * as z from "zod";
 import { allRuntimes, FaultError, type FaultKind, type RuntimeKind } from "./fault-kind.ts";
 import { directionField, linkField } from "./fields.ts";
@@ -55,7 +56,8 @@ export function defineLinkFault<const Kind extends string, Fields extends z.ZodR
     start(input, targets) {
       const spec = asLinkSpec(input);
       const link = parseLinkName(spec.link);
-      if (link === undefined) throw new FaultError(`link "${spec.link}" is not FROM:TO`);
+      if (link === undefined)
+        throw new FaultError(`link ${quoteInput(spec.link, "value")} is not FROM:TO`);
       const { direction = "both" } = spec;
       return targets.addToxic({ link, direction, toxic: definition.toxic(spec) });
     },

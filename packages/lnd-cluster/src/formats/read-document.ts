@@ -1,4 +1,4 @@
-import { nearest } from "@leaderlab/options";
+import { isHarmless, nearest } from "@leaderlab/options";
 import { type CST, type Document, isMap, isNode, LineCounter, Parser, parseDocument } from "yaml";
 import * as z from "zod";
 
@@ -52,7 +52,11 @@ export function readDocument<Content>(
     return `${name}:${line}:${col}`;
   };
   if (document.errors.length > 0) {
-    fail(document.errors.map(({ pos, message }) => `${formatPosition(pos[0])}: ${message}`));
+    fail(
+      document.errors.map(
+        ({ pos, message }) => `${formatPosition(pos[0])}: ${omitSource(message)}`,
+      ),
+    );
   }
   const value = toValue(document, name);
   if (example !== undefined && !isMap(document.contents)) {
@@ -75,9 +79,14 @@ export function readDocument<Content>(
       .flatMap((issue) => closestIssues(issue))
       .map((issue) => {
         const path = issue.path.map(String).join(".");
-        return `${locate(issue.path)}: ${path === "" ? "" : `${path}: `}${formatIssue(issue, schema)}`;
+        return `${locate(issue.path)}: ${path === "" ? "" : `${path}: `}${formatIssue(issue, schema, document)}`;
       }),
   );
+}
+
+/** Removes the source text that the yaml library appends to a message, which may be a password. */
+function omitSource(message: string): string {
+  return message.replace(/(?<=[\w)]): .*$/s, "");
 }
 
 /** Converts the document to a plain value. The yaml library rejects alias bombs here. */
@@ -85,7 +94,7 @@ function toValue(document: Document.Parsed, name: string): unknown {
   try {
     return document.toJS();
   } catch (error) {
-    return fail([`${name}:1:1: ${(error as Error).message}`]);
+    return fail([`${name}:1:1: ${omitSource((error as Error).message)}`]);
   }
 }
 
@@ -134,7 +143,7 @@ function scoreMismatch(issues: readonly Issue[]): number {
   }, 0);
 }
 
-function formatIssue(issue: Issue, schema: z.ZodType): string {
+function formatIssue(issue: Issue, schema: z.ZodType, document: Document): string {
   if (issue.code !== "unrecognized_keys") {
     return issue.message
       .replace(/^Invalid input: expected \w+, received undefined$/, "is missing")
@@ -144,7 +153,10 @@ function formatIssue(issue: Issue, schema: z.ZodType): string {
   const fields = issue.keys.map((key) => {
     if (timeFields.includes(key) && knownFields.includes("after")) return `${key} (${timeAdvice})`;
     const suggestion = nearest(key, knownFields);
-    return suggestion === undefined ? key : `${key} (did you mean ${suggestion}?)`;
+    if (suggestion !== undefined) return `${key} (did you mean ${suggestion}?)`;
+    // A key without a value may be the end of a password that has a comma.
+    const hasValue = document.getIn([...issue.path, key]) !== undefined;
+    return hasValue && isHarmless(key) ? key : "with a malformed name or no value";
   });
   return `unknown field ${fields.join(", ")}`;
 }

@@ -110,7 +110,10 @@ function parseLine(line: string, lineNumber: number, name: string): Record<strin
   } catch (error) {
     const { message } = error as Error;
     const position = Number(/at position (\d+)/.exec(message)?.[1] ?? line.length);
-    const reason = message.replace(/ (in JSON )?at position \d+.*$/s, "");
+    // V8 quotes the line in some messages, and the file may be another one that holds a password.
+    const reason = message.endsWith("is not valid JSON")
+      ? "the line is not valid JSON"
+      : message.replace(/ (in JSON )?at position \d+.*$/s, "");
     throw new TimelineFileError(`${name}:${lineNumber}:${position + 1}: ${reason}`);
   }
   if (typeof value !== "object" || value === null || Array.isArray(value)) {

@@ -5,9 +5,10 @@ import {
   readConfLines,
   unquoteIfPossible,
 } from "@leaderlab/lnd-timing";
-import { flagTexts } from "../errors/flag-texts.ts";
+import { flagTexts, hiddenInput, showInput } from "../errors/flag-texts.ts";
 import { type FlagGroup, type FlagRow, flatten } from "./flag-row.ts";
 import { type FlagSettings, isValueError, setFlag } from "./flag-settings.ts";
+import { allFlagRows } from "./lnd-flags.ts";
 
 /** An invalid lnd.conf. The message is the one that go-flags prints, with path and line number. */
 export class ConfError extends Error {
@@ -77,7 +78,8 @@ function setFromEntry(
     setFlag(settings, row, unquoteValue(row, entry.value));
   } catch (error) {
     if (!isValueError(error)) throw error;
-    throw new ConfError(flagTexts.atLine(path, entry.line, error.message));
+    const message = error.message.replace(entry.value, showInput);
+    throw new ConfError(flagTexts.atLine(path, entry.line, message));
   }
 }
 
@@ -107,8 +109,14 @@ function describeProblem(problem: ConfProblem): string {
     case "emptySection":
       return flagTexts.emptySection;
     case "noEquals":
-      return flagTexts.malformedKeyValue(problem.text);
+      return flagTexts.malformedKeyValue(showLine(problem.text));
     case "value":
       return problem.message;
   }
+}
+
+/** A line of one word may be a password on its own, unless it is too short or has an option's name. */
+function showLine(line: string): string {
+  const isStrayWord = /^[^[\]]{4,}$/.test(line) && !allFlagRows.some(({ name }) => name === line);
+  return isStrayWord ? hiddenInput : showInput(line);
 }

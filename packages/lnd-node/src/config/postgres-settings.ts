@@ -1,9 +1,9 @@
 import { GoValueError, goQuote, goTexts, parseGoUrl, splitGoHostPort } from "@leaderlab/golang";
+import { hiddenInput, showInput } from "../errors/flag-texts.ts";
 
 /** Connection settings by their libpq names, except that `dbname` is `database`. */
 export type PostgresSettings = Readonly<Record<string, string>>;
 
-const mask = "xxxxx";
 /** Matches `name=value`, where the value is quoted or ends at white space. */
 const pairPattern = /([^=]*)=\s*(?:'((?:\\.|[^'\\])*)('?)|((?:\\.|[^\s\\])*)(\\?)\s?)/sy;
 
@@ -102,9 +102,10 @@ function decode(text: string): string {
 export function redactDsn(dsn: string): string {
   if (/^[^=]*:\/\//.test(dsn)) {
     return dsn
-      .replaceAll(/(password=).*?(?=&\w+=|$)/gis, `$1${mask}`)
-      .replace(/(:\/\/[^:/]*:).*@/s, `$1${mask}@`);
+      .replaceAll(/(password=).*?(?=&\w+=|$)/gis, `$1${hiddenInput}`)
+      .replace(/(:\/\/[^:/]*:).*@/s, `$1${hiddenInput}@`);
   }
+  if (!/^\s*\w+\s*=/.test(dsn)) return showInput(dsn);
   const password = /(password\s*=\s*)(?:'(?:\\.|[^'\\])*'?)?(?:\\.|.)*?(?=\s+\w+\s*=|$)/gis;
-  return dsn.replaceAll(password, `$1${mask}`).replace(/^([^=:]*:).*@/s, `$1${mask}@`);
+  return dsn.replaceAll(password, `$1${hiddenInput}`);
 }

@@ -1,5 +1,5 @@
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-node";
-import { is, type Rule, wrongType } from "@leaderlab/options";
+import { is, quoteInput, type Rule, wrongType } from "@leaderlab/options";
 
 const version: Rule<string> = (value, name) => {
   // The number 0.19 names a version, but 0.20 prints as 0.2 and is refused.
@@ -7,7 +7,9 @@ const version: Rule<string> = (value, name) => {
   if ((isText || typeof value === "number") && parseLndRelease(`${value}`)) return `${value}`;
   if (value === "") return value;
   if (!isText) throw wrongType(name, 'a string such as "0.20"', value);
-  throw new RangeError(`${name} "${value}" is not simulated; expected ${versionChoices}`);
+  throw new RangeError(
+    `${name} ${quoteInput(value, "as given")} is not simulated; expected ${versionChoices}`,
+  );
 };
 
 /** The options that `startLnd`, `startNetwork` and `startCluster` have in common. */

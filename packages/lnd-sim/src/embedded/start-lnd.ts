@@ -25,7 +25,7 @@ import {
   walletStates,
 } from "@leaderlab/lnd-node";
 import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
-import { checkOptions, is, type OptionTable } from "@leaderlab/options";
+import { checkOptions, hideArguments, is, type OptionTable } from "@leaderlab/options";
 import { type HistoryLimits, toGrpcHost } from "@leaderlab/rpc";
 import { createCallRecorder } from "./call-recorder.ts";
 import { clusterName } from "./cluster-name.ts";
@@ -270,9 +270,8 @@ function readFlags(
   ]);
   if (outcome.outcome === "config") return outcome.config;
   const { stderr, hint = "" } = outcome;
-  throw new RangeError(
-    `startLnd: ${stderr.at(-1) ?? "these flags make lnd exit without starting a node"} ${hint}`.trimEnd(),
-  );
+  const problem = stderr.at(-1) ?? "these flags make lnd exit without starting a node";
+  throw new RangeError(`startLnd: ${hideArguments(problem, lndFlags)} ${hint}`.trimEnd());
 }
 
 /** The options of `startLnd`. */

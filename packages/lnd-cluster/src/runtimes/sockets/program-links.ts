@@ -1,5 +1,6 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { ClientUrlMapper } from "@leaderlab/etcd-server";
+import { quoteInput } from "@leaderlab/options";
 import { FaultError, formatLinkName, parseLinkName } from "../../faults/index.ts";
 import { Link } from "../../links/link.ts";
 import type { LinkRegistry } from "../../links/link-registry.ts";
@@ -38,7 +39,9 @@ export class ProgramLinks {
     const { clock, random, registry, server = "etcd" } = this.#deps;
     const link = parseLinkName(`${name}:${server}`);
     if (link === undefined || name === "*") {
-      throw new FaultError(`"${name}" is not a valid program name: use letters, digits, . _ and -`);
+      throw new FaultError(
+        `${quoteInput(name)} is not a valid program name: use letters, digits, . _ and -`,
+      );
     }
     if (registry.names.includes(formatLinkName(link))) {
       throw new FaultError(`there is a link ${formatLinkName(link)} already`);

@@ -1,6 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import { parseAddress, type SocketAddress, startLeaderProxy } from "@leaderlab/leader-proxy";
+import { quoteInput } from "@leaderlab/options";
 import { channelOptionsFor, createRpcClient } from "@leaderlab/rpc/client";
 import { Link } from "../../links/link.ts";
 import type { LinkRegistry } from "../../links/link-registry.ts";
@@ -126,6 +127,7 @@ function connectEtcd(
 
 function requireAddress(text: string | undefined): SocketAddress {
   const address = parseAddress(text ?? "");
-  if (address === undefined) throw new Error(`"${text}" is not in the form HOST:PORT`);
+  if (address === undefined)
+    throw new Error(`${quoteInput(text ?? "")} is not in the form HOST:PORT`);
   return address;
 }

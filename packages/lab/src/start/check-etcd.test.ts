@@ -1,0 +1,12 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startLab } from "../start-lab.ts";
+
+test("an etcd whose certificate is not trusted is refused with the option that accepts it", async () => {
+  // Any TLS server with a self-signed certificate will do.
+  await using server = await startLab({ peers: [] });
+  await assert.rejects(
+    startLab({ etcd: [`https://${server.grpcHost}`] }),
+    /certificate without a check, pass `etcdInsecureSkipVerify: true`\.$/,
+  );
+});
