@@ -146,12 +146,17 @@ function readLessons(readLesson) {
 
 /**
  * Marks Node's built-in modules as free of side effects, so that esbuild drops them along with the
- * unused code that imports them. `buffer` and `zlib` get browser shims.
+ * unused code that imports them. `buffer` and `zlib` get browser shims. The parts of `check` that
+ * start programs are left out, because the page never loads them.
  * @type {Plugin}
  */
 const stubNodeModules = {
   name: "stub-node-modules",
   setup({ onResolve }) {
+    onResolve({ filter: /\/run-(proxy|in-real-shells)\.ts$/ }, ({ path }) => ({
+      path,
+      external: true,
+    }));
     onResolve({ filter: /^node:/ }, ({ path }) =>
       /^node:(buffer|zlib)$/.test(path)
         ? { path: join(page, "web", `${path.replace(":", "-")}.ts`) }

@@ -24,8 +24,8 @@ await page.goto(
 );
 await page.locator("[data-payment]").waitFor();
 await page.screenshot({ path: `${folder}money.png` });
-await page.goto(`${server.url}#cluster&broke=etcd`);
-await page.locator("[data-part=tradeoff]").waitFor({ timeout: 300_000 });
+await page.goto(`${server.url}#cluster&probe=lncli state | grep -q ACTIVE`);
+await page.locator("[data-part=worst-run]").waitFor({ timeout: 300_000 });
 await page.screenshot({ path: `${folder}your-cluster.png` });
 await photographPlayground(`${folder}playground.png`);
 await photographDevelop(`${folder}develop.png`);

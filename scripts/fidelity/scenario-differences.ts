@@ -18,7 +18,7 @@ export const scenarioDifferences: Differences = {
   "Worst cases":
     '`timing`, `check` and "Your cluster" assume that Postgres is nearby and stays reachable. `check` assumes the takeover of a node without channels, and simulates rollouts with the data in etcd. The search aims only a scenario\'s first fault.',
   "Your cluster":
-    "A node that exits is restarted. Unless its YAML says otherwise, the probe runs every 10 s, and three failures mark a node as not ready. In runs with clients, an invoice goes to the next ready node every 2 s, and times out after 5 s. A saved scenario uses the default probe, so its downtime can differ. The limits are 5 nodes, 5 etcd members, a round trip of 500 ms, an incident of 900 s, a takeover of 3,600 s, and 600 s for each of lnd's times.",
+    "In its runs, a node that exits is restarted, and an invoice goes to the next ready node every 2 s. A probe that `check` cannot run is assumed to be right. The limits are a round trip of 500 ms, a fault of 900 s, a takeover of 3,600 s, and 600 s for each of lnd's times.",
 };
 
 /** How `leaderlab check` models Kubernetes. */

@@ -62,7 +62,6 @@ const memberSweep = named("test/simulation/members", "members.slow");
  */
 function listGate() {
   const costlyOrInRealTime = [
-    ...named("apps/page/src/incident", "analyze-incident.slow"),
     ...named("packages/check/src/check", "people-files.slow"),
     ...named("apps/cli/src/race", "race.slow"),
     ...named("packages/race/src", "start-race.slow live/live-harness.slow"),

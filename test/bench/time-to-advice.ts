@@ -2,10 +2,10 @@ import { openPage } from "../harness/browser.ts";
 import { serveFolder } from "../harness/static-server.ts";
 import { root } from "../tidy/source-files.ts";
 
-/** Resolves when the recommended line appears. A locator would notice it up to half a second late. */
+/** Resolves when the answers appear. A locator would notice it up to half a second late. */
 const untilAdvice = `new Promise((resolve, reject) => {
   AbortSignal.timeout(300_000).onabort = () => reject(new Error("no advice within five minutes"));
-  new MutationObserver(() => document.querySelector(".incident-advice ins") && resolve())
+  new MutationObserver(() => document.querySelector("[data-part=fix]") && resolve())
     .observe(document.body, { childList: true, subtree: true });
 })`;
 
@@ -19,7 +19,7 @@ export async function measureTimeToAdvice(visits: number): Promise<readonly numb
   for (let visit = 0; visit < visits; visit++) {
     await using opened = await openPage(`${site.url}#cluster`);
     const { page } = opened;
-    await page.getByRole("button", { name: "Simulate this outage" }).click();
+    await page.getByRole("button", { name: "Simulate your cluster" }).click();
     const startMs = performance.now();
     await page.evaluate(untilAdvice);
     times.push(performance.now() - startMs);

@@ -65,8 +65,8 @@ test(
     await check("members", "[data-look=keyless]");
     await visit("peers=2&seed=1&do=10s.pay.lnd:carol:10000&at=17s");
     await check("channels", "[data-payment]");
-    await visit("cluster&conf=cluster.enable-leader-election%3Dtrue&broke=cut&seconds=20&tries=4");
-    await check("Your cluster", 'svg[aria-label^="Timeline of one run"]');
+    await visit("cluster&conf=cluster.enable-leader-election%3Dtrue");
+    await check("Your cluster", "[data-part=worst-run]");
     await drop(writeTimeline(buildTimeline(...raceScript), { race: raceRecording }));
     await check("a race", '[data-node="copy-1"]');
     await drop(writeReport(buildReport(partitionRun({ fault: 20, exit: 94.4 }))));

@@ -1,10 +1,10 @@
 import { SimulationClient } from "../src/worker/simulation-client.ts";
 
-/** Creates a client that runs the simulation in a Web Worker. `baseUrl` is any URL in the site's folder. */
-export function createSimulationClient(baseUrl: string): SimulationClient {
+/** Creates a client that runs the simulation in a Web Worker. */
+export function createSimulationClient(): SimulationClient {
   return new SimulationClient({
     startWorker(onMessage, onLoadError) {
-      const worker = new Worker(new URL("simulation.js", baseUrl), { type: "module" });
+      const worker = new Worker(new URL("simulation.js", document.baseURI), { type: "module" });
       worker.addEventListener("message", ({ data }) => onMessage(data));
       worker.addEventListener("error", onLoadError);
       return worker;

@@ -32,6 +32,6 @@ Object.assign(globalThis, {
   AbortController: FastAbortController,
   AbortSignal: Object.assign(FastAbortSignal, { timeout: AbortSignal.timeout.bind(AbortSignal) }),
   Buffer,
-  process: { nextTick: runAfterMicrotasks, env: {}, platform: "browser" },
+  process: { nextTick: runAfterMicrotasks, cwd: () => "/", env: {}, platform: "browser" },
   setImmediate: runAfterMicrotasks,
 });

@@ -8,7 +8,7 @@ import { isFirstVisit } from "./lessons/is-first-visit.ts";
 import { isSavedPage } from "./screens/save.ts";
 
 const root = document.getElementById("app") as HTMLElement;
-const simulation = createSimulationClient(document.baseURI);
+const simulation = createSimulationClient();
 const course = new Course(simulation);
 const app = <App simulation={simulation} course={course} />;
 

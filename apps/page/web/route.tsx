@@ -1,11 +1,9 @@
 import { useState } from "preact/hooks";
 import { basicsLesson, parseScore } from "../src/course/curriculum.ts";
 import { openingLesson } from "../src/course/opening-lesson.ts";
-import { readTrialLink } from "../src/incident/incident-input.ts";
 import { readQuestionLink } from "../src/lessons/custom-question.ts";
+import { readRunLink } from "../src/your-cluster/cluster-link.ts";
 import { DevelopScreen } from "./develop/develop-screen.tsx";
-import { IncidentScreen } from "./incident/incident-screen.tsx";
-import { TrialScreen } from "./incident/trial-screen.tsx";
 import { BasicsScreen } from "./lessons/basics-screen.tsx";
 import type { Course } from "./lessons/course.ts";
 import { CourseScreen } from "./lessons/course-screen.tsx";
@@ -22,6 +20,8 @@ import { ErrorScreen } from "./screens/error-screen.tsx";
 import { apiAddress, liveHash, opensLive } from "./screens/host.ts";
 import { usePage } from "./screens/page-context.ts";
 import { savedQuestion, savedTimeline } from "./screens/save.ts";
+import { RecordedRunScreen } from "./your-cluster/recorded-run.tsx";
+import { YourClusterScreen } from "./your-cluster/your-cluster-screen.tsx";
 
 /** What the page was asked to open: a URL fragment, unless one of the other fields is set. */
 export interface Visit {
@@ -52,11 +52,11 @@ export function Route({ visit, course, onOpen }: RouteProps) {
   if (recording !== undefined) return <FileScreen key={key} file={recording} />;
   if (savedQuestion !== undefined) return <QuestionScreen key={key} question={savedQuestion} />;
   if (/^#cluster(&|$)/.test(hash)) {
-    const trial = readTrialLink(hash);
-    return trial ? (
-      <TrialScreen key={key} trial={trial} />
+    const link = readRunLink(hash);
+    return link ? (
+      <RecordedRunScreen key={key} link={link} />
     ) : (
-      <IncidentScreen key={key} hash={hash} />
+      <YourClusterScreen key={key} hash={hash} />
     );
   }
   if (kind === "lesson" && name === basicsLesson.lesson)

@@ -1,20 +1,16 @@
 import "./node-globals.ts";
 import "./zod-config.ts";
 import type { FromWorker, ToWorker } from "../src/worker/worker-messages.ts";
-import { createSimulationClient } from "./create-simulation-client.ts";
 
 // Every failed call in a run creates errors, and the page only ever shows an error's message.
 Error.stackTraceLimit = 0;
-
-const canUseSecondWorker = navigator.hardwareConcurrency > 1 && "Worker" in globalThis;
 
 /**
  * The simulation runs in a worker, so that the page stays responsive. It is imported dynamically,
  * because with code splitting a static import would run before Node's globals are shimmed.
  */
 const simulationPromise = import("../src/worker/simulation.ts").then(
-  ({ Simulation }) =>
-    new Simulation(canUseSecondWorker ? createSimulationClient(location.href) : undefined),
+  ({ Simulation }) => new Simulation(),
 );
 let queue: Promise<void> = Promise.resolve();
 

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { exampleForm } from "../your-cluster/cluster-link.ts";
 import { SimulationClient } from "./simulation-client.ts";
 import type { FromWorker, ToWorker } from "./worker-messages.ts";
 
@@ -54,7 +55,7 @@ function createClient() {
 test("a probe that hangs the worker fails its request, and the next one gets a new worker", async () => {
   const { client, workers, expireTimers } = createClient();
   void client.request("recording", { name: "a", text: "" });
-  const stuck = client.request("analyze", {});
+  const stuck = client.request("reviewCluster", { form: exampleForm });
   const next = client.request("timelinePart", { from: 0 });
   workers[0]?.answer(2);
   expireTimers();
@@ -70,7 +71,7 @@ test("a probe that hangs the worker fails its request, and the next one gets a n
 
 test("the worker is restarted even if the page has abandoned the hanging request", () => {
   const { client, workers, expireTimers } = createClient();
-  void client.request("analyze", {});
+  void client.request("reviewCluster", { form: exampleForm });
   workers[0]?.answer(1);
   client.dropResponses();
   expireTimers();
@@ -80,7 +81,7 @@ test("the worker is restarted even if the page has abandoned the hanging request
 test("only time spent on a request with a probe counts towards the timeout", () => {
   const { client, workers, timers } = createClient();
   void client.request("extend", { untilMs: 1 });
-  void client.request("analyze", {});
+  void client.request("reviewCluster", { form: exampleForm });
   const timerCounts = [timers.size];
   for (let step = 0; step < 3; step++) {
     workers[0]?.answer(1);
@@ -94,16 +95,4 @@ test("a worker that fails to load rejects its requests", async () => {
   const request = client.request("extend", { untilMs: 1 });
   workers[0]?.failToLoad();
   await assert.rejects(request, /did not load/);
-});
-
-test("a second worker that hangs, even while it loads, is stopped without blaming the probe", async () => {
-  for (const pingsAnswered of [0, 1]) {
-    const { client, workers, timers, expireTimers } = createClient();
-    const trial = client.request("trialTask", { task: {} as never });
-    workers[0]?.answer(pingsAnswered);
-    assert.equal(timers.size, 1);
-    expireTimers();
-    await assert.rejects(trial, { message: "The second worker did not respond." });
-    assert.deepEqual([workers.length, workers[0]?.isTerminated, timers.size], [1, true, 0]);
-  }
 });

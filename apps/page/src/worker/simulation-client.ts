@@ -32,11 +32,6 @@ interface PendingRequest {
  * probe blocks the worker, and only terminating the worker stops it.
  */
 const probeTimeoutMs = 60_000;
-/**
- * How long a second worker may take to load and run a trial. The first worker then repeats the trial
- * itself, and must still be able to finish within `probeTimeoutMs`.
- */
-const sharedTrialTimeoutMs = 15_000;
 
 /** Sends requests to the simulation worker, which it starts on first use. */
 export class SimulationClient {
@@ -80,8 +75,7 @@ export class SimulationClient {
   #send(request: PendingRequest): void {
     const worker = this.#worker ?? this.#startWorker();
     worker.postMessage(request.message);
-    const isFirst = this.#pending.push(request) === 1;
-    if (isFirst || request.message.ask === "trialTask") this.#restartTimeout();
+    if (this.#pending.push(request) === 1) this.#restartTimeout();
   }
 
   #startWorker(): WorkerHandle {
@@ -120,15 +114,8 @@ export class SimulationClient {
 
   #restartTimeout(): void {
     this.#cancelTimeout?.();
-    if (this.#pending.some(({ message }) => message.ask === "trialTask")) {
-      this.#cancelTimeout = this.#deps.setTimer(sharedTrialTimeoutMs, () => {
-        const error = new Error("The second worker did not respond.");
-        for (const { caller } of this.#stopWorker()) caller?.reject(error);
-      });
-      return;
-    }
     const kind = this.#pending[0]?.message.ask;
-    if (!["analyze", "trial", "trialFile", "lessonRun", "probe"].includes(kind ?? "")) return;
+    if (!["reviewCluster", "clusterRun", "lessonRun", "probe"].includes(kind ?? "")) return;
     this.#cancelTimeout = this.#deps.setTimer(probeTimeoutMs, () => {
       const [timedOutRequest, ...queuedRequests] = this.#stopWorker();
       const advice = "Check the probe for an endless loop, and try again.";

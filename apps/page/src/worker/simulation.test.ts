@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { exampleIncident } from "../incident/incident-input.ts";
 import { TimelineRun } from "../simulation/run-handle.ts";
 import { judgeRun, startRun } from "../simulation/start-run.ts";
 import { lessonHeader, lessonWith, timelineFile } from "../testing/lessons.ts";
 import { elected, etcdStarts, invoiceAdded, leads, type Script } from "../testing/timelines.ts";
+import { exampleForm } from "../your-cluster/cluster-link.ts";
 import { Simulation } from "./simulation.ts";
 import { TimelineBatches } from "./timeline-batches.ts";
 import type { SimulationRequest, SimulationResponses } from "./worker-messages.ts";
@@ -70,14 +70,13 @@ test("a lesson with a recording is played once the recording has arrived", async
   assert.equal((await ask(request)).answer, "b");
 });
 
-test("an incident is analyzed one step per request, until it is done", async () => {
-  const ask = startSimulation();
-  assert.deepEqual(await ask({ ask: "analyze" }), { kind: "done" });
-  assert.equal(
-    (await ask({ ask: "analyze", formValues: { ...exampleIncident, nodes: "0" } })).kind,
-    "refused",
-  );
-  assert.deepEqual(await ask({ ask: "analyze" }), { kind: "done" });
+test("an invalid form is answered with the field to correct", async () => {
+  const form = { ...exampleForm, latency: "-1" };
+  assert.deepEqual(await startSimulation()({ ask: "reviewCluster", form }), {
+    field: "latency",
+    message: "Enter a whole number from 0 to 500.",
+    line: undefined,
+  });
 });
 
 test("a timeline file is delivered in batches of 1000 events", async () => {

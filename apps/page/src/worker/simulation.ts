@@ -1,8 +1,4 @@
 import type { ScenarioRun } from "@leaderlab/experiments/memory";
-import { analyzeIncident } from "../incident/analyze-incident.ts";
-import { calculateBounds } from "../incident/calculate-bounds.ts";
-import type { IncidentInput } from "../incident/incident-input.ts";
-import { formatTrialFile, recordTrial, runTrial } from "../incident/run-trial.ts";
 import { applyCustomSettings } from "../lessons/custom-settings.ts";
 import { changeScenario } from "../lessons/lesson.ts";
 import { findAnswer, isQuestionEvent } from "../simulation/find-answer.ts";
@@ -15,7 +11,8 @@ import {
   usesUnknownProgram,
 } from "../simulation/start-run.ts";
 import { getSafeguards } from "../view/safeguards.ts";
-import type { SimulationClient } from "./simulation-client.ts";
+import { FieldError, readForm } from "../your-cluster/read-form.ts";
+import { recordRun } from "../your-cluster/record-run.ts";
 import { TimelineBatches } from "./timeline-batches.ts";
 import type { RunUpdate, SimulationRequest, SimulationResponses } from "./worker-messages.ts";
 
@@ -27,18 +24,11 @@ const unknownProgramMessage =
 
 /** The simulator behind the page. It handles one request at a time and keeps the latest run. */
 export class Simulation {
-  readonly #secondWorker: SimulationClient | undefined;
   #run: ScenarioRun | undefined;
   readonly #recordings = new Map<string, string>();
-  #analysis: ReturnType<typeof analyzeIncident> | undefined;
   readonly #timeline = new TimelineBatches();
   /** How many events have been sent to the page. */
   #sentCount = 0;
-
-  /** `secondWorker` shares the trials of an analysis. */
-  constructor(secondWorker?: SimulationClient) {
-    this.#secondWorker = secondWorker;
-  }
 
   async handle(
     request: SimulationRequest,
@@ -50,17 +40,13 @@ export class Simulation {
         return (await import("@leaderlab/check/shell")).runProbeIn(request.state, request.command);
       case "timeline":
         return this.#timeline.read(await request.file.text(), request.name);
-      case "analyze":
-        if (request.formValues !== undefined) await this.#startAnalysis(request.formValues);
-        return (await this.#analysis?.next())?.value ?? { kind: "done" };
-      case "bounds":
-        return calculateBounds(request.formValues);
-      case "trialTask":
-        return runTrial(request.task);
-      case "trial":
-        return recordTrial(request.link);
-      case "trialFile":
-        return formatTrialFile(request.link);
+      case "reviewCluster":
+        return readForm(request.form).catch((error) => {
+          if (error instanceof FieldError) return error.refusal;
+          throw error;
+        });
+      case "clusterRun":
+        return recordRun(request.link);
       case "timelinePart":
         return this.#timeline.batchFrom(request.from);
       case "recording":
@@ -100,17 +86,6 @@ export class Simulation {
         };
       }
     }
-  }
-
-  async #startAnalysis(formValues: IncidentInput): Promise<void> {
-    await this.#analysis?.return();
-    const worker = this.#secondWorker;
-    // The worker loads while this one evaluates the probe. If it fails to, so does its first trial.
-    worker?.request("ping", {}).catch(() => {});
-    this.#analysis = analyzeIncident(
-      formValues,
-      worker && (async (task) => worker.request("trialTask", { task })),
-    );
   }
 
   async #runTo(run: ScenarioRun, untilMs: number): Promise<RunUpdate> {

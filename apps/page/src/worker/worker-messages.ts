@@ -2,16 +2,14 @@ import type { ProbeOutput } from "@leaderlab/check/shell";
 import type { ExpectationResult } from "@leaderlab/experiments/scenarios";
 import type { EtcdSample, TraceRecord } from "@leaderlab/lnd-cluster/memory";
 import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
-import type { AnalysisProgress, Trial } from "../incident/analysis-progress.ts";
-import type { Bounds } from "../incident/calculate-bounds.ts";
-import type { IncidentInput, TrialLink } from "../incident/incident-input.ts";
-import type { TrialRecording } from "../incident/run-trial.ts";
-import type { TrialTask } from "../incident/trial-scheduler.ts";
 import type { CustomSettings } from "../lessons/custom-settings.ts";
 import type { Lesson } from "../lessons/lesson.ts";
 import type { RunSpec } from "../simulation/start-run.ts";
 import type { ProbeRequest } from "../view/probe-request.ts";
 import type { Safeguards } from "../view/safeguards.ts";
+import type { ClusterForm, RunLink } from "../your-cluster/cluster-link.ts";
+import type { Refusal, ReviewedCluster } from "../your-cluster/read-form.ts";
+import type { RecordedRun } from "../your-cluster/record-run.ts";
 import type { TimelineSummary } from "./timeline-batches.ts";
 
 /** A request from the page to the simulation worker. The `ask` field holds its kind. */
@@ -24,19 +22,10 @@ export type SimulationRequest =
   | ({ readonly ask: "probe" } & ProbeRequest)
   /** Continues the current run. */
   | { readonly ask: "extend"; readonly untilMs: number }
-  /**
-   * Starts analyzing an incident or, without `formValues`, runs the next step of the current
-   * analysis.
-   */
-  | { readonly ask: "analyze"; readonly formValues?: IncidentInput }
-  /** Calculates the bounds for an incident's settings, without simulating anything. */
-  | { readonly ask: "bounds"; readonly formValues: IncidentInput }
-  /** Runs one trial for the analysis in another worker. */
-  | { readonly ask: "trialTask"; readonly task: TrialTask }
-  /** Repeats one trial of an incident and returns its timeline. */
-  | { readonly ask: "trial"; readonly link: TrialLink }
-  /** Repeats one trial of an incident and returns it as a scenario file. */
-  | { readonly ask: "trialFile"; readonly link: TrialLink }
+  /** Validates the form of "Your cluster", and judges its probe. */
+  | { readonly ask: "reviewCluster"; readonly form: ClusterForm }
+  /** Simulates one run of the user's cluster. */
+  | { readonly ask: "clusterRun"; readonly link: RunLink }
   /** Parses a timeline file, whose events are then requested in batches. */
   | { readonly ask: "timeline"; readonly file: Blob; readonly name: string }
   | { readonly ask: "timelinePart"; readonly from: number }
@@ -80,11 +69,8 @@ export interface SimulationResponses {
   readonly ping: undefined;
   readonly run: RunUpdate;
   readonly probe: ProbeOutput;
-  readonly analyze: AnalysisProgress;
-  readonly bounds: Bounds | undefined;
-  readonly trialTask: Trial;
-  readonly trial: TrialRecording;
-  readonly trialFile: string;
+  readonly reviewCluster: ReviewedCluster | Refusal;
+  readonly clusterRun: RecordedRun;
   readonly extend: RunUpdate;
   readonly timeline: TimelineSummary;
   readonly timelinePart: readonly TimelineEvent[];

@@ -1,0 +1,56 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  type Answer,
+  answerFailover,
+  answerProbe,
+  answerSplitBrain,
+  weighLease,
+} from "./answers.ts";
+import { type ClusterForm, exampleForm } from "./cluster-link.ts";
+import { judgeProbe } from "./judge-probe.ts";
+import { readForm } from "./read-form.ts";
+
+const format = ({ lead, rest, fix = "no fix" }: Answer) => `${lead}${rest} | ${fix}`;
+const read = async (changes: Partial<ClusterForm>) =>
+  (await readForm({ ...exampleForm, probe: "", ...changes })).settings;
+
+for (const [probe, expected] of [
+  [exampleForm.probe, /^Yes: it passes only on a leader that serves\. \| no fix$/],
+  ["lncli state | grep -q ACTIVE", /^No: it passes in RPC_ACTIVE.*PROBE012.*only SERVER_ACTIVE/],
+  ["lncli getinfo", /^Yes, but .*PROBE010/],
+  ["httpGet: { path: /v1/state, port: rest, scheme: HTTPS }", /^No, it sends clients to standbys/],
+  ['{"readinessProbe": {"tcpSocket": {"port": 10009}}}', /^No, it sends clients to standbys/],
+  ["\uFEFF  readinessProbe:\r\n    httpGet: { path: /v1/state, port: 8080 }", /^No: /],
+  ["./my-probe", /^Unknown: .*leaderlab check/],
+  [" ", /^No: without a probe/],
+] as const) {
+  test(`the answer for the probe ${JSON.stringify(probe)} is the verdict of \`check\``, async () => {
+    assert.match(format(answerProbe(await judgeProbe(probe))), expected);
+  });
+}
+
+test("a failover has the bound that `timing` prints, plus the lag of the user's probe", async () => {
+  const probe =
+    "exec: { command: [sh, -c, lncli state | grep -q SERVER_ACTIVE] }\nperiodSeconds: 30";
+  assert.match(format(answerFailover(await read({ probe }))), /^Up to 93\.5 s .* up to 31 s until/);
+  assert.match(format(answerFailover(await read({ takeover: "600.2" }))), /^Up to 690\.7 s/);
+});
+
+test("the answer on split brain names the worse fault, and the safeguards that apply", async () => {
+  for (const [conf, expected] of [
+    [
+      "",
+      /^Yes, for up to 67\.2 s in a partition.*the watchdog, which kills a node that loses its key\.$/,
+    ],
+    ["db.backend=postgres", /^Yes, for up to 60\.1 s after a freeze.*watchdog.*fence/],
+    ["cluster.leader-session-ttl=9", /watchdog.*needs a lease of 10 s or more/],
+    ["healthcheck.leader.attempts=0", /^Yes, forever.*attempts=1/],
+  ] as const) {
+    assert.match(format(answerSplitBrain(await read({ conf }))), expected);
+  }
+});
+
+test("another lease has the downtime and the safe etcd outage that `timing` prints for it", async () => {
+  assert.deepEqual(weighLease(await read({}), 30), { downtimeMs: 33_500, safeOutageMs: 12_000 });
+});

@@ -1,0 +1,114 @@
+import {
+  lndStates,
+  minWatchdogTtlSeconds,
+  seconds,
+  splitBrainOutageMs,
+  type TimingSettings,
+  takeoverRange,
+} from "@leaderlab/lnd-timing";
+import { defaultProbe } from "../view/probe-request.ts";
+import type { ProbeVerdict } from "./judge-probe.ts";
+import { findWorstFault, upperBoundMs } from "./worst-run.ts";
+
+/** The answer to one question: a sentence in two parts, and at most one fix. */
+export interface Answer {
+  /** The first words, such as "No". */
+  readonly lead: string;
+  /** The rest of the sentence, from its punctuation on. */
+  readonly rest: string;
+  readonly isProblem: boolean;
+  readonly fix?: string | undefined;
+}
+
+/** Answers "Does your probe find the leader?" with the verdict of `check`. */
+export function answerProbe(probe: ProbeVerdict | undefined): Answer {
+  if (probe === undefined) {
+    const rest = ": without a probe, clients are sent to every running node, standbys included.";
+    return { lead: "No", rest, isProblem: true, fix: `Add a probe that runs ${defaultProbe}.` };
+  }
+  const { outcome, finding, states } = probe;
+  const reason = finding && `${finding.message} (${finding.rule}).`;
+  const fix = finding?.advice;
+  if (outcome === "broken") {
+    const passesOnStandby = states.some((row) => row.state === "WAITING_TO_START" && row.isWrong);
+    const lead = passesOnStandby ? "No, it sends clients to standbys" : "No";
+    return {
+      lead,
+      rest: `: ${reason ?? "it is wrong in the marked states."}`,
+      isProblem: true,
+      fix,
+    };
+  }
+  if (outcome === "could-not-run") {
+    return {
+      lead: "Unknown",
+      rest: ": this page could not run it against lnd, because it has only lncli, curl, common shell tools and lnd's default ports.",
+      isProblem: true,
+      fix: "Run “leaderlab check” on your deployment's files.",
+    };
+  }
+  if (reason !== undefined) return { lead: "Yes", rest: `, but ${reason}`, isProblem: false, fix };
+  return { lead: "Yes", rest: ": it passes only on a leader that serves.", isProblem: false };
+}
+
+/** Returns the states to show: lnd's own, and any other in which the probe is wrong. */
+export function selectStates({ states }: ProbeVerdict): ProbeVerdict["states"] {
+  return states.filter(({ state, isWrong }) => isWrong || lndStates.some((own) => own === state));
+}
+
+/** Answers "How long is a failover?" with the bounds of `timing`. */
+export function answerFailover(settings: TimingSettings): Answer {
+  const outageMs = upperBoundMs(settings, "outageAfterCrash");
+  const leaseEnd = seconds(upperBoundMs(settings, "leaseEnd"));
+  const takeover = seconds(takeoverRange(settings).maxMs);
+  const probeLag = seconds(upperBoundMs(settings, "outageSeen") - outageMs);
+  return {
+    lead: `Up to ${seconds(outageMs)} after a crash`,
+    rest: ` (${leaseEnd} until the lease expires, and ${takeover} to take over), and then up to ${probeLag} until a probe notices.`,
+    isProblem: false,
+  };
+}
+
+/** Answers "Can two nodes lead at once, and what prevents that?" with the bounds of `timing`. */
+export function answerSplitBrain(settings: TimingSettings): Answer {
+  const { broke, splitBrainMs } = findWorstFault(settings);
+  if (splitBrainMs === Number.POSITIVE_INFINITY) {
+    return {
+      lead: "Yes, forever",
+      rest: ": with 0 attempts, a leader never checks whether it still leads.",
+      isProblem: true,
+      fix: `Set healthcheck.leader.attempts=1, and ${describeSafeguards(settings)}`,
+    };
+  }
+  const [when, cause] =
+    broke === "cut"
+      ? ["in a partition", "a leader that is cut off from etcd is slow to notice, and slow to exit"]
+      : ["after a freeze", "a leader that wakes up serves until its next leader check"];
+  return {
+    lead: `Yes, for up to ${seconds(splitBrainMs)} ${when}`,
+    rest: `: ${cause}.`,
+    isProblem: true,
+    fix: describeSafeguards(settings).replace(/^./, (letter) => letter.toUpperCase()),
+  };
+}
+
+function describeSafeguards({ ttlSeconds, database }: TimingSettings): string {
+  const watchdog = "run lnd under the watchdog, which kills a node that loses its key";
+  const fence =
+    database === "postgres" ? ", with the fence in Postgres to refuse its late writes" : "";
+  const lease =
+    ttlSeconds < minWatchdogTtlSeconds
+      ? ` It needs a lease of ${minWatchdogTtlSeconds} s or more.`
+      : "";
+  return `${watchdog}${fence}.${lease}`;
+}
+
+/** Returns what a lease costs and what it buys, with the other settings unchanged, in milliseconds. */
+export function weighLease(settings: TimingSettings, ttlSeconds: number) {
+  const changed = { ...settings, ttlSeconds };
+  return {
+    downtimeMs: upperBoundMs(changed, "outageAfterCrash"),
+    /** A shorter etcd outage causes no split brain. */
+    safeOutageMs: Math.max(1000, splitBrainOutageMs(changed)),
+  };
+}

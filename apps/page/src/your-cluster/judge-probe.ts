@@ -1,0 +1,75 @@
+import type { CheckOutcome, CheckReport, Finding, StateVerdict } from "@leaderlab/check/browser";
+import type { ProbeSettings } from "@leaderlab/lnd-timing";
+import { parse, stringify } from "yaml";
+
+/** What `leaderlab check` says about a readiness probe. */
+export interface ProbeVerdict {
+  readonly outcome: CheckOutcome;
+  /** The most severe finding. */
+  readonly finding: Pick<Finding, "rule" | "severity" | "message" | "advice"> | undefined;
+  /** The probe's result in each state. Empty if `check` could not run it. */
+  readonly states: readonly (Pick<StateVerdict, "state" | "verdict"> & { isWrong: boolean })[];
+  readonly timings: ProbeSettings | undefined;
+}
+
+/** Matches a line that starts with a probe's key. Matching across lines would take quadratic time. */
+const yamlPattern =
+  /^[\uFEFF \t{-]*"?(\w+(Probe|Seconds|Threshold)|exec|command|httpGet|tcpSocket|grpc|apiVersion|containers|healthcheck)"?[ \t]*:/m;
+
+/** lnd's default ports, by the names that charts commonly give them. */
+const ports = Object.entries({
+  8080: ["rest", "restapi", "http", "https", "api"],
+  10009: ["grpc", "rpc"],
+  9735: ["p2p", "peer", "lightning"],
+}).flatMap(([port, names]) => names.map((name) => ({ name, containerPort: Number(port) })));
+
+/** The last verdict, because the answers and each run need the same one. */
+let last: { readonly text: string; readonly verdict: ProbeVerdict } | undefined;
+
+/**
+ * Judges a shell command as `check --command` does, or a `readinessProbe` block as `check` does in
+ * a chart's values. Returns undefined for a blank text. Rejects with a message for the user.
+ */
+export async function judgeProbe(text: string): Promise<ProbeVerdict | undefined> {
+  if (text.trim() === "") return undefined;
+  if (last?.text !== text) last = { text, verdict: await check(text) };
+  return last.verdict;
+}
+
+async function check(text: string): Promise<ProbeVerdict> {
+  const { breaks, checkProbe, outcomeOf } = await import("@leaderlab/check/browser");
+  const report: CheckReport = await checkProbe(
+    yamlPattern.test(text) ? { values: toValues(text) } : { command: text.trim() },
+  );
+  const [finding] = ["error", "warning", "note"].flatMap((severity) =>
+    report.findings.filter((item) => item.severity === severity),
+  );
+  const rows = report.tables[0]?.rows ?? [];
+  return {
+    outcome: outcomeOf(report),
+    finding,
+    states: rows.map((row) => ({ state: row.state, verdict: row.verdict, isWrong: breaks(row) })),
+    timings: report.probes[0]?.timings,
+  };
+}
+
+/** Puts a pasted probe, with or without its `readinessProbe` key, into an lnd container. */
+function toValues(text: string): string {
+  let document: Record<string, unknown>;
+  try {
+    document = Object(parse(text.replace(/^\uFEFF/, ""), { logLevel: "error" }));
+  } catch (error) {
+    const [reason] = (error as Error).message.split(/:?\n/);
+    throw new Error(`This isn't valid YAML: ${reason}.`);
+  }
+  const { readinessProbe, ...rest } = document;
+  const probe = readinessProbe ?? rest;
+  const hasOtherKeys = probe !== rest && Object.keys(rest).length > 0;
+  const handlers = ["exec", "httpGet", "tcpSocket", "grpc"].filter((key) => key in Object(probe));
+  if (hasOtherKeys || handlers.length !== 1) {
+    throw new Error(
+      "Paste only the readinessProbe block, with one of exec, httpGet, tcpSocket and grpc. For a whole manifest, run “leaderlab check”.",
+    );
+  }
+  return stringify({ name: "lnd", image: "lightninglabs/lnd", ports, readinessProbe: probe });
+}

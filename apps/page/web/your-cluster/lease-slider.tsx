@@ -1,0 +1,58 @@
+import { noticeMs, noticesInTime, seconds, type TimingSettings } from "@leaderlab/lnd-timing";
+import { useState } from "preact/hooks";
+import { weighLease } from "../../src/your-cluster/answers.ts";
+
+const bars = [
+  ["downtimeMs", "Downtime after a crash"],
+  ["safeOutageMs", "An etcd outage causes no split brain below"],
+] as const;
+
+/** Shows what another lease would cost and what it would buy. */
+export function LeaseSlider({ settings }: { settings: TimingSettings }) {
+  const [ttlSeconds, setTtlSeconds] = useState(settings.ttlSeconds);
+  const maxTtlSeconds = Math.max(300, settings.ttlSeconds);
+  const [own, chosen] = [
+    weighLease(settings, settings.ttlSeconds),
+    weighLease(settings, ttlSeconds),
+  ];
+  const scaleMs = weighLease(settings, maxTtlSeconds).downtimeMs;
+  const hasConflict = !noticesInTime({ ...settings, ttlSeconds });
+  return (
+    <section class="answer" data-part="lease">
+      <h2>A longer lease rides out longer etcd outages, and makes every failover slower</h2>
+      <div class="lease-bars">
+        <label for="lease">
+          <code>cluster.leader-session-ttl={ttlSeconds}</code>
+        </label>
+        <input
+          id="lease"
+          type="range"
+          min={2}
+          max={maxTtlSeconds}
+          value={ttlSeconds}
+          onInput={({ currentTarget }) => setTtlSeconds(currentTarget.valueAsNumber)}
+        />
+        {bars.map(([name, caption]) => (
+          <>
+            <p data-figure={name}>
+              {caption} <strong>{seconds(chosen[name])}</strong>
+              {chosen[name] !== own[name] && <span class="quiet"> (now {seconds(own[name])})</span>}
+            </p>
+            <div
+              class="lease-bar"
+              data-figure={name}
+              style={{ width: `${(100 * chosen[name]) / scaleMs}%` }}
+            />
+          </>
+        ))}
+      </div>
+      {hasConflict && settings.leaderCheck.attempts > 0 && (
+        <p class="bad">
+          These settings conflict: the lease expires after {ttlSeconds} s, but a leader may need{" "}
+          {seconds(noticeMs(settings))} to notice. Lengthen the lease, or shorten
+          healthcheck.leader.interval.
+        </p>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,54 @@
+import { useMemo } from "preact/hooks";
+import { formatDuration } from "../../src/view/format-time.ts";
+import { type RunLink, writeClusterLink } from "../../src/your-cluster/cluster-link.ts";
+import type { RecordedRun } from "../../src/your-cluster/record-run.ts";
+import { Diagram } from "../drawing/diagram.tsx";
+import { Player } from "../player/player.ts";
+import { RecordingScreen } from "../runs/file-screen.tsx";
+import { usePage } from "../screens/page-context.ts";
+import { LoadingScreen } from "../screens/screen.tsx";
+import { useLoading } from "../screens/use-loading.ts";
+
+/** One run of the user's cluster in the player. */
+export function RecordedRunScreen({ link }: { link: RunLink }) {
+  const { simulation } = usePage();
+  const name = "A run of your cluster";
+  const { value: source } = useLoading(async () => {
+    const run = await simulation.request("clusterRun", { link });
+    const player = openAtWorstMoment(run);
+    return { name, player, ttlMs: run.ttlMs, problem: "", link: writeClusterLink(link) };
+  });
+  return source ? <RecordingScreen run={source} /> : <LoadingScreen name={name} />;
+}
+
+/** The worst run, drawn at its worst moment, and what the watchdog makes of it. */
+export function WorstRun({ link, run }: { link: RunLink; run: RecordedRun }) {
+  const player = useMemo(() => openAtWorstMoment(run), [run]);
+  const fault = link.broke === "cut" ? "partitioned from etcd" : "frozen";
+  const guarded = run.guardedSplitBrainMs;
+  return (
+    <section class="answer" data-part="worst-run">
+      <h2>The worst run</h2>
+      <p>
+        lnd-1 was {fault} for {link.seconds} s, and {describeSplitBrain(run.splitBrainMs)}.{" "}
+        {guarded !== undefined && `With the watchdog, ${describeSplitBrain(guarded)}. `}
+        <a href={`#${writeClusterLink(link)}`}>Play this run</a>
+      </p>
+      <Diagram player={player} ttlMs={run.ttlMs} selected="" />
+    </section>
+  );
+}
+
+function describeSplitBrain(ms: number): string {
+  if (ms === 0) return "there was no split brain";
+  return `split brain ${Number.isFinite(ms) ? `lasted ${formatDuration(ms)}` : "never ended"}`;
+}
+
+function openAtWorstMoment({ events, worstMomentMs }: RecordedRun): Player {
+  const player = new Player();
+  player.load([], events.at(-1)?.atMs ?? 0, 0);
+  player.append(events);
+  player.reveal();
+  player.seek(worstMomentMs);
+  return player;
+}

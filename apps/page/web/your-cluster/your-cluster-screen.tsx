@@ -1,0 +1,136 @@
+import type { ComponentChildren } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import {
+  type Answer,
+  answerFailover,
+  answerProbe,
+  answerSplitBrain,
+  selectStates,
+} from "../../src/your-cluster/answers.ts";
+import { readClusterLink, writeClusterLink } from "../../src/your-cluster/cluster-link.ts";
+import type { ProbeVerdict } from "../../src/your-cluster/judge-probe.ts";
+import { Screen } from "../screens/screen.tsx";
+import { copyLink } from "../screens/share-link.ts";
+import { classes } from "../ui/classes.ts";
+import { FeedbackButton } from "../ui/feedback-button.tsx";
+import { useFields } from "../ui/use-fields.ts";
+import { useWindowEvent } from "../ui/use-window-event.ts";
+import { LeaseSlider } from "./lease-slider.tsx";
+import { WorstRun } from "./recorded-run.tsx";
+import { SettingsForm } from "./settings-form.tsx";
+import { useReview } from "./use-review.ts";
+
+const name = "Your cluster";
+
+/** "Your cluster": answers three questions about the user's lnd.conf and probe. */
+export function YourClusterScreen({ hash }: { hash: string }) {
+  const [form, bind] = useFields(readClusterLink(hash));
+  const [{ cluster, worst, refusal, error, isWorking }, review] = useReview();
+  const answers = useRef<HTMLElement>(null);
+  const start = () => {
+    history.replaceState(null, "", `#${writeClusterLink(form)}`);
+    void review(form);
+  };
+  useWindowEvent(
+    "keydown",
+    ({ key, target }) => key === "Enter" && target === document.body && start(),
+  );
+  useLayoutEffect(() => {
+    if (hash.includes("=")) start();
+  }, [hash]);
+  // On a phone, the answers are below the form.
+  useLayoutEffect(() => {
+    if (isWorking) answers.current?.scrollIntoView();
+  }, [isWorking]);
+  const tools = (
+    <FeedbackButton run={() => copyLink(writeClusterLink(form))}>Copy link</FeedbackButton>
+  );
+  const pending = isWorking ? "Simulating…" : "Simulate your cluster to find out.";
+  return (
+    <Screen name={name} layout="your-cluster" title={name} tools={tools}>
+      <aside class="panel" aria-label="Settings">
+        <SettingsForm bind={bind} refusal={refusal} onSubmit={start} />
+      </aside>
+      <main ref={answers} class="stage answers">
+        {[error ?? [], cluster?.notes ?? []].flat().map((note) => (
+          <p key={note} class="problem" role="alert">
+            {note}
+          </p>
+        ))}
+        <Question
+          text="Does your probe find the leader?"
+          answer={cluster ? answerProbe(cluster.probe) : pending}
+        >
+          {cluster?.probe && <ProbeStates probe={cluster.probe} />}
+        </Question>
+        <Question
+          text="How long is a failover?"
+          answer={cluster ? answerFailover(cluster.settings) : pending}
+        />
+        <Question
+          text="Can two nodes lead at once, and what prevents that?"
+          answer={cluster ? answerSplitBrain(cluster.settings) : pending}
+        />
+        {cluster && <LeaseSlider settings={cluster.settings} />}
+        {worst && <WorstRun {...worst} />}
+        {cluster && (
+          <p class="quiet">
+            The first answer is that of “leaderlab check”, and the times are those of “leaderlab
+            timing”. They assume{" "}
+            {cluster.settings.database === "postgres"
+              ? "a Postgres that stays reachable"
+              : "that lnd keeps its data in etcd"}
+            , and neither the watchdog nor the fence. <a href="#lesson=frozen">A lesson</a> shows
+            both, and the manual's “From one node to a cluster” installs them.
+          </p>
+        )}
+      </main>
+    </Screen>
+  );
+}
+
+interface QuestionProps {
+  readonly text: string;
+  /** The answer, or a placeholder for it. */
+  readonly answer: Answer | string;
+  readonly children?: ComponentChildren;
+}
+
+function Question({ text, answer, children }: QuestionProps) {
+  return (
+    <section class="answer" data-part="answer" aria-live="polite">
+      <h2>{text}</h2>
+      {typeof answer === "string" ? (
+        <p class="sentence quiet">{answer}</p>
+      ) : (
+        <>
+          <p class="sentence">
+            <strong class={classes(answer.isProblem && "bad")}>{answer.lead}</strong>
+            {answer.rest}
+          </p>
+          {children}
+          {answer.fix && (
+            <p data-part="fix">
+              <strong>Fix:</strong> {answer.fix}
+            </p>
+          )}
+        </>
+      )}
+    </section>
+  );
+}
+
+const verdictWords = { yes: "passes", no: "fails", mixed: "varies" } as const;
+
+function ProbeStates({ probe }: { probe: ProbeVerdict }) {
+  return (
+    <ul class="probe-states">
+      {selectStates(probe).map(({ state, verdict, isWrong }) => (
+        <li key={state} class={classes(isWrong && "bad")}>
+          <code>{state}</code> {verdictWords[verdict]}
+          {isWrong && ", wrongly"}
+        </li>
+      ))}
+    </ul>
+  );
+}
