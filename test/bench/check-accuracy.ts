@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { CheckReport } from "@leaderlab/check";
 import { leaderlabBin } from "../harness/leaderlab.ts";
@@ -37,10 +37,22 @@ function runCheck(folder: string, ...flags: readonly string[]) {
   return JSON.parse(stdout) as { exitCode: number; reports: readonly CheckReport[] };
 }
 
+/** Copies a deployment, and adds the files that `shared/copies.json` lists for it. */
+function copyDeployment(deployments: string, deployment: string, target: string): void {
+  cpSync(join(deployments, deployment), target, { recursive: true });
+  const list = join(deployments, "shared/copies.json");
+  if (!existsSync(list)) return;
+  const copies: Record<string, string[]> = JSON.parse(readFileSync(list, "utf8"));
+  for (const [file, paths] of Object.entries(copies)) {
+    for (const path of paths.filter((one) => one.startsWith(`${deployment}/`)))
+      cpSync(join(deployments, "shared", file), join(target, path.slice(deployment.length)));
+  }
+}
+
 /** Checks a copy of a deployment, with and without `--strict`. */
 function checkDeployment(deployments: string, deployment: string, defect?: Defect): Result {
   using folder = temporaryFolder();
-  cpSync(join(deployments, deployment), folder.path, { recursive: true });
+  copyDeployment(deployments, deployment, folder.path);
   if (defect?.file !== undefined) {
     const path = join(folder.path, defect.file);
     const pieces = readFileSync(path, "utf8").split(defect.find ?? "");

@@ -13,19 +13,28 @@ import { needs, parts } from "../harness/required-part.ts";
 const config = readFileSync(new URL("configurations/status-only.cfg", import.meta.url), "utf8");
 const lessonFile = new URL("../../apps/page/lessons/25-proxy-lies.md", import.meta.url);
 
+/** With this many requests, a few that go astray cannot move the share by the tolerance. */
+const minRequests = 100;
+
 /**
- * Measures the share of requests that a real HAProxy sends to followers when there are no faults.
+ * Measures the share of answered requests that a real HAProxy sends to followers when there are no faults.
+ * A run has fewer requests on a busy machine, so this adds up as many runs as it needs.
  */
 async function shareOfHaproxy(text: string): Promise<number> {
   const source = { file: "haproxy.cfg", text };
-  const [verdict] = await checkProxies(
-    [{ subject: "haproxy", proxy: { kind: "config", engine: "haproxy", source } }],
-    { clock: createRealClock(), random: createSystemRandom(), scenarios: ["steady"] },
-  );
-  const measured = (name: string) => verdict?.measures.find((one) => one.name === name)?.value;
-  const requests = measured("requests") ?? 0;
-  assert.ok(requests > 10, `${requests} requests`);
-  return (measured("responses from a follower") ?? Number.NaN) / requests;
+  let [requests, toFollowers] = [0, 0];
+  for (let runs = 0; requests < minRequests; runs++) {
+    assert.ok(runs < 20, `only ${requests} requests in ${runs} runs`);
+    const [verdict] = await checkProxies(
+      [{ subject: "haproxy", proxy: { kind: "config", engine: "haproxy", source } }],
+      { clock: createRealClock(), random: createSystemRandom(), scenarios: ["steady"] },
+    );
+    const measured = (name: string) =>
+      verdict?.measures.find((one) => one.name === name)?.value ?? assert.fail(`no "${name}"`);
+    requests += measured("requests") - measured("errors");
+    toFollowers += measured("responses from a follower");
+  }
+  return toFollowers / requests;
 }
 
 /**
