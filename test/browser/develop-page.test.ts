@@ -192,10 +192,10 @@ describe("the Develop view", options, () => {
     );
   });
 
-  test("Break things does not speak of etcd, because this lab has none", async () => {
+  test("Live does not speak of etcd, because this lab has none", async () => {
     const readPage = () => page.locator("body").innerText();
     await page.setViewportSize(laptop.viewport);
-    await page.getByRole("link", { name: "Break things" }).click();
+    await page.getByRole("link", { name: "Live" }).click();
     await see("lnd-1 is serving.");
     assert.doesNotMatch(await readPage(), /etcd|its key|resigns/);
     await page.locator(".first-step", { hasText: "Kill lnd-1" }).click();

@@ -4,6 +4,7 @@ import { describe, test } from "node:test";
 import { type Lesson, readLesson } from "../../apps/page/src/lessons/lesson.ts";
 import { getPrompt } from "../../apps/page/src/lessons/prompt.ts";
 import { drawn } from "../harness/every-look.ts";
+import { findLayoutProblems } from "../harness/legibility.ts";
 import {
   announced,
   atMoment,
@@ -11,7 +12,7 @@ import {
   skipToAnswer,
   useLessonPage,
 } from "../harness/lesson-page.ts";
-import { laptop, shortLaptop } from "../harness/looks.ts";
+import { commonViewports, laptop, shortLaptop } from "../harness/looks.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { compareShownParts } from "../harness/shown-parts.ts";
 import { root } from "../tidy/source-files.ts";
@@ -21,7 +22,12 @@ const lessons = readdirSync(folder)
   .filter((file) => file.endsWith(".md"))
   .map((file) => readLesson(readFileSync(`${folder}/${file}`, "utf8"), file));
 
-const smallViewports = [shortLaptop.viewport, { width: 390, height: 844 }];
+const viewports = [shortLaptop.viewport, ...commonViewports];
+
+/** Runs in the page. A phone stacks its rows, and a very short window shrinks the minor ones. */
+const countNodeSizes = `innerWidth < 1000 || innerHeight < 800 ? 1 :
+  new Set([...document.querySelectorAll(".mechanism-rows .node-box")].map((box) =>
+    Math.round(box.parentElement.getBoundingClientRect().height))).size`;
 
 const plainSentence = ({ text, title }: Lesson["moments"][number]) =>
   (text || title).replaceAll(/\*\*|`/g, "");
@@ -31,13 +37,13 @@ describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_
   const site = useLessonPage(laptop);
 
   for (const { lesson, question, moments } of lessons) {
-    test(`${lesson}: every moment draws what its sentence names, on a small laptop and a phone`, async () => {
+    test(`${lesson}: every moment draws what its sentence names, and no text covers another`, async () => {
       const isComplete = moments.every(({ shows = {} }) => Object.keys(shows).length > 0);
       assert.ok(isComplete, "every moment has `shows`");
       const page = await site.visit(`#lesson=${lesson}`);
       await announced(page, question.ask);
       const problems: string[] = [];
-      for (const [pass, viewport] of smallViewports.entries()) {
+      for (const [pass, viewport] of viewports.entries()) {
         await page.setViewportSize(viewport);
         await drawn(page);
         await button(page, pass === 0 ? "Skip the guess" : "Start again").click();
@@ -46,8 +52,14 @@ describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_
           const sentence = plainSentence(moment);
           assert.ok((await atMoment(page, index + 1)).endsWith(`: ${sentence}`), sentence);
           assert.match(sentence, /^(?!.*[.!?] ).+\.”?$/, "one sentence");
-          for (const problem of await compareShownParts(page, moment.shows ?? {}))
-            problems.push(`moment ${index + 1} at ${viewport.width} px: ${problem}`);
+          const found = [
+            ...(await compareShownParts(page, moment.shows ?? {})),
+            ...(await findLayoutProblems(page)),
+            ...(Number(await page.evaluate(countNodeSizes)) > 1 ? ["nodes differ in size"] : []),
+          ];
+          problems.push(
+            ...found.map((each) => `moment ${index + 1} at ${viewport.width} px: ${each}`),
+          );
         }
       }
       assert.deepEqual([...problems, ...site.errors], []);
@@ -62,6 +74,15 @@ describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_
         const text = await page.locator("body").innerText();
         assert.ok(!spoilers.some((spoiler) => text.includes(spoiler)), text);
       };
+      const problems: string[] = [];
+      const checkLayout = async (step: string) => {
+        for (const viewport of commonViewports.toReversed()) {
+          await page.setViewportSize(viewport);
+          await drawn(page);
+          const found = await findLayoutProblems(page);
+          problems.push(...found.map((each) => `${step} at ${viewport.width} px: ${each}`));
+        }
+      };
       let rightGuesses = 0;
       for (const [index, choice] of choices.entries()) {
         if (index > 0) await page.keyboard.press("r");
@@ -70,6 +91,7 @@ describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_
           lesson.idea,
           ...lesson.moments.filter(({ text }) => text).map(plainSentence),
         );
+        if (index === 0) await checkLayout("the question");
         const isTime = typeof choice === "number";
         if (isTime) await page.getByLabel("Your guess in seconds").fill(String(choice / 1000));
         else await page.keyboard.press(String(index + 1));
@@ -82,6 +104,7 @@ describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_
         if (verdict.includes("Right")) rightGuesses += 1;
       }
       assert.equal(rightGuesses, 1);
+      await checkLayout("the verdict");
       assert.equal(await page.locator(".idea").textContent(), lesson.idea);
       assert.equal(await page.locator(".moments li").count(), lesson.moments.length);
       assert.equal(await page.locator(".marker").count(), lesson.moments.length);
@@ -95,10 +118,12 @@ describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_
 
       await button(page, "Now fix it").click();
       await assertHidden("In a terminal", "Trade-off");
+      await checkLayout("the task");
       await button(page, "Show a solution").click();
       await announced(page, "Solved.");
       assert.equal(await page.locator(".cost").count(), lesson.task.cost === undefined ? 0 : 1);
-      assert.deepEqual(site.errors, []);
+      await checkLayout("the solution");
+      assert.deepEqual([...problems, ...site.errors], []);
     });
   }
 

@@ -35,6 +35,26 @@ describeInLooks("the fence and the watchdog", (look) => {
     assert.deepEqual(opened.errors, []);
   });
 
+  test("a new lease replays the faults, shows both downtimes, and survives another view", async () => {
+    await using lab = await startLab();
+    await using opened = await openPage(`${lab.webUrl}#ttl=6s&do=10s.kill.lnd-1`, look);
+    const { page } = opened;
+    await page.locator(".outage").waitFor();
+    await page.getByLabel("Lease TTL").selectOption("180s");
+    const comparison = await page.getByText(/^Longest downtime/).innerText();
+    const now = /: \d\.\d s → (\d min \d+ s)$/.exec(comparison)?.[1];
+    assert.ok(now, comparison);
+    await page
+      .locator(".outage title", { hasText: `downtime: ${now}` })
+      .waitFor({ state: "attached" });
+    await page.getByText("Log of lnd-").click();
+    await page.locator(".node-log", { hasText: "Starting leadership campaign" }).waitFor();
+    await page.getByRole("link", { name: "Develop" }).click();
+    await page.getByRole("link", { name: "Simulation" }).click();
+    await page.locator("[data-look=leads]").waitFor();
+    assert.equal(await page.getByLabel("Lease TTL").inputValue(), "180s");
+  });
+
   test("a live lab names its fence, and Develop says that its address is one node's", async () => {
     await using lab = await startLab("--fence");
     await lab.post("nodes/lnd-1/pause");

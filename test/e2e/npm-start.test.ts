@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { NetworkStatus } from "@leaderlab/lnd-sim";
 import { TestProcess } from "../harness/child-process.ts";
 import { root } from "../tidy/source-files.ts";
 
-test("npm start runs the playground with the proxy, and Ctrl-C makes npm exit with 0", async () => {
+test("npm start runs a cluster with a proxy and a funded channel, and Ctrl-C makes npm exit with 0", async () => {
   await using npm = new TestProcess(
     [
       "npm",
@@ -24,7 +25,14 @@ test("npm start runs the playground with the proxy, and Ctrl-C makes npm exit wi
       isGroup: true,
     },
   );
-  assert.ok(JSON.parse(await npm.line(/"kind":"ready"/)).proxy);
+  const { proxy, webUrl } = JSON.parse(await npm.line(/"kind":"ready"/));
+  assert.ok(proxy);
   await npm.line(/"state":"SERVER_ACTIVE"/);
+  const get = async (path: string) => (await fetch(new URL(`api/${path}`, webUrl))).json();
+  const { channels } = (await get("network")) as NetworkStatus;
+  assert.deepEqual(
+    channels.map(({ from, to, toBalance }) => [from, to, toBalance]),
+    [["lnd", "alice", 500_000]],
+  );
   assert.deepEqual(await npm.kill("SIGINT"), { code: 0, signal: null });
 });

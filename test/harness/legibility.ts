@@ -31,6 +31,68 @@ const script = `{
   [...problems];
 }`;
 
+/** Texts in different layers, such as a dialog and the page behind it, may overlap. */
+const layoutScript = `{
+  const problems = new Set();
+  const lines = [];
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  while (walker.nextNode()) {
+    const text = walker.currentNode.data.trim();
+    const element = walker.currentNode.parentElement;
+    if (text === "" || element.closest(".unseen") || !element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) continue;
+    const clips = [];
+    let layer = element;
+    for (; layer !== document.body; layer = layer.parentElement) {
+      const { overflow, position } = getComputedStyle(layer);
+      if (overflow !== "visible") clips.push(layer.getBoundingClientRect());
+      if (position === "fixed" || position === "sticky" || layer.matches("dialog, .menu-items, [role=tooltip]")) break;
+    }
+    const range = document.createRange();
+    range.selectNodeContents(walker.currentNode);
+    for (const { left, right, top, bottom, height } of range.getClientRects()) {
+      // The top and the bottom of a line's box are empty.
+      const boxes = [{ left, right, top: top + height / 5, bottom: bottom - height / 5 }, ...clips];
+      const edge = (pick, side) => pick(...boxes.map((box) => box[side]));
+      lines.push({ text, layer, left: edge(Math.max, "left"), right: edge(Math.min, "right"), top: edge(Math.max, "top"), bottom: edge(Math.min, "bottom") });
+    }
+  }
+  for (const [index, a] of lines.entries())
+    for (const b of lines.slice(index + 1)) {
+      const width = Math.min(a.right, b.right) - Math.max(a.left, b.left);
+      const height = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
+      if (a.layer === b.layer && width > 1.5 && height > 1) problems.add('"' + b.text + '" covers "' + a.text + '"');
+    }
+
+  const { scrollX, scrollY } = window;
+  for (const form of document.forms) {
+    const button = [...form.elements].find(({ type }) => type === "submit");
+    if (!button?.checkVisibility() || button.matches(":disabled")) continue;
+    // A form that has the focus was just opened, and must not need scrolling.
+    if (!form.contains(document.activeElement)) button.scrollIntoView({ block: "center" });
+    const { x, y, width, height } = button.getBoundingClientRect();
+    const isShown = [2, height - 2].every((dy) => button.contains(document.elementFromPoint(x + width / 2, y + dy)));
+    if (!isShown) problems.add("hidden button: " + button.textContent);
+  }
+  scrollTo(scrollX, scrollY);
+
+  const readFigures = (selector) => [...document.querySelectorAll(selector)].flatMap(({ textContent }) =>
+    textContent.toLowerCase().replaceAll("\\u00a0", " ").match(/(downtime|split brain): \\d[\\d.]* (min \\d+ )?s/g) ?? []);
+  const drawnFigures = readFigures("svg :is(text, title)");
+  for (const figure of readFigures("[data-part=headline], .story, .strip-note, .strip-steps")) {
+    const rivals = drawnFigures.filter((each) => each.split(":")[0] === figure.split(":")[0]);
+    if (rivals.length > 0 && !rivals.includes(figure)) problems.add('"' + figure + '" is drawn as "' + rivals.join() + '"');
+  }
+  [...problems];
+}`;
+
+/**
+ * Lists the texts that cover each other, the forms that hide their button, and the durations that
+ * differ between the text and the timeline.
+ */
+export function findLayoutProblems(page: Page): Promise<readonly string[]> {
+  return page.evaluate(layoutScript);
+}
+
 /** Lists the visible texts that are rendered smaller than 12 px, or that are cut off. */
 export function findIllegibleText(page: Page): Promise<readonly string[]> {
   return page.evaluate(script);

@@ -28,6 +28,9 @@ export const shortLaptop: Look = {
   viewport: { width: 1366, height: 650 },
 };
 
+/** The sizes at which no text may cover another: a common laptop and a phone. */
+export const commonViewports = [{ width: 1280, height: 800 }, phone.viewport];
+
 /** Every combination of size and scheme. The first two cover both sizes and both schemes. */
 export const looks = [laptop, phone, lookOf(false, "dark"), lookOf(true, "light")];
 

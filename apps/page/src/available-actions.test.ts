@@ -2,18 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "@leaderlab/lnd-cluster";
 import { StateHistory } from "@leaderlab/lnd-cluster/state";
-import { listAvailableActions, suggestAction } from "./available-actions.ts";
+import { listAvailableActions } from "./available-actions.ts";
 import { buildFault, isFaultType } from "./faults.ts";
-import {
-  cut,
-  etcdStops,
-  expires,
-  leads,
-  members,
-  type Script,
-  stateAfter,
-  waits,
-} from "./testing/timelines.ts";
+import { cut, leads, members, type Script, stateAfter, waits } from "./testing/timelines.ts";
 
 test("a member of etcd is cut off and reconnected, frozen, killed and started with the keys of a node", async () => {
   await using cluster = await startCluster({
@@ -66,33 +57,4 @@ test("killing the member that leads etcd is announced as an election", () => {
   const effectOn = (name: string) => listAvailableActions(stateAfter(members(3)), name)[0]?.effect;
   assert.deepEqual(["etcd-1", "etcd-2"].map(effectOn), ["forces an election", "like a power cut"]);
   assert.equal(deedsFor("etcd-1"), "K kill etcd-1, C cut *:etcd-1, F pause etcd-1");
-});
-
-test("the suggested action repairs what is broken, and otherwise kills the leader", () => {
-  const suggest = (...script: Script) => {
-    const { action, isDisabled } =
-      suggestAction(stateAfter(leads("lnd-1"), waits("lnd-2"), ...script)) ?? assert.fail();
-    return `${action.verb} ${action.on}${isDisabled ? ", not yet" : ""}`;
-  };
-  const killed = { kind: "killed", node: "lnd-1" } as const;
-  assert.equal(suggest(), "kill lnd-1");
-  assert.equal(suggest(killed), "start lnd-1, not yet");
-  assert.equal(suggest(killed, expires("lnd-1")), "start lnd-1");
-  assert.equal(suggest({ kind: "paused", node: "lnd-2" }), "resume lnd-2");
-  assert.equal(suggest(cut("lnd-1:etcd")), "heal lnd-1:etcd");
-  assert.equal(suggest(killed, etcdStops), "heal etcd");
-  const memberStops = { kind: "memberStopped", member: "etcd-2" } as const;
-  assert.equal(suggest(members(2), memberStops, killed), "start etcd-2");
-});
-
-test("in a split brain, the suggestion is to kill the leader without a key", () => {
-  for (const deposed of ["lnd-1", "lnd-2"]) {
-    const state = stateAfter(
-      leads("lnd-1"),
-      leads("lnd-2"),
-      cut(`${deposed}:etcd`),
-      expires(deposed),
-    );
-    assert.deepEqual(suggestAction(state)?.action, { verb: "kill", on: deposed });
-  }
 });

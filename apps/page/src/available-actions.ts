@@ -1,14 +1,13 @@
 import {
   type ClusterState,
   findPartition,
-  isPartition,
   isPartitioned,
   type MemberView,
   viewMembers,
 } from "@leaderlab/lnd-cluster/state";
 import { getFaultId } from "./faults.ts";
 import type { Action } from "./run-link.ts";
-import { actsAsLeader, type DisplayedState, type NodeView, viewNodes } from "./view/node-view.ts";
+import { type DisplayedState, type NodeView, viewNodes } from "./view/node-view.ts";
 
 /** An action that can currently be taken on a node or an etcd member. */
 export interface AvailableAction {
@@ -69,36 +68,6 @@ export function listEtcdActions(state: DisplayedState): readonly AvailableAction
     ? (["cut", "Stop etcd", "leases can't be renewed"] as const)
     : (["heal", "Start etcd", ""] as const);
   return [{ action: { verb, on: "etcd" }, caption, effect, key: "E" }];
-}
-
-/** Returns the one action to offer a newcomer: undo whatever is broken, or else kill the leader. */
-export function suggestAction(state: DisplayedState): FaultButton | undefined {
-  if (!state.isEtcdRunning && !state.isStandalone) return listEtcdActions(state)[0];
-  const nodes = viewNodes(state);
-  // Kill a deposed leader first, because healing its partition would let it write again.
-  const leaders = nodes.filter(actsAsLeader);
-  const deposed = leaders.find(({ queuePosition }) => queuePosition !== 1);
-  if (deposed && leaders.length > 1) return listFaultButtons(state, deposed.name)[0];
-  const [fault] = state.faults.filter(({ spec }) => isPartition(spec));
-  if (fault !== undefined) {
-    const on = getFaultId(fault.spec) ?? fault.id;
-    return { action: { verb: "heal", on }, caption: "Heal the partition", effect: "", key: "C" };
-  }
-  // Members come first, because a dead leader's lease never runs out without a quorum.
-  const repair = [...state.members, ...nodes]
-    .flatMap(({ name }) => listAvailableActions(state, name))
-    .find(({ action }) => action.verb === "resume" || action.verb === "start");
-  if (repair !== undefined) {
-    // While a dead leader's lease runs out, the second half of a double click must not start it.
-    const isFailingOver =
-      repair.action.verb === "start" &&
-      nodes.length > 1 &&
-      state.queue[0]?.node === repair.action.on;
-    return { ...repair, isDisabled: isFailingOver };
-  }
-  const [leader] = leaders;
-  const [kill] = listFaultButtons(state, (leader ?? nodes[0])?.name ?? "");
-  return kill && { ...kill, isDisabled: leader === undefined };
 }
 
 /** Only a leader resigns, and a fault may keep its request from succeeding. */

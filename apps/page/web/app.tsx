@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import type { SimulationClient } from "../src/worker/simulation-client.ts";
 import type { Course } from "./lessons/course.ts";
 import { Route, type Visit } from "./route.tsx";
+import { SimulatedRun } from "./runs/simulated-run.ts";
 import { type Page, PageContext } from "./screens/page-context.ts";
 import { ShortcutsDialog } from "./screens/shortcuts-dialog.tsx";
 import { useWindowEvent } from "./ui/use-window-event.ts";
@@ -9,6 +10,7 @@ import { useWindowEvent } from "./ui/use-window-event.ts";
 /** The application root. It follows the URL and dropped files, and holds what outlasts a screen. */
 export function App({ simulation, course }: { simulation: SimulationClient; course: Course }) {
   const [visit, setVisit] = useState<Visit>({ number: 0, hash: location.hash });
+  const [simulatedRun] = useState(() => new SimulatedRun(simulation));
   const [isPresenting, setPresenting] = useState(false);
   const [hasLetterKeys, setLetterKeys] = useState(true);
   const [showsShortcuts, setShowsShortcuts] = useState(false);
@@ -30,6 +32,7 @@ export function App({ simulation, course }: { simulation: SimulationClient; cour
   });
   const page: Page = {
     simulation,
+    simulatedRun,
     isPresenting,
     hasLetterKeys,
     setLetterKeys,

@@ -1,4 +1,3 @@
-import { useState } from "preact/hooks";
 import { basicsLesson, parseScore } from "../src/course/curriculum.ts";
 import { openingLesson } from "../src/course/opening-lesson.ts";
 import { readQuestionLink } from "../src/lessons/custom-question.ts";
@@ -14,7 +13,6 @@ import { LinkedQuestionScreen, QuestionScreen } from "./lessons/question-screen.
 import type { Teaser } from "./lessons/teaser.tsx";
 import { LiveScreen } from "./playground/live-screen.tsx";
 import { FileScreen } from "./runs/file-screen.tsx";
-import { SimulatedRun } from "./runs/simulated-run.ts";
 import { SimulationScreen } from "./runs/simulation-screen.tsx";
 import { ErrorScreen } from "./screens/error-screen.tsx";
 import { apiAddress, liveHash, opensLive } from "./screens/host.ts";
@@ -41,9 +39,7 @@ interface RouteProps {
 
 /** Chooses the screen for a visit. */
 export function Route({ visit, course, onOpen }: RouteProps) {
-  const { simulation } = usePage();
-  // The simulation keeps its speed and its earlier runs while another screen is open.
-  const [simulatedRun] = useState(() => new SimulatedRun(simulation));
+  const { simulatedRun } = usePage();
   const { number: key, file, teaser, error } = visit;
   const hash = visit.hash === "" && opensLive ? liveHash : visit.hash;
   const [, kind, name = ""] = /^#(\w+)=(.{0,100})/.exec(hash) ?? [];

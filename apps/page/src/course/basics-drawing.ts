@@ -1,4 +1,5 @@
 import { type EventBody, StateHistory } from "@leaderlab/lnd-cluster/state";
+import { selectParts } from "../mechanism/drawing/select-parts.ts";
 import { type LndDrawing, viewDrawing } from "../mechanism/drawing/view-drawing.ts";
 import { basicsDowntimeSeconds, basicsTtlSeconds } from "./basics.ts";
 
@@ -41,7 +42,7 @@ export function viewBasics(step: number, downSeconds: number): LndDrawing {
   return viewDrawing({
     events,
     state: { ...new StateHistory(events).last, isStandalone: step === 0 },
-    parts: added.flatMap(({ parts }) => parts),
+    shown: selectParts(added.flatMap(({ parts }) => parts)),
     labels: { clients: "Customers" },
     leases: { ttlMs: basicsTtlSeconds * 1000, expiries },
     mechanism: undefined,

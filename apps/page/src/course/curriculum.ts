@@ -1,5 +1,8 @@
 import { openingLesson } from "./opening-lesson.ts";
 
+/** The lease TTL that the recap recommends, and that the Simulation offers. */
+export const recommendedTtlSeconds = 180;
+
 /** The topics under which lessons are listed, in order. */
 export const topics = {
   "split-brain": { title: "Split brain", summary: "Two leaders at the same time" },
@@ -37,7 +40,7 @@ export const coreQuestions = [
     lesson: "two-leaders",
     day: "Tuesday",
     concept: "Split brain",
-    advice: "Use a 180 s lease and a 45 s check, and kill a leader that is cut off.",
+    advice: `Use a ${recommendedTtlSeconds} s lease and a 45 s check, and kill a leader that is cut off.`,
   },
   {
     lesson: "proxy-lies",

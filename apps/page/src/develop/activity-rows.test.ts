@@ -70,6 +70,7 @@ function list(changes: Partial<NetworkStatus>) {
     missedEvents: [],
     eventCounts: { sent: 0, pending: 0 },
     nextFailure: null,
+    allowsDirectPayments: false,
   };
   return listActivityRows({ ...network, ...changes }, "lnd", 2000);
 }

@@ -6,7 +6,10 @@ import type { ShownParts } from "./shown-parts.ts";
 
 /** A numbered step of an explanation, at its time in the run. */
 export interface Moment {
+  /** When playback waits, which may be a little later, so that the effects can be seen. */
   readonly atMs: number;
+  /** When its event began. Its label and its marker show this time. */
+  readonly beganMs: number;
   readonly title: string;
   /** The sentence, in which `**` marks what goes wrong. Empty if the title says it all. */
   readonly text: string;
@@ -39,15 +42,23 @@ export function explainRun(
       if (event === undefined) throw new Error(`The run has no event for “${title}”.`);
       ({ seq, atMs: previousMs } = event);
     }
+    const eventMs = previousMs;
     previousMs += parseDuration(after ?? "0s") ?? 0;
-    return { atMs: previousMs, title, text, ...(shows && { shows }) };
+    return {
+      atMs: previousMs,
+      beganMs: at ? eventMs : previousMs,
+      title,
+      text,
+      ...(shows && { shows }),
+    };
   });
   const timeOf = (index: number) => moments[index]?.atMs ?? stopMs;
   const marked = specs.findIndex(({ verdict }) => verdict !== undefined);
   const index = marked < 0 ? specs.length - 1 : marked;
   const isMidway = specs[index]?.verdict === "midway";
   // Subtract rounded times, so that the parts match the displayed times and always add up.
-  const tenths = (position: number) => Math.round((timeOf(position) - stopMs) / 100);
+  const tenths = (position: number) =>
+    Math.round(((moments[position]?.beganMs ?? stopMs) - stopMs) / 100);
   const parts = specs.flatMap(({ took }, position) =>
     took === undefined ? [] : { took, tenths: tenths(position) - tenths(position - 1) },
   );

@@ -1,16 +1,17 @@
 /** Plays seeded sequences of the menus' faults, and checks what the page says against the cluster. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createSeededRandom, type Random } from "@leaderlab/clock";
+import { createSeededRandom } from "@leaderlab/clock";
 import { type Cluster, type ClusterSnapshot, startDryRuns } from "@leaderlab/lnd-cluster";
 import { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
 import { listFailingNodes, measureService, StateHistory } from "@leaderlab/lnd-cluster/state";
-import { listAvailableActions, listEtcdActions } from "../available-actions.ts";
-import { buildFault, faultTypes, getFaultId, isFaultType, listFaultTargets } from "../faults.ts";
-import type { Action } from "../run-link.ts";
+import { listAvailableActions } from "../available-actions.ts";
+import { selectParts } from "../mechanism/drawing/select-parts.ts";
+import { viewDrawing } from "../mechanism/drawing/view-drawing.ts";
+import { act, chooseAction } from "../testing/random-actions.ts";
 import { buildHeadline } from "../view/headline.ts";
 import { Lanes } from "../view/lanes.ts";
-import { type DisplayedState, viewNodes } from "../view/node-view.ts";
+import { viewNodes } from "../view/node-view.ts";
 import { type StoryLine, storyLine } from "../view/story.ts";
 import { findFailover, type RunHistory } from "./failover-story.ts";
 import { tellPlayground } from "./tell-playground.ts";
@@ -161,6 +162,15 @@ function readPage(
     isOffline: false,
     lastAction: undefined,
   });
+  const leases = { ttlMs, expiries: new Map() };
+  const drawing = { state, events, leases, shown: selectParts(undefined), mechanism: undefined };
+  for (const row of viewDrawing({ ...drawing, atMs: cursorMs, zeroMs: 0, isGuessing: false })
+    .rows) {
+    const { box, write, request, link } = row;
+    const hasArrow =
+      write || request?.states.includes("broken") === false || link?.states.includes("connected");
+    assert.ok(box.look !== "dead" || !hasArrow, `${box.shows} is down, but has a live arrow`);
+  }
   const sentences = [
     ...[status, headline].flatMap(({ title, detail }) => [title, ...detail.split(/[.;] /)]),
     ...viewNodes(state).map(({ name, caption }) => `${name}: ${caption}`),
@@ -170,32 +180,6 @@ function readPage(
       .map(({ caption, effect }) => `${caption}: ${effect}`),
   ];
   return { ...headline, sentences };
-}
-
-function chooseAction(state: DisplayedState, random: Random): Action {
-  const pick = <Item>(items: readonly Item[]) => items[random.nextUint32() % items.length] as Item;
-  const buttons = [...state.nodes, ...state.members]
-    .flatMap(({ name }) => listAvailableActions(state, name))
-    .concat(listEtcdActions(state))
-    .map(({ action }) => action);
-  const verb = pick(faultTypes);
-  const faults = listFaultTargets(verb, state).map((on) => ({ verb, on }));
-  const repairs = [
-    ...buttons.filter((action) => ["start", "resume", "heal"].includes(action.verb)),
-    ...state.faults.map(({ id, spec }): Action => ({ verb: "heal", on: getFaultId(spec) ?? id })),
-  ];
-  return pick(
-    pick([buttons, buttons, faults, repairs, repairs].filter(({ length }) => length > 0)),
-  );
-}
-
-async function act(cluster: Cluster, { verb, on }: Action): Promise<unknown> {
-  if (on === "etcd" && verb === "cut") return cluster.etcd.stop();
-  if (on === "etcd" && verb === "heal") return cluster.etcd.start();
-  if (verb === "heal") return cluster.faults.find(({ spec }) => getFaultId(spec) === on)?.undo();
-  if (isFaultType(verb)) return cluster.fault(buildFault(verb, on) ?? assert.fail());
-  assert.ok(verb !== "pay" && verb !== "write");
-  return cluster.process(on)[verb]();
 }
 
 function assertTrue(sentences: readonly string[], cluster: Cluster, context: string): void {

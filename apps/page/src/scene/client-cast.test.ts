@@ -5,6 +5,7 @@ import { StateHistory } from "@leaderlab/lnd-cluster/state";
 import { changeScenario, readLesson } from "../lessons/lesson.ts";
 import { explainRun } from "../lessons/moments.ts";
 import { createMechanism } from "../mechanism/create-mechanism.ts";
+import { selectParts } from "../mechanism/drawing/select-parts.ts";
 import { isQuestionEvent } from "../simulation/find-answer.ts";
 import { startRun } from "../simulation/start-run.ts";
 import { ClientCast } from "./client-cast.ts";
@@ -29,7 +30,7 @@ async function play(file: string, { isSolved = false } = {}) {
       atMs,
       zeroMs: stopMs,
       leases: { ttlMs: 0, expiries: new Map() },
-      parts: lesson.moments.flatMap(({ shows = {} }) => Object.keys(shows)),
+      shown: selectParts(lesson.moments.flatMap(({ shows = {} }) => Object.keys(shows))),
       isGuessing,
     });
   const explanation = explainRun(lesson, run.events, stopMs);

@@ -1,6 +1,10 @@
 import { type Judgement, lndStates } from "@leaderlab/check/judge";
 import { formatSeconds, parseDuration } from "@leaderlab/clock";
-import { ScenarioRun, type TimedStep } from "@leaderlab/experiments/memory";
+import {
+  ScenarioRun,
+  type ScenarioRunOptions,
+  type TimedStep,
+} from "@leaderlab/experiments/memory";
 import type { Expectation, ExpectationResult } from "@leaderlab/experiments/scenarios";
 import { StateHistory } from "@leaderlab/lnd-cluster/state";
 import type { LessonExpectation, LessonScenario } from "../lessons/lesson.ts";
@@ -27,7 +31,10 @@ export async function startLessonRun(spec: RunSpec, recordings: Recordings): Pro
 }
 
 /** Starts a run. Each probe's result per wallet state is computed beforehand in a virtual shell. */
-export async function startRun(spec: RunSpec): Promise<ScenarioRun> {
+export async function startRun(
+  spec: RunSpec,
+  onLog?: ScenarioRunOptions["onLog"],
+): Promise<ScenarioRun> {
   const { scenario, seed, steps, traces = false } = spec;
   const { readiness, readinessEvery, liveness, recording: _recording, ...rest } = scenario;
   const periodMs = readinessEvery === undefined ? undefined : parseDuration(readinessEvery);
@@ -41,6 +48,7 @@ export async function startRun(spec: RunSpec): Promise<ScenarioRun> {
     },
     seed,
     extraSteps: steps,
+    onLog,
     traces,
     tracesEtcd: !scenario.startsNodes,
     probes: {

@@ -118,7 +118,7 @@ function describeServer(event: TimelineEvent): Description | undefined {
     return ["etcd is back up", "action"];
   if (!/^(adminAction|wiped|(etcd|postgres)(Stopped|Paused|Resumed))$/.test(event.kind))
     return undefined;
-  const { words } = eventWords(event, describeFault);
+  const { words } = eventWords(event, describeFault, formatDuration);
   return [words.replace(/^(?!etcd)./, (letter) => letter.toUpperCase()), "action"];
 }
 

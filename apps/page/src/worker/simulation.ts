@@ -13,6 +13,7 @@ import {
 import { getSafeguards } from "../view/safeguards.ts";
 import { FieldError, readForm } from "../your-cluster/read-form.ts";
 import { recordRun } from "../your-cluster/record-run.ts";
+import { RunLog } from "./run-log.ts";
 import { TimelineBatches } from "./timeline-batches.ts";
 import type { RunUpdate, SimulationRequest, SimulationResponses } from "./worker-messages.ts";
 
@@ -25,6 +26,7 @@ const unknownProgramMessage =
 /** The simulator behind the page. It handles one request at a time and keeps the latest run. */
 export class Simulation {
   #run: ScenarioRun | undefined;
+  readonly #log = new RunLog();
   readonly #recordings = new Map<string, string>();
   readonly #timeline = new TimelineBatches();
   /** How many events have been sent to the page. */
@@ -54,8 +56,10 @@ export class Simulation {
         return undefined;
       case "run":
         this.#sentCount = 0;
-        this.#run = await startRun(request.spec);
+        this.#run = await startRun(request.spec, this.#log.restart());
         return this.#runTo(this.#run, request.untilMs);
+      case "log":
+        return this.#log.tail(request.node, request.untilMs);
       case "extend":
         if (this.#run === undefined) throw new Error("there is no run to extend");
         return this.#runTo(this.#run, request.untilMs);

@@ -18,6 +18,8 @@ export type SimulationRequest =
   | { readonly ask: "ping" }
   /** Starts a run and simulates it up to a time. */
   | { readonly ask: "run"; readonly spec: RunSpec; readonly untilMs: number }
+  /** Returns the last lines that a node of the current run has logged up to a time. */
+  | { readonly ask: "log"; readonly node: string; readonly untilMs: number }
   /** Runs a probe once. */
   | ({ readonly ask: "probe" } & ProbeRequest)
   /** Continues the current run. */
@@ -68,6 +70,7 @@ export interface LessonResult extends RunUpdate {
 export interface SimulationResponses {
   readonly ping: undefined;
   readonly run: RunUpdate;
+  readonly log: readonly string[];
   readonly probe: ProbeOutput;
   readonly reviewCluster: ReviewedCluster | Refusal;
   readonly clusterRun: RecordedRun;

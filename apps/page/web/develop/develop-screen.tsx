@@ -14,7 +14,7 @@ export function DevelopScreen() {
   const [settings, bind] = useFields(defaultConnectSettings);
   const { lab, isOffline } = usePolledLab(settings.name);
   return (
-    <Screen name="Live" layout="develop" title="Develop" isLoading={!lab && !isOffline}>
+    <Screen name="Develop" layout="develop" title="Develop" isLoading={!lab && !isOffline}>
       <main class="solo">
         <div class="develop">
           <LabContext value={lab}>
@@ -68,12 +68,6 @@ function Title({ lab }: { lab: Lab | undefined }) {
           </>
         )}
       </p>
-      <nav class="segmented view-switch" aria-label="Views of the lab">
-        <a href="#develop" aria-current="page">
-          Develop
-        </a>
-        <a href="#live">Break things</a>
-      </nav>
     </div>
   );
 }

@@ -1,6 +1,7 @@
 import { countFirst } from "@leaderlab/lnd-cluster/state";
 import type { ShownParts } from "../../src/lessons/shown-parts.ts";
 import type { DrawingInput } from "../../src/mechanism/drawing/drawing-input.ts";
+import { selectParts } from "../../src/mechanism/drawing/select-parts.ts";
 import { viewDrawing } from "../../src/mechanism/drawing/view-drawing.ts";
 import type { FailoverStep } from "../../src/playground/failover-story.ts";
 import type { Action } from "../../src/run-link.ts";
@@ -18,9 +19,11 @@ const maxEvents = 1000;
 
 interface DiagramProps
   extends Omit<DiagramControls, "onLink">,
-    Partial<Pick<DrawingInput, "parts" | "isGuessing" | "labels" | "probeCommand">> {
+    Partial<Pick<DrawingInput, "isGuessing" | "labels" | "probeCommand">> {
   readonly player: Player;
   readonly ttlMs: number;
+  /** The parts that any moment of a lesson names. Default: the overview of a cluster. */
+  readonly parts?: readonly string[] | undefined;
   /** The parts that a lesson's current moment names. A narrow drawing shows few others. */
   readonly shows?: ShownParts | undefined;
   /** Whether playback waits at that moment. */
@@ -35,7 +38,7 @@ interface DiagramProps
 /** A run at the player's cursor: lnd's cluster, etcd with its clients, or other programs. */
 export function Diagram(props: DiagramProps) {
   const { player, ttlMs, selected, onSelect, onAction, steps, labels, probeCommand } = props;
-  const { parts = [], shows = {}, isGuessing = false, isAtMoment = false } = props;
+  const { parts, shows = {}, isGuessing = false, isAtMoment = false } = props;
   const { state, cast, events, leaseExpiries, cursorMs: atMs } = player;
   const controls: DiagramControls = {
     selected,
@@ -50,7 +53,7 @@ export function Diagram(props: DiagramProps) {
   const input: DrawingInput = {
     state,
     atMs,
-    parts,
+    shown: selectParts(parts, labels?.showsProbe),
     labels,
     isGuessing,
     probeCommand,
@@ -72,7 +75,9 @@ export function Diagram(props: DiagramProps) {
           steps={steps}
           isPlaying={player.isPlaying}
         >
-          {parts.length === 0 && <Channels player={player} state={state} choice={props.channel} />}
+          {input.shown.has("details") && (
+            <Channels player={player} state={state} choice={props.channel} />
+          )}
         </ClusterDrawing>
       )}
     </MomentContext>

@@ -11,7 +11,7 @@ export function MomentList({ session: { playback, stopMs } }: { session: Questio
   const { moments, reached, latest } = playback;
   return (
     <ol class="moments" aria-label="What happened">
-      {moments.map(({ atMs, title }, index) => {
+      {moments.map(({ beganMs, title }, index) => {
         const number = <span class="number">{index + 1}</span>;
         if (index >= reached.length)
           return (
@@ -20,7 +20,7 @@ export function MomentList({ session: { playback, stopMs } }: { session: Questio
               <span>Still to come</span>
             </li>
           );
-        const offsetMs = Math.round((atMs - stopMs) / 100) * 100;
+        const offsetMs = Math.round((beganMs - stopMs) / 100) * 100;
         const time = offsetMs === 0 ? "0 s" : formatTime(offsetMs, 0).replace(".0 s", " s");
         return (
           <li key={title}>

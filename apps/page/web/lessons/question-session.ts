@@ -63,9 +63,9 @@ export class QuestionSession extends Store {
   /** The moments that playback has reached, for the timeline. */
   get markers(): readonly Marker[] | undefined {
     const { playback } = this;
-    return playback?.reached.map(({ atMs, title }, index) => ({
+    return playback?.reached.map(({ beganMs, title }, index) => ({
       number: index + 1,
-      atMs,
+      atMs: beganMs,
       title,
       isCurrent: index === playback.latest,
       onSelect: () => playback.jumpTo(index),

@@ -121,7 +121,7 @@ function SessionDiagram({
   session,
   ...props
 }: DiagramControls & Pick<SessionStageProps, "session" | "ttlMs">) {
-  const { player, shows, parts = [], displayedRun, phase, moment } = session;
+  const { player, shows, parts, displayedRun, phase, moment } = session;
   return (
     <Diagram
       {...props}

@@ -1,4 +1,4 @@
-import { suggestAction } from "../../src/available-actions.ts";
+import { findLeasesAtRisk, suggestAction } from "../../src/playground/suggest-action.ts";
 import { FaultButtons } from "../runs/fault-buttons.tsx";
 import type { RunView } from "../runs/use-run.ts";
 import { Button } from "../ui/button.tsx";
@@ -6,10 +6,13 @@ import { Menu } from "../ui/menu.tsx";
 
 /** The one filled button, which kills the leader or repairs the cluster, and the other faults. */
 export function FirstStep({ view }: { view: RunView }) {
-  const { state, shortcuts, onAction } = view;
-  const suggestion = suggestAction(state);
+  const { state, player, run, shortcuts, onAction } = view;
+  const suggestion = suggestAction(
+    state,
+    findLeasesAtRisk(player.history, player.cursorMs, run.ttlMs),
+  );
   if (onAction === undefined || suggestion === undefined) return null;
-  const { action, caption, isDisabled } = suggestion;
+  const { action, caption, effect, isDisabled } = suggestion;
   const key = shortcuts.find(
     (each) => each.action.verb === action.verb && each.action.on === action.on,
   )?.key;
@@ -22,6 +25,7 @@ export function FirstStep({ view }: { view: RunView }) {
         onClick={() => isDisabled || onAction(action)}
       >
         {caption} {key && !isDisabled && <kbd>{key}</kbd>}
+        {effect && <small>{effect}</small>}
       </Button>
     </div>
   );

@@ -3,7 +3,7 @@ import { type FailoverStory, findFailover } from "../../src/playground/failover-
 import { type Clause, tellPlayground } from "../../src/playground/tell-playground.ts";
 import { Diagram } from "../drawing/diagram.tsx";
 import type { LiveRun } from "../runs/live-run.ts";
-import { RunPanel, RunProblem } from "../runs/run-panel.tsx";
+import { RunPanel, RunProblem, ViewsNote } from "../runs/run-panel.tsx";
 import { PastNotice } from "../runs/run-screen.tsx";
 import { SafeguardStatus } from "../runs/safeguard-bar.tsx";
 import type { RunView } from "../runs/use-run.ts";
@@ -23,12 +23,13 @@ import { LabClock, LabControls } from "./lab-controls.tsx";
 export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
   const { player, state, selected } = view;
   const { ttlMs } = run;
-  const { nodes, channels } = player.presentState;
+  const { nodes, payments } = player.presentState;
   // Payments and the user's own programs are controlled in the panel, and shown on the full timeline.
-  const needsDetails = channels.length > 0 || (nodes.length === 0 && !player.isOffline);
+  const needsDetails = payments.length > 0 || (nodes.length === 0 && !player.isOffline);
   const [isPanelWanted, setPanelWanted] = useState(needsDetails);
   const [isFull, setFull] = useStoredFlag("leaderlab-full-timeline", needsDetails);
-  const hasPanel = isPanelWanted || view.choice !== undefined;
+  const hasPanel =
+    isPanelWanted || view.choice !== undefined || view.channel.selected !== undefined;
   const story = player.isStandalone ? undefined : findFailover(player, player.cursorMs);
   const headline = tellPlayground({
     status: view.headline,
@@ -43,6 +44,7 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
     document.querySelector<HTMLElement>('.cluster [aria-pressed="true"]')?.focus();
     setPanelWanted(false);
     view.release();
+    view.channel.select(undefined);
   };
   const tools = <Tools run={run} onDetails={() => setPanelWanted(true)} />;
   const aside = player.isPast ? <PastNotice view={view} /> : <FirstStep view={view} />;
@@ -69,6 +71,7 @@ export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
             onAction={hasPanel ? view.onAction : undefined}
           />
           <History view={view} story={story} isFull={isFull} onToggle={() => setFull(!isFull)} />
+          {!hasPanel && <ViewsNote />}
         </Stage>
         {hasPanel && (
           <RunPanel
@@ -140,10 +143,5 @@ function Tools({ run, onDetails }: { run: LiveRun; onDetails: () => void }) {
       <LabClock run={run} />
     </>
   );
-  return (
-    <>
-      <a href="#develop">Develop</a>
-      <RunTools player={run.player} ttlMs={run.ttlMs} hasQuiz more={more} />
-    </>
-  );
+  return <RunTools player={run.player} ttlMs={run.ttlMs} hasQuiz more={more} />;
 }

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from "preact/hooks";
-import { allowsWatchdog, playgroundScenario, writeLink } from "../../src/run-link.ts";
+import { playgroundScenario, writeLink } from "../../src/run-link.ts";
 import type { RunSpec } from "../../src/simulation/start-run.ts";
 import { SelectField } from "../ui/fields.tsx";
 
@@ -7,13 +7,11 @@ const choices = {
   nodes: ["1", "2", "3", "4", "5", "7"],
   members: ["1", "3", "5"],
   peers: ["0", "1", "2"],
-  ttl: ["6s", "30s", "60s", "90s"],
   database: ["etcd", "Postgres"],
 };
 const labels = {
   nodes: "Nodes",
   members: "etcd members",
-  ttl: "Lease TTL",
   database: "Database",
   peers: "Peers with channels",
 };
@@ -23,7 +21,6 @@ export function ClusterForm({ spec: { scenario, seed } }: { spec: RunSpec }) {
   const current = {
     nodes: String(scenario.nodes),
     members: String(scenario.etcdMembers ?? 1),
-    ttl: scenario.ttl,
     database: scenario.database === "postgres" || scenario.fence ? "Postgres" : "etcd",
     peers: String(scenario.peers.length),
   };
@@ -34,15 +31,14 @@ export function ClusterForm({ spec: { scenario, seed } }: { spec: RunSpec }) {
     setValues(next);
     const chosen = playgroundScenario(
       Number(next.nodes),
-      next.ttl,
+      scenario.ttl,
       Number(next.members),
       Number(next.peers),
     );
-    const watchdog = scenario.watchdog === true && allowsWatchdog(next.ttl);
     location.hash = writeLink({
       scenario: {
         ...chosen,
-        watchdog,
+        watchdog: scenario.watchdog === true,
         ...(next.database === "Postgres" && {
           database: "postgres",
           fence: scenario.fence === true,
@@ -60,10 +56,7 @@ export function ClusterForm({ spec: { scenario, seed } }: { spec: RunSpec }) {
           <SelectField
             key={name}
             label={labels[name]}
-            choices={[...new Set([...choices[name], values[name]])].map((value) => [
-              value,
-              value.replace(/(\d)s$/, "$1 s"),
-            ])}
+            choices={[...new Set([...choices[name], values[name]])]}
             value={values[name]}
             onChange={(value) => start({ ...values, [name]: value })}
           />

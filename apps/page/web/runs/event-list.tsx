@@ -67,7 +67,7 @@ function describeFailover(
 }
 
 function EventRow({ event, player }: { event: TimelineEvent; player: Player }) {
-  const { words, tone } = eventWords(event, describeFault);
+  const { words, tone } = eventWords(event, describeFault, formatDuration);
   return (
     <li data-kind={event.kind} class={tone}>
       <Button onClick={() => player.jump(event.atMs)}>

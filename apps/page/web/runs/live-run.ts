@@ -5,6 +5,7 @@ import type { Action } from "../../src/run-link.ts";
 import { findShortfall } from "../../src/top-up.ts";
 import { clusterName } from "../../src/view/money-view.ts";
 import { getSafeguards } from "../../src/view/safeguards.ts";
+import { request } from "../develop/lab-api.ts";
 import { Player } from "../player/player.ts";
 import { apiAddress, liveHash } from "../screens/host.ts";
 import { Store } from "../ui/store.ts";
@@ -102,6 +103,10 @@ export class LiveRun extends Store implements RunSource {
     }
     const liveNode = this.#snapshot?.nodes.find(({ name }) => name === node);
     return liveNode && this.#snapshot ? shellCommands(liveNode, this.#snapshot) : [];
+  }
+
+  readLog(node: string): Promise<readonly string[]> {
+    return request(`nodes/${encodeURIComponent(node)}/log`);
   }
 
   async act({ verb, on }: Action): Promise<void> {

@@ -1,6 +1,7 @@
 import { placeOf, viewMembers } from "@leaderlab/lnd-cluster/state";
 import type { ComponentChildren } from "preact";
 import { formatTime } from "../../src/view/format-time.ts";
+import { apiAddress } from "../screens/host.ts";
 import { isSavedPage } from "../screens/save.ts";
 import { Button } from "../ui/button.tsx";
 import { classes } from "../ui/classes.ts";
@@ -9,6 +10,7 @@ import { Fact } from "../ui/fact.tsx";
 import { EventList } from "./event-list.tsx";
 import { FaultButtons } from "./fault-buttons.tsx";
 import { MoneyPanel } from "./money-panel.tsx";
+import { NodeLog } from "./node-log.tsx";
 import type { RunSource } from "./run-source.ts";
 import type { RunView } from "./use-run.ts";
 
@@ -29,6 +31,7 @@ export function RunPanel({ view, opening, children }: RunPanelProps) {
       <div class="opening">{opening}</div>
       <FaultButtons view={view} />
       <RunProblem message={view.run.problem} />
+      <NodeLog view={view} />
       <MoneyPanel view={view} />
       <WhatHappened run={view.run} />
       {!view.isOffline && <SelectedDetails view={view} />}
@@ -41,6 +44,17 @@ export function RunPanel({ view, opening, children }: RunPanelProps) {
         </Button>
       )}
     </aside>
+  );
+}
+
+/** Says how Live and Simulation differ, on a page that has both. */
+export function ViewsNote() {
+  if (apiAddress === undefined) return null;
+  return (
+    <p class="quiet">
+      Live is the lab on your machine, which apps connect to; Simulation runs in this page, and can
+      replay faults with other settings.
+    </p>
   );
 }
 

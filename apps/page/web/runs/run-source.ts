@@ -19,6 +19,8 @@ export interface RunSource {
   act?(action: Action): Promise<void>;
   /** Returns labelled shell commands that query a node or an etcd member. */
   commandsFor?(name: string): readonly (readonly [name: string, command: string])[];
+  /** Returns the latest lines of a node's log, oldest first. */
+  readLog?(node: string): Promise<readonly string[]>;
   /** Called on every frame to fetch more of the run if needed. */
   prefetch?(): void | Promise<void>;
 }

@@ -1,18 +1,27 @@
 import { minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
+import { recommendedTtlSeconds } from "../../src/course/curriculum.ts";
 import { allowsWatchdog } from "../../src/run-link.ts";
 import { describeInterventions } from "../../src/view/safeguards.ts";
 import { Command } from "../ui/copy-button.tsx";
+import { SelectField } from "../ui/fields.tsx";
 import { Menu } from "../ui/menu.tsx";
 import type { LiveRun } from "./live-run.ts";
 import type { SimulatedRun } from "./simulated-run.ts";
 
-/** The simulation's switches for the fence and the watchdog. */
+const recommendedTtl = `${recommendedTtlSeconds}s`;
+
+/** The settings that replay a simulation's faults: the lease, the fence and the watchdog. */
 export function SafeguardSwitches({ run }: { run: SimulatedRun }) {
-  const { spec } = run;
+  const { spec, downtime } = run;
+  const { ttl } = spec.scenario;
+  const ttls = [...new Set(["6s", "30s", "60s", "90s", recommendedTtl, ttl])].map(
+    (each) =>
+      [each, each.replace("s", each === recommendedTtl ? " s (recommended)" : " s")] as const,
+  );
   const isTtlShort = !allowsWatchdog(spec.scenario.ttl);
   const hint = isTtlShort
     ? `The watchdog needs a TTL of ${minWatchdogTtlSeconds} s or more.`
-    : "Turn one on to replay your faults with it.";
+    : "A change replays your faults.";
   return (
     <div class="safeguards">
       {(["fence", "watchdog"] as const).map((name) => (
@@ -28,7 +37,15 @@ export function SafeguardSwitches({ run }: { run: SimulatedRun }) {
         </button>
       ))}
       <Menu caption="About">{() => <Definitions />}</Menu>
-      <p class="quiet">{hint}</p>
+      <SelectField
+        label="Lease TTL"
+        choices={ttls}
+        value={ttl}
+        onChange={(next) => run.replayWith({ ttl: next })}
+      />
+      <p class={downtime.before ? undefined : "quiet"} role="status">
+        {downtime.before ? `Longest downtime: ${downtime.before} → ${downtime.now}` : hint}
+      </p>
     </div>
   );
 }

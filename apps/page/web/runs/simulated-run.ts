@@ -1,8 +1,16 @@
 import { parseDuration } from "@leaderlab/clock";
 import type { TimedStep } from "@leaderlab/experiments/memory";
-import { type Action, maxRunMs, readLink, toStep, writeLink } from "../../src/run-link.ts";
+import {
+  type Action,
+  allowsWatchdog,
+  maxRunMs,
+  readLink,
+  toStep,
+  writeLink,
+} from "../../src/run-link.ts";
 import type { RunSpec } from "../../src/simulation/start-run.ts";
-import { getSafeguards, type Safeguards } from "../../src/view/safeguards.ts";
+import { describeDowntime } from "../../src/view/describe-downtime.ts";
+import { getSafeguards } from "../../src/view/safeguards.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import { Player } from "../player/player.ts";
 import { Store } from "../ui/store.ts";
@@ -10,6 +18,9 @@ import type { RunSource } from "./run-source.ts";
 
 /** The time at which a new cluster is first shown. Its first leader is serving by then. */
 const initialMs = 10_000;
+
+/** How far beyond the present to simulate, which must exceed a lease's TTL. */
+const getLookaheadMs = ({ scenario }: RunSpec) => 2 * (parseDuration(scenario.ttl) ?? 0) + 30_000;
 
 /** A run that the user branched away from. */
 export interface EarlierRun {
@@ -31,6 +42,8 @@ export class SimulatedRun extends Store implements RunSource {
   #pendingRequest: Promise<void> | undefined;
   /** The last error, or an empty string. */
   problem = "";
+  /** The longest downtime of this run, and of the same faults before a setting was changed. */
+  downtime: { readonly now: string; readonly before?: string } = { now: "" };
 
   constructor(simulation: SimulationClient) {
     super();
@@ -53,11 +66,6 @@ export class SimulatedRun extends Store implements RunSource {
     return parseDuration(this.#spec.scenario.ttl) ?? 0;
   }
 
-  /** How far beyond the present to simulate, which must exceed a lease's TTL. */
-  get #lookaheadMs(): number {
-    return 2 * this.ttlMs + 30_000;
-  }
-
   /** Replaces the run with the one that a URL fragment describes. */
   async open(hash: string): Promise<void> {
     const { spec, atMs, problems } = readLink(hash);
@@ -72,9 +80,10 @@ export class SimulatedRun extends Store implements RunSource {
   async show(spec: RunSpec, atMs = Math.max(initialMs, ...spec.steps.map((step) => step.atMs))) {
     this.player.showPlaceholder(spec.scenario);
     await this.#compute(async () => {
-      const untilMs = atMs + this.#lookaheadMs;
+      const untilMs = Math.max(atMs, ...spec.steps.map((step) => step.atMs)) + getLookaheadMs(spec);
       const { events, nowMs, problems } = await this.#simulation.request("run", { spec, untilMs });
       this.#spec = spec;
+      this.downtime = { now: describeDowntime(events, nowMs) };
       this.problem = problems[0]?.replace(/^step \d+/, "An action was skipped") ?? "";
       this.player.load(events, nowMs, atMs);
       this.player.safeguards = getSafeguards(spec.scenario);
@@ -93,14 +102,23 @@ export class SimulatedRun extends Store implements RunSource {
     if (isPast || earlierSteps.length < previous.spec.steps.length) this.earlier.push(previous);
   }
 
-  /** Switches safeguards on or off, and plays the same actions again from the first one. */
-  async replayWith(safeguards: Partial<Safeguards>): Promise<void> {
+  /** Changes the lease or a safeguard, and plays the same actions again from the first one. */
+  async replayWith(settings: { ttl?: string; fence?: boolean; watchdog?: boolean }): Promise<void> {
     while (this.#pendingRequest !== undefined) await this.#pendingRequest;
-    const { scenario, steps } = this.#spec;
+    const { steps } = this.#spec;
+    const before = this.downtime.now;
+    const scenario = { ...this.#spec.scenario, ...settings };
+    if (!allowsWatchdog(scenario.ttl)) scenario.watchdog = false;
     // The switch moves at once, while the run is still being simulated.
-    this.#spec = { ...this.#spec, scenario: { ...scenario, ...safeguards } };
+    this.#spec = { ...this.#spec, scenario };
     this.player.setPlaying(false);
     await this.#play(this.#spec, steps[0]?.atMs);
+    if (steps.length > 0) this.downtime = { ...this.downtime, before };
+    this.notify();
+  }
+
+  readLog(node: string): Promise<readonly string[]> {
+    return this.#simulation.request("log", { node, untilMs: this.player.cursorMs });
   }
 
   async #play(spec: RunSpec, atMs: number | undefined): Promise<void> {
@@ -112,10 +130,14 @@ export class SimulatedRun extends Store implements RunSource {
   /** Extends the simulation before playback reaches its end. */
   async prefetch(): Promise<void> {
     const { knownMs, presentMs } = this.player;
-    if (this.#pendingRequest || knownMs - presentMs > this.#lookaheadMs / 2 || knownMs >= maxRunMs)
+    if (
+      this.#pendingRequest ||
+      knownMs - presentMs > getLookaheadMs(this.#spec) / 2 ||
+      knownMs >= maxRunMs
+    )
       return;
     await this.#compute(async () => {
-      const untilMs = Math.min(maxRunMs, presentMs + this.#lookaheadMs);
+      const untilMs = Math.min(maxRunMs, presentMs + getLookaheadMs(this.#spec));
       const update = await this.#simulation.request("extend", { untilMs });
       this.player.extend(update.events, update.nowMs);
     });

@@ -3,6 +3,7 @@ import { useLoading } from "../screens/use-loading.ts";
 import { useStore } from "../ui/store.ts";
 import { ClusterForm } from "./cluster-form.tsx";
 import { Offer } from "./offer.tsx";
+import { ViewsNote } from "./run-panel.tsx";
 import { RunScreen } from "./run-screen.tsx";
 import { SafeguardSwitches } from "./safeguard-bar.tsx";
 import type { SimulatedRun } from "./simulated-run.ts";
@@ -25,6 +26,7 @@ export function SimulationScreen({
   return (
     <RunScreen view={view} isLoading={isLoading} switches={<SafeguardSwitches run={run} />}>
       <ClusterForm spec={run.spec} />
+      <ViewsNote />
       {run.earlier.length > 0 && <h3>Earlier runs</h3>}
       {run.earlier.map(({ spec, presentMs }, index) => (
         <Offer

@@ -4,7 +4,7 @@ export const apiAddress = document.documentElement.dataset["api"];
 /** Whether the page opens on the running lab instead of a simulation. */
 export const opensLive = document.documentElement.dataset["opens"] === "live";
 
-/** The running lab's default view: Develop if the lab has a folder, and otherwise Break things. */
+/** The running lab's default view: Develop if the lab has a folder, and otherwise Live. */
 export const liveHash =
   document.documentElement.dataset["view"] === "develop" ? "#develop" : "#live";
 

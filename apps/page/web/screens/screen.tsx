@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
+import { writeLink } from "../../src/run-link.ts";
 import { useFrames } from "../ui/frames.ts";
 import { apiAddress, hasManual, liveHash, opensLive } from "./host.ts";
 import { LoadingBar } from "./loading-bar.tsx";
@@ -29,17 +30,18 @@ interface ScreenProps extends DocumentProps {
   readonly children?: ComponentChildren;
 }
 
-const tabs = new Map([
-  ["Lessons", "#lessons"],
-  ...(apiAddress === undefined ? [] : [["Live", liveHash] as const]),
-  ["Simulation", "#seed=1"],
-  ["Your cluster", "#cluster"],
-]);
+const labTabs = apiAddress === undefined ? {} : { Live: "#live", Develop: "#develop" };
 
 /** A top-level view, such as a run or a lesson, below the top bar. The page shows one at a time. */
 export function Screen({ name, tools, children, ...state }: ScreenProps) {
-  const { restart, isPresenting, togglePresenting, showShortcuts } = usePage();
-  const startOver = () => restart(name === "Simulation" ? tabs.get(name) : undefined);
+  const { restart, isPresenting, togglePresenting, showShortcuts, simulatedRun } = usePage();
+  const tabs = {
+    Lessons: "#lessons",
+    ...labTabs,
+    Simulation: `#${writeLink({ ...simulatedRun.spec, steps: [] })}`,
+    "Your cluster": "#cluster",
+  };
+  const startOver = () => restart(name === "Simulation" ? "#seed=1" : undefined);
   const shortcuts = {
     R: startOver,
     P: togglePresenting,
@@ -57,12 +59,12 @@ export function Screen({ name, tools, children, ...state }: ScreenProps) {
         </a>
         <span class="source">
           {!isSavedPage &&
-            [...tabs].map(([caption, href]) => (
+            Object.entries(tabs).map(([caption, href]) => (
               <a key={href} href={href} aria-current={caption === name ? "page" : undefined}>
                 {caption}
               </a>
             ))}
-          {!tabs.has(name) && <span>{name}</span>}
+          {!Object.hasOwn(tabs, name) && <span>{name}</span>}
         </span>
         {state.isLoading && <SimulatorProgress />}
         <nav>

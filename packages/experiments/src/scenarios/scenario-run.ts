@@ -47,6 +47,11 @@ export interface ScenarioRunOptions {
    * @internal
    */
   readonly abridgesStartup?: boolean;
+  /**
+   * Receives each line that a node logs, with its time on the timeline.
+   * @internal
+   */
+  readonly onLog?: ((node: string, atMs: number, line: string) => void) | undefined;
   /** Whether to record the mechanism behind the events in `trace`. Default: false. */
   readonly traces?: boolean;
   /** Like `traces`, but also records each etcd member's keys in `etcdTrace`. Default: false. */
@@ -103,11 +108,27 @@ export class ScenarioRun {
 
   /** Starts the cluster and resolves when every node has started. */
   static async start(options: ScenarioRunOptions): Promise<ScenarioRun> {
-    const { scenario, seed, abridgesStartup = false } = options;
+    const { scenario, seed, abridgesStartup = false, onLog } = options;
     const tracer = options.traces || options.tracesEtcd ? new Tracer() : undefined;
-    const cluster = await startMemoryClusterWith({
+    const clusterOptions = scenarioCluster(scenario);
+    let cluster: Cluster | undefined;
+    cluster = await startMemoryClusterWith({
       seed,
-      ...scenarioCluster(scenario),
+      ...clusterOptions,
+      ...(onLog && {
+        hosts: (index) => ({
+          ...clusterOptions.hosts?.(index),
+          monitor: {
+            onCall: () => {},
+            log: (level, subsystem, text) =>
+              onLog(
+                `lnd-${index + 1}`,
+                cluster?.clock.now() ?? 0,
+                `[${level}] ${subsystem}: ${text}`,
+              ),
+          },
+        }),
+      }),
       tracer,
       abridgesStartup,
     });

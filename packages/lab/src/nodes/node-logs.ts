@@ -13,6 +13,7 @@ import type { Spelling } from "../messages/lab-message.ts";
 import { LogFile } from "./log-file.ts";
 
 const maxLineLength = 2000;
+const maxTailLines = 100;
 
 /** Options of `NodeLogs`. */
 export interface NodeLogsOptions {
@@ -31,6 +32,7 @@ export class NodeLogs {
   readonly folder: string;
   readonly #options: NodeLogsOptions;
   readonly #files = new Map<string, LogFile>();
+  readonly #tails = new Map<string, readonly string[]>();
   /** The hints so far, by node. There is at most one for each method that lnd has removed. */
   readonly #hints = new Map<string, Set<string>>();
 
@@ -90,6 +92,11 @@ export class NodeLogs {
     return this.#files.has(name);
   }
 
+  /** Returns a node's latest lines, oldest first. */
+  tail(name: string): readonly string[] {
+    return this.#tails.get(name) ?? [];
+  }
+
   /** Writes a line to a node's log. */
   write(name: string, subsystem: string, text: string): void {
     this.#open(name)("INF", subsystem, text);
@@ -99,7 +106,10 @@ export class NodeLogs {
     const { clock, warn } = this.#options;
     const file = this.#files.get(name) ?? new LogFile(this.getPath(name), warn);
     this.#files.set(name, file);
-    const log = createTextLog((line) => file.write(line), clock);
+    const log = createTextLog((line) => {
+      file.write(line);
+      this.#tails.set(name, [...this.tail(name).slice(1 - maxTailLines), line.trimEnd()]);
+    }, clock);
     return (level, subsystem, text) =>
       log(level, subsystem, visibleText(text.slice(0, maxLineLength)));
   }

@@ -29,7 +29,7 @@ function describeBalance({ far, farBalance }: ChannelSide): string {
 /** Describes a node's copy of the channel. Undefined unless the node has loaded one. */
 export function viewChannelCopy(name: string, input: DrawingInput): Part | undefined {
   const node = input.state.nodes.find((each) => each.name === name);
-  if (!input.parts.includes("channel") || node?.state !== "SERVER_ACTIVE") return undefined;
+  if (!input.shown.has("channel") || node?.state !== "SERVER_ACTIVE") return undefined;
   const copy = findCopy(name, input);
   if (copy === undefined) return undefined;
   const isStale = !input.isGuessing && copy.farBalance !== findChannel(input.events)?.farBalance;

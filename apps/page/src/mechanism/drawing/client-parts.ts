@@ -1,22 +1,11 @@
 import { findLastRequest } from "@leaderlab/lnd-cluster/state";
-import {
-  type DrawingInput,
-  isNodeDown,
-  isWhole,
-  namesAny,
-  type Part,
-  type ServiceBox,
-} from "./drawing-input.ts";
+import { type DrawingInput, isNodeDown, type Part, type ServiceBox } from "./drawing-input.ts";
 import { viewApp, viewPayment } from "./payment-parts.ts";
-import { listReadyNodes, showsProbes } from "./probe-parts.ts";
-
-function showsClients(input: DrawingInput): boolean {
-  return showsProbes(input) || input.parts.includes("proxy") || namesAny(input, "request");
-}
+import { listReadyNodes } from "./probe-parts.ts";
 
 /** In a lesson about probes, the traffic would give away the answer. */
 function hidesTraffic(input: DrawingInput): boolean {
-  return input.isGuessing && showsProbes(input) && !isWhole(input);
+  return input.isGuessing && input.shown.has("probe") && !input.shown.has("details");
 }
 
 /** Returns the nodes that get the clients' requests. */
@@ -28,8 +17,8 @@ function listTargets(input: DrawingInput): readonly string[] {
 
 /** Describes the traffic to a node. Undefined if it gets none. */
 export function viewRequest(name: string, input: DrawingInput): Part | undefined {
-  if (input.parts.includes("app")) return viewPayment(name, input);
-  if (!showsClients(input) || !listTargets(input).includes(name)) return undefined;
+  if (input.shown.has("app")) return viewPayment(name, input);
+  if (!input.shown.has("proxy") || !listTargets(input).includes(name)) return undefined;
   if (isNodeDown(name, input))
     return {
       shows: `${name}.request`,
@@ -50,8 +39,8 @@ export function viewRequest(name: string, input: DrawingInput): Part | undefined
 export function viewClients(input: DrawingInput): ServiceBox | undefined {
   const { state, labels, isGuessing } = input;
   const hasProxy = state.proxyTarget !== undefined;
-  if (input.parts.includes("app")) return viewApp(input);
-  if (!showsClients(input)) return undefined;
+  if (input.shown.has("app")) return viewApp(input);
+  if (!input.shown.has("proxy")) return undefined;
   const box = { shows: "proxy", title: labels?.clients ?? (hasProxy ? "Proxy" : "Clients") };
   const targets = listTargets(input);
   if (isGuessing) return { ...box, states: [], text: hidesTraffic(input) ? "?" : "" };

@@ -44,11 +44,11 @@ function findAccess(node: NodeState, input: DrawingInput) {
   return isReachable ? "writing" : "blocked";
 }
 
-/** Describes a node's access to the database. A late write stays in view until the node restarts. */
+/** Describes a node's access to the database. A late write stays in view while the node runs. */
 export function viewWrite(node: NodeState, input: DrawingInput): Part | undefined {
   const access = findAccess(node, input);
   const latest = node.lateWrite ?? access;
-  if (latest === undefined) return undefined;
+  if (latest === undefined || node.state === null) return undefined;
   return {
     shows: `${node.name}.write`,
     states: [node.lateWrite, access].filter((word) => word !== undefined),

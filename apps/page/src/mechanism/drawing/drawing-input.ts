@@ -19,8 +19,8 @@ export interface DrawingInput {
   readonly atMs: number;
   /** The time from which displayed times are measured. */
   readonly zeroMs: number;
-  /** The parts that any moment of a lesson names, which hides most others. Empty otherwise. */
-  readonly parts: readonly string[];
+  /** The boxes and kinds of part to draw, from `selectParts`. */
+  readonly shown: ReadonlySet<string>;
   /** Hides countdowns and results, which would give away the answer. */
   readonly isGuessing: boolean;
   readonly labels?:
@@ -51,21 +51,6 @@ export interface ServiceBox extends Part {
   readonly subtitle?: string;
   /** What it holds, one line each. */
   readonly entries?: readonly string[];
-}
-
-/** Whether the lesson names one of these kinds of part, for any owner. */
-export function namesAny({ parts }: Pick<DrawingInput, "parts">, ...kinds: string[]): boolean {
-  return parts.some((part) => kinds.includes(part.split(".")[1] ?? ""));
-}
-
-/** Whether the whole cluster is drawn, because no lesson selects its parts. */
-export function isWhole({ parts }: Pick<DrawingInput, "parts">): boolean {
-  return parts.length === 0;
-}
-
-/** Whether to draw parts that belong to the whole cluster, but that a lesson has to name. */
-export function draws(input: Pick<DrawingInput, "parts">, ...kinds: string[]): boolean {
-  return isWhole(input) || namesAny(input, ...kinds);
 }
 
 /** Whether the nodes elect a leader. */

@@ -7,7 +7,6 @@ import {
   formatLeft,
   fractionLeft,
   hasElection,
-  isWhole,
   listStates,
   type Part,
 } from "./drawing-input.ts";
@@ -117,14 +116,14 @@ export function viewEtcd(input: DrawingInput): Part {
   if (state.members.length > 0 && !isGuessing && events.length > 0) {
     const { hasMajority, sentence, isProblem } = etcdStatus(state);
     const states = [hasMajority ? "up" : "noQuorum"];
-    if (isWhole(input))
+    if (input.shown.has("raft"))
       return { shows, states, text: sentence.join(" ").replace(/\.$/, ""), isProblem };
     const text = hasMajority ? "etcd has quorum" : "etcd has no quorum";
     return { shows, states, text, isProblem: !hasMajority };
   }
   const starts = events.filter(({ kind }) => kind === "etcdStarted");
   const upMs = atMs - (starts.at(-1)?.atMs ?? 0);
-  if (starts.length < 2 || isWhole(input))
+  if (starts.length < 2 || !input.shown.has("restart"))
     return { shows, states: ["up"], text: "etcd: the oldest key wins" };
   const text = upMs < 1000 ? "etcd is back" : `etcd, back for ${Math.round(upMs / 1000)} s`;
   return { shows, states: ["up", "restarted"], text };
@@ -136,7 +135,7 @@ export function viewMemberParts(input: DrawingInput): readonly Part[] {
     shows: name,
     states: [appearance],
     // Lessons about lnd leave out the Raft term.
-    text: appearance === "leads" && !isWhole(input) ? "etcd leader" : caption,
+    text: appearance === "leads" && !input.shown.has("raft") ? "etcd leader" : caption,
     isProblem: appearance === "cut" || appearance === "dead",
   }));
 }

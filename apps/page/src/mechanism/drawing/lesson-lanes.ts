@@ -8,7 +8,6 @@ import {
 } from "@leaderlab/lnd-cluster/state";
 import { laneCaption, splitSpans, type TimelineLane } from "../../view/lanes.ts";
 import type { Mechanism, ParticipantSeries, Period, Ramp } from "../mechanism-view.ts";
-import { namesAny } from "./drawing-input.ts";
 
 /** A lane of a lesson's timeline. */
 export interface LessonLane extends TimelineLane {
@@ -65,7 +64,7 @@ export function listLessonLanes(input: LanesInput): readonly LessonLane[] {
     ...ofKind("node")
       .filter(({ name }) => laneParts.some((suffix) => parts.includes(name + suffix)))
       .flatMap((lane) => listNodeLanes(lane, countdowns, input)),
-    ...ofKind("probes", namesAny(input, "probe") && !input.isGuessing),
+    ...ofKind("probes", parts.some((part) => part.endsWith(".probe")) && !input.isGuessing),
   ];
 }
 

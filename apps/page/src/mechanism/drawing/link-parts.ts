@@ -5,8 +5,6 @@ import {
   formatOffset,
   fractionLeft,
   hasElection,
-  isWhole,
-  namesAny,
   type Part,
 } from "./drawing-input.ts";
 import { isRenewing } from "./etcd-parts.ts";
@@ -45,7 +43,7 @@ export function viewLink(facts: NodeFacts, input: DrawingInput): LinkView {
 function describeLink(state: string, { view }: NodeFacts, input: DrawingInput): string {
   if (state === "partitioned") return state;
   if (state === "disconnected") return "no connection";
-  if (!isWhole(input) || input.isGuessing || view.queuePosition !== 1) return "";
+  if (!input.shown.has("renewal") || input.isGuessing || view.queuePosition !== 1) return "";
   return isRenewing(view, input) ? "renews its lease" : "not renewing";
 }
 
@@ -59,17 +57,12 @@ function getLinkState({ view, participant }: NodeFacts, input: DrawingInput): st
   return isListening && isConnected ? "connected" : "disconnected";
 }
 
-/** Whether the lesson is about keep-alives. */
-export function showsKeepAlives(input: DrawingInput): boolean {
-  return namesAny(input, "keepAlive");
-}
-
 function viewKeepAlives({ node, participant }: NodeFacts, input: DrawingInput) {
   const marks = (participant?.keepAlives ?? [])
     .slice(-maxMarks)
     .map((keepAlive) => ({ ...keepAlive, time: formatOffset(keepAlive.sentMs, input) }));
   const latest = marks.at(-1);
-  if (latest === undefined || !showsKeepAlives(input)) return undefined;
+  if (latest === undefined || !input.shown.has("keepAlive")) return undefined;
   return {
     shows: `${node.name}.keepAlive`,
     states: [latest.state],
@@ -80,7 +73,7 @@ function viewKeepAlives({ node, participant }: NodeFacts, input: DrawingInput) {
 
 function viewBackoff({ node, participant }: NodeFacts, input: DrawingInput): Part | undefined {
   const backoff = participant?.connection?.backoff;
-  if (backoff === undefined || !namesAny(input, "backoff")) return undefined;
+  if (backoff === undefined || !input.shown.has("backoff")) return undefined;
   return {
     shows: `${node.name}.backoff`,
     states: ["waiting"],
@@ -91,7 +84,7 @@ function viewBackoff({ node, participant }: NodeFacts, input: DrawingInput): Par
 
 function viewWatch({ node, view, participant }: NodeFacts, input: DrawingInput): Part | undefined {
   const watch = participant?.watches.findLast(({ target }) => target !== undefined);
-  if (watch === undefined || view.appearance === "dead" || !namesAny(input, "watch"))
+  if (watch === undefined || view.appearance === "dead" || !input.shown.has("watch"))
     return undefined;
   const verb = watch.state === "fired" ? "was woken by" : "watches";
   return {

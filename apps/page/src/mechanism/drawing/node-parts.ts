@@ -11,14 +11,11 @@ import { actsAsLeader, type NodeView } from "../../view/node-view.ts";
 import type { LeaderCheckResult, ParticipantView } from "../mechanism-view.ts";
 import {
   type DrawingInput,
-  draws,
   formatLeft,
   formatOffset,
   fractionLeft,
   hasEtcd,
-  isWhole,
   listStates,
-  namesAny,
   type Part,
 } from "./drawing-input.ts";
 
@@ -63,7 +60,7 @@ export function viewBox(facts: NodeFacts, input: DrawingInput): NodeBox {
     hasEtcd: (isGuessing && state.members.length > 0) || hasEtcd(node.name, input),
   });
   const isRestarted =
-    !isWhole(input) &&
+    input.shown.has("restart") &&
     input.events.filter((event) => event.kind === "nodeStarted" && event.node === node.name)
       .length > 1;
   return {
@@ -81,8 +78,7 @@ export function viewBox(facts: NodeFacts, input: DrawingInput): NodeBox {
 
 /** Describes the state that lnd reports. A lesson hides it unless it is about states or probes. */
 export function viewWallet({ node }: NodeFacts, input: DrawingInput): Part | undefined {
-  const isRelevant = input.labels?.showsProbe || draws(input, "wallet", "probe");
-  if (!isRelevant || input.isGuessing || !node.state) return undefined;
+  if (!input.shown.has("wallet") || input.isGuessing || !node.state) return undefined;
   return { shows: `${node.name}.wallet`, states: [toCamelCase(node.state)], text: node.state };
 }
 
@@ -95,7 +91,7 @@ export function viewSession(
   { node, participant }: NodeFacts,
   input: DrawingInput,
 ): Part | undefined {
-  if (input.mechanism === undefined || !namesAny(input, "session")) return undefined;
+  if (input.mechanism === undefined || !input.shown.has("session")) return undefined;
   const shows = `${node.name}.session`;
   const session = participant?.session;
   if (session === undefined || session.state === "closed")
@@ -110,7 +106,7 @@ export function viewSession(
 /** Describes the leader check. Undefined during the guess, and unless the lesson is about it. */
 export function viewLeaderCheck(facts: NodeFacts, input: DrawingInput): Part | undefined {
   const check = facts.participant?.leaderCheck;
-  if (check === undefined || input.isGuessing || !namesAny(input, "leaderCheck")) return undefined;
+  if (check === undefined || input.isGuessing || !input.shown.has("leaderCheck")) return undefined;
   const shows = `${facts.node.name}.leaderCheck`;
   const { state, timer, last } = check;
   if (state === "off" || state === "failed") return { shows, ...viewIdleCheck(facts, input) };

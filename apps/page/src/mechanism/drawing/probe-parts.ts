@@ -1,16 +1,12 @@
 import type { NodeState } from "@leaderlab/lnd-cluster/state";
 import { defaultProbe, type ProbeRequest } from "../../view/probe-request.ts";
-import { type DrawingInput, draws, type Part } from "./drawing-input.ts";
+import type { DrawingInput, Part } from "./drawing-input.ts";
 
 /** A node's readiness, and what is needed to run its probe. */
 export interface ProbePart extends Part, ProbeRequest {
   readonly node: string;
   /** Says how readiness decides where the traffic goes. */
   readonly routing: string;
-}
-
-export function showsProbes(input: DrawingInput): boolean {
-  return input.labels?.showsProbe === true || draws(input, "probe");
 }
 
 /**
@@ -31,7 +27,7 @@ function getProbedState({ state, isPaused }: NodeState): ProbeRequest["state"] {
 
 /** Describes a node's readiness probe. Undefined during the guess, and if the lesson hides it. */
 export function viewProbe(node: NodeState, input: DrawingInput): ProbePart | undefined {
-  if (!showsProbes(input) || input.isGuessing) return undefined;
+  if (!input.shown.has("probe") || input.isGuessing) return undefined;
   const isReady = listReadyNodes(input).includes(node.name);
   return {
     shows: `${node.name}.probe`,

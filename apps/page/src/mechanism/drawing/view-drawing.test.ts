@@ -16,6 +16,7 @@ import {
 import { Lanes, listOwnOutages, type TimelineLane, withOutages } from "../../view/lanes.ts";
 import type { DrawingInput } from "./drawing-input.ts";
 import { listLessonLanes } from "./lesson-lanes.ts";
+import { selectParts } from "./select-parts.ts";
 import { describeDrawing, viewDrawing } from "./view-drawing.ts";
 
 const added = (target: string): EventInput => ({ kind: "invoiceAdded", target });
@@ -57,7 +58,11 @@ const failover: Script = [
   failed("proxy", 1500),
 ];
 
-function draw(script: Script, changes: Partial<DrawingInput> = {}, fence = false) {
+function draw(
+  script: Script,
+  changes: Partial<DrawingInput> & { parts?: string[] } = {},
+  fence = false,
+) {
   const events = buildTimeline(etcdStarts, ...script);
   const atMs = events.at(-1)?.atMs ?? 0;
   const state = {
@@ -66,8 +71,9 @@ function draw(script: Script, changes: Partial<DrawingInput> = {}, fence = false
     safeguards: { fence, watchdog: false },
   };
   const leases = { ttlMs: 60_000, expiries: new Map() };
-  const defaults = { leases, mechanism: undefined, zeroMs: 0, parts: [], isGuessing: false };
-  return viewDrawing({ ...defaults, state, events, atMs, ...changes });
+  const defaults = { leases, mechanism: undefined, zeroMs: 0, isGuessing: false };
+  const shown = selectParts(changes.parts, changes.labels?.showsProbe);
+  return viewDrawing({ ...defaults, shown, state, events, atMs, ...changes });
 }
 
 function listRoles(script: Script): readonly string[] {

@@ -13,13 +13,11 @@ import {
   type DrawingInput,
   formatLeft,
   hasElection,
-  isWhole,
-  namesAny,
   type Part,
   type ServiceBox,
 } from "./drawing-input.ts";
 import { type KeyPart, viewEtcd, viewKeys, viewMemberParts } from "./etcd-parts.ts";
-import { type LinkView, showsKeepAlives, viewLink } from "./link-parts.ts";
+import { type LinkView, viewLink } from "./link-parts.ts";
 import { type NodeBox, viewBox, viewLeaderCheck, viewSession, viewWallet } from "./node-parts.ts";
 import { viewRecordAndPayee } from "./payment-parts.ts";
 import { type ProbePart, viewProbe } from "./probe-parts.ts";
@@ -74,22 +72,22 @@ const minRows = 3;
 
 /** Describes everything that the drawing shows. */
 export function viewDrawing(input: DrawingInput): LndDrawing {
-  const { state, mechanism, labels, parts } = input;
+  const { state, mechanism, labels, shown } = input;
   const views = viewNodes(state);
-  const shown = chooseRows(views, input);
+  const visible = chooseRows(views, input);
+  const hasDetails = shown.has("details");
   const members = viewMemberParts(input);
-  const hasKeys = isWhole(input) ? hasElection(input) : namesAny(input, "key", "lease", "watch");
+  const hasKeys = shown.has("key") && (!hasDetails || hasElection(input));
   const etcd = hasKeys || members.length > 0 ? viewEtcd(input) : undefined;
   const [contents, ...peers] = viewLessonData(input);
-  const hasDatabase = isWhole(input) || parts.includes("database");
-  const database = hasDatabase ? { ...viewDatabase(input), ...contents } : undefined;
+  const database = shown.has("database") ? { ...viewDatabase(input), ...contents } : undefined;
   const rows = state.nodes.flatMap((node, index) => {
     const view = views[index];
-    if (view === undefined || !shown.has(view)) return [];
+    if (view === undefined || !visible.has(view)) return [];
     const participant = mechanism?.participants.find(({ name }) => name === node.name);
     const facts = { node, view, participant };
     return {
-      isMinor: !isWhole(input) && !isNamed(view, parts),
+      isMinor: !hasDetails && !shown.has(view.name),
       request: viewRequest(node.name, input),
       probe: viewProbe(node, input),
       box: viewBox(facts, input),
@@ -104,10 +102,10 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
       keys: hasKeys ? viewKeys(facts, input) : [],
     };
   });
-  const others = views.filter((view) => !shown.has(view));
-  const everyMs = showsKeepAlives(input) ? mechanism?.keepAliveEveryMs : undefined;
+  const others = views.filter((view) => !visible.has(view));
+  const everyMs = shown.has("keepAlive") ? mechanism?.keepAliveEveryMs : undefined;
   return {
-    isWhole: isWhole(input),
+    isWhole: hasDetails,
     nodesTitle: labels?.nodes ?? (views.length === 1 ? "lnd" : "lnd nodes sharing one wallet"),
     linksTitle: everyMs === undefined ? "" : `keep-alives, due every ${formatLeft(everyMs)}`,
     clients: viewClients(input),
@@ -115,10 +113,10 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
     others: others.length === 0 ? undefined : describeOthers(others),
     etcd,
     otherMembers: members.filter((member) => !rows.some((row) => row.member === member)),
-    election: isWhole(input)
+    election: hasDetails
       ? { queue: state.queue, ttlSeconds: input.leases.ttlMs / 1000 }
       : undefined,
-    memberLinks: isWhole(input) ? viewMemberLinks(state, viewMembers(state)) : [],
+    memberLinks: shown.has("raft") ? viewMemberLinks(state, viewMembers(state)) : [],
     database,
     peers,
   };
@@ -126,19 +124,15 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
 
 /** Returns the contents of the database that a lesson is about, followed by what is behind it. */
 function viewLessonData(input: DrawingInput): readonly ServiceBox[] {
-  if (input.parts.includes("channel")) return viewChannelAndPeer(input);
-  return input.parts.includes("app") ? viewRecordAndPayee(input) : [];
-}
-
-function isNamed({ name }: NodeView, parts: readonly string[]): boolean {
-  return parts.some((part) => part.split(".")[0] === name);
+  if (input.shown.has("channel")) return viewChannelAndPeer(input);
+  return input.shown.has("app") ? viewRecordAndPayee(input) : [];
 }
 
 /** Chooses the nodes that the lesson names, and then the most important of the others. */
 function chooseRows(views: readonly NodeView[], input: DrawingInput): ReadonlySet<NodeView> {
-  const named = views.filter((view) => isNamed(view, input.parts));
+  const named = views.filter(({ name }) => input.shown.has(name));
   const candidates = new Set([...named, ...selectVisibleNodes(views, ...(input.pinned ?? []))]);
-  if (isWhole(input)) return candidates;
+  if (input.shown.has("details")) return candidates;
   return new Set([...candidates].slice(0, Math.max(minRows, named.length)));
 }
 

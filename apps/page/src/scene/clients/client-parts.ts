@@ -1,5 +1,5 @@
 import type { NodeAppearance } from "@leaderlab/lnd-cluster/state";
-import { namesAny, type Part } from "../../mechanism/drawing/drawing-input.ts";
+import type { Part } from "../../mechanism/drawing/drawing-input.ts";
 import { type KeyPart, viewLease } from "../../mechanism/drawing/etcd-parts.ts";
 import type { LeaseView } from "../../mechanism/mechanism-view.ts";
 import { formatDuration } from "../../view/format-time.ts";
@@ -44,7 +44,7 @@ export function viewClients(input: ClientsInput): readonly ClientView[] {
       box: { shows: name, ...viewBox(own.at(-1), lockLease) },
       member: call?.member ?? member,
       request: call && viewRequest(call, input),
-      token: namesAny(input, "token") ? viewToken(name, lockLease) : undefined,
+      token: input.shown.has("token") ? viewToken(name, lockLease) : undefined,
       key: viewKey(name, lease, input),
     };
   });

@@ -1,5 +1,5 @@
 import { type MemberView, quorumSize } from "@leaderlab/lnd-cluster/state";
-import { namesAny, type Part } from "../../mechanism/drawing/drawing-input.ts";
+import type { Part } from "../../mechanism/drawing/drawing-input.ts";
 import type { LogEntryView } from "../../mechanism/mechanism-view.ts";
 import type { ClientsInput } from "./clients-input.ts";
 import { listOpenVotes } from "./peer-links.ts";
@@ -36,8 +36,7 @@ export function viewReplica(member: MemberView, input: ClientsInput): ReplicaVie
   // That a member is cut off from the leader is for the reader to work out.
   const appearance =
     input.isGuessing && member.appearance === "cut" ? "follows" : member.appearance;
-  // A lesson whose moments name no parts at all gets the values too.
-  const keys = input.parts.length === 0 || namesAny(input, "value") ? input.roster.keys : [];
+  const keys = input.shown.has("value") ? input.roster.keys : [];
   return {
     box: {
       shows: name,
@@ -45,10 +44,10 @@ export function viewReplica(member: MemberView, input: ClientsInput): ReplicaVie
       text: describeRole({ ...member, appearance }, input),
       isProblem: appearance === "cut" || appearance === "dead",
     },
-    log: namesAny(input, "log") ? viewLog(name, input) : undefined,
+    log: input.shown.has("log") ? viewLog(name, input) : undefined,
     values: [
       ...keys.map((key) => viewValue(member, key, input)),
-      ...(namesAny(input, "token") ? [viewCurrentToken(name, input)] : []),
+      ...(input.shown.has("token") ? [viewCurrentToken(name, input)] : []),
     ],
   };
 }

@@ -1,5 +1,5 @@
 import { viewMembers } from "@leaderlab/lnd-cluster/state";
-import { namesAny, type Part } from "../../mechanism/drawing/drawing-input.ts";
+import type { Part } from "../../mechanism/drawing/drawing-input.ts";
 import type { VoteView } from "../../mechanism/mechanism-view.ts";
 import { viewMemberLinks } from "../../view/member-links.ts";
 import type { ClientsInput } from "./clients-input.ts";
@@ -40,7 +40,7 @@ export function viewPeerLinks(input: ClientsInput): readonly PeerLink[] {
 
 /** Returns the requests of the members that are campaigning, if the lesson is about votes. */
 export function listOpenVotes(input: ClientsInput): readonly VoteView[] {
-  if (!namesAny(input, "vote")) return [];
+  if (!input.shown.has("vote")) return [];
   const changes = input.events.filter((event) => event.kind === "memberFollows");
   return (input.mechanism?.votes ?? []).filter(({ candidate, atMs }) => {
     const change = changes.findLast(({ member }) => member === candidate);

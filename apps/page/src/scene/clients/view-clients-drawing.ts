@@ -1,4 +1,4 @@
-import { namesAny, type Part } from "../../mechanism/drawing/drawing-input.ts";
+import type { Part } from "../../mechanism/drawing/drawing-input.ts";
 import { etcdStatus } from "../../view/etcd-status.ts";
 import { viewStores } from "../view-stores.ts";
 import { type ClientView, viewClients } from "./client-parts.ts";
@@ -35,7 +35,7 @@ export function viewClientsDrawing(input: ClientsInput): ClientsDrawing {
   return {
     etcd: { shows: "etcd", ...viewEtcd(input) },
     keysTitle: hasLocks ? keysTitle : undefined,
-    namesRequests: input.parts.length === 0 || namesAny(input, "request"),
+    namesRequests: input.shown.has("request"),
     rows: members.map((member) => ({
       ...viewReplica(member, input),
       clients: clients.filter((client) => client.member === member.name),

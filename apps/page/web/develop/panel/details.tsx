@@ -46,7 +46,7 @@ function summarizeNode({ isOwn, details, status }: NodeView): string {
 }
 
 function NodeDetails({ node, panel }: { node: NodeView; panel: Panel }) {
-  const { hasChain } = useLab();
+  const { hasChain, network } = useLab();
   const { name, status, details, instances } = node;
   if (details === undefined) return null;
   const { pubkey, onChain, canSend, canReceive, peers } = details;
@@ -55,6 +55,10 @@ function NodeDetails({ node, panel }: { node: NodeView; panel: Panel }) {
   if (onChain?.unconfirmed) balances.push(`${sat(onChain.unconfirmed)} unconfirmed`);
   // Instances and balances change by the second, so old values would mislead.
   const isCurrent = status !== "unknown";
+  const describeLimit = (amount: number) =>
+    network.allowsDirectPayments && details.isOnline
+      ? "Any amount, until a channel opens"
+      : sat(amount);
   const [verb, command] = status === "stopped" ? ["Start", startNode] : ["Stop", stopNode];
   return (
     <>
@@ -72,8 +76,8 @@ function NodeDetails({ node, panel }: { node: NodeView; panel: Panel }) {
                 Fund
               </Button>
             </Fact>
-            <Fact name="Can send">{sat(canSend)}</Fact>
-            <Fact name="Can receive">{sat(canReceive)}</Fact>
+            <Fact name="Can send">{describeLimit(canSend)}</Fact>
+            <Fact name="Can receive">{describeLimit(canReceive)}</Fact>
             <Fact name="Peers">{peers.join(", ") || "None"}</Fact>
           </>
         )}

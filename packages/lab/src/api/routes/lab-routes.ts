@@ -4,7 +4,7 @@ import type { NodeChanges } from "../../nodes/lab-status.ts";
 import type { LabNode } from "../../running/lab.ts";
 import type { RunningLab } from "../../running/running-lab.ts";
 import { flag } from "../http/read-input.ts";
-import { boolean, object } from "../schemas/json-schema.ts";
+import { boolean, listOf, object, text } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
 import { route } from "./route.ts";
 
@@ -92,6 +92,17 @@ export const labRoutes = [
         throw invalid("expected at least one of alias, version and flags");
       }
       return describeNode(lab, await requireLab(lab).setNode(params.name, toNodeOptions(changes)));
+    },
+  }),
+  route("GET /api/nodes/{name}/log", {
+    summary: "The last 100 lines that a node or peer has logged since the lab started.",
+    params: { name: "A node or peer, such as lnd-1 or alice." },
+    reply: listOf(text),
+    errors: [404, 409],
+    handle({ lab, params, response }) {
+      response.setHeader("Cache-Control", "no-store");
+      const running = requireLab(lab);
+      return running.nodes.deps.logs.tail(running.node(params.name).name);
     },
   }),
   route("DELETE /api/channels/{point}", {

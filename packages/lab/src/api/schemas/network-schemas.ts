@@ -110,6 +110,10 @@ export const networkSchemas = {
     ),
     ...deliveryFields,
     nextFailure: described(orNull(text), "The code that /api/payments/fail-next has armed."),
+    allowsDirectPayments: described(
+      boolean,
+      "Whether nodes can pay each other any amount without a channel.",
+    ),
   }),
   MissedEvent: missedEvent,
   NetworkNode: node,

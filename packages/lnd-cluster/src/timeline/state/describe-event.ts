@@ -7,10 +7,11 @@ import { describeClientEvent } from "./describe-client-event.ts";
 import type { EventTone, EventWords } from "./event-description.ts";
 import { describeLedgerEvent } from "./ledger-events.ts";
 
-/** Describes an event in a few words. Faults are described by `describeFault`. */
+/** Describes an event in a few words. `formatSpan` formats the length of a window or a failover. */
 export function eventWords(
   event: TimelineEvent,
   describeFault: (spec: FaultSpec) => string,
+  formatSpan = formatDuration,
 ): EventWords {
   if ("client" in event) return describeClientEvent(event);
   switch (event.kind) {
@@ -47,12 +48,12 @@ export function eventWords(
     case "windowOpened":
       return line(describeWindow(event), "bad");
     case "windowClosed":
-      return line(`over after ${formatDuration(event.durationMs)}: ${describeWindow(event)}`);
+      return line(`over after ${formatSpan(event.durationMs)}: ${describeWindow(event)}`);
     case "violation":
       return line(`${event.invariant} does not hold: ${event.message}`, "bad");
     case "failover":
       return line(
-        `failover ${event.from} → ${event.to} in ${formatDuration(event.durationMs)}`,
+        `failover ${event.from} → ${event.to} in ${formatSpan(event.durationMs)}`,
         "lead",
       );
     default:

@@ -1,5 +1,5 @@
 import { type Channel, type Ledger, pointText } from "@leaderlab/ledger";
-import type { LightningNetwork } from "@leaderlab/lnd-lightning";
+import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-lightning";
 import { inboundMsat, outboundMsat } from "../counterparty/explain-failure.ts";
 import { escapeReport } from "./escape-report.ts";
 import { listActivity } from "./list-activity.ts";
@@ -39,6 +39,7 @@ export function describeNetwork(options: DescribeNetworkOptions): NetworkStatus 
       foreign: report?.foreignCount ?? 0,
     },
     nextFailure: failures?.stuck.isArmed ? "IN_FLIGHT" : (failures?.next ?? null),
+    allowsDirectPayments: allowsDirectPayments(options.lightning),
   };
 }
 

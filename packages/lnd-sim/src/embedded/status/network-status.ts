@@ -111,4 +111,6 @@ export interface NetworkStatus {
   };
   /** The code with which the next payment will fail, or `IN_FLIGHT` if it will get stuck. */
   readonly nextFailure: string | null;
+  /** Whether nodes can pay each other any amount without a channel. */
+  readonly allowsDirectPayments: boolean;
 }

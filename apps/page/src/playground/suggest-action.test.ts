@@ -1,0 +1,137 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { createSeededRandom } from "@leaderlab/clock";
+import { startMemoryCluster } from "@leaderlab/lnd-cluster/memory";
+import { StateHistory } from "@leaderlab/lnd-cluster/state";
+import { act, chooseAction } from "../testing/random-actions.ts";
+import {
+  cut,
+  etcdStops,
+  expires,
+  leads,
+  members,
+  type Script,
+  stateAfter,
+  waits,
+} from "../testing/timelines.ts";
+import { findLeasesAtRisk, suggestAction } from "./suggest-action.ts";
+
+test("the suggested action repairs what is broken, and otherwise kills the leader", () => {
+  const suggest = (...script: Script) => {
+    const { action, isDisabled } =
+      suggestAction(stateAfter(leads("lnd-1"), waits("lnd-2"), ...script), new Set()) ??
+      assert.fail();
+    return `${action.verb} ${action.on}${isDisabled ? ", not yet" : ""}`;
+  };
+  const killed = { kind: "killed", node: "lnd-1" } as const;
+  assert.equal(suggest(), "kill lnd-1");
+  assert.equal(suggest(killed), "start lnd-1, not yet");
+  assert.equal(suggest(killed, expires("lnd-1")), "start lnd-1");
+  assert.equal(suggest({ kind: "paused", node: "lnd-2" }), "resume lnd-2");
+  assert.equal(suggest(cut("lnd-1:etcd")), "heal lnd-1:etcd");
+  assert.equal(suggest(killed, etcdStops), "heal etcd");
+  const memberStops = { kind: "memberStopped", member: "etcd-2" } as const;
+  assert.equal(suggest(members(2), memberStops, killed), "start etcd-2");
+});
+
+test("in a split brain, the suggestion is to kill the leader without a key", () => {
+  for (const deposed of ["lnd-1", "lnd-2"]) {
+    const state = stateAfter(
+      leads("lnd-1"),
+      leads("lnd-2"),
+      cut(`${deposed}:etcd`),
+      expires(deposed),
+    );
+    assert.deepEqual(suggestAction(state, new Set())?.action, { verb: "kill", on: deposed });
+  }
+});
+
+async function openLab(seed: number, ttlSeconds: number, etcdMembers = 1) {
+  const cluster = await startMemoryCluster({
+    seed,
+    nodes: 3,
+    etcdMembers,
+    sessionTtlSeconds: ttlSeconds,
+  });
+  const history = new StateHistory();
+  const advance = async (ms: number) => {
+    await cluster.time.advance(ms);
+    for (const event of cluster.timeline.events.slice(history.events.length)) history.add(event);
+  };
+  await advance(5000);
+  return {
+    cluster,
+    history,
+    advance,
+    suggest: () =>
+      suggestAction(
+        history.last,
+        findLeasesAtRisk(history, cluster.clock.now(), ttlSeconds * 1000),
+      ) ?? assert.fail(),
+    [Symbol.asyncDispose]: () => cluster.stop(),
+  };
+}
+
+test("a short etcd outage is repaired, and after a long one the nodes are killed first", async () => {
+  await using lab = await openLab(1, 180);
+  await lab.cluster.etcd.stop();
+  await lab.advance(30_000);
+  assert.equal(lab.suggest().caption, "Start etcd");
+  await lab.advance(40_000);
+  assert.equal(lab.suggest().caption, "Kill lnd-3");
+});
+
+for (let seed = 1; seed <= Number(process.env["LEADERLAB_SEEDS"] ?? 24); seed++) {
+  test(`the main button leads to a healthy cluster without a new split brain, with seed ${seed}`, async () => {
+    const ttlSeconds = seed % 3 === 0 ? 30 : 6;
+    await using lab = await openLab(seed, ttlSeconds, seed % 4 === 0 ? 3 : 1);
+    const { cluster, history, advance } = lab;
+    const random = createSeededRandom(seed);
+    const steps: string[] = [];
+    for (let count = 1 + (seed % 7); count > 0; count--) {
+      const action = chooseAction(history.last, random);
+      const waitMs = 300 + (random.nextUint32() % (ttlSeconds * 1500));
+      steps.push(`${action.verb} ${action.on} for ${waitMs} ms`);
+      void act(cluster, action);
+      await advance(waitMs);
+    }
+    const listServing = () =>
+      cluster
+        .snapshot()
+        .nodes.filter(({ state, isPaused }) => state === "SERVER_ACTIVE" && !isPaused);
+    const isHealthy = () => {
+      const { nodes, members, queue, faults, isEtcdRunning } = cluster.snapshot();
+      const [leader, ...others] = listServing();
+      return (
+        isEtcdRunning &&
+        faults.length + others.length === 0 &&
+        leader?.lease === queue[0]?.lease &&
+        members.every(({ isRunning, isPaused }) => isRunning && !isPaused) &&
+        nodes.every(
+          (node) => node.state && !node.isPaused && queue.some(({ lease }) => lease === node.lease),
+        )
+      );
+    };
+    // A node that has already been elected serves a moment later, whatever is pressed.
+    const elected = history.last.nodes.filter(({ isElected, isPaused }) => isElected && !isPaused);
+    const wasInvolved = ({ name }: { name: string }) => elected.some((node) => node.name === name);
+    let healthyMs = 0;
+    for (let tick = 0; healthyMs < 2000 * ttlSeconds; tick++) {
+      assert.ok(tick < 1500, `the cluster is not healthy after ${steps.join(", ")}`);
+      const { action, effect, isDisabled } = lab.suggest();
+      const isFirstKill = action.verb === "kill" && effect === "";
+      if (!isDisabled && !(isFirstKill && isHealthy())) {
+        steps.push(`button: ${action.verb} ${action.on}`);
+        assert.ok(!isFirstKill, `it kills the leader of an unhealthy cluster: ${steps.join(", ")}`);
+        void act(cluster, action);
+      }
+      await advance(200);
+      const serving = listServing();
+      assert.ok(
+        serving.length < 2 || serving.every(wasInvolved),
+        `split brain: ${steps.join(", ")}`,
+      );
+      healthyMs = isHealthy() ? healthyMs + 200 : 0;
+    }
+  });
+}
