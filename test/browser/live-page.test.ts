@@ -137,6 +137,7 @@ describeInLooks("service in a running cluster", (look) => {
     const { at, macaroon } = accessTo(ready.nodes[0]);
     assert.deepEqual(JSON.parse((await rest(at, "/v1/invoices", { macaroon })).body).invoices, []);
     // A payment is drawn even without channels. On a phone it appears only on the timeline.
+    await openPanel(page);
     await holdPayment(ready);
     await (look.isPhone
       ? page.locator(".payment-mark")
@@ -184,6 +185,7 @@ describe("the page of a running cluster in Chromium", options, () => {
       "lnd:alice=100000,50000",
     );
     const { page, errors, ready } = lab;
+    await openPanel(page);
     await holdPayment(ready);
     const payment = page.locator("[data-payment]");
     await payment.waitFor();

@@ -23,9 +23,10 @@ import { LabClock, LabControls } from "./lab-controls.tsx";
 export function Playground({ run, view }: { run: LiveRun; view: RunView }) {
   const { player, state, selected } = view;
   const { ttlMs } = run;
-  const { nodes, payments } = player.presentState;
-  // Payments and the user's own programs are controlled in the panel, and shown on the full timeline.
-  const needsDetails = payments.length > 0 || (nodes.length === 0 && !player.isOffline);
+  const { nodes, channels } = player.presentState;
+  // Without a cluster, what is left are payments and the user's own programs, which the panel controls.
+  const needsDetails =
+    nodes.length === 0 ? !player.isOffline : nodes.length === 1 && channels.length > 0;
   const [isPanelWanted, setPanelWanted] = useState(needsDetails);
   const [isFull, setFull] = useStoredFlag("leaderlab-full-timeline", needsDetails);
   const hasPanel =

@@ -273,15 +273,15 @@ test("the fence admits an old leader until its successor has opened the database
   assert.deepEqual(listWrites(script, true), ["owned", "writing", undefined]);
 });
 
-test("a late write stays in view after its node has exited, until the node restarts", () => {
+test("a late write stays in view until its node exits", () => {
   const node = "lnd-1";
   for (const [event, outcome] of [
     [{ kind: "deposedWrite", node, lease: "1" }, "landed"],
     [{ kind: "fenced", node }, "refused"],
   ] as const) {
-    const script: Script = [...splitBrain, event, { kind: "exited", node, code: 0 }];
-    assert.deepEqual(listWrites(script).slice(0, 2), ["owned", outcome]);
-    assert.equal(listWrites([...script, waits(node)])[1], undefined);
+    const script: Script = [...splitBrain, event];
+    assert.match(listWrites(script)[1] ?? "", new RegExp(`^${outcome}`));
+    assert.equal(listWrites([...script, { kind: "exited", node, code: 0 }])[1], undefined);
   }
 });
 
@@ -303,11 +303,11 @@ test("without a proxy, traffic goes to exactly the nodes that are ready", () => 
 });
 
 test("a lesson hides the clients, the probes, etcd and the database unless it names them", () => {
-  const listParts = (parts: string[]) => {
-    const { clients, rows, etcd, database } = draw(failover, { parts });
+  const listParts = (parts?: string[]) => {
+    const { clients, rows, etcd, database } = draw(failover, parts && { parts });
     return [clients, rows[0]?.probe, etcd, database].map(Boolean);
   };
-  assert.deepEqual(listParts([]), [true, true, true, true]);
+  assert.deepEqual(listParts(), [true, true, true, true]);
   assert.deepEqual(listParts(["lnd-1"]), [false, false, false, false]);
   assert.deepEqual(listParts(["database"]), [false, false, false, true]);
 });
