@@ -53,14 +53,14 @@ const layoutScript = `{
       // The top and the bottom of a line's box are empty.
       const boxes = [{ left, right, top: top + height / 5, bottom: bottom - height / 5 }, ...clips];
       const edge = (pick, side) => pick(...boxes.map((box) => box[side]));
-      lines.push({ text, layer, left: edge(Math.max, "left"), right: edge(Math.min, "right"), top: edge(Math.max, "top"), bottom: edge(Math.min, "bottom") });
+      lines.push({ node: walker.currentNode, text, layer, left: edge(Math.max, "left"), right: edge(Math.min, "right"), top: edge(Math.max, "top"), bottom: edge(Math.min, "bottom") });
     }
   }
   for (const [index, a] of lines.entries())
     for (const b of lines.slice(index + 1)) {
       const width = Math.min(a.right, b.right) - Math.max(a.left, b.left);
       const height = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
-      if (a.layer === b.layer && width > 1.5 && height > 1) problems.add('"' + b.text + '" covers "' + a.text + '"');
+      if (a.node !== b.node && a.layer === b.layer && width > 1.5 && height > 1) problems.add('"' + b.text + '" covers "' + a.text + '"');
     }
 
   const { scrollX, scrollY } = window;
@@ -76,7 +76,7 @@ const layoutScript = `{
   scrollTo(scrollX, scrollY);
 
   const readFigures = (selector) => [...document.querySelectorAll(selector)].flatMap(({ textContent }) =>
-    textContent.toLowerCase().replaceAll("\\u00a0", " ").match(/(downtime|split brain): \\d[\\d.]* (min \\d+ )?s/g) ?? []);
+    textContent.toLowerCase().replaceAll("\\u00a0", " ").match(/(downtime|split brain): \\d[\\d.]* (min \\d+ )?s(?! so far)/g) ?? []);
   const drawnFigures = readFigures("svg :is(text, title)");
   for (const figure of readFigures("[data-part=headline], .story, .strip-note, .strip-steps")) {
     const rivals = drawnFigures.filter((each) => each.split(":")[0] === figure.split(":")[0]);

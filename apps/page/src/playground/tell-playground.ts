@@ -80,7 +80,7 @@ function describeCost(
   { state, ttlMs }: PlaygroundFacts,
 ): string {
   const [{ node }, release, takeover] = steps;
-  const cost = failure ? `Downtime: ${failure.duration}. ` : "";
+  const cost = failure ? `Downtime: ${failure.duration}${failure.isOver ? "" : " so far"}. ` : "";
   const isShuttingDown =
     !release && state.nodes.some(({ name, status }) => name === node && status === "stopping");
   if (isShuttingDown) return `${cost}${node} is shutting down.`;

@@ -98,7 +98,7 @@ test("the headline of one leader names the worst thing about it, or else its suc
       stateAfter(leads("a"), expires("a")),
       "! a is acting as leader without a key. Its key is gone, and it hasn't noticed.",
     ],
-    [failing(leads("a")), "! a is the leader, but invoices are failing. Downtime: 10.0 s."],
+    [failing(leads("a")), "! a is the leader, but invoices are failing. Downtime: 10.0 s so far."],
   ] as const) {
     assert.equal(said(state), expected);
   }
@@ -200,7 +200,7 @@ test("without a leader the headline says for how long, and what comes next", () 
     );
     assert.equal(
       said(failing(...script, ...vacancy)),
-      `! No leader: the service is down. Downtime: 10.0 s. ${next}`,
+      `! No leader: the service is down. Downtime: 10.0 s so far. ${next}`,
     );
   }
 });

@@ -42,7 +42,8 @@ export function buildHeadline(
   // Until the first event arrives, nothing is known about the cluster.
   if (nodes.length === 0 && state.isEtcdRunning) return noNodesHeadline;
   const actingLeaders = nodes.filter(actsAsLeader);
-  const downtime = state.outage && `Downtime: ${formatDuration(atMs - state.outage.fromMs)}.`;
+  const downtime =
+    state.outage && `Downtime: ${formatDuration(atMs - state.outage.fromMs)} so far.`;
   if (actingLeaders.length > 1)
     return { ...describeLeaders(actingLeaders, state), ...explainSplitBrain(state, history) };
   const [leader] = actingLeaders;
@@ -146,7 +147,7 @@ function describeNoLeader(state: DisplayedState, atMs: number, history: StateHis
   const durationText =
     outage === undefined
       ? `No leader for ${formatDuration(atMs - noLeaderWindow.sinceMs)}.`
-      : `Downtime: ${formatDuration(atMs - outage.fromMs)}.`;
+      : `Downtime: ${formatDuration(atMs - outage.fromMs)} so far.`;
   const exits = explainExits(state, history);
   return {
     ...exits,

@@ -15,23 +15,18 @@ interface RulerProps {
   /** The time from which the ticks count. Default: the start of the run. */
   readonly anchorMs: number | undefined;
   /** Ticks make way for the labels of the guess and of the cursor. */
-  readonly guessMs?: number | undefined;
+  readonly guessX?: number | undefined;
   readonly cursorX?: number | undefined;
 }
 
 /** The tick labels and grid lines. */
-export function Ruler({
-  scale,
-  anchorMs,
-  guessMs,
-  cursorX = Number.POSITIVE_INFINITY,
-}: RulerProps) {
+export function Ruler({ scale, anchorMs, guessX = Infinity, cursorX = Infinity }: RulerProps) {
   const { x, toMs, msPerPixel, bottom } = scale;
   const stepMs = 1000 * (steps.find((step) => (step * 1000) / msPerPixel >= minGap) ?? 86_400);
   return listTicks(scale, anchorMs ?? 0, stepMs).map((ms) => {
     const text =
       anchorMs === undefined ? formatTime(ms, undefined) : formatTick(ms - anchorMs, stepMs);
-    const isUnderGuess = guessMs !== undefined && Math.abs(x(guessMs) - x(ms)) < minGap;
+    const isUnderGuess = Math.abs(guessX - x(ms)) < minGap;
     const hasLabel = !isUnderGuess && x(toMs) - x(ms) >= 16;
     const style = classes("quiet small tick", Math.abs(x(ms) - cursorX) < cursorGap && "covered");
     return (

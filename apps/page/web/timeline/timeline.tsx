@@ -67,6 +67,7 @@ export function Timeline(props: TimelineProps) {
   const cursorX = scale.x(cursorMs);
   const isAtEnd = cursorX > width - 40;
   const labelX = hasCursor ? cursorX - (isAtEnd ? 26 : 0) : undefined;
+  const guessX = guessMs === undefined ? undefined : placeGuess(guessMs, scale, labelX);
   const showsCauses = !isGuessing && !markers && !bands;
   return (
     <section class="timeline" aria-label="Timeline">
@@ -101,10 +102,12 @@ export function Timeline(props: TimelineProps) {
           height={height}
           aria-hidden="true"
         >
-          <Ruler scale={scale} anchorMs={anchor?.event.atMs} guessMs={guessMs} cursorX={labelX} />
+          <Ruler scale={scale} anchorMs={anchor?.event.atMs} guessX={guessX} cursorX={labelX} />
           {content}
           {showsCauses && <Causes causes={player.causes} lanes={lanes} scale={scale} />}
-          {guessMs !== undefined && <GuessMarker atMs={guessMs} scale={scale} />}
+          {guessMs !== undefined && (
+            <GuessMarker atMs={guessMs} middle={guessX ?? 0} scale={scale} />
+          )}
         </svg>
         {hasCursor && <Cursor player={player} x={cursorX} isAtEnd={isAtEnd} />}
       </div>
@@ -151,10 +154,18 @@ function Causes({ causes, lanes, scale: { x, fromMs, toMs } }: CausesProps) {
   });
 }
 
+/** Returns the middle of the guess's label, which makes way for the cursor's. */
+function placeGuess(atMs: number, { x, toMs }: TimelineScale, cursorX = Infinity): number {
+  const [gap, maxX] = [76, x(toMs) - 32];
+  const middle = Math.min(x(atMs), maxX);
+  if (Math.abs(middle - cursorX) >= gap) return middle;
+  return middle > cursorX && cursorX + gap <= maxX ? cursorX + gap : cursorX - gap;
+}
+
 /** The guess on the ruler. Its line crosses the lanes only until playback reaches it. */
-function GuessMarker({ atMs, scale }: { atMs: number; scale: TimelineScale }) {
-  const { x, presentMs, toMs, bottom } = scale;
-  const middle = Math.min(x(atMs), x(toMs) - 32);
+function GuessMarker(props: { atMs: number; middle: number; scale: TimelineScale }) {
+  const { atMs, middle } = props;
+  const { x, presentMs, bottom } = props.scale;
   return (
     <g class="guess">
       <path d={`M${x(atMs)} ${lanesTop - 6}V${atMs > presentMs ? bottom : lanesTop + 4}`} />

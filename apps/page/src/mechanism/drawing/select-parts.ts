@@ -1,14 +1,5 @@
 /** What every view outside the lessons draws. `details` are the dialogs and the rows of all nodes. */
-const overview = new Set([
-  "proxy",
-  "probe",
-  "wallet",
-  "key",
-  "renewal",
-  "raft",
-  "database",
-  "details",
-]);
+const overview = new Set("proxy probe wallet key renewal raft database details".split(" "));
 
 /** The parts that another one can't be drawn without. */
 const requiredParts: Readonly<Record<string, readonly string[]>> = {
