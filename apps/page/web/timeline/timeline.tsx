@@ -105,9 +105,7 @@ export function Timeline(props: TimelineProps) {
           <Ruler scale={scale} anchorMs={anchor?.event.atMs} guessX={guessX} cursorX={labelX} />
           {content}
           {showsCauses && <Causes causes={player.causes} lanes={lanes} scale={scale} />}
-          {guessMs !== undefined && (
-            <GuessMarker atMs={guessMs} middle={guessX ?? 0} scale={scale} />
-          )}
+          <GuessMarker atMs={guessMs} middle={guessX} scale={scale} />
         </svg>
         {hasCursor && <Cursor player={player} x={cursorX} isAtEnd={isAtEnd} />}
       </div>
@@ -163,9 +161,12 @@ function placeGuess(atMs: number, { x, toMs }: TimelineScale, cursorX = Infinity
 }
 
 /** The guess on the ruler. Its line crosses the lanes only until playback reaches it. */
-function GuessMarker(props: { atMs: number; middle: number; scale: TimelineScale }) {
+function GuessMarker(
+  props: Record<"atMs" | "middle", number | undefined> & { scale: TimelineScale },
+) {
   const { atMs, middle } = props;
   const { x, presentMs, bottom } = props.scale;
+  if (atMs === undefined || middle === undefined) return null;
   return (
     <g class="guess">
       <path d={`M${x(atMs)} ${lanesTop - 6}V${atMs > presentMs ? bottom : lanesTop + 4}`} />
