@@ -42,7 +42,7 @@ describeInLooks("the fence and the watchdog", (look) => {
     await page.locator(".outage").waitFor();
     await page.getByLabel("Lease TTL").selectOption("180s");
     const comparison = await page.getByText(/^Longest downtime/).innerText();
-    const now = /: \d\.\d s → (\d min \d+ s)$/.exec(comparison)?.[1];
+    const now = /: \d+\.\d s → (\d min \d+ s)$/.exec(comparison)?.[1];
     assert.ok(now, comparison);
     await page
       .locator(".outage title", { hasText: `downtime: ${now}` })
