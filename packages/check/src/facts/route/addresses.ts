@@ -44,9 +44,9 @@ export function parseDsn(
   env: ReadonlyMap<string, string>,
 ): PostgresTarget | undefined {
   const queryIndex = findQuery(dsn);
-  // A user name can contain an @, as on Azure.
+  // A user name can contain an @, as on Azure or in the placeholder `@INDEX@`.
   const url =
-    /^postgres(?:ql)?:\/\/(?:([^:@]*(?:@[^:@/]*(?=:[^/]*@|@))?)(?::.*)?@)?((?:\$\{[^}]*\}|[^/?])*)(?:\/((?:\$\{[^}]*\}|[^?])*))?(?:\?(.*))?$/s.exec(
+    /^postgres(?:ql)?:\/\/(?:((?:@[A-Z\d_]+@(?=[^/]*@)|[^:@])*(?:@[^:@/]*(?=:[^/]*@|@))?)(?::.*)?@)?((?:\$\{[^}]*\}|[^/?])*)(?:\/((?:\$\{[^}]*\}|[^?])*))?(?:\?(.*))?$/s.exec(
       dsn.slice(0, queryIndex),
     );
   if (url === null && !/(?:^|\s)(?:host|dbname)\s*=/.test(dsn)) return undefined;

@@ -2,6 +2,9 @@ import { hasPlaceholder, unknownValue } from "../../model/deployment/launch.ts";
 import { parseDsn } from "./addresses.ts";
 import { getValue, locateFile, type Member } from "./members.ts";
 
+/** Matches a reference to a container's variable or file that is not in the checked files. */
+const unreadValue = /\$\{\?([^}]*)\}|\$\(\w+\)/g;
+
 /** Returns two members that log in to Postgres as the same user, or none if the files show no such pair. */
 export function findSharedLogin(members: readonly Member[]): readonly Member[] {
   const logins = members.map(identifyLogin);
@@ -17,20 +20,16 @@ export function identifyLogin(member: Member): string | undefined {
   // A DSN that was not read may leave the login to PGUSER.
   if (target === undefined && member.env.has("PGUSER")) return undefined;
   const login = target === undefined ? dsn : target.user;
-  // A command may compute another value on each replica.
-  if (login === undefined || login.includes("${!")) return undefined;
-  // An unread value is identified by its source. Without one, it is known to be equal only within a workload.
+  if (login === undefined) return undefined;
   const { program, node } = member;
-  const isUnitVariable = program === undefined && hasPlaceholder(login);
-  return isUnitVariable
-    ? `${member.name} ${login}`
-    : login.replace(/\$\{\?([^}]*)\}|\$\(\w+\)/g, (whole, name = whole) => {
-        const mount = name.startsWith("/") ? locateFile(member, name) : undefined;
-        const isShared = mount?.kind === "provided" || (mount?.kind === "volume" && mount.isShared);
-        // Each pod may have a file of its own at one path.
-        const owner = name.startsWith("/") ? member.name : node.subject;
-        return unknownValue(
-          isShared ? mount.id : (program?.envKeys?.get(name) ?? `${owner} ${name}`),
-        );
-      });
+  // Any other placeholder may be filled in with a different value on each node.
+  if (hasPlaceholder(program ? login.replace(unreadValue, "") : login)) return undefined;
+  // An unread value is identified by its source. Without one, it is known to be equal only within a workload.
+  return login.replace(unreadValue, (whole, name = whole) => {
+    const mount = name.startsWith("/") ? locateFile(member, name) : undefined;
+    const isShared = mount?.kind === "provided" || (mount?.kind === "volume" && mount.isShared);
+    // Each pod may have a file of its own at one path.
+    const owner = name.startsWith("/") ? member.name : node.subject;
+    return unknownValue(isShared ? mount.id : (program?.envKeys?.get(name) ?? `${owner} ${name}`));
+  });
 }

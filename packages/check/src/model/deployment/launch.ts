@@ -94,7 +94,9 @@ export const isUnknownText = (text: string) => /^\$\{[?!][^}]*\}\s*$/.test(text)
 
 /** Returns whether a text contains a variable, a template expression, a systemd specifier or one of the placeholders above. */
 export function hasPlaceholder(text: string): boolean {
-  return /\$[\w{(]|\{[{%\w]|<[\w -]+>|%[\w.]+%|__\w+__|@[A-Z_]+@|%[Hlim](?![a-zA-Z\d])/.test(text);
+  return /\$[\w{(]|\{[{%\w]|<[\w -]+>|%[\w.]+%|__\w+__|@[A-Z_][A-Z\d_]*@|%[Hlim](?![a-zA-Z\d])/.test(
+    text,
+  );
 }
 
 /** Returns the innermost volume that contains a path. */

@@ -37,6 +37,17 @@ test("hosts get the note only if their logins are known to be equal, and it quot
   }
 });
 
+test("a login with a placeholder is unknown", async () => {
+  const placeholders = ["@INDEX@", "@N1@", "__N__", "{{n}}", `\${N}`, "%N%", "<n>"];
+  const fence = "SELECT lnd_fence.add_node('lnd_0');";
+  for (const login of placeholders.map((placeholder) => `lnd_${placeholder}`))
+    for (const userInfo of [login, `${login}:hunter2hunter2`]) {
+      const manifest = withSlips(wiredManifest, [["$(POD):hunter2hunter2", userInfo]]);
+      const { text } = await checkFolder({ "lnd.yaml": manifest, "nodes.sql": fence });
+      assert.doesNotMatch(text, /ROUTE007/, userInfo);
+    }
+});
+
 test("replicas share a DSN that comes from one Secret", async () => {
   const text = withSlips(wiredManifest, [
     ["postgres://$(POD):hunter2hunter2@pg:5432/lnd?sslmode=disable", "$(DSN)"],
