@@ -1,6 +1,6 @@
 import { findGuardedCommand } from "../../model/deployment/watchdog.ts";
 import type { Range } from "../../model/scripts/syntax.ts";
-import { literalText, ShellSyntaxError } from "../../model/scripts/syntax.ts";
+import { literalText } from "../../model/scripts/syntax.ts";
 import { programName } from "../scripts/adapt-script.ts";
 import { innerCommand } from "../scripts/programs/wrappers.ts";
 import { startsDaemon } from "../scripts/startup-run.ts";
@@ -33,15 +33,13 @@ export async function findChildLnd(text: string, isInline: boolean): Promise<Ran
 
 /** Lists a script's simple commands, and whether each one replaces the shell instead of running as its child. */
 export async function listCommands(text: string, isInline: boolean) {
-  const script = await IsolatedScript.parse(text).catch((error: unknown) => {
-    if (!(error instanceof ShellSyntaxError)) throw error;
-  });
-  if (script === undefined) return [];
-  const commands = [...commandsIn(script.block)];
+  const block = await IsolatedScript.parseBlock(text);
+  if (block === undefined) return [];
+  const commands = [...commandsIn(block)];
   const subshells = commands.filter(
     (item) => item.kind === "background" || (item.kind === "pipeline" && item.commands.length > 1),
   );
-  const last = script.block.items.at(-1);
+  const last = block.items.at(-1);
   // With -c, dash, bash and BusyBox replace themselves with the last command.
   const tail = last?.kind === "and-or" ? last.rest.at(-1)?.command : last;
   return commands.flatMap((command) => {

@@ -18,6 +18,7 @@ import { programs } from "../scripts/programs/program-table.ts";
 import type { StartupResult } from "../scripts/startup-run.ts";
 import { IsolatedScript } from "../scripts/worker/isolated-script.ts";
 import { ScriptAbortedError } from "../scripts/worker/shell-worker.ts";
+import { adaptEntrypoint } from "./adapt-entrypoint.ts";
 import { findChildLnd, unwrap } from "./lnd-process.ts";
 
 /** What a container has done by the time that it starts lnd. */
@@ -116,7 +117,7 @@ async function runProcess(
   }
 }
 
-/** Reruns a script, each time with the files that the previous run missed. */
+/** Reruns a script, each time with the files and variables that the previous run missed. */
 async function runWithFiles(
   script: { readonly text: string; readonly args: readonly string[] },
   process: ProcessSpec,
@@ -125,34 +126,45 @@ async function runWithFiles(
   const files = { ...initial };
   const prologue = `set -- ${script.args.map(quoteForShell).join(" ")}; `;
   const isUnread = (path: string) => files[path] === undefined || isUnknownText(files[path]);
+  const required = new Set<string>();
   let sourced: readonly string[] = [];
+  const countInputs = () => Object.keys(files).length + sourced.length + required.size;
   for (let count = 1; ; count++) {
-    // A wrapper finds a program by its name, whatever path a variable gives for it.
-    const text = inlineSourcedFiles(script.text, files).replace(
-      /\bexec (?="?\$[{(A-Za-z])/g,
-      "exec nohup ",
-    );
-    const others = Object.entries(files).flatMap(([path, item]) =>
-      item.startsWith("#!") && !isWatchdogPath(path) ? [item] : [],
-    );
-    const env = completeEnv(process, [text, ...others].join("\n"), sourced.filter(isUnread));
-    const parsed = await IsolatedScript.parse(prologue + text, { env });
-    const run = await parsed.run({ node: noNode, startup: { files } });
-    const before = Object.keys(files).length + sourced.length;
-    sourced = run.programs.flatMap(({ name, args }) =>
-      name === internalPrograms.source ? args.slice(0, 1) : [],
-    );
+    const main = await adaptEntrypoint(script.text, files);
+    const scripts = [main];
+    const adapted = { ...files };
+    for (const [path, text] of Object.entries(files)) {
+      if (!text.startsWith("#!") || isWatchdogPath(path)) continue;
+      const nested = await adaptEntrypoint(text, files);
+      scripts.push(nested);
+      adapted[path] = nested.text;
+    }
+    const allText = scripts.map(({ text }) => text).join("\n");
+    const env = completeEnv(process, allText, sourced.filter(isUnread), required);
+    const parsed = await IsolatedScript.parse(prologue + main.text, { env });
+    const run = await parsed.run({ node: noNode, startup: { files: adapted } });
+    const before = countInputs();
+    const listArgs = (program: string) =>
+      run.programs.flatMap(({ name, args }) => (name === program ? [args] : []));
+    sourced = listArgs(internalPrograms.source).flatMap((args) => args.slice(0, 1));
     const hasFailed = run.startup?.env === undefined && run.exitCode !== 0;
     const missed = [...(run.missedFiles ?? [])];
     for (const [path, use] of missed) {
       const content = supplyFile(process, path, use === "read" || hasFailed);
       if (content !== undefined) files[path] ??= content;
     }
-    if (count < maxRuns && Object.keys(files).length + sourced.length > before) continue;
-    // A placeholder is no evidence that its file exists.
-    const left = Object.entries(run.startup?.files ?? {}).filter(
-      ([path, item]) => path in initial || item !== files[path] || !isUnknownText(item),
-    );
+    if (process.hasUnknownEnv || sourced.some(isUnread)) {
+      const lookups = listArgs(internalPrograms.lookUp).flat();
+      for (const name of lookups.flatMap(findLookedUpNames)) required.add(name);
+      // If no other input is missing, the script may have failed because a variable is empty.
+      if (hasFailed && countInputs() === before)
+        for (const name of scripts.flatMap((item) => item.testedVariables)) required.add(name);
+    }
+    if (count < maxRuns && countInputs() > before) continue;
+    const left = Object.entries(run.startup?.files ?? {})
+      .map(([path, item]) => [path, item === adapted[path] ? (files[path] ?? item) : item] as const)
+      // A placeholder is no evidence that its file exists.
+      .filter(([path, item]) => path in initial || item !== files[path] || !isUnknownText(item));
     const absentFiles = missed.flatMap(([path, use]) =>
       (use === "read" || hasFailed) && !(path in files) ? [path] : [],
     );
@@ -164,6 +176,9 @@ async function runWithFiles(
     };
   }
 }
+
+/** Finds the variable names in an argument of `printenv` or `eval`. */
+const findLookedUpNames = (arg: string) => arg.match(/^\w+$|(?<=\$\{?)\w+(?![\w:=+-])/g) ?? [];
 
 /**
  * Returns a file's content, or a placeholder if it was not read. It is absent only if its volume is
@@ -218,51 +233,30 @@ function collectFiles(process: ProcessSpec): StartupResult["files"] {
   return files;
 }
 
-/** Matches `. FILE`, but not the `then . else` of a jq filter. */
-const sourceCommand =
-  /(?=\.|source)(?<=(?:^|[;&]|\bthen)[ \t]*)(?:\.|source)[ \t]+(?!(?:else|elif|end)\b|[-+*|])((?:\$\([^)\n]*\)|[^\s;])+)/gm;
-
-/** Replaces `. FILE` with the file, since the virtual shell skips that command. */
-function inlineSourcedFiles(text: string, files: StartupResult["files"]): string {
-  return text.replace(sourceCommand, (whole, word: string) => {
-    const content = files[word.replace(/["']/g, "")];
-    if (content !== undefined && !isUnknownText(content)) return `{ ${content}\n:; }`;
-    // The path may be computed, and a placeholder must not be run.
-    return `{ ${whole}; LAB_FILE=$(cat ${word}); [[ $LAB_FILE == '$'* ]] || eval "$LAB_FILE"; }`;
-  });
-}
-
-/** Gives a value to each variable that a script reads without a default: empty, or a placeholder if it may be set elsewhere. */
+/**
+ * Gives a value to each variable that a script reads without a default, and to the `required` ones:
+ * a placeholder if it may be set elsewhere, or else the empty string.
+ */
 function completeEnv(
   { env, hasUnknownEnv, mayInheritEnv }: ProcessSpec,
   text: string,
   unreadSources: readonly string[],
+  required: Iterable<string>,
 ): ReadonlyMap<string, string> {
   const isUnknown = hasUnknownEnv === true || mayInheritEnv === true || unreadSources.length > 0;
-  const names = [...text.matchAll(/\$\{?([A-Za-z]\w*)/g)].map(([, name = ""]) => name);
-  // A script may pick a variable by its ordinal or host name, as in `printenv DSN_$ORDINAL`.
-  const host = (env.get("HOSTNAME") ?? "").replaceAll("-", "_");
-  const stems =
-    hasUnknownEnv && /\$\{!|\b(?:eval|printenv) /.test(text) ? text.match(/[A-Z]\w*(?=\$)/g) : [];
-  for (const stem of stems ?? [])
-    names.push(...[..."0123456789", host, host.toUpperCase()].map((suffix) => stem + suffix));
-  const unset = names.filter(
-    (name) =>
-      !/^(?:HOME|USER|PWD|PATH|IFS)$/.test(name) && !new RegExp(`\\$\\{${name}:?[-=+]`).test(text),
-  );
-  // A script that insists on a variable, as in `[ -n "${DSN:-}" ] || exit`, gets it from an unread source.
-  const required = text.matchAll(/-[nz] "\$\{(\w+):?-\}" \]+(?: \|\||; then\s+echo.*\s+exit)/g);
-  if (hasUnknownEnv || unreadSources.length > 0)
-    unset.push(...[...required].map(([, name = ""]) => name));
-  const guess = (name: string) =>
-    name === "RANDOM"
-      ? unknownOutput(name)
-      : isUnknown
-        ? unknownValue([...unreadSources, name].join("."))
-        : "";
-  // The name of a plain host is not known, so it gets systemd's specifier.
+  // This scans the text, because a quoted string may be run as a script too.
+  const unset = [...text.matchAll(/\$\{?([A-Za-z]\w*)/g)]
+    .map(([, name = ""]) => name)
+    .filter((name) => !new RegExp(`\\$\\{${name}:?[-=+]`).test(text));
+  const guess = (name: string) => {
+    if (name === "RANDOM") return unknownOutput(name);
+    return isUnknown ? unknownValue([...unreadSources, name].join(".")) : "";
+  };
   return new Map([
-    ...unset.map((name) => [name, guess(name)] as const),
+    ...[...unset, ...required]
+      .filter((name) => /^(?!(?:HOME|USER|PWD|PATH|IFS)$)[A-Za-z]\w*$/.test(name))
+      .map((name) => [name, guess(name)] as const),
+    // The name of a plain host is not known, so it gets systemd's specifier.
     ["HOSTNAME", "%H"],
     ...env,
   ]);

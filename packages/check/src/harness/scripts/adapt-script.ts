@@ -20,6 +20,8 @@ export const internalPrograms = {
   wait: "wait-for-jobs",
   /** Replaces `.` and `source`, since the sourced file is not available. */
   source: "source-file",
+  /** Records the computed names of the variables that a start script reads. */
+  lookUp: "look-up-variables",
   /** Prints its arguments, omitting the middle of a long list. */
   shorten: "shortened-list",
 } as const;

@@ -63,6 +63,6 @@ export const programs: ReadonlyMap<string, ShellProgram> = new Map([
   ...entriesFor("nproc", prints({ "": "2" })),
   ...entriesFor(internalPrograms.wait, waitForJobs),
   ...entriesFor(internalPrograms.connect, connectToPort),
-  ...entriesFor(internalPrograms.source, succeed),
+  ...entriesFor(`${internalPrograms.source} ${internalPrograms.lookUp}`, succeed),
   ...entriesFor(internalPrograms.shorten, printAbridged),
 ]);

@@ -53,6 +53,16 @@ export class IsolatedScript {
     return new IsolatedScript(source, result, worker);
   }
 
+  /** Returns a script's syntax tree, or undefined if it has a syntax error. */
+  static async parseBlock(text: string): Promise<Block | undefined> {
+    try {
+      return (await IsolatedScript.parse(text)).block;
+    } catch (error) {
+      if (error instanceof ShellSyntaxError) return undefined;
+      throw error;
+    }
+  }
+
   /** Runs the script against a node. Rejects with a ScriptAbortedError when it exceeds a limit. */
   async run({ node, ...options }: ScriptRunOptions): Promise<ScriptRun> {
     const { state, ports, files } = node;
