@@ -33,11 +33,12 @@ import { roleNotice } from "./role-notice.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
 import { readIgnoreComments } from "./silence/ignore-comments.ts";
 import { silenceFindings } from "./silence/silence-findings.ts";
+import type { DraftReport } from "./silence/silencer.ts";
 import { withEvidence } from "./with-evidence.ts";
 import { withFixes } from "./with-fixes.ts";
 
 /** Checks the text of a file. This is `checkFile` without the file system. */
-export function checkText(source: SourceText, settings: CheckSettings): Promise<CheckReport> {
+export function checkText(source: SourceText, settings: CheckSettings): Promise<DraftReport> {
   checkOptions("checkFile", settings, checkSettingTable);
   const whole = withIncludedText(source, settings);
   if (source.isInFolder === true && settings.kind === undefined && !mayConcernLnd(whole)) {
@@ -58,7 +59,7 @@ export async function checkSource(
   source: SourceText,
   settings: CheckSettings,
   target: TargetKind,
-): Promise<CheckReport> {
+): Promise<DraftReport> {
   validateSettings(settings);
   const redactor = new Redactor();
   const whole = withIncludedText(source, settings);
@@ -94,7 +95,7 @@ async function createReport(
   source: SourceText,
   settings: CheckSettings,
   target: TargetKind,
-): Promise<CheckReport> {
+): Promise<DraftReport> {
   const { kind, role, asCluster, signal } = settings;
   const lintSettings = toLintSettings(settings);
   const { contract } = lintSettings;
@@ -153,7 +154,7 @@ async function createReport(
     ...(survivals.length > 0 && { survivals }),
     ...(routes.length > 0 && { routes }),
   };
-  return withEvidence(report, linted, isAboutLnd);
+  return { ...withEvidence(report, linted, isAboutLnd), subjects: linted.facts.subjects };
 }
 
 /** Selects the settings that the rules read. */

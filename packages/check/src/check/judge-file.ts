@@ -1,7 +1,7 @@
 import { is } from "@leaderlab/options";
 import type { SourceText } from "../model/files/source-text.ts";
 import { toFinding } from "../rules/to-finding.ts";
-import { analyzeFile } from "./analyze-file.ts";
+import { type AnalyzedFile, analyzeFile } from "./analyze-file.ts";
 import { sourceRule } from "./check-settings.ts";
 import type { LintedFile, LintFileSettings } from "./linted-file.ts";
 
@@ -19,6 +19,15 @@ export async function judgeFile(
 ): Promise<LintedFile> {
   sourceRule(source, "judgeFile: the first argument");
   is.object(settings, "judgeFile: the settings");
-  const { facts: _facts, violations, embedded, ...results } = await analyzeFile(source, settings);
+  return toLintedFile(await analyzeFile(source, settings));
+}
+
+/** Formats the violations of an analyzed file as findings. */
+export function toLintedFile({
+  facts: _facts,
+  violations,
+  embedded,
+  ...results
+}: AnalyzedFile): LintedFile {
   return { ...results, findings: [...violations.map(toFinding), ...embedded] };
 }

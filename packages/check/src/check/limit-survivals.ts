@@ -1,5 +1,5 @@
 import { type CheckReport, failsCheck, type Survival } from "../model/check-report.ts";
-import { getOwnerName, splitOwners } from "../model/subject.ts";
+import type { SubjectTree } from "../model/subject.ts";
 import { standbyTraffic } from "../rules/advice.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 
@@ -7,10 +7,10 @@ import { rulesById } from "../rules/rules-by-id.ts";
  * Withdraws the claim that a cluster survives if it has an error that the scenarios do not show. They
  * only measure how long the leader gets no traffic. Call it after silencing, because a user may accept the error.
  */
-export function limitSurvivals(report: CheckReport): CheckReport {
+export function limitSurvivals(report: CheckReport, subjects: SubjectTree): CheckReport {
   if (report.survivals === undefined) return report;
   const limit = (survival: Survival): Survival => {
-    const detail = findConsequence(survival, report);
+    const detail = findConsequence(survival, report, subjects);
     if (detail === undefined) return survival;
     const answers = survival.answers.map((answer) =>
       answer.holds || answer.isUnknown
@@ -22,10 +22,14 @@ export function limitSurvivals(report: CheckReport): CheckReport {
   return { ...report, survivals: report.survivals.map(limit) };
 }
 
-function findConsequence({ subject }: Survival, report: CheckReport): string | undefined {
+function findConsequence(
+  { subject }: Survival,
+  report: CheckReport,
+  subjects: SubjectTree,
+): string | undefined {
   const { tables, findings, routes = [], survivals = [] } = report;
-  const workloads = splitOwners(subject);
-  const isInCluster = (name: string) => workloads.includes(getOwnerName(name));
+  const isInCluster = (name: string) =>
+    subjects.listOwners(subject).includes(subjects.listOwners(name)[0] ?? name);
   const entry = routes.find((route) => isInCluster(route.subject))?.links[0]?.text ?? "";
   const isEntry = (service: string) =>
     service.startsWith("Service ") &&

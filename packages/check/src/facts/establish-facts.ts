@@ -10,6 +10,7 @@ import type { LintSettings } from "../model/file-kind.ts";
 import type { Notice } from "../model/finding.ts";
 import type { PoolFacts } from "../model/route/pool-facts.ts";
 import type { ResolvedRoute } from "../model/route/resolved-route.ts";
+import { getOwner, SubjectTree } from "../model/subject.ts";
 import type { NodeFacts, PartitionFacts, SoundTimings } from "./nodes/node-facts.ts";
 import {
   findPartitionOverlap,
@@ -35,6 +36,7 @@ import { observeUnit } from "./starts/unit-facts.ts";
 export interface Facts {
   /** The deployment, with the effective configuration of its nodes. */
   readonly deployment: Deployment;
+  readonly subjects: SubjectTree;
   readonly settings: LintSettings;
   /** The deployment of the YAML file that this file is embedded in. */
   readonly outer: Deployment | undefined;
@@ -96,6 +98,10 @@ export async function establishFacts(
   );
   return {
     deployment,
+    subjects: new SubjectTree(deployment, [
+      ...joint.routes.map(({ group }) => [...new Set(group.nodes.map(getOwner))]),
+      ...joint.clusters.map(({ cluster }) => cluster.workloads.map(({ name }) => name)),
+    ]),
     settings,
     outer,
     joint,

@@ -1,20 +1,53 @@
-// A subject identifies a part of a deployment, as in `StatefulSet lnd, container lnd, readinessProbe`, or
-// lists a cluster's workloads. Case ids in stored reports contain subjects, so their format is fixed.
-const separator = ", ";
-const lastSegment = new RegExp(`${separator}[^,]*$`);
+import type { Deployment } from "./deployment/deployment.ts";
+import type { LndSettings } from "./deployment/lnd-settings.ts";
 
-/** Returns the subject of a cluster of workloads or services. */
-export const joinOwners = (owners: readonly string[]) => owners.join(separator);
+/** Returns a node's workload or Compose service, such as `StatefulSet lnd`. */
+export const getOwner = ({ owner, subject }: LndSettings) => owner ?? subject;
 
-/** Lists the workloads or services in the subject of a cluster. */
-export const splitOwners = (cluster: string) => cluster.split(separator);
+/** Formats a cluster's subject. Case ids in stored reports contain it, so the format is fixed. */
+export const formatClusterSubject = (owners: readonly string[]) => owners.join(", ");
 
-/** Returns the workload or service of a container: `StatefulSet lnd` for `StatefulSet lnd, container lnd`. */
-export const getOwnerName = (container: string) => container.split(separator)[0] ?? container;
+/** Records how a deployment's subjects nest: a probe is in a container, which is in a workload. */
+export class SubjectTree {
+  readonly #parents = new Map<string, string>();
+  readonly #clusters: ReadonlyMap<string, readonly string[]>;
 
-/** Returns the subject that contains a part, such as the container of a probe. */
-export const getParent = (part: string) => part.replace(lastSegment, "");
+  /** `clusters` lists the owners of each cluster's nodes. */
+  constructor(
+    { containers = [], nodes = [] }: Partial<Deployment> = {},
+    clusters: readonly (readonly string[])[] = [],
+  ) {
+    this.#clusters = new Map(clusters.map((owners) => [formatClusterSubject(owners), owners]));
+    for (const { subject, owner } of nodes) this.#add(subject, owner);
+    for (const { name, owner, probes } of containers) {
+      this.#add(name, owner);
+      for (const { probe } of probes) this.#add(probe.name, name);
+    }
+  }
 
-/** Returns whether a subject is `whole` or lies within it. */
-export const isPartOf = (part: string, whole: string) =>
-  part === whole || part.startsWith(whole + separator);
+  /** Returns the subject that directly contains another, or the subject itself if none does. */
+  getParent(subject: string): string {
+    return this.#parents.get(subject) ?? subject;
+  }
+
+  /** Returns whether `subject` is `ancestor` or lies within it. */
+  contains(ancestor: string, subject: string): boolean {
+    const parent = this.#parents.get(subject);
+    return subject === ancestor || (parent !== undefined && this.contains(ancestor, parent));
+  }
+
+  /** Lists the workloads or services of a cluster, or the one that contains any other subject. */
+  listOwners(subject: string): readonly string[] {
+    const parent = this.#parents.get(subject);
+    return parent ? this.listOwners(parent) : (this.#clusters.get(subject) ?? [subject]);
+  }
+
+  /** Returns whether two subjects have a workload or service in common. */
+  sharesOwner(a: string, b: string): boolean {
+    return this.listOwners(a).some((owner) => this.listOwners(b).includes(owner));
+  }
+
+  #add(subject: string, parent: string | undefined): void {
+    if (parent !== undefined && !this.contains(subject, parent)) this.#parents.set(subject, parent);
+  }
+}

@@ -11,7 +11,7 @@ import { formatDuration } from "../model/format.ts";
 import { weigh } from "../model/policy.ts";
 import type { Requirement } from "../model/requirement.ts";
 import type { Severity } from "../model/rule.ts";
-import { joinOwners } from "../model/subject.ts";
+import { formatClusterSubject } from "../model/subject.ts";
 import type { Violation } from "../rules/rule.ts";
 
 /** Each scenario's display name, and the id and text of its requirement. */
@@ -173,7 +173,7 @@ const hasUpdates = ({ workloads }: PlannedCluster) =>
   workloads.some(({ control }) => control.kind !== "plain");
 
 const describeCluster = ({ workloads }: PlannedCluster) =>
-  joinOwners(workloads.map(({ name }) => name));
+  formatClusterSubject(workloads.map(({ name }) => name));
 
 /** Returns why a scenario failed, or undefined if it passed or only had warnings. */
 function findProblem(

@@ -1,6 +1,5 @@
 import type { ScenarioVerdict } from "../model/check-report.ts";
 import { getSeverity } from "../model/policy.ts";
-import { isPartOf, splitOwners } from "../model/subject.ts";
 import { isError, type NamedMatch } from "../rules/rule.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 import { asBreach, type ProbeRunContext } from "./explain-states.ts";
@@ -12,14 +11,13 @@ import { asBreach, type ProbeRunContext } from "./explain-states.ts";
 export function explainProbeScenarios(
   known: readonly NamedMatch[],
   scenarios: readonly ScenarioVerdict[],
-  { probes, isContractRequired }: ProbeRunContext,
+  { probes, subjects, isContractRequired }: ProbeRunContext,
 ) {
   if (known.some(isError)) return { matches: known, scenarios };
   let matches = known;
   const kept = scenarios.filter((scenario) => {
     if (scenario.holds) return true;
-    const owners = [scenario.subject, ...splitOwners(scenario.subject)];
-    const isInScenario = (name: string) => owners.some((owner) => isPartOf(name, owner));
+    const isInScenario = (name: string) => subjects.sharesOwner(name, scenario.subject);
     const observed: NamedMatch = {
       ...describeFailure(scenario),
       name: scenario.subject,

@@ -18,7 +18,8 @@ export function explainRuns(
   facts: Facts,
 ): Omit<Runs, "probes"> & { readonly matches: readonly NamedMatch[] } {
   const { isContractRequired = false } = facts.settings;
-  const states = explainStates(matches, tables, { probes, isContractRequired });
+  const context = { probes, subjects: facts.subjects, isContractRequired };
+  const states = explainStates(matches, tables, context);
   // A deployment has pools too, such as an Ingress, but its scenarios are about its pods.
   const isProxyRun = scenarios.some(({ demands }) =>
     demands.some(({ id }) => proxyRequirementIds.some((other) => other === id)),
@@ -26,7 +27,7 @@ export function explainRuns(
   const pool = isProxyRun ? facts.pools[0] : undefined;
   const runs =
     pool === undefined
-      ? explainProbeScenarios(states.matches, scenarios, { probes, isContractRequired })
+      ? explainProbeScenarios(states.matches, scenarios, context)
       : explainProxyScenarios(states.matches, scenarios, {
           position: pool.pool.check.position,
           ttlSeconds: facts.ttlSeconds,

@@ -8,13 +8,14 @@ import {
 import type { Probe } from "../model/deployment/probe.ts";
 import { getSeverity, type Impact } from "../model/policy.ts";
 import type { RuleId } from "../model/rule-id.ts";
-import { getParent, isPartOf } from "../model/subject.ts";
+import type { SubjectTree } from "../model/subject.ts";
 import { explainsRun, isError, type NamedMatch } from "../rules/rule.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 
 /** The context for attributing a probe's failures to rules. */
 export interface ProbeRunContext {
   readonly probes: readonly Probe[];
+  readonly subjects: SubjectTree;
   readonly isContractRequired: boolean;
 }
 
@@ -36,10 +37,10 @@ export function acceptEither(
 export function acceptHarmless(
   table: TruthTable,
   matches: readonly NamedMatch[],
-  isContractRequired: boolean,
+  { subjects, isContractRequired }: Omit<ProbeRunContext, "probes">,
 ): TruthTable {
   return acceptEither(table, (row) => {
-    const causes = matches.filter((match) => explainsRow(match, row, table));
+    const causes = matches.filter((match) => explainsRow(match, row, table, subjects));
     if (causes.length === 0 || causes.some(isError)) return false;
     const isEarlyWait = table.role === "waiter" && row.expected === "no";
     const isBounded = causes.every(({ impact }) => getSeverity(impact) === "note");
@@ -47,10 +48,15 @@ export function acceptHarmless(
   });
 }
 
-function explainsRow({ rule, name, impact }: NamedMatch, row: StateVerdict, table: TruthTable) {
+function explainsRow(
+  { rule, name, impact }: NamedMatch,
+  row: StateVerdict,
+  table: TruthTable,
+  subjects: SubjectTree,
+) {
   return (
     breaks(row) &&
-    isPartOf(table.probe, name) &&
+    subjects.contains(name, table.probe) &&
     rule.explainsState?.(row, table, getSeverity(impact)) === true
   );
 }
@@ -59,19 +65,21 @@ function explainsRow({ rule, name, impact }: NamedMatch, row: StateVerdict, tabl
 export function explainStates(
   known: readonly NamedMatch[],
   all: readonly TruthTable[],
-  { probes, isContractRequired }: ProbeRunContext,
+  context: ProbeRunContext,
 ) {
+  const { subjects } = context;
   const isExplained = ({ probe }: TruthTable) =>
-    known.some((match) => explainsRun(match) && isPartOf(probe, match.name));
+    known.some((match) => explainsRun(match) && subjects.contains(match.name, probe));
   const observed = all
     .filter((table) => !isExplained(table))
-    .flatMap((table) => describeWrongStates(table, known, probes, all));
+    .flatMap((table) => describeWrongStates(table, known, context, all));
   const matches = [...known, ...observed];
-  const tables = all.map((table) => acceptHarmless(table, matches, isContractRequired));
+  const tables = all.map((table) => acceptHarmless(table, matches, context));
   const isBreach = (match: NamedMatch) =>
     !isError(match) &&
     tables.some(
-      (table) => !isExplained(table) && table.rows.some((row) => explainsRow(match, row, table)),
+      (table) =>
+        !isExplained(table) && table.rows.some((row) => explainsRow(match, row, table, subjects)),
     );
   return { tables, matches: matches.map((match) => (isBreach(match) ? asBreach(match) : match)) };
 }
@@ -86,11 +94,11 @@ export const asBreach = (match: NamedMatch): NamedMatch => ({
 function describeWrongStates(
   table: TruthTable,
   known: readonly NamedMatch[],
-  probes: readonly Probe[],
+  { probes, subjects }: ProbeRunContext,
   tables: readonly TruthTable[],
 ): readonly NamedMatch[] {
   const rows = table.rows.filter(
-    (row) => breaks(row) && !known.some((match) => explainsRow(match, row, table)),
+    (row) => breaks(row) && !known.some((match) => explainsRow(match, row, table, subjects)),
   );
   const position = probes.find(({ name }) => name === table.probe)?.position;
   const pickRule = createRulePicker(table);
@@ -102,7 +110,9 @@ function describeWrongStates(
     const message = `it ${frequency}${verb} in ${own.map(({ state }) => state).join(", ")}`;
     const match = { rule, impact: rule.impact, name: table.probe, message, position };
     const isOnlyHung = own.every(({ state }) => hungStates.includes(state));
-    return id === "PROBE021" && isOnlyHung ? { ...match, ...describeHang(table, tables) } : match;
+    return id === "PROBE021" && isOnlyHung
+      ? { ...match, ...describeHang(table, tables, subjects) }
+      : match;
   });
 }
 
@@ -110,11 +120,11 @@ function describeWrongStates(
 const hungStates: readonly HeldState[] = ["hanging", "stopped-leader", "garbage"];
 
 /** A probe that passes on a hung node does harm only until a liveness probe restarts that node. */
-function describeHang(table: TruthTable, tables: readonly TruthTable[]) {
+function describeHang(table: TruthTable, tables: readonly TruthTable[], subjects: SubjectTree) {
   const isRestarted = tables.some(
     (other) =>
       other.role === "liveness" &&
-      getParent(other.probe) === getParent(table.probe) &&
+      subjects.getParent(other.probe) === subjects.getParent(table.probe) &&
       other.rows.some(({ state, verdict }) => state === "stopped-leader" && verdict === "no"),
   );
   const message = "it passes on a node that hangs with its ports open";

@@ -30,7 +30,11 @@ export function describeProbes(facts: Facts, violations: readonly Violation[]) {
   };
 }
 
-function judgeProbe(probe: ProbeFacts, violations: readonly Violation[], { settings }: Facts) {
+function judgeProbe(
+  probe: ProbeFacts,
+  violations: readonly Violation[],
+  { settings, subjects }: Facts,
+) {
   const listViolations = (part: ProbeResults) =>
     violations.filter(({ subject }) => "probe" in subject && subject.probe === part);
   const unjudged = probe.parts.flatMap((part) => explainUnjudged(part, listViolations(part)) ?? []);
@@ -46,8 +50,8 @@ function judgeProbe(probe: ProbeFacts, violations: readonly Violation[], { setti
   const table = shown && buildTruthTable(shown);
   if (shown === undefined || table === undefined) return { unjudged };
   const expected = acceptEither(table, (row) => isOpen(probe, row));
-  const isRequired = settings.isContractRequired === true;
-  return { unjudged, table: acceptHarmless(expected, listViolations(shown), isRequired) };
+  const context = { subjects, isContractRequired: settings.isContractRequired === true };
+  return { unjudged, table: acceptHarmless(expected, listViolations(shown), context) };
 }
 
 /** Returns whether the deployment allows either result in a state, whatever the probe's role asks for. */

@@ -4,7 +4,7 @@ import type { Survival } from "../model/check-report.ts";
 import type { Linted } from "../model/file-kind.ts";
 import type { ResolvedLink } from "../model/route/resolved-route.ts";
 import { linkRules, type RouteLink } from "../model/route/route.ts";
-import { splitOwners } from "../model/subject.ts";
+import type { SubjectTree } from "../model/subject.ts";
 import { isError } from "../rules/rule.ts";
 import { runRules } from "../rules/run-rules.ts";
 import { listLinkSubjects } from "../rules/subjects.ts";
@@ -29,7 +29,7 @@ export async function describeRoutes(facts: Facts, claims: Claims) {
     const judged = { ...route, links: route.links.map((link) => judgeLink(link, facts)) };
     const isReportedHere = facts.routes.includes(route);
     if (isReportedHere) reported.push(judged);
-    limited = await limitClaims(limited, judged, isReportedHere);
+    limited = await limitClaims(limited, judged, isReportedHere, facts.subjects);
   }
   const unreadable = reported.flatMap(({ links }) =>
     links.filter((link) => link.kind === "entry" && link.isUnreadable),
@@ -78,11 +78,12 @@ async function limitClaims(
   { scenarios, survivals }: Claims,
   route: JudgedRoute,
   isReportedHere: boolean,
+  subjects: SubjectTree,
 ): Promise<Claims> {
   const { subject } = route.group;
   const consequence = await findConsequence(route);
   const isAboutRoute = (other: { readonly subject: string }) =>
-    splitOwners(other.subject).some((name) => splitOwners(subject).includes(name));
+    subjects.sharesOwner(other.subject, subject);
 
   const limited = survivals.map((item) =>
     isAboutRoute(item) ? limitSurvival(item, route, consequence) : item,

@@ -44,7 +44,11 @@ function toViolation(rule: CheckRule, subject: Subject, match: RuleMatch, facts:
     subject.kind === "probe" && subject.probe.role === "readiness" && subject.standbys !== "ready";
   const followUps =
     changesReadiness && weigh(impact) !== "note"
-      ? describeFollowUps(subject.container.name, facts.joint.clusters, facts.compose)
+      ? describeFollowUps(
+          subject.container.owner ?? subject.container.name,
+          facts.joint.clusters,
+          facts.compose,
+        )
       : "";
   return {
     ...match,

@@ -79,7 +79,7 @@ const toPoolSubject = (facts: PoolFacts): Subject => ({
 
 function listProbeSubjects(facts: ProbeFacts, { deployment, settings }: Facts): SubjectGroup {
   const { declared, container, parts, standbys } = facts;
-  const node = findQueriedNode(container.name, deployment);
+  const node = findQueriedNode(container, deployment);
   return parts
     .filter(({ isAboutLnd, isUnreachedWait }) => isAboutLnd && !isUnreachedWait)
     .map((probe) => ({

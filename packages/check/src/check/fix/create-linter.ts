@@ -4,14 +4,17 @@ import type { Unjudged } from "../../model/file-kind.ts";
 import { SourceError } from "../../model/files/source-error.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import type { Finding } from "../../model/finding.ts";
+import type { SubjectTree } from "../../model/subject.ts";
 import { needsFix } from "../../rules/needs-fix.ts";
-import { judgeFile } from "../judge-file.ts";
+import { analyzeFile } from "../analyze-file.ts";
+import { toLintedFile } from "../judge-file.ts";
 import type { LintedFile, LintFileSettings } from "../linted-file.ts";
 import { silenceFailures } from "../silence/silence-failures.ts";
 import { silenceFindings } from "../silence/silence-findings.ts";
 import { Silencer } from "../silence/silencer.ts";
 
-type LintedVersion = LintedFile & Pick<CheckReport, "silenced">;
+type LintedVersion = LintedFile &
+  Pick<CheckReport, "silenced"> & { readonly subjects: SubjectTree };
 
 /** Lints versions of one file, each only once, and sets their silenced findings aside. */
 export function createLinter(source: SourceText, settings: LintFileSettings) {
@@ -19,7 +22,8 @@ export function createLinter(source: SourceText, settings: LintFileSettings) {
   const silencer = new Silencer([source], settings);
   const readFile = silencer.track(source.file, settings.readFile);
   const judge = async (version: SourceText): Promise<LintedVersion> => {
-    const linted = await judgeFile(version, { ...settings, kind, readFile });
+    const analyzed = await analyzeFile(version, { ...settings, kind, readFile });
+    const linted = { ...toLintedFile(analyzed), subjects: analyzed.facts.subjects };
     return silenceFindings(linted, silencer.readComments(version).comments, settings.ignore);
   };
   const cache = new Map<string, Promise<LintedVersion>>();
@@ -54,7 +58,7 @@ export function createLinter(source: SourceText, settings: LintFileSettings) {
 /** Describes the states and scenarios that break the contract, except for the silenced ones. */
 export function listFailures(linted: LintedVersion): readonly string[] {
   const results = { tables: [], scenarios: [], ...linted };
-  const { tables, scenarios } = silenceFailures(results, linted.kind);
+  const { tables, scenarios } = silenceFailures(results, linted.subjects, linted.kind);
   return [
     ...tables.flatMap(({ probe, rows }) => {
       const states = rows.filter(failsCheck).map(({ state }) => state);

@@ -19,12 +19,13 @@ export async function proposeProbeRewrites(
 ): Promise<readonly Rewrite[]> {
   const deployment = await resolveDeployment(declared, settings);
   const rewrites: Rewrite[] = [];
-  for (const { name, probes } of deployment.containers) {
-    const node = findQueriedNode(name, deployment);
+  for (const container of deployment.containers) {
+    const { name, probes } = container;
+    const node = findQueriedNode(container, deployment);
     const launched = node?.launch && node;
     const listening = findListeningPorts(name, launched, deployment);
     for (const probe of probes) {
-      const parsed = withListeningPorts(probe, listening);
+      const parsed = { ...withListeningPorts(probe, listening), parent: name };
       const whole = await ProbeResults.collect(parsed, settings, launched);
       // A script may end before it gets to its wait, as when it needs an argument.
       const parts = whole.isAboutLnd

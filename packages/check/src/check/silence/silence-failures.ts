@@ -12,7 +12,7 @@ import {
   type Requirement,
   type RequirementId,
 } from "../../model/requirement.ts";
-import { isPartOf, splitOwners } from "../../model/subject.ts";
+import type { SubjectTree } from "../../model/subject.ts";
 import { rulesById } from "../../rules/rules-by-id.ts";
 
 type Results = Pick<CheckReport, "findings" | "silenced" | "tables" | "scenarios">;
@@ -23,6 +23,7 @@ type Results = Pick<CheckReport, "findings" | "silenced" | "tables" | "scenarios
  */
 export function silenceFailures(
   { findings, silenced = [], tables, scenarios }: Results,
+  subjects: SubjectTree,
   kind = "",
 ): Pick<CheckReport, "tables" | "scenarios"> {
   const isSilenced = (explains: (finding: Finding) => boolean) =>
@@ -37,7 +38,7 @@ export function silenceFailures(
           finding.rule === rule ||
           (kind in proxyFormats
             ? explainsProxyDemand(finding, id)
-            : explainsProbeScenario(finding, scenario, tables)),
+            : explainsProbeScenario(finding, scenario, tables, subjects)),
       ),
     );
   };
@@ -46,7 +47,10 @@ export function silenceFailures(
       ...table,
       rows: table.rows.map((row) =>
         breaks(row) &&
-        isSilenced((finding) => isAbout(finding, table) && explainsState(finding, row, table))
+        isSilenced(
+          (finding) =>
+            subjects.contains(finding.subject, table.probe) && explainsState(finding, row, table),
+        )
           ? { ...row, isSilenced: true }
           : row,
       ),
@@ -67,9 +71,6 @@ function weigh(findings: readonly Finding[]): number {
 
 const weights = { error: 2, warning: 1, note: 0 } as const;
 
-/** Returns whether a finding is about a probe or its container. */
-const isAbout = ({ subject }: Finding, { probe }: TruthTable) => isPartOf(probe, subject);
-
 function explainsState({ rule, severity }: Finding, row: StateVerdict, table: TruthTable): boolean {
   return rulesById[rule].explainsState?.(row, table, severity) === true;
 }
@@ -84,12 +85,13 @@ function explainsProbeScenario(
   finding: Finding,
   { subject, demands }: ScenarioVerdict,
   tables: readonly TruthTable[],
+  subjects: SubjectTree,
 ): boolean {
   // A subject that has probes is one container or workload. Any other lists a cluster's workloads.
-  const hasProbes = tables.some(({ probe }) => isPartOf(probe, subject));
-  const owners = hasProbes ? [subject] : splitOwners(subject);
+  const hasProbes = tables.some(({ probe }) => subjects.contains(subject, probe));
+  const owners = hasProbes ? [subject] : subjects.listOwners(subject);
   const isInScenario = (name: string) =>
-    name === subject || owners.some((owner) => isPartOf(name, owner));
+    name === subject || owners.some((owner) => subjects.contains(owner, name));
   // On Kubernetes, a scenario fails either by a rule's error, or because no pod became ready.
   const isNeverReady = demands.some(
     ({ id, rule }) => rule === undefined && podRequirementIds.some((podId) => podId === id),
@@ -99,7 +101,7 @@ function explainsProbeScenario(
   const mayBeCause = (row: TruthTable["rows"][number]) =>
     breaks(row) && (!isNeverReady || row.expected === "yes");
   return tables
-    .filter((table) => isAbout(finding, table) && isInScenario(table.probe))
+    .filter((table) => subjects.contains(finding.subject, table.probe) && isInScenario(table.probe))
     .some((table) =>
       table.rows.some((row) => mayBeCause(row) && explainsState(finding, row, table)),
     );

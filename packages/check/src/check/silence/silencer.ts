@@ -3,6 +3,7 @@ import type { SourceText } from "../../model/files/source-text.ts";
 import { type Finding, isSameFinding } from "../../model/finding.ts";
 import { formatNotice, formatPosition } from "../../model/format.ts";
 import type { RuleId } from "../../model/rule-id.ts";
+import { SubjectTree } from "../../model/subject.ts";
 import { limitSurvivals } from "../limit-survivals.ts";
 import {
   type CommentNotice,
@@ -16,6 +17,9 @@ import { silenceFindings } from "./silence-findings.ts";
 import { listUnverified, settleUnjudged } from "./unjudged-parts.ts";
 
 type ReadFile = (path: string) => string | undefined;
+
+/** A report that the silencer has yet to finish. It removes `subjects`. */
+export type DraftReport = CheckReport & { readonly subjects?: SubjectTree };
 
 interface SilencerOptions {
   readonly ignore?: readonly RuleId[] | undefined;
@@ -57,11 +61,12 @@ export class Silencer {
   }
 
   /** Silences findings and the failures that they account for, and reports the comments that do not work. */
-  apply(reports: readonly CheckReport[]): readonly CheckReport[] {
+  apply(reports: readonly DraftReport[]): readonly CheckReport[] {
     const { comments, errors } = this.readComments();
-    const results = reports.map((report) => {
+    const results = reports.map(({ subjects = new SubjectTree(), ...report }) => {
       const settled = limitSurvivals(
-        excuseFailures(silenceFindings(report, comments, this.#ignore)),
+        excuseFailures(silenceFindings(report, comments, this.#ignore), subjects),
+        subjects,
       );
       const { findings: unvouched, silenced } = silenceFindings(
         { ...settled, findings: listUnverified(settled).map(({ note }) => note) },
@@ -101,7 +106,7 @@ export class Silencer {
   }
 
   /** Like `apply`, for a check of one target. */
-  applyToOne(report: CheckReport): CheckReport {
+  applyToOne(report: DraftReport): CheckReport {
     return this.apply([report])[0] ?? report;
   }
 
@@ -124,9 +129,9 @@ export class Silencer {
 }
 
 /** Excuses the failures that silenced findings explain. */
-function excuseFailures(report: CheckReport): CheckReport {
+function excuseFailures(report: CheckReport, subjects: SubjectTree): CheckReport {
   if (report.silenced === undefined) return report;
-  return { ...report, ...silenceFailures(report, report.evidence?.kind) };
+  return { ...report, ...silenceFailures(report, subjects, report.evidence?.kind) };
 }
 
 function describeUnused({ rule, position }: IgnoreComment, reports: readonly CheckReport[]) {

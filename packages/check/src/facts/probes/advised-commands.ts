@@ -3,6 +3,7 @@ import { isLocalHost } from "../../harness/scripts/target-host.ts";
 import type { CheckContract } from "../../model/check-report.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
+import type { ParsedContainer } from "../../model/deployment/read-probe.ts";
 import { fitTimeout } from "./command-timeout.ts";
 import { buildQuery, chooseCondition, findExtraField } from "./correct-check.ts";
 import type { LncliVerb } from "./lncli-flags.ts";
@@ -38,11 +39,13 @@ export function adviseCommands(
 
 /** Returns the node whose options a container's probes have to match. Helm values have only some options. */
 export function findQueriedNode(
-  container: string,
+  container: Pick<ParsedContainer, "name" | "owner">,
   { nodes = [] }: Deployment,
 ): DeclaredNode | undefined {
   const launched = nodes.filter(({ launch }) => launch !== undefined);
-  return findProbedNode(container, launched) ?? nodes.find(({ subject }) => subject === container);
+  return (
+    findProbedNode(container, launched) ?? nodes.find(({ subject }) => subject === container.name)
+  );
 }
 
 function buildAdvisedQuery(

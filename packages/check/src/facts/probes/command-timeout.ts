@@ -35,7 +35,7 @@ export const reapsOrphans = (node: DeclaredNode | undefined, probe?: ProbeResult
 
 /** Returns whether a probe belongs to a node's own container, and not to a sidecar or a client. */
 export const runsIn = (node: DeclaredNode | undefined, { parsed }: ProbeResults) =>
-  node?.launch?.init !== undefined && parsed.probe.name.startsWith(`${node.subject}, `);
+  node?.launch?.init !== undefined && parsed.parent === node.subject;
 
 /**
  * Gives a query the `timeout` that suits its container. It adds one only where orphans are reaped,

@@ -1,6 +1,5 @@
 import type { EvaluatedCluster } from "../../model/cluster/evaluated-cluster.ts";
 import type { DisruptionBudget, Workload } from "../../model/deployment/workload.ts";
-import { getOwnerName } from "../../model/subject.ts";
 import type { ComposeFacts } from "../starts/compose-facts.ts";
 import { listHealthDependents } from "../starts/compose-facts.ts";
 
@@ -10,11 +9,10 @@ import { listHealthDependents } from "../starts/compose-facts.ts";
  * with a leading space. It is empty if there are none.
  */
 export function describeFollowUps(
-  container: string,
+  owner: string,
   clusters: readonly EvaluatedCluster[],
   compose?: ComposeFacts,
 ): string {
-  const owner = getOwnerName(container);
   const steps = [
     ...clusters.flatMap((cluster) => listKubernetesSteps(owner, cluster)),
     ...(compose === undefined ? [] : listComposeSteps(owner, compose)),

@@ -2,8 +2,7 @@ import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { ProbedContainer } from "../../model/deployment/probe.ts";
 import type { ParsedContainer } from "../../model/deployment/read-probe.ts";
 import type { ResolvedRoute } from "../../model/route/resolved-route.ts";
-import { getOwnerName } from "../../model/subject.ts";
-import { getOwner } from "../route/members.ts";
+import { getOwner } from "../../model/subject.ts";
 import type { ProbeResults } from "./probe-results.ts";
 import type { EvaluatedProbe } from "./run-probes.ts";
 
@@ -47,7 +46,7 @@ export function findStandbys(
   container: ParsedContainer,
   routes: readonly ResolvedRoute[],
 ): ProbedContainer["standbys"] {
-  const isNeighbor = (node: DeclaredNode) => getOwner(node) === getOwnerName(container.name);
+  const isNeighbor = (node: DeclaredNode) => getOwner(node) === (container.owner ?? container.name);
   const route = routes.find(({ group }) => group.nodes.some(isNeighbor));
   return container.standbys ?? (route?.findsLeader === true ? "ready" : undefined);
 }

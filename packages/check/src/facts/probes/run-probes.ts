@@ -29,10 +29,10 @@ export async function runProbes(
   const evaluated: EvaluatedProbe[] = [];
   for (const container of deployment.containers) {
     const { name, standbys, probes } = container;
-    const node = findProbedNode(name, launched);
+    const node = findProbedNode(container, launched);
     const listening = findListeningPorts(name, node, deployment);
     for (const declared of probes) {
-      const located = withListeningPorts(declared, listening);
+      const located = { ...withListeningPorts(declared, listening), parent: name };
       const parts = await ProbeResults.collectParts(located, settings, node, standbys === "none");
       const last = parts.at(-1);
       if (last !== undefined && !isOnlyUsingLnd(last))

@@ -7,7 +7,7 @@ import type { Doubt } from "../../model/policy.ts";
 import type { FileMount } from "../../model/route/file-mount.ts";
 import { cleanPath } from "../../model/route/file-mount.ts";
 import type { Program, Surroundings } from "../../model/route/surroundings.ts";
-import { getOwnerName } from "../../model/subject.ts";
+import { getOwner } from "../../model/subject.ts";
 
 /** One lnd instance of a cluster. Only the first replicas of a workload are listed, which is enough to compare them. */
 export interface Member extends StartedReplica {
@@ -17,9 +17,6 @@ export interface Member extends StartedReplica {
   /** The containers and hooks of its pod, including its own. */
   readonly pod: readonly Program[];
 }
-
-/** Returns a node's workload or service, such as `StatefulSet lnd`. */
-export const getOwner = ({ subject }: DeclaredNode) => getOwnerName(subject);
 
 /** Returns the host name of a node's replica. Compose counts from 1, and Kubernetes from 0. */
 export function getReplicaName(node: DeclaredNode, ordinal: number): string {

@@ -2,10 +2,10 @@ import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import type { NodeGroup } from "../../model/route/resolved-route.ts";
-import { joinOwners } from "../../model/subject.ts";
+import { formatClusterSubject, getOwner } from "../../model/subject.ts";
 import { findDatabase, identifyDatabase } from "./database-link.ts";
 import { dialEtcd, getElectionPrefix } from "./election-link.ts";
-import { getOwner, listMembers } from "./members.ts";
+import { listMembers } from "./members.ts";
 
 /** A node, with the properties that are compared to decide which cluster it belongs to. */
 interface Candidate {
@@ -48,7 +48,7 @@ export function groupNodes(deployment: Deployment): readonly NodeGroup[] {
     const workloads = (deployment.kubernetes?.workloads ?? []).filter(({ lnds }) =>
       lnds.some((node) => nodes.includes(node)),
     );
-    return { subject: joinOwners([...new Set(nodes.map(getOwner))]), nodes, workloads };
+    return { subject: formatClusterSubject([...new Set(nodes.map(getOwner))]), nodes, workloads };
   });
 }
 

@@ -1,6 +1,5 @@
 import type { ResolvedLink } from "../../model/route/resolved-route.ts";
 import type { Program, Surroundings } from "../../model/route/surroundings.ts";
-import { getParent } from "../../model/subject.ts";
 import { brokenLink, type Defect, soundLink, supplyOption, unknownLink } from "./create-link.ts";
 import { describeAssumedWrite, explainMissingFile, findFileOrigin } from "./file-origin.ts";
 import {
@@ -133,8 +132,7 @@ function resolveUnlocker(
   surroundings: Surroundings | undefined,
 ): ResolvedLink {
   const { subject, position } = unlocker;
-  const isInNode =
-    (unlocker.runs === "hook" ? getParent(subject) : subject) === member.node.subject;
+  const isInNode = (unlocker.parent ?? subject) === member.node.subject;
   const named = listMissedReplicas(unlocker, members);
   const missed = named ?? [];
   const isMissed =

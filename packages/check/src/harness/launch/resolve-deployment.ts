@@ -5,7 +5,7 @@ import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
 import type { ParsedContainer } from "../../model/deployment/read-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import type { Notice } from "../../model/finding.ts";
-import { getOwnerName } from "../../model/subject.ts";
+import { getOwner } from "../../model/subject.ts";
 import { resolveNode } from "./resolve-node.ts";
 
 /**
@@ -80,12 +80,12 @@ function listUnreadSources({ effective, launch, isFile }: DeclaredNode): readonl
 
 /** Returns the node that a container's probes query: its own, the one in its pod, or the only one. */
 export function findProbedNode<Node extends LndSettings>(
-  name: string,
+  { name, owner = name }: Pick<ParsedContainer, "name" | "owner">,
   nodes: readonly Node[],
 ): Node | undefined {
   return (
     nodes.find(({ subject }) => subject === name) ??
-    nodes.find(({ subject }) => getOwnerName(subject) === getOwnerName(name)) ??
+    nodes.find((node) => getOwner(node) === owner) ??
     (nodes.length === 1 ? nodes[0] : undefined)
   );
 }
@@ -96,7 +96,7 @@ function withStandbys(
   { asCluster, isSingleNode = false }: Pick<LintSettings, "asCluster" | "isSingleNode">,
 ): ParsedContainer {
   if (asCluster !== undefined) return container;
-  const node = findProbedNode(container.name, nodes);
+  const node = findProbedNode(container, nodes);
   const candidates = node === undefined ? nodes : [node];
   const hasNone =
     candidates.length === 0

@@ -25,6 +25,8 @@ export interface ConfEntry {
 export interface LndSettings {
   /** For example `lnd.conf` or `StatefulSet lnd, container lnd`. */
   readonly subject: string;
+  /** The Kubernetes workload that contains it. */
+  readonly owner?: string;
   readonly entries: readonly ConfEntry[];
   /** Number of nodes that share these options. Default: 1. */
   readonly nodes?: number;

@@ -10,6 +10,8 @@ export type ShellProgram = "sh" | "bash" | "dash" | "ash" | "busybox";
 /** A probe as parsed from a file, with the context that the rules need. */
 export interface ParsedProbe {
   readonly probe: Probe;
+  /** The subject of its container. It is added when the probe is run. */
+  readonly parent?: string;
   /** The container image, if known. */
   readonly image?: string;
   /**
@@ -84,6 +86,8 @@ export interface UnescapedVariable {
 /** The probes of one container or service that runs lnd. */
 export interface ParsedContainer {
   readonly name: string;
+  /** The Kubernetes workload that contains it. */
+  readonly owner?: string;
   readonly image?: string;
   readonly env?: ReadonlyMap<string, string>;
   /** `none` means that its node does not use leader election. */

@@ -18,6 +18,8 @@ export interface Program {
   readonly subject: string;
   /** Its workload or compose service. */
   readonly owner: string;
+  /** For a hook, the subject of its container. */
+  readonly parent?: string;
   /** Its role and name in a pod, such as `init container setup`. Undefined outside Kubernetes. */
   readonly container?: string;
   /** Whether its workload is a Job or CronJob. */

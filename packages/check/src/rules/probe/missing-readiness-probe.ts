@@ -26,13 +26,13 @@ export const missingReadinessProbe: CheckRule = {
   check: {
     *cluster({ traffic }, { facts: { settings, joint } }) {
       for (const { service, unprobed } of traffic) {
-        for (const { container, lnds } of unprobed) {
+        for (const { name, container, lnds } of unprobed) {
           const commands = adviseCommands(settings.contract, lnds[0]);
           yield {
             about: container,
             position: container.position,
             message: `${service.name} sends traffic to every node, standbys too: there is no readiness probe to identify the leader`,
-            advice: advise(commands) + describeFollowUps(container.name, joint.clusters),
+            advice: advise(commands) + describeFollowUps(name, joint.clusters),
             edits: hasBlank(commands.ready) ? [] : container.addProbe(commands.ready),
           };
         }

@@ -30,7 +30,7 @@ export const missingTimeout: CheckRule = {
   isReportedOnce: true,
   check: {
     *probe({ probe, container }, { facts }) {
-      const node = findQueriedNode(container.name, facts.deployment);
+      const node = findQueriedNode(container, facts.deployment);
       if (probe.role === "waiter" || !(probe.parsed.isContainer || runsIn(node, probe))) return;
       const hangingCommand = probe.commands.find(
         ({ name, args, range, innerRange }) =>

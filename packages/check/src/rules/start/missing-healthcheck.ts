@@ -24,7 +24,7 @@ export const missingHealthcheck: CheckRule = {
     *compose({ stalled }, { facts }) {
       for (const { service, awaited, reason, position } of stalled) {
         if (reason !== "no healthcheck") continue;
-        const node = findQueriedNode(`service ${awaited[0]}`, facts.deployment);
+        const node = findQueriedNode({ name: `service ${awaited[0]}` }, facts.deployment);
         yield {
           about: { name: `service ${service.name}` },
           position,

@@ -131,7 +131,7 @@ export class ContainerReader {
     for (const node of main) read(node, "container");
     for (const node of itemsAt(podSpec, "ephemeralContainers")) this.#rejectProbes(node);
     return {
-      containers,
+      containers: containers.map((container) => ({ ...container, owner })),
       parts: parts.toSorted((a, b) => Number(b.isLnd) - Number(a.isLnd)),
       proxies,
       startGates,

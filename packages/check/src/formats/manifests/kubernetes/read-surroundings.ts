@@ -85,11 +85,11 @@ function readPrograms(pod: PodSource, findConfig: FindConfig): readonly Program[
     const hook = nodeAt(node, "lifecycle", "postStart", "exec");
     if (hook === undefined) return [program];
     const words = itemsAt(hook, "command").map((word) => textAt(word) ?? "");
-    const subject = `${program.subject}, postStart`;
+    const names = { subject: `${program.subject}, postStart`, parent: program.subject };
     const hookText = readProgramText({ argv: words, env, readFile });
     return [
       program,
-      { ...program, ...hookText, subject, commands: [], runs: "hook", position: hook.position },
+      { ...program, ...hookText, ...names, commands: [], runs: "hook", position: hook.position },
     ];
   };
   return [

@@ -92,6 +92,7 @@ function readSettings(
   const launch = readLaunch(pod, container, scripts, findConfig);
   return {
     subject,
+    owner: pod.name,
     entries: flagEntries(words),
     nodes: pod.replicas,
     hasOwnHostname: true,
