@@ -1,6 +1,4 @@
-/**
- * The entry point for `leaderlab check`. Code that starts nodes is loaded only when it is needed.
- */
+/** The entry point for `leaderlab check`. Code that starts nodes is loaded only when it is needed. */
 
 export * from "./check/index.ts";
 export { findChartPart } from "./check/project/chart-files.ts";

@@ -3,12 +3,12 @@
  * available, and require Node.
  */
 import { callInThread } from "./call-in-thread.ts";
-import type { Judgement } from "./harness/scripts/script-verdict.ts";
+import type { ProbeVerdict } from "./harness/scripts/script-verdict.ts";
 import type { HeldState } from "./model/check-report.ts";
 import type { Block } from "./model/scripts/syntax.ts";
 import { textOfScript } from "./scripts.ts";
 
-export type { Judgement } from "./harness/scripts/script-verdict.ts";
+export type { ProbeVerdict as Judgement } from "./harness/scripts/script-verdict.ts";
 export { lndStates } from "./model/check-report.ts";
 
 /** The node that a probe runs against. */
@@ -25,7 +25,7 @@ interface TargetNode {
  *
  * @deprecated Blocks the thread. Use `judgeIn` from `@leaderlab/check/shell`.
  */
-export function judgeScript(script: Block | string, node: TargetNode): Judgement {
+export function judgeScript(script: Block | string, node: TargetNode): ProbeVerdict {
   return judge(textOfScript(script), node);
 }
 
@@ -34,15 +34,15 @@ export function judgeScript(script: Block | string, node: TargetNode): Judgement
  *
  * @deprecated Blocks the thread. Use `judgeIn` from `@leaderlab/check/shell`.
  */
-export function judgeCommand(argv: readonly string[], node: TargetNode): Judgement {
+export function judgeCommand(argv: readonly string[], node: TargetNode): ProbeVerdict {
   return judge(argv, node);
 }
 
-function judge(check: string | readonly string[], node: TargetNode): Judgement {
+function judge(check: string | readonly string[], node: TargetNode): ProbeVerdict {
   const { state, isSyncing = false, spaces, env } = node;
   const args = [[isSyncing ? "syncing" : state], check, { spaces, env }];
   const [judgement = "unknown"] = callInThread("judgeIn", args, {
     modules: ["@leaderlab/check/shell"],
-  }) as [Judgement?];
+  }) as [ProbeVerdict?];
   return judgement;
 }

@@ -40,7 +40,11 @@ export {
   type TrafficContract,
   type TruthTable,
 } from "./model/check-report.ts";
-export { expectationsOf, expectedOf } from "./model/deployment/expectations.ts";
+export {
+  getExpectedResult as expectedOf,
+  getExpectedResults as expectationsOf,
+} from "./model/deployment/expectations.ts";
+export { findShellCall as shellOf } from "./model/deployment/parsed-probe.ts";
 export {
   kubernetesTimings,
   type Probe,
@@ -49,7 +53,6 @@ export {
   type ProbeRole,
   type ProbeTimings,
 } from "./model/deployment/probe.ts";
-export { shellOf } from "./model/deployment/read-probe.ts";
 export {
   type Linted,
   type LintSettings,

@@ -1,6 +1,4 @@
-/**
- * Parsers for proxy configurations. They find the backend pools and their positions in the text.
- */
+/** Parsers for proxy configurations. They find the backend pools and their positions in the text. */
 
 import { proxyFormats } from "./formats/proxies/proxy-formats.ts";
 import { fileKinds } from "./synchronous.ts";
@@ -10,10 +8,12 @@ export type { CaddySegment, CaddySite } from "./formats/proxies/caddy/caddy-site
 export {
   type Caddyfile,
   readCaddyfile,
-  segmentOf,
 } from "./formats/proxies/caddy/read-caddyfile.ts";
 export type { HaproxyPool } from "./formats/proxies/haproxy/haproxy-pool.ts";
-export { frontendsOf, haproxyPools } from "./formats/proxies/haproxy/haproxy-pools.ts";
+export {
+  findFrontends as frontendsOf,
+  haproxyPools,
+} from "./formats/proxies/haproxy/haproxy-pools.ts";
 export type { HaproxyServer } from "./formats/proxies/haproxy/haproxy-server.ts";
 export {
   type HaproxyFile,
@@ -27,10 +27,22 @@ export {
   nginxPools,
   splitNginxAddress,
 } from "./formats/proxies/nginx/nginx-pools.ts";
-export { around, type NginxDirective, readNginx } from "./formats/proxies/nginx/read-nginx.ts";
-export { allDirectives, allDirectives as allSegments } from "./formats/proxies/text/read-blocks.ts";
+export {
+  findEnclosingBlock as around,
+  type NginxDirective,
+  readNginx,
+} from "./formats/proxies/nginx/read-nginx.ts";
+export {
+  allDirectives,
+  allDirectives as allSegments,
+  findDirective as segmentOf,
+} from "./formats/proxies/text/read-blocks.ts";
 export { isLeaderProxy, leadsToLeaderProxy, lndPools } from "./model/deployment/lnd-pools.ts";
-export { isGrpcPort, isTooShort, type ProxiedPool } from "./model/deployment/proxied-pool.ts";
+export {
+  isGrpcPort,
+  isIdleTimeoutTooShort as isTooShort,
+  type ProxiedPool,
+} from "./model/deployment/proxied-pool.ts";
 export { type Replacement, replaceRanges } from "./model/files/replace-ranges.ts";
 
 /** The file kinds of the supported proxies. */

@@ -7,8 +7,8 @@
  * @module
  */
 
-export { durationsOf, timeoutFinding } from "./check/timeout-finding.ts";
-export { slownessOf } from "./harness/run/machine-speed.ts";
+export { listDurations as durationsOf, timeoutFinding } from "./check/timeout-finding.ts";
+export { measureSlowdown as slownessOf } from "./harness/run/machine-speed.ts";
 export {
   type LncliCall,
   ProbeProblem,
@@ -16,7 +16,7 @@ export {
   type RunSettings,
   type TruthTableOptions,
 } from "./harness/run/run-settings.ts";
-export { limitOf, truthTable } from "./harness/run/truth-table.ts";
+export { getRunTimeout as limitOf, truthTable } from "./harness/run/truth-table.ts";
 export { lndPorts } from "./harness/scripts/lnd-addresses.ts";
 export { type ProbeProgram, probePrograms } from "./harness/scripts/real-shell/tools.ts";
-export { expectedOf } from "./model/deployment/expectations.ts";
+export { getExpectedResult as expectedOf } from "./model/deployment/expectations.ts";

@@ -3,7 +3,7 @@
  * has finished, and require Node.
  */
 import { callInThread } from "./call-in-thread.ts";
-import { commandsIn } from "./harness/scripts/syntax/commands-in.ts";
+import { walkCommands } from "./harness/scripts/syntax/walk-commands.ts";
 import {
   type Block,
   literalText,
@@ -15,7 +15,7 @@ import {
 export { parseLncli } from "./harness/scripts/programs/lncli.ts";
 export { parseFlags } from "./harness/scripts/programs/parse-flags.ts";
 export { inlineScript, innerCommand } from "./harness/scripts/programs/wrappers.ts";
-export { commandsIn } from "./harness/scripts/syntax/commands-in.ts";
+export { walkCommands as commandsIn } from "./harness/scripts/syntax/walk-commands.ts";
 export {
   type Block,
   type Redirect,
@@ -65,7 +65,7 @@ export function isEndless(script: Block | string): boolean {
     const last = (typeof script === "string" ? readScript(script) : script).items.at(-1);
     if (last?.kind !== "loop" || last.isUntil || last.condition.items.length > 1) return false;
     if (!alwaysTrue.test(literalWords(last.condition.items[0]).join(" "))) return false;
-    return ![...commandsIn(last.body)].some((command) =>
+    return ![...walkCommands(last.body)].some((command) =>
       /^(?:break|exit|return|exec)$/.test(literalWords(command)[0] ?? ""),
     );
   } catch (error) {

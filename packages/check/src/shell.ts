@@ -5,12 +5,12 @@
 
 import { getSharedNodePool } from "./harness/lab/node-pool.ts";
 import { ScriptEvaluation } from "./harness/scripts/script-evaluation.ts";
-import type { Judgement } from "./harness/scripts/script-verdict.ts";
+import type { ProbeVerdict } from "./harness/scripts/script-verdict.ts";
 import { IsolatedScript } from "./harness/scripts/worker/isolated-script.ts";
 import type { HeldState } from "./model/check-report.ts";
 import { type Block, ShellSyntaxError } from "./model/scripts/syntax.ts";
 
-export type { Judgement } from "./harness/scripts/script-verdict.ts";
+export type { ProbeVerdict as Judgement } from "./harness/scripts/script-verdict.ts";
 export { lndStates } from "./model/check-report.ts";
 
 /** Options for `judgeIn`. */
@@ -32,7 +32,7 @@ export async function judgeIn(
   states: readonly HeldState[],
   check: string | readonly string[],
   { spaces = 2, env }: CheckAtOptions = {},
-): Promise<readonly Judgement[]> {
+): Promise<readonly ProbeVerdict[]> {
   const isText = typeof check === "string";
   const evaluation = await ScriptEvaluation.read(isText ? ["sh"] : check, {
     nodes: getSharedNodePool(),

@@ -1,7 +1,7 @@
 import { callInThread } from "./call-in-thread.ts";
 import type { FixedFile } from "./check/fix/fix-file.ts";
 import type { LintedFile, LintFileSettings } from "./check/linted-file.ts";
-import { fileKindOf as detectKind, fileKinds as readers } from "./formats/file-kinds.ts";
+import { detectFileKind as detectKind, fileKinds as readers } from "./formats/file-kinds.ts";
 import type { FileKind as FileReader, Linted, LintSettings, Rewrite } from "./model/file-kind.ts";
 import type { SourceText } from "./model/files/source-text.ts";
 

@@ -1,10 +1,9 @@
-import { fileKindOf, readsYaml } from "../formats/file-kinds.ts";
+import { detectFileKind, readsYaml } from "../formats/file-kinds.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import { assertSizeLimit, maxPlainChars } from "../model/files/source-limit.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Finding } from "../model/finding.ts";
-import type { Analysis } from "../results/analyze-deployment.ts";
-import { analyzeDeployment } from "../results/analyze-deployment.ts";
+import { type Analysis, analyzeDeployment } from "../results/analyze-deployment.ts";
 import { embedsScript, lintEmbeddedFiles } from "./lint-embedded.ts";
 import type { FileResults, LintFileSettings } from "./linted-file.ts";
 
@@ -19,7 +18,7 @@ export async function analyzeFile(
   source: SourceText,
   settings: LintFileSettings,
 ): Promise<AnalyzedFile> {
-  const kind = fileKindOf(source, settings.kind);
+  const kind = detectFileKind(source, settings.kind);
   if (source.isUtf16 === true && !readsYaml(kind)) {
     throw new SourceError(
       `${source.file} is UTF-16, which no program reads as a ${kind.name} file: save it as UTF-8`,

@@ -1,9 +1,8 @@
 import { abortable } from "@leaderlab/clock";
 import { checkOptions } from "@leaderlab/options";
-import { fileKindOf } from "../formats/file-kinds.ts";
+import { detectFileKind } from "../formats/file-kinds.ts";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
-import type { CheckReport } from "../model/check-report.ts";
-import { isSkipped } from "../model/check-report.ts";
+import { type CheckReport, isSkipped } from "../model/check-report.ts";
 import { isBlank } from "../model/files/is-blank.ts";
 import { mentionsLnd } from "../model/files/mentions-lnd.ts";
 import { deploysLnd, mayConcernLnd } from "../model/files/relevance.ts";
@@ -16,8 +15,7 @@ import { explainRuns } from "../results/explain-runs.ts";
 import type { NamedMatch } from "../rules/rule.ts";
 import { runRules } from "../rules/run-rules.ts";
 import { toFinding } from "../rules/to-finding.ts";
-import type { AnalyzedFile } from "./analyze-file.ts";
-import { analyzeFile } from "./analyze-file.ts";
+import { type AnalyzedFile, analyzeFile } from "./analyze-file.ts";
 import { hasCertainError } from "./certain-error.ts";
 import {
   type CheckSettings,
@@ -225,7 +223,7 @@ function describeSourceError(error: unknown): string {
 /** Returns whether a file in a folder that cannot be parsed is one that the user would want to hear about. */
 function mayDeployLnd(source: SourceText, settings: CheckSettings): boolean {
   try {
-    const { name } = fileKindOf(source);
+    const { name } = detectFileKind(source);
     if (name in proxyFormats || name === "lnd.conf")
       return (
         mentionsLnd(`${source.file} ${withIncludedText(source, settings).text}`) &&

@@ -1,16 +1,14 @@
 import { abortable } from "@leaderlab/clock";
 import { checkOptions } from "@leaderlab/options";
 import { simulateJointDeployment } from "../facts/establish-facts.ts";
-import { fileKindOf } from "../formats/file-kinds.ts";
-import type { CheckReport } from "../model/check-report.ts";
-import { outcomeOf } from "../model/check-report.ts";
+import { detectFileKind } from "../formats/file-kinds.ts";
+import { type CheckReport, outcomeOf } from "../model/check-report.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import { readFence } from "../model/deployment/fence.ts";
 import { mayConcernLnd, mentionsElection } from "../model/files/relevance.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
-import type { Finding } from "../model/finding.ts";
-import { isSameFinding } from "../model/finding.ts";
+import { type Finding, isSameFinding } from "../model/finding.ts";
 import { hasCertainError } from "./certain-error.ts";
 import { checkText } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable, getContract } from "./check-settings.ts";
@@ -222,7 +220,7 @@ function readManifest(
 ): Deployment | undefined {
   try {
     if (!source.text.includes("apiVersion")) return undefined;
-    const kind = fileKindOf(source, name);
+    const kind = detectFileKind(source, name);
     return kind.name === "kubernetes" ? kind.read(source, { manifests }) : undefined;
   } catch (error) {
     if (error instanceof SourceError) return undefined;

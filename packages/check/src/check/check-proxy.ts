@@ -12,8 +12,7 @@ import {
   labScenarios,
   validateScenarios,
 } from "../harness/proxies/lab-scenarios.ts";
-import { inOrder } from "../harness/proxies/leader-terms.ts";
-import { Observation } from "../harness/proxies/observation.ts";
+import { sortResponses } from "../harness/proxies/leader-terms.ts";
 import type { ProxyEndpoints } from "../harness/proxies/proxy-endpoints.ts";
 import { ProxyError } from "../harness/proxies/proxy-error.ts";
 import {
@@ -25,6 +24,7 @@ import {
 import { startLeaderProxyProcess } from "../harness/proxies/start-leader-proxy.ts";
 import { startEngine } from "../harness/proxies/start-proxy.ts";
 import { supervise } from "../harness/proxies/supervise.ts";
+import { TrafficRecorder } from "../harness/proxies/traffic-recorder.ts";
 import { ConcurrencyLimit } from "../harness/run/concurrency-limit.ts";
 import type { ScenarioVerdict } from "../model/check-report.ts";
 import { isLeaderProxy } from "../model/deployment/lnd-pools.ts";
@@ -270,9 +270,9 @@ async function observe(
   lab: ProxyLab,
   endpoints: readonly ProxyEndpoints[],
   signal: AbortSignal | undefined,
-): Promise<readonly Observation[]> {
+): Promise<readonly TrafficRecorder[]> {
   const { clock } = lab;
-  const observations = endpoints.map((item) => new Observation(item, clock));
+  const observations = endpoints.map((item) => new TrafficRecorder(item, clock));
   for (const item of observations) {
     if (scenario.idleScale === undefined) item.start({ backsOff: true });
     item.openStreams();
@@ -307,11 +307,11 @@ async function waitForLeaderRouting(
   if (endpoints.grpc === undefined && endpoints.rest === undefined) {
     throw new ProxyError("the proxy listens for neither gRPC nor REST");
   }
-  const warmUp = new Observation(endpoints, clock);
+  const warmUp = new TrafficRecorder(endpoints, clock);
   warmUp.start();
   const isSettled = () =>
     warmUp.protocols.every((protocol) => {
-      const last = inOrder(warmUp.responses, protocol).slice(-responses);
+      const last = sortResponses(warmUp.responses, protocol).slice(-responses);
       return last.length === responses && last.every(({ kind }) => kind === "leader");
     });
   const hasSettled = await poll(clock, isSettled, { timeoutMs, signal }).finally(() =>

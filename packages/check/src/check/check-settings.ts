@@ -4,7 +4,7 @@ import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderl
 import type { NodeAddresses } from "../harness/proxies/proxy-lab.ts";
 import type { RunSettings } from "../harness/run/run-settings.ts";
 import type { CheckContract } from "../model/check-report.ts";
-import type { EvaluatedObjects } from "../model/cluster/evaluated-cluster.ts";
+import type { JointFacts } from "../model/cluster/evaluated-cluster.ts";
 import type { Fence } from "../model/deployment/fence.ts";
 import type { ProbeRole } from "../model/deployment/probe.ts";
 import type { Shell } from "../model/file-kind.ts";
@@ -66,7 +66,7 @@ export interface CheckSettings extends RunSettings {
    */
   readonly isOnMachine?: boolean;
   /** The simulated clusters of all files that are checked together. `checkFiles` sets this. */
-  readonly together?: EvaluatedObjects;
+  readonly together?: JointFacts;
   /** The Kubernetes version to simulate, such as `1.35`. Default: `1.34`. */
   readonly kubernetes?: string;
   /**
@@ -131,7 +131,7 @@ export function validateSettings({
 }
 
 /** Validates the text of a file, as opposed to its path. */
-export const sourceRule = is.matching<SourceText>(
+export const validateSource = is.matching<SourceText>(
   'a source such as { file: "lnd.yaml", text }',
   (value) => {
     const { file, text } = Object(value) as Partial<SourceText>;
@@ -162,7 +162,7 @@ export const checkSettingTable: OptionTable<CheckSettings> = {
   asCluster: is.number,
   etcdLatencyMs: is.signedMilliseconds,
   isSingleNode: is.boolean,
-  manifests: is.list(sourceRule),
+  manifests: is.list(validateSource),
   together: true,
   fence: true,
   isOnMachine: is.boolean,

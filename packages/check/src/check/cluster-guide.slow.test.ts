@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { generateDefaults } from "../formats/generate/generate-options.ts";
 import { generateHaproxy } from "../formats/proxies/haproxy/generate-haproxy.ts";
 import { checkFolder } from "../testing/check-folder.ts";
-import { withSlips } from "../testing/wired-clusters.ts";
+import { applyTextEdits } from "../testing/sound-clusters.ts";
 
 const read = (path: string) =>
   readFileSync(new URL(`../../../../${path}`, import.meta.url), "utf8");
@@ -16,7 +16,7 @@ test("the cluster guide's layout passes --strict only with the guide's comment",
   const nodes = generateDefaults.nodes.slice(0, 2);
   const files = {
     "lnd-1/lnd.conf": conf,
-    "lnd-2/lnd.conf": withSlips(conf, [
+    "lnd-2/lnd.conf": applyTextEdits(conf, [
       ["id=lnd-1", "id=lnd-2"],
       ["lnd_1@", "lnd_2@"],
       ["10.0.0.6:", "10.0.0.7:"],

@@ -1,8 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRealClock, createSystemRandom } from "@leaderlab/clock";
-import type { CheckReport } from "../model/check-report.ts";
-import { outcomeOf } from "../model/check-report.ts";
+import { type CheckReport, outcomeOf } from "../model/check-report.ts";
 import { assertRows } from "../testing/assert-rows.ts";
 import {
   type ClusterManifestOptions,

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fileKindOf } from "../formats/file-kinds.ts";
+import { detectFileKind } from "../formats/file-kinds.ts";
 import { assertRows } from "../testing/assert-rows.ts";
 import {
   type ClusterManifestOptions,
@@ -27,7 +27,8 @@ const compose = (flags: string) =>
   `services:\n${["a", "b"].map((name) => `  ${name}: {image: lightninglabs/lnd, command: ${flags}}\n`).join("")}`;
 
 test("a file kind's read() reports mounts, settings and the declared election", () => {
-  const read = (file: string, text: string) => fileKindOf({ file, text }).read({ file, text }, {});
+  const read = (file: string, text: string) =>
+    detectFileKind({ file, text }).read({ file, text }, {});
   const { kubernetes } = read("a.yaml", clusterManifest(mounted("Secret", conf)));
   const [workload] = kubernetes?.workloads ?? [];
   assert.deepEqual([workload?.mounts, workload?.isConfigured], [["c"], true]);

@@ -5,8 +5,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { overallOutcome } from "../report/conclusion.ts";
 import { checkFolder } from "../testing/check-folder.ts";
-import type { Slip } from "../testing/wired-clusters.ts";
-import { withSlips } from "../testing/wired-clusters.ts";
+import { applyTextEdits, type TextEdit } from "../testing/sound-clusters.ts";
 import { checkPaths } from "./project/check-paths.ts";
 
 const conf = `rpclisten=0.0.0.0:10009
@@ -98,15 +97,15 @@ services:
 /** Each case edits the first file that has the text, and expects a rule or else an outcome with `--strict`. */
 function testEdits(
   files: Record<string, string>,
-  cases: readonly (readonly [name: string, expected: string, ...slips: Slip[]])[],
+  cases: readonly (readonly [name: string, expected: string, ...edits: TextEdit[]])[],
 ) {
-  for (const [name, expected, ...slips] of cases) {
+  for (const [name, expected, ...edits] of cases) {
     test(name, async () => {
       const edited: Record<string, string> = { ...files, "nodes.sql": fence };
-      for (const slip of slips) {
+      for (const edit of edits) {
         const [file = "", text = ""] =
-          Object.entries(edited).find(([, item]) => item.includes(slip[0])) ?? [];
-        edited[file] = withSlips(text, [slip]);
+          Object.entries(edited).find(([, item]) => item.includes(edit[0])) ?? [];
+        edited[file] = applyTextEdits(text, [edit]);
       }
       const { mistakes, outcome, text } = await checkFolder(edited, { isStrict: true });
       const rules = new Set(mistakes.map((mistake) => mistake.split(" ")[1]));
@@ -116,8 +115,8 @@ function testEdits(
   }
 }
 
-const officialImage: Slip = ["example/lnd", "lightninglabs/lnd"];
-const toStandbys: Slip = ["name: lnd, port", "name: all, port"];
+const officialImage: TextEdit = ["example/lnd", "lightninglabs/lnd"];
+const toStandbys: TextEdit = ["name: lnd, port", "name: all, port"];
 
 testEdits(kubernetes, [
   ["a DSN for each pod from an outside Secret passes", "holds"],

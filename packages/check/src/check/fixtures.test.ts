@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fileKindOf } from "../formats/file-kinds.ts";
+import { detectFileKind } from "../formats/file-kinds.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import { ruleIds } from "../model/rule-id.ts";
 import { needsFix } from "../rules/needs-fix.ts";
@@ -30,7 +30,7 @@ for (const id of ruleIds) {
 
 for (const { id, description, kind, source, role, problems, containers, notices } of linted) {
   test(`${id} is read as ${kind}: ${description}`, () => {
-    assert.equal(fileKindOf(source).name, kind);
+    assert.equal(detectFileKind(source).name, kind);
     assert.ok(containers.flatMap(({ probes }) => probes).some((probe) => probe.role === role));
     assert.deepEqual(
       notices.filter(({ message }) => !message.includes("entrypoint")),
@@ -89,7 +89,7 @@ test("with the contract synced, a probe has to ask for more than the state", asy
   assert.deepEqual(await found("lncli getinfo | grep -q 'synced_to_chain.*true'"), []);
 });
 
-const kindOf = (file: string, text: string) => fileKindOf({ file, text }).name;
+const kindOf = (file: string, text: string) => detectFileKind({ file, text }).name;
 
 test("a manifest is recognised by apiVersion and kind, also after an empty document", async () => {
   assert.equal(
@@ -118,7 +118,7 @@ test("invalid YAML in a manifest is reported as such, with its position", async 
 
 test("YAML of another kind is refused with a list of the supported kinds", async () => {
   assert.throws(
-    () => fileKindOf({ file: "x.yaml", text: "a: 1\n" }),
+    () => detectFileKind({ file: "x.yaml", text: "a: 1\n" }),
     /name one with --kind: kubernetes/,
   );
 });

@@ -1,9 +1,9 @@
-import { fileKindOf } from "../formats/file-kinds.ts";
+import { detectFileKind } from "../formats/file-kinds.ts";
 import { expandSource } from "../formats/proxies/includes/expand-source.ts";
-import { removeUnread } from "../formats/proxies/includes/unread-includes.ts";
+import { removeUnreadIncludes } from "../formats/proxies/includes/unread-includes.ts";
 import { allProxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { lndPools } from "../model/deployment/lnd-pools.ts";
-import { locateWhole } from "../model/files/expanded-config.ts";
+import { getFilePosition } from "../model/files/expanded-config.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import { cleanPath } from "../model/route/file-mount.ts";
@@ -31,7 +31,7 @@ export function toRunnableSource(
   const isIncomplete = lndPools(format.read(whole).pools).some(({ unevaluated = [] }) =>
     unevaluated.some(({ name }) => name === syntax.directive),
   );
-  return isIncomplete ? undefined : { ...whole, text: removeUnread(syntax, whole) };
+  return isIncomplete ? undefined : { ...whole, text: removeUnreadIncludes(syntax, whole) };
 }
 
 /** Returns the files that another one among `sources` includes, and that are judged as part of it. */
@@ -47,7 +47,7 @@ export function findIncludedSources(
     for (const part of expand(source, getSettings(source))?.included ?? []) {
       // A symbolic link, as in sites-enabled, is among the sources only as its target.
       const found =
-        byPath.get(locateWhole(part).file) ?? sources.find(({ text }) => text === part.text);
+        byPath.get(getFilePosition(part).file) ?? sources.find(({ text }) => text === part.text);
       if (found !== undefined && found !== source) included.add(found);
     }
   }
@@ -59,7 +59,7 @@ function expand(source: SourceText, settings: IncludeSettings) {
     ({ includes }) => includes && source.text.includes(includes.directive),
   );
   try {
-    const format = formats.find(({ name }) => name === fileKindOf(source, settings.kind).name);
+    const format = formats.find(({ name }) => name === detectFileKind(source, settings.kind).name);
     const syntax = format?.includes;
     return format && syntax && { format, syntax, ...expandSource(syntax, source, settings) };
   } catch (error) {

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 import { overallOutcome } from "../report/conclusion.ts";
 import { configObject } from "../testing/cluster-manifest.ts";
-import { wiredCompose, wiredManifest } from "../testing/wired-clusters.ts";
+import { soundCompose, soundManifest } from "../testing/sound-clusters.ts";
 import { proposeFixes } from "./fix/fix-file.ts";
 import { checkPaths } from "./project/check-paths.ts";
 
@@ -158,7 +158,7 @@ test("Caddy's imports take arguments and blocks, and bring their snippets", asyn
   assert.deepEqual((await check({ Caddyfile })).timeouts, ["Caddyfile:9"]);
 });
 
-const compose = (fields: string) => wiredCompose.replace("services:\n", `$&  nginx: {${fields}}\n`);
+const compose = (fields: string) => soundCompose.replace("services:\n", `$&  nginx: {${fields}}\n`);
 
 test("a Compose service's includes are found through its mounts or in its build context", async () => {
   const mounts = "./nginx.conf:/etc/nginx/nginx.conf, ./web:/srv, ./lnd-idle.conf:/etc/nginx/b.inc";
@@ -189,7 +189,7 @@ spec:
   volumes: [{name: a, configMap: {name: a}}, {name: b, ${volume}}]
 `;
   const files = {
-    "lnd.yaml": wiredManifest,
+    "lnd.yaml": soundManifest,
     "a.yaml": configObject("ConfigMap", "a", {
       "nginx.conf": main("a.conf"),
       "a.conf": site("/b/*", "lnd"),

@@ -2,7 +2,7 @@ import { is } from "@leaderlab/options";
 import type { SourceText } from "../model/files/source-text.ts";
 import { toFinding } from "../rules/to-finding.ts";
 import { type AnalyzedFile, analyzeFile } from "./analyze-file.ts";
-import { sourceRule } from "./check-settings.ts";
+import { validateSource } from "./check-settings.ts";
 import type { LintedFile, LintFileSettings } from "./linted-file.ts";
 
 /**
@@ -17,7 +17,7 @@ export async function judgeFile(
   source: SourceText,
   settings: LintFileSettings,
 ): Promise<LintedFile> {
-  sourceRule(source, "judgeFile: the first argument");
+  validateSource(source, "judgeFile: the first argument");
   is.object(settings, "judgeFile: the settings");
   return toLintedFile(await analyzeFile(source, settings));
 }

@@ -1,17 +1,16 @@
 import { type EmbeddedFile, embeddedFiles, maxEmbeddedFiles } from "../formats/embedded-files.ts";
-import { fileKindOf } from "../formats/file-kinds.ts";
+import { detectFileKind } from "../formats/file-kinds.ts";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { hasShellShebang } from "../formats/scripts/script-kind.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
-import { isAboutLnd } from "../model/deployment/read-probe.ts";
+import { isAboutLnd } from "../model/deployment/parsed-probe.ts";
 import type { FileKind, Linted, LintSettings } from "../model/file-kind.ts";
 import { mentionsLnd } from "../model/files/mentions-lnd.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import { SourcePositions } from "../model/files/source-positions.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Edit, Finding, Notice, Position } from "../model/finding.ts";
-import type { Analysis } from "../results/analyze-deployment.ts";
-import { analyzeDeployment } from "../results/analyze-deployment.ts";
+import { type Analysis, analyzeDeployment } from "../results/analyze-deployment.ts";
 import { ruleTable } from "../rules/rule-table.ts";
 import { toFinding } from "../rules/to-finding.ts";
 
@@ -95,7 +94,7 @@ async function lintEmbedded(
 ): Promise<EmbeddedResult | undefined> {
   let kind: FileKind | undefined;
   try {
-    kind = fileKindOf(inner);
+    kind = detectFileKind(inner);
     if (kind.name === "script" && !isAboutLnd(inner.text)) return undefined;
     const linted = await analyzeDeployment(kind.read(inner, settings), settings, outer);
     const { violations, notices, unjudged = [] } = linted;
@@ -112,9 +111,7 @@ async function lintEmbedded(
   }
 }
 
-/**
- * Hides the content of a file in a Secret, by replacing each message with the rule's generic text.
- */
+/** Hides the content of a file in a Secret, by replacing each message with the rule's generic text. */
 function hideSecretContent(
   { findings, notices, judged }: EmbeddedResult,
   name: string,

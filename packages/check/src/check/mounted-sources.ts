@@ -1,12 +1,12 @@
 import { locateMountedFiles, locatePeerChecks } from "../facts/route/mounted-files.ts";
-import { fileKindOf } from "../formats/file-kinds.ts";
+import { detectFileKind } from "../formats/file-kinds.ts";
 import { composeKind } from "../formats/manifests/compose/read-compose.ts";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { resolveDeployment } from "../harness/launch/resolve-deployment.ts";
 import type { CheckReport } from "../model/check-report.ts";
-import type { EvaluatedObjects } from "../model/cluster/evaluated-cluster.ts";
+import type { JointFacts } from "../model/cluster/evaluated-cluster.ts";
 import { noObjects } from "../model/deployment/workload.ts";
-import { type ExpandedConfig, locateWhole } from "../model/files/expanded-config.ts";
+import { type ExpandedConfig, getFilePosition } from "../model/files/expanded-config.ts";
 import { mayConcernLnd } from "../model/files/relevance.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
@@ -25,7 +25,7 @@ interface Mount {
   /** What it includes in the container, if it is a proxy's main file. */
   readonly expanded?: ExpandedConfig | undefined;
   /** One of the nodes behind the proxy. It is passed on as `settings.together`. */
-  readonly nodes?: EvaluatedObjects;
+  readonly nodes?: JointFacts;
   /** Whether a proxy reads it only as part of another file. */
   readonly isIncluded?: boolean;
 }
@@ -58,10 +58,12 @@ export async function findMountedSources(
       if (isHostService(deployment)) continue;
       for (const { file } of locateMountedFiles(deployment)) {
         const path = cleanPath(file);
-        const expanded = configs.find(({ main }) => locateWhole(main).file === file);
+        const expanded = configs.find(({ main }) => getFilePosition(main).file === file);
         const isIncluded =
           expanded === undefined &&
-          configs.some(({ included }) => included.some((part) => locateWhole(part).file === file));
+          configs.some(({ included }) =>
+            included.some((part) => getFilePosition(part).file === file),
+          );
         if (!files.has(path)) files.set(path, { project, expanded, isIncluded, nodes });
       }
       for (const position of locatePeerChecks(deployment)) {
@@ -107,7 +109,7 @@ export async function runMountedSource(
 
 function detectKind(source: SourceText): string | undefined {
   try {
-    return fileKindOf(source).name;
+    return detectFileKind(source).name;
   } catch (error) {
     if (error instanceof SourceError) return undefined;
     throw error;

@@ -1,13 +1,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Slip, wiredCompose, wiredManifest, withSlips } from "../testing/wired-clusters.ts";
+import {
+  applyTextEdits,
+  soundCompose,
+  soundManifest,
+  type TextEdit,
+} from "../testing/sound-clusters.ts";
 import { judgeFile } from "./judge-file.ts";
 
 const lncli = "timeout 4 lncli --tlscertpath=/tls/tls.crt";
 const curl = (port: number | string) => `curl -skm 4 https://localhost:${port}/v1/state`;
 const serves = (query: string) => `${query} | grep -q SERVER_ACTIVE`;
 const exec = (script: string) => `exec: {command: [bash, -c, ${JSON.stringify(script)}]}`;
-const sidecar = (fields: string): Slip => [
+const sidecar = (fields: string): TextEdit => [
   "      volumes:\n",
   `        - {name: other, ${fields}}\n      volumes:\n`,
 ];
@@ -22,11 +27,11 @@ async function describe(file: string, text: string): Promise<string> {
 }
 
 /** Gives the cluster other ports than lnd's defaults, and this readiness probe. */
-function withProbe(handler: string, ...slips: readonly Slip[]): Promise<string> {
-  const text = wiredManifest.replace(/exec: .*/, () => handler);
+function withProbe(handler: string, ...edits: readonly TextEdit[]): Promise<string> {
+  const text = soundManifest.replace(/exec: .*/, () => handler);
   const flags = ["rpclisten=0.0.0.0:11009", "restlisten=0.0.0.0:8443", "listen=:19735"];
-  const moved: Slip = ["rpclisten=0.0.0.0:10009", flags.join("\n            - --")];
-  return describe("lnd.yaml", withSlips(text, [moved, ...slips]));
+  const moved: TextEdit = ["rpclisten=0.0.0.0:10009", flags.join("\n            - --")];
+  return describe("lnd.yaml", applyTextEdits(text, [moved, ...edits]));
 }
 
 const wrongRest = /^PROBE018: it connects to port 8080, but lnd serves REST on port 8443[^\n]*$/;
@@ -35,7 +40,7 @@ const wrongPeers =
   /^PROBE018: it connects to port 9735, but lnd accepts peers on port 19735[^\n]*$/;
 const sound = /^sound$/;
 
-const rows: readonly (readonly [RegExp, string, ...Slip[]])[] = [
+const rows: readonly (readonly [RegExp, string, ...TextEdit[]])[] = [
   [wrongRest, exec(serves(curl(8080)))],
   [
     wrongRest,
@@ -73,14 +78,14 @@ const rows: readonly (readonly [RegExp, string, ...Slip[]])[] = [
   [sound, exec(serves(curl(8080))), ["0.0.0.0:8443", "$(REST_ADDRESS)"]],
   [sound, exec(serves(curl(8080))), ["lightninglabs/lnd", "example/lnd"]],
 ];
-for (const [expected, handler, ...slips] of rows) {
-  test(`${expected.source.slice(1, 9)} for ${handler} ${slips[0]?.[1].trim() ?? ""}`, async () => {
-    assert.match(await withProbe(handler, ...slips), expected);
+for (const [expected, handler, ...edits] of rows) {
+  test(`${expected.source.slice(1, 9)} for ${handler} ${edits[0]?.[1].trim() ?? ""}`, async () => {
+    assert.match(await withProbe(handler, ...edits), expected);
   });
 }
 
 test("a compose healthcheck misses lnd's port, unless another service shares its network", async () => {
-  const text = withSlips(wiredCompose, [
+  const text = applyTextEdits(soundCompose, [
     ["restart: always", `healthcheck: {test: "${serves(curl(8080))}"}`],
     ["--bitcoin.signet", "--bitcoin.signet --restlisten=:8443"],
   ]);
@@ -91,7 +96,7 @@ test("a compose healthcheck misses lnd's port, unless another service shares its
 
 test("a sidecar's probe is checked if a later line of its script calls lncli", async () => {
   const probe = `readinessProbe: {${exec(`pg_isready -U lnd\n${serves(`${lncli} state`)}`)}}`;
-  const text = withSlips(wiredManifest, [sidecar(`image: example/app, ${probe}`)]);
+  const text = applyTextEdits(soundManifest, [sidecar(`image: example/app, ${probe}`)]);
   const { notices } = await judgeFile({ file: "lnd.yaml", text }, { contract: "serving" });
   assert.doesNotMatch(
     notices.map(({ message }) => message).join(),

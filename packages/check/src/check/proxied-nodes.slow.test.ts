@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Slip, wiredCompose, withSlips } from "../testing/wired-clusters.ts";
+import { applyTextEdits, soundCompose, type TextEdit } from "../testing/sound-clusters.ts";
 import { checkFiles } from "./check-files.ts";
 import { readSettings } from "./check-settings.ts";
 
@@ -53,7 +53,7 @@ listen lnd_rpc
 ${rules}  default-server on-marked-down shutdown-sessions
 ${servers((host) => `  server ${host} ${host}:10009 check ${options.replace("HOST", host)}\n`)}`;
 const withFlags = (flags: string) =>
-  wiredCompose.replaceAll("--bitcoin.signet", `--bitcoin.signet ${flags}`);
+  soundCompose.replaceAll("--bitcoin.signet", `--bitcoin.signet ${flags}`);
 
 test("a TCP check of the nodes' own peer port finds the leader, and the proxy is not started", async () => {
   const peers = `listen lnd_gossip\n  bind :19735\n${servers((host) => `  server ${host} ${host}:19735 check\n`)}`;
@@ -69,13 +69,15 @@ test("a TCP check of the nodes' own peer port finds the leader, and the proxy is
 });
 
 test("each server is checked at the peer port of its own node", async () => {
-  const own: Slip = ["--cluster.id=lnd2", "--cluster.id=lnd2 --listen=:9736"];
-  const cluster = withSlips(wiredCompose, [own]);
+  const own: TextEdit = ["--cluster.id=lnd2", "--cluster.id=lnd2 --listen=:9736"];
+  const cluster = applyTextEdits(soundCompose, [own]);
   const config = haproxy("port 9735");
   assert.deepEqual((await check("haproxy.cfg", config, cluster)).findings, [
     "ROUTE001: health checks go to port 9735 of lnd2, but lnd accepts peers on port 9736",
   ]);
-  const fitted = withSlips(config, [["lnd2:10009 check port 9735", "lnd2:10009 check port 9736"]]);
+  const fitted = applyTextEdits(config, [
+    ["lnd2:10009 check port 9735", "lnd2:10009 check port 9736"],
+  ]);
   assert.deepEqual((await check("haproxy.cfg", fitted, cluster)).findings, []);
 });
 
@@ -117,7 +119,7 @@ const verifying = [
 ] as const;
 for (const [index, [file, strict, lax]] of verifying.entries()) {
   test(`a certificate for each node fails only if the proxy verifies them all alike: ${file} (${index})`, async () => {
-    const cluster = wiredCompose.replace(/"\.\/tls:\/tls:ro", | --tls\w+path=\S+/g, "");
+    const cluster = soundCompose.replace(/"\.\/tls:\/tls:ro", | --tls\w+path=\S+/g, "");
     const find = async (config: string) =>
       (await check(file, config, cluster)).findings.filter((item) => item.startsWith("ROUTE006"));
     assert.match((await find(strict)).join(), /each node generates its own .* the proxy/);
@@ -127,9 +129,9 @@ for (const [index, [file, strict, lax]] of verifying.entries()) {
 
 test("a proxy may verify certificates that were issued for each node, but not one stray certificate", async () => {
   const find = async (...folders: readonly string[]) => {
-    const slips = folders.map((folder): Slip => ["./tls:/tls", `./${folder}:/tls`]);
+    const edits = folders.map((folder): TextEdit => ["./tls:/tls", `./${folder}:/tls`]);
     const config = haproxy("ssl verify required ca-file /ca.pem");
-    const { findings } = await check("haproxy.cfg", config, withSlips(wiredCompose, slips));
+    const { findings } = await check("haproxy.cfg", config, applyTextEdits(soundCompose, edits));
     return findings.filter((item) => item.startsWith("ROUTE006"));
   };
   assert.deepEqual(await find("tls1", "tls2", "tls3"), []);

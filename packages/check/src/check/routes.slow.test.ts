@@ -4,14 +4,19 @@ import { createRealClock, createSystemRandom } from "@leaderlab/clock";
 import { outcomeOf } from "../model/check-report.ts";
 import { conclusionOf } from "../report/conclusion.ts";
 import { formatRoute } from "../report/route-text.ts";
-import { type Slip, wiredCompose, wiredManifest, withSlips } from "../testing/wired-clusters.ts";
+import {
+  applyTextEdits,
+  soundCompose,
+  soundManifest,
+  type TextEdit,
+} from "../testing/sound-clusters.ts";
 import { checkFiles } from "./check-files.ts";
 
 const deps = { clock: createRealClock(), random: createSystemRandom() };
 
 /** Checks each YAML document as a file of its own, and returns the report of the first. */
-async function check(text: string, ...slips: readonly Slip[]) {
-  const documents = withSlips(text, slips).split("---\n");
+async function check(text: string, ...edits: readonly TextEdit[]) {
+  const documents = applyTextEdits(text, edits).split("---\n");
   const sources = documents.map((part, index) => ({
     file: `${index}.yaml`,
     text: part,
@@ -23,7 +28,7 @@ async function check(text: string, ...slips: readonly Slip[]) {
 }
 
 test("a sound route is resolved across files, and its cluster survives a failover", async () => {
-  const { report, failover } = await check(wiredManifest);
+  const { report, failover } = await check(soundManifest);
   assert.match(
     report.routes?.map(formatRoute).join() ?? "",
     /^clients [^✗?]*→ election "leader" at etcd:2379 → shared Postgres → unlocked by a password file → one certificate$/,
@@ -33,18 +38,18 @@ test("a sound route is resolved across files, and its cluster survives a failove
 });
 
 test("the lab shows what a broken link does to a failover", async () => {
-  const rows: readonly (readonly [string, Slip, RegExp])[] = [
-    [wiredManifest, ["prefix=leader", "prefix=$(POD)"], /lnd-0 and lnd-1 served at the same time/],
+  const rows: readonly (readonly [string, TextEdit, RegExp])[] = [
+    [soundManifest, ["prefix=leader", "prefix=$(POD)"], /lnd-0 and lnd-1 served at the same time/],
     [
-      wiredManifest,
+      soundManifest,
       ["- --wallet-unlock-password-file=/wallet/password", "- --alias=a"],
       /lnd-1 stayed LOCKED/,
     ],
-    [wiredCompose, ["backend=etcd", "backend=bolt"], /lnd1 took over and found no wallet/],
-    [wiredCompose, ["host=etcd1", "host=etcd"], /lnd1 stayed WAITING_TO_START/],
+    [soundCompose, ["backend=etcd", "backend=bolt"], /lnd1 took over and found no wallet/],
+    [soundCompose, ["host=etcd1", "host=etcd"], /lnd1 stayed WAITING_TO_START/],
   ];
-  for (const [text, slip, expected] of rows) {
-    const { report, failover } = await check(text, slip);
+  for (const [text, edit, expected] of rows) {
+    const { report, failover } = await check(text, edit);
     assert.match(failover?.detail ?? "", expected);
     assert.ok(report.survivals?.every(({ answers }) => answers.every(({ holds }) => !holds)));
   }
@@ -52,7 +57,7 @@ test("the lab shows what a broken link does to a failover", async () => {
 
 test("an unknown link says what to supply, and no survival is claimed", async () => {
   const { report, failover } = await check(
-    wiredManifest,
+    soundManifest,
     ["- --wallet-unlock-password-file=/wallet/password", "- --alias=a"],
     ["      volumes:\n", "        - {name: unlocker, image: example/tool}\n      volumes:\n"],
   );
@@ -69,7 +74,7 @@ test("an unknown link says what to supply, and no survival is claimed", async ()
 });
 
 test("a pass with a broken link says that it depends on a repair outside the files", async () => {
-  const { report } = await check(wiredManifest, [
+  const { report } = await check(soundManifest, [
     "- --wallet-unlock-password-file=/wallet/password",
     "- --wallet-unlock-password-file=/vault/secrets/password",
   ]);
@@ -78,13 +83,13 @@ test("a pass with a broken link says that it depends on a repair outside the fil
 });
 
 test("a readiness probe that picks the leader a little early is only a note", async () => {
-  const early: Slip = ["grep -q SERVER_ACTIVE", "grep -q ACTIVE"];
-  const judge = async (...slips: readonly Slip[]) => {
-    const { report } = await check(wiredManifest, early, ...slips);
+  const early: TextEdit = ["grep -q SERVER_ACTIVE", "grep -q ACTIVE"];
+  const judge = async (...edits: readonly TextEdit[]) => {
+    const { report } = await check(soundManifest, early, ...edits);
     return [outcomeOf(report), report.findings.find(({ rule }) => rule === "PROBE012")?.severity];
   };
   assert.deepEqual(await judge(), ["holds", "note"]);
-  const staysLocked: Slip = ["- --wallet-unlock-password-file=/wallet/password", "- --alias=a"];
+  const staysLocked: TextEdit = ["- --wallet-unlock-password-file=/wallet/password", "- --alias=a"];
   assert.deepEqual(await judge(staysLocked), ["broken", "note"]);
 });
 
@@ -93,8 +98,8 @@ test("a database's probe is not lnd's because its user or database is called lnd
     const pod = `{apiVersion: v1, kind: Pod, metadata: {name: db}, spec: {containers: [{name: db, image: postgres, readinessProbe: {exec: {command: ${command}}}}]}}\n`;
     const service = `  db: {image: postgres, healthcheck: {test: ${command.replace("[", "[CMD, ")}}}\n  etcd1:\n`;
     for (const text of [
-      `${wiredManifest}---\n${pod}`,
-      withSlips(wiredCompose, [["  etcd1:\n", service]]),
+      `${soundManifest}---\n${pod}`,
+      applyTextEdits(soundCompose, [["  etcd1:\n", service]]),
     ]) {
       const settings = { ...deps, isLintOnly: true, hasNoFixes: true };
       const [report] = await checkFiles([{ file: "all.yaml", text }], settings);
@@ -109,7 +114,7 @@ test("a database's probe is not lnd's because its user or database is called lnd
 
 test("the probe from lnd's guide, which passes in every state of a leader, survives the scenarios", async () => {
   const states = "grep -qE 'NON_EXISTING|LOCKED|UNLOCKED|RPC_ACTIVE|SERVER_ACTIVE'";
-  const text = withSlips(wiredManifest, [["grep -q SERVER_ACTIVE", states]]);
+  const text = applyTextEdits(soundManifest, [["grep -q SERVER_ACTIVE", states]]);
   const [report] = await checkFiles([{ file: "all.yaml", text }], { ...deps, hasNoFixes: true });
   assert.ok(report && report.scenarios.length > 0);
   assert.equal(outcomeOf(report), "holds");

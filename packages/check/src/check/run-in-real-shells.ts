@@ -1,5 +1,5 @@
 import { startHeldLab } from "../harness/lab/held-lab.ts";
-import { slownessOf } from "../harness/run/machine-speed.ts";
+import { measureSlowdown } from "../harness/run/machine-speed.ts";
 import { reachesNode } from "../harness/run/reaches-node.ts";
 import { ProbeProblem } from "../harness/run/run-settings.ts";
 import { truthTable } from "../harness/run/truth-table.ts";
@@ -8,10 +8,10 @@ import type { Probe, ProbedContainer } from "../model/deployment/probe.ts";
 import type { Notice } from "../model/finding.ts";
 import { formatAction } from "../model/format.ts";
 import { shortText } from "../report/visible-text.ts";
-import type { Subject } from "../rules/subjects.ts";
+import type { RuleInput } from "../rules/rule-inputs.ts";
 import { type CheckSettings, getContract } from "./check-settings.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
-import { durationsOf, timeoutFinding } from "./timeout-finding.ts";
+import { listDurations, timeoutFinding } from "./timeout-finding.ts";
 
 /** The maximum number of probes per file that run on this machine. */
 const maxProbes = 50;
@@ -31,7 +31,7 @@ export async function runInRealShells(
     .flatMap((container) => container.probes)
     .filter((probe) => probe.action.kind === "exec" || !wasSimulated(probe));
   const tables: TruthTable[] = [];
-  const timings: Subject[] = [];
+  const timings: RuleInput[] = [];
   const problems: string[] = [];
   const unreached: string[] = [];
   const notices: Notice[] = [];
@@ -60,10 +60,10 @@ export async function runInRealShells(
         continue;
       }
       tables.push(table);
-      const durationsMs = durationsOf(table);
+      const durationsMs = listDurations(table);
       // On an overloaded machine, a slow run says nothing about the probe.
       const isSlow = timeoutFinding(probe, durationsMs) !== undefined;
-      const slowness = isSlow ? await slownessOf(settings) : undefined;
+      const slowness = isSlow ? await measureSlowdown(settings) : undefined;
       if (slowness !== undefined) notices.push({ message: `${probe.name}: ${slowness}` });
       else timings.push({ kind: "timing", name: probe.name, timed: probe, durationsMs });
     } catch (error) {

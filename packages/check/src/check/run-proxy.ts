@@ -16,8 +16,7 @@ import { explainProxyScenarios } from "../results/explain-proxy-scenarios.ts";
 import { isError } from "../rules/rule.ts";
 import { toFinding } from "../rules/to-finding.ts";
 import type { AnalyzedFile } from "./analyze-file.ts";
-import type { CheckProxiesOptions } from "./check-proxy.ts";
-import { checkProxy, type ProxyUnderTest } from "./check-proxy.ts";
+import { type CheckProxiesOptions, checkProxy, type ProxyUnderTest } from "./check-proxy.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import { toRunnableSource } from "./included-sources.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
@@ -43,9 +42,9 @@ export async function runProxyFile(
     return { ...emptyResult, notices: [{ message }] };
   }
   if (!isEngine(kind)) return { ...emptyResult, notices: [createNotRunNotice(kind)] };
-  const { onlyRead } = proxyEngines[kind];
-  if (onlyRead?.pattern.test(source.text) === true) {
-    return { ...emptyResult, notices: [{ message: `${source.file} ${onlyRead.reason}` }] };
+  const { lintOnly } = proxyEngines[kind];
+  if (lintOnly?.pattern.test(source.text) === true) {
+    return { ...emptyResult, notices: [{ message: `${source.file} ${lintOnly.reason}` }] };
   }
   const program = findProgramDirective(source, kind);
   if (program !== undefined && settings.runsAnything !== true) {

@@ -1,5 +1,5 @@
 import type { CheckReport } from "../model/check-report.ts";
-import type { SubjectGroup } from "../rules/subjects.ts";
+import type { RuleInputGroup } from "../rules/rule-inputs.ts";
 
 /** The fields of a report that running probes or proxies contributes to. */
 export type RunResults = Pick<
@@ -7,7 +7,7 @@ export type RunResults = Pick<
   "probes" | "findings" | "notices" | "tables" | "scenarios" | "problems" | "isUnjudged"
 > & {
   /** How long the probes took in real shells, for the rules to judge. */
-  readonly timings?: SubjectGroup;
+  readonly timings?: RuleInputGroup;
 };
 
 /** An empty result. */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ProbeRun, TruthTable } from "../model/check-report.ts";
 import { kubernetesTimings, type Probe, type ProbeRole } from "../model/deployment/probe.ts";
-import { durationsOf, timeoutFinding } from "./timeout-finding.ts";
+import { listDurations, timeoutFinding } from "./timeout-finding.ts";
 
 const probe = (role: ProbeRole = "readiness"): Probe => ({
   name: "the probe",
@@ -43,5 +43,5 @@ test("durations come from runs against nodes that respond at once", () => {
       { ...row, state: "hanging", runs: [run(1000)] },
     ],
   };
-  assert.deepEqual(durationsOf(table), [1, 2]);
+  assert.deepEqual(listDurations(table), [1, 2]);
 });

@@ -18,7 +18,7 @@ export function timeoutFinding(probe: Probe, durationsMs: readonly number[]): Fi
  * Returns the durations of a probe's runs against responsive nodes, in milliseconds, for
  * `timeoutFinding`. A run that timed out counts as at least its timeout.
  */
-export function durationsOf({ rows }: TruthTable): readonly number[] {
+export function listDurations({ rows }: TruthTable): readonly number[] {
   const responsive: readonly HeldState[] = lndStates;
   return rows
     .filter(({ state }) => responsive.includes(state))

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { generateDefaults } from "../formats/generate/generate-options.ts";
 import { generators } from "../formats/generate/generators.ts";
 import { outcomeOf, type ScenarioVerdict } from "../model/check-report.ts";
-import { type Slip, wiredCompose, withSlips } from "../testing/wired-clusters.ts";
+import { applyTextEdits, soundCompose, type TextEdit } from "../testing/sound-clusters.ts";
 import { readSettings } from "./check-settings.ts";
 import { judgeFile } from "./judge-file.ts";
 import { checkFile } from "./project/check-paths.ts";
@@ -36,8 +36,8 @@ metadata:
 spec: {ingressClassName: nginx, defaultBackend: {service: {name: lnd, port: {number: 10009}}}}
 `,
 };
-const after = (anchor: string, text: string): Slip => [anchor, `${anchor}${text}`];
-const before = (anchor: string, text: string): Slip => [anchor, `${text}${anchor}`];
+const after = (anchor: string, text: string): TextEdit => [anchor, `${anchor}${text}`];
+const before = (anchor: string, text: string): TextEdit => [anchor, `${text}${anchor}`];
 const lua = after("\nglobal\n", "    lua-load /etc/haproxy/route.lua\n");
 const inBackend = (text: string) => after("\nbackend lnd_grpc\n", `${text}\n`);
 const inLocation = (text: string) => before("grpc_pass ", `${text}\n`);
@@ -50,7 +50,7 @@ const wasm = "type.googleapis.com/envoy.extensions.filters.network.wasm.v3.Wasm"
 const lintOnly = readSettings("checkFiles", { isLintOnly: true });
 
 /** Each row has a file, the directive that makes it inconclusive or "" if it passes, and its edits. */
-const rows: readonly (readonly [keyof typeof sound, string, ...Slip[]])[] = [
+const rows: readonly (readonly [keyof typeof sound, string, ...TextEdit[]])[] = [
   ["haproxy.cfg", "lua-load", lua],
   ["haproxy.cfg", "option persist", inBackend("option persist")],
   ["haproxy.cfg", "force-persist", inBackend("force-persist if TRUE")],
@@ -140,13 +140,13 @@ const rows: readonly (readonly [keyof typeof sound, string, ...Slip[]])[] = [
   ["ingress.yaml", "", snippet("add_header A b;")],
 ];
 
-for (const [file, name, ...slips] of rows) {
+for (const [file, name, ...edits] of rows) {
   const result =
     name === ""
-      ? `passes with ${JSON.stringify(slips[0]?.[1] ?? "no edit")}`
+      ? `passes with ${JSON.stringify(edits[0]?.[1] ?? "no edit")}`
       : `is inconclusive with ${name}`;
   test(`${file} ${result}`, async () => {
-    const report = await checkFile({ file, text: withSlips(sound[file], slips) }, lintOnly);
+    const report = await checkFile({ file, text: applyTextEdits(sound[file], edits) }, lintOnly);
     const named = report.problems.map(
       (problem) =>
         /^\S+:\d+:\d+: (.*) can change routing .*: check a copy /.exec(problem)?.[1] ?? problem,
@@ -160,11 +160,11 @@ test("running the proxy settles a script, but not what depends on its environmen
   const scenario = { scenario: "kill", subject: "a", holds: true, demands: [] };
   const scenarios = [scenario as unknown as ScenarioVerdict];
   const passed = await checkFile({ file: "haproxy.cfg", text: sound["haproxy.cfg"] }, lintOnly);
-  for (const [slip, outcome] of [
+  for (const [edit, outcome] of [
     [lua, "holds"],
     [inBackend(".if defined(A)\nretries 1\n.endif"), "could-not-run"],
   ] as const) {
-    const source = { file: "haproxy.cfg", text: withSlips(sound["haproxy.cfg"], [slip]) };
+    const source = { file: "haproxy.cfg", text: applyTextEdits(sound["haproxy.cfg"], [edit]) };
     const linted = await judgeFile(source, { contract: "serving" });
     const report = withEvidence({ ...passed, scenarios }, linted, true);
     assert.equal(outcomeOf(new Silencer([], {}).applyToOne(report)), outcome);
@@ -172,7 +172,7 @@ test("running the proxy settles a script, but not what depends on its environmen
 });
 
 test("Lua in a ConfigMap or in a mounted file keeps the check from passing", async () => {
-  const config = withSlips(sound["haproxy.cfg"], [lua]);
+  const config = applyTextEdits(sound["haproxy.cfg"], [lua]);
   const configMap = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: lnd}\ndata:\n  haproxy.cfg: ${JSON.stringify(config)}\n`;
   const embedded = await checkFile({ file: "lnd.yaml", text: configMap }, lintOnly);
   assert.equal(outcomeOf(embedded), "could-not-run");
@@ -182,7 +182,7 @@ test("Lua in a ConfigMap or in a mounted file keeps the check from passing", asy
   const readFile = (path: string) => (path.endsWith("haproxy.cfg") ? mounted : undefined);
   const source = {
     file: "compose.yaml",
-    text: wiredCompose.replaceAll("--bitcoin.signet", "$& --restlisten=:8080") + proxy,
+    text: soundCompose.replaceAll("--bitcoin.signet", "$& --restlisten=:8080") + proxy,
   };
   const { unjudged = [] } = await judgeFile(source, { contract: "serving", readFile });
   assert.match(unjudged[0]?.message ?? "", /^HAProxy\. Its lua-load .*check a copy without Lua/);

@@ -3,19 +3,20 @@ import { test } from "node:test";
 import { casesOf } from "../report/report-case.ts";
 import { assertRows } from "../testing/assert-rows.ts";
 import { checkFolder } from "../testing/check-folder.ts";
-import type { Slip } from "../testing/wired-clusters.ts";
-import { wiredManifest, withSlips } from "../testing/wired-clusters.ts";
+import { applyTextEdits, soundManifest, type TextEdit } from "../testing/sound-clusters.ts";
 
 const strict = { isStrict: true };
-const noPassword: Slip = ["wallet-unlock-password-file=/wallet/password", "alias=a"];
-const edit = (...slips: readonly Slip[]) => ({ "lnd.yaml": withSlips(wiredManifest, slips) });
-const sidecar = (script: string): Slip => [
+const noPassword: TextEdit = ["wallet-unlock-password-file=/wallet/password", "alias=a"];
+const edit = (...edits: readonly TextEdit[]) => ({
+  "lnd.yaml": applyTextEdits(soundManifest, edits),
+});
+const sidecar = (script: string): TextEdit => [
   "      volumes:",
   `        - {name: side, image: tools, args: [${JSON.stringify(script)}]}\n      volumes:`,
 ];
 const relabel =
   'while sleep 2; do r=standby; leads && r=leader; kubectl label pod "$P" role=$r --overwrite; done';
-const labeled = (value: string, script = relabel): readonly Slip[] => [
+const labeled = (value: string, script = relabel): readonly TextEdit[] => [
   ["grep -q SERVER_ACTIVE", "grep -q state"],
   ["selector: {app: lnd}", `selector: {app: lnd, role: ${value}}`],
   sidecar(script),
@@ -38,12 +39,12 @@ test("a warning fails only a strict check, and is then a failed case", async () 
   assert.deepEqual([outcome, failed.map(({ rule }) => rule)], ["broken", ["ROUTE005"]]);
 });
 
-for (const [link, slips] of [
+for (const [link, edits] of [
   ["entry", labeled("leader")],
   ["unlock", [noPassword, sidecar("while true; do echo $PW | lncli unlock --stdin; done")]],
 ] as const) {
   test(`an ${link} link through a sidecar that was not run gets no tick, and --strict insists only on the entry`, async () => {
-    const files = edit(...slips);
+    const files = edit(...edits);
     const { outcome: lenient, text } = await checkFolder(files);
     assert.equal(lenient, "holds");
     const { outcome } = await checkFolder(files, strict);
@@ -69,7 +70,7 @@ test("a Service that selects a value which its labeler never sets is an error", 
 });
 
 test("a NetworkPolicy that allows an outside server's port to no destination is an error", async () => {
-  const [lnd, ...objects] = wiredManifest.split("---\n");
+  const [lnd, ...objects] = soundManifest.split("---\n");
   const allow = async (ports: readonly number[]) => {
     const rule = `{to: [{podSelector: {}}], ports: [${ports.map((port) => `{port: ${port}}`)}]}`;
     const policy = `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: lnd, namespace: pay}, spec: {podSelector: {}, policyTypes: [Egress], egress: [{ports: [{port: 53, protocol: UDP}]}, ${rule}]}}\n`;
@@ -86,11 +87,11 @@ test("a NetworkPolicy that allows an outside server's port to no destination is 
 });
 
 test("an egress policy leaves an outside server unverified, except on the host's network", async () => {
-  const [lnd = "", service] = wiredManifest.split("---\n");
+  const [lnd = "", service] = soundManifest.split("---\n");
   const policy =
     "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: lnd, namespace: pay}, spec: {podSelector: {}, policyTypes: [Egress], egress: [{to: [{namespaceSelector: {}}]}]}}\n";
   const isUnverified = async (hostNetwork: boolean) => {
-    const pods = withSlips(lnd, [
+    const pods = applyTextEdits(lnd, [
       ["containers:", `hostNetwork: ${hostNetwork}\n      containers:`],
     ]);
     const { text } = await checkFolder({ "f.yaml": [pods, service, policy].join("---\n") }, strict);
@@ -119,8 +120,8 @@ test("an init container that cannot write lnd.conf does not excuse a local datab
 
 test("clusters with the same name get different headings", async () => {
   const { text } = await checkFolder({
-    "prod/lnd.yaml": wiredManifest,
-    "test/lnd.yaml": wiredManifest.replaceAll("pay", "test"),
+    "prod/lnd.yaml": soundManifest,
+    "test/lnd.yaml": soundManifest.replaceAll("pay", "test"),
   });
   assert.deepEqual(text.match(/^Does .*/gm), [
     "Does StatefulSet lnd in prod/lnd.yaml survive …",

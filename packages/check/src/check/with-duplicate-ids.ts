@@ -1,4 +1,4 @@
-import { fileKindOf } from "../formats/file-kinds.ts";
+import { detectFileKind } from "../formats/file-kinds.ts";
 import { lndConfKind } from "../formats/manifests/lnd-conf/lnd-conf-kind.ts";
 import { readConf } from "../formats/manifests/lnd-conf/read-conf.ts";
 import type { CheckReport } from "../model/check-report.ts";
@@ -38,7 +38,7 @@ export function withDuplicateIds(
  */
 function isLndConf(source: SourceText): boolean {
   try {
-    if (fileKindOf(source) !== lndConfKind) return false;
+    if (detectFileKind(source) !== lndConfKind) return false;
     readConf(source);
     return true;
   } catch (error) {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fileKindOf } from "../formats/file-kinds.ts";
+import { detectFileKind } from "../formats/file-kinds.ts";
 import { readYaml } from "../model/files/yaml-document.ts";
 import { booleanAt, numberAt, textAt } from "../model/files/yaml-node.ts";
 
@@ -9,7 +9,7 @@ const parse = (text: string) => readYaml({ file: "a.yaml", text })[0]?.root;
 function publishesNotReady(value: string) {
   const text = `apiVersion: v1\nkind: Service\nmetadata: {name: lnd}\nspec:\n  selector: {app: lnd}\n  publishNotReadyAddresses: ${value}\n`;
   const source = { file: "lnd.yaml", text };
-  return fileKindOf(source).read(source, {}).kubernetes?.services[0]?.publishesNotReady;
+  return detectFileKind(source).read(source, {}).kubernetes?.services[0]?.publishesNotReady;
 }
 
 test("Kubernetes reads the booleans of YAML 1.1, and rejects a quoted one", () => {

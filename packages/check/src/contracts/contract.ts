@@ -12,9 +12,7 @@ export interface ContractCase<Subject> {
   run(subject: Subject, context?: { skip(reason: string): unknown }): Promise<void>;
 }
 
-/**
- * A list of test cases. This package depends on no test runner, so loop over the cases in yours.
- */
+/** A list of test cases. This package depends on no test runner, so loop over the cases in yours. */
 export interface Contract<Subject> {
   readonly name: string;
   readonly cases: readonly ContractCase<Subject>[];

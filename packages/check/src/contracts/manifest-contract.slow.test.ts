@@ -3,16 +3,16 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { type Slip, wiredManifest, withSlips } from "../testing/wired-clusters.ts";
+import { applyTextEdits, soundManifest, type TextEdit } from "../testing/sound-clusters.ts";
 import { manifestContract } from "./manifest-contract.ts";
 
 /** Returns a subject that has the sound cluster's StatefulSet, but not its Service. */
-function writeWorkload(context: TestContext, slips: readonly Slip[] = []) {
+function writeWorkload(context: TestContext, edits: readonly TextEdit[] = []) {
   const folder = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
   context.after(() => rmSync(folder, { recursive: true }));
   const path = join(folder, "lnd.yaml");
-  const [workload = ""] = wiredManifest.split("---\n");
-  writeFileSync(path, withSlips(workload, slips));
+  const [workload = ""] = soundManifest.split("---\n");
+  writeFileSync(path, applyTextEdits(workload, edits));
   return { path };
 }
 

@@ -1,12 +1,10 @@
 import { checkOptions, is, type OptionTable } from "@leaderlab/options";
 import { checkSettingTable, validateSettings } from "../check/check-settings.ts";
-import type { CheckPathsOptions } from "../check/project/check-paths.ts";
-import { checkPaths, helmTable } from "../check/project/check-paths.ts";
+import { type CheckPathsOptions, checkPaths, helmTable } from "../check/project/check-paths.ts";
 import type { CheckReport, SurvivalAnswer } from "../model/check-report.ts";
 import { overallOutcome } from "../report/conclusion.ts";
 import { casesOf } from "../report/report-case.ts";
-import type { Contract } from "./contract.ts";
-import { ContractError, inconclusive } from "./contract.ts";
+import { type Contract, ContractError, inconclusive } from "./contract.ts";
 import { reportSetupOnce } from "./report-once.ts";
 
 /** The path of a manifest, a folder of them or a chart. It is checked once per object, and all cases share the result. */

@@ -6,7 +6,7 @@ import { type CheckSettings, checkCommand, checkUrl } from "../check/index.ts";
 import { timeScenarios } from "../harness/over-time/index.ts";
 import type { RunLncli } from "../harness/run/run-settings.ts";
 import { type CheckContract, type CheckReport, heldStates } from "../model/check-report.ts";
-import { expectedOf } from "../model/deployment/expectations.ts";
+import { getExpectedResult } from "../model/deployment/expectations.ts";
 import type { ProbeRole } from "../model/deployment/probe.ts";
 import { formatExpected } from "../model/format.ts";
 import { casesOf, type ReportCase } from "../report/report-case.ts";
@@ -66,14 +66,16 @@ export function probeContract(
       assertPassed(casesOf(report).filter((item) => includes(item.id)));
     },
   });
-  const states = heldStates.filter((state) => expectedOf(role, state, contract) !== "either");
+  const states = heldStates.filter(
+    (state) => getExpectedResult(role, state, contract) !== "either",
+  );
   const scenarios = role === "waiter" ? [] : timeScenarios;
   return {
     name: `the ${role} probe of an lnd, contract "${contract}"`,
     cases: reportSetupOnce([
       createCase("rules", "it breaks no rule", (id) => !/^(states|scenarios)\//.test(id)),
       ...states.map((state) => {
-        const name = `${formatExpected(role, expectedOf(role, state, contract))} in ${state}`;
+        const name = `${formatExpected(role, getExpectedResult(role, state, contract))} in ${state}`;
         const matches = (id: string) => id.startsWith("states/") && id.endsWith(`/${state}`);
         return createCase(`states/${state}`, name, matches);
       }),

@@ -2,8 +2,8 @@ import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { checkOptions, is, type OptionTable } from "@leaderlab/options";
 import { checkProxy, type ProxyUnderTest } from "../check/check-proxy.ts";
-import { sourceRule } from "../check/check-settings.ts";
-import { fileKindOf } from "../formats/file-kinds.ts";
+import { validateSource } from "../check/check-settings.ts";
+import { detectFileKind } from "../formats/file-kinds.ts";
 import { proxyEngines } from "../formats/proxies/proxy-formats.ts";
 import { findLabFailure } from "../harness/proxies/lab-health.ts";
 import {
@@ -114,8 +114,8 @@ function toProxyUnderTest(subject: ProxySubject): ProxyUnderTest {
     return { kind: "running", ...subject };
   }
   const { config } = subject;
-  sourceRule(config, "run: the subject's config");
-  const { name } = fileKindOf(config);
+  validateSource(config, "run: the subject's config");
+  const { name } = detectFileKind(config);
   const engine = (Object.keys(proxyEngines) as (keyof typeof proxyEngines)[]).find(
     (engineName) => engineName === name,
   );

@@ -1,8 +1,11 @@
 import type { TimingSettings } from "@leaderlab/lnd-timing";
-import type { WiredNode, WiringResult } from "../harness/play-wiring.ts";
 import type { ComposeResult, PlannedService } from "../harness/services/simulate-compose.ts";
 import type { SupervisorResult } from "../harness/services/simulate-supervisor.ts";
 import type { SupervisorPlan } from "../harness/services/supervised-node.ts";
+import type {
+  MisconfigurationResult,
+  MisconfiguredNode,
+} from "../harness/simulate-misconfiguration.ts";
 import type { ClusterPlan } from "../model/cluster/cluster-plan.ts";
 import type { ClusterResult } from "../model/cluster/cluster-result.ts";
 
@@ -32,9 +35,9 @@ export const simulateCluster = memoize(
 );
 
 /** Plays a failover with the wiring of a broken route. */
-export const playWiring = memoize(
-  async (nodes: readonly WiredNode[]): Promise<WiringResult> =>
-    (await import("../harness/play-wiring.ts")).playWiring(nodes),
+export const simulateMisconfiguration = memoize(
+  async (nodes: readonly MisconfiguredNode[]): Promise<MisconfigurationResult> =>
+    (await import("../harness/simulate-misconfiguration.ts")).simulateMisconfiguration(nodes),
 );
 
 /** Simulates `docker compose up`, starting the nodes in order or in reverse. */

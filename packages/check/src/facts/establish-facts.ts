@@ -1,7 +1,7 @@
 import { toNodeFlags } from "../harness/lab/node-flags.ts";
 import { resolveDeployment } from "../harness/launch/resolve-deployment.ts";
-import type { EvaluatedCluster, EvaluatedObjects } from "../model/cluster/evaluated-cluster.ts";
-import { type DeclaredNode, listRefusedFlags } from "../model/deployment/declared-node.ts";
+import type { EvaluatedCluster, JointFacts } from "../model/cluster/evaluated-cluster.ts";
+import { type DeclaredNode, listFlagErrors } from "../model/deployment/declared-node.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import { joinDeployments } from "../model/deployment/join-deployments.ts";
 import { lndPools, markLeaderProxies } from "../model/deployment/lnd-pools.ts";
@@ -20,17 +20,13 @@ import {
 } from "./nodes/node-facts.ts";
 import { observePools } from "./pools/pool-facts.ts";
 import { buildTruthTable } from "./probes/build-truth-table.ts";
-import type { ProbeFacts } from "./probes/probe-facts.ts";
-import { placeProbes } from "./probes/probe-facts.ts";
-import type { EvaluatedProbe } from "./probes/run-probes.ts";
-import { runProbes } from "./probes/run-probes.ts";
+import { type ProbeFacts, toProbeFacts } from "./probes/probe-facts.ts";
+import { type EvaluatedProbe, runProbes } from "./probes/run-probes.ts";
 import { evaluateClusters } from "./rollouts/evaluate-clusters.ts";
 import { locateMountedFiles } from "./route/mounted-files.ts";
 import { resolveRoutes } from "./route/resolve-routes.ts";
-import type { ComposeFacts } from "./starts/compose-facts.ts";
-import { observeCompose } from "./starts/compose-facts.ts";
-import type { UnitFacts } from "./starts/unit-facts.ts";
-import { observeUnit } from "./starts/unit-facts.ts";
+import { type ComposeFacts, observeCompose } from "./starts/compose-facts.ts";
+import { observeUnit, type UnitFacts } from "./starts/unit-facts.ts";
 
 /** Everything that is known about one file's deployment. Rules read it, and run nothing themselves. */
 export interface Facts {
@@ -41,7 +37,7 @@ export interface Facts {
   /** The deployment of the YAML file that this file is embedded in. */
   readonly outer: Deployment | undefined;
   /** The objects, routes and clusters of all files that are checked together with this one. */
-  readonly joint: Required<EvaluatedObjects>;
+  readonly joint: Required<JointFacts>;
   /** The routes to any of this file's nodes. */
   readonly nodeRoutes: readonly ResolvedRoute[];
   /** The routes whose first node this file defines. Each is reported with one file only. */
@@ -71,7 +67,7 @@ export async function establishFacts(
     await resolveDeployment(markLeaderProxies(declared, leaderPorts), settings),
     hostNode,
   );
-  const { kubernetes, project, unit, pools = [], nodes: lnds = [] } = deployment;
+  const { kubernetes, project, unit, pools = [], nodes: lndNodes = [] } = deployment;
   const probes = await runProbes(deployment, settings);
   const together = (kubernetes ?? hostNode) && settings.together;
   const joint = {
@@ -82,14 +78,14 @@ export async function establishFacts(
     hostNode,
     ...(together ?? (await evaluateWhole(deployment, probes, settings))),
   };
-  const nodes = lnds.map((node) => readNodeFacts(node, settings.etcdLatencyMs));
+  const nodes = lndNodes.map((node) => readNodeFacts(node, settings.etcdLatencyMs));
   // The flags of a node next to an embedded lnd.conf can override its timings.
   const soundTimings = outer?.nodes?.length ? [] : listSoundTimings(nodes);
   const listTables = () =>
     probes
       .flatMap(({ parts }) => parts.filter(({ isAboutLnd }) => isAboutLnd))
       .flatMap((part) => buildTruthTable(part) ?? []);
-  const nodeFiles = new Set(lnds.map(({ launch }) => launch?.position.file));
+  const nodeFiles = new Set(lndNodes.map(({ launch }) => launch?.position.file));
   // The file of a host is only given the route that it reports.
   const isOwnNode = ({ launch }: DeclaredNode) =>
     hostNode !== undefined || nodeFiles.has(launch?.position.file);
@@ -110,11 +106,11 @@ export async function establishFacts(
     clusters: joint.clusters.filter(({ cluster }) =>
       workloadFiles.has(cluster.workloads[0]?.position.file),
     ),
-    probes: placeProbes(probes, joint.routes),
+    probes: toProbeFacts(probes, joint.routes),
     nodes,
     soundTimings,
     ttlSeconds: findShortestTtl([
-      ...lnds,
+      ...lndNodes,
       ...(outer?.nodes ?? []),
       ...(hostNode ? [hostNode] : []),
       ...joint.routes.flatMap(({ group }) => group.nodes),
@@ -122,7 +118,7 @@ export async function establishFacts(
     partition: await findPartitionOverlap(soundTimings),
     compose: project && (await observeCompose(project, listTables())),
     unit: unit && (await observeUnit(unit, listTables())),
-    pools: await observePools(lndPools(pools), toNodeFlags(lnds[0]?.entries ?? [])),
+    pools: await observePools(lndPools(pools), toNodeFlags(lndNodes[0]?.entries ?? [])),
   };
 }
 
@@ -130,17 +126,17 @@ export async function establishFacts(
 function withHostNode(deployment: Deployment, node: DeclaredNode | undefined): Deployment {
   const { unit, nodes = [], notices, unjudged = [] } = deployment;
   if (unit === undefined || node?.effective === undefined) return deployment;
-  const { election, flags, gaps } = node.effective;
-  const closedGaps = (nodes[0]?.effective?.gaps ?? []).filter(
-    (gap) => !gaps.some(({ message }) => message === gap.message),
+  const { election, flags, unverified } = node.effective;
+  const closedGaps = (nodes[0]?.effective?.unverified ?? []).filter(
+    (gap) => !unverified.some(({ message }) => message === gap.message),
   );
   const isOpen = (notice: Notice) => !closedGaps.some(({ message }) => message === notice.message);
   return {
     ...deployment,
     // A host's own EnvironmentFile may give a flag a value that lnd refuses.
     nodes: nodes.map((own) =>
-      own.effective?.refusals.length === 0
-        ? { ...own, effective: { ...own.effective, refusals: listRefusedFlags(node) } }
+      own.effective?.configErrors.length === 0
+        ? { ...own, effective: { ...own.effective, configErrors: listFlagErrors(node) } }
         : own,
     ),
     unit: { ...unit, election, lndFlags: flags },
@@ -157,7 +153,7 @@ function withHostNode(deployment: Deployment, node: DeclaredNode | undefined): D
 export async function simulateJointDeployment(
   deployments: readonly Deployment[],
   settings: LintSettings,
-): Promise<EvaluatedObjects | undefined> {
+): Promise<JointFacts | undefined> {
   const deployment = await resolveDeployment(joinDeployments(deployments), settings);
   if (deployment.kubernetes === undefined) return undefined;
   return evaluateWhole(deployment, await runProbes(deployment, settings), settings);
@@ -168,7 +164,7 @@ async function evaluateWhole(
   deployment: Deployment,
   probes: readonly EvaluatedProbe[],
   settings: LintSettings,
-): Promise<EvaluatedObjects> {
+): Promise<JointFacts> {
   const results = new Map(probes.map(({ declared, last }) => [declared, last]));
   const routes = await resolveRoutes(deployment, results);
   const clusters = await evaluateClusters(

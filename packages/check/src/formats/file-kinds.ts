@@ -47,7 +47,7 @@ export const unknownKindMessage = "looks like none of the kinds that can be chec
  * Returns the format with this name, or else detects it from the file's shebang, name and content,
  * in that order. Throws a SourceError if none matches.
  */
-export function fileKindOf(source: SourceText, name?: string): FileKind {
+export function detectFileKind(source: SourceText, name?: string): FileKind {
   assertSizeLimit(source);
   if (name !== undefined) {
     const namedKind = findKind(name);

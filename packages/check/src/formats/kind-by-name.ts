@@ -1,5 +1,6 @@
 import { hasLine } from "../model/files/has-line.ts";
 import type { SourceText } from "../model/files/source-text.ts";
+import { baseName } from "../model/route/file-mount.ts";
 import { allProxyFormats } from "./proxies/proxy-formats.ts";
 
 /** The file kinds that a file name allows, and the fallback if the content matches none of them. */
@@ -60,7 +61,7 @@ export function kindsByName(file: string): NamedKinds | undefined {
 export function explainUnsupportedFile({ file, text }: SourceText): string | undefined {
   const program = /^#!\s*(?:\S*\/env\s+(?:-\S+\s+)*)?(\S+)/.exec(text)?.[1];
   if (program !== undefined) {
-    return `a script for ${program.slice(program.lastIndexOf("/") + 1)}; only shell scripts can be checked`;
+    return `a script for ${baseName(program)}; only shell scripts can be checked`;
   }
   if (/\.(md|markdown|mdx|rst|adoc|txt|html?)$/i.test(file) || /^(```|~~~)/m.test(text)) {
     return "a text document; pass a command from it with --command";

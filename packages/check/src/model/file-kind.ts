@@ -1,5 +1,5 @@
 import type { CheckContract, ScenarioVerdict, Survival, TruthTable } from "./check-report.ts";
-import type { EvaluatedObjects } from "./cluster/evaluated-cluster.ts";
+import type { JointFacts } from "./cluster/evaluated-cluster.ts";
 import type { Deployment } from "./deployment/deployment.ts";
 import type { Fence } from "./deployment/fence.ts";
 import type { ProbedContainer, ProbeRole } from "./deployment/probe.ts";
@@ -47,7 +47,7 @@ export interface LintSettings {
   /** Whether the project is known to have no election, which then also applies to its scripts. Default: false. */
   readonly isSingleNode?: boolean | undefined;
   /** The clusters of all files that are checked together. Default: the file is checked alone. */
-  readonly together?: EvaluatedObjects | undefined;
+  readonly together?: JointFacts | undefined;
 }
 
 /** The results of linting a file. */
@@ -61,9 +61,7 @@ export interface Linted {
   readonly unsimulated?: readonly ProbedContainer[];
   readonly findings: readonly Finding[];
   readonly notices: readonly Notice[];
-  /**
-   * Parts that could not be evaluated, each with the reason. Any entry makes a pass inconclusive.
-   */
+  /** Parts that could not be evaluated, each with the reason. Any entry makes a pass inconclusive. */
   readonly unjudged?: readonly Unjudged[];
   /**
    * Number of probes, backend pools and node configurations that the rules were applied to. Zero
@@ -82,9 +80,7 @@ export interface Linted {
   readonly routes?: readonly Route[];
   /** Positions inside the mounted files that were judged as part of the deployment. */
   readonly mounted?: readonly Position[];
-  /**
-   * Number of nodes that a proxy configuration lists. Undefined if another program discovers them.
-   */
+  /** Number of nodes that a proxy configuration lists. Undefined if another program discovers them. */
   readonly nodes?: number | undefined;
 }
 
@@ -99,9 +95,7 @@ export interface Unjudged extends Notice {
   readonly isExternal?: boolean;
 }
 
-/**
- * Alternative ways to write a whole probe. `fix` tries each one and drops those that break a rule.
- */
+/** Alternative ways to write a whole probe. `fix` tries each one and drops those that break a rule. */
 export interface Rewrite {
   /** The probe's name, as in findings. */
   readonly subject: string;

@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Consequence, weigh } from "./policy.ts";
+import { type Consequence, classifyImpact } from "./policy.ts";
 
 const weighAll = (consequence: Consequence) =>
-  [undefined, { condition: "c" }, { unread: "u" }].map((doubt) => weigh({ consequence, doubt }));
+  [undefined, { condition: "c" }, { unread: "u" }].map((uncertainty) =>
+    classifyImpact({ consequence, uncertainty }),
+  );
 
 test("lasting harm is an error, a warning under a condition, and not judged if a part is unread", () => {
   for (const consequence of ["standby-traffic", "split-brain", "no-recovery", "breach"] as const)

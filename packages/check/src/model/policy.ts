@@ -13,19 +13,17 @@ const consequences = {
 } as const;
 
 /** The reason why a consequence is uncertain. */
-export type Doubt =
+export type Uncertainty =
   /** A condition that the files do not determine. It completes "This does lasting harm if …". */
   | { readonly condition: string }
-  /**
-   * An input that was not read (a file, flag, address or image), with advice on how to supply it.
-   */
+  /** An input that was not read (a file, flag, address or image), with advice on how to supply it. */
   | { readonly unread: string };
 
 /** The harm that a rule or a run has found. It alone determines the severity. */
 export interface Impact {
   readonly consequence: Consequence;
   /** Why the consequence is uncertain. Undefined if it is certain and every input was read. */
-  readonly doubt?: Doubt | undefined;
+  readonly uncertainty?: Uncertainty | undefined;
 }
 
 /** A finding's severity, or `unjudged` if it depends on an input that was not read. */
@@ -51,7 +49,7 @@ export const policy: readonly PolicyRow[] = [
   {
     weight: "unjudged",
     text: "Anything that rests on a file, flag, address or image that was not read",
-    applies: ({ doubt }) => doubt !== undefined && "unread" in doubt,
+    applies: ({ uncertainty }) => uncertainty !== undefined && "unread" in uncertainty,
   },
   {
     weight: "note",
@@ -61,7 +59,7 @@ export const policy: readonly PolicyRow[] = [
   {
     weight: "warning",
     text: "Lasting harm only under a condition that the files do not settle, which the finding names",
-    applies: ({ doubt }) => doubt !== undefined,
+    applies: ({ uncertainty }) => uncertainty !== undefined,
   },
   {
     weight: "error",
@@ -76,21 +74,21 @@ export const policy: readonly PolicyRow[] = [
 ];
 
 /** Returns the weight of the first policy row that matches an impact. */
-export function weigh(impact: Impact): Weight {
+export function classifyImpact(impact: Impact): Weight {
   return policy.find(({ applies }) => applies(impact))?.weight ?? "error";
 }
 
 /** Returns an impact's severity. An unjudged impact counts as a note. */
 export function getSeverity(impact: Impact): Severity {
-  const weight = weigh(impact);
+  const weight = classifyImpact(impact);
   return weight === "unjudged" ? "note" : weight;
 }
 
 /** Appends an impact's condition or unread input to a finding's message. */
-export function withDoubt(message: string, impact: Impact): string {
-  const { doubt } = impact;
-  if (doubt === undefined || weigh(impact) === "note") return message;
-  return "unread" in doubt
-    ? `${message}, unless a part that was not read says otherwise: ${doubt.unread}`
-    : `${message}. This does lasting harm if ${doubt.condition}`;
+export function withUncertainty(message: string, impact: Impact): string {
+  const { uncertainty } = impact;
+  if (uncertainty === undefined || classifyImpact(impact) === "note") return message;
+  return "unread" in uncertainty
+    ? `${message}, unless a part that was not read says otherwise: ${uncertainty.unread}`
+    : `${message}. This does lasting harm if ${uncertainty.condition}`;
 }

@@ -1,6 +1,5 @@
 import { pluralize } from "@leaderlab/options";
-import type { CheckReport } from "../model/check-report.ts";
-import { isSkipped, outcomeOf } from "../model/check-report.ts";
+import { type CheckReport, isSkipped, outcomeOf } from "../model/check-report.ts";
 import type { Finding } from "../model/finding.ts";
 import { describePass, markPass, overallOutcome } from "./conclusion.ts";
 import type { ReportContext } from "./report-format.ts";

@@ -15,9 +15,7 @@ const escapes = {
   html: ["&#35;", "&#58;"],
 } as const satisfies { readonly [format: string]: readonly [hash: string, colon: string] };
 
-/**
- * Escapes GitHub workflow commands in a report, except for the annotations of the `github` format.
- */
+/** Escapes GitHub workflow commands in a report, except for the annotations of the `github` format. */
 export function withoutLogCommands(text: string, format: keyof typeof escapes): string {
   const [hash, colon] = escapes[format];
   return text.replaceAll("##[", `#${hash}[`).replace(/^([^\S\n]*):(?=:)/gm, `$1${colon}`);

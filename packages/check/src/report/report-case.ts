@@ -29,9 +29,7 @@ export interface ReportCase {
   /** `rules`, or the name of a probe or scenario. */
   readonly group: string;
   readonly name: string;
-  /**
-   * `skipped` means that the input was not understood or the failure was silenced, and `errored` that the check could not run.
-   */
+  /** `skipped` means that the input was not understood or the failure was silenced, and `errored` that the check could not run. */
   readonly outcome: "passed" | "failed" | "skipped" | "errored";
   /** The result as a sentence; empty when there is nothing to add. */
   readonly message: string;

@@ -8,9 +8,7 @@ import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { getExcerpt } from "./source-excerpt.ts";
 import { visibleText } from "./visible-text.ts";
 
-/**
- * Synthetic rules for state and scenario failures, because SARIF requires a rule for every result.
- */
+/** Synthetic rules for state and scenario failures, because SARIF requires a rule for every result. */
 const runRules = {
   STATE: {
     title: "a probe's result in a state differs from the contract",

@@ -14,9 +14,7 @@ const plotWidth = width - nameWidth;
  */
 const charWidth = 6.6;
 
-/**
- * Draws a scenario's lanes on a shared time axis. Returns undefined if there is nothing to draw.
- */
+/** Draws a scenario's lanes on a shared time axis. Returns undefined if there is nothing to draw. */
 export function swimlanes({ scenario, lanes }: ScenarioVerdict): Markup | undefined {
   const times = lanes.flatMap(({ segments }) =>
     segments.flatMap(({ fromMs, toMs }) => [fromMs, toMs]),

@@ -1,5 +1,4 @@
-import type { Facts } from "../facts/establish-facts.ts";
-import { establishFacts } from "../facts/establish-facts.ts";
+import { establishFacts, type Facts } from "../facts/establish-facts.ts";
 import type { DeclaredNode } from "../model/deployment/declared-node.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import type { LndSettings } from "../model/deployment/lnd-settings.ts";

@@ -2,13 +2,13 @@ import type { Facts } from "../facts/establish-facts.ts";
 import { maxClusterNodes } from "../facts/rollouts/cluster-plans.ts";
 import type { Lane, ScenarioVerdict, Survival, SurvivalAnswer } from "../model/check-report.ts";
 import type { ClusterResult, ScenarioResult } from "../model/cluster/cluster-result.ts";
-import type { EvaluatedObjects, PlannedCluster } from "../model/cluster/evaluated-cluster.ts";
+import type { JointFacts, PlannedCluster } from "../model/cluster/evaluated-cluster.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import { detectWorkloadElection } from "../model/deployment/election.ts";
 import type { Workload } from "../model/deployment/workload.ts";
 import type { Notice } from "../model/finding.ts";
 import { formatDuration } from "../model/format.ts";
-import { weigh } from "../model/policy.ts";
+import { classifyImpact } from "../model/policy.ts";
 import type { Requirement } from "../model/requirement.ts";
 import type { Severity } from "../model/rule.ts";
 import { formatClusterSubject } from "../model/subject.ts";
@@ -63,7 +63,7 @@ export function describeClusters(
   );
   const elected = clusters.filter(({ cluster }) => cluster.election === "yes");
   const listViolations = (cluster: PlannedCluster) =>
-    violations.filter(({ subject }) => subject.kind === "cluster" && subject.cluster === cluster);
+    violations.filter(({ input }) => input.kind === "cluster" && input.cluster === cluster);
   return {
     judged: clusters.length + supportingObjects + proxiedProbes.length,
     unjudged: findUnsimulatedClusters(deployment, joint),
@@ -79,7 +79,7 @@ export function describeClusters(
 /** Names this file's workloads that hold an election and could not be simulated. */
 function findUnsimulatedClusters(
   { kubernetes }: Deployment,
-  { clusters }: EvaluatedObjects,
+  { clusters }: JointFacts,
 ): readonly Notice[] {
   const isSimulated = ({ name }: Workload) =>
     clusters.some(({ cluster }) => cluster.workloads.some((item) => item.name === name));
@@ -198,7 +198,8 @@ function findViolation(
 ): Violation | undefined {
   return violations.find(
     (violation) =>
-      weigh(violation.impact) === severity && violation.scenarios?.some((name) => name === key),
+      classifyImpact(violation.impact) === severity &&
+      violation.scenarios?.some((name) => name === key),
   );
 }
 

@@ -1,4 +1,4 @@
-import { playWiring } from "../facts/cached-simulations.ts";
+import { simulateMisconfiguration } from "../facts/cached-simulations.ts";
 import { listMembers } from "../facts/route/members.ts";
 import type { ScenarioVerdict, Survival, SurvivalAnswer } from "../model/check-report.ts";
 import type { Requirement } from "../model/requirement.ts";
@@ -14,7 +14,7 @@ export interface JudgedRoute extends ResolvedRoute {
 }
 
 /** What a broken route does to its cluster. */
-export interface Consequence {
+export interface RouteFailure {
   /** What the lab observed, or else the finding's message. */
   readonly detail: string;
   /** The failed scenario. Omitted for a warning, because a failed scenario would fail the whole check. */
@@ -25,17 +25,17 @@ export interface Consequence {
 export async function findConsequence({
   group,
   links,
-}: JudgedRoute): Promise<Consequence | undefined> {
+}: JudgedRoute): Promise<RouteFailure | undefined> {
   const broken = links.filter(({ status }) => status === "broken");
   const link = broken.find(findError) ?? broken[0];
   if (link === undefined) return undefined;
   const error = findError(link);
   const { message = link.text } = error ?? link.violations[0] ?? {};
   const nodes = listMembers(group.nodes, undefined).map(({ name, node }, index) => {
-    return { name, timings: node.effective?.flags ?? [], ...link.wiring?.[index] };
+    return { name, timings: node.effective?.flags ?? [], ...link.misconfigurations?.[index] };
   });
   const isMiswired = (node: (typeof nodes)[number]) =>
-    Boolean(node.isCutOff || node.hasOwnDatabase || node.password) ||
+    Boolean(node.isPartitioned || node.hasOwnDatabase || node.password) ||
     `${node.flags}` !== `${nodes[0]?.flags}`;
   // A healthy node leads first, so that the faulty one has to take over.
   const [leader, ...others] = nodes.toSorted(
@@ -43,7 +43,7 @@ export async function findConsequence({
   );
   const standby = others.find(isMiswired);
   if (leader === undefined || standby === undefined) return { detail: message };
-  const { problem, lanes } = await playWiring([leader, standby]);
+  const { problem, lanes } = await simulateMisconfiguration([leader, standby]);
   if (problem === undefined) return { detail: message };
   if (error === undefined) return { detail: problem };
   const demand: Requirement = {
@@ -75,7 +75,7 @@ const findError = ({ violations }: JudgedLink) => violations.find(isError);
 export function limitSurvival(
   { subject, answers }: Survival,
   { links }: ResolvedRoute,
-  consequence: Consequence | undefined,
+  consequence: RouteFailure | undefined,
 ): Survival {
   const isComplete = links.every(({ status }) => status === "sound");
   const limit = (answer: SurvivalAnswer): SurvivalAnswer => {

@@ -1,6 +1,6 @@
 import type { ScenarioVerdict } from "../model/check-report.ts";
 import type { Position } from "../model/finding.ts";
-import { type Impact, weigh } from "../model/policy.ts";
+import { classifyImpact, type Impact } from "../model/policy.ts";
 import type { Requirement, RequirementId } from "../model/requirement.ts";
 import type { RuleId } from "../model/rule-id.ts";
 import { isError, type NamedMatch } from "../rules/rule.ts";
@@ -37,7 +37,10 @@ const causes: { readonly [Id in RequirementId]?: Cause } = {
   "idle-streams": { rule: "PROXY004" },
   "streams-start": {
     rule: "PROXY004",
-    impact: { consequence: "no-recovery", doubt: { condition: "a client uses such a stream" } },
+    impact: {
+      consequence: "no-recovery",
+      uncertainty: { condition: "a client uses such a stream" },
+    },
     advice: "Pass each message on as it arrives: turn the proxy's buffering of responses off.",
   },
   "single-leader": {
@@ -73,7 +76,9 @@ export function explainProxyScenarios(
     const found =
       explaining.find(isError) ??
       explaining.find((match) => match.impact.consequence === "unavoidable") ??
-      matches.find((match) => match.rule.id === id && weigh(match.impact) === weigh(impact));
+      matches.find(
+        (match) => match.rule.id === id && classifyImpact(match.impact) === classifyImpact(impact),
+      );
     if (found !== undefined) return found;
     const bound =
       id === "PROXY002" && hasRecovered

@@ -132,7 +132,7 @@ function describeHang(table: TruthTable, tables: readonly TruthTable[], subjects
     ? { consequence: "delay" }
     : {
         consequence: "standby-traffic",
-        doubt: { condition: "a leader hangs, and nothing restarts it" },
+        uncertainty: { condition: "a leader hangs, and nothing restarts it" },
       };
   return {
     impact,

@@ -1,5 +1,5 @@
 import type { Facts } from "../facts/establish-facts.ts";
-import { listUnevaluated, noticeUnknownCheck } from "../facts/pools/unknown-checks.ts";
+import { listUnevaluated, listUnknownCheckNotices } from "../facts/pools/unknown-checks.ts";
 import { isPeerPool, leadsToLeaderProxy } from "../model/deployment/lnd-pools.ts";
 import type { ProxiedPool } from "../model/deployment/proxied-pool.ts";
 import type { Notice } from "../model/finding.ts";
@@ -16,12 +16,12 @@ export function describePools({ deployment, pools }: Facts) {
     judged: pools.length,
     notices: [
       ...skipped.map(noticeSkipped),
-      ...pools.filter(({ isLoadBalanced }) => !isLoadBalanced).flatMap(noticeUnknownCheck),
+      ...pools.filter(({ isLoadBalanced }) => !isLoadBalanced).flatMap(listUnknownCheckNotices),
       ...(nodes === 1 ? direct.slice(0, 1).map(noticeSingleNode) : []),
     ],
     // An unknown health check prevents a verdict only if the proxy relies on it to find the leader.
     unjudged: [
-      ...pools.filter(({ isLoadBalanced }) => isLoadBalanced).flatMap(noticeUnknownCheck),
+      ...pools.filter(({ isLoadBalanced }) => isLoadBalanced).flatMap(listUnknownCheckNotices),
       ...listUnevaluated(checked),
     ],
   };

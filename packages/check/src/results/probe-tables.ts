@@ -1,13 +1,11 @@
 import type { Facts } from "../facts/establish-facts.ts";
 import { buildTruthTable } from "../facts/probes/build-truth-table.ts";
-import type { ProbeFacts } from "../facts/probes/probe-facts.ts";
-import { findStandbys } from "../facts/probes/probe-facts.ts";
+import { getStandbyMode, type ProbeFacts } from "../facts/probes/probe-facts.ts";
 import type { ProbeResults } from "../facts/probes/probe-results.ts";
 import type { StateVerdict } from "../model/check-report.ts";
 import type { ProbedContainer } from "../model/deployment/probe.ts";
-import { weigh } from "../model/policy.ts";
-import type { Violation } from "../rules/rule.ts";
-import { isError } from "../rules/rule.ts";
+import { classifyImpact } from "../model/policy.ts";
+import { isError, type Violation } from "../rules/rule.ts";
 import { acceptEither, acceptHarmless } from "./explain-states.ts";
 import { explainEarlyEnd, explainUnjudged } from "./unknown-results.ts";
 
@@ -36,13 +34,13 @@ function judgeProbe(
   { settings, subjects }: Facts,
 ) {
   const listViolations = (part: ProbeResults) =>
-    violations.filter(({ subject }) => "probe" in subject && subject.probe === part);
+    violations.filter(({ input }) => "probe" in input && input.probe === part);
   const unjudged = probe.parts.flatMap((part) => explainUnjudged(part, listViolations(part)) ?? []);
   const parts = probe.parts.filter(
     ({ isAboutLnd, parsed }) => isAboutLnd && parsed.isHook !== true,
   );
   const hasWarning = (part: ProbeResults) =>
-    listViolations(part).some(({ impact }) => weigh(impact) === "warning");
+    listViolations(part).some(({ impact }) => classifyImpact(impact) === "warning");
   // A script reports one table: its first wait with an error, else with a warning, else its last.
   const shown =
     parts.find((part) => listViolations(part).some(isError)) ??
@@ -73,7 +71,7 @@ function listContainers(
     if (own.length === 0) return [];
     const { name, image, env } = container;
     const lndFlags = own[0]?.node?.effective?.flags ?? [];
-    const standbys = findStandbys(container, joint.routes);
+    const standbys = getStandbyMode(container, joint.routes);
     return {
       name,
       ...(image !== undefined && { image }),

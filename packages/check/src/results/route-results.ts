@@ -6,8 +6,8 @@ import type { ResolvedLink } from "../model/route/resolved-route.ts";
 import { linkRules, type RouteLink } from "../model/route/route.ts";
 import type { SubjectTree } from "../model/subject.ts";
 import { isError } from "../rules/rule.ts";
+import { listLinkInputs } from "../rules/rule-inputs.ts";
 import { runRules } from "../rules/run-rules.ts";
-import { listLinkSubjects } from "../rules/subjects.ts";
 import { isUnjudged } from "../rules/to-finding.ts";
 import {
   findConsequence,
@@ -55,7 +55,7 @@ export async function describeRoutes(facts: Facts, claims: Claims) {
  */
 function judgeLink(link: ResolvedLink, facts: Facts): JudgedLink {
   const { status, assumption } = link;
-  const violations = runRules(facts, [listLinkSubjects(link)]);
+  const violations = runRules(facts, [listLinkInputs(link)]);
   const error = violations.find(isError);
   if (status !== "broken" && error !== undefined)
     return { ...breakLink(link, error.position), violations };

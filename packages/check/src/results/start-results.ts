@@ -1,13 +1,12 @@
 import type { Facts } from "../facts/establish-facts.ts";
 import type { ScenarioVerdict } from "../model/check-report.ts";
-import type { Violation } from "../rules/rule.ts";
-import { isError } from "../rules/rule.ts";
+import { isError, type Violation } from "../rules/rule.ts";
 
 /** Returns the scenario in which Compose or systemd started the nodes, if there was one. */
 export function describeStarts({ compose, unit }: Facts, violations: readonly Violation[]) {
   const error = violations
     .filter(isError)
-    .find(({ subject: { kind } }) => kind === "compose" || kind === "unit");
+    .find(({ input: { kind } }) => kind === "compose" || kind === "unit");
   const holds = error === undefined;
   const cause = error && { rule: error.rule.id };
   const scenarios: ScenarioVerdict[] = [];

@@ -1,15 +1,13 @@
 import { lndStates } from "@leaderlab/lnd-timing";
 import type { ProbeResults } from "../facts/probes/probe-results.ts";
 import { internalPrograms } from "../harness/scripts/adapt-script.ts";
-import { goesOn } from "../harness/scripts/waits/evaluate-waits.ts";
+import { proceedsInState } from "../harness/scripts/waits/evaluate-waits.ts";
 import { maxWaits } from "../harness/scripts/waits/find-waits.ts";
-import { expectationsOf } from "../model/deployment/expectations.ts";
+import { getExpectedResults } from "../model/deployment/expectations.ts";
 import type { Unjudged } from "../model/file-kind.ts";
 import type { Notice } from "../model/finding.ts";
-import type { SimpleCommand } from "../model/scripts/syntax.ts";
-import { literalText } from "../model/scripts/syntax.ts";
-import type { Violation } from "../rules/rule.ts";
-import { explainsRun } from "../rules/rule.ts";
+import { literalText, type SimpleCommand } from "../model/scripts/syntax.ts";
+import { explainsRun, type Violation } from "../rules/rule.ts";
 
 /** Explains why a probe, or one of its waits, has no verdict. `violations` are those about this part. */
 export function explainUnjudged(
@@ -33,7 +31,7 @@ function isUnknown(results: ProbeResults): boolean {
   if (script === undefined) return false;
   if (
     results.wait !== undefined &&
-    !lndStates.some((state) => goesOn(script, state) || goesOn(script, state, 1))
+    !lndStates.some((state) => proceedsInState(script, state) || proceedsInState(script, state, 1))
   )
     return true;
   if (results.startsLnd) return false;
@@ -46,7 +44,7 @@ function isUnknown(results: ProbeResults): boolean {
   // For a waiter or a hook, only the result on a standby matters.
   if (role === "waiter" || parsed.isHook === true)
     return results.verdict("WAITING_TO_START") === "unknown";
-  return expectationsOf(role, settings.contract).some(
+  return getExpectedResults(role, settings.contract).some(
     ({ state, expected }) => expected !== "either" && results.verdict(state) === "unknown",
   );
 }
@@ -69,7 +67,7 @@ function explainUnknown({ parsed, script, wait, callsUnknownProgram }: ProbeResu
     cause = `run by itself, this wait ${script?.queriedLnd ? "succeeds in none of lnd's states" : "does not reach lnd"}`;
   // Only a probe is meant to run again and again, so only a probe is safe to run on this machine.
   let step = "check the command that queries lnd with --command";
-  const isProbe = role !== "waiter" && parsed.hasNoLimit !== true;
+  const isProbe = role !== "waiter" && parsed.isRoleGuessed !== true;
   if (callsUnknownProgram && isProbe && script?.abortReason === undefined)
     step = "check --run-anything runs it on this machine";
   const reason = `${cause}; ${step}`;

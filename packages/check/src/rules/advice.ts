@@ -1,8 +1,8 @@
 import { adviseCommands } from "../facts/probes/advised-commands.ts";
-import type { ProbeSubject } from "./subjects.ts";
+import type { ProbeInput } from "./rule-inputs.ts";
 
 /** What advice about a probe depends on. */
-export type AdviceContext = Pick<ProbeSubject, "commands" | "picksLeader">;
+export type AdviceContext = Pick<ProbeInput, "commands" | "picksLeader">;
 
 /** A readiness probe of a node with lnd's defaults, for which the documentation is written. */
 export const defaultContext: AdviceContext = {

@@ -3,19 +3,18 @@ import type { StateVerdict, TruthTable } from "../model/check-report.ts";
 import type { ScenarioName } from "../model/cluster/evaluated-cluster.ts";
 import type { ConfEntry } from "../model/deployment/lnd-settings.ts";
 import type { Edit, Position } from "../model/finding.ts";
-import { type Impact, weigh } from "../model/policy.ts";
+import { classifyImpact, type Impact } from "../model/policy.ts";
 import type { RequirementId } from "../model/requirement.ts";
 import type { Rule, Severity } from "../model/rule.ts";
 import type { RuleId } from "../model/rule-id.ts";
-import type { AdviceContext } from "./advice.ts";
-import { defaultContext } from "./advice.ts";
-import type { Subject, Subjects } from "./subjects.ts";
+import { type AdviceContext, defaultContext } from "./advice.ts";
+import type { RuleInput, RuleInputs } from "./rule-inputs.ts";
 
 /** What a rule's check yields. The impact and the advice default to the rule's own. */
 export interface RuleMatch {
   readonly message: string;
   readonly position: Position | undefined;
-  /** The part of the subject that has to change, such as one Service of a cluster. Default: the subject. */
+  /** The part of the input that has to change, such as one Service of a cluster. Default: the input. */
   readonly about?: { readonly name: string };
   readonly impact?: Impact | undefined;
   readonly advice?: string | undefined;
@@ -30,28 +29,28 @@ export interface RuleMatch {
 /** A match and the rule that it belongs to. Static checks and scenario runs both produce these. */
 export interface NamedMatch extends RuleMatch {
   readonly rule: CheckRule;
-  /** The name of `about`, or else of the subject. */
+  /** The name of `about`, or else of the input. */
   readonly name: string;
   readonly impact: Impact;
 }
 
-/** A match from a rule's static check, with the subject that was checked and the final advice. */
+/** A match from a rule's static check, with the input that was checked and the final advice. */
 export interface Violation extends NamedMatch {
-  readonly subject: Subject;
+  readonly input: RuleInput;
   readonly advice: string;
 }
 
-/** What a check can read besides its subject. */
+/** What a check can read besides its input. */
 export interface RuleContext {
   readonly facts: Facts;
-  /** What the rules before this one in `allRules` found in the same subject. */
+  /** What the rules before this one in `allRules` found in the same input. */
   readonly earlier: readonly Violation[];
 }
 
-/** A rule's check for each kind of subject that it applies to. */
+/** A rule's check for each kind of input that it applies to. */
 export type Checks = {
-  readonly [Kind in keyof Subjects]?: (
-    subject: Subject<Kind>,
+  readonly [Kind in keyof RuleInputs]?: (
+    input: RuleInput<Kind>,
     context: RuleContext,
   ) => Iterable<RuleMatch>;
 };
@@ -82,7 +81,7 @@ export interface CheckRule extends Omit<Rule, "advice" | "severity"> {
   explainsState?(row: StateVerdict, table: TruthTable, severity: Severity): boolean;
 }
 
-export const isError = ({ impact }: NamedMatch) => weigh(impact) === "error";
+export const isError = ({ impact }: NamedMatch) => classifyImpact(impact) === "error";
 
 /** Returns whether a violation is an error that shows in the simulated results. */
 export const explainsRun = (violation: NamedMatch) =>

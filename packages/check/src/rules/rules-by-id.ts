@@ -2,8 +2,7 @@ import { getSeverity } from "../model/policy.ts";
 import type { Rule } from "../model/rule.ts";
 import type { RuleId } from "../model/rule-id.ts";
 import { allRules } from "./all-rules.ts";
-import type { CheckRule } from "./rule.ts";
-import { getAdvice } from "./rule.ts";
+import { type CheckRule, getAdvice } from "./rule.ts";
 
 /** All rules by id, with the severity and the advice that the documentation gives. */
 export const rulesById = Object.fromEntries(

@@ -1,51 +1,50 @@
 import type { Facts } from "../facts/establish-facts.ts";
-import { describeFollowUps } from "../facts/probes/follow-ups.ts";
+import { describeDependentChanges } from "../facts/probes/dependent-changes.ts";
 import { isSamePosition } from "../model/finding.ts";
-import { type Impact, weigh } from "../model/policy.ts";
+import { classifyImpact, type Impact } from "../model/policy.ts";
 import { allRules } from "./all-rules.ts";
 import type { CheckRule, Checks, RuleContext, RuleMatch, Violation } from "./rule.ts";
 import { getAdvice } from "./rule.ts";
-import type { Subject, Subjects } from "./subjects.ts";
-import { listSubjects } from "./subjects.ts";
+import { listRuleInputs, type RuleInput, type RuleInputs } from "./rule-inputs.ts";
 
-/** Runs every rule over every subject. */
-export function runRules(facts: Facts, groups = listSubjects(facts)): readonly Violation[] {
+/** Runs every rule over every input. */
+export function runRules(facts: Facts, groups = listRuleInputs(facts)): readonly Violation[] {
   const reported = new Set<CheckRule>();
   return groups.flatMap((group) => {
-    const found = group.flatMap((subject) => checkSubject(subject, facts, reported));
+    const found = group.flatMap((input) => checkInput(input, facts, reported));
     return found.filter((item) => item === found.find((other) => isRepeated(item, other)));
   });
 }
 
-function checkSubject(
-  subject: Subject,
+function checkInput(
+  input: RuleInput,
   facts: Facts,
   reported: Set<CheckRule>,
 ): readonly Violation[] {
   const earlier: Violation[] = [];
   for (const rule of allRules) {
-    for (const match of applyCheck(rule.check, subject, { facts, earlier })) {
+    for (const match of applyCheck(rule.check, input, { facts, earlier })) {
       if (rule.isReportedOnce === true && reported.has(rule)) break;
       reported.add(rule);
-      earlier.push(toViolation(rule, subject, match, facts));
+      earlier.push(toViolation(rule, input, match, facts));
     }
   }
   return earlier;
 }
 
-function toViolation(rule: CheckRule, subject: Subject, match: RuleMatch, facts: Facts): Violation {
-  const { about = subject } = match;
-  const impact = adjustForWaiter(match.impact ?? rule.impact, subject);
+function toViolation(rule: CheckRule, input: RuleInput, match: RuleMatch, facts: Facts): Violation {
+  const { about = input } = match;
+  const impact = adjustForWaiter(match.impact ?? rule.impact, input);
   // Only the reader of a proxy's format knows how to write a fix in it.
-  const fix = subject.kind === "pool" ? subject.pool.fixes[rule.id] : undefined;
+  const fix = input.kind === "pool" ? input.pool.fixes[rule.id] : undefined;
   const advice =
-    fix?.advice ?? match.advice ?? getAdvice(rule, "commands" in subject ? subject : undefined);
+    fix?.advice ?? match.advice ?? getAdvice(rule, "commands" in input ? input : undefined);
   const changesReadiness =
-    subject.kind === "probe" && subject.probe.role === "readiness" && subject.standbys !== "ready";
-  const followUps =
-    changesReadiness && weigh(impact) !== "note"
-      ? describeFollowUps(
-          subject.container.owner ?? subject.container.name,
+    input.kind === "probe" && input.probe.role === "readiness" && input.standbys !== "ready";
+  const changes =
+    changesReadiness && classifyImpact(impact) !== "note"
+      ? describeDependentChanges(
+          input.container.owner ?? input.container.name,
           facts.joint.clusters,
           facts.compose,
         )
@@ -54,10 +53,10 @@ function toViolation(rule: CheckRule, subject: Subject, match: RuleMatch, facts:
     ...match,
     ...fix,
     rule,
-    subject,
+    input,
     impact,
     name: about.name,
-    advice: advice + followUps,
+    advice: advice + changes,
   };
 }
 
@@ -65,22 +64,22 @@ function toViolation(rule: CheckRule, subject: Subject, match: RuleMatch, facts:
  * Makes the harm conditional for a waiter: it routes no traffic, so ending early matters only if
  * the next step does not retry.
  */
-function adjustForWaiter(impact: Impact, subject: Subject): Impact {
-  const isWaiter = subject.kind === "probe" && subject.probe.role === "waiter";
+function adjustForWaiter(impact: Impact, input: RuleInput): Impact {
+  const isWaiter = input.kind === "probe" && input.probe.role === "waiter";
   if (!isWaiter || impact.consequence !== "standby-traffic") return impact;
-  return { doubt: { condition: "what follows the wait does not try again" }, ...impact };
+  return { uncertainty: { condition: "what follows the wait does not try again" }, ...impact };
 }
 
 function isRepeated(a: Violation, b: Violation): boolean {
   return a.rule === b.rule && a.message === b.message && isSamePosition(a.position, b.position);
 }
 
-/** The type parameter lets the compiler pair each kind of subject with its check. */
-function applyCheck<Kind extends keyof Subjects>(
+/** The type parameter lets the compiler pair each kind of input with its check. */
+function applyCheck<Kind extends keyof RuleInputs>(
   checks: Checks,
-  subject: Subject<Kind>,
+  input: RuleInput<Kind>,
   context: RuleContext,
 ): Iterable<RuleMatch> {
-  const check: Checks[Kind] = checks[subject.kind];
-  return check?.(subject, context) ?? [];
+  const check: Checks[Kind] = checks[input.kind];
+  return check?.(input, context) ?? [];
 }

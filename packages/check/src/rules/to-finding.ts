@@ -1,7 +1,6 @@
 import type { Finding, Notice } from "../model/finding.ts";
-import { getSeverity, weigh, withDoubt } from "../model/policy.ts";
-import type { NamedMatch, RuleMatch } from "./rule.ts";
-import { getAdvice } from "./rule.ts";
+import { classifyImpact, getSeverity, withUncertainty } from "../model/policy.ts";
+import { getAdvice, type NamedMatch, type RuleMatch } from "./rule.ts";
 
 /** Formats a match for a report. `name` is that of its subject. */
 export function toFinding(match: RuleMatch & Pick<NamedMatch, "rule" | "name">): Finding {
@@ -15,7 +14,7 @@ export function toFinding(match: RuleMatch & Pick<NamedMatch, "rule" | "name">):
   return {
     rule: rule.id,
     severity: getSeverity(impact),
-    message: withDoubt(message, impact),
+    message: withUncertainty(message, impact),
     subject,
     ...(position && { position }),
     advice,
@@ -24,7 +23,7 @@ export function toFinding(match: RuleMatch & Pick<NamedMatch, "rule" | "name">):
 }
 
 /** Returns whether a match depends on an unread input, and so is reported as a notice. */
-export const isUnjudged = ({ impact }: NamedMatch) => weigh(impact) === "unjudged";
+export const isUnjudged = ({ impact }: NamedMatch) => classifyImpact(impact) === "unjudged";
 
 /** Formats a match that is not judged. */
 export function toUnjudged(match: NamedMatch): Notice {

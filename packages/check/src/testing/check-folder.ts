@@ -1,7 +1,6 @@
 import { posix } from "node:path";
 import { checkFiles } from "../check/check-files.ts";
-import type { CheckOptions } from "../check/check-settings.ts";
-import { readSettings } from "../check/check-settings.ts";
+import { type CheckOptions, readSettings } from "../check/check-settings.ts";
 import { overallOutcome } from "../report/conclusion.ts";
 import { formatReports } from "../report/index.ts";
 /** Checks files, by path, as a folder, without running anything on this machine. */

@@ -1,5 +1,4 @@
-import type { Facts } from "../facts/establish-facts.ts";
-import { establishFacts } from "../facts/establish-facts.ts";
+import { establishFacts, type Facts } from "../facts/establish-facts.ts";
 import { describeStarts } from "../results/start-results.ts";
 import { runRules } from "../rules/run-rules.ts";
 import { toFinding } from "../rules/to-finding.ts";

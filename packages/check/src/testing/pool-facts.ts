@@ -1,6 +1,6 @@
 import type { ProxyFormat } from "../formats/proxies/proxy-format.ts";
 import type { ProxiedPool } from "../model/deployment/proxied-pool.ts";
-import { edited, textIn } from "./source-ranges.ts";
+import { edited, getTextAt } from "./source-ranges.ts";
 
 /** Summarizes the first pool of a configuration, with one short string per aspect. */
 export function poolFacts(format: Pick<ProxyFormat, "read">, text: string, file = "f") {
@@ -11,7 +11,7 @@ export function poolFacts(format: Pick<ProxyFormat, "read">, text: string, file 
     pool,
     servers: servers.map(({ host, port }) => `${host}:${port}`).join(" "),
     check: describeCheck(pool),
-    checkedAt: textIn(text, pool.check.position),
+    checkedAt: getTextAt(text, pool.check.position),
     limits: idleLimits
       .map(
         ({ name, ms, passesPings }) => `${name.split(",")[0]} ${ms}${passesPings ? " pings" : ""}`,

@@ -1,5 +1,5 @@
 import type { CheckReport, StateVerdict } from "../model/check-report.ts";
-import { expectationsOf } from "../model/deployment/expectations.ts";
+import { getExpectedResults } from "../model/deployment/expectations.ts";
 import { kubernetesTimings } from "../model/deployment/probe.ts";
 
 const file = "deploy/lnd.yaml";
@@ -79,7 +79,7 @@ export const brokenReport: CheckReport = {
     {
       probe,
       role: "readiness",
-      rows: expectationsOf("readiness", "serving").map(({ state }) =>
+      rows: getExpectedResults("readiness", "serving").map(({ state }) =>
         row(state, state === "SERVER_ACTIVE" ? "yes" : "no"),
       ),
     },

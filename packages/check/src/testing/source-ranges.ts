@@ -4,7 +4,7 @@ import { SourcePositions } from "../model/files/source-positions.ts";
 import type { Edit, Position } from "../model/finding.ts";
 
 /** Returns the part of a text that a position covers. */
-export function textIn(text: string, position: Position | undefined): string | undefined {
+export function getTextAt(text: string, position: Position | undefined): string | undefined {
   return position && text.slice(...new SourcePositions({ file: "", text }).offsetsOf(position));
 }
 
@@ -15,13 +15,16 @@ export function edited(text: string, edits: readonly (Edit | undefined)[] = []):
 }
 
 /** Returns a text's parse error as `MESSAGE @ MARKED TEXT`, or undefined if it has none. */
-export function errorIn(text: string, read: (text: string) => unknown): string | undefined {
+export function catchSourceError(
+  text: string,
+  read: (text: string) => unknown,
+): string | undefined {
   try {
     read(text);
     return undefined;
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
-    return `${error.message} @ ${textIn(text, error.position) ?? ""}`;
+    return `${error.message} @ ${getTextAt(text, error.position) ?? ""}`;
   }
 }
 

@@ -3,9 +3,7 @@ import { SourcePositions } from "../../model/files/source-positions.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import type { Edit } from "../../model/finding.ts";
 
-/**
- * Applies edits to a text and leaves the rest unchanged. If two edits overlap, the first one wins.
- */
+/** Applies edits to a text and leaves the rest unchanged. If two edits overlap, the first one wins. */
 export function applyEdits(source: SourceText, edits: readonly Edit[]): string {
   const positions = new SourcePositions(source);
   const kept: Replacement[] = [];

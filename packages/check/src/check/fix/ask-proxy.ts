@@ -5,10 +5,10 @@ import { requirePosix, UnsupportedPlatformError } from "@leaderlab/files/system"
 import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { createCertificate } from "@leaderlab/rpc/certificate";
 import { findFreePort } from "@leaderlab/rpc/ports";
-import { fileKindOf } from "../../formats/file-kinds.ts";
+import { detectFileKind } from "../../formats/file-kinds.ts";
 import { proxyEngines, proxyFormats } from "../../formats/proxies/proxy-formats.ts";
 import type { RewriteTargets } from "../../harness/proxies/proxy-engine.ts";
-import { ProxyError, RefusedConfigError } from "../../harness/proxies/proxy-error.ts";
+import { ProxyError, RejectedConfigError } from "../../harness/proxies/proxy-error.ts";
 import { writeText } from "../../harness/proxies/proxy-lab.ts";
 import { writeValidatedCopy } from "../../harness/proxies/start-proxy.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
@@ -33,14 +33,14 @@ export async function askProxy(
   settings: LintFileSettings,
   clock: Clock,
 ): Promise<ProxyAnswer | undefined> {
-  const kind = fileKindOf(main, settings.kind).name;
+  const kind = detectFileKind(main, settings.kind).name;
   if (!(kind in proxyFormats)) return undefined;
   const skip = (reason: string) => ({ status: "not-asked", reason }) as const;
   if (!isEngine(kind)) return skip(`leaderlab does not run ${kind}`);
   const engine = proxyEngines[kind];
   const source = toRunnableSource(main, settings);
   if (source === undefined) return skip("it includes a file that is missing");
-  if (engine.onlyRead?.pattern.test(source.text)) return skip(`it ${engine.onlyRead.reason}`);
+  if (engine.lintOnly?.pattern.test(source.text)) return skip(`it ${engine.lintOnly.reason}`);
   if (findProgramDirective(source, kind) !== undefined) return skip("it runs a program");
   const folder = createRunFolder("proxy");
   try {
@@ -52,7 +52,7 @@ export async function askProxy(
     const redactor = new Redactor();
     redactor.learn(source);
     const reason = redactor.redact(error.message);
-    return error instanceof RefusedConfigError ? { status: "refused", reason } : skip(reason);
+    return error instanceof RejectedConfigError ? { status: "refused", reason } : skip(reason);
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

@@ -1,4 +1,4 @@
-import { fileKindOf } from "../../formats/file-kinds.ts";
+import { detectFileKind } from "../../formats/file-kinds.ts";
 import { type CheckReport, failsCheck } from "../../model/check-report.ts";
 import type { Unjudged } from "../../model/file-kind.ts";
 import { SourceError } from "../../model/files/source-error.ts";
@@ -18,7 +18,7 @@ type LintedVersion = LintedFile &
 
 /** Lints versions of one file, each only once, and sets their silenced findings aside. */
 export function createLinter(source: SourceText, settings: LintFileSettings) {
-  const kind = fileKindOf(source, settings.kind).name;
+  const kind = detectFileKind(source, settings.kind).name;
   const silencer = new Silencer([source], settings);
   const readFile = silencer.track(source.file, settings.readFile);
   const judge = async (version: SourceText): Promise<LintedVersion> => {

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { evaluatedStates, ProbeResults } from "../../facts/probes/probe-results.ts";
 import { readManifest } from "../../formats/manifests/kubernetes/read-manifest.ts";
 import { readScriptFile } from "../../formats/scripts/read-script-file.ts";
-import { expectedOf } from "../../model/deployment/expectations.ts";
+import { getExpectedResult } from "../../model/deployment/expectations.ts";
 import { needsFix } from "../../rules/needs-fix.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { fixtures } from "../../testing/fixtures.ts";
@@ -50,7 +50,7 @@ test("the guide's probe, once fixed, gives the result that the contract expects 
     assert.ok(read !== undefined);
     const probe = await ProbeResults.collect(read, { contract });
     for (const state of evaluatedStates) {
-      assert.equal(probe.verdict(state), expectedOf("readiness", state, contract), state);
+      assert.equal(probe.verdict(state), getExpectedResult("readiness", state, contract), state);
     }
     assert.doesNotMatch(text, /pipefail|curl|jq/);
     assert.match(text, /periodSeconds: 1/);

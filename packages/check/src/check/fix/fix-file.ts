@@ -1,6 +1,6 @@
 import { is } from "@leaderlab/options";
 import { diffLines } from "diff";
-import { fileKindOf } from "../../formats/file-kinds.ts";
+import { detectFileKind } from "../../formats/file-kinds.ts";
 import { type CheckEvidence, collectEvidence } from "../../model/check-report.ts";
 import type { Rewrite } from "../../model/file-kind.ts";
 import type { Replacement } from "../../model/files/replace-ranges.ts";
@@ -9,7 +9,7 @@ import { SourcePositions } from "../../model/files/source-positions.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import type { Edit, Finding, Notice, SilencedFinding } from "../../model/finding.ts";
 import { Redactor } from "../../model/secrets/redactor.ts";
-import { sourceRule } from "../check-settings.ts";
+import { validateSource } from "../check-settings.ts";
 import { withIncludedText } from "../included-sources.ts";
 import type { LintFileSettings } from "../linted-file.ts";
 import { redactMessage } from "../redact-message.ts";
@@ -31,9 +31,7 @@ export interface FixedFile {
   readonly text: string;
   /** A unified diff for `patch -p0`. Empty if nothing changes. */
   readonly diff: string;
-  /**
-   * The findings that were fixed, each with its edits. `unmended` lists the findings that remain.
-   */
+  /** The findings that were fixed, each with its edits. `unmended` lists the findings that remain. */
   readonly mended: readonly Finding[];
   readonly unmended: readonly Unfixed[];
   /** The findings that were left alone, because a comment or `ignore` silences them. */
@@ -72,10 +70,10 @@ export async function proposeFixes(
   source: SourceText,
   settings: LintFileSettings,
 ): Promise<FixedFile> {
-  sourceRule(source, "proposeFixes: the first argument");
+  validateSource(source, "proposeFixes: the first argument");
   is.object(settings, "proposeFixes: the settings");
   const { lint, findProblems, findCommentErrors } = createLinter(source, settings);
-  const kind = fileKindOf(source, settings.kind).name;
+  const kind = detectFileKind(source, settings.kind).name;
   const findRewrites = (text: string) =>
     proposeRewrites({ ...source, text }, { ...settings, kind });
   const commentErrors = await findCommentErrors();
@@ -138,7 +136,10 @@ export async function proposeRewrites(
   source: SourceText,
   settings: LintFileSettings,
 ): Promise<readonly Rewrite[]> {
-  return proposeProbeRewrites(fileKindOf(source, settings.kind).read(source, settings), settings);
+  return proposeProbeRewrites(
+    detectFileKind(source, settings.kind).read(source, settings),
+    settings,
+  );
 }
 
 interface Attempt {

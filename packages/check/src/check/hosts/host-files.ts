@@ -1,4 +1,4 @@
-import { fileKindOf } from "../../formats/file-kinds.ts";
+import { detectFileKind } from "../../formats/file-kinds.ts";
 import { composeKind } from "../../formats/manifests/compose/read-compose.ts";
 import { lndConfKind } from "../../formats/manifests/lnd-conf/lnd-conf-kind.ts";
 import { readUnit, systemdKind } from "../../formats/manifests/systemd/read-unit.ts";
@@ -37,7 +37,7 @@ export function readHostFile(source: SourceText, settings: CheckSettings): HostF
     systemdKind.recognises(source);
   if (!mayBeOne || isExample(source) || source.renderedFrom !== undefined) return undefined;
   try {
-    const kind = fileKindOf(source, settings.kind);
+    const kind = detectFileKind(source, settings.kind);
     if (![lndConfKind, systemdKind, composeKind].includes(kind)) return undefined;
     const deployment = kind.read(source, settings);
     const [node] =
@@ -67,7 +67,7 @@ export function readHostProxy(source: SourceText, settings: CheckSettings): Host
   if (isExample(source) || source.renderedFrom !== undefined) return undefined;
   if (!mayConcernLnd(withIncludedText(source, settings))) return undefined;
   try {
-    const kind = fileKindOf(source, settings.kind);
+    const kind = detectFileKind(source, settings.kind);
     if (!(kind.name in proxyFormats || kind.name === "keepalived")) return undefined;
     const deployment = kind.read(source, settings);
     const parts = lndPools(deployment.pools ?? []).length + deployment.containers.length;

@@ -2,11 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { checkFolder } from "../../testing/check-folder.ts";
-import type { Slip } from "../../testing/wired-clusters.ts";
-import { withSlips } from "../../testing/wired-clusters.ts";
+import { applyTextEdits, type TextEdit } from "../../testing/sound-clusters.ts";
 
-const conf = (id: string, ...slips: readonly Slip[]) =>
-  withSlips(
+const conf = (id: string, ...edits: readonly TextEdit[]) =>
+  applyTextEdits(
     `bitcoin.mainnet=true
 bitcoin.node=neutrino
 wallet-unlock-password-file=/etc/lnd/password
@@ -17,13 +16,13 @@ cluster.enable-leader-election=true
 cluster.etcd-election-prefix=/lnd/
 cluster.id=${id}
 `,
-    slips,
+    edits,
   );
 const unit = "[Service]\nExecStart=/usr/bin/lnd --configfile=/etc/lnd/lnd.conf\nRestart=always\n";
-const hosts = (...slips: readonly Slip[]) => ({
+const hosts = (...edits: readonly TextEdit[]) => ({
   "a/lnd.conf": conf("a"),
   "b/lnd.conf": conf("b"),
-  "c/lnd.conf": conf("c", ...slips),
+  "c/lnd.conf": conf("c", ...edits),
 });
 const listMistakes = async (files: Record<string, string>) =>
   (await checkFolder(files)).mistakes.join();
@@ -31,7 +30,7 @@ const listMistakes = async (files: Record<string, string>) =>
 test("a host that differs from the others is reported, with or without its unit", async () => {
   for (const units of [{}, { "common/lnd.service": unit }]) {
     await assertRows(
-      (slip: Slip) => listMistakes({ ...hosts(slip), ...units }),
+      (edit: TextEdit) => listMistakes({ ...hosts(edit), ...units }),
       [
         [["etcd.internal", "10.0.0.3"], ""],
         [["=/lnd/", "=/lmd/"], "error ROUTE003 c/lnd.conf"],
@@ -49,7 +48,7 @@ test("a host that differs from the others is reported, with or without its unit"
 
 test("other environments and a signer are not compared with a cluster", async () => {
   const staging = conf("s", ["pg.", "pg.staging."], ["etcd.internal", "etcd.staging"]);
-  const otherPrefix: Slip = ["=/lnd/", "=/test/"];
+  const otherPrefix: TextEdit = ["=/lnd/", "=/test/"];
   await assertRows(listMistakes, [
     [{ ...hosts(), "lnd.example.conf": conf("a", otherPrefix) }, ""],
     [{ ...hosts(), "staging/lnd.conf": staging }, ""],
@@ -103,7 +102,7 @@ test("hosts in different folders are compared if they share a server", async () 
 });
 
 test("a node that may be another environment's gets only warnings", async () => {
-  const inEtcd: readonly Slip[] = [
+  const inEtcd: readonly TextEdit[] = [
     ["=postgres", "=etcd"],
     ["db.postgres.dsn", ";"],
   ];
@@ -140,14 +139,14 @@ test("the line to vouch at is not the prefix, even if the file starts with it", 
 });
 
 test("an id that repeats in an environment with its own servers is only a warning", async () => {
-  const ownEtcd: Slip = ["etcd.internal", "etcd.staging"];
-  const ownPostgres: Slip = ["pg.internal", "pg.staging"];
-  const withStaging = (slips: readonly Slip[]) =>
+  const ownEtcd: TextEdit = ["etcd.internal", "etcd.staging"];
+  const ownPostgres: TextEdit = ["pg.internal", "pg.staging"];
+  const withStaging = (edits: readonly TextEdit[]) =>
     listMistakes({
       "prod/a.conf": conf("a"),
       "prod/b.conf": conf("b"),
-      "staging/a.conf": conf("a", ...slips),
-      "staging/c.conf": conf("c", ...slips),
+      "staging/a.conf": conf("a", ...edits),
+      "staging/c.conf": conf("c", ...edits),
     });
   await assertRows(withStaging, [
     [[ownEtcd, ownPostgres], "warning TIME002 staging/a.conf"],

@@ -1,13 +1,11 @@
 import { findRepeatedHostIds, groupHosts } from "../../facts/route/host-groups.ts";
-import type { HostSetting } from "../../facts/route/resolve-routes.ts";
-import { resolveHostRoute } from "../../facts/route/resolve-routes.ts";
+import { type HostSetting, resolveHostRoute } from "../../facts/route/resolve-routes.ts";
 import { resolveNode } from "../../harness/launch/resolve-node.ts";
-import type { EvaluatedObjects } from "../../model/cluster/evaluated-cluster.ts";
-import { type DeclaredNode, listRefusedFlags } from "../../model/deployment/declared-node.ts";
+import type { JointFacts } from "../../model/cluster/evaluated-cluster.ts";
+import { type DeclaredNode, listFlagErrors } from "../../model/deployment/declared-node.ts";
 import type { DeployedProxy } from "../../model/deployment/host.ts";
 import { markLeaderProxies } from "../../model/deployment/lnd-pools.ts";
-import type { StartedReplica } from "../../model/deployment/lnd-settings.ts";
-import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
+import { findLastEntry, type StartedReplica } from "../../model/deployment/lnd-settings.ts";
 import { noObjects } from "../../model/deployment/workload.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import type { ResolvedRoute } from "../../model/route/resolved-route.ts";
@@ -36,8 +34,8 @@ export async function joinHosts(
   proxies: readonly HostProxy[],
   hasEtcdCluster: boolean,
   leaderProxies: readonly DeployedProxy[],
-): Promise<ReadonlyMap<SourceText, EvaluatedObjects>> {
-  const joined = new Map<SourceText, EvaluatedObjects>();
+): Promise<ReadonlyMap<SourceText, JointFacts>> {
+  const joined = new Map<SourceText, JointFacts>();
   const leaderPorts = leaderProxies.flatMap(({ listeners = [] }) =>
     listeners.flatMap(({ port }) => port ?? []),
   );
@@ -78,7 +76,7 @@ export async function joinHosts(
     }
   }
   // A unit that several hosts share is reported once, so it gets a node that fails to start, if any.
-  for (const { node, unit } of hosts.filter((host) => listRefusedFlags(host.node).length > 0))
+  for (const { node, unit } of hosts.filter((host) => listFlagErrors(host.node).length > 0))
     for (const { source } of unit) joined.set(source, toCommon(node));
   return joined;
 }
@@ -104,7 +102,7 @@ function resolveRoute(
     ...link,
     defects: defects.map((defect) => ({
       ...defect,
-      doubt: defect.doubt ?? { condition: "these nodes are meant to be one cluster" },
+      uncertainty: defect.uncertainty ?? { condition: "these nodes are meant to be one cluster" },
     })),
   }));
   return { ...route, links };
@@ -132,7 +130,7 @@ async function resolveHosts(files: readonly HostFile[]) {
     );
     const entries = resolved.entries.map((entry) =>
       entry.isFlag && entry.name === "cluster.id" && resolved.nodes === 1
-        ? { ...entry, isOwn: !isLiteral }
+        ? { ...entry, isPerNode: !isLiteral }
         : entry,
     );
     hosts.push({ node: { ...resolved, entries }, folder, conf, unit });
@@ -145,14 +143,14 @@ function withVisibility({ node, unit }: HostNode, members: readonly HostNode[]):
   const { effective, launch } = node;
   const isCluster = members.some((member) => member.node.effective?.election === "yes");
   const hasEvidence = unit.length > 0 || members.length > 1;
-  const isFullyResolved = effective?.gaps.length === 0;
+  const isFullyResolved = effective?.unverified.length === 0;
   if (!isFullyResolved || !isCluster || !hasEvidence) return node;
   // An image's entrypoint, a command that prepares lnd.conf, or a unit outside the files may add options.
   const isPrepared = unit.some(({ source }) => /^\s*ExecStartPre\s*=.*conf/m.test(source.text));
   const isComplete = unit.length > 0 && launch?.image === undefined && !isPrepared;
-  const otherOptions = isComplete ? "none" : "unlikely";
+  const unreadOptions = isComplete ? "none" : "unlikely";
   const replicas = effective.replicas.map(
-    (replica): StartedReplica => ({ ...replica, otherOptions }),
+    (replica): StartedReplica => ({ ...replica, unreadOptions }),
   );
   return { ...node, effective: { ...effective, replicas } };
 }

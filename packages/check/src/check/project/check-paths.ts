@@ -1,12 +1,11 @@
 import { checkOptions, is, type WithDurations } from "@leaderlab/options";
-import type { CheckReport } from "../../model/check-report.ts";
-import { isSkipped } from "../../model/check-report.ts";
+import { type CheckReport, isSkipped } from "../../model/check-report.ts";
 import { readFence } from "../../model/deployment/fence.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { checkText } from "../check-file.ts";
 import { checkTogether } from "../check-files.ts";
 import type { CheckSettings } from "../check-settings.ts";
-import { getContract, readSettings, sourceRule } from "../check-settings.ts";
+import { getContract, readSettings, validateSource } from "../check-settings.ts";
 import { emptyResult } from "../run-results.ts";
 import { Silencer } from "../silence/silencer.ts";
 import { referToCharts } from "./chart-files.ts";
@@ -54,10 +53,10 @@ export async function checkLoaded(
 ): Promise<readonly CheckReport[]> {
   const empty = { contract: getContract(settings), ...emptyResult };
   const silencer = new Silencer(sources, settings);
-  const refusals = new Map<string, string>();
+  const configErrors = new Map<string, string>();
   const getPolicy = (file: string) => ({
     folders,
-    onRefused: (message: string) => void refusals.set(message, file),
+    onRefused: (message: string) => void configErrors.set(message, file),
   });
   const reports = await checkTogether(
     sources,
@@ -65,8 +64,8 @@ export async function checkLoaded(
     (file) => silencer.track(file, createSiblingReader(file, getPolicy(file))),
     (file) => createSiblingLister(file, getPolicy(file)),
   );
-  for (const { message } of failures) refusals.delete(message);
-  const refused = [...refusals].map(([message, target]) => ({ target, message }));
+  for (const { message } of failures) configErrors.delete(message);
+  const refused = [...configErrors].map(([message, target]) => ({ target, message }));
   const judged = silencer.apply(reports).map((report) => {
     const inputs = sources.find(({ file }) => file === report.target)?.renderedFrom;
     return inputs === undefined ? report : traceValues(report, inputs, helm);
@@ -102,7 +101,7 @@ export function checkFile(
   settings: WithDurations<CheckPathsOptions> = {},
 ): Promise<CheckReport> {
   if (typeof source !== "string") {
-    sourceRule(source, "checkFile: a first argument that is not a path");
+    validateSource(source, "checkFile: a first argument that is not a path");
     const given = readSettings("checkFile", settings);
     const silencer = new Silencer([source], given);
     const readFile = silencer.track(source.file, given.readFile);

@@ -4,8 +4,7 @@ import type { SourceText } from "../../model/files/source-text.ts";
 import { expandPath } from "./expand-path.ts";
 import { basename, dirname, join, relative } from "./host-path.ts";
 import { findRoot, isInside, refuseOutwardLinkBelow } from "./outward-links.ts";
-import type { HelmOptions, RenderJob, RenderPlan } from "./render-job.ts";
-import { toLocalPath } from "./render-job.ts";
+import { type HelmOptions, type RenderJob, type RenderPlan, toLocalPath } from "./render-job.ts";
 import { readLocalFile } from "./sibling-reader.ts";
 
 /** Finds the Helm charts that deploy lnd. A named template or Chart.yaml stands for its whole chart. */
@@ -22,25 +21,25 @@ export function planCharts(
   const jobs: RenderJob[] = [];
   const consumed: SourceText[] = [];
   for (const chart of charts) {
-    const given = sources.filter(
+    const explicit = sources.filter(
       ({ file }) =>
         isInside(chart, file) &&
         /^(?:(?:Chart|values)[^/]*\.(?:ya?ml|json)$|(?:templates|charts|crds)[/\\])/.test(
           relative(chart, file),
         ),
     );
-    consumed.push(...given);
-    const isNamed = given.some(({ isInFolder }) => isInFolder !== true);
+    consumed.push(...explicit);
+    const isNamed = explicit.some(({ isInFolder }) => isInFolder !== true);
     const inputs = isNamed
       ? readFolder(chart)
       : sources.filter(({ file }) => isInside(chart, file));
-    const isRelevant = given.some(
+    const isRelevant = explicit.some(
       ({ file, text }) =>
         deploysLnd(text) ||
         (basename(file) === "Chart.yaml" && /^\W*name:\s*["']?lnd["']?\s*$/m.test(text)),
     );
     if (!isRelevant && !isNamed) continue;
-    consumed.push(...findLoadedFiles(chart, sources, given));
+    consumed.push(...findLoadedFiles(chart, sources, explicit));
     const flags = [
       ...values.map((file) => `--values=${quoteCsv(toLocalPath(file))}`),
       ...set.map((pair) => `--set=${pair}`),
@@ -50,7 +49,7 @@ export function planCharts(
       inputs,
       // helm loads every file of a chart, and a template can print any of them.
       refusal: refuseOutwardLinkBelow(chart, findRoot(chart, checkedFolders)),
-      fallback: given.filter(({ file }) => relative(chart, file) === "values.yaml"),
+      fallback: explicit.filter(({ file }) => relative(chart, file) === "values.yaml"),
       commands: [
         [
           "helm",

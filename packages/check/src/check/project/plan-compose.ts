@@ -10,8 +10,7 @@ import { cleanPath } from "../../model/route/file-mount.ts";
 import { findComposeReferences, withRelativePaths } from "./compose-paths.ts";
 import { basename, dirname } from "./host-path.ts";
 import { findRoot, refuseOutwardLinks } from "./outward-links.ts";
-import type { RenderJob, RenderPlan } from "./render-job.ts";
-import { toLocalPath } from "./render-job.ts";
+import { type RenderJob, type RenderPlan, toLocalPath } from "./render-job.ts";
 import { createSiblingReader, readLocalFile } from "./sibling-reader.ts";
 
 /**

@@ -6,8 +6,7 @@ import { yamlRoots } from "../../model/files/yaml-document.ts";
 import { textAt, type YamlNode } from "../../model/files/yaml-node.ts";
 import { basename, dirname, join } from "./host-path.ts";
 import { findRoot, refuseOutwardLinks } from "./outward-links.ts";
-import type { RenderJob, RenderPlan } from "./render-job.ts";
-import { toLocalPath } from "./render-job.ts";
+import { type RenderJob, type RenderPlan, toLocalPath } from "./render-job.ts";
 import { readLocalFile } from "./sibling-reader.ts";
 
 const fileNames = ["kustomization.yaml", "kustomization.yml", "Kustomization"];

@@ -1,5 +1,5 @@
 import { leaderSettingFlags } from "@leaderlab/lnd-sim";
-import { fileKindOf } from "../../formats/file-kinds.ts";
+import { detectFileKind } from "../../formats/file-kinds.ts";
 import { resolveDeployment } from "../../harness/launch/resolve-deployment.ts";
 import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import type { ProbeTimings } from "../../model/deployment/probe.ts";
@@ -37,12 +37,12 @@ export async function readConfiguredNodes(path: string): Promise<readonly Config
       manifests: sources,
     };
     const { nodes = [], containers } = await resolveDeployment(
-      fileKindOf(source).read(source, files),
+      detectFileKind(source).read(source, files),
       {},
     );
     for (const { subject, entries, effective } of nodes) {
       if (effective === undefined) continue;
-      const [gap] = effective.optionGaps;
+      const [gap] = effective.unreadOptionSources;
       if (gap !== undefined) throw new SourceError(gap.message, gap.position);
       const options = Object.fromEntries(
         [...leaderSettingFlags, "db.backend"]

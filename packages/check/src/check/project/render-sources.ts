@@ -8,8 +8,7 @@ import { planCharts } from "./plan-charts.ts";
 import { planComposeProjects } from "./plan-compose.ts";
 import { planKustomizations } from "./plan-kustomizations.ts";
 import type { HelmOptions, RenderJob } from "./render-job.ts";
-import type { Argv } from "./run-tool.ts";
-import { findTool, runTool } from "./run-tool.ts";
+import { type Argv, findTool, runTool } from "./run-tool.ts";
 
 /** Options for `renderSources`. */
 export interface RenderOptions

@@ -14,7 +14,7 @@ import {
 } from "./ignore-comments.ts";
 import { silenceFailures } from "./silence-failures.ts";
 import { silenceFindings } from "./silence-findings.ts";
-import { listUnverified, settleUnjudged } from "./unjudged-parts.ts";
+import { applyUnverified, listUnverified } from "./unverified-parts.ts";
 
 type ReadFile = (path: string) => string | undefined;
 
@@ -74,7 +74,7 @@ export class Silencer {
         this.#ignore,
       );
       const isVouched = (note: Finding) => !unvouched.some((other) => isSameFinding(note, other));
-      return settleUnjudged(
+      return applyUnverified(
         { ...settled, ...(silenced && { silenced }) },
         isVouched,
         this.#isStrict,

@@ -91,7 +91,7 @@ export function listSoundTimings(nodes: readonly NodeFacts[]): readonly SoundTim
     const { timings, enabled } = election;
     const ttl = findLastEntry(node.entries, "cluster.leader-session-ttl");
     // Otherwise the TTL may be set in a part of the configuration that could not be read.
-    const isKnown = ttl !== undefined || node.effective?.gaps.length === 0;
+    const isKnown = ttl !== undefined || node.effective?.unverified.length === 0;
     const isSound = explainTimingProblem(timings) === undefined;
     return isKnown && isSound ? [{ node, timings, option: ttl ?? enabled }] : [];
   });

@@ -5,7 +5,7 @@ import type { SharedId } from "../../model/route/resolved-route.ts";
 /** Returns the `cluster.id` of a node with an election, unless each replica has its own. */
 function findFixedId({ entries }: LndSettings): ConfEntry | undefined {
   const id = findLastEntry(entries, "cluster.id");
-  return enablesElection(entries) && id?.isOwn !== true ? id : undefined;
+  return enablesElection(entries) && id?.isPerNode !== true ? id : undefined;
 }
 
 /** Finds an id that all replicas of a node have. */

@@ -3,12 +3,11 @@ import type { NodePool } from "../../harness/lab/simulated-node.ts";
 import type { CheckRequest } from "../../harness/proxies/health-check.ts";
 import {
   isSuccessReply,
-  passesWith,
+  passesHealthCheck,
   sendCheck,
   summarizeReply,
 } from "../../harness/proxies/health-check.ts";
-import type { HttpCheck } from "../../model/deployment/proxied-pool.ts";
-import { isGrpcPort } from "../../model/deployment/proxied-pool.ts";
+import { type HttpCheck, isGrpcPort } from "../../model/deployment/proxied-pool.ts";
 import type { Rejection, TransportFailure } from "../../model/route/pool-facts.ts";
 
 /** Each possible reason why lnd rejects a health check, with its correction, in the order in which lnd runs into them. */
@@ -68,7 +67,8 @@ export async function listPassingStates(
   const states: string[] = [];
   try {
     for (const state of lndStates) {
-      if (passesWith(check, await sendCheck(request, await nodes.node(state)))) states.push(state);
+      if (passesHealthCheck(check, await sendCheck(request, await nodes.node(state))))
+        states.push(state);
     }
   } catch (error) {
     if (error instanceof SyntaxError) return undefined;

@@ -35,7 +35,7 @@ export function listUnevaluated(pools: readonly ProxiedPool[]): readonly Unjudge
  * Returns a notice if the health check cannot be evaluated, for example because another program
  * answers it.
  */
-export function noticeUnknownCheck({ pool }: PoolFacts): readonly Notice[] {
+export function listUnknownCheckNotices({ pool }: PoolFacts): readonly Notice[] {
   const { check, subject } = pool;
   const { position } = check;
   const unsupported = check.kind === "http" ? explainUnsupportedPattern(check) : undefined;

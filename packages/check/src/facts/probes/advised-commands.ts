@@ -3,11 +3,10 @@ import { isLocalHost } from "../../harness/scripts/target-host.ts";
 import type { CheckContract } from "../../model/check-report.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
-import type { ParsedContainer } from "../../model/deployment/read-probe.ts";
+import type { ParsedContainer } from "../../model/deployment/parsed-probe.ts";
 import { fitTimeout } from "./command-timeout.ts";
 import { buildQuery, chooseCondition, findExtraField } from "./correct-check.ts";
-import type { LncliVerb } from "./lncli-flags.ts";
-import { listLncliFlags } from "./lncli-flags.ts";
+import { type LncliVerb, listLncliFlags } from "./lncli-flags.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
 /** The commands that advice recommends. They reach the node, meet the contract and leave no zombie when lnd responds. */

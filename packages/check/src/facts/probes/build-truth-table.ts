@@ -1,19 +1,18 @@
 import { getsTraffic } from "@leaderlab/lnd-timing";
 import type { HeldState, ProbeRun, TruthTable } from "../../model/check-report.ts";
-import { expectationsOf } from "../../model/deployment/expectations.ts";
+import { getExpectedResults } from "../../model/deployment/expectations.ts";
 import { combineRuns } from "../../model/format.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
 const maxOutput = 1000;
 
-/**
- * Builds a probe's truth table. Returns undefined if a result is unknown or the script never exits.
- */
+/** Builds a probe's truth table. Returns undefined if a result is unknown or the script never exits. */
 export function buildTruthTable(probe: ProbeResults): TruthTable | undefined {
   const { name, role } = probe.parsed.probe;
   const { script, wait } = probe;
-  if (script?.isDaemon || probe.startsLnd || wait?.isForFiles || wait?.isDetached) return undefined;
-  const expectations = expectationsOf(role, probe.settings.contract);
+  if (script?.isDaemon || probe.startsLnd || wait?.waitsForFiles || wait?.isDetached)
+    return undefined;
+  const expectations = getExpectedResults(role, probe.settings.contract);
   // getinfo answers shortly before lnd serves, which PROBE010 reports as a warning.
   const mayPassEarly =
     script !== undefined &&

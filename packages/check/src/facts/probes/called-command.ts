@@ -3,8 +3,9 @@ import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import { findUrl } from "../../harness/scripts/programs/web-request.ts";
 import { inlineScript, innerCommand } from "../../harness/scripts/programs/wrappers.ts";
 import type { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
-import { childCommands } from "../../harness/scripts/syntax/commands-in.ts";
-import type { ParsedProbe, ShellProgram } from "../../model/deployment/read-probe.ts";
+import { childCommands } from "../../harness/scripts/syntax/walk-commands.ts";
+import type { ParsedProbe, ShellProgram } from "../../model/deployment/parsed-probe.ts";
+import { baseName } from "../../model/route/file-mount.ts";
 import type { ScriptText } from "../../model/scripts/script-text.ts";
 import {
   type Block,
@@ -82,7 +83,7 @@ function calledThroughVariables(
 function calledDirectly(argv: readonly string[]): readonly CalledCommand[] {
   const range: Range = [0, 0];
   const [program = "", ...rest] = argv;
-  const name = program.slice(program.lastIndexOf("/") + 1);
+  const name = baseName(program);
   const inner = innerCommand(name, rest);
   if (inner !== undefined && inner.length > 0) return calledDirectly(inner.map((arg) => arg ?? ""));
   const ranges = { range, innerRange: range, pipeline: range };
@@ -93,7 +94,7 @@ function calledDirectly(argv: readonly string[]): readonly CalledCommand[] {
  * Reports whether a command queries lnd's state (`state`), or something that needs an unlocked
  * wallet (`info`).
  */
-export function queries({ name, args }: CalledCommand, queryKind: "state" | "info"): boolean {
+export function isLndQuery({ name, args }: CalledCommand, queryKind: "state" | "info"): boolean {
   if (name === "lncli") {
     const { verb } = parseLncli(args);
     if (queryKind === "state") return verb === "state";
@@ -116,9 +117,7 @@ class CommandCollector {
   readonly #shell: ShellProgram;
   /** The parsed scripts of `sh -c` calls, by source text. */
   readonly #inlineScripts: ReadonlyMap<string, Block>;
-  /**
-   * The commands that actually ran. Undefined in a nested script, where every command is collected.
-   */
+  /** The commands that actually ran. Undefined in a nested script, where every command is collected. */
   readonly #executed: ReadonlySet<SimpleCommand> | undefined;
 
   constructor(
@@ -170,7 +169,7 @@ class CommandCollector {
     const [first, ...rest] = words;
     const program = literalText(first);
     if (first === undefined || program === undefined) return;
-    const name = program.slice(program.lastIndexOf("/") + 1);
+    const name = baseName(program);
     const args = rest.map(literalText);
     const inner = innerCommand(name, args);
     if (inner !== undefined && inner.length > 0) {

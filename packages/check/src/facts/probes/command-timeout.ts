@@ -31,10 +31,10 @@ export function leaksTimers({ launch, effective }: DeclaredNode): boolean {
 
 /** Returns whether the container in which a probe runs is known to reap orphans. */
 export const reapsOrphans = (node: DeclaredNode | undefined, probe?: ProbeResults) =>
-  node?.effective?.hasReaper === true && (probe === undefined || runsIn(node, probe));
+  node?.effective?.hasReaper === true && (probe === undefined || runsInNodeContainer(node, probe));
 
 /** Returns whether a probe belongs to a node's own container, and not to a sidecar or a client. */
-export const runsIn = (node: DeclaredNode | undefined, { parsed }: ProbeResults) =>
+export const runsInNodeContainer = (node: DeclaredNode | undefined, { parsed }: ProbeResults) =>
   node?.launch?.init !== undefined && parsed.parent === node.subject;
 
 /**
@@ -54,7 +54,8 @@ export function fitTimeout(
     const isNeeded = isPlain && probe?.role !== "waiter" && reapsOrphans(node, probe);
     return isNeeded ? `${buildTimeout(limitMs)} ${query}` : query;
   }
-  if (node && probe && runsIn(node, probe) && leaksTimers(node)) return query.replace(wrapper, "");
+  if (node && probe && runsInNodeContainer(node, probe) && leaksTimers(node))
+    return query.replace(wrapper, "");
   return query.replace(/(?<=^|[\s/])timeout ([\d.]+)s?(?= )/, (own, seconds) =>
     limitMs !== undefined && Number(seconds) * 1000 > limitMs ? buildTimeout(limitMs) : own,
   );

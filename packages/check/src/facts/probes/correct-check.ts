@@ -6,9 +6,9 @@ import { isLocalHost } from "../../harness/scripts/target-host.ts";
 import type { CheckContract } from "../../model/check-report.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { literalText } from "../../model/scripts/syntax.ts";
-import { type CalledCommand, queries } from "./called-command.ts";
+import { type CalledCommand, isLndQuery } from "./called-command.ts";
 import { fitTimeout } from "./command-timeout.ts";
-import { hasBlank, isOptionOn, type LncliVerb, listLncliFlags } from "./lncli-flags.ts";
+import { isOptionOn, type LncliVerb, listLncliFlags, needsUserValue } from "./lncli-flags.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
 const leaderStates = statesWithTraffic("leader");
@@ -62,7 +62,7 @@ export function buildCorrectCheck(
     ? chooseCondition(probe.settings.contract, probe)
     : { verb: "state", filter: " >/dev/null" };
   const bare = buildQuery(probe, node, verb);
-  if (bare === undefined || hasBlank(bare)) return undefined;
+  if (bare === undefined || needsUserValue(bare)) return undefined;
   return `${fitTimeout(bare, node, probe)}${filter}`;
 }
 
@@ -77,14 +77,14 @@ export function buildQuery(
   const flags = listLncliFlags(node, verb);
   const lncli = probe.commands.find(
     (command) =>
-      command.name === "lncli" && (queries(command, "state") || queries(command, "info")),
+      command.name === "lncli" && (isLndQuery(command, "state") || isLndQuery(command, "info")),
   );
   // A script that waits may run elsewhere, with the node's files at paths of its own.
   if (lncli?.text !== undefined)
     return rebuildLncli(lncli, probe, isRemote || probe.role === "waiter" ? [] : flags, verb);
   const isInContainer = probe.parsed.fields.size > 0 || probe.parsed.image !== undefined;
   const httpCommand = probe.commands.find(
-    (command) => queries(command, "state") && command.name !== "lncli",
+    (command) => isLndQuery(command, "state") && command.name !== "lncli",
   );
   if ((!isInContainer || isRemote) && httpCommand !== undefined) {
     if (hasVariableHost(httpCommand) || verb !== "state") return undefined;

@@ -2,8 +2,8 @@ import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import { isIpAddress } from "../../model/deployment/host.ts";
 import type { ListeningPorts } from "../../model/deployment/listening-ports.ts";
-import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
-import type { Program } from "../../model/route/surroundings.ts";
+import type { ParsedProbe } from "../../model/deployment/parsed-probe.ts";
+import type { DeployedProgram } from "../../model/route/infrastructure.ts";
 import {
   type Address,
   type Api,
@@ -37,17 +37,16 @@ export function withListeningPorts(
 export function findListeningPorts(
   container: string,
   node: DeclaredNode | undefined,
-  { surroundings, hosts = [] }: Pick<Deployment, "surroundings" | "hosts">,
+  { infrastructure, hosts = [] }: Pick<Deployment, "infrastructure" | "hosts">,
 ): ListeningPorts | undefined {
-  const programs = surroundings?.programs ?? [];
+  const programs = infrastructure?.programs ?? [];
   const own = programs.find(({ subject }) => subject === node?.subject);
-  if (own === undefined || node?.launch?.isPartial !== false || own.sharesNetworkOf)
-    return undefined;
+  if (own === undefined || node?.launch?.isPartial !== false || own.sharedNetwork) return undefined;
   const neighbors = programs.filter(
-    ({ owner, sharesNetworkOf, runs }) =>
-      runs !== "init" && [owner, sharesNetworkOf].includes(own.owner),
+    ({ owner, sharedNetwork, runs }) =>
+      runs !== "init" && [owner, sharedNetwork].includes(own.owner),
   );
-  const mayListen = ({ subject, image, text, isPartial, runs }: Program) => {
+  const mayListen = ({ subject, image, text, isPartial, runs }: DeployedProgram) => {
     if (servers.test(text)) return true;
     if (subject === own.subject || runs === "hook") return false;
     // With no command, or only flags, the image's entrypoint decides what runs.
@@ -64,7 +63,7 @@ export function findListeningPorts(
   const grpc = ifKnown("rpclisten", listApi("gRPC"));
   const rest = ifKnown("restlisten", listApi("REST"));
   const peers = ifKnown("listen", listPeerAddresses(node));
-  const otherOptions = node.entries.filter(({ name }) => /\.listen$|profile$/.test(name));
+  const unreadOptions = node.entries.filter(({ name }) => /\.listen$|profile$/.test(name));
   const sidecarPorts = hosts
     .flatMap(({ name, pod }) => (name === own.owner ? (pod?.ports ?? []) : []))
     .filter(({ isLnd }) => !isLnd);
@@ -76,7 +75,7 @@ export function findListeningPorts(
     others: [
       ...otherDefaults,
       ...sidecarPorts.map(({ port }) => port),
-      ...otherOptions.flatMap(({ value }) => value.match(/\d+$/g) ?? []).map(Number),
+      ...unreadOptions.flatMap(({ value }) => value.match(/\d+$/g) ?? []).map(Number),
     ],
   };
 }

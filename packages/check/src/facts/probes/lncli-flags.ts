@@ -30,7 +30,7 @@ export function listLncliFlags(node: DeclaredNode | undefined, verb: LncliVerb):
 }
 
 /** Returns whether a command has a value that the user has to fill in. */
-export const hasBlank = (command: string) => /=<\w+>/.test(command);
+export const needsUserValue = (command: string) => /=<\w+>/.test(command);
 
 /** Returns whether one of a node's boolean options is set. */
 export function isOptionOn({ entries }: DeclaredNode, name: string): boolean {
@@ -48,10 +48,10 @@ function toWord(entry: ConfEntry, node: DeclaredNode): string {
 }
 
 /** Returns whether an option's value is known, and the same on all of a node's replicas. */
-function isShared({ name, value, isOwn }: ConfEntry, { effective }: DeclaredNode): boolean {
+function isShared({ name, value, isPerNode }: ConfEntry, { effective }: DeclaredNode): boolean {
   const hasIt = ({ entries }: StartedReplica) =>
     entries.some((other) => other.name === name && other.value === value);
-  return !isOwn && !hasPlaceholder(value) && (effective?.replicas ?? []).every(hasIt);
+  return !isPerNode && !hasPlaceholder(value) && (effective?.replicas ?? []).every(hasIt);
 }
 
 /** Returns the address to dial, or undefined if lncli's default reaches the node. */

@@ -1,10 +1,11 @@
-import { internalPrograms, programName } from "../../harness/scripts/adapt-script.ts";
+import { internalPrograms } from "../../harness/scripts/adapt-script.ts";
 import {
   ScriptEvaluation,
   type ScriptEvaluationOptions,
 } from "../../harness/scripts/script-evaluation.ts";
-import { describeAbsence } from "../../model/deployment/image-programs.ts";
-import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
+import { describeMissingProgram } from "../../model/deployment/image-programs.ts";
+import type { ParsedProbe } from "../../model/deployment/parsed-probe.ts";
+import { baseName } from "../../model/route/file-mount.ts";
 
 /** A program that a probe needs and that its image lacks. */
 export interface MissingProgram {
@@ -39,14 +40,14 @@ export async function findMissingPrograms(
   // The shell runs its own jq and yq, so they are not among the recorded calls.
   for (const name of script.text.match(/\b[jy]q\b/g) ?? []) called.add(name);
   const missing = [...called].flatMap((name) => {
-    const absence = describeAbsence(image, name);
+    const absence = describeMissingProgram(image, name);
     return absence === undefined || mayBeAdded(name, parsed, script.text)
       ? []
       : [{ name, absence }];
   });
   if (missing.length === 0 || probe.action.kind !== "exec") return [];
   const text = script.text.replace(/[\w./+-]+/g, (word) =>
-    missing.some(({ name }) => name === programName(word)) ? absentProgram : word,
+    missing.some(({ name }) => name === baseName(word)) ? absentProgram : word,
   );
   const command = options.text === undefined ? ["sh"] : probe.action.command;
   const without = await ScriptEvaluation.read(command, { ...options, text });
@@ -65,15 +66,13 @@ function describeEffect(script: ScriptEvaluation, without: ScriptEvaluation): st
 
 /** Returns whether a container may have a program although its image does not. */
 function mayBeAdded(name: string, parsed: ParsedProbe, script: string): boolean {
-  const { installs = "", extraPaths, env, image } = parsed;
+  const { runInstructions = "", extraPaths, env, image } = parsed;
   if (Object.values<string>(internalPrograms).includes(name)) return true;
-  if (installs.split(/\W+/).includes(name) || /\b(?:apk|chmod)\s/.test(script)) return true;
+  if (runInstructions.split(/\W+/).includes(name) || /\b(?:apk|chmod)\s/.test(script)) return true;
   // The debug image is built from another Dockerfile.
   if (!wellKnownPrograms.has(name) && (extraPaths === undefined || image?.includes("-debug")))
     return true;
-  const written = (script.match(/[\w./+${}~-]+/g) ?? []).filter(
-    (word) => programName(word) === name,
-  );
+  const written = (script.match(/[\w./+${}~-]+/g) ?? []).filter((word) => baseName(word) === name);
   const hasOwnPath = env?.has("PATH") === true || /\bPATH=/.test(script);
   const isMounted = (path: string) =>
     (extraPaths ?? []).some((extra) => `${path}/`.startsWith(extra.replace(/\/*$/, "/")));

@@ -1,7 +1,7 @@
 import type { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
 import type { HeldState } from "../../model/check-report.ts";
-import { describeAbsence, officialVersion } from "../../model/deployment/image-programs.ts";
-import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
+import { describeMissingProgram, officialVersion } from "../../model/deployment/image-programs.ts";
+import type { ParsedProbe } from "../../model/deployment/parsed-probe.ts";
 
 /** lnd's images use the latest Alpine, which got jq 1.7 during lnd's 0.17 releases. */
 const firstVersionWithNewJq = 18;
@@ -21,7 +21,7 @@ export async function findOldJqStates(
 ): Promise<readonly HeldState[]> {
   const mayHaveOldJq =
     (officialVersion(image) ?? 0) < firstVersionWithNewJq &&
-    describeAbsence(image, "jq") === undefined;
+    describeMissingProgram(image, "jq") === undefined;
   if (!mayHaveOldJq || !/\bjq\b/.test(script.text)) return [];
   const withOldJq = await script.withOldJq();
   await withOldJq.runInStates([...unansweredStates, "SERVER_ACTIVE"]);

@@ -1,6 +1,6 @@
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import type { ParsedContainer } from "../../model/deployment/parsed-probe.ts";
 import type { ProbedContainer } from "../../model/deployment/probe.ts";
-import type { ParsedContainer } from "../../model/deployment/read-probe.ts";
 import type { ResolvedRoute } from "../../model/route/resolved-route.ts";
 import { getOwner } from "../../model/subject.ts";
 import type { ProbeResults } from "./probe-results.ts";
@@ -18,7 +18,7 @@ export interface ProbeFacts extends EvaluatedProbe {
 }
 
 /** Works out what depends on each probe. */
-export function placeProbes(
+export function toProbeFacts(
   probes: readonly EvaluatedProbe[],
   routes: readonly ResolvedRoute[],
 ): readonly ProbeFacts[] {
@@ -32,7 +32,7 @@ export function placeProbes(
       container,
       last: { role },
     } = probe;
-    const standbys = findStandbys(container, routes) ?? "waiting";
+    const standbys = getStandbyMode(container, routes) ?? "waiting";
     return {
       ...probe,
       standbys: standbys === "ready" && role !== "readiness" ? "waiting" : standbys,
@@ -42,7 +42,7 @@ export function placeProbes(
 }
 
 /** Returns whether a container's node has no standbys, or standbys that are meant to be ready. */
-export function findStandbys(
+export function getStandbyMode(
   container: ParsedContainer,
   routes: readonly ResolvedRoute[],
 ): ProbedContainer["standbys"] {

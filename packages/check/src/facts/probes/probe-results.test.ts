@@ -2,17 +2,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readScriptFile } from "../../formats/scripts/read-script-file.ts";
 import type { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
+import type { ParsedProbe } from "../../model/deployment/parsed-probe.ts";
 import type { ProbeRole } from "../../model/deployment/probe.ts";
-import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
 import { analyzeDeployment } from "../../results/analyze-deployment.ts";
 import { toFinding } from "../../rules/to-finding.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { judgeFacts } from "../../testing/judge-facts.ts";
-import { edited, textIn } from "../../testing/source-ranges.ts";
+import { edited, getTextAt } from "../../testing/source-ranges.ts";
 import { buildTruthTable } from "./build-truth-table.ts";
 import { listCalledCommands } from "./called-command.ts";
-import type { ProbeFacts } from "./probe-facts.ts";
-import { placeProbes } from "./probe-facts.ts";
+import { type ProbeFacts, toProbeFacts } from "./probe-facts.ts";
 import { ProbeResults } from "./probe-results.ts";
 import { runProbes } from "./run-probes.ts";
 
@@ -69,7 +68,7 @@ test("calls are found in substitutions, behind wrappers, in inner shells and thr
     return commands.map(({ name, args, text: script, innerRange, pipeline }) =>
       [
         [name, ...args].join(" "),
-        ...[innerRange, pipeline].map((range) => textIn(text, script?.position(range))),
+        ...[innerRange, pipeline].map((range) => getTextAt(text, script?.position(range))),
       ].join("|"),
     );
   };
@@ -136,7 +135,7 @@ test("a liveness probe may fail for as long as the startup probe does", async ()
 
 test("the rules about standbys apply only where standbys wait", async () => {
   const containers = [{ name: "c", probes: [read("lncli state", "readiness")] }];
-  const [probe = assert.fail()] = placeProbes(
+  const [probe = assert.fail()] = toProbeFacts(
     await runProbes({ containers, notices: [] }, { contract: "serving" }),
     [],
   );

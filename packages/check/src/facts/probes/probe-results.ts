@@ -6,26 +6,27 @@ import {
 } from "../../harness/run/network-probe.ts";
 import { scriptMentionsLnd } from "../../harness/scripts/lnd-addresses.ts";
 import { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
-import type { Judgement } from "../../harness/scripts/script-verdict.ts";
+import type { ProbeVerdict } from "../../harness/scripts/script-verdict.ts";
 import { findTargetHost, isLocalHost } from "../../harness/scripts/target-host.ts";
 import { type EvaluatedWait, evaluateWaits } from "../../harness/scripts/waits/evaluate-waits.ts";
 import { findWaits } from "../../harness/scripts/waits/find-waits.ts";
 import { ScriptOutline } from "../../harness/scripts/waits/script-outline.ts";
 import { type HeldState, heldStates, lndStates } from "../../model/check-report.ts";
-import { mayConfigureTrust } from "../../model/deployment/client-trust.ts";
-import { type MissedPort, missesLnd } from "../../model/deployment/listening-ports.ts";
+import { mayConfigureTls } from "../../model/deployment/client-tls.ts";
+import { isWrongPort, type PortMismatch } from "../../model/deployment/listening-ports.ts";
 import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
-import { explainUnreachable, type ParsedProbe } from "../../model/deployment/read-probe.ts";
+import { explainUnreachable, type ParsedProbe } from "../../model/deployment/parsed-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import type { Position } from "../../model/finding.ts";
 import type { Block, Range } from "../../model/scripts/syntax.ts";
-import { type CalledCommand, listCalledCommands, queries } from "./called-command.ts";
+import { type CalledCommand, isLndQuery, listCalledCommands } from "./called-command.ts";
 import { findMissingPrograms, type MissingProgram } from "./missing-programs.ts";
 import { findOldJqStates } from "./old-jq.ts";
 
 /** Returns a probe's variables. If anything may configure its clients' trust, they get a CA directory. */
-function getScriptEnv({ env, mayHaveTrust, script, installs = "" }: ParsedProbe) {
-  return mayHaveTrust === true || mayConfigureTrust(`${script?.text.text ?? ""}\n${installs}`)
+function getScriptEnv({ env, mayHaveTlsConfig, script, runInstructions = "" }: ParsedProbe) {
+  return mayHaveTlsConfig === true ||
+    mayConfigureTls(`${script?.text.text ?? ""}\n${runInstructions}`)
     ? new Map([["SSL_CERT_DIR", "/etc/ssl/certs"], ...(env ?? [])])
     : env;
 }
@@ -105,8 +106,9 @@ export class ProbeResults {
     lnd?: LndSettings,
     isSingleNode = false,
   ): Promise<ProbeResults> {
-    const { localPorts } = lnd?.effective ?? {};
-    const parsed = localPorts && declared.localPorts ? { ...declared, localPorts } : declared;
+    const { loopbackPorts } = lnd?.effective ?? {};
+    const parsed =
+      loopbackPorts && declared.loopbackPorts ? { ...declared, loopbackPorts } : declared;
     const { action, role } = parsed.probe;
     if (action.kind !== "exec") {
       const outcomes =
@@ -156,7 +158,7 @@ export class ProbeResults {
       const parts = waits
         .map((wait) => new ProbeResults(parsed, settings, wait.script, isSingleNode, wait))
         // A script that starts lnd waits for its files in order to share them.
-        .filter(({ wait, startsLnd }) => !(wait?.isForFiles && startsLnd));
+        .filter(({ wait, startsLnd }) => !(wait?.waitsForFiles && startsLnd));
       for (const part of parts) {
         const own = part.script ?? whole;
         part.missingPrograms = await findMissingPrograms(part.parsed, own, {
@@ -171,7 +173,7 @@ export class ProbeResults {
   }
 
   /** Returns the result in a state, given the number of spaces after a colon in lncli's output. */
-  verdict(state: HeldState, spaces: 1 | 2 = 2): Judgement {
+  verdict(state: HeldState, spaces: 1 | 2 = 2): ProbeVerdict {
     if (this.script !== undefined) return this.script.judgement(state, spaces, this.limitMs);
     const outcome = this.#outcomes.get(state);
     return outcome === undefined ? "unknown" : outcome.isSuccess ? "yes" : "no";
@@ -183,7 +185,7 @@ export class ProbeResults {
   }
 
   /** The connection that misses a serving lnd, because it listens on another port. */
-  get missedPort(): MissedPort | undefined {
+  get missedPort(): PortMismatch | undefined {
     return this.script?.getRun("SERVER_ACTIVE")?.missedPort ?? findPortMissedByKubelet(this.parsed);
   }
 
@@ -194,8 +196,8 @@ export class ProbeResults {
 
   /** The probe's timeout in milliseconds. Undefined if it may run indefinitely. */
   get limitMs(): number | undefined {
-    const { hasNoLimit, probe } = this.parsed;
-    return hasNoLimit || this.role === "waiter" ? undefined : probe.timings.timeoutMs;
+    const { isRoleGuessed, probe } = this.parsed;
+    return isRoleGuessed || this.role === "waiter" ? undefined : probe.timings.timeoutMs;
   }
 
   /** Whether the probe is about lnd, because it queries lnd or runs in lnd's container. */
@@ -209,7 +211,7 @@ export class ProbeResults {
 
   /** Whether it is a wait that never got to lnd when it ran by itself, so that its results mean nothing. */
   get isUnreachedWait(): boolean {
-    return this.wait !== undefined && !this.wait.isForFiles && !this.wait.script.queriedLnd;
+    return this.wait !== undefined && !this.wait.waitsForFiles && !this.wait.script.queriedLnd;
   }
 
   /** Whether the probe calls a program that the virtual shell lacks, and uses the result. */
@@ -300,7 +302,7 @@ export class ProbeResults {
 
   /** Returns the command that queries the state, if any. */
   stateCommand(): CalledCommand | undefined {
-    const found = this.commands.filter((command) => queries(command, "state"));
+    const found = this.commands.filter((command) => isLndQuery(command, "state"));
     // The last of several waits decides when a script continues.
     return this.role === "waiter" ? found.at(-1) : found[0];
   }
@@ -323,18 +325,18 @@ export function precedesUnlock(script: string, [, end]: Range): boolean {
 function findPortMissedByKubelet({
   probe: { action },
   listening,
-}: ParsedProbe): MissedPort | undefined {
+}: ParsedProbe): PortMismatch | undefined {
   if (listening === undefined || action.kind === "exec") return undefined;
   if (action.kind === "http" && action.host !== undefined) return undefined;
-  const connection: MissedPort = {
+  const connection: PortMismatch = {
     port: action.port,
     listener: action.kind === "http" ? "REST" : undefined,
   };
-  return missesLnd(listening, connection) ? connection : undefined;
+  return isWrongPort(listening, connection) ? connection : undefined;
 }
 
 /** Returns whether an address comes from a variable whose value is not in the checked files. */
-function isGuessed({ host, port }: MissedPort, script: string, { env }: ParsedProbe): boolean {
+function isGuessed({ host, port }: PortMismatch, script: string, { env }: ParsedProbe): boolean {
   if (host === undefined || !script.includes("$")) return false;
   // A variable's default applies only if nothing outside the files sets it.
   const written = [script.replace(/\$\{\w+:?[-=][^}]*\}/g, ""), ...(env?.values() ?? [])].join(

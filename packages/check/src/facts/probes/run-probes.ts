@@ -1,10 +1,9 @@
 import { findProbedNode } from "../../harness/launch/resolve-deployment.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
-import type { ParsedContainer, ParsedProbe } from "../../model/deployment/read-probe.ts";
+import type { ParsedContainer, ParsedProbe } from "../../model/deployment/parsed-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
-import type { CalledCommand } from "./called-command.ts";
-import { queries } from "./called-command.ts";
+import { type CalledCommand, isLndQuery } from "./called-command.ts";
 import { findListeningPorts, withListeningPorts } from "./find-listening-ports.ts";
 import { evaluatedStates, ProbeResults } from "./probe-results.ts";
 
@@ -48,10 +47,11 @@ export async function runProbes(
  */
 function isOnlyUsingLnd(results: ProbeResults): boolean {
   const { parsed, role, commands } = results;
-  if (parsed.hasNoLimit !== true || role === "waiter" || !results.script?.queriedLnd) return false;
+  if (parsed.isRoleGuessed !== true || role === "waiter" || !results.script?.queriedLnd)
+    return false;
   const isOtherCall = (call: CalledCommand) =>
-    (call.name === "lncli" || queries(call, "info")) &&
-    !queries(call, "state") &&
+    (call.name === "lncli" || isLndQuery(call, "info")) &&
+    !isLndQuery(call, "state") &&
     !call.args.some((arg) => arg?.includes("getinfo"));
   const neverFails = evaluatedStates.every((state) => results.verdict(state) === "yes");
   return neverFails || results.startsLnd || commands.some(isOtherCall);

@@ -8,7 +8,7 @@ import {
 import {
   clientServices,
   detectWorkloadElection,
-  selects,
+  selectsWorkload,
 } from "../../model/deployment/election.ts";
 import type {
   DisruptionBudget,
@@ -19,8 +19,7 @@ import type {
   Workload,
 } from "../../model/deployment/workload.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
-import type { ResultsByProbe } from "../probes/probe-results.ts";
-import { evaluatedStates } from "../probes/probe-results.ts";
+import { evaluatedStates, type ResultsByProbe } from "../probes/probe-results.ts";
 
 /**
  * Reports whether a Service is the headless Service that gives a StatefulSet's pods their DNS
@@ -46,7 +45,8 @@ export function planClusters(
     const election = detectWorkloadElection(workload);
     const mayElect = workload.replicas > 1 && clientServices(workload, objects).length > 0;
     if (election === "no" || (election === "unknown" && !mayElect)) continue;
-    let key = election === "yes" ? (workload.lnds[0]?.effective?.electionKey ?? "") : workload.name;
+    let key =
+      election === "yes" ? (workload.lndNodes[0]?.effective?.electionKey ?? "") : workload.name;
     while (groups.get(key)?.some((item) => isSameObject(item, workload))) key += "'";
     groups.set(key, [...(groups.get(key) ?? []), workload]);
   }
@@ -79,7 +79,9 @@ function planCluster(
       clientFacing.has(service) || workloads.some((item) => isGoverningService(service, item)),
   );
   const selectedWorkloads = (selectorOwner: Service | DisruptionBudget) =>
-    workloads.flatMap((workload, index) => (selects(selectorOwner, workload) ? [index] : []));
+    workloads.flatMap((workload, index) =>
+      selectsWorkload(selectorOwner, workload) ? [index] : [],
+    );
   // Two files may define the same object for different environments.
   const budgets = objects.budgets.filter(
     (budget, index, all) =>
@@ -87,11 +89,11 @@ function planCluster(
       all.findIndex((item) => isSameObject(item, budget)) === index,
   );
   const planned = workloads.flatMap(
-    ({ replicas, control, minReadyMs, graceMs, containers, lnds }) => {
+    ({ replicas, control, minReadyMs, graceMs, containers, lndNodes }) => {
       const probes = containers.map((container) => plannedProbes(container, probeResults));
       const evaluatedProbes = probes.flatMap((item) => (item === undefined ? [] : [item]));
       if (evaluatedProbes.length < probes.length) return [];
-      const { flags = [], shutdown } = lnds[0]?.effective ?? {};
+      const { flags = [], shutdown } = lndNodes[0]?.effective ?? {};
       return [
         {
           replicas,
@@ -138,10 +140,10 @@ function plannedProbes(
   probeResults: ResultsByProbe,
 ): readonly PlannedProbe[] | undefined {
   const planned = proxied.map(
-    ({ role, timings, knowsAll }): PlannedProbe => ({
+    ({ role, timings, reachesAllNodes }): PlannedProbe => ({
       role,
       timings,
-      passes: knowsAll ? "any leader" : ["SERVER_ACTIVE"],
+      passes: reachesAllNodes ? "any leader" : ["SERVER_ACTIVE"],
     }),
   );
   for (const parsed of probes) {

@@ -1,4 +1,4 @@
-import type { EvaluatedCluster, EvaluatedObjects } from "../../model/cluster/evaluated-cluster.ts";
+import type { EvaluatedCluster, JointFacts } from "../../model/cluster/evaluated-cluster.ts";
 import type { KubernetesObjects } from "../../model/deployment/workload.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import type { ResolvedRoute } from "../../model/route/resolved-route.ts";
@@ -13,7 +13,7 @@ export async function evaluateClusters(
   probeResults: ResultsByProbe,
   settings: LintSettings,
   routes: readonly ResolvedRoute[] = [],
-): Promise<EvaluatedObjects> {
+): Promise<JointFacts> {
   const internal = routes.flatMap((route) => route.internalServices ?? []);
   const services = objects.services.filter((service) => !internal.includes(service));
   const clusters: EvaluatedCluster[] = [];

@@ -5,7 +5,7 @@ import type { ClusterResult } from "../../model/cluster/cluster-result.ts";
 import { buildVerdicts, summarizeSurvival } from "../../results/cluster-results.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { judgeFacts } from "../../testing/judge-facts.ts";
-import { resolved } from "../../testing/resolved.ts";
+import { resolveWithDefaults } from "../../testing/resolve-with-defaults.ts";
 import { planClusters } from "./cluster-plans.ts";
 import { observeRun } from "./observe-run.ts";
 
@@ -28,8 +28,8 @@ const set = workload("StatefulSet", "replicas: 3, serviceName: a");
 
 async function plansOf(documents: readonly string[]) {
   const objects =
-    (await resolved(readManifest({ file: "f", text: documents.join("\n---\n") }))).kubernetes ??
-    assert.fail();
+    (await resolveWithDefaults(readManifest({ file: "f", text: documents.join("\n---\n") })))
+      .kubernetes ?? assert.fail();
   return { objects, clusters: planClusters(objects, new Map(), { contract: "serving" }) };
 }
 

@@ -1,7 +1,7 @@
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import type { Position } from "../../model/finding.ts";
+import type { Infrastructure } from "../../model/route/infrastructure.ts";
 import type { ClientAccess, ResolvedLink } from "../../model/route/resolved-route.ts";
-import type { Surroundings } from "../../model/route/surroundings.ts";
 import { coversHost, isInOtherNamespace, matchesHost, readDnsNames } from "./certificate-names.ts";
 import { brokenLink, type Defect, soundLink, unknownLink } from "./create-link.ts";
 import { describeAssumedWrite, type FileOrigin, findFileOrigin } from "./file-origin.ts";
@@ -35,7 +35,7 @@ function locateFiles(member: Member, option = "tlscertpath"): Position | undefin
 }
 
 /** lnd replaces both paths if lnddir is not its default, even if they are set. */
-function findKeyPair(member: Member, surroundings: Surroundings | undefined): KeyPair {
+function findKeyPair(member: Member, infrastructure: Infrastructure | undefined): KeyPair {
   const home = expandPath(member, "~/.lnd");
   const folder = expandPath(member, getValue(member, "lnddir") ?? home);
   // Another image may have another user, whose default folder this is.
@@ -58,7 +58,7 @@ function findKeyPair(member: Member, surroundings: Surroundings | undefined): Ke
     return findFileOrigin(
       member,
       isGuess ? path.replace(home, mounted.replace(/(\.lnd).*/, "$1")) : path,
-      surroundings,
+      infrastructure,
     );
   };
   return {
@@ -74,16 +74,16 @@ function findKeyPair(member: Member, surroundings: Surroundings | undefined): Ke
 /** Checks that clients which trust one leader's certificate also accept the next one's. */
 export function resolveCertificateLink(
   members: readonly [Member, ...Member[]],
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
   access: ClientAccess | undefined,
 ): ResolvedLink {
   const [first] = members;
   const position = locateFiles(first);
-  const pairs = members.map((member) => findKeyPair(member, surroundings));
-  const visible = pairs.filter(({ member }) => member.otherOptions !== "possible");
+  const pairs = members.map((member) => findKeyPair(member, infrastructure));
+  const visible = pairs.filter(({ member }) => member.unreadOptions !== "possible");
   const failure = visible.map((pair) => checkFiles(pair) ?? checkRefresh(pair)).find(Boolean);
   const isHidden = access?.terminatesTls === true && access.verifiesNodes !== true;
-  if (failure !== undefined && !(isHidden && failure.doubt))
+  if (failure !== undefined && !(isHidden && failure.uncertainty))
     return brokenLink("certificate", failure);
   if (isHidden) return soundLink("certificate", "the proxy's certificate", position);
   if (members.every((member) => getValue(member, "letsencryptdomain")))
@@ -125,7 +125,7 @@ export function resolveCertificateLink(
     oddPair && usualPair
       ? explainSeparate(oddPair, usualPair, isAllDifferent, access)
       : pairs
-          .map((pair) => checkClients(pair, access, surroundings) ?? checkNames(pair, access))
+          .map((pair) => checkClients(pair, access, infrastructure) ?? checkNames(pair, access))
           .find(Boolean);
   return defect === undefined
     ? { ...soundLink("certificate", "one certificate", position), assumption }
@@ -191,7 +191,7 @@ function checkFiles({
       message: `lnd ignores tlscertpath and tlskeypath when lnddir is set, and generates its own certificate at ${certPath}, which clients reject`,
       advice: `Mount the certificate and its key at ${certPath} and ${keyPath}.`,
       position: locateFiles(member, option),
-      doubt: clientsVerify,
+      uncertainty: clientsVerify,
     };
   }
   const outcome = isReadOnly
@@ -203,10 +203,10 @@ function checkFiles({
     message: `lnd finds no TLS ${noun} at ${path} (${missing.reason}), and ${outcome}`,
     advice: `Mount the shared ${noun} at ${path}${getValue(member, "lnddir") ? "" : `, or set ${option} to where it is mounted`}.`,
     position: locateFiles(member, option),
-    doubt: isReadOnly
+    uncertainty: isReadOnly
       ? missing.mount?.kind === "volume"
         ? undefined
-        : missing.doubt
+        : missing.uncertainty
       : clientsVerify,
   };
 }
@@ -228,7 +228,7 @@ function checkRefresh({ member, cert }: KeyPair): Defect | undefined {
     message: `with tlsautorefresh, each node finds the shared certificate outdated, since it does not have exactly that node's names and addresses, and ${isReadOnly ? "exits because it cannot delete the file" : "replaces it with one that clients reject"}`,
     advice: "Remove tlsautorefresh.",
     position: locateOption(member, "tlsautorefresh"),
-    doubt: isReadOnly ? undefined : clientsVerify,
+    uncertainty: isReadOnly ? undefined : clientsVerify,
   };
 }
 
@@ -259,7 +259,7 @@ function explainSeparate(
     message: `${cause}, so ${outcome}`,
     advice: `Mount the same certificate and key on every node, at ${odd.certPath} and ${odd.keyPath}.`,
     position: locateFiles(odd.member),
-    doubt: lacksSharedPair
+    uncertainty: lacksSharedPair
       ? undefined
       : { condition: "clients verify the certificate, and are not given that of every node" },
   };
@@ -283,23 +283,23 @@ function listNames({ member, cert }: KeyPair): readonly string[] | undefined {
 function checkClients(
   pair: KeyPair,
   access: ClientAccess | undefined,
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): Defect | undefined {
   const { member, cert } = pair;
   const names = cert.kind === "provided" ? listNames(pair) : undefined;
   if (!names?.length || names.some(hasPlaceholder) || access?.terminatesTls) return undefined;
-  const lncliCalls = (surroundings?.programs ?? []).flatMap(({ subject, text, namespace }) => {
+  const lncliCalls = (infrastructure?.programs ?? []).flatMap(({ subject, text, namespace }) => {
     const host = /--rpcserver[= ]["']?([\w.-]+)(?=[:"'\s]|$)/.exec(text)?.[1] ?? "";
     const isForEntry =
       access?.names.includes(host) &&
       (host.includes(".") || namespace === member.program?.namespace);
-    return isForEntry && !/--insecure\b/.test(text) ? [{ subject, host, isProven: true }] : [];
+    return isForEntry && !/--insecure\b/.test(text) ? [{ subject, host, isVerified: true }] : [];
   });
   const client = [...lncliCalls, ...(access?.clients ?? [])].find(
     ({ host }) => !names.some((name) => matchesHost(name, host)),
   );
   if (client === undefined) return undefined;
-  const { subject, host, isProven } = client;
+  const { subject, host, isVerified } = client;
   // The name may have Helm's stand-in for a namespace that is chosen at installation.
   const mayBeRenamed =
     /\.default\b/.test([host, ...names].join()) && access?.namespace === undefined;
@@ -309,8 +309,8 @@ function checkClients(
     message: `${subject} dials ${host}, but the TLS certificate is only valid for ${names.slice(0, 6).join(", ")}`,
     advice: `Issue the certificate for ${host} too.`,
     position: locateFiles(member),
-    doubt:
-      !isProven || mayBeRenamed
+    uncertainty:
+      !isVerified || mayBeRenamed
         ? { condition: `that client verifies the name ${host}` }
         : undefined,
   };
@@ -339,6 +339,6 @@ function checkNames(pair: KeyPair, access: ClientAccess | undefined): Defect | u
       ? `Issue the certificate for ${dialed} too.`
       : `Set tlsextradomain=${dialed} on every node, and delete the old certificate.`,
     position: locateFiles(member, isSupplied(cert) ? undefined : "tlsextradomain"),
-    doubt: { condition: `clients verify the name ${dialed}` },
+    uncertainty: { condition: `clients verify the name ${dialed}` },
   };
 }

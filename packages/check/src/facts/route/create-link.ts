@@ -1,6 +1,10 @@
 import type { Position } from "../../model/finding.ts";
-import type { Doubt } from "../../model/policy.ts";
-import type { BaseLink, NodeWiring, ResolvedLink } from "../../model/route/resolved-route.ts";
+import type { Uncertainty } from "../../model/policy.ts";
+import type {
+  BaseLink,
+  NodeMisconfiguration,
+  ResolvedLink,
+} from "../../model/route/resolved-route.ts";
 import type { LinkKind } from "../../model/route/route.ts";
 import type { Member } from "./members.ts";
 
@@ -13,15 +17,22 @@ export interface Defect {
   readonly advice?: string | undefined;
   readonly position: Position | undefined;
   /** How something outside the checked files could make the link work. */
-  readonly doubt?: Doubt | undefined;
-  readonly wiring?: readonly NodeWiring[] | undefined;
+  readonly uncertainty?: Uncertainty | undefined;
+  readonly misconfigurations?: readonly NodeMisconfiguration[] | undefined;
 }
 
 /** Creates a broken link with its defect. */
 export function brokenLink<Kind extends LinkKind>(kind: Kind, defect: Defect): BaseLink<Kind> {
-  const { text, member, message, advice, position, doubt, wiring } = defect;
-  const defects = [{ subject: member.node.subject, message, advice, position, doubt }];
-  return { kind, status: "broken", text, defects, wiring, ...(position && { position }) };
+  const { text, member, message, advice, position, uncertainty, misconfigurations } = defect;
+  const defects = [{ subject: member.node.subject, message, advice, position, uncertainty }];
+  return {
+    kind,
+    status: "broken",
+    text,
+    defects,
+    misconfigurations,
+    ...(position && { position }),
+  };
 }
 
 /** Creates a sound link. */

@@ -1,6 +1,6 @@
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import type { DeployedProgram, Infrastructure } from "../../model/route/infrastructure.ts";
 import type { ResolvedLink } from "../../model/route/resolved-route.ts";
-import type { Program, Surroundings } from "../../model/route/surroundings.ts";
 import { parseDsn } from "./addresses.ts";
 import { brokenLink, type Defect, soundLink, supplyOption, unknownLink } from "./create-link.ts";
 import { findSharedLogin } from "./database-login.ts";
@@ -8,11 +8,11 @@ import { type Dialed, dialServer } from "./dial-server.ts";
 import { dialEtcd } from "./election-link.ts";
 import type { Member } from "./members.ts";
 import {
-  doubtMissingOption,
   explainUndefinedVariable,
   findInMembers,
   findOutlier,
   getEntry,
+  getMissingOptionUncertainty,
   getValue,
   isEnabled,
   locateOption,
@@ -39,21 +39,21 @@ interface Database {
 
 function getBackend(member: Member): string | undefined {
   return (
-    getValue(member, "db.backend") ?? (member.otherOptions === "possible" ? undefined : "bolt")
+    getValue(member, "db.backend") ?? (member.unreadOptions === "possible" ? undefined : "bolt")
   );
 }
 
 /** Returns a member's database, or undefined if it is local or unknown. */
 export function findDatabase(
   member: Member,
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): Database | undefined {
   const backend = getBackend(member);
   if (backend === "etcd") {
     const option = "db.etcd.namespace";
     const name = getValue(member, option) ?? "";
     const label = `the etcd namespace "${quoteValue(getEntry(member, option))}"`;
-    return { option, name, label, dialed: dialEtcd(member, surroundings) };
+    return { option, name, label, dialed: dialEtcd(member, infrastructure) };
   }
   const entry = getEntry(member, dsnOption);
   if (backend !== "postgres" || !entry?.value) return undefined;
@@ -67,17 +67,19 @@ export function findDatabase(
     option: dsnOption,
     name,
     label,
-    dialed: dialServer(member, "Postgres", target, surroundings),
+    dialed: dialServer(member, "Postgres", target, infrastructure),
   };
 }
 
 /** Checks that a new leader finds the wallet and the channels of the old one. */
 export function resolveDatabaseLink(
   members: readonly [Member, ...Member[]],
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): ResolvedLink {
   const [first] = members;
-  const databases = new Map(members.map((member) => [member, findDatabase(member, surroundings)]));
+  const databases = new Map(
+    members.map((member) => [member, findDatabase(member, infrastructure)]),
+  );
   const defect =
     findInMembers(members, (member) => checkLocalBackend(member, members)) ??
     checkAgreement(members) ??
@@ -125,7 +127,7 @@ const isUnreadDsn = (database: Database | undefined) =>
 /** Picks the defect to report, preferring an error to one that something outside the files could repair. */
 function pickDefect(first: Defect | undefined, second: Defect | undefined): Defect | undefined {
   if (first === undefined || second === undefined) return first ?? second;
-  const isSecondWorse = first.doubt && !second.doubt;
+  const isSecondWorse = first.uncertainty && !second.uncertainty;
   return isSecondWorse ? second : first;
 }
 
@@ -152,8 +154,8 @@ function checkLocalBackend(member: Member, members: readonly Member[]): Defect |
     message: `${isSet ? `db.backend is ${backend}` : "db.backend is not set and defaults to bolt"}, a local file, so ${other === undefined ? "a new leader" : member.name} does not have the wallet and channels of the other nodes`,
     advice: `Set db.backend=${wanted} on every node.`,
     position: locateOption(member, "db.backend", dsnOption),
-    doubt: doubtMissingOption(member, members, "db.backend"),
-    wiring: members.map((item) => ({ hasOwnDatabase: isLocal(item) })),
+    uncertainty: getMissingOptionUncertainty(member, members, "db.backend"),
+    misconfigurations: members.map((item) => ({ hasOwnDatabase: isLocal(item) })),
   };
 }
 
@@ -161,7 +163,7 @@ function checkLocalBackend(member: Member, members: readonly Member[]): Defect |
 function checkAgreement(members: readonly Member[]): Defect | undefined {
   const getNetwork = (member: Member) => networks.find((name) => isEnabled(member, name));
   const getSqlMode = (member: Member) =>
-    member.otherOptions === "possible"
+    member.unreadOptions === "possible"
       ? undefined
       : `${isEnabled(member, "db.use-native-sql") ? "" : "no "}db.use-native-sql`;
   const getKnownBackend = (member: Member) => {
@@ -196,12 +198,12 @@ function checkPostgres(member: Member, database: Database | undefined): Defect |
   if (problem === undefined) return undefined;
   const message = `${dsnOption} does not lead to a shared database`;
   return getEntry(member, dsnOption)?.isSecret
-    ? { ...base, message, doubt: problem.doubt }
+    ? { ...base, message, uncertainty: problem.uncertainty }
     : { ...base, ...problem, message: `${message}: ${problem.message}` };
 }
 
 /** Postgres's image creates one database and one user, without TLS, unless it is given scripts. lnd creates none. */
-function checkLogin(member: Member, server: Program): Dialed["problem"] {
+function checkLogin(member: Member, server: DeployedProgram): Dialed["problem"] {
   const { owner, env, mountPaths, text } = server;
   const target = parseDsn(getValue(member, dsnOption) ?? "", member.env);
   const hasScripts = mountPaths.some((path) => /initdb|\.conf$/.test(path));
@@ -211,8 +213,8 @@ function checkLogin(member: Member, server: Program): Dialed["problem"] {
     env.has(name) &&
     given !== env.get(name) &&
     !hasPlaceholder(`${given} ${env.get(name)}`);
-  const doubt = { condition: "Postgres has not been set up by other means" };
-  const warn = (message: string, advice: string) => ({ message, advice, doubt });
+  const uncertainty = { condition: "Postgres has not been set up by other means" };
+  const warn = (message: string, advice: string) => ({ message, advice, uncertainty });
   const created = env.get("POSTGRES_DB");
   if (target.database !== "postgres" && differs(target.database, "POSTGRES_DB"))
     return warn(
@@ -253,10 +255,12 @@ function checkSameDatabase(
     advice: `Use the same ${a.option} on every node.`,
     position: locateOption(odd, a.option, "db.backend"),
     // Two host names may lead to one server.
-    doubt:
+    uncertainty:
       a.name === b.name && !isOtherServer
         ? { condition: "the two names lead to different servers" }
         : undefined,
-    wiring: members.map((member) => ({ hasOwnDatabase: getKey(member) !== getKey(usual) })),
+    misconfigurations: members.map((member) => ({
+      hasOwnDatabase: getKey(member) !== getKey(usual),
+    })),
   };
 }

@@ -1,6 +1,10 @@
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
-import type { Doubt } from "../../model/policy.ts";
-import type { NamedService, Program, Surroundings } from "../../model/route/surroundings.ts";
+import type { Uncertainty } from "../../model/policy.ts";
+import type {
+  DeployedProgram,
+  Infrastructure,
+  NamedService,
+} from "../../model/route/infrastructure.ts";
 import { type Address, isLocalHost } from "./addresses.ts";
 import type { Member } from "./members.ts";
 import type { ServerKind } from "./servers.ts";
@@ -16,7 +20,7 @@ export interface Dialed {
   /** Identifies the server: two addresses that lead to the same data have the same key. */
   readonly key: string;
   /** The server, if it is in the checked files. */
-  readonly server?: Program | undefined;
+  readonly server?: DeployedProgram | undefined;
   /** Whether the address is on the node's own machine, where a proxy or a cluster member may listen. */
   readonly isLocal?: boolean;
   /** Why the connection fails, or does not lead to shared data. */
@@ -28,13 +32,13 @@ interface Problem {
   readonly advice: string;
   /** Whether the connection works, but leads to a server that the nodes do not share. */
   readonly isUnshared?: boolean;
-  readonly doubt?: Doubt | undefined;
+  readonly uncertainty?: Uncertainty | undefined;
 }
 
 interface Dial extends Address {
   readonly member: Member;
   readonly kind: ServerKind;
-  readonly surroundings: Surroundings;
+  readonly infrastructure: Infrastructure;
 }
 
 /** Follows an address through the Services and containers of the checked files. */
@@ -42,13 +46,13 @@ export function dialServer(
   member: Member,
   kind: ServerKind,
   address: Address,
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): Dialed {
   const { host, port } = address;
   const key = `${host.replace(/\.svc\b.*/, "")}:${port}`;
-  if (member.program === undefined || surroundings === undefined)
+  if (member.program === undefined || infrastructure === undefined)
     return { key, isLocal: isLocalHost(host) };
-  const dial = { ...address, member, kind, surroundings };
+  const dial = { ...address, member, kind, infrastructure };
   if (isLocalHost(host)) return { key, ...dialLocalhost(dial) };
   if (hasPlaceholder(host.split(".")[0] ?? "")) return { key };
   const found = member.program.names === undefined ? dialService(dial) : dialContainer(dial);
@@ -57,11 +61,11 @@ export function dialServer(
 
 type Result = Omit<Dialed, "key">;
 
-function dialLocalhost({ member, kind, host, surroundings }: Dial): Result {
+function dialLocalhost({ member, kind, host, infrastructure }: Dial): Result {
   const { program, pod } = member;
   const neighbours = [
     ...pod,
-    ...surroundings.programs.filter(({ sharesNetworkOf }) => sharesNetworkOf === program?.owner),
+    ...infrastructure.programs.filter(({ sharedNetwork }) => sharedNetwork === program?.owner),
   ].filter((other) => other !== program && other.runs !== "init" && other.runs !== "hook");
   const own = neighbours.find((other) => detectServer(other) === kind);
   const advice = `Use the address of one ${kind} that all nodes share.`;
@@ -69,7 +73,7 @@ function dialLocalhost({ member, kind, host, surroundings }: Dial): Result {
     return {
       problem: { message: `each pod dials the ${kind} in its own pod`, advice, isUnshared: true },
     };
-  const forwards = ({ image, text }: Program) =>
+  const forwards = ({ image, text }: DeployedProgram) =>
     kind === "etcd"
       ? /etcd|2379/.test(image + text)
       : /sql|pgbouncer|pgcat|pgpool|odyssey|alloydb|5432/.test(image + text) &&
@@ -79,7 +83,7 @@ function dialLocalhost({ member, kind, host, surroundings }: Dial): Result {
     /haproxy|envoy|nginx|socat|tunnel/.test(image),
   );
   const isSocket = host === "" || host.startsWith("/");
-  if (own || mayBeForwarded || isSocket || program?.sharesNetworkOf !== undefined)
+  if (own || mayBeForwarded || isSocket || program?.sharedNetwork !== undefined)
     return { isLocal: true };
   const message = `${host} is the node's own ${program?.names ? "container" : "pod"}, in which no ${kind} runs`;
   return { problem: { message, advice } };
@@ -87,9 +91,9 @@ function dialLocalhost({ member, kind, host, surroundings }: Dial): Result {
 
 /** Follows a compose service's name. */
 function dialContainer(dial: Dial): Result {
-  const { member, host, port, surroundings } = dial;
+  const { member, host, port, infrastructure } = dial;
   const { networks } = member.program ?? {};
-  const target = surroundings.programs.find(({ names = [] }) =>
+  const target = infrastructure.programs.find(({ names = [] }) =>
     names.some((name) => name.toLowerCase() === host),
   );
   if (target === undefined) {
@@ -108,21 +112,21 @@ function dialContainer(dial: Dial): Result {
 
 /** Follows the DNS name of a Service, or of a pod behind a headless one. */
 function dialService(dial: Dial): Result {
-  const { member, kind, host, port, surroundings } = dial;
+  const { member, kind, host, port, infrastructure } = dial;
   const labels = host.replace(/\.svc\b.*/, "").split(".");
   const own = member.program?.namespace;
   const findService = ([name, namespace = own, ...rest]: readonly (string | undefined)[]) => {
     if (rest.length > 0) return undefined;
     const mayBeInNamespace = (actual: string | undefined) =>
       hasPlaceholder(namespace ?? "") || isSameNamespace(actual ?? own, namespace);
-    return surroundings.services.find(
+    return infrastructure.services.find(
       (item) => item.name === name && mayBeInNamespace(item.namespace),
     );
   };
   const governing = /-\d+$/.test(labels[0] ?? "") ? findService(labels.slice(1)) : undefined;
   const service = governing ?? findService(labels);
   if (service === undefined) {
-    const namesake = surroundings.services.find(({ name }) => name === labels[0]);
+    const namesake = infrastructure.services.find(({ name }) => name === labels[0]);
     const isOutside =
       labels.length > 1 && (labels.length > 2 || !namesake) && !/\.svc\b/.test(host);
     if (isOutside) return {};
@@ -145,8 +149,8 @@ function dialService(dial: Dial): Result {
     const message = `${name} has no port ${port}, only ${ports.join(" and ")}`;
     return { problem: { message, advice: `Use port ${ports[0]}, or add ${port} to ${name}.` } };
   }
-  const pods = surroundings.programs.filter((program) => isSelected(service, program));
-  const unselected = surroundings.programs.find((program) => detectServer(program) === kind);
+  const pods = infrastructure.programs.filter((program) => isSelected(service, program));
+  const unselected = infrastructure.programs.find((program) => detectServer(program) === kind);
   if (pods.length === 0 && service.selector.size > 0 && unselected !== undefined) {
     const advice = `Select the labels of the pods of ${unselected.owner}.`;
     return { problem: { message: `${name} selects no pod, so it leads to no ${kind}`, advice } };
@@ -162,7 +166,7 @@ function dialService(dial: Dial): Result {
 const isSameNamespace = (a: string | undefined, b: string | undefined) =>
   a === undefined || b === undefined || a === b;
 
-function isSelected({ selector, namespace }: NamedService, program: Program): boolean {
+function isSelected({ selector, namespace }: NamedService, program: DeployedProgram): boolean {
   return (
     selector.size > 0 &&
     isSameNamespace(namespace, program.namespace) &&
@@ -172,10 +176,10 @@ function isSelected({ selector, namespace }: NamedService, program: Program): bo
 
 /** A name that the files do not define is only suspicious if they deploy such a server under another name. */
 function explainWrongName(
-  { member, kind, surroundings }: Dial,
+  { member, kind, infrastructure }: Dial,
   reason: string,
 ): Problem | undefined {
-  const { programs, services } = surroundings;
+  const { programs, services } = infrastructure;
   const server = programs.find((program) => detectServer(program) === kind);
   const service = services.find((item) => server !== undefined && isSelected(item, server));
   const isElsewhere = !isSameNamespace(service?.namespace, member.program?.namespace);
@@ -185,14 +189,14 @@ function explainWrongName(
   return {
     message: `${reason}; the ${kind} in these files is ${name}`,
     advice: `Use the host ${name}.`,
-    doubt: service && { condition: "no Service outside these files has that name" },
+    uncertainty: service && { condition: "no Service outside these files has that name" },
   };
 }
 
 /** Checks that the containers behind a name run the server, and that it listens on the port. */
 function connect(
   { kind }: Dial,
-  programs: readonly Program[],
+  programs: readonly DeployedProgram[],
   port: number | undefined,
   name: string,
 ): Result {
@@ -206,11 +210,11 @@ function connect(
   if (port !== undefined && ports !== undefined && !ports.includes(port)) {
     const message = `the ${kind} in ${name} serves clients on port ${ports[0]}, not ${port}`;
     // Some versions of etcd also answer clients on their peer port.
-    const doubt =
+    const uncertainty =
       kind === "etcd" && port === 2380
         ? { condition: "that etcd serves no clients on its peer port" }
         : undefined;
-    return { server, problem: { message, advice: `Use port ${ports[0]}.`, doubt } };
+    return { server, problem: { message, advice: `Use port ${ports[0]}.`, uncertainty } };
   }
   if (!hasIndependentReplicas(server)) return { server };
   const message = `the ${server.replicas} replicas of ${server.owner} are separate servers that share no data`;
@@ -219,8 +223,8 @@ function connect(
   const isPlainEtcd =
     /(?:coreos|etcd-development|k8s\.io)\/etcd\b/.test(server.image) && !server.text.includes("$");
   const mayBeJoined = !isPlainEtcd || programs.some(({ runs }) => runs === "init");
-  const doubt = mayBeJoined
+  const uncertainty = mayBeJoined
     ? { condition: "neither the image nor an init container joins them" }
     : undefined;
-  return { server, problem: { message, advice, doubt, isUnshared: true } };
+  return { server, problem: { message, advice, uncertainty, isUnshared: true } };
 }

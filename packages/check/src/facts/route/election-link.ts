@@ -1,8 +1,8 @@
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import { type ConfEntry, enablesElection } from "../../model/deployment/lnd-settings.ts";
-import type { Doubt } from "../../model/policy.ts";
+import type { Uncertainty } from "../../model/policy.ts";
+import type { DeployedProgram, Infrastructure } from "../../model/route/infrastructure.ts";
 import type { ResolvedLink } from "../../model/route/resolved-route.ts";
-import type { Program, Surroundings } from "../../model/route/surroundings.ts";
 import { findRepeatedIds, findReplicatedId } from "../nodes/shared-ids.ts";
 import { isLocalHost, parseEtcdHost } from "./addresses.ts";
 import { matchesHost } from "./certificate-names.ts";
@@ -10,11 +10,11 @@ import { brokenLink, type Defect, soundLink, supplyOption, unknownLink } from ".
 import { type Dialed, dialServer } from "./dial-server.ts";
 import { explainMissingFile, listMountedDnsNames } from "./file-origin.ts";
 import {
-  doubtMissingOption,
   explainUndefinedVariable,
   findInMembers,
   findOutlier,
   getEntry,
+  getMissingOptionUncertainty,
   getValue,
   isEnabled,
   locateOption,
@@ -35,29 +35,32 @@ export const getElectionPrefix = (member: Member) =>
   (getValue(member, namespaceOption) ?? "") + getPrefix(member);
 
 /** Returns the etcd that a member uses, or undefined if it names none. */
-export function dialEtcd(member: Member, surroundings: Surroundings | undefined) {
+export function dialEtcd(member: Member, infrastructure: Infrastructure | undefined) {
   const host = getValue(member, hostOption)?.split(",")[0];
   return host === undefined
     ? undefined
-    : dialServer(member, "etcd", parseEtcdHost(host), surroundings);
+    : dialServer(member, "etcd", parseEtcdHost(host), infrastructure);
 }
 
 /** Checks that all members campaign in one election, at an etcd that they can reach, under their own ids. */
 export function resolveElectionLink(
   members: readonly [Member, ...Member[]],
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): ResolvedLink {
   const [first] = members;
-  const dialed = new Map(members.map((member) => [member, dialEtcd(member, surroundings)]));
+  const dialed = new Map(members.map((member) => [member, dialEtcd(member, infrastructure)]));
   const getEtcdKey = (member: Member) => dialed.get(member)?.key;
   const failures = members.map((member) =>
-    checkConnection(member, members, dialed.get(member), surroundings),
+    checkConnection(member, members, dialed.get(member), infrastructure),
   );
   const failure = failures.find(Boolean);
   const split = findOutlier(members, getEtcdKey);
   const defect =
     checkEnabled(members) ??
-    (failure && { ...failure, wiring: failures.map((item) => ({ isCutOff: item?.isCutOff })) }) ??
+    (failure && {
+      ...failure,
+      misconfigurations: failures.map((item) => ({ isPartitioned: item?.isPartitioned })),
+    }) ??
     checkPrefixes(members) ??
     (split && dialed.get(split.odd)?.server && dialed.get(split.usual)?.server
       ? explainSeparateEtcds(members, split, getEtcdKey)
@@ -77,10 +80,12 @@ export function resolveElectionLink(
       sharedIds,
     };
   const unguarded = findInMembers(members, (member) =>
-    checkWatchdog(member, getElectionPrefix(member), surroundings),
+    checkWatchdog(member, getElectionPrefix(member), infrastructure),
   );
   const unread =
-    unguarded?.doubt && "unread" in unguarded.doubt ? unguarded.doubt.unread : undefined;
+    unguarded?.uncertainty && "unread" in unguarded.uncertainty
+      ? unguarded.uncertainty.unread
+      : undefined;
   if (unguarded !== undefined)
     return unread === undefined
       ? brokenLink("election", unguarded)
@@ -147,7 +152,7 @@ function checkEnabled(members: readonly Member[]): Defect | undefined {
   const option = "cluster.enable-leader-election";
   const isOff = (member: Member) =>
     !enablesElection(member.entries) &&
-    member.otherOptions !== "possible" &&
+    member.unreadOptions !== "possible" &&
     !hasPlaceholder(getValue(member, option) ?? "");
   const member = members.find(isOff);
   if (member === undefined) return undefined;
@@ -160,14 +165,14 @@ function checkEnabled(members: readonly Member[]): Defect | undefined {
       : `${member.name} does not have ${option}, so it runs next to the leader`,
     advice: `Set ${option} on every node.`,
     position: locateOption(member, option, "cluster.id", prefixOption, "db.backend"),
-    doubt: doubtMissingOption(member, members, option),
-    wiring: wireElections(members, (item) => (isOff(item) ? item.name : "")),
+    uncertainty: getMissingOptionUncertainty(member, members, option),
+    misconfigurations: wireElections(members, (item) => (isOff(item) ? item.name : "")),
   };
 }
 
 function checkPrefixes(members: readonly Member[]): Defect | undefined {
   const getKey = (member: Member) => {
-    const isKnown = member.otherOptions !== "possible" || getEntry(member, prefixOption);
+    const isKnown = member.unreadOptions !== "possible" || getEntry(member, prefixOption);
     return isKnown ? getElectionPrefix(member) : undefined;
   };
   const outlier = findOutlier(members, getKey);
@@ -188,7 +193,7 @@ function checkPrefixes(members: readonly Member[]): Defect | undefined {
     message: `${name} is ${quote(odd)} on ${odd.name} and ${quote(usual)} on ${usual.name}, so each wins its own election and both lead`,
     advice: `Use the same ${name} on every node. Only cluster.id must differ.`,
     position: locateOption(odd, name),
-    wiring: wireElections(members, getElectionPrefix),
+    misconfigurations: wireElections(members, getElectionPrefix),
   };
 }
 
@@ -204,29 +209,34 @@ function explainSeparateEtcds(
     message: `${odd.name} campaigns at ${quote(odd)} and ${usual.name} at ${quote(usual)}, which are not members of one etcd cluster, so both lead`,
     advice: `Use the same ${hostOption} on every node, or give the etcd members the same initial-cluster.`,
     position: locateOption(odd, hostOption),
-    wiring: wireElections(members, getKey),
+    misconfigurations: wireElections(members, getKey),
   };
 }
 
-type Failure = Defect & { readonly isCutOff: boolean };
+type Failure = Defect & { readonly isPartitioned: boolean };
 
 /** Explains why a member cannot campaign at the shared etcd. */
 function checkConnection(
   member: Member,
   members: readonly Member[],
   dialed: Dialed | undefined,
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): Failure | undefined {
   const entry = getEntry(member, hostOption);
   const isEmbedded = isEnabled(member, "db.etcd.embedded");
-  const fail = (message: string, advice: string, option = hostOption, doubt?: Doubt): Failure => ({
+  const fail = (
+    message: string,
+    advice: string,
+    option = hostOption,
+    uncertainty?: Uncertainty,
+  ): Failure => ({
     text: entry?.value ? `election at ${describeHost(entry)}` : "election without a shared etcd",
     member,
     message,
     advice,
     position: locateOption(member, option, hostOption),
-    doubt,
-    isCutOff: !isEmbedded && dialed?.problem?.isUnshared !== true,
+    uncertainty,
+    isPartitioned: !isEmbedded && dialed?.problem?.isUnshared !== true,
   });
   const shareEtcd = `Set ${hostOption} to one etcd that all nodes share.`;
   if (isEmbedded)
@@ -238,9 +248,14 @@ function checkConnection(
   if (entry === undefined || dialed === undefined) {
     // With its data in etcd, lnd refuses to start without a host, which START006 reports.
     const isRefused = getValue(member, "db.backend") === "etcd";
-    if (isRefused || member.otherOptions === "possible") return undefined;
+    if (isRefused || member.unreadOptions === "possible") return undefined;
     const message = `${hostOption} is not set, so ${member.name} has no etcd to campaign at, and waits forever`;
-    return fail(message, shareEtcd, hostOption, doubtMissingOption(member, members, hostOption));
+    return fail(
+      message,
+      shareEtcd,
+      hostOption,
+      getMissingOptionUncertainty(member, members, hostOption),
+    );
   }
   if (entry.value.includes(",")) {
     const message = `the leader elector dials the whole list in ${hostOption} as one address, and waits forever; only the database splits it`;
@@ -249,10 +264,15 @@ function checkConnection(
   const variable = explainUndefinedVariable(member, hostOption);
   if (variable !== undefined) return fail(variable.message, variable.advice);
   if (dialed.problem !== undefined) {
-    const { message, advice, doubt } = dialed.problem;
+    const { message, advice, uncertainty } = dialed.problem;
     return entry.isSecret
-      ? fail(`${hostOption} does not lead to a shared etcd`, shareEtcd, hostOption, doubt)
-      : fail(`${hostOption} is ${quoteValue(entry)}, but ${message}`, advice, hostOption, doubt);
+      ? fail(`${hostOption} does not lead to a shared etcd`, shareEtcd, hostOption, uncertainty)
+      : fail(
+          `${hostOption} is ${quoteValue(entry)}, but ${message}`,
+          advice,
+          hostOption,
+          uncertainty,
+        );
   }
   const mismatch = dialed.server && checkListener(member, dialed.server);
   if (mismatch !== undefined) {
@@ -261,24 +281,28 @@ function checkConnection(
       message,
       advice,
       option,
-      lacks ? doubtMissingOption(member, members, lacks) : undefined,
+      lacks ? getMissingOptionUncertainty(member, members, lacks) : undefined,
     );
   }
-  const wrongName = dialed.server && checkServerName(member, dialed.server, surroundings);
+  const wrongName = dialed.server && checkServerName(member, dialed.server, infrastructure);
   if (wrongName !== undefined)
-    return fail(wrongName.message, wrongName.advice, hostOption, wrongName.doubt);
-  const missing = usesTls(member) ? checkClientCertificate(member, surroundings) : undefined;
+    return fail(wrongName.message, wrongName.advice, hostOption, wrongName.uncertainty);
+  const missing = usesTls(member) ? checkClientCertificate(member, infrastructure) : undefined;
   const mountFiles = "Mount etcd's client certificate and key at these paths.";
-  return missing && fail(missing.message, mountFiles, missing.option, missing.doubt);
+  return missing && fail(missing.message, mountFiles, missing.option, missing.uncertainty);
 }
 
 /** Compares the name that a member dials with the names in etcd's certificate. */
-function checkServerName(member: Member, etcd: Program, surroundings: Surroundings | undefined) {
+function checkServerName(
+  member: Member,
+  etcd: DeployedProgram,
+  infrastructure: Infrastructure | undefined,
+) {
   const skipOption = "db.etcd.insecure_skip_verify";
   const { host } = parseEtcdHost(getValue(member, hostOption) ?? "");
   const isVerified =
-    usesTls(member) && !isEnabled(member, skipOption) && member.otherOptions !== "possible";
-  const names = listMountedDnsNames(etcd, getEtcdOption(etcd, "cert-file") ?? "", surroundings);
+    usesTls(member) && !isEnabled(member, skipOption) && member.unreadOptions !== "possible";
+  const names = listMountedDnsNames(etcd, getEtcdOption(etcd, "cert-file") ?? "", infrastructure);
   const isAddress = /^[\d.]+$|:/.test(host);
   if (!isVerified || isAddress || !names?.length || [host, ...names].some(hasPlaceholder))
     return undefined;
@@ -288,16 +312,16 @@ function checkServerName(member: Member, etcd: Program, surroundings: Surroundin
     message: `${member.name} dials ${dialed}, but the certificate of ${etcd.owner} is only valid for ${names.slice(0, 6).join(", ")}, so the node never joins the election`,
     advice: `Dial one of those names, or issue etcd's certificate for ${dialed} too.`,
     // Only one side may have Helm's stand-in for a namespace that is chosen at installation.
-    doubt:
+    uncertainty:
       /\.default\b/.test(host) === /\.default\b/.test(names.join())
         ? undefined
         : { condition: "the names still differ in the namespace of the release" },
   };
 }
 
-function checkClientCertificate(member: Member, surroundings: Surroundings | undefined) {
+function checkClientCertificate(member: Member, infrastructure: Infrastructure | undefined) {
   for (const option of ["db.etcd.cert_file", "db.etcd.key_file"]) {
-    const missing = explainMissingFile(member, getValue(member, option), surroundings);
+    const missing = explainMissingFile(member, getValue(member, option), infrastructure);
     if (missing !== undefined)
       return {
         ...missing,
@@ -324,7 +348,7 @@ interface Mismatch {
 }
 
 /** Compares how a member connects with how etcd listens. */
-function checkListener(member: Member, etcd: Program): Mismatch | undefined {
+function checkListener(member: Member, etcd: DeployedProgram): Mismatch | undefined {
   const all = listClientUrls(etcd);
   const urls = all?.filter(
     (url) => !isLocalHost(parseEtcdHost(url).host) || /0\.0\.0\.0|\[::\]/.test(url),
@@ -337,7 +361,7 @@ function checkListener(member: Member, etcd: Program): Mismatch | undefined {
       advice: "Give etcd --listen-client-urls with the address 0.0.0.0.",
     };
   }
-  if (urls === undefined || member.otherOptions === "possible") return undefined;
+  if (urls === undefined || member.unreadOptions === "possible") return undefined;
   const hasTls = usesTls(member);
   if (!urls.some((url) => url.startsWith("https:") === hasTls)) {
     return hasTls

@@ -1,5 +1,5 @@
 import type { Deployment } from "../../model/deployment/deployment.ts";
-import { selects } from "../../model/deployment/election.ts";
+import { selectsWorkload } from "../../model/deployment/election.ts";
 import type { Host } from "../../model/deployment/host.ts";
 import { lndPools } from "../../model/deployment/lnd-pools.ts";
 import type { Workload } from "../../model/deployment/workload.ts";
@@ -11,7 +11,7 @@ import type {
   NodeGroup,
   ResolvedLink,
 } from "../../model/route/resolved-route.ts";
-import { listUnevaluated, noticeUnknownCheck } from "../pools/unknown-checks.ts";
+import { listUnevaluated, listUnknownCheckNotices } from "../pools/unknown-checks.ts";
 import type { ResultsByProbe } from "../probes/probe-results.ts";
 import { breakLink } from "./create-link.ts";
 import type { EntryContext } from "./entry/backends.ts";
@@ -37,16 +37,17 @@ export async function resolveEntryLinks(
     includesStandbys: (service) =>
       service.publishesNotReady ||
       group.workloads.some(
-        (workload) => selects(service, workload) && isReadyAsStandby(workload, probeResults),
+        (workload) =>
+          selectsWorkload(service, workload) && isReadyAsStandby(workload, probeResults),
       ),
   };
-  const { surroundings } = deployment;
+  const { infrastructure } = deployment;
   const traced = applyReferences(
-    applyLabelers(traceEntry(context), context, surroundings),
+    applyLabelers(traceEntry(context), context, infrastructure),
     context,
-    surroundings,
+    infrastructure,
   );
-  const entry = applyEntryPolicies(applyClients(traced, context, surroundings), surroundings);
+  const entry = applyEntryPolicies(applyClients(traced, context, infrastructure), infrastructure);
   const front = resolveFrontLink(entry, context);
   const proxy =
     (await resolveProxyLink(entry, context)) ??
@@ -76,7 +77,7 @@ export async function resolveEntryLinks(
     internalServices: (deployment.kubernetes?.services ?? []).filter(
       (service) =>
         resolved.length > 0 &&
-        group.workloads.some((workload) => selects(service, workload)) &&
+        group.workloads.some((workload) => selectsWorkload(service, workload)) &&
         !keptServices.some(({ name }) => name === service.name),
     ),
   };
@@ -85,7 +86,7 @@ export async function resolveEntryLinks(
 function isReadyAsStandby({ containers }: Workload, results: ResultsByProbe): boolean {
   return containers.every(
     ({ probes, proxied }) =>
-      proxied.every(({ role, knowsAll }) => role !== "readiness" || knowsAll) &&
+      proxied.every(({ role, reachesAllNodes }) => role !== "readiness" || reachesAllNodes) &&
       probes.every(
         (parsed) =>
           parsed.probe.role !== "readiness" ||
@@ -146,7 +147,7 @@ function resolveFrontLink(entry: Entry, { nodes }: EntryContext): ResolvedLink |
   }
   // A proxy on loopback is the sidecar of a client.
   const isLocal = outermost.proxy.listeners?.every(({ host }) => /^(?:127\.|localhost)/.test(host));
-  if (pod?.isOnHost || (isLocal && !nodes.has(outermost.host))) return undefined;
+  if (pod?.hasHostPort || (isLocal && !nodes.has(outermost.host))) return undefined;
   const advice = `Add the Service that selects the pods of ${name}.`;
   return createLink({ status: "unknown", text: "no Service", advice, position }, defects);
 }
@@ -187,7 +188,7 @@ async function resolveProxyLink(
   }
   const [unverified] = link.pools
     .filter(({ isLoadBalanced }) => isLoadBalanced)
-    .flatMap(noticeUnknownCheck);
+    .flatMap(listUnknownCheckNotices);
   if (unverified !== undefined) {
     const advice = `Let it check /v1/state on lnd's REST port: ${unverified.message}.`;
     return createLink({ ...link, status: "unknown", advice, isUnreadable: true }, backendDefects);

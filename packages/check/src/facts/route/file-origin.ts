@@ -1,9 +1,9 @@
 import { nearest } from "@leaderlab/options";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
-import type { Doubt } from "../../model/policy.ts";
+import type { Uncertainty } from "../../model/policy.ts";
 import type { FileMount, ProvidedFile, VolumeFile } from "../../model/route/file-mount.ts";
 import { baseName } from "../../model/route/file-mount.ts";
-import type { Program, Surroundings } from "../../model/route/surroundings.ts";
+import type { DeployedProgram, Infrastructure } from "../../model/route/infrastructure.ts";
 import { readDnsNames } from "./certificate-names.ts";
 import { expandPath, locateFile, type Member } from "./members.ts";
 
@@ -17,7 +17,7 @@ export type FileOrigin =
   | {
       readonly kind: "written";
       readonly mount: FileMount | undefined;
-      readonly writer: Program;
+      readonly writer: DeployedProgram;
       /** Whether the file existed after a run of the scripts, rather than only being named in them. */
       readonly isObserved: boolean;
     }
@@ -29,7 +29,7 @@ export interface MissingFile {
   readonly kind: "missing";
   readonly mount: FileMount | undefined;
   readonly reason: string;
-  readonly doubt: Doubt | undefined;
+  readonly uncertainty: Uncertainty | undefined;
 }
 
 const doubtIf = (mayBeSupplied: boolean) =>
@@ -39,19 +39,19 @@ const doubtIf = (mayBeSupplied: boolean) =>
 export function findFileOrigin(
   member: Member,
   path: string,
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): FileOrigin {
   const mount = locateFile(member, path);
   const { program } = member;
   if (program === undefined || !path.startsWith("/") || hasPlaceholder(path))
     return { kind: "unknown", mount: undefined };
-  if (mount?.kind === "provided") return checkSecret(mount, surroundings);
+  if (mount?.kind === "provided") return checkSecret(mount, infrastructure);
   if (mount?.kind === "absent")
-    return { kind: "missing", mount, reason: mount.reason, doubt: doubtIf(!mount.isCertain) };
-  const writer = findWriter(member, path, mount, surroundings);
+    return { kind: "missing", mount, reason: mount.reason, uncertainty: doubtIf(!mount.isCertain) };
+  const writer = findWriter(member, path, mount, infrastructure);
   if (writer !== undefined)
     return { kind: "written", mount, writer, isObserved: member.files[path] !== undefined };
-  if (mount?.lifetime === "host" || listNeighbours(member, mount, surroundings).some(isOpaque))
+  if (mount?.lifetime === "host" || listNeighbours(member, mount, infrastructure).some(isOpaque))
     return { kind: "unknown", mount };
   return {
     kind: "missing",
@@ -59,10 +59,10 @@ export function findFileOrigin(
     reason: mount
       ? `nothing puts ${baseName(path)} into ${mount.source}`
       : `nothing is mounted at ${path}`,
-    doubt: doubtIf(
+    uncertainty: doubtIf(
       mount
         ? mount.lifetime === "persistent"
-        : !/lightninglabs\//.test(program.image) || mayBeInjected(path, surroundings),
+        : !/lightninglabs\//.test(program.image) || mayBeInjected(path, infrastructure),
     ),
   };
 }
@@ -71,14 +71,14 @@ export function findFileOrigin(
  * Secrets are often kept out of a repository, and added by an override file or an admission
  * webhook. That is unlikely if the files mount others in the same folder.
  */
-function mayBeInjected(path: string, surroundings: Surroundings | undefined): boolean {
-  const mountPaths = (surroundings?.programs ?? []).flatMap((program) => program.mountPaths);
+function mayBeInjected(path: string, infrastructure: Infrastructure | undefined): boolean {
+  const mountPaths = (infrastructure?.programs ?? []).flatMap((program) => program.mountPaths);
   const folder = /^\/(?:var\/run|run|vault)\/secrets\//.exec(path)?.[0];
   return folder !== undefined && !mountPaths.some((other) => other.startsWith(folder));
 }
 
 /** Returns whether a container runs code that we cannot read: its image's entrypoint, or a script outside the checked files. */
-function isOpaque({ text, image, isPartial }: Program): boolean {
+function isOpaque({ text, image, isPartial }: DeployedProgram): boolean {
   return text.trim() === ""
     ? !/\blnd\b|haproxy|envoy|nginx/.test(image)
     : isPartial && text.includes(".sh");
@@ -88,10 +88,10 @@ function isOpaque({ text, image, isPartial }: Program): boolean {
 function listNeighbours(
   { program, pod }: Member,
   mount: VolumeFile | undefined,
-  surroundings: Surroundings | undefined,
-): readonly Program[] {
+  infrastructure: Infrastructure | undefined,
+): readonly DeployedProgram[] {
   if (mount === undefined) return program ? [program] : [];
-  const seesVolume = ({ mountPaths, locate, runs }: Program) =>
+  const seesVolume = ({ mountPaths, locate, runs }: DeployedProgram) =>
     runs !== "hook" &&
     mountPaths
       .map(locate)
@@ -99,7 +99,7 @@ function listNeighbours(
         (root) =>
           root?.kind === "volume" && `${mount.id}/`.startsWith(root.id.replace(/\/?$/, "/")),
       );
-  return (mount.isShared ? (surroundings?.programs ?? []) : pod).filter(seesVolume);
+  return (mount.isShared ? (infrastructure?.programs ?? []) : pod).filter(seesVolume);
 }
 
 /** Returns the container that creates a file before lnd reads it. */
@@ -107,10 +107,10 @@ function findWriter(
   member: Member,
   path: string,
   mount: VolumeFile | undefined,
-  surroundings: Surroundings | undefined,
-): Program | undefined {
+  infrastructure: Infrastructure | undefined,
+): DeployedProgram | undefined {
   const name = baseName(path);
-  const writes = (program: Program) => {
+  const writes = (program: DeployedProgram) => {
     const isFile = (word: string) => {
       const found = program.locate(word);
       return mount === undefined
@@ -127,7 +127,7 @@ function findWriter(
   const isPresent =
     path.startsWith("/dev/") || (member.files[path] !== undefined && mount?.lifetime !== "host");
   return (
-    listNeighbours(member, mount, surroundings).find(writes) ??
+    listNeighbours(member, mount, infrastructure).find(writes) ??
     (isPresent ? member.program : undefined)
   );
 }
@@ -136,35 +136,35 @@ function findWriter(
 export function explainMissingFile(
   member: Member,
   path: string | undefined,
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): MissingFile | undefined {
   if (path === undefined) return undefined;
-  const origin = findFileOrigin(member, expandPath(member, path), surroundings);
+  const origin = findFileOrigin(member, expandPath(member, path), infrastructure);
   return origin.kind === "missing" ? origin : undefined;
 }
 
 /** Returns the DNS names in a certificate that is mounted into a container, or undefined if the files do not say. */
 export function listMountedDnsNames(
-  program: Program,
+  program: DeployedProgram,
   path: string,
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): readonly string[] | undefined {
   const mount = program.locate(path);
-  const origin = mount?.kind === "provided" ? checkSecret(mount, surroundings) : undefined;
+  const origin = mount?.kind === "provided" ? checkSecret(mount, infrastructure) : undefined;
   return origin?.kind === "provided"
     ? (origin.dnsNames ?? readDnsNames(origin.mount.text))
     : undefined;
 }
 
 /** Compares a reference to a Secret that is not in the files with the Secrets that they declare. */
-function checkSecret(mount: ProvidedFile, surroundings: Surroundings | undefined): FileOrigin {
-  const { secrets = [], usedSecrets = [] } = surroundings ?? {};
+function checkSecret(mount: ProvidedFile, infrastructure: Infrastructure | undefined): FileOrigin {
+  const { secrets = [], usedSecrets = [] } = infrastructure ?? {};
   const { key, source } = mount;
   if (key === undefined || !source.startsWith("Secret ")) return { kind: "provided", mount };
   const name = source.slice("Secret ".length);
   const declared = secrets.find((secret) => secret.name === name);
   const missing = (reason: string, mayBeSupplied: boolean): FileOrigin => {
-    return { kind: "missing", mount, reason, doubt: doubtIf(mayBeSupplied) };
+    return { kind: "missing", mount, reason, uncertainty: doubtIf(mayBeSupplied) };
   };
   if (declared !== undefined) {
     return declared.keys.length === 0 || declared.keys.includes(key)
@@ -188,17 +188,17 @@ function checkSecret(mount: ProvidedFile, surroundings: Surroundings | undefined
 
 const pathPattern = /(?:\/[\w.-]+)+/g;
 
-const splitCommands = ({ text }: Program) => text.replaceAll("\\\n", " ").split(/[\n;&|]/);
+const splitCommands = ({ text }: DeployedProgram) => text.replaceAll("\\\n", " ").split(/[\n;&|]/);
 
 /** Lists the commands of a program that can create a file. */
-function listWritingCommands(program: Program): readonly string[] {
+function listWritingCommands(program: DeployedProgram): readonly string[] {
   return splitCommands(program).filter((command) =>
     />|\b(?:cp|mv|ln|install|tee|mkfifo|openssl|lndinit)\s|\s--?(?:o|O|out\w*)[\s=]/.test(command),
   );
 }
 
 /** Lists the paths that a program may create. Those that it only passes to lnd or reads do not count. */
-function listWrittenPaths(program: Program): readonly string[] {
+function listWrittenPaths(program: DeployedProgram): readonly string[] {
   const reads =
     /(?:wallet-unlock-password-file|tls(?:cert|key)path)[= ]\S+|(?:<|\bcat) *["']?\/[\w./-]+/g;
   const commands = listWritingCommands(program).map((command) => command.replace(reads, ""));
@@ -207,7 +207,7 @@ function listWrittenPaths(program: Program): readonly string[] {
 }
 
 /** Lists the folders into which a program may put a file with this name without spelling out its path. */
-function listFilledFolders(program: Program, name: string): readonly string[] {
+function listFilledFolders(program: DeployedProgram, name: string): readonly string[] {
   const copiesMany = /\b(?:tar|rsync|sync)\s|\b(?:cp|mv|ln)\s.*(?:\*|-\w*[rRa]\b|-[rRa]|\/["']?\$)/;
   const copiesFile = (command: string) =>
     /\b(?:cp|mv|ln|install)\s/.test(command) && command.includes(name);

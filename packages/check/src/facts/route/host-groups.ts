@@ -1,14 +1,12 @@
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
-import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
-import { enablesElection } from "../../model/deployment/lnd-settings.ts";
+import { enablesElection, type LndSettings } from "../../model/deployment/lnd-settings.ts";
 import type { SharedId } from "../../model/route/resolved-route.ts";
 import { findRepeatedIds } from "../nodes/shared-ids.ts";
 import { parseDsn } from "./addresses.ts";
 import { findDatabase, networks } from "./database-link.ts";
 import { type Dialed, dialServer } from "./dial-server.ts";
 import { dialEtcd, getElectionPrefix } from "./election-link.ts";
-import type { Member } from "./members.ts";
-import { getEntry, getValue, isEnabled, listMembers } from "./members.ts";
+import { getEntry, getValue, isEnabled, listMembers, type Member } from "./members.ts";
 
 /** Nodes on plain hosts that are taken to be one cluster. */
 export interface HostGroup {

@@ -3,19 +3,18 @@ import { unknownValue } from "../../model/deployment/launch.ts";
 import type { ConfEntry, StartedReplica } from "../../model/deployment/lnd-settings.ts";
 import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import type { Position } from "../../model/finding.ts";
-import type { Doubt } from "../../model/policy.ts";
-import type { FileMount } from "../../model/route/file-mount.ts";
-import { cleanPath } from "../../model/route/file-mount.ts";
-import type { Program, Surroundings } from "../../model/route/surroundings.ts";
+import type { Uncertainty } from "../../model/policy.ts";
+import { cleanPath, type FileMount } from "../../model/route/file-mount.ts";
+import type { DeployedProgram, Infrastructure } from "../../model/route/infrastructure.ts";
 import { getOwner } from "../../model/subject.ts";
 
 /** One lnd instance of a cluster. Only the first replicas of a workload are listed, which is enough to compare them. */
 export interface Member extends StartedReplica {
   readonly node: DeclaredNode;
   /** Its container. Undefined for an lnd.conf or a systemd unit. */
-  readonly program: Program | undefined;
+  readonly program: DeployedProgram | undefined;
   /** The containers and hooks of its pod, including its own. */
-  readonly pod: readonly Program[];
+  readonly pod: readonly DeployedProgram[];
 }
 
 /** Returns the host name of a node's replica. Compose counts from 1, and Kubernetes from 0. */
@@ -28,11 +27,11 @@ export function getReplicaName(node: DeclaredNode, ordinal: number): string {
 /** Lists the replicas of some nodes. */
 export function listMembers(
   nodes: readonly DeclaredNode[],
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): readonly Member[] {
   return nodes.flatMap((node) => {
     const { file } = node.launch?.position ?? {};
-    const namesakes = (surroundings?.programs ?? []).filter(
+    const namesakes = (infrastructure?.programs ?? []).filter(
       ({ owner, namespace }) => owner === getOwner(node) && namespace === node.launch?.scope,
     );
     // Several files may define the same workload for different environments.
@@ -56,13 +55,13 @@ export const getValue = (member: Member, name: string) =>
  * Returns a doubt if an option that a member lacks may be in an lnd.conf outside the checked files.
  * If its peers have the option in the files, it was left out.
  */
-export function doubtMissingOption(
+export function getMissingOptionUncertainty(
   member: Member,
   members: readonly Member[],
   name: string,
-): Doubt | undefined {
+): Uncertainty | undefined {
   const mayBeSetElsewhere =
-    member.otherOptions !== "none" && members.every((item) => getEntry(item, name) === undefined);
+    member.unreadOptions !== "none" && members.every((item) => getEntry(item, name) === undefined);
   return mayBeSetElsewhere
     ? { unread: `set ${name} here, or check this together with the file that sets it` }
     : undefined;
@@ -97,7 +96,7 @@ export function explainUndefinedVariable(member: Member, option: string) {
       message: `the container never starts, because ${option} comes from a key that does not exist: ${reason}`,
       advice: "Refer to a key that exists.",
     };
-  const isVisible = member.otherOptions !== "possible" && member.node.launch?.isPartial === false;
+  const isVisible = member.unreadOptions !== "possible" && member.node.launch?.isPartial === false;
   const variable = isVisible ? /\$\([A-Z_]\w*\)/.exec(value)?.[0] : undefined;
   const advice = "Define that variable in the container's env, before any variable that uses it.";
   return variable === undefined

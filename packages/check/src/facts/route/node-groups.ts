@@ -45,18 +45,18 @@ export function groupNodes(deployment: Deployment): readonly NodeGroup[] {
   );
   return groups.filter(isCluster).map((group) => {
     const nodes = group.map(({ node }) => node);
-    const workloads = (deployment.kubernetes?.workloads ?? []).filter(({ lnds }) =>
-      lnds.some((node) => nodes.includes(node)),
+    const workloads = (deployment.kubernetes?.workloads ?? []).filter(({ lndNodes }) =>
+      lndNodes.some((node) => nodes.includes(node)),
     );
     return { subject: formatClusterSubject([...new Set(nodes.map(getOwner))]), nodes, workloads };
   });
 }
 
-function describeNode(node: DeclaredNode, { surroundings }: Deployment): Candidate | undefined {
-  const members = listMembers([node], surroundings);
+function describeNode(node: DeclaredNode, { infrastructure }: Deployment): Candidate | undefined {
+  const members = listMembers([node], infrastructure);
   const [member] = members;
   if (member === undefined || node.nodes === 0) return undefined;
-  const databases = members.map((item) => findDatabase(item, surroundings));
+  const databases = members.map((item) => findDatabase(item, infrastructure));
   const [database, ...others] = databases.map(identifyDatabase);
   const { isLocal, problem } = databases[0]?.dialed ?? {};
   const isShared = !isLocal && !problem && others.every((other) => other === database);
@@ -69,7 +69,7 @@ function describeNode(node: DeclaredNode, { surroundings }: Deployment): Candida
       "",
     ),
     isClustered: member.entries.some(({ name }) => name.startsWith("cluster.")),
-    etcd: dialEtcd(member, surroundings)?.key,
+    etcd: dialEtcd(member, infrastructure)?.key,
     prefix: getElectionPrefix(member),
     database: isShared ? database : undefined,
   };
@@ -98,7 +98,7 @@ function isSibling(a: Candidate, b: Candidate): boolean {
 function isCluster(group: readonly Candidate[]): boolean {
   if (group.some(elects)) return true;
   const isVisible = ({ node }: Candidate) =>
-    node.effective?.replicas.every(({ otherOptions }) => otherOptions !== "possible") === true;
+    node.effective?.replicas.every(({ unreadOptions }) => unreadOptions !== "possible") === true;
   return (
     group.every((item) => isVisible(item) && (item.database !== undefined || item.isClustered)) &&
     group.reduce((sum, { replicas }) => sum + replicas, 0) > 1

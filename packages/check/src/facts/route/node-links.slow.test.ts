@@ -1,10 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fileKindOf } from "../../formats/file-kinds.ts";
+import { detectFileKind } from "../../formats/file-kinds.ts";
 import { resolveDeployment } from "../../harness/launch/resolve-deployment.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import { judgeFacts } from "../../testing/judge-facts.ts";
-import { type Slip, wiredCompose, wiredManifest, withSlips } from "../../testing/wired-clusters.ts";
+import {
+  applyTextEdits,
+  soundCompose,
+  soundManifest,
+  type TextEdit,
+} from "../../testing/sound-clusters.ts";
 import { readDnsNames } from "./certificate-names.ts";
 import { groupNodes } from "./node-groups.ts";
 import { addNodeLinks } from "./node-links.ts";
@@ -19,7 +24,7 @@ async function describeLinks(
   files: Pick<LintSettings, "readFile" | "listFiles"> = {},
 ): Promise<string> {
   const source = { file, text };
-  const deployment = await resolveDeployment(fileKindOf(source).read(source, files), {});
+  const deployment = await resolveDeployment(detectFileKind(source).read(source, files), {});
   const groups = groupNodes(deployment);
   if (groups.length !== 1) return `${groups.length} clusters`;
   const [group = assert.fail()] = groups;
@@ -34,22 +39,25 @@ async function describeLinks(
   return lines.join("\n") || "sound";
 }
 
-type Row = readonly [expected: RegExp, ...slips: Slip[]];
+type Row = readonly [expected: RegExp, ...edits: TextEdit[]];
 
 function testRows(topic: string, text: string, rows: readonly Row[]): void {
-  for (const [expected, ...slips] of rows) {
-    test(`${topic}: ${expected.source} with ${JSON.stringify(slips.at(-1) ?? "no slip").slice(0, 100)}`, async () => {
-      const found = await describeLinks(withSlips(text, slips));
+  for (const [expected, ...edits] of rows) {
+    test(`${topic}: ${expected.source} with ${JSON.stringify(edits.at(-1) ?? "no edit").slice(0, 100)}`, async () => {
+      const found = await describeLinks(applyTextEdits(text, edits));
       assert.match(found, new RegExp(`^${expected.source}[^\\n]*$`));
       assert.doesNotMatch(found, /hunter2/);
     });
   }
 }
 
-const without = (flag: string): Slip => [`            - --${flag}\n`, ""];
-const withFlag = (flag: string): Slip => ["args:\n", `args:\n            - --${flag}\n`];
-const withPod = (field: string): Slip => ["      volumes:\n", `      ${field}\n      volumes:\n`];
-const withEtcdCertificate = (names: string): Slip[] => [
+const without = (flag: string): TextEdit => [`            - --${flag}\n`, ""];
+const withFlag = (flag: string): TextEdit => ["args:\n", `args:\n            - --${flag}\n`];
+const withPod = (field: string): TextEdit => [
+  "      volumes:\n",
+  `      ${field}\n      volumes:\n`,
+];
+const withEtcdCertificate = (names: string): TextEdit[] => [
   without("db.etcd.disabletls"),
   ["urls=http://0.0.0.0:2379", "urls=https://0.0.0.0:2379, --cert-file=/pki/tls.crt"],
   [
@@ -63,12 +71,12 @@ const withEtcdCertificate = (names: string): Slip[] => [
   ],
 ];
 const shell = (script: string) => `command: [sh, -c, ${JSON.stringify(script)}]`;
-const withSidecar = (script: string): Slip => [
+const withSidecar = (script: string): TextEdit => [
   "      volumes:\n",
   `        - {name: helper, image: alpine, ${shell(script)}, volumeMounts: [{name: wallet, mountPath: /wallet}]}\n      volumes:\n`,
 ];
 
-testRows("election on Kubernetes", wiredManifest, [
+testRows("election on Kubernetes", soundManifest, [
   [/sound/],
   [/sound/, ["host=etcd:", "host=etcd.pay.svc.cluster.local:"]],
   [/sound/, ["host=etcd:", "host=etcd.example.com:"]],
@@ -101,7 +109,7 @@ testRows("election on Kubernetes", wiredManifest, [
   [/error TIME002/, ["metadata.name}", "metadata.namespace}"]],
 ]);
 
-testRows("database on Kubernetes", wiredManifest, [
+testRows("database on Kubernetes", soundManifest, [
   [/sound/, ["postgres://$(POD):hunter2hunter2@pg:5432/lnd?sslmode=disable", "host=pg dbname=lnd"]],
   [/sound/, ["sslmode=disable", "application_name=$(POD)"]],
   [/error ROUTE004: db.backend is sqlite/, ["backend=postgres", "backend=sqlite"]],
@@ -119,12 +127,12 @@ testRows("database on Kubernetes", wiredManifest, [
   [/warning ROUTE004: .*creates the database lnd, not ln/, ["5432/lnd", "5432/ln"]],
 ]);
 
-const withCloudNativePg = (instances: number): Slip => [
+const withCloudNativePg = (instances: number): TextEdit => [
   "{apiVersion: v1, kind: Service, metadata: {name: pg,",
   `{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db, namespace: pay}, spec: {instances: ${instances}}}\n---\n{apiVersion: v1, kind: Service, metadata: {name: pg,`,
 ];
 
-testRows("CloudNativePG", wiredManifest, [
+testRows("CloudNativePG", soundManifest, [
   [/sound/, withCloudNativePg(3), ["@pg:", "@db-rw:"]],
   [/error ROUTE004: .*db-ro .*read-only/, withCloudNativePg(3), ["@pg:", "@db-ro:"]],
   [/error ROUTE004: .*db-r .*read-only/, withCloudNativePg(3), ["@pg:", "@db-r.pay.svc:"]],
@@ -133,17 +141,17 @@ testRows("CloudNativePG", wiredManifest, [
 
 const noPasswordFile = without("wallet-unlock-password-file=/wallet/password");
 const unlock = "lncli unlock --stdin < /wallet/password";
-const inEmptyDir: Slip = ["secret: {secretName: lnd-wallet}", "emptyDir: {}"];
+const inEmptyDir: TextEdit = ["secret: {secretName: lnd-wallet}", "emptyDir: {}"];
 const withInit = (script: string, volume = "wallet") =>
   withPod(
     `initContainers: [{name: init, image: alpine, ${shell(script)}, volumeMounts: [{name: ${volume}, mountPath: /out}]}]`,
   );
-const withHook = (script: string): Slip => [
+const withHook = (script: string): TextEdit => [
   "          env:",
   `          lifecycle: {postStart: {exec: {${shell(script)}}}}\n          env:`,
 ];
 
-testRows("unlocking on Kubernetes", wiredManifest, [
+testRows("unlocking on Kubernetes", soundManifest, [
   [/error ROUTE005: nothing unlocks/, noPasswordFile],
   [/sound/, noPasswordFile, withFlag("noseedbackup")],
   [/error ROUTE005: .*has no key password, only pw/, ["{password:", "{pw:"]],
@@ -182,7 +190,7 @@ testRows("unlocking on Kubernetes", wiredManifest, [
 const poll = (body: string) =>
   withSidecar(`while :; do s=$(lncli state | jq -r .state); ${body}; sleep 2; done`);
 
-testRows("the state that an unlocker waits for", wiredManifest, [
+testRows("the state that an unlocker waits for", soundManifest, [
   ...[
     `if [ "$s" = WALLET_LOCKED ]; then ${unlock}; fi`,
     `[[ $s == "locked" ]] && ${unlock}`,
@@ -205,18 +213,18 @@ testRows("the state that an unlocker waits for", wiredManifest, [
 ]);
 
 const noPaths = [without("tlscertpath=/tls/tls.crt"), without("tlskeypath=/tls/tls.key")];
-const ownTls: Slip = ["secret: {secretName: lnd-tls}", "emptyDir: {}"];
-const sharedTls: Slip = [
+const ownTls: TextEdit = ["secret: {secretName: lnd-tls}", "emptyDir: {}"];
+const sharedTls: TextEdit = [
   "secret: {secretName: lnd-tls}",
   "persistentVolumeClaim: {claimName: tls}",
 ];
 
-const withClient = (flags: string): Slip => [
+const withClient = (flags: string): TextEdit => [
   "---\n",
   `---\n{apiVersion: batch/v1, kind: Job, metadata: {name: smoke, namespace: pay}, spec: {template: {spec: {containers: [{name: cli, image: alpine, ${shell(`lncli ${flags} getinfo`)}}]}}}}\n---\n`,
 ];
 
-testRows("certificate on Kubernetes", wiredManifest, [
+testRows("certificate on Kubernetes", soundManifest, [
   [/warning ROUTE006: each node generates/, ...noPaths],
   [/warning ROUTE006: each node generates/, ownTls],
   [
@@ -245,29 +253,32 @@ testRows("certificate on Kubernetes", wiredManifest, [
   [/sound/, sharedTls, withFlag("tlsextradomain=lnd")],
 ]);
 
-const noPasswordFiles = Array<Slip>(3).fill([
+const noPasswordFiles = Array<TextEdit>(3).fill([
   "--wallet-unlock-password-file=/run/secrets/password",
   "",
 ]);
-const withService = (fields: string): Slip => ["  etcd1:\n", `  extra: {${fields}}\n  etcd1:\n`];
+const withService = (fields: string): TextEdit => [
+  "  etcd1:\n",
+  `  extra: {${fields}}\n  etcd1:\n`,
+];
 const unlockAll = (list: string) =>
   `for n in ${list}; do lncli --rpcserver=lnd$$n:10009 unlock; done`;
 
-const noElection: Slip = ["--cluster.enable-leader-election", ""];
-const withTls: Slip = [" --db.etcd.disabletls", ""];
+const noElection: TextEdit = ["--cluster.enable-leader-election", ""];
+const withTls: TextEdit = [" --db.etcd.disabletls", ""];
 /** A third-party image may have an lnd.conf of its own. */
-const ownImages = Array<Slip>(3).fill(["lightninglabs/lnd", "example/lnd"]);
+const ownImages = Array<TextEdit>(3).fill(["lightninglabs/lnd", "example/lnd"]);
 
-testRows("Compose", wiredCompose, [
+testRows("Compose", soundCompose, [
   [/sound/],
   [/sound/, withService("image: lightninglabs/lnd, command: --bitcoin.signet --noseedbackup")],
   [/error ROUTE003: lnd1 does not have/, noElection],
   [/error ROUTE003: lnd1 does not have/, ...ownImages, noElection],
-  [/error ROUTE003: .*election is not set/, ...Array<Slip>(3).fill(noElection)],
-  [/note ROUTE003: .*election is not set/, ...ownImages, ...Array<Slip>(3).fill(noElection)],
+  [/error ROUTE003: .*election is not set/, ...Array<TextEdit>(3).fill(noElection)],
+  [/note ROUTE003: .*election is not set/, ...ownImages, ...Array<TextEdit>(3).fill(noElection)],
   [/error ROUTE003: lnd1 speaks TLS/, withTls],
   [/error ROUTE003: lnd1 speaks TLS/, ...ownImages, withTls],
-  [/note ROUTE003: lnd1 speaks TLS/, ...ownImages, ...Array<Slip>(3).fill(withTls)],
+  [/note ROUTE003: lnd1 speaks TLS/, ...ownImages, ...Array<TextEdit>(3).fill(withTls)],
   [/error ROUTE003: .*localhost only/, ...ownImages, ["http://0.0.0.0", "http://127.0.0.1"]],
   [/error ROUTE004: .*defaults to bolt/, ...ownImages, ["--db.backend=etcd", ""]],
   [
@@ -291,7 +302,7 @@ testRows("Compose", wiredCompose, [
   [/error ROUTE005: .*nothing is mounted/, ["    secrets: [password]\n", ""]],
   [
     /warning ROUTE005: .*nothing is mounted/,
-    ...Array<Slip>(3).fill(["    secrets: [password]\n", ""]),
+    ...Array<TextEdit>(3).fill(["    secrets: [password]\n", ""]),
   ],
   [/error ROUTE005: nothing unlocks the wallet of lnd1/, ...noPasswordFiles.slice(2)],
   [/sound/, ...noPasswordFiles, withService(shell(`while true; do ${unlockAll("1 2 3")}; done`))],
@@ -307,7 +318,7 @@ testRows("Compose", wiredCompose, [
 
 test("a password file on the host may be left out of a project, unless the project has one by another name", async () => {
   const withFile = (name: string) =>
-    describeLinks(wiredCompose, "compose.yaml", {
+    describeLinks(soundCompose, "compose.yaml", {
       listFiles: (folder) => (folder === "." ? [name] : []),
     });
   assert.equal(await withFile("password.txt.example"), "sound");
@@ -319,14 +330,14 @@ test("a password file on the host may be left out of a project, unless the proje
 
 test("an election whose options come from a Secret is described without them", async () => {
   const conf = JSON.stringify("db.etcd.host=etcd:2379\ncluster.etcd-election-prefix=leader\n");
-  const text = withSlips(wiredManifest, [
+  const text = applyTextEdits(soundManifest, [
     without("db.etcd.host=etcd:2379"),
     without("cluster.etcd-election-prefix=leader"),
     withFlag("configfile=/wallet/lnd.conf"),
     ["{password:", `{lnd.conf: ${conf}, password:`],
   ]);
   const source = { file: "lnd.yaml", text };
-  const deployment = await resolveDeployment(fileKindOf(source).read(source, {}), {});
+  const deployment = await resolveDeployment(detectFileKind(source).read(source, {}), {});
   const [election] = groupNodes(deployment).flatMap((group) => addNodeLinks([], group, deployment));
   assert.equal(election?.text, "one election at etcd");
 });
@@ -339,14 +350,14 @@ test("an lnd.conf by itself is only broken by what it says", async () => {
 });
 
 test("clusters with their own elections and databases stay apart, and independent nodes form none", async () => {
-  const [workload = ""] = wiredManifest.split("---");
-  const other = withSlips(workload, [
+  const [workload = ""] = soundManifest.split("---");
+  const other = applyTextEdits(workload, [
     ["name: lnd,", "name: lnd-2,"],
     ["=leader", "=other"],
     ["5432/lnd", "5432/postgres"],
   ]);
-  assert.equal(await describeLinks(`${other}---\n${wiredManifest}`), "2 clusters");
-  const independent = wiredManifest.replace(/^.*--(?:cluster|db)\..*\n/gm, "");
+  assert.equal(await describeLinks(`${other}---\n${soundManifest}`), "2 clusters");
+  const independent = soundManifest.replace(/^.*--(?:cluster|db)\..*\n/gm, "");
   assert.equal(await describeLinks(independent), "0 clusters");
 });
 

@@ -11,17 +11,17 @@ import { resolveUnlockLink } from "./unlock-link.ts";
 export function addNodeLinks(
   entryLinks: readonly ResolvedLink[],
   { nodes }: NodeGroup,
-  { surroundings }: Pick<Deployment, "surroundings">,
+  { infrastructure }: Pick<Deployment, "infrastructure">,
   access?: ClientAccess,
 ): readonly ResolvedLink[] {
-  const [first, ...rest] = listMembers(nodes, surroundings);
+  const [first, ...rest] = listMembers(nodes, infrastructure);
   if (first === undefined) return entryLinks;
   const members = [first, ...rest] as const;
   return [
     ...entryLinks,
-    applyNodePolicies(resolveElectionLink(members, surroundings), members, surroundings),
-    applyNodePolicies(resolveDatabaseLink(members, surroundings), members, surroundings),
-    resolveUnlockLink(members, surroundings),
-    resolveCertificateLink(members, surroundings, access),
+    applyNodePolicies(resolveElectionLink(members, infrastructure), members, infrastructure),
+    applyNodePolicies(resolveDatabaseLink(members, infrastructure), members, infrastructure),
+    resolveUnlockLink(members, infrastructure),
+    resolveCertificateLink(members, infrastructure, access),
   ];
 }

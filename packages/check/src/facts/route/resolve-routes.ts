@@ -15,7 +15,8 @@ export async function resolveRoutes(
   probeResults: ResultsByProbe,
 ): Promise<readonly ResolvedRoute[]> {
   const groups = groupNodes(deployment);
-  if (deployment.surroundings === undefined) return groups.map((group) => resolveHostRoute(group));
+  if (deployment.infrastructure === undefined)
+    return groups.map((group) => resolveHostRoute(group));
   const routes: ResolvedRoute[] = [];
   for (const group of groups) {
     const { links, access, ...entry } = await resolveEntryLinks(group, deployment, probeResults);

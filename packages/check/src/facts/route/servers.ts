@@ -1,11 +1,16 @@
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
-import type { Program } from "../../model/route/surroundings.ts";
+import type { DeployedProgram } from "../../model/route/infrastructure.ts";
 
 /** The servers that lnd shares its state through. */
 export type ServerKind = "etcd" | "Postgres";
 
 /** Returns which server a container runs, or undefined for proxies, clients and exporters. */
-export function detectServer({ image, text, runs, isJob }: Program): ServerKind | undefined {
+export function detectServer({
+  image,
+  text,
+  runs,
+  isJob,
+}: DeployedProgram): ServerKind | undefined {
   if (runs === "init" || runs === "hook" || isJob) return undefined;
   const name =
     image
@@ -20,7 +25,7 @@ export function detectServer({ image, text, runs, isJob }: Program): ServerKind 
 }
 
 /** Returns an option of etcd from its flags or its environment. A flag without a value gives `true`. */
-export function getEtcdOption({ text, env }: Program, name: string): string | undefined {
+export function getEtcdOption({ text, env }: DeployedProgram, name: string): string | undefined {
   const flag = new RegExp(
     `--${name}(?:(?:=|[ \\t]+)["']?([^\\s"'\\\\-][^\\s"']*)|(?![\\w-]))`,
   ).exec(text);
@@ -29,7 +34,7 @@ export function getEtcdOption({ text, env }: Program, name: string): string | un
 }
 
 /** Returns whether all of a server's options are in the checked files. */
-export function isFullyVisible(program: Program): boolean {
+export function isFullyVisible(program: DeployedProgram): boolean {
   return (
     !program.isPartial &&
     !/config[-_]file/i.test([program.text, ...program.env.keys()].join(" ")) &&
@@ -38,7 +43,7 @@ export function isFullyVisible(program: Program): boolean {
 }
 
 /** Returns the URLs on which etcd serves clients, or undefined if the files do not say. */
-export function listClientUrls(etcd: Program): readonly string[] | undefined {
+export function listClientUrls(etcd: DeployedProgram): readonly string[] | undefined {
   const urls = getEtcdOption(etcd, "listen-client-urls")?.split(",");
   if (urls !== undefined)
     return urls.every((url) => /^https?:.*:\d+$/.test(url)) ? urls : undefined;
@@ -47,7 +52,7 @@ export function listClientUrls(etcd: Program): readonly string[] | undefined {
 }
 
 /** Returns the ports on which a server accepts clients, or undefined if the files do not say. */
-export function listClientPorts(server: Program): readonly number[] | undefined {
+export function listClientPorts(server: DeployedProgram): readonly number[] | undefined {
   const { text, env, isPartial } = server;
   if (detectServer(server) === "etcd") {
     const urls = listClientUrls(server);
@@ -63,7 +68,7 @@ export function listClientPorts(server: Program): readonly number[] | undefined 
 }
 
 /** Returns a key that is equal for the members of one etcd cluster, and for one Postgres. */
-export function identifyServer(server: Program): string {
+export function identifyServer(server: DeployedProgram): string {
   const own = `${server.namespace} ${server.owner}`;
   if (detectServer(server) !== "etcd") return own;
   const peers = getEtcdOption(server, "initial-cluster") ?? "";
@@ -72,14 +77,14 @@ export function identifyServer(server: Program): string {
   return isStandalone(server) ? own : `${server.namespace} etcd`;
 }
 
-function isStandalone(etcd: Program): boolean {
+function isStandalone(etcd: DeployedProgram): boolean {
   const settings = [etcd.text, ...etcd.env.keys()].join(" ");
   const peers = getEtcdOption(etcd, "initial-cluster") ?? "";
   return isFullyVisible(etcd) && !/,|\$/.test(peers) && !/discovery|member add/i.test(settings);
 }
 
 /** Returns whether a server has several replicas, none of which knows of the others. */
-export function hasIndependentReplicas(server: Program): boolean {
+export function hasIndependentReplicas(server: DeployedProgram): boolean {
   const { replicas, text, env } = server;
   if (replicas < 2 || !isFullyVisible(server)) return false;
   if (detectServer(server) === "Postgres")

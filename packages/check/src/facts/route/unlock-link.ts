@@ -1,12 +1,12 @@
+import type { DeployedProgram, Infrastructure } from "../../model/route/infrastructure.ts";
 import type { ResolvedLink } from "../../model/route/resolved-route.ts";
-import type { Program, Surroundings } from "../../model/route/surroundings.ts";
 import { brokenLink, type Defect, soundLink, supplyOption, unknownLink } from "./create-link.ts";
 import { describeAssumedWrite, explainMissingFile, findFileOrigin } from "./file-origin.ts";
 import {
-  doubtMissingOption,
   expandPath,
   findOutlier,
   getEntry,
+  getMissingOptionUncertainty,
   getValue,
   isEnabled,
   locateFile,
@@ -28,41 +28,46 @@ const fileOption = "wallet-unlock-password-file";
 /** Checks that whichever member wins an election gets its wallet unlocked. */
 export function resolveUnlockLink(
   members: readonly [Member, ...Member[]],
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): ResolvedLink {
-  const links = members.map((member) => resolveMember(member, members, surroundings));
+  const links = members.map((member) => resolveMember(member, members, infrastructure));
   const broken = links.find(({ status }) => status === "broken");
   if (broken !== undefined)
-    return { ...broken, wiring: broken.wiring && links.map(({ wiring }) => wiring?.[0] ?? {}) };
+    return {
+      ...broken,
+      misconfigurations:
+        broken.misconfigurations &&
+        links.map(({ misconfigurations }) => misconfigurations?.[0] ?? {}),
+    };
   const mismatch = checkSamePassword(members);
   if (mismatch !== undefined) return brokenLink("unlock", mismatch);
   const weakest =
     links.find(({ status }) => status === "unknown") ??
     links.find(({ assumption }) => assumption !== undefined);
-  return weakest ?? resolveMember(members[0], members, surroundings);
+  return weakest ?? resolveMember(members[0], members, infrastructure);
 }
 
 function resolveMember(
   member: Member,
   members: readonly Member[],
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): ResolvedLink {
   if (isEnabled(member, "noseedbackup"))
     return soundLink("unlock", "unlocked by noseedbackup", locateOption(member, "noseedbackup"));
   const path = getValue(member, fileOption);
-  if (path !== undefined) return resolvePasswordFile(member, path, surroundings);
-  const isOwn = (program: Program) =>
-    member.pod.includes(program) || program.sharesNetworkOf === member.program?.owner;
-  const isOfOtherNode = (program: Program) =>
+  if (path !== undefined) return resolvePasswordFile(member, path, infrastructure);
+  const isOwn = (program: DeployedProgram) =>
+    member.pod.includes(program) || program.sharedNetwork === member.program?.owner;
+  const isOfOtherNode = (program: DeployedProgram) =>
     members.some(
-      ({ pod, program: lnd }) => pod.includes(program) || program.sharesNetworkOf === lnd?.owner,
+      ({ pod, program: lnd }) => pod.includes(program) || program.sharedNetwork === lnd?.owner,
     );
-  const programs = (surroundings?.programs ?? []).filter(
+  const programs = (infrastructure?.programs ?? []).filter(
     (item) => isOwn(item) || !isOfOtherNode(item),
   );
   const links = programs
     .filter(callsUnlock)
-    .map((item) => resolveUnlocker(item, member, members, surroundings));
+    .map((item) => resolveUnlocker(item, member, members, infrastructure));
   const link = links.find(({ status }) => status === "sound") ?? links[0];
   if (link !== undefined) return link;
   const position = locateOption(member);
@@ -77,24 +82,24 @@ function resolveMember(
   );
   // On a plain host, any other service may unlock the wallet.
   const mayHaveUnlocker = member.program === undefined && isEverywhere;
-  if (member.otherOptions === "possible" || mayHaveUnlocker)
+  if (member.unreadOptions === "possible" || mayHaveUnlocker)
     return unknownLink("unlock", "unlocking", supplyOption(fileOption), position);
   return brokenLink("unlock", {
     text: isEverywhere ? "nothing unlocks the wallet" : `nothing unlocks ${member.name}`,
     member,
     message: `nothing unlocks the wallet of ${isEverywhere ? "a new leader" : member.name}: without ${fileOption} or an unlocker, it wins the election and stays LOCKED`,
     position,
-    doubt: doubtMissingOption(member, members, fileOption),
-    wiring: [{ password: "none" }],
+    uncertainty: getMissingOptionUncertainty(member, members, fileOption),
+    misconfigurations: [{ password: "none" }],
   });
 }
 
 function resolvePasswordFile(
   member: Member,
   path: string,
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): ResolvedLink {
-  const origin = findFileOrigin(member, expandPath(member, path), surroundings);
+  const origin = findFileOrigin(member, expandPath(member, path), infrastructure);
   const position = locateOption(member, fileOption);
   const entry = getEntry(member, fileOption);
   if (origin.kind === "missing") {
@@ -105,14 +110,14 @@ function resolvePasswordFile(
       message: `lnd cannot read the wallet password from ${file}, and exits: ${entry?.isSecret ? "nothing supplies that file" : origin.reason}`,
       advice: `Mount the password at ${file}, or set ${fileOption} to where it is mounted.`,
       position,
-      doubt: origin.doubt,
+      uncertainty: origin.uncertainty,
     });
   }
   // A file on the host is assumed to exist, like a Secret that is not in the checked files.
-  const isOnHost =
+  const hasHostPort =
     member.program === undefined ||
     (origin.mount?.kind === "volume" && origin.mount.lifetime === "host");
-  return origin.kind === "unknown" && !isOnHost
+  return origin.kind === "unknown" && !hasHostPort
     ? unknownLink(
         "unlock",
         "a password file",
@@ -126,10 +131,10 @@ function resolvePasswordFile(
 }
 
 function resolveUnlocker(
-  unlocker: Program,
+  unlocker: DeployedProgram,
   member: Member,
   members: readonly Member[],
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): ResolvedLink {
   const { subject, position } = unlocker;
   const isInNode = (unlocker.parent ?? subject) === member.node.subject;
@@ -137,10 +142,10 @@ function resolveUnlocker(
   const missed = named ?? [];
   const isMissed =
     missed.length > 0 && ((member.node.nodes ?? 1) > 1 || missed.includes(member.name));
-  const pod = (surroundings?.programs ?? []).filter(({ owner }) => owner === unlocker.owner);
+  const pod = (infrastructure?.programs ?? []).filter(({ owner }) => owner === unlocker.owner);
   const [missing] = listPasswordFiles(unlocker).flatMap(
     (path) =>
-      explainMissingFile({ ...member, program: unlocker, pod, files: {} }, path, surroundings) ??
+      explainMissingFile({ ...member, program: unlocker, pod, files: {} }, path, infrastructure) ??
       [],
   );
   const wrongState = explainWrongState(unlocker);
@@ -152,7 +157,7 @@ function resolveUnlocker(
   const nameInNode = unlocker.runs === "hook" ? "a postStart hook" : "its entrypoint";
   const nameOutside = member.pod.includes(unlocker) ? "a sidecar" : unlocker.owner;
   const name = isInNode ? nameInNode : nameOutside;
-  const isLocal = member.pod.includes(unlocker) || unlocker.sharesNetworkOf !== undefined;
+  const isLocal = member.pod.includes(unlocker) || unlocker.sharedNetwork !== undefined;
   if (problem === undefined && named === undefined && !isLocal) {
     const advice = `Name each node in ${subject}, or set ${fileOption}.`;
     return unknownLink("unlock", `unlocked by ${name}`, advice, position);
@@ -171,7 +176,7 @@ function resolveUnlocker(
         ? `Set ${fileOption} on every node instead, and mount the password at that path.`
         : "Compare the state with LOCKED.",
     position,
-    doubt: { condition: "nothing else unlocks it" },
+    uncertainty: { condition: "nothing else unlocks it" },
   });
 }
 
@@ -190,7 +195,7 @@ function checkSamePassword(members: readonly Member[]): Defect | undefined {
     message: `${odd.name} and ${usual.name} have different passwords for the one wallet that they share, so one of them exits when it wins the election`,
     advice: "Give every node the same password file.",
     position: locateOption(odd, fileOption, "noseedbackup"),
-    wiring: members.map((member) =>
+    misconfigurations: members.map((member) =>
       getPassword(member) === getPassword(odd) ? { password: "wrong" } : {},
     ),
   };

@@ -1,4 +1,4 @@
-import type { Program } from "../../model/route/surroundings.ts";
+import type { DeployedProgram } from "../../model/route/infrastructure.ts";
 import { getReplicaName, type Member } from "./members.ts";
 import { findImpossibleState } from "./unlock-guard.ts";
 
@@ -6,10 +6,16 @@ const unlockCall =
   /\blncli\b(?:\\\n|[^\n;|&])*\sunlock\b|\$\{?\w*(?:cli|CLI)\w*\}?[^\n;|&]*\sunlock\b|\/v1\/unlockwallet\b|\bUnlockWallet\b|\bunlock --stdin\b/;
 
 /** Returns whether a program sends the wallet password to a node. */
-export const callsUnlock = ({ text }: Program) => unlockCall.test(text);
+export const callsUnlock = ({ text }: DeployedProgram) => unlockCall.test(text);
 
 /** Returns whether a program is named like an unlocker, although what it runs is not in the checked files. */
-export function looksLikeUnlocker({ subject, image, text, env, isPartial }: Program): boolean {
+export function looksLikeUnlocker({
+  subject,
+  image,
+  text,
+  env,
+  isPartial,
+}: DeployedProgram): boolean {
   const isHidden = isPartial || text.trim() === "" || !/\b(?:ba)?sh\b|\blnd\b|^--/.test(text);
   return isHidden && /unlock/i.test([subject, image, text, ...env.keys()].join(" "));
 }
@@ -18,7 +24,10 @@ export function looksLikeUnlocker({ subject, image, text, env, isPartial }: Prog
  * Explains why an unlocker is no longer running when a standby wins the election, which can be at any
  * time. Returns undefined if it is still running then.
  */
-export function explainEarlyEnd({ text, runs }: Program, isInNode: boolean): string | undefined {
+export function explainEarlyEnd(
+  { text, runs }: DeployedProgram,
+  isInNode: boolean,
+): string | undefined {
   if (runs === "init") return "runs before lnd starts";
   const index = text.search(unlockCall);
   const [before, after] = [text.slice(0, index), text.slice(index)];
@@ -40,7 +49,7 @@ export function explainEarlyEnd({ text, runs }: Program, isInNode: boolean): str
 }
 
 /** Explains why an unlocker never sends the password, if each of its calls waits for a state that lnd lacks. */
-export function explainWrongState({ text }: Program): string | undefined {
+export function explainWrongState({ text }: DeployedProgram): string | undefined {
   const calls = [...text.matchAll(new RegExp(unlockCall, "g"))].slice(0, 20);
   const names = calls.map(({ index }) => findImpossibleState(text, index));
   return names.length === 0 || names.includes(undefined)
@@ -50,7 +59,7 @@ export function explainWrongState({ text }: Program): string | undefined {
 
 /** Lists the replicas that an unlocker leaves out although it names others. Returns undefined if it names none. */
 export function listMissedReplicas(
-  { text, env }: Program,
+  { text, env }: DeployedProgram,
   members: readonly Member[],
 ): readonly string[] | undefined {
   const script = expandLoops([text, ...env.values()].join("\n"));
@@ -106,7 +115,7 @@ function expandLoops(text: string): string {
 }
 
 /** Lists the files from which an unlocker reads a password. */
-export function listPasswordFiles({ text }: Program): readonly string[] {
+export function listPasswordFiles({ text }: DeployedProgram): readonly string[] {
   const reads = text.matchAll(/(?:(?<!<)<|\bcat|\bbase64(?: -\w+)*) *["']?(\/[\w./-]+)/g);
   return [...reads].flatMap(([, path = ""]) => (/pass|pw|secret/i.test(path) ? [path] : []));
 }

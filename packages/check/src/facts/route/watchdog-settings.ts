@@ -1,13 +1,12 @@
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
 import type { WatchdogLaunch } from "../../model/deployment/watchdog.ts";
-import type { Doubt } from "../../model/policy.ts";
-import type { Surroundings } from "../../model/route/surroundings.ts";
+import type { Uncertainty } from "../../model/policy.ts";
+import type { Infrastructure } from "../../model/route/infrastructure.ts";
 import { parseEtcdHost } from "./addresses.ts";
 import type { Defect } from "./create-link.ts";
 import { dialServer } from "./dial-server.ts";
-import type { Member } from "./members.ts";
-import { getValue } from "./members.ts";
+import { getValue, type Member } from "./members.ts";
 
 const minTtlSeconds = 10;
 const defaultStartTimeout = "30";
@@ -16,7 +15,7 @@ const defaultStartTimeout = "30";
 export function checkWatchdog(
   member: Member,
   prefix: string,
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): Defect | undefined {
   const { watchdog, program } = member;
   if (watchdog === undefined) return undefined;
@@ -62,7 +61,7 @@ export function checkWatchdog(
   if (endpoints === undefined && hasUnknownEnv) return undefined;
   const problems = (endpoints ?? "localhost:2379")
     .split(",")
-    .map((url) => dialServer(member, "etcd", parseEtcdHost(url), surroundings).problem);
+    .map((url) => dialServer(member, "etcd", parseEtcdHost(url), infrastructure).problem);
   const [problem] = problems.every(Boolean) ? problems : [];
   return (
     problem &&
@@ -70,18 +69,23 @@ export function checkWatchdog(
       member,
       `cannot reach etcd, so lnd is never started: ${problem.message}`,
       "Set ETCDCTL_ENDPOINTS to the members of lnd's etcd.",
-      problem.doubt ?? doubtDefault(watchdog, "ETCDCTL_ENDPOINTS"),
+      problem.uncertainty ?? doubtDefault(watchdog, "ETCDCTL_ENDPOINTS"),
     )
   );
 }
 
-const createDefect = (member: Member, problem: string, advice: string, doubt?: Doubt): Defect => ({
+const createDefect = (
+  member: Member,
+  problem: string,
+  advice: string,
+  uncertainty?: Uncertainty,
+): Defect => ({
   text: "election under the watchdog",
   member,
   message: `the watchdog of ${member.name} ${problem}`,
   advice,
   position: member.node.launch?.position,
-  doubt,
+  uncertainty,
 });
 
 /** Returns the seconds that lnd has to create its key, or undefined if the files do not tell. */
@@ -95,7 +99,7 @@ function readStartTimeout({ env, hasUnknownEnv }: WatchdogLaunch): string | unde
 function doubtDefault(
   { env, hasUnknownEnv, mayInheritEnv }: WatchdogLaunch,
   ...names: readonly string[]
-): Doubt | undefined {
+): Uncertainty | undefined {
   const name = names.find((item) => !env.has(item));
   if (name === undefined) return undefined;
   if (hasUnknownEnv) return { unread: `add the file that sets ${name}` };
@@ -107,7 +111,7 @@ function checkKey(member: Member, watchdog: WatchdogLaunch, prefix: string): Def
   const { env } = watchdog;
   const { program } = member;
   // On a plain host the name is not known, and systemd calls it %H.
-  const hostname = program && !program.sharesNetworkOf ? member.env.get("HOSTNAME") : "%H";
+  const hostname = program && !program.sharedNetwork ? member.env.get("HOSTNAME") : "%H";
   const settings = [
     {
       option: "cluster.id",
@@ -136,7 +140,8 @@ function checkKey(member: Member, watchdog: WatchdogLaunch, prefix: string): Def
     )
       continue;
     const isUnknown =
-      hasPlaceholder(`${own} ${lnd}`) || (member.node.effective?.optionGaps?.length ?? 0) > 0;
+      hasPlaceholder(`${own} ${lnd}`) ||
+      (member.node.effective?.unreadOptionSources?.length ?? 0) > 0;
     const mayBeShellSyntax = own?.includes("#") || !names.some((name) => env.has(name));
     const hint =
       member.node.isUnit && mayBeShellSyntax
@@ -144,14 +149,14 @@ function checkKey(member: Member, watchdog: WatchdogLaunch, prefix: string): Def
         : "";
     const advice = `Set ${names.join(" and ")} to match lnd's ${option}.${hint}`;
     const seconds = readStartTimeout(watchdog);
-    const doubt = isUnknown
+    const uncertainty = isUnknown
       ? { unread: `write out ${names[0]} and lnd's ${option}` }
       : doubtDefault(watchdog, ...names);
     return createDefect(
       member,
       `does not use lnd's ${option}, so it kills lnd ${seconds ? `${seconds} s ` : ""}after each start`,
       advice,
-      doubt,
+      uncertainty,
     );
   }
   return undefined;

@@ -67,7 +67,7 @@ async function findAbandoned(services: readonly ComposeService[]) {
 
 /** Docker has no startup timeout, and restarts a container almost immediately. */
 const dockerPlan = {
-  startsWhen: "running",
+  startedWhen: "running",
   afterStart: "pass",
   startLimitMs: Number.POSITIVE_INFINITY,
   watchdogMs: Number.POSITIVE_INFINITY,

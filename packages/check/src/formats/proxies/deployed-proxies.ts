@@ -1,6 +1,6 @@
 import type { DeployedProxy } from "../../model/deployment/host.ts";
 import type { MountedFile, ProcessSpec } from "../../model/deployment/launch.ts";
-import { type ExpandedConfig, locateWhole } from "../../model/files/expanded-config.ts";
+import { type ExpandedConfig, getFilePosition } from "../../model/files/expanded-config.ts";
 import { SourceError } from "../../model/files/source-error.ts";
 import type { Position } from "../../model/finding.ts";
 import { formatPosition } from "../../model/format.ts";
@@ -112,7 +112,7 @@ function readProxy(
   candidates: readonly NamedFile[],
   files: IncludableFiles,
 ): DeployedProxy | undefined {
-  const identify = (text: MountedFile["text"]) => formatPosition(locateWhole(text));
+  const identify = (text: MountedFile["text"]) => formatPosition(getFilePosition(text));
   for (const format of formats) {
     const mains = new Map<string, NamedConfig>();
     const seen = new Set<string>();
@@ -137,7 +137,7 @@ type NamedConfig = ExpandedConfig & { readonly name: string };
 
 function readConfigs(format: ProxyFormat, expanded: readonly NamedConfig[]): DeployedProxy {
   const kind = format.name;
-  const files = expanded.flatMap(({ main, included }) => [main, ...included].map(locateWhole));
+  const files = expanded.flatMap(({ main, included }) => [main, ...included].map(getFilePosition));
   const configs: ProxyConfig[] = [];
   for (const { name, ...config } of expanded) {
     try {

@@ -5,7 +5,7 @@ import { yamlRoots } from "../../model/files/yaml-document.ts";
 import type { YamlNode } from "../../model/files/yaml-node.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { poolFacts } from "../../testing/pool-facts.ts";
-import { errorIn, textIn } from "../../testing/source-ranges.ts";
+import { catchSourceError, getTextAt } from "../../testing/source-ranges.ts";
 import { caddy } from "./caddy/caddy.ts";
 import { envoy } from "./envoy/envoy.ts";
 import { virtualServers } from "./keepalived/virtual-servers.ts";
@@ -64,7 +64,7 @@ test("Caddy's reverse_proxy has its upstreams, its checks and Caddy's defaults",
   assert.deepEqual([pool.cutsSessions, pool.idleLimits[0]?.passesPings], [false, false]);
   const { notices } = proxyKind(caddy).read({ file: "f", text }, {});
   assert.deepEqual(
-    notices.map(({ position }) => textIn(text, position)),
+    notices.map(({ position }) => getTextAt(text, position)),
     ["import more", "import sites"],
   );
   assert.equal(site("a b {; to c; }").checkedAt, "reverse_proxy a b");
@@ -233,8 +233,8 @@ test("a Traefik service connects as its URLs and its transport say", async () =>
     /path: "\/v1\/state"}/,
   );
   const read = (text: string) => traefik.read({ file: "f", text });
-  assert.match(errorIn("entryPoints: {}", read) ?? "", /static configuration/);
-  assert.equal(errorIn("entryPoints: {}\ntcp: {routers: {}}", read), undefined);
+  assert.match(catchSourceError("entryPoints: {}", read) ?? "", /static configuration/);
+  assert.equal(catchSourceError("entryPoints: {}\ntcp: {routers: {}}", read), undefined);
   const routers = "routers: {r: {service: s@file, rule: A}, q: {service: t, rule: B}}";
   const [pool] = read(
     `tcp: {${routers}, services: {s: {loadBalancer: {}}, u: {failover: {service: u}}}}`,

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { SourceError } from "../../model/files/source-error.ts";
-import { rulesFoundIn } from "../../testing/rules-found.ts";
+import { listReportedRules } from "../../testing/reported-rules.ts";
 import { generateDefaults } from "../generate/generate-options.ts";
 import { generators } from "../generate/generators.ts";
 import { proxyFormats, proxyKinds } from "./proxy-formats.ts";
@@ -18,13 +18,13 @@ server {
   }
 }
 `;
-  assert.deepEqual(await rulesFoundIn(nginx, text), [
+  assert.deepEqual(await listReportedRules(nginx, text), [
     "PROXY001 line 1",
     "PROXY003 line 1",
     "PROXY004 line 5",
   ]);
   const longer = text.replace("listen", "grpc_read_timeout 1d; listen");
-  assert.ok(!(await rulesFoundIn(nginx, longer)).some((rule) => rule.startsWith("PROXY004")));
+  assert.ok(!(await listReportedRules(nginx, longer)).some((rule) => rule.startsWith("PROXY004")));
 });
 
 test("nginx Plus' health checks count, with what their match requires of the body", async () => {
@@ -32,12 +32,12 @@ test("nginx Plus' health checks count, with what their match requires of the bod
 match leads { body ~ SERVER_ACTIVE; }
 server { listen 80; proxy_read_timeout 1d; location / { proxy_pass https://lnd; health_check uri=/v1/state match=leads; } }
 `;
-  assert.deepEqual(await rulesFoundIn(nginx, text), ["PROXY003 line 1"]);
+  assert.deepEqual(await listReportedRules(nginx, text), ["PROXY003 line 1"]);
 });
 
 test("nginx' variables have the values that set and map give them", async () => {
   const found = (given: string, url: string) =>
-    rulesFoundIn(
+    listReportedRules(
       nginx,
       `${given}\nserver { proxy_read_timeout 1d; location / { proxy_pass ${url}; } }\n`,
     );
@@ -52,16 +52,16 @@ test("nginx' variables have the values that set and map give them", async () => 
 test("servers that are switched off get no traffic", async () => {
   const text = "stream { upstream lnd { server a:10009; server b:10009 down; }\n";
   const server = "server { proxy_pass lnd; proxy_timeout 1d; } }\n";
-  assert.deepEqual(await rulesFoundIn(nginx, `${text}${server}`), []);
+  assert.deepEqual(await listReportedRules(nginx, `${text}${server}`), []);
   const off = "backend lnd\n  server a 10.0.0.1:10009 check\n  server b 10.0.0.2:10009 disabled\n";
-  assert.deepEqual(await rulesFoundIn(proxyFormats.haproxy, off), []);
+  assert.deepEqual(await listReportedRules(proxyFormats.haproxy, off), []);
 });
 
 test("where a script chooses nginx' server, what it chooses is unknown", async () => {
   const text = `upstream lnd { server 0.0.0.1; balancer_by_lua_block { choose() } }
 server { grpc_read_timeout 1d; location / { grpc_pass grpcs://lnd; } }
 `;
-  assert.deepEqual(await rulesFoundIn(nginx, text), []);
+  assert.deepEqual(await listReportedRules(nginx, text), []);
 });
 
 test("a Caddyfile is read with its snippets, matchers and sites without braces", async () => {
@@ -88,10 +88,11 @@ test("a Caddyfile is read with its snippets, matchers and sites without braces",
     "PROXY004 line 12",
     "PROXY007 line 2",
   ];
-  assert.deepEqual(await rulesFoundIn(caddy, text), found);
-  assert.deepEqual(await rulesFoundIn(caddy, "lnd.example.com\nreverse_proxy 10.0.0.1:8080\n"), [
-    "PROXY007 line 2",
-  ]);
+  assert.deepEqual(await listReportedRules(caddy, text), found);
+  assert.deepEqual(
+    await listReportedRules(caddy, "lnd.example.com\nreverse_proxy 10.0.0.1:8080\n"),
+    ["PROXY007 line 2"],
+  );
 });
 
 test("Caddy's JSON gives the same findings as the Caddyfile that it was made from", async () => {
@@ -115,7 +116,7 @@ test("Caddy's JSON gives the same findings as the Caddyfile that it was made fro
   const routes = [{ match: [{ host: ["lnd.example.com"] }], handle: [handler] }];
   const json = JSON.stringify({ apps: { http: { servers: { a: { routes } } } } });
   const rules = async (text: string) =>
-    (await rulesFoundIn(caddy, text)).map((found) => found.slice(0, 8));
+    (await listReportedRules(caddy, text)).map((found) => found.slice(0, 8));
   assert.deepEqual(await rules(json), await rules(caddyfile));
   assert.equal((await rules(json)).length, 5);
 });
@@ -130,7 +131,7 @@ test("a name that Caddy looks up for each request stands for all nodes", async (
 	}
 }
 `;
-  assert.deepEqual(await rulesFoundIn(caddy, text), ["PROXY001 line 2", "PROXY003 line 3"]);
+  assert.deepEqual(await listReportedRules(caddy, text), ["PROXY001 line 2", "PROXY003 line 3"]);
 });
 
 test("Envoy's panic, kept connections and routes that end are found", async () => {
@@ -161,9 +162,9 @@ test("Envoy's panic, kept connections and routes that end are found", async () =
         - endpoint: { address: { socket_address: { address: b, port_value: 10009 } } }
 `;
   const found = ["PROXY001 line 14", "PROXY003 line 24", "PROXY004 line 12", "PROXY007 line 24"];
-  assert.deepEqual(await rulesFoundIn(envoy, text), found);
+  assert.deepEqual(await listReportedRules(envoy, text), found);
   const grpc = text.replace(/http_health_check:[\s\S]*?\]\n/, "grpc_health_check: {}\n");
-  assert.ok((await rulesFoundIn(envoy, grpc)).includes("PROBE011 line 18"));
+  assert.ok((await listReportedRules(envoy, grpc)).includes("PROBE011 line 18"));
 });
 
 test("Envoy's clusters are found under both names of their fields, alone, and in its second API", async () => {
@@ -178,7 +179,11 @@ test("Envoy's clusters are found under both names of their fields, alone, and in
     `resources: [{"@type": ${type}, ${cluster}}]`,
     `static_resources: {clusters: [{name: lnd, hosts: [${address("a")}, ${address("b")}]}]}`,
   ]) {
-    assert.deepEqual(await rulesFoundIn(envoy, text), ["PROXY001 line 1", "PROXY003 line 1"], text);
+    assert.deepEqual(
+      await listReportedRules(envoy, text),
+      ["PROXY001 line 1", "PROXY003 line 1"],
+      text,
+    );
     assert.ok(envoy.recognises({ file: "x.yaml", text }), text);
   }
 });
@@ -196,7 +201,10 @@ test("a service of Traefik that chooses among others has their servers", async (
   services:
     lnd: {${choice}}
 ${one("lnd-1")}${one("lnd-2")}`;
-    assert.deepEqual(await rulesFoundIn(traefik, text), ["PROXY001 line 3", "PROXY003 line 4"]);
+    assert.deepEqual(await listReportedRules(traefik, text), [
+      "PROXY001 line 3",
+      "PROXY003 line 4",
+    ]);
   }
 });
 
@@ -204,7 +212,7 @@ test("keepalived's virtual servers are pools, whose checks may look at the state
   const server = (address: string, check: string) =>
     `  real_server ${address} 10009 {\n${check}  }\n`;
   const found = (check: string) =>
-    rulesFoundIn(
+    listReportedRules(
       { name: "keepalived" },
       `! lnd\nvirtual_server 10.0.0.9 10009 {\n${server("10.0.0.1", check)}${server("10.0.0.2", check)}}\n`,
     );
@@ -242,11 +250,11 @@ method = "HEAD"
 `;
   const rules = ["PROXY001", "PROXY003", "PROXY005"];
   const bare = async (text: string) =>
-    (await rulesFoundIn(traefik, text)).map((found) => found.slice(0, 8));
+    (await listReportedRules(traefik, text)).map((found) => found.slice(0, 8));
   assert.deepEqual(await bare(yaml), rules);
   assert.deepEqual(await bare(toml), rules);
   await assert.rejects(
-    async () => await rulesFoundIn(traefik, "[http.services]\nlnd = \n"),
+    async () => await listReportedRules(traefik, "[http.services]\nlnd = \n"),
     SourceError,
   );
 });

@@ -1,4 +1,4 @@
-import type { Fix, ProxiedPool } from "../../model/deployment/proxied-pool.ts";
+import type { ProxiedPool, ProxyFix } from "../../model/deployment/proxied-pool.ts";
 import type { ExpandedConfig } from "../../model/files/expanded-config.ts";
 import { SourceError } from "../../model/files/source-error.ts";
 import { SourcePositions } from "../../model/files/source-positions.ts";
@@ -34,7 +34,7 @@ function relocateConfig(
   const locate = (position: Position) => text.position(positions.offsetsOf(position));
   const relocate = <Part extends { readonly position?: Position }>(part: Part): Part =>
     part.position === undefined ? part : { ...part, position: locate(part.position) };
-  const relocateFix = ({ edits = [], ...fix }: Fix): Fix => {
+  const relocateFix = ({ edits = [], ...fix }: ProxyFix): ProxyFix => {
     const outer = edits.flatMap(
       (edit) => text.edit(positions.offsetsOf(edit.position), edit.text) ?? [],
     );

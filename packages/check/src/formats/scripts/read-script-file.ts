@@ -1,6 +1,6 @@
 import type { Deployment } from "../../model/deployment/deployment.ts";
+import type { ShellProgram } from "../../model/deployment/parsed-probe.ts";
 import { kubernetesTimings } from "../../model/deployment/probe.ts";
-import type { ShellProgram } from "../../model/deployment/read-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import { SourcePositions } from "../../model/files/source-positions.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
@@ -41,7 +41,7 @@ export function readScriptFile(
     probe,
     script: { text, shell },
     fields: new Map(),
-    hasNoLimit: role === undefined,
+    isRoleGuessed: role === undefined,
     scope: role === undefined && isWaiter ? ("waits" as const) : ("whole" as const),
   };
   const message = "its Windows line endings, which Linux shells do not accept";
@@ -72,9 +72,7 @@ function hasWait(script: string): boolean {
   );
 }
 
-/**
- * Returns whether one of these words is in command position, rather than in a comment or a message.
- */
+/** Returns whether one of these words is in command position, rather than in a comment or a message. */
 function hasCommand(words: string, script: string): boolean {
   const commandStart = /(?:^|[;&|({]|\b(?:do|then|else)\s|\s-c["',\s]+)/.source;
   return new RegExp(`${commandStart}\\s*(?:${words})\\s`, "m").test(script);

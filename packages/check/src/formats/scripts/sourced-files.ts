@@ -1,5 +1,4 @@
-import type { Substitution } from "../../model/scripts/script-text.ts";
-import { unixLines } from "../../model/scripts/script-text.ts";
+import { type Substitution, unixLines } from "../../model/scripts/script-text.ts";
 
 /** A file that a script sources for its functions. */
 export interface Library {

@@ -1,5 +1,5 @@
 import type { CheckContract, HeldState, Lane } from "../../model/check-report.ts";
-import { expectedOf } from "../../model/deployment/expectations.ts";
+import { getExpectedResult } from "../../model/deployment/expectations.ts";
 import { type LaneChange, LaneRecorder } from "../lane-recorder.ts";
 
 /** The state of one node from a point in time on. */
@@ -25,7 +25,7 @@ export function shouldGetTraffic(
   state: NodeStateChange["state"],
   contract: CheckContract,
 ): boolean {
-  return state !== "down" && expectedOf("readiness", state, contract) === "yes";
+  return state !== "down" && getExpectedResult("readiness", state, contract) === "yes";
 }
 
 /** Records the state changes of each node. */

@@ -1,7 +1,6 @@
 import { is } from "@leaderlab/options";
 import { PortReservations } from "@leaderlab/rpc/ports";
-import type { HeldState } from "../../model/check-report.ts";
-import { heldStates } from "../../model/check-report.ts";
+import { type HeldState, heldStates } from "../../model/check-report.ts";
 import type { HeldNodeSlot, HeldPorts } from "./held-node.ts";
 import type { HeldProcess } from "./hold-state.ts";
 import { clientPaths } from "./lnd-folder.ts";

@@ -25,9 +25,7 @@ export function createNodePool(options: NodePoolOptions = {}): NodePool {
 const maxPools = 8;
 const poolsByFlags = new Map<string, NodePool>();
 
-/**
- * Returns the process-wide pool for a set of lnd flags, so that all probes share the same nodes.
- */
+/** Returns the process-wide pool for a set of lnd flags, so that all probes share the same nodes. */
 export function getSharedNodePool(flags: readonly string[] = []): NodePool {
   const key = JSON.stringify(flags);
   const nodes = poolsByFlags.get(key) ?? createNodePool({ flags });

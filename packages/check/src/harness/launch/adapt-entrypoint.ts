@@ -4,7 +4,7 @@ import type { Block, Range, ShellCommand, Word } from "../../model/scripts/synta
 import { literalText } from "../../model/scripts/syntax.ts";
 import { internalPrograms } from "../scripts/adapt-script.ts";
 import type { StartupResult } from "../scripts/startup-run.ts";
-import { commandsIn } from "../scripts/syntax/commands-in.ts";
+import { walkCommands } from "../scripts/syntax/walk-commands.ts";
 import { IsolatedScript } from "../scripts/worker/isolated-script.ts";
 
 /**
@@ -56,7 +56,7 @@ export async function adaptEntrypoint(text: string, files: StartupResult["files"
 
 /** Lists a block's commands, including those in `$(…)`. */
 function listNestedCommands(block: Block | undefined): readonly ShellCommand[] {
-  return [...(block ? commandsIn(block) : [])].flatMap((command) => [
+  return [...(block ? walkCommands(block) : [])].flatMap((command) => [
     command,
     ...listWords(command)
       .flatMap(({ parts }) => parts)

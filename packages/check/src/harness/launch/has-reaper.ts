@@ -1,6 +1,6 @@
 import type { LndLaunch } from "../../model/deployment/launch.ts";
+import { baseName } from "../../model/route/file-mount.ts";
 import { literalText } from "../../model/scripts/syntax.ts";
-import { programName } from "../scripts/adapt-script.ts";
 import { findChildLnd, listCommands, unwrap } from "./lnd-process.ts";
 import { type EntrypointResult, findScript } from "./run-entrypoint.ts";
 
@@ -24,9 +24,9 @@ export async function hasReaper(
     depth: number,
   ): Promise<boolean | undefined> => {
     const inner = unwrap(command);
-    const wrappers = command.slice(0, command.length - inner.length).map(programName);
+    const wrappers = command.slice(0, command.length - inner.length).map(baseName);
     if (wrappers.some((name) => /^(?:tini|dumb-init)$/.test(name))) return true;
-    if (programName(inner[0] ?? "") === "lnd") return false;
+    if (baseName(inner[0] ?? "") === "lnd") return false;
     const script = findScript(inner, files);
     if (script === undefined || depth === maxDepth) return undefined;
     if ((await findChildLnd(script.text, script.isInline)) !== undefined) return true;

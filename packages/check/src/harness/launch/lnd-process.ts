@@ -1,15 +1,14 @@
 import { findGuardedCommand } from "../../model/deployment/watchdog.ts";
-import type { Range } from "../../model/scripts/syntax.ts";
-import { literalText } from "../../model/scripts/syntax.ts";
-import { programName } from "../scripts/adapt-script.ts";
+import { baseName } from "../../model/route/file-mount.ts";
+import { literalText, type Range } from "../../model/scripts/syntax.ts";
 import { innerCommand } from "../scripts/programs/wrappers.ts";
 import { startsDaemon } from "../scripts/startup-run.ts";
-import { commandsIn } from "../scripts/syntax/commands-in.ts";
+import { walkCommands } from "../scripts/syntax/walk-commands.ts";
 import { IsolatedScript } from "../scripts/worker/isolated-script.ts";
 
 /** Removes wrappers such as `tini --` and `gosu lnd`, which exec their command or forward signals to it. */
 export function unwrap(argv: readonly string[]): readonly string[] {
-  const inner = innerCommand(programName(argv[0] ?? ""), argv.slice(1));
+  const inner = innerCommand(baseName(argv[0] ?? ""), argv.slice(1));
   return inner === undefined || inner.length === 0 ? argv : unwrap(inner.map((word) => word ?? ""));
 }
 
@@ -26,7 +25,7 @@ export async function findChildLnd(text: string, isInline: boolean): Promise<Ran
   if (!/\blnd\b/.test(text)) return undefined;
   return (await listCommands(text, isInline)).find(({ words, replacesShell }) => {
     const [program = "", ...args] = unwrap(words.map((word) => literalText(word) ?? ""));
-    const isLnd = programName(program) === "lnd" && startsDaemon(args);
+    const isLnd = baseName(program) === "lnd" && startsDaemon(args);
     return !replacesShell && (isLnd || findGuardedCommand([program, ...args]) !== undefined);
   })?.range;
 }
@@ -35,7 +34,7 @@ export async function findChildLnd(text: string, isInline: boolean): Promise<Ran
 export async function listCommands(text: string, isInline: boolean) {
   const block = await IsolatedScript.parseBlock(text);
   if (block === undefined) return [];
-  const commands = [...commandsIn(block)];
+  const commands = [...walkCommands(block)];
   const subshells = commands.filter(
     (item) => item.kind === "background" || (item.kind === "pipeline" && item.commands.length > 1),
   );

@@ -2,7 +2,7 @@ import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
 import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
-import type { ParsedContainer } from "../../model/deployment/read-probe.ts";
+import type { ParsedContainer } from "../../model/deployment/parsed-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import type { Notice } from "../../model/finding.ts";
 import { getOwner } from "../../model/subject.ts";
@@ -26,8 +26,8 @@ export async function resolveDeployment(
   const clustered = launched.filter(isCluster);
   const unread = launched.filter((node) => !isCluster(node)).flatMap(listUnreadSources);
   const workloads = kubernetes?.workloads.map((workload) => {
-    const lnds = workload.lnds.map((node) => resolved.get(node) ?? node);
-    return { ...workload, lnds, replicas: lnds[0]?.nodes ?? workload.replicas };
+    const lndNodes = workload.lndNodes.map((node) => resolved.get(node) ?? node);
+    return { ...workload, lndNodes, replicas: lndNodes[0]?.nodes ?? workload.replicas };
   });
   const services = project?.services.map((service) => {
     const node = launched.find(({ subject }) => subject === `service ${service.name}`);
@@ -51,7 +51,7 @@ export async function resolveDeployment(
     notices: [...deployment.notices, ...unread],
     unjudged: [
       ...(deployment.unjudged ?? []),
-      ...clustered.flatMap((node) => node.effective?.gaps ?? []),
+      ...clustered.flatMap((node) => node.effective?.unverified ?? []),
     ],
     ...(kubernetes && workloads && { kubernetes: { ...kubernetes, workloads } }),
     ...(services && { project: { services } }),
@@ -65,7 +65,7 @@ export async function resolveDeployment(
  * that could enable it are tagged with ROUTE003.
  */
 function listUnreadSources({ effective, launch, isFile }: DeclaredNode): readonly Notice[] {
-  const { gaps = [], optionGaps = [], replicas = [] } = effective ?? {};
+  const { unverified = [], unreadOptionSources = [], replicas = [] } = effective ?? {};
   const isContainer = launch?.image !== undefined || replicas[0]?.env.has("HOSTNAME") === true;
   const rule = "ROUTE003";
   const message =
@@ -73,7 +73,9 @@ function listUnreadSources({ effective, launch, isFile }: DeclaredNode): readonl
   const hasOwnEntrypoint =
     launch?.isPartial === true && isFile !== true && isContainer && !isOfficialImage(launch.image);
   return [
-    ...gaps.map((gap): Notice => (optionGaps.includes(gap) ? { ...gap, rule } : gap)),
+    ...unverified.map(
+      (gap): Notice => (unreadOptionSources.includes(gap) ? { ...gap, rule } : gap),
+    ),
     ...(hasOwnEntrypoint ? [{ message, position: launch.position, rule } as const] : []),
   ];
 }

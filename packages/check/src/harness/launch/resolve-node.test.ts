@@ -10,11 +10,11 @@ import {
   toArgs,
   toShell,
 } from "../../testing/cluster-manifest.ts";
-import { resolved } from "../../testing/resolved.ts";
+import { resolveWithDefaults } from "../../testing/resolve-with-defaults.ts";
 
 async function resolve(options: ClusterManifestOptions, others: readonly string[] = []) {
   const manifests = others.map((text, index) => ({ file: `${index}.yaml`, text }));
-  const { nodes: [node] = [] } = await resolved(
+  const { nodes: [node] = [] } = await resolveWithDefaults(
     readManifest({ file: "lnd.yaml", text: clusterManifest(options) }, manifests),
   );
   return { entries: node?.entries ?? [], ...(node?.effective ?? assert.fail("no node")) };
@@ -60,8 +60,8 @@ test("an option reaches lnd from a flag, a variable, a mounted file, a script or
     writer(toShell("(echo alias=a; cat /in/lnd.conf) > /out/lnd.conf")),
   ];
   const summarize = async (options: ClusterManifestOptions) => {
-    const { election, flags, gaps, refusals } = await resolve(options, [map, secret]);
-    return [election, flags, gaps, refusals];
+    const { election, flags, unverified, configErrors } = await resolve(options, [map, secret]);
+    return [election, flags, unverified, configErrors];
   };
   await assertRows(
     summarize,
@@ -86,8 +86,8 @@ test("a flag overrides lnd.conf, and a file that lnd does not read has no effect
 
 test("cluster.id is a node's own only if two replicas get different values", async () => {
   const isOwn = async (container: string) =>
-    (await resolve({ container })).entries.findLast(({ name }) => name === "cluster.id")?.isOwn ===
-    true;
+    (await resolve({ container })).entries.findLast(({ name }) => name === "cluster.id")
+      ?.isPerNode === true;
   const viaEnv = (from: string) =>
     `${toArgs(`${clusterFlags} --cluster.id=$(ID)`)}, env: [{name: ID, valueFrom: {${from}}}]`;
   await assertRows(isOwn, [
@@ -127,7 +127,7 @@ test("what cannot be read or is not simulated is named with its line", async () 
   const args = toArgs(clusterFlags);
   const missing = mounted("/root/.lnd", "secret: {secretName: gone}");
   const describe = async (options: ClusterManifestOptions) =>
-    (await resolve(options)).gaps.map(
+    (await resolve(options)).unverified.map(
       ({ message, position }) => `${position?.line} ${message.split(/[,:]/)[0]}`,
     );
   await assertRows(describe, [
@@ -163,13 +163,13 @@ test("lnd's own loader decides what is refused, for the version of the image", a
   const refuse = async ([flags, text = "", tag = "v0.20.1-beta"]: readonly string[]) => {
     const { container, pod } = mounted("/root/.lnd", "configMap: {name: c}");
     const objects = [configObject("ConfigMap", "c", { "lnd.conf": text })];
-    const { refusals } = await resolve({
+    const { configErrors } = await resolve({
       container: `${container}, ${toArgs(flags ?? "")}`,
       pod,
       objects,
       image: `lightninglabs/lnd:${tag}`,
     });
-    return refusals.map(({ message }) => message);
+    return configErrors.map(({ message }) => message);
   };
   await assertRows(refuse, [
     [["--rpclisten=alice:10009 --externalip=alice --tor.active"], []],

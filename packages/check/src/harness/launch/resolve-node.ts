@@ -1,12 +1,11 @@
 import { type LndRelease, leaderSettingFlags, parseLndRelease } from "@leaderlab/lnd-sim";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
-import type { ImageVersion } from "../../model/deployment/lnd-image.ts";
-import { parseImageVersion } from "../../model/deployment/lnd-image.ts";
+import { type ImageVersion, parseImageVersion } from "../../model/deployment/lnd-image.ts";
 import type {
   ConfEntry,
   EffectiveConfig,
-  ElectionUse,
+  ElectionStatus,
   StartedReplica,
 } from "../../model/deployment/lnd-settings.ts";
 import {
@@ -17,11 +16,10 @@ import {
 } from "../../model/deployment/lnd-settings.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import type { Notice } from "../../model/finding.ts";
-import { findRefusals, loadConfig } from "./find-refusals.ts";
+import { findConfigErrors, loadConfig } from "./find-config-errors.ts";
 import { hasReaper } from "./has-reaper.ts";
 import { resolveShutdown } from "./resolve-shutdown.ts";
-import type { Replica } from "./start-replica.ts";
-import { startReplica } from "./start-replica.ts";
+import { type Replica, startReplica } from "./start-replica.ts";
 
 /** The options that decide how an election goes. */
 const electionOptions: readonly string[] = [
@@ -61,9 +59,9 @@ export async function resolveNode(
   while (replicas.length < Math.min(nodes, readsFiles ? maxReplicas : 2))
     replicas.push(await startReplica(node, launch, replicas.length));
   const [, second] = replicas;
-  const refusals =
+  const configErrors =
     replicas
-      .map((item) => findRefusals({ ...item, versionFlags, position: launch.position }))
+      .map((item) => findConfigErrors({ ...item, versionFlags, position: launch.position }))
       .find(({ length }) => length > 0) ?? [];
   const entries = [
     ...(launch.hostname && !isConverted ? [launch.hostname] : []),
@@ -72,16 +70,16 @@ export async function resolveNode(
       ? [createEntry("cluster.enable-leader-election", "true", launch.position)]
       : []),
   ];
-  const { shutdown, gaps } =
+  const { shutdown, unverified } =
     election === "yes"
       ? await resolveShutdown(launch, replica.entrypoint, replica.origins)
-      : { shutdown: { delayMs: 0 }, gaps: [] };
+      : { shutdown: { delayMs: 0 }, unverified: [] };
   const names = ["cluster.etcd-election-prefix", "db.etcd.host", "db.etcd.namespace"];
   const keyParts = isConverted
     ? [node.subject]
     : names.map((name) => findLastEntry(entries, name)?.value ?? "");
-  const optionGaps = [
-    ...(replicas.find((item) => item.gaps.length > 0)?.gaps ?? []),
+  const unreadOptionSources = [
+    ...(replicas.find((item) => item.unverified.length > 0)?.unverified ?? []),
     ...findUnknownValues(entries, nodes),
   ];
   const effective: EffectiveConfig = {
@@ -90,16 +88,16 @@ export async function resolveNode(
     version,
     release,
     flags: [...versionFlags, ...toTimingFlags(entries, versionFlags)],
-    refusals,
-    localPorts: findLoopbackPorts(replica),
+    configErrors,
+    loopbackPorts: findLoopbackPorts(replica),
     shutdown,
     hasReaper: await hasReaper(launch, replica.entrypoint),
     replicas: isConverted ? [] : replicas.map((item) => toStartedReplica(item, node)),
-    optionGaps,
-    gaps: [
-      ...optionGaps,
+    unreadOptionSources,
+    unverified: [
+      ...unreadOptionSources,
       ...findExcessiveTtl(entries),
-      ...gaps,
+      ...unverified,
       ...(election === "yes" ? (launch.unmodelled ?? []) : []),
     ],
   };
@@ -108,10 +106,10 @@ export async function resolveNode(
 
 function toStartedReplica(replica: Replica, node: DeclaredNode): StartedReplica {
   const { subject, isFile, launch } = node;
-  const { entries, env, gaps, isComplete, mayHaveHiddenConf, entrypoint } = replica;
+  const { entries, env, unverified, isComplete, mayHaveHiddenConf, entrypoint } = replica;
   // A file by itself may be completed by flags, and a unit usually has its options in lnd.conf.
   const isContainer = isFile !== true && env.has("HOSTNAME");
-  const isVisible = isContainer && gaps.length === 0 && entrypoint.args !== undefined;
+  const isVisible = isContainer && unverified.length === 0 && entrypoint.args !== undefined;
   // Flags that go as far as choosing the chain backend are not a supplement to an lnd.conf in a volume.
   const isSelfContained =
     isComplete ||
@@ -119,7 +117,7 @@ function toStartedReplica(replica: Replica, node: DeclaredNode): StartedReplica 
   return {
     name: env.get("HOSTNAME") ?? subject,
     entries,
-    otherOptions: !isVisible
+    unreadOptions: !isVisible
       ? "possible"
       : isSelfContained && !mayHaveHiddenConf
         ? "none"
@@ -131,16 +129,16 @@ function toStartedReplica(replica: Replica, node: DeclaredNode): StartedReplica 
 }
 
 function detectElection(
-  { entries, conf, gaps, flags, watchdog }: Replica,
+  { entries, conf, unverified, flags, watchdog }: Replica,
   looksStandalone: boolean,
   nodes = 1,
-): ElectionUse {
+): ElectionStatus {
   // The watchdog lets lnd run only in an election.
-  if (enablesElection(entries) || (watchdog && gaps.length > 0)) return "yes";
+  if (enablesElection(entries) || (watchdog && unverified.length > 0)) return "yes";
   if (hasPlaceholder(findLastEntry(entries, "cluster.enable-leader-election")?.value ?? ""))
     return "unknown";
   const hasFlags = nodes <= 1 && flags.some(({ entry }) => isInformative(entry));
-  const isVisible = gaps.length === 0 && (conf !== undefined || hasFlags);
+  const isVisible = unverified.length === 0 && (conf !== undefined || hasFlags);
   return isVisible || (looksStandalone && nodes <= 1) ? "no" : "unknown";
 }
 
@@ -150,7 +148,7 @@ function markPerNodeValues({ entries }: Replica, other: Replica): readonly ConfE
     const isShared = other.entries.some(
       ({ name, value }) => name === entry.name && value === entry.value,
     );
-    return isShared && !/\$\{!|%[Hlim]/.test(entry.value) ? entry : { ...entry, isOwn: true };
+    return isShared && !/\$\{!|%[Hlim]/.test(entry.value) ? entry : { ...entry, isPerNode: true };
   });
 }
 

@@ -1,6 +1,6 @@
 import type { LndLaunch, MountedFile } from "../../model/deployment/launch.ts";
 import type { Shutdown } from "../../model/deployment/lnd-settings.ts";
-import { shellOf } from "../../model/deployment/read-probe.ts";
+import { findShellCall } from "../../model/deployment/parsed-probe.ts";
 import type { Notice } from "../../model/finding.ts";
 import { getSharedNodePool } from "../lab/node-pool.ts";
 import { parseLncli } from "../scripts/programs/lncli.ts";
@@ -18,25 +18,25 @@ export async function resolveShutdown(
   launch: LndLaunch,
   entrypoint: EntrypointResult,
   origins: readonly MountedFile[],
-): Promise<{ readonly shutdown: Shutdown; readonly gaps: readonly Notice[] }> {
-  const { durationMs = 0, stopsAtMs, gaps = [] } = await runPreStop(launch);
-  if (stopsAtMs !== undefined) return { shutdown: { delayMs: stopsAtMs }, gaps };
+): Promise<{ readonly shutdown: Shutdown; readonly unverified: readonly Notice[] }> {
+  const { durationMs = 0, stopsAtMs, unverified = [] } = await runPreStop(launch);
+  if (stopsAtMs !== undefined) return { shutdown: { delayMs: stopsAtMs }, unverified };
   for (const [index, text] of entrypoint.scripts.entries()) {
     const range = await findUnsignalledLnd(text, index === 0 && entrypoint.isInline);
     if (range === undefined) continue;
     const origin = origins.find((item) => item.text.text === text);
-    const swallowedAt = origin?.text.position(range) ?? launch.position;
-    return { shutdown: { delayMs: Number.POSITIVE_INFINITY, swallowedAt }, gaps };
+    const sigtermIgnoredAt = origin?.text.position(range) ?? launch.position;
+    return { shutdown: { delayMs: Number.POSITIVE_INFINITY, sigtermIgnoredAt }, unverified };
   }
   // A hook that never ends is interrupted at the end of the grace period.
-  return { shutdown: { delayMs: Math.min(durationMs, Number.MAX_SAFE_INTEGER) }, gaps };
+  return { shutdown: { delayMs: Math.min(durationMs, Number.MAX_SAFE_INTEGER) }, unverified };
 }
 
 interface HookResult {
   readonly durationMs?: number;
   /** When the hook itself stops lnd. */
   readonly stopsAtMs?: number | undefined;
-  readonly gaps?: readonly Notice[];
+  readonly unverified?: readonly Notice[];
 }
 
 /** Runs a preStop hook against a serving node. */
@@ -44,7 +44,7 @@ async function runPreStop({ preStop, processes }: LndLaunch): Promise<HookResult
   if (preStop === undefined) return {};
   const { env, readFile } = processes(0).main;
   const { argv } = withScriptFile({ argv: preStop.argv }, (path) => readFile(path)?.text);
-  const text = argv[shellOf(argv)?.index ?? -1];
+  const text = argv[findShellCall(argv)?.index ?? -1];
   const script = await ScriptEvaluation.read(argv, {
     nodes: getSharedNodePool(),
     text,
@@ -66,7 +66,7 @@ async function runPreStop({ preStop, processes }: LndLaunch): Promise<HookResult
   const reason =
     unknown === undefined ? "is not understood" : `runs ${unknown.name}, which is not known here`;
   return {
-    gaps: [
+    unverified: [
       {
         message: `the preStop hook ${reason}, so the time that a pod takes to stop is unknown: check a copy whose hook only sleeps for as long`,
         position: preStop.position,

@@ -7,12 +7,13 @@ import {
   unknownOutput,
   unknownValue,
 } from "../../model/deployment/launch.ts";
-import { shellOf } from "../../model/deployment/read-probe.ts";
+import { findShellCall } from "../../model/deployment/parsed-probe.ts";
 import type { WatchdogLaunch } from "../../model/deployment/watchdog.ts";
 import { findGuardedCommand, isWatchdogPath } from "../../model/deployment/watchdog.ts";
+import { baseName } from "../../model/route/file-mount.ts";
 import { readShellArguments } from "../../model/scripts/shell-arguments.ts";
 import { ShellSyntaxError } from "../../model/scripts/syntax.ts";
-import { internalPrograms, programName } from "../scripts/adapt-script.ts";
+import { internalPrograms } from "../scripts/adapt-script.ts";
 import type { ScriptTarget } from "../scripts/machine.ts";
 import { programs } from "../scripts/programs/program-table.ts";
 import type { StartupResult } from "../scripts/startup-run.ts";
@@ -91,7 +92,7 @@ async function runProcess(
 ): Promise<EntrypointResult> {
   const argv = unwrap(process.argv);
   const [program = "", ...args] = argv;
-  if (programName(program) === "lnd") return { args, files: written, scripts: [], isInline: false };
+  if (baseName(program) === "lnd") return { args, files: written, scripts: [], isInline: false };
   const files = { ...collectFiles(process), ...written };
   const script = findScript(argv, files);
   const scripts = [
@@ -201,11 +202,11 @@ function supplyFile(
 
 /** Returns the script that a command runs, with its positional parameters. */
 export function findScript(argv: readonly string[], files: StartupResult["files"]) {
-  const shell = shellOf(argv);
+  const shell = findShellCall(argv);
   if (shell !== undefined) {
     return { text: argv[shell.index] ?? "", args: argv.slice(shell.index + 2), isInline: true };
   }
-  const isShell = /^(?:ba|da|a)?sh$/.test(programName(argv[0] ?? ""));
+  const isShell = /^(?:ba|da|a)?sh$/.test(baseName(argv[0] ?? ""));
   const index = isShell ? 1 + readShellArguments(argv.slice(1)).index : 0;
   const text = files[(argv[index] ?? "").replace(/^(?:\.?\/)?/, "/")];
   return text === undefined || text.startsWith("${?")

@@ -10,14 +10,13 @@ import {
 } from "../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
 import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
-import { shellOf } from "../../model/deployment/read-probe.ts";
+import { findShellCall } from "../../model/deployment/parsed-probe.ts";
 import type { WatchdogLaunch } from "../../model/deployment/watchdog.ts";
 import type { Notice } from "../../model/finding.ts";
 import type { StartupResult } from "../scripts/startup-run.ts";
 import type { ConfFile, Flag } from "./read-options.ts";
 import { isLndOption, readConfEntries, splitFlags, traceConf } from "./read-options.ts";
-import type { EntrypointResult } from "./run-entrypoint.ts";
-import { runEntrypoint } from "./run-entrypoint.ts";
+import { type EntrypointResult, runEntrypoint } from "./run-entrypoint.ts";
 
 /** The options with which one replica's lnd starts. */
 export interface Replica {
@@ -30,7 +29,7 @@ export interface Replica {
   /** Whether a third-party image or an init container may supply an lnd.conf, although none is visible. */
   readonly mayHaveHiddenConf: boolean;
   /** The sources of options that could not be read. */
-  readonly gaps: readonly Notice[];
+  readonly unverified: readonly Notice[];
   readonly env: ReadonlyMap<string, string>;
   readonly entrypoint: EntrypointResult;
   readonly watchdog: WatchdogLaunch | undefined;
@@ -92,14 +91,14 @@ export async function startReplica(
     /^\s*\$\{[?!]/m.test(text ?? "") &&
       "a part of lnd.conf comes from a source that is not in the checked files: check a copy with that part written out",
   ];
-  const gaps = [
+  const unverified = [
     ...problems.flatMap((message) => (message === false ? [] : [{ message, position }])),
     ...(conf === undefined && volume?.missing ? [volume.missing] : []),
   ];
   const isComplete =
-    !isPartial && gaps.length === 0 && (conf !== undefined || volume?.isPersistent !== true);
+    !isPartial && unverified.length === 0 && (conf !== undefined || volume?.isPersistent !== true);
   // A file that is certainly absent hides no options, so what lnd refuses without it still counts.
-  if (absent !== undefined) gaps.push({ message: describeAbsent(absent), position });
+  if (absent !== undefined) unverified.push({ message: describeAbsent(absent), position });
   const entries = listEntries(conf, flags);
   const mayHaveHiddenConf =
     conf === undefined &&
@@ -108,7 +107,7 @@ export async function startReplica(
   const watchdog = entrypoint.watchdog ?? findImageWatchdog(node, main);
   const options = { flags, conf, entries, isComplete, mayHaveHiddenConf };
   const env = withPostgresEnv(main, entrypoint);
-  return { ...options, gaps, env, entrypoint, origins, watchdog };
+  return { ...options, unverified, env, entrypoint, origins, watchdog };
 }
 
 const describeAbsent = (path: string) =>
@@ -168,7 +167,7 @@ async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec
     if (!sharesVolume || !mayWriteConf) continue;
     const isCommand =
       !/sh$/.test(process.argv[0] ?? "") &&
-      shellOf(process.argv) === undefined &&
+      findShellCall(process.argv) === undefined &&
       process.readFile(process.argv[0] ?? "") === undefined;
     const argv = isCommand ? ["sh", "-c", process.argv.map(singleQuote).join(" ")] : process.argv;
     const result = await runEntrypoint({ ...process, argv }, viewOf(process));

@@ -4,7 +4,7 @@ import {
   severalReadyMeasure,
   splitBrainMeasure,
 } from "../../model/check-report.ts";
-import { expectedOf } from "../../model/deployment/expectations.ts";
+import { getExpectedResult } from "../../model/deployment/expectations.ts";
 import type { Probe, ProbedContainer, ProbeRole } from "../../model/deployment/probe.ts";
 import { formatDuration } from "../../model/format.ts";
 import type { Requirement } from "../../model/requirement.ts";
@@ -167,7 +167,7 @@ function countTransitions(record: RunRecord, fromMs: number, toMs: number) {
 
 /** Returns whether a restart hit a node that the contract considers healthy. */
 function isNeedless({ state }: ProbeRestart): boolean {
-  return state !== "down" && expectedOf("liveness", state, "serving") === "yes";
+  return state !== "down" && getExpectedResult("liveness", state, "serving") === "yes";
 }
 
 function describeNeedlessRestarts(

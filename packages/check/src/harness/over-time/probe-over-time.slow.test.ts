@@ -6,7 +6,7 @@ import {
   type ScenarioVerdict,
   type TruthTable,
 } from "../../model/check-report.ts";
-import { expectedOf } from "../../model/deployment/expectations.ts";
+import { getExpectedResult } from "../../model/deployment/expectations.ts";
 import {
   kubernetesTimings,
   type Probe,
@@ -32,7 +32,7 @@ function tableOf({ name, role }: Probe, yes: readonly HeldState[], durationMs = 
       return {
         state,
         verdict: isYes ? "yes" : "no",
-        expected: expectedOf(role, state, "serving"),
+        expected: getExpectedResult(role, state, "serving"),
         runs: [
           { variant: "", outcome, exitCode: isYes ? 0 : hangs ? null : 1, durationMs, output: "" },
         ],

@@ -11,18 +11,14 @@ export interface TimeScenario {
   readonly about: string;
   /** Whether another node must lead at the end. */
   readonly hasFailover: boolean;
-  /**
-   * Runs the scenario on a settled cluster, and advances the clock to the end of the observation.
-   */
+  /** Runs the scenario on a settled cluster, and advances the clock to the end of the observation. */
   run(controlPlane: ControlPlane, leader: ClusterNode): Promise<void>;
 }
 
 const second = 1000;
 const minute = 60 * second;
 
-/**
- * All probe scenarios. Faults last long enough for lnd's default session TTL of 90 s, and longer if the nodes' TTL is.
- */
+/** All probe scenarios. Faults last long enough for lnd's default session TTL of 90 s, and longer if the nodes' TTL is. */
 export const timeScenarios: readonly TimeScenario[] = [
   {
     name: "graceful stop",

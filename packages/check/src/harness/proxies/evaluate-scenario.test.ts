@@ -2,19 +2,19 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ScenarioVerdict } from "../../model/check-report.ts";
 import { evaluateScenario, withRecovery } from "./evaluate-scenario.ts";
-import { isSuccessReply, passesWith, summarizeReply } from "./health-check.ts";
+import { isSuccessReply, passesHealthCheck, summarizeReply } from "./health-check.ts";
 import { findLabFailure } from "./lab-health.ts";
 import type { LabScenario } from "./lab-scenarios.ts";
-import type { Observation } from "./observation.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
 import type { RequestResult } from "./requests.ts";
+import type { TrafficRecorder } from "./traffic-recorder.ts";
 
 interface Seen {
   /** `MS NODE KIND-OR-STATE`, separated by commas. */
   readonly events?: string;
   /** `FROM-TO NODE-OR-KIND`, separated by commas; all over gRPC. */
   readonly responses: string;
-  readonly streams?: readonly Partial<Observation["streams"][number]>[];
+  readonly streams?: readonly Partial<TrafficRecorder["streams"][number]>[];
   readonly stallMs?: number;
   readonly protocols?: readonly string[];
 }
@@ -51,7 +51,7 @@ function judged(scenario: Partial<LabScenario>, seen: Seen): ScenarioVerdict {
   const stalls = { longestMs: seen.stallMs ?? 0, lateRatio: 0 };
   return evaluateScenario(
     whole,
-    { lab, stalls, observation: observed as unknown as Observation },
+    { lab, stalls, observation: observed as unknown as TrafficRecorder },
     "S",
   );
 }
@@ -174,9 +174,9 @@ test("the measures and lanes show who answered, and for how long a replaced lead
 test("a health check passes with a status from 200 to 399 and a matching body", () => {
   const reply = (status: number, body = "Abc") => ({ status, headers: [], body });
   const checkOf = (...bodies: readonly object[]) =>
-    ({ bodies }) as unknown as Parameters<typeof passesWith>[0];
+    ({ bodies }) as unknown as Parameters<typeof passesHealthCheck>[0];
   assert.deepEqual(
-    [199, 200, 399, 400].filter((status) => passesWith(checkOf(), reply(status))),
+    [199, 200, 399, 400].filter((status) => passesHealthCheck(checkOf(), reply(status))),
     [200, 399],
   );
   assert.deepEqual([reply(399), reply(400), "untrusted" as const].map(isSuccessReply), [
@@ -185,12 +185,12 @@ test("a health check passes with a status from 200 to 399 and a matching body", 
     false,
   ]);
   const passes = (pattern: string, isRegex: boolean, isNegated = false) =>
-    passesWith(checkOf({ pattern, isRegex, isNegated }), reply(200));
+    passesHealthCheck(checkOf({ pattern, isRegex, isNegated }), reply(200));
   assert.deepEqual(
     [passes("(?i)^a", true), passes("^A", false), passes("A", false, true)],
     [true, false, false],
   );
-  assert.equal(passesWith(checkOf(), "refused"), false);
+  assert.equal(passesHealthCheck(checkOf(), "refused"), false);
   const replies = [reply(400, "No\n"), reply(404, "{}"), reply(501, ""), "silent" as const];
   assert.deepEqual(replies.map(summarizeReply), ["400 (No)", "404", "501", "silent"]);
 });

@@ -9,21 +9,21 @@ import {
   countSwitches,
   eventClock,
   findStaleResponses,
-  inOrder,
   type LeaderTerm,
   listLeaderTerms,
+  sortResponses,
 } from "./leader-terms.ts";
-import type { Observation } from "./observation.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
 import { proxyLimits } from "./proxy-limits.ts";
 import type { RequestResult } from "./requests.ts";
+import type { TrafficRecorder } from "./traffic-recorder.ts";
 
-type Stream = Observation["streams"][number];
+type Stream = TrafficRecorder["streams"][number];
 
 /** A cluster, and what the clients of one proxy in front of it observed. */
 interface ObservedCluster {
   readonly lab: ProxyLab;
-  readonly observation: Observation;
+  readonly observation: TrafficRecorder;
   readonly stalls: Stalls;
 }
 
@@ -207,7 +207,7 @@ function steadyStateRequirements({
   ];
 }
 
-function requireLeaderResponses({ responses, protocols }: Observation): Requirement {
+function requireLeaderResponses({ responses, protocols }: TrafficRecorder): Requirement {
   const failed = responses.filter(({ kind }) => kind !== "leader");
   const unanswered = protocols.filter(
     (protocol) => !responses.some((item) => item.protocol === protocol && item.kind === "leader"),
@@ -239,7 +239,7 @@ function failoverRequirements(context: EvaluationContext): readonly Requirement[
     return [labFailure("no other node served within 30 s")];
   const waitMs = longestErrorWaitMs(context);
   const counts = observation.protocols.map((protocol) =>
-    countSwitches(inOrder(observation.responses, protocol)),
+    countSwitches(sortResponses(observation.responses, protocol)),
   );
   const allowedSwitches = maxSwitches(observation);
   const switchSummary = `the responding node changed ${counts.join(" and ")} times, at most ${allowedSwitches} allowed`;
@@ -275,7 +275,7 @@ function findFailoverTimes({
   const oldLeader = terms[0]?.node;
   return observation.protocols.map((protocol) => ({
     protocol,
-    atMs: inOrder(observation.responses, protocol).find(
+    atMs: sortResponses(observation.responses, protocol).find(
       ({ node }) => node !== undefined && node !== oldLeader,
     )?.toMs,
   }));
@@ -308,12 +308,12 @@ function earliestDetectionMs({ terms, lab, scenario, getEventTime }: EvaluationC
  * Allows two switches per election, because a proxy that relies on health checks may briefly return
  * to the old leader.
  */
-function maxSwitches({ responses }: Observation): number {
+function maxSwitches({ responses }: TrafficRecorder): number {
   const nodes = new Set(responses.flatMap(({ node }) => node ?? []));
   return Math.max(1, nodes.size - 1) * 2;
 }
 
-const failedRequests = ({ responses }: Observation) =>
+const failedRequests = ({ responses }: TrafficRecorder) =>
   responses.filter(({ kind }) => kind === "error" || kind === "hang");
 
 /**

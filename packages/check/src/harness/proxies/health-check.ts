@@ -51,7 +51,7 @@ export function summarizeReply(reply: CheckReply): string {
  * Returns whether a health check passes with this reply. Throws a SyntaxError for a regular
  * expression that JavaScript does not support, or that takes too long.
  */
-export function passesWith(
+export function passesHealthCheck(
   { acceptsStatus = (status) => status >= 200 && status < 400, bodies }: HttpCheck,
   reply: CheckReply,
 ): boolean {
@@ -64,7 +64,7 @@ export function passesWith(
   });
 }
 
-/** Returns why a health check cannot be evaluated here, if `passesWith` has thrown or would throw for it. */
+/** Returns why a health check cannot be evaluated here, if `passesHealthCheck` has thrown or would throw for it. */
 export function explainUnsupportedPattern({
   acceptsStatus,
   bodies,

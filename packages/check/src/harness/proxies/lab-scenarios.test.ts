@@ -10,11 +10,11 @@ import { findFreePort } from "@leaderlab/rpc/ports";
 import { listenOn } from "../lab/silent-port.ts";
 import { ConcurrencyLimit } from "../run/concurrency-limit.ts";
 import { type LabScenarioName, labScenarios } from "./lab-scenarios.ts";
-import { Observation } from "./observation.ts";
 import { detectTls, listens } from "./proxy-endpoints.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
 import { requestGetInfo } from "./requests.ts";
 import { supervise } from "./supervise.ts";
+import { TrafficRecorder } from "./traffic-recorder.ts";
 
 /** Plays a scenario on a supervised cluster in memory, and returns what happened to its nodes. */
 async function play(name: LabScenarioName) {
@@ -30,7 +30,7 @@ async function play(name: LabScenarioName) {
   const supervisor = supervise(cluster, clock, 2000);
   const before = timeline.events.length;
   const awaited: string[] = [];
-  const until: Observation["until"] = async (isIt) => {
+  const until: TrafficRecorder["until"] = async (isIt) => {
     const responses = [undefined, "lnd-1", "lnd-2"].map(
       (node) => ({ node }) as Parameters<typeof isIt>[0],
     );
@@ -45,7 +45,7 @@ async function play(name: LabScenarioName) {
   };
   const seen = [
     { until, streams: [{ endedMs: name === "freeze" ? undefined : 0 }] },
-  ] as unknown as Observation[];
+  ] as unknown as TrafficRecorder[];
   let endMs: number | undefined;
   const running = labScenarios[name]
     .run({ lab: { cluster, clock } as ProxyLab, observations: seen })
@@ -163,7 +163,7 @@ test("clients send a request every 400 ms, and record how each stream ends", asy
     if (url === "/v1/getinfo") response.end('{"alias":"lnd-1"}');
     else response.writeHead(url?.includes("?") ? 400 : 200).write("a");
   });
-  const seen = new Observation({ rest: endpoint }, clock);
+  const seen = new TrafficRecorder({ rest: endpoint }, clock);
   seen.start();
   await clock.advance(800);
   await seen.stop();

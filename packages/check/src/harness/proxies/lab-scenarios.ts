@@ -6,15 +6,15 @@ import {
   isServing,
   type TimelineEvent,
 } from "@leaderlab/lnd-cluster";
-import type { Observation } from "./observation.ts";
 import { ProxyError } from "./proxy-error.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
 import { proxyLimits } from "./proxy-limits.ts";
+import type { TrafficRecorder } from "./traffic-recorder.ts";
 
 /** The input of a scenario: a cluster, and the observations of each proxy's clients. */
 export interface ScenarioContext {
   readonly lab: ProxyLab;
-  readonly observations: readonly Observation[];
+  readonly observations: readonly TrafficRecorder[];
 }
 
 /** A scenario for a cluster behind a proxy. */
@@ -185,7 +185,7 @@ async function waitForNextLeader(lab: ProxyLab, name: string): Promise<void> {
 /** Waits until another node serves and clients have reached it. */
 async function waitForClientsToFailOver(
   lab: ProxyLab,
-  observations: readonly Observation[],
+  observations: readonly TrafficRecorder[],
   name: string,
 ): Promise<void> {
   await waitForNextLeader(lab, name);
@@ -201,7 +201,7 @@ async function waitForClientsToFailOver(
 /** Waits until every stream has closed, for at most the time that the contract allows. */
 async function waitForStreamsToClose(
   { clock }: ProxyLab,
-  observations: readonly Observation[],
+  observations: readonly TrafficRecorder[],
 ): Promise<void> {
   const haveEnded = () =>
     observations.every(({ streams }) => streams.every(({ endedMs }) => endedMs !== undefined));

@@ -1,9 +1,9 @@
 import type { Cluster, TimelineEvent } from "@leaderlab/lnd-cluster";
 import type { Lane } from "../../model/check-report.ts";
 import { type LaneChange, LaneRecorder } from "../lane-recorder.ts";
-import { inOrder, type LeaderTerm, newestLeaderAt } from "./leader-terms.ts";
-import type { Observation } from "./observation.ts";
+import { type LeaderTerm, newestLeaderAt, sortResponses } from "./leader-terms.ts";
 import type { RequestResult } from "./requests.ts";
+import type { TrafficRecorder } from "./traffic-recorder.ts";
 
 interface LaneContext {
   readonly getEventTime: (event: TimelineEvent) => number;
@@ -18,7 +18,7 @@ type Appearance = Omit<LaneChange, "atMs">;
  */
 export function buildLanes(
   { nodes, timeline }: Cluster,
-  { responses, protocols, startMs }: Observation,
+  { responses, protocols, startMs }: TrafficRecorder,
   { getEventTime, terms }: LaneContext,
 ): readonly Lane[] {
   const endMs = responses.reduce((latest, { toMs }) => Math.max(latest, toMs), startMs);
@@ -34,7 +34,7 @@ export function buildLanes(
   }
   for (const protocol of protocols) {
     const name = `proxy, ${protocol === "grpc" ? "gRPC" : "REST"}`;
-    for (const response of inOrder(responses, protocol)) {
+    for (const response of sortResponses(responses, protocol)) {
       recorder.note(name, { atMs: response.fromMs, ...responseAppearance(response, terms) });
     }
   }

@@ -33,7 +33,7 @@ export function newestLeaderAt(terms: readonly LeaderTerm[], atMs: number): Lead
 }
 
 /** Returns one protocol's responses, in the order in which their requests were sent. */
-export function inOrder(
+export function sortResponses(
   responses: readonly RequestResult[],
   protocol: Protocol,
 ): readonly RequestResult[] {

@@ -3,7 +3,7 @@ import { delimiter, join } from "node:path";
 import { type Clock, formatSeconds } from "@leaderlab/clock";
 import { getInstallHint } from "@leaderlab/files/system";
 import { ProcessGroup } from "@leaderlab/lnd-cluster/processes";
-import { ProxyError, RefusedConfigError } from "./proxy-error.ts";
+import { ProxyError, RejectedConfigError } from "./proxy-error.ts";
 
 /** A proxy executable on this machine. */
 export interface Program {
@@ -17,9 +17,7 @@ export interface ProgramOptions {
   readonly env?: { readonly [name: string]: string };
 }
 
-/**
- * Adds the sbin directories, where Debian installs servers and which are not on every user's PATH.
- */
+/** Adds the sbin directories, where Debian installs servers and which are not on every user's PATH. */
 const searchPath = () => `${process.env["PATH"] ?? ""}:/usr/local/sbin:/usr/sbin:/sbin`;
 const isInstalled = (name: string) =>
   searchPath()
@@ -108,7 +106,7 @@ export async function validate(
     );
   }
   if (code === 0) return;
-  throw new RefusedConfigError(
+  throw new RejectedConfigError(
     `${program.name} refuses ${file} (as it was rewritten for the lab): ${dropInfoLines(runningProgram.output)}`,
   );
 }

@@ -16,7 +16,7 @@ export interface ProxyEngine {
    * Matches configurations that can be linted but not run. `reason` completes the sentence
    * "nginx.conf …".
    */
-  readonly onlyRead?: { readonly pattern: RegExp; readonly reason: string };
+  readonly lintOnly?: { readonly pattern: RegExp; readonly reason: string };
   /** Whether a configuration can only check nodes that all use the same ports. Default: false. */
   needsSharedPorts?(source: SourceText): boolean;
   /**

@@ -5,4 +5,4 @@ export class ProxyError extends Error {
 }
 
 /** The proxy's own configuration test has failed. */
-export class RefusedConfigError extends ProxyError {}
+export class RejectedConfigError extends ProxyError {}

@@ -4,8 +4,6 @@ export const proxyLimits = {
   reachMs: 8000,
   /** The time within which a request must fail if no node can serve it. */
   errorMs: 15_000,
-  /**
-   * The time from the new leader's first response until connections to the old leader are closed.
-   */
+  /** The time from the new leader's first response until connections to the old leader are closed. */
   closeStreamsMs: 15_000,
 } as const;

@@ -1,5 +1,9 @@
 import { leadsToLeaderProxy, lndPools } from "../../model/deployment/lnd-pools.ts";
-import { isTooShort, type ProxiedPool, peerPort } from "../../model/deployment/proxied-pool.ts";
+import {
+  isIdleTimeoutTooShort,
+  type ProxiedPool,
+  peerPort,
+} from "../../model/deployment/proxied-pool.ts";
 import { type Replacement, replaceRanges } from "../../model/files/replace-ranges.ts";
 import { SourcePositions } from "../../model/files/source-positions.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
@@ -76,7 +80,8 @@ function scaleIdleTimeouts(
   return pools
     .flatMap(({ idleLimits }) => idleLimits)
     .flatMap((limit) => {
-      const edit = isTooShort(limit) && limit.edit?.(Math.max(1, Math.round(limit.ms / idleScale)));
+      const edit =
+        isIdleTimeoutTooShort(limit) && limit.edit?.(Math.max(1, Math.round(limit.ms / idleScale)));
       if (edit === undefined || edit === false) return [];
       const [from, to] = positions.offsetsOf(edit.position);
       return [{ from, to, text: edit.text }];

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type CheckContract, heldStates } from "../../model/check-report.ts";
-import { expectationsOf, expectedOf } from "../../model/deployment/expectations.ts";
+import { getExpectedResult, getExpectedResults } from "../../model/deployment/expectations.ts";
 import type { ProbeRole } from "../../model/deployment/probe.ts";
 
 const statesWith = (role: ProbeRole, contract: CheckContract, expected: string) =>
-  heldStates.filter((state) => expectedOf(role, state, contract) === expected);
+  heldStates.filter((state) => getExpectedResult(role, state, contract) === expected);
 
 test("traffic goes only to SERVER_ACTIVE, or to every state of a leader", () => {
   for (const role of ["readiness", "waiter"] as const) {
@@ -37,9 +37,9 @@ test("a startup probe has to pass once the node serves", () => {
 
 test("a node that is behind its chain only matters to the contract synced", () => {
   const states = (contract: CheckContract) =>
-    expectationsOf("readiness", contract).map(({ state }) => state);
+    getExpectedResults("readiness", contract).map(({ state }) => state);
   assert.ok(!states("serving").includes("syncing"));
   assert.ok(states("synced").includes("syncing"));
   assert.deepEqual(statesWith("readiness", "synced", "yes"), ["SERVER_ACTIVE"]);
-  assert.equal(expectedOf("readiness", "syncing", "synced"), "no");
+  assert.equal(getExpectedResult("readiness", "syncing", "synced"), "no");
 });

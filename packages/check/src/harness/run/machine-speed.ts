@@ -14,7 +14,7 @@ const limitMs = 5000;
  * Times a few empty shell commands. Returns a message if the machine is too slow for measured
  * durations to mean anything, and otherwise undefined.
  */
-export async function slownessOf({
+export async function measureSlowdown({
   clock,
 }: Pick<RunSettings, "clock">): Promise<string | undefined> {
   const durations: number[] = [];

@@ -4,7 +4,7 @@ import { listenOn } from "../lab/silent-port.ts";
 import { execVariants, runExec } from "../scripts/real-shell/exec-probe.ts";
 import { ExecSandbox } from "../scripts/real-shell/exec-sandbox.ts";
 import type { RunSettings } from "./run-settings.ts";
-import { limitOf } from "./truth-table.ts";
+import { getRunTimeout } from "./truth-table.ts";
 
 /** Reruns a command against a stub listener, and returns whether the command connected to it. */
 export async function reachesNode(
@@ -28,7 +28,7 @@ export async function reachesNode(
     await runExec(
       sandbox,
       command,
-      { ...target, variant, limitMs: limitOf(probe, settings) },
+      { ...target, variant, limitMs: getRunTimeout(probe, settings) },
       settings,
     );
     return hasConnected;

@@ -11,7 +11,7 @@ import {
   type ProbeRole,
 } from "../../model/deployment/probe.ts";
 import { ProbeProblem } from "./run-settings.ts";
-import { limitOf, truthTable } from "./truth-table.ts";
+import { getRunTimeout, truthTable } from "./truth-table.ts";
 
 const clock = createRealClock();
 const random = createSystemRandom();
@@ -120,7 +120,9 @@ test("a cancelled table rejects with the reason, after everything has ended", as
 
 test("a run's limit is the probe's timeout times the patience, or ten seconds for a waiter", () => {
   const limits = (more: object) =>
-    [probe(state), probe(state, "waiter")].map((one) => limitOf(one, { ...settings, ...more }));
+    [probe(state), probe(state, "waiter")].map((one) =>
+      getRunTimeout(one, { ...settings, ...more }),
+    );
   assert.deepEqual(limits({}), [1000, 10_000]);
   assert.deepEqual(limits({ patience: 3, waiterLimitMs: 5 }), [3000, 5]);
 });

@@ -1,7 +1,7 @@
 import { setMaxListeners } from "node:events";
 import { requirePosix } from "@leaderlab/files/system";
 import type { HeldState, ProbeRun, StateVerdict, TruthTable } from "../../model/check-report.ts";
-import { expectationsOf } from "../../model/deployment/expectations.ts";
+import { getExpectedResults } from "../../model/deployment/expectations.ts";
 import type { Probe } from "../../model/deployment/probe.ts";
 import { combineRuns } from "../../model/format.ts";
 import type { HeldLab } from "../lab/held-lab.ts";
@@ -40,7 +40,7 @@ const statesWithoutResponse: ReadonlySet<HeldState> = new Set([
 const defaultWaiterLimitMs = 10_000;
 
 /** Returns the timeout of a run: the probe's own, or the time that a waiter is given. */
-export function limitOf({ role, timings }: Probe, settings: RunSettings): number {
+export function getRunTimeout({ role, timings }: Probe, settings: RunSettings): number {
   if (role === "waiter") return settings.waiterLimitMs ?? defaultWaiterLimitMs;
   return timings.timeoutMs * (settings.patience ?? 1);
 }
@@ -70,14 +70,14 @@ export async function truthTable(
   const shells = options.shells?.length ? options.shells : (["dash"] as const);
   const { command } = action;
   const variants = execVariants(command, shells, lncli !== undefined);
-  const limitMs = limitOf(probe, options);
+  const limitMs = getRunTimeout(probe, options);
   await using sandbox = await ExecSandbox.open(options);
   if (options.signal !== undefined) setMaxListeners(maxSignalListeners, options.signal);
   const activeRunLimit = new ConcurrencyLimit(options.concurrency ?? defaultConcurrency);
   const waitingRunLimit = new ConcurrencyLimit(maxWaitingRuns);
   const slowMs = probe.timings.timeoutMs;
   const retries = new TimeoutRetries();
-  const rows = expectationsOf(probe.role, options.contract).map(async ({ state, expected }) => {
+  const rows = getExpectedResults(probe.role, options.contract).map(async ({ state, expected }) => {
     const node = await lab.node(state, { slowMs });
     const limit = waitingStates.has(state) ? waitingRunLimit : activeRunLimit;
     const runs = planRuns(node, variants).map(({ name, ports, variant }) => {
@@ -117,7 +117,7 @@ function buildNetworkTable(
   outcomes: Awaited<ReturnType<typeof runNetworkProbeInAllStates>>,
   { contract }: TruthTableOptions,
 ): TruthTable {
-  const rows = expectationsOf(role, contract).map(({ state, expected }) => {
+  const rows = getExpectedResults(role, contract).map(({ state, expected }) => {
     const { isSuccess = false, detail = "" } = outcomes.get(state) ?? {};
     const outcome = isSuccess ? ("success" as const) : ("failure" as const);
     const output = detail.slice(0, 1000);

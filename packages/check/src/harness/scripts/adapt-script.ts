@@ -1,3 +1,4 @@
+import { baseName } from "../../model/route/file-mount.ts";
 import type {
   CommandNode,
   ScriptNode,
@@ -101,7 +102,7 @@ function adaptCommand(node: SimpleCommandNode): CommandNode {
   if (name === "wait") node.name = literal(internalPrograms.wait);
   else if (name === "." || name === "source") node.name = literal(internalPrograms.source);
   // A program is identified by its name alone, whatever its directory.
-  else if (/^[\w./-]*\/[\w.-]+$/.test(name)) node.name = literal(programName(name));
+  else if (/^[\w./-]*\/[\w.-]+$/.test(name)) node.name = literal(baseName(name));
   if (name === "exec" && first === undefined) {
     // Drop redirections of the script's own output. They do not affect the result, and the shell
     // would wrongly apply them to pipes too.
@@ -206,9 +207,6 @@ function leadingText({ parts: [part] }: WordNode): string {
   if (part?.type === "DoubleQuoted") return leadingText({ type: "Word", parts: part.parts });
   return part?.type === "Literal" || part?.type === "SingleQuoted" ? part.value : "";
 }
-
-/** Returns a program's name without its directory. */
-export const programName = (path: string) => path.slice(path.lastIndexOf("/") + 1);
 
 /** Returns a word's text if it is a literal. */
 export function wordText(word: WordNode | null): string | undefined {

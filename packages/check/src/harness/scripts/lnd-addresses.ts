@@ -11,16 +11,12 @@ const localHost = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?|\d+\.\d+\.\d+
 /** Common choices for the gRPC ports of additional nodes, such as 10010 and 11009. */
 const otherRpcPorts = /^1\d0[01]\d$/;
 
-/**
- * Returns whether a script mentions lnd. In one that does not, a port could belong to any program.
- */
+/** Returns whether a script mentions lnd. In one that does not, a port could belong to any program. */
 export function scriptMentionsLnd(text: string): boolean {
   return lndWords.test(text);
 }
 
-/**
- * Returns which of lnd's ports an address refers to, or undefined if it belongs to another program.
- */
+/** Returns which of lnd's ports an address refers to, or undefined if it belongs to another program. */
 export function identifyLndPort(
   host: string,
   port: number,

@@ -1,9 +1,9 @@
 import { isLoopback } from "../../model/deployment/host.ts";
 import { unknownOutput } from "../../model/deployment/launch.ts";
 import {
+  isWrongPort,
   type ListeningPorts,
-  type MissedPort,
-  missesLnd,
+  type PortMismatch,
 } from "../../model/deployment/listening-ports.ts";
 import type { SimpleCommand } from "../../model/scripts/syntax.ts";
 import type { ProgramResult, SimulatedNode } from "../lab/simulated-node.ts";
@@ -44,7 +44,7 @@ export interface MachineOptions {
   /** Number of spaces after a colon in lncli's output. */
   readonly spaces: 1 | 2;
   /** Whether unknown programs succeed. */
-  readonly unknownSucceeds: boolean;
+  readonly unknownProgramsSucceed: boolean;
   /** Whether the script mentions lnd, so that a bare port is taken to be lnd's. */
   readonly isAboutLnd: boolean;
   /** Whether the script runs as an entrypoint. The output of unknown programs is then marked as unknown. */
@@ -53,16 +53,14 @@ export interface MachineOptions {
   readonly listening?: ListeningPorts | undefined;
 }
 
-/**
- * The state of one script run: its node, its clock, and the unknown programs that it has called.
- */
+/** The state of one script run: its node, its clock, and the unknown programs that it has called. */
 export class Machine {
   readonly node: ScriptTarget;
   readonly spaces: 1 | 2;
   readonly isAboutLnd: boolean;
   readonly listening: ListeningPorts | undefined;
   /** The first connection that missed lnd's ports. */
-  missedPort: MissedPort | undefined;
+  missedPort: PortMismatch | undefined;
   /** The clock. It is swapped while a background job runs. */
   time = new VirtualTime();
   /** When the last background job finishes, on the script's clock. Infinity if one never does. */
@@ -71,9 +69,7 @@ export class Machine {
   queriedLnd = false;
   /** Whether the script has used lncli's output. */
   usedLncliOutput = false;
-  /**
-   * Unknown programs and servers whose exit code was tested, each with the command that called it.
-   */
+  /** Unknown programs and servers whose exit code was tested, each with the command that called it. */
   readonly unknown = new Map<string, SimpleCommand | undefined>();
   /** Unknown programs and servers whose output was used. */
   readonly unknownOutputs = new Map<string, SimpleCommand | undefined>();
@@ -95,7 +91,7 @@ export class Machine {
     this.spaces = options.spaces;
     this.isAboutLnd = options.isAboutLnd;
     this.listening = options.listening;
-    this.#unknownSucceeds = options.unknownSucceeds;
+    this.#unknownSucceeds = options.unknownProgramsSucceed;
     this.#isStartup = options.isStartup === true;
   }
 
@@ -105,10 +101,10 @@ export class Machine {
   }
 
   /** Returns whether a connection certainly misses lnd, and records it if so. */
-  misses(connection: MissedPort): boolean {
+  misses(connection: PortMismatch): boolean {
     const ports = this.getPortsAt(connection.host);
     if (ports === undefined) return false;
-    if (!ports.closedOnLoopback?.includes(connection.port) && !missesLnd(ports, connection))
+    if (!ports.closedOnLoopback?.includes(connection.port) && !isWrongPort(ports, connection))
       return false;
     this.queriedLnd = true;
     this.missedPort ??= connection;

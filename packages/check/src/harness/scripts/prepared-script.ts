@@ -10,7 +10,7 @@ export interface ScriptRunOptions {
   /** Number of spaces after a colon in lncli's output. Default: 2. */
   readonly spaces?: 1 | 2;
   /** Whether unknown programs succeed. Default: true. */
-  readonly unknownSucceeds?: boolean;
+  readonly unknownProgramsSucceed?: boolean;
   /** The ports that are open on localhost, if they are known. */
   readonly listening?: ListeningPorts | undefined;
   /** Whether jq is 1.6, which exits with 0 on empty input even with `-e`. Default: false. */

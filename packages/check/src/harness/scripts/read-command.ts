@@ -1,4 +1,4 @@
-import { type ParsedProbe, shellOf } from "../../model/deployment/read-probe.ts";
+import { findShellCall, type ParsedProbe } from "../../model/deployment/parsed-probe.ts";
 import type { ScriptText } from "../../model/scripts/script-text.ts";
 import type { Range } from "../../model/scripts/syntax.ts";
 
@@ -9,9 +9,7 @@ export interface ParsedCommand extends Pick<ParsedProbe, "script"> {
 
 interface SplitWord {
   readonly text: string;
-  /**
-   * The offset of the text after any opening quote. Undefined if the word is made of several parts.
-   */
+  /** The offset of the text after any opening quote. Undefined if the word is made of several parts. */
   readonly start: number | undefined;
 }
 
@@ -23,7 +21,7 @@ export function readCommand(text: ScriptText, [from, to]: Range): ParsedCommand 
   const words = splitWords(text.text.slice(from, to), from);
   if (words === undefined || words.length === 0) return undefined;
   const argv = words.map((word) => word.text);
-  const shell = shellOf(argv);
+  const shell = findShellCall(argv);
   const { text: script = "", start } = words[shell?.index ?? -1] ?? {};
   if (shell === undefined || start === undefined) return { argv };
   const nestedScript = text.within(script, start, (replacement) =>

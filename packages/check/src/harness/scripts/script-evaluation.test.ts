@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readScriptFile } from "../../formats/scripts/read-script-file.ts";
-import { isAboutLnd, shellOf } from "../../model/deployment/read-probe.ts";
+import { findShellCall, isAboutLnd } from "../../model/deployment/parsed-probe.ts";
 import { SourcePositions } from "../../model/files/source-positions.ts";
 import { scriptFromFile } from "../../model/scripts/script-text.ts";
 import { literalText } from "../../model/scripts/syntax.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
-import { edited, textIn } from "../../testing/source-ranges.ts";
+import { edited, getTextAt } from "../../testing/source-ranges.ts";
 import { stubNode } from "../../testing/stub-node.ts";
 import type { NodePool } from "../lab/simulated-node.ts";
 import { analyzeUses } from "./command-uses.ts";
@@ -35,7 +35,7 @@ const textOf = (text: string) =>
 
 /** The results without an lnd, on a standby and on the leader: `+` passes, `-` fails, `?` unknown. */
 async function resultsOf(command: readonly string[], isWaiter = false): Promise<string> {
-  const text = command[shellOf(command)?.index ?? -1];
+  const text = command[findShellCall(command)?.index ?? -1];
   const played = await ScriptEvaluation.read(command, { nodes, text, isWaiter });
   await played.runInStates(states);
   return states
@@ -270,11 +270,11 @@ test("a command line is split like a shell's, and its script keeps its position"
     ],
   );
   const { text } = read("sh -c 'ab cd'")?.script ?? assert.fail();
-  assert.equal(textIn("= sh -c 'ab cd'", text.position([3, 5])), "cd");
+  assert.equal(getTextAt("= sh -c 'ab cd'", text.position([3, 5])), "cd");
   assert.equal(edited("= sh -c 'ab cd'", [text.edit([0, 2], "x")]), "= sh -c 'x cd'");
   assert.equal(text.edit([0, 2], "'") ?? read("sh -c a'b'")?.script, undefined);
   await assertRows(
-    (line: string) => Object.values(shellOf(line.split(" ")) ?? {}).join(),
+    (line: string) => Object.values(findShellCall(line.split(" ")) ?? {}).join(),
     [
       ["/usr/bin/env A=1 bash -o pipefail -c a", "bash,6"],
       ["busybox sh -ec a", "busybox,3"],
@@ -289,7 +289,7 @@ test("a script file is a waiter if it has a loop that waits, and runs in the she
   const kindOf = (text: string) => {
     const { containers, notices } = readScriptFile({ file: "a.sh", text }, {});
     const [{ probe, script } = assert.fail()] = containers.flatMap(({ probes }) => probes);
-    assert.equal(textIn(text, probe.position), text.trimEnd());
+    assert.equal(getTextAt(text, probe.position), text.trimEnd());
     return `${probe.role} ${script?.shell} ${notices.length}`;
   };
   await assertRows(kindOf, [

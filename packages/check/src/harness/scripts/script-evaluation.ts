@@ -1,7 +1,7 @@
 import { quoteForShell } from "@leaderlab/options";
 import type { HeldState } from "../../model/check-report.ts";
 import type { ListeningPorts } from "../../model/deployment/listening-ports.ts";
-import { shellOf } from "../../model/deployment/read-probe.ts";
+import { findShellCall } from "../../model/deployment/parsed-probe.ts";
 import { readShellArguments } from "../../model/scripts/shell-arguments.ts";
 import {
   type Block,
@@ -15,8 +15,8 @@ import { lndClients } from "./programs/lnd-clients.ts";
 import { inlineScript } from "./programs/wrappers.ts";
 import { type Exchange, RecordingNode } from "./recording-node.ts";
 import type { ScriptRun } from "./script-run.ts";
-import { evaluateDaemon, hasPassed, type Judgement } from "./script-verdict.ts";
-import { commandsIn } from "./syntax/commands-in.ts";
+import { evaluateDaemon, hasPassed, type ProbeVerdict } from "./script-verdict.ts";
+import { walkCommands } from "./syntax/walk-commands.ts";
 import { IsolatedScript } from "./worker/isolated-script.ts";
 import { ScriptAbortedError } from "./worker/shell-worker.ts";
 
@@ -41,7 +41,7 @@ interface ParseOptions extends ScriptEvaluationOptions {
 
 interface RunOutcome {
   readonly run: ScriptRun;
-  readonly judgement: Judgement;
+  readonly judgement: ProbeVerdict;
 }
 
 /** Matches programs and patterns whose result can depend on spacing. */
@@ -88,9 +88,7 @@ export class ScriptEvaluation {
     else this.#script = script;
   }
 
-  /**
-   * Parses a command. Results are cached, so a command that several probes share runs only once.
-   */
+  /** Parses a command. Results are cached, so a command that several probes share runs only once. */
   static read(
     command: readonly string[],
     options: ScriptEvaluationOptions,
@@ -175,15 +173,13 @@ export class ScriptEvaluation {
   }
 
   /** Returns whether the script passes in a state. A run that reaches the timeout fails. */
-  judgement(state: HeldState, spaces: 1 | 2 = 2, limitMs?: number): Judgement {
+  judgement(state: HeldState, spaces: 1 | 2 = 2, limitMs?: number): ProbeVerdict {
     const found = this.#results.get(`${state} ${spaces}`) ?? this.#results.get(`${state} 2`);
     if (found === undefined) return "unknown";
     return limitMs !== undefined && found.run.durationMs >= limitMs ? "no" : found.judgement;
   }
 
-  /**
-   * Returns the run in a state. Undefined if there was none, as when spacing makes no difference.
-   */
+  /** Returns the run in a state. Undefined if there was none, as when spacing makes no difference. */
   getRun(state: HeldState, spaces: 1 | 2 = 2): ScriptRun | undefined {
     return this.#results.get(`${state} ${spaces}`)?.run;
   }
@@ -239,7 +235,7 @@ export class ScriptEvaluation {
       spaces,
       listening,
       hasOldJq,
-      unknownSucceeds: false,
+      unknownProgramsSucceed: false,
     });
     if (hasPassed(script.block, failingRun, isWaiter) === passes) return outcome;
     if (isWaiter && waitsForOtherService(run, failingRun)) return outcome;
@@ -294,14 +290,14 @@ function listUnknownFiles({ missedFiles }: ScriptRun): readonly string[] {
 
 /** Returns the options that a command passes to its shell, as in `sh -ec`. */
 function getShellOptions(command: readonly string[]): readonly string[] {
-  const words = command.slice(0, shellOf(command)?.index ?? 0);
+  const words = command.slice(0, findShellCall(command)?.index ?? 0);
   return readShellArguments(words.slice(words.findIndex((word) => word.startsWith("-")))).options;
 }
 
 /** Returns whether a loop only keeps a container alive after the script has done its work. */
 function isKeepAliveLoop(command: ShellCommand): boolean {
   if (command.kind !== "loop") return false;
-  return [...commandsIn(command.condition, command.body)].every((item) => {
+  return [...walkCommands(command.condition, command.body)].every((item) => {
     if (item.kind !== "simple" || item.redirects.length > 0) return false;
     const [program = "", ...others] = item.words.map(literalText);
     return /^(?:sleep|wait|true|:|echo)$/.test(program) && !others.includes(undefined);
@@ -339,7 +335,7 @@ function isLastUnknown({ unknown, commands }: ScriptRun, isWaiter: boolean): boo
 
 /** Parses the nested `sh -c` scripts of a block. */
 async function parseNested(block: Block, found: Map<string, Block>): Promise<void> {
-  for (const command of commandsIn(block)) {
+  for (const command of walkCommands(block)) {
     if (command.kind !== "simple") continue;
     const words = command.words.map(literalText);
     const shell = words.findIndex((word) => /^(?:.*\/)?(?:ba|da|a)?sh$/.test(word ?? ""));

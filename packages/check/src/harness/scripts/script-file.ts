@@ -1,5 +1,6 @@
 import { SourcePositions } from "../../model/files/source-positions.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
+import { baseName } from "../../model/route/file-mount.ts";
 import { type ScriptText, scriptFromFile, unixLines } from "../../model/scripts/script-text.ts";
 import { shebangFlags } from "../../model/scripts/shell-arguments.ts";
 import type { ParsedCommand } from "./read-command.ts";
@@ -62,7 +63,7 @@ function withoutWrapper<Command extends ParsedCommand>(command: Command, path: s
 export const createSiblingLookup =
   (source: SourceText, readFile: (path: string) => string | undefined): FindScript =>
   (path) => {
-    const sibling = readSiblingScript(source, path.slice(path.lastIndexOf("/") + 1), readFile);
+    const sibling = readSiblingScript(source, baseName(path), readFile);
     const isInRoot = /(?:^|\/)etc\/systemd\/system\/[^/]+$/.test(source.file);
     if (sibling !== undefined || !isInRoot || !/^\/.*\.sh$/.test(path)) return sibling;
     return readSiblingScript(source, `../../..${path}`, readFile);

@@ -1,4 +1,4 @@
-import type { MissedPort } from "../../model/deployment/listening-ports.ts";
+import type { PortMismatch } from "../../model/deployment/listening-ports.ts";
 import type { SimpleCommand } from "../../model/scripts/syntax.ts";
 import type { ProgramResult } from "../lab/simulated-node.ts";
 import type { FileLookups } from "./file-lookups.ts";
@@ -17,9 +17,7 @@ export interface ScriptRun extends ProgramResult {
   readonly commands: ReadonlySet<SimpleCommand>;
   /** Whether it queried lnd. */
   readonly queriedLnd: boolean;
-  /**
-   * Unknown programs and servers whose exit code it tested, each with the command that called it.
-   */
+  /** Unknown programs and servers whose exit code it tested, each with the command that called it. */
   readonly unknown: ReadonlyMap<string, SimpleCommand | undefined>;
   /** Unknown programs and servers whose output it used. */
   readonly unknownOutputs: ReadonlyMap<string, SimpleCommand | undefined>;
@@ -28,7 +26,7 @@ export interface ScriptRun extends ProgramResult {
   /** Whether it used any output or variable whose value was guessed. */
   readonly usesUnknownOutput: boolean;
   /** Its first connection to a port on which lnd does not listen. */
-  readonly missedPort?: MissedPort | undefined;
+  readonly missedPort?: PortMismatch | undefined;
   /** The files that it looked for and the virtual machine lacks. The real one may have them. */
   readonly missedFiles?: FileLookups;
   /** Only present for a run as an entrypoint. */

@@ -1,9 +1,9 @@
 import { type Block, literalText, type ShellCommand } from "../../model/scripts/syntax.ts";
 import type { ScriptRun } from "./script-run.ts";
-import { commandsIn } from "./syntax/commands-in.ts";
+import { walkCommands } from "./syntax/walk-commands.ts";
 
 /** Whether a probe passes against a node. `no` includes still waiting. */
-export type Judgement = "yes" | "no" | "unknown";
+export type ProbeVerdict = "yes" | "no" | "unknown";
 
 /**
  * Returns whether a run counts as a pass. A waiter passes once it gets past its loop, whatever its
@@ -17,10 +17,10 @@ export function hasPassed(block: Block, run: ScriptRun, isWaiter: boolean): bool
 /** Returns whether a script continued after its last loop, rather than giving up there. */
 function hasContinued(block: Block, { commands }: ScriptRun): boolean {
   const loopCommands = new Set<ShellCommand>();
-  for (const command of commandsIn(block)) {
+  for (const command of walkCommands(block)) {
     if (command.kind !== "loop" && command.kind !== "for") continue;
     const parts = command.kind === "loop" ? [command.condition, command.body] : [command.body];
-    for (const inner of commandsIn(...parts)) loopCommands.add(inner);
+    for (const inner of walkCommands(...parts)) loopCommands.add(inner);
   }
   const executedCommands = [...commands];
   const lastInLoop = executedCommands.findLastIndex((command) => loopCommands.has(command));
@@ -40,7 +40,7 @@ export function evaluateDaemon<State>(
   runs: ReadonlyMap<State, ScriptRun>,
   serving: State,
   down: State,
-): ReadonlyMap<State, Judgement> | undefined {
+): ReadonlyMap<State, ProbeVerdict> | undefined {
   const [whenServing, whenDown] = [runs.get(serving)?.commands, runs.get(down)?.commands];
   const servingOnly = [...(whenServing ?? [])].filter(
     (command) => whenDown?.has(command) === false,

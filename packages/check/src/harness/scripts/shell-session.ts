@@ -31,13 +31,10 @@ import {
 } from "./programs/program.ts";
 import { programs } from "./programs/program-table.ts";
 import type { ScriptRun } from "./script-run.ts";
-import type { StartupResult } from "./startup-run.ts";
-import { filterUnknown, snapshotFiles, startsDaemon } from "./startup-run.ts";
+import { filterUnknown, type StartupResult, snapshotFiles, startsDaemon } from "./startup-run.ts";
 import { ScopeTimeoutError, VirtualTime } from "./virtual-time.ts";
 
-/**
- * A placeholder command that `#prepare` replaces with the parsed script, or with one of its jobs.
- */
+/** A placeholder command that `#prepare` replaces with the parsed script, or with one of its jobs. */
 const scriptPlaceholder = "own-script";
 /** Programs that a script may end up calling without naming them. */
 const implicitPrograms: ReadonlySet<string> = new Set([
@@ -63,7 +60,7 @@ export class ShellSession {
   #startup: StartupResult | undefined;
 
   private constructor(script: PreparedScript, options: ScriptRunOptions) {
-    const { node, spaces = 2, unknownSucceeds = true } = options;
+    const { node, spaces = 2, unknownProgramsSucceed = true } = options;
     const isAboutLnd = scriptMentionsLnd(script.text);
     this.#script = script;
     this.#jobs = [...script.jobs];
@@ -72,7 +69,7 @@ export class ShellSession {
     this.#machine = new Machine({
       node,
       spaces,
-      unknownSucceeds,
+      unknownProgramsSucceed,
       isAboutLnd,
       isStartup: this.#isStartup,
       listening: options.listening,
@@ -308,9 +305,7 @@ export class ShellSession {
 const isCommand = (node: object): node is SimpleCommandNode =>
   "type" in node && node.type === "SimpleCommand";
 
-/**
- * Finds the started command that calls a program: by name, through a variable or through a wrapper.
- */
+/** Finds the started command that calls a program: by name, through a variable or through a wrapper. */
 function findCallSite(
   name: string,
   started: readonly StartedCommand[],

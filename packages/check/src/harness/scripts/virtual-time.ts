@@ -41,9 +41,7 @@ export class VirtualTime {
     return this.#scopes.some(({ hasTimedOut }) => hasTimedOut);
   }
 
-  /**
-   * Runs a function with a timeout in virtual time. Returns its result, or "timeout" if it timed out.
-   */
+  /** Runs a function with a timeout in virtual time. Returns its result, or "timeout" if it timed out. */
   async within<T>(limitMs: number, run: () => Promise<T>): Promise<T | "timeout"> {
     const scope: Scope = { endsAtMs: this.#nowMs + limitMs, hasTimedOut: false };
     this.#scopes = [...this.#scopes, scope];

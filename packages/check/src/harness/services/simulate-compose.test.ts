@@ -66,9 +66,9 @@ test("nothing waits for the health of a container that has no healthcheck", asyn
 
 test("a service that never starts is explained by what it waits for", async () => {
   const explained = async ([nodes = "", awaited = "", passesIn = "SERVER_ACTIVE"]: string[]) => {
-    const lnds = [...nodes].map((id) => `n${id}: {image: lnd, healthcheck: {test: x}}`);
+    const lndNodes = [...nodes].map((id) => `n${id}: {image: lnd, healthcheck: {test: x}}`);
     const waits = [...awaited].map((id) => `n${id}: {condition: service_healthy}`);
-    const text = `services: {${lnds}, app: {depends_on: {${waits}}}, later: {depends_on: [app]}}`;
+    const text = `services: {${lndNodes}, app: {depends_on: {${waits}}}, later: {depends_on: [app]}}`;
     const rows = [
       { state: passesIn as "LOCKED", verdict: "yes", expected: "yes", runs: [] },
     ] as const;

@@ -10,7 +10,7 @@ import { simulateSupervisor } from "./simulate-supervisor.ts";
 import { SupervisedNode, type SupervisorPlan } from "./supervised-node.ts";
 
 const plan: SupervisorPlan = {
-  startsWhen: "running",
+  startedWhen: "running",
   afterStart: "pass",
   startLimitMs: 90_000,
   watchdogMs: Number.POSITIVE_INFINITY,
@@ -29,12 +29,12 @@ test("a node that counts as started when it runs is left alone", async () => {
 });
 
 test("with Type=notify, a standby is killed at the start timeout but the leader is not", async () => {
-  const { terminations } = await simulateSupervisor({ ...plan, startsWhen: "notified" });
+  const { terminations } = await simulateSupervisor({ ...plan, startedWhen: "notified" });
   assert.ok(terminations.every(({ isStandby }) => isStandby));
   assert.deepEqual(terminations[0], { reason: "start timeout", afterMs: 90_000, isStandby: true });
   const forever = {
     ...plan,
-    startsWhen: "notified",
+    startedWhen: "notified",
     startLimitMs: Number.POSITIVE_INFINITY,
   } as const;
   assert.deepEqual((await simulateSupervisor(forever)).terminations, []);
@@ -89,10 +89,10 @@ test("a supervisor ends a node at its limits, kills it 90 s later, and restarts 
   };
   const again = "start 200.1, activating";
   await assertRows(storyOf, [
-    [["LOCKED", { startsWhen: "notified", restart: "on-success" }], `active, ${again}`],
+    [["LOCKED", { startedWhen: "notified", restart: "on-success" }], `active, ${again}`],
     [["LOCKED", { afterStart: "fail", restart: "on-failure" }], "active, given up"],
     [
-      ["LOCKED", { startsWhen: "exited", restart: "on-abnormal" }],
+      ["LOCKED", { startedWhen: "exited", restart: "on-abnormal" }],
       `stop 90, kill 180, activating, ${again}`,
     ],
     [["LOCKED", { watchdogMs: 1000, restart: "on-watchdog" }], `stop 1, kill 91, active, ${again}`],
@@ -128,7 +128,7 @@ test("a unit's finding names the node that systemd stops, and points at the sett
       ...scenarios.flatMap(({ holds, demands }) => [holds, demands[0]?.holds]),
     ].join("|");
   };
-  const notified = { startsWhen: "notified" } as const;
+  const notified = { startedWhen: "notified" } as const;
   const standby = "systemd kills each standby 1 min 30 s after its start";
   await assertRows(said, [
     [

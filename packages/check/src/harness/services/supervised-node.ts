@@ -81,9 +81,9 @@ export class SupervisedNode {
 
   /** Call this when the node's state changes. */
   onStateChange(): void {
-    const { startsWhen, afterStart, watchdogMs } = this.#plan;
-    if (this.#isStarted || !this.node.isUp || startsWhen === "exited") return;
-    const startsOnlyAsLeader = startsWhen === "notified" || afterStart !== "pass";
+    const { startedWhen, afterStart, watchdogMs } = this.#plan;
+    if (this.#isStarted || !this.node.isUp || startedWhen === "exited") return;
+    const startsOnlyAsLeader = startedWhen === "notified" || afterStart !== "pass";
     if (startsOnlyAsLeader && !this.#isElected) return;
     this.#isStarted = true;
     this.#cancelTimers();

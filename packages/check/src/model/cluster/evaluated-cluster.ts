@@ -1,5 +1,5 @@
 import type { DeclaredNode } from "../deployment/declared-node.ts";
-import type { ElectionUse } from "../deployment/lnd-settings.ts";
+import type { ElectionStatus } from "../deployment/lnd-settings.ts";
 import type {
   DisruptionBudget,
   KubernetesObjects,
@@ -22,7 +22,7 @@ export interface PlannedCluster {
    * `unknown` means that several nodes are behind a Service, but their configuration is not in the
    * files.
    */
-  readonly election: ElectionUse;
+  readonly election: ElectionStatus;
 }
 
 /** What happened to one workload's pods at the first start and in an update. */
@@ -54,7 +54,7 @@ export interface EvaluatedCluster {
 }
 
 /** The objects of all files that are checked together, and the clusters that they form. */
-export interface EvaluatedObjects {
+export interface JointFacts {
   readonly objects: KubernetesObjects;
   readonly clusters: readonly EvaluatedCluster[];
   readonly routes?: readonly ResolvedRoute[];

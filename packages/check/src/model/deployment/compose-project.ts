@@ -1,5 +1,5 @@
 import type { Position } from "../finding.ts";
-import type { ElectionUse } from "./lnd-settings.ts";
+import type { ElectionStatus } from "./lnd-settings.ts";
 import type { Probe } from "./probe.ts";
 
 /** The condition that compose waits for before it starts a dependent service. */
@@ -19,7 +19,7 @@ export interface ComposeService {
   readonly name: string;
   readonly image: string;
   /** Whether its lnd uses leader election. Undefined if the service does not run lnd. */
-  readonly election?: ElectionUse;
+  readonly election?: ElectionStatus;
   /** Equal for services that take part in the same election. */
   readonly electionKey?: string;
   /** The flags that give a simulated node its version and election timings. Default: none. */

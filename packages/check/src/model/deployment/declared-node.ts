@@ -10,8 +10,8 @@ export interface DeclaredNode extends LndSettings {
 }
 
 /** Lists what lnd refuses on a node's command line, whatever its lnd.conf says. */
-export function listRefusedFlags({ effective, launch }: DeclaredNode) {
-  return (effective?.refusals ?? []).filter(
+export function listFlagErrors({ effective, launch }: DeclaredNode) {
+  return (effective?.configErrors ?? []).filter(
     ({ position, mayBeSetElsewhere }) =>
       position?.file === launch?.position.file && !mayBeSetElsewhere,
   );

@@ -1,10 +1,10 @@
 import type { Notice } from "../finding.ts";
-import type { Surroundings } from "../route/surroundings.ts";
+import type { Infrastructure } from "../route/infrastructure.ts";
 import type { ComposeProject } from "./compose-project.ts";
 import type { DeclaredNode } from "./declared-node.ts";
 import type { Host } from "./host.ts";
+import type { ParsedContainer } from "./parsed-probe.ts";
 import type { ProxiedPool } from "./proxied-pool.ts";
-import type { ParsedContainer } from "./read-probe.ts";
 import type { ServiceUnit } from "./service-unit.ts";
 import type { KubernetesObjects } from "./workload.ts";
 
@@ -28,7 +28,7 @@ export interface Deployment {
   /** The services of a compose file. */
   readonly project?: ComposeProject;
   /** The containers, Services and Secrets that its nodes may depend on. */
-  readonly surroundings?: Surroundings;
+  readonly infrastructure?: Infrastructure;
   /** The systemd service that runs lnd. */
   readonly unit?: ServiceUnit;
 }

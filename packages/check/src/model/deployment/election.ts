@@ -1,4 +1,4 @@
-import type { ElectionUse } from "./lnd-settings.ts";
+import type { ElectionStatus } from "./lnd-settings.ts";
 import type {
   DisruptionBudget,
   KubernetesObjects,
@@ -8,18 +8,16 @@ import type {
 } from "./workload.ts";
 
 /** Returns whether a workload's nodes use leader election. */
-export function detectWorkloadElection({ lnds }: Pick<Workload, "lnds">): ElectionUse {
-  const elections = lnds.map(({ effective }) => effective?.election ?? "unknown");
+export function detectWorkloadElection({ lndNodes }: Pick<Workload, "lndNodes">): ElectionStatus {
+  const elections = lndNodes.map(({ effective }) => effective?.election ?? "unknown");
   return (["yes", "unknown"] as const).find((item) => elections.includes(item)) ?? "no";
 }
 
 /** A Service or PodDisruptionBudget, which selects pods in its namespace by label. */
 type PodSelector = Pick<Service, "selector" | "namespace"> & Pick<DisruptionBudget, "expressions">;
 
-/**
- * Returns whether a Service or budget selects a workload's pods. A Service without a selector selects none, and a budget with an empty one selects all.
- */
-export function selects(
+/** Returns whether a Service or budget selects a workload's pods. A Service without a selector selects none, and a budget with an empty one selects all. */
+export function selectsWorkload(
   { selector, namespace, expressions }: PodSelector,
   workload: Pick<Workload, "labels" | "namespace">,
 ): boolean {
@@ -48,6 +46,6 @@ export function clientServices(
   const isProxied = ({ ports }: Service) =>
     ports.length > 0 && ports.every(({ target }) => workload.proxyPorts.includes(target));
   return services.filter(
-    (service) => !service.isHeadless && selects(service, workload) && !isProxied(service),
+    (service) => !service.isHeadless && selectsWorkload(service, workload) && !isProxied(service),
   );
 }

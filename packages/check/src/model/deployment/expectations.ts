@@ -38,7 +38,7 @@ const expectationsByState: { readonly [S in HeldState]?: StateExpectations } = {
  * get no traffic, but restarting it would move it to the end of the election queue. A startup probe
  * only has to pass once the node serves. PROBE007 checks whether it allows enough time for that.
  */
-export function expectedOf(
+export function getExpectedResult(
   role: ProbeRole,
   state: HeldState,
   contract: CheckContract,
@@ -62,7 +62,7 @@ export function expectedOf(
  * Returns the expected result for every state that the contract covers, in the order that reports
  * list them.
  */
-export function expectationsOf(role: ProbeRole, contract: CheckContract) {
+export function getExpectedResults(role: ProbeRole, contract: CheckContract) {
   const states = heldStates.filter((state) => state !== "syncing" || contract === "synced");
-  return states.map((state) => ({ state, expected: expectedOf(role, state, contract) }));
+  return states.map((state) => ({ state, expected: getExpectedResult(role, state, contract) }));
 }

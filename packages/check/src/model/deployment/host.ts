@@ -30,7 +30,7 @@ export interface ComposeAddresses {
   /** The names and static addresses that it has, in lower case, by network. */
   readonly networks: ReadonlyMap<string, readonly string[]>;
   /** The further names that it resolves through `links` and `extra_hosts`, and what they stand for. */
-  readonly ownNames: ReadonlyMap<string, string>;
+  readonly hostAliases: ReadonlyMap<string, string>;
   /** The service's `network_mode`, such as `host` or `service:lnd-1`. */
   readonly networkMode?: string | undefined;
   /** Its `ports`. `published` is undefined if Docker chooses the port. */
@@ -51,9 +51,9 @@ export interface PodAddresses {
     readonly isLnd: boolean;
   })[];
   /** Whether a `hostPort` or `hostNetwork` makes the pods reachable without a Service. */
-  readonly isOnHost: boolean;
+  readonly hasHostPort: boolean;
   /** The commands, variables and scripts of the containers that may change labels. */
-  readonly labelingText: string;
+  readonly labelerText: string;
 }
 
 /** Containers that share a network namespace, in one or more replicas: a compose service or a workload's pods. */

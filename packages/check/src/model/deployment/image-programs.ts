@@ -45,7 +45,7 @@ export function officialVersion(image: string): number | undefined {
 }
 
 /** Says that an official image lacks a program, as in `no curl since 0.21`. Returns undefined if it may have it. */
-export function describeAbsence(image: string, program: string): string | undefined {
+export function describeMissingProgram(image: string, program: string): string | undefined {
   const version = officialVersion(image);
   if (version === undefined || programs.has(program)) return undefined;
   const { from, to = Number.POSITIVE_INFINITY } = installedVersions.get(program) ?? {};

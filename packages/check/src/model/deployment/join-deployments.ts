@@ -1,21 +1,19 @@
-import { joinSurroundings } from "../route/surroundings.ts";
+import { joinSurroundings } from "../route/infrastructure.ts";
 import type { Deployment } from "./deployment.ts";
 import type { KubernetesObjects } from "./workload.ts";
 
-/**
- * Merges the contents of several files that describe one deployment, such as a folder of manifests.
- */
+/** Merges the contents of several files that describe one deployment, such as a folder of manifests. */
 export function joinDeployments(deployments: readonly Deployment[]): Deployment {
   const objects = deployments.flatMap(({ kubernetes }) => kubernetes ?? []);
   const hosts = deployments.flatMap((item) => item.hosts ?? []);
   const pools = deployments.flatMap((item) => item.pools ?? []);
-  const surroundings = deployments.flatMap((item) => item.surroundings ?? []);
+  const infrastructure = deployments.flatMap((item) => item.infrastructure ?? []);
   return {
     containers: deployments.flatMap(({ containers }) => containers),
     notices: deployments.flatMap(({ notices }) => notices),
     unjudged: deployments.flatMap(({ unjudged = [] }) => unjudged),
     nodes: deployments.flatMap(({ nodes = [] }) => nodes),
-    ...(surroundings.length > 0 && { surroundings: joinSurroundings(surroundings) }),
+    ...(infrastructure.length > 0 && { infrastructure: joinSurroundings(infrastructure) }),
     ...(hosts.length > 0 && { hosts }),
     ...(pools.length > 0 && { pools }),
     ...(objects.length > 0 && { kubernetes: joinObjects(objects) }),

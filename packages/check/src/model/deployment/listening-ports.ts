@@ -13,7 +13,7 @@ export interface ListeningPorts {
 export type Listener = Exclude<keyof ListeningPorts, "others" | "closedOnLoopback">;
 
 /** A connection to a port on which lnd does not have the listener that the client needs. */
-export interface MissedPort {
+export interface PortMismatch {
   readonly port: number;
   /** Undefined if any listener would do. */
   readonly listener: Listener | undefined;
@@ -29,7 +29,7 @@ export function findListener(ports: ListeningPorts, port: number): Listener | un
 }
 
 /** Returns whether a client certainly misses lnd. Only a gRPC client also misses it at another of its listeners. */
-export function missesLnd(ports: ListeningPorts, { port, listener }: MissedPort): boolean {
+export function isWrongPort(ports: ListeningPorts, { port, listener }: PortMismatch): boolean {
   const needed = listener === undefined ? listeners : [listener];
   if (!(port > 0) || needed.some((item) => ports[item] === undefined)) return false;
   if (listener === "gRPC") return ports.gRPC?.includes(port) === false;

@@ -8,7 +8,7 @@ export interface ConfEntry {
   readonly name: string;
   readonly value: string;
   /** Whether the value differs from node to node, because it comes from a pod's name or address. */
-  readonly isOwn?: boolean;
+  readonly isPerNode?: boolean;
   /** Whether it comes from a Secret, so that no report may quote it. */
   readonly isSecret?: boolean;
   /** Whether lnd gets it on its command line rather than from lnd.conf. Set by `resolveNode`. */
@@ -19,9 +19,7 @@ export interface ConfEntry {
   readonly valuePosition: Position;
 }
 
-/**
- * The options that one or more lnd nodes start with, from an lnd.conf or from command-line flags.
- */
+/** The options that one or more lnd nodes start with, from an lnd.conf or from command-line flags. */
 export interface LndSettings {
   /** For example `lnd.conf` or `StatefulSet lnd, container lnd`. */
   readonly subject: string;
@@ -39,10 +37,10 @@ export interface LndSettings {
 }
 
 /** Whether nodes use leader election. `unknown` means that their configuration is not in the files. */
-export type ElectionUse = "yes" | "no" | "unknown";
+export type ElectionStatus = "yes" | "no" | "unknown";
 
 /** An option, section or combination of options that makes lnd exit at startup. */
-export interface Refusal {
+export interface ConfigError {
   /** lnd's own message. */
   readonly message: string;
   readonly position: Position;
@@ -60,12 +58,12 @@ export interface Shutdown {
   /** The time until lnd is asked to stop. Infinity if it never is, so that it is killed after the grace period. */
   readonly delayMs: number;
   /** The command that starts lnd, if its shell does not pass SIGTERM on. */
-  readonly swallowedAt?: Position;
+  readonly sigtermIgnoredAt?: Position;
 }
 
 /** The result of starting a node as its files say. Rules and simulations read only this and the entries. */
 export interface EffectiveConfig {
-  readonly election: ElectionUse;
+  readonly election: ElectionStatus;
   /** Equal for nodes that take part in the same election. */
   readonly electionKey: string;
   /** The version of lnd in its image, if the tag tells. */
@@ -74,18 +72,18 @@ export interface EffectiveConfig {
   readonly release?: LndRelease | undefined;
   /** The flags that give a simulated node this node's version and election timings. */
   readonly flags: readonly string[];
-  readonly refusals: readonly Refusal[];
+  readonly configErrors: readonly ConfigError[];
   /** The ports on which lnd listens on loopback only. Undefined if they are not known. */
-  readonly localPorts?: readonly number[] | undefined;
+  readonly loopbackPorts?: readonly number[] | undefined;
   readonly shutdown: Shutdown;
   /** Whether its container's PID 1 reaps orphans. Undefined if that is not known. */
   readonly hasReaper?: boolean | undefined;
   /** Its first replica, and the second if there is one. Empty if the cluster is only assumed. */
   readonly replicas: readonly StartedReplica[];
   /** What could not be read or is not simulated. In a cluster, any entry makes a pass inconclusive. */
-  readonly gaps: readonly Notice[];
+  readonly unverified: readonly Notice[];
   /** The gaps that may hide an option or its value. */
-  readonly optionGaps: readonly Notice[];
+  readonly unreadOptionSources: readonly Notice[];
 }
 
 /** One replica of a node at the moment when its lnd starts. */
@@ -97,7 +95,7 @@ export interface StartedReplica {
    * Whether it has other options: `none`, `unlikely` if only its image or a persistent volume could
    * add some, or `possible` if a part of its configuration is not in the checked files.
    */
-  readonly otherOptions: "none" | "unlikely" | "possible";
+  readonly unreadOptions: "none" | "unlikely" | "possible";
   readonly env: ReadonlyMap<string, string>;
   /** The files that its init containers and its entrypoint have read or written, by path. */
   readonly files: { readonly [path: string]: string };
@@ -121,7 +119,7 @@ export function isInformative({ name }: ConfEntry): boolean {
 }
 
 /** Returns whether the options that a file spells out use leader election. `resolveNode` has the final say. */
-export function detectDeclaredElection(entries: readonly ConfEntry[]): ElectionUse {
+export function detectDeclaredElection(entries: readonly ConfEntry[]): ElectionStatus {
   if (enablesElection(entries)) return "yes";
   return entries.some(isInformative) ? "no" : "unknown";
 }

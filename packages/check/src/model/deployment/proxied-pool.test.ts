@@ -9,9 +9,9 @@ import { type Directive, readBlocks } from "../../formats/proxies/text/read-bloc
 import { parseProxyDuration } from "../../formats/proxies/time-span.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { poolFacts } from "../../testing/pool-facts.ts";
-import { edited, errorIn, textIn } from "../../testing/source-ranges.ts";
+import { catchSourceError, edited, getTextAt } from "../../testing/source-ranges.ts";
 import { lndPools } from "./lnd-pools.ts";
-import { isGrpcPort, isRestPort, isTooShort } from "./proxied-pool.ts";
+import { isGrpcPort, isIdleTimeoutTooShort, isRestPort } from "./proxied-pool.ts";
 
 /** An HAProxy backend, with `; ` for its line ends. */
 const backend = (lines: string) =>
@@ -155,7 +155,7 @@ test("HAProxy's words have its quotes and escapes, and errors have a position", 
   const words = section?.lines[0]?.words.map(({ text }) => text);
   assert.deepEqual(words, ["a b", 'c\\n "', "d\t#", "\\s", "e"]);
   await assertRows(
-    (text: string) => errorIn(text, read),
+    (text: string) => catchSourceError(text, read),
     [
       ["global\n a 'b\nc", "a ' is not closed on its line @ 'b"],
       ["defaults a\nbackend b from c", "no earlier defaults section is called c @ c"],
@@ -200,7 +200,7 @@ test("an nginx pass has the servers, transport and timeout of the blocks around 
   assert.deepEqual(passes.map(buffered), [1, 0, 0]);
   const text = "include a.conf; user b;";
   assert.deepEqual(
-    read(text).notices.map(({ position }) => textIn(text, position)),
+    read(text).notices.map(({ position }) => getTextAt(text, position)),
     ["include a.conf;"],
   );
 });
@@ -253,7 +253,7 @@ test("directives end at a semicolon or at the end of a line, and errors have a p
   const reader = (end: ";" | "\n") => (text: string) => {
     const syntax = { end, quotes: '"`', foreignBlocks: /^lua$/ };
     const read = () => readBlocks(configText({ file: "f", text }), syntax);
-    return errorIn(text, read) ?? shape(read());
+    return catchSourceError(text, read) ?? shape(read());
   };
   await assertRows(reader(";"), [
     [`a \${b}c d\\;e; # f\ng{h "i\\"\\\\\\j";}`, `a|\${b}c|d\\;e;g{h|i"\\\\j}`],
@@ -298,7 +298,7 @@ test("addresses, durations and lnd's ports are read as proxies write them", asyn
   assert.deepEqual([7999, 8000, 8099, 8100, 8443].filter(isRestPort), [8000, 8099, 8443]);
   const cutting = (passesPings: boolean) =>
     [0, 1, 119_999, 120_000, 3_599_999, 3_600_000].filter((ms) =>
-      isTooShort({ name: "", ms, passesPings }),
+      isIdleTimeoutTooShort({ name: "", ms, passesPings }),
     );
   assert.deepEqual(
     [cutting(true), cutting(false)],

@@ -114,7 +114,7 @@ const minIdleTimeoutMs = 3_600_000;
 const minIdleTimeoutWithPingsMs = 120_000;
 
 /** Returns whether an idle timeout would cut streams that clients rely on. */
-export function isTooShort({ ms, passesPings }: IdleLimit): boolean {
+export function isIdleTimeoutTooShort({ ms, passesPings }: IdleLimit): boolean {
   return ms > 0 && ms < (passesPings ? minIdleTimeoutWithPingsMs : minIdleTimeoutMs);
 }
 
@@ -138,7 +138,7 @@ export function isRestPort(port: number | undefined): boolean {
 }
 
 /** How to fix a rule violation in one proxy's configuration. */
-export interface Fix {
+export interface ProxyFix {
   /** Advice specific to this proxy. Default: the rule's advice. */
   readonly advice?: string;
   readonly edits?: readonly Edit[];
@@ -163,9 +163,7 @@ export interface ProxiedPool {
   readonly position: Position;
   readonly servers: readonly PooledServer[];
   readonly check: PoolCheck;
-  /**
-   * How requests reach a server. Undefined if the proxy passes TLS through, or if it is unknown.
-   */
+  /** How requests reach a server. Undefined if the proxy passes TLS through, or if it is unknown. */
   readonly transport?: Transport;
   /** Whether the proxy verifies every server's certificate against one trusted file. Default: false. */
   readonly verifiesServers?: boolean;
@@ -183,7 +181,7 @@ export interface ProxiedPool {
   /** Whether open connections to a server are closed when it is marked down. */
   readonly cutsSessions: boolean;
   /** Whether the proxy has no option to close open connections. Default: false. */
-  readonly cannotCutSessions?: boolean;
+  readonly cannotCloseConnections?: boolean;
   readonly idleLimits: readonly IdleLimit[];
   /** A way for traffic to reach a server despite its failed health check. */
   readonly leak?: { readonly message: string; readonly position: Position };
@@ -203,5 +201,5 @@ export interface ProxiedPool {
   readonly fileText?: string;
   /** Any of these makes a pass inconclusive. Default: none. */
   readonly unevaluated?: readonly UnevaluatedDirective[];
-  readonly fixes: { readonly [Id in RuleId]?: Fix };
+  readonly fixes: { readonly [Id in RuleId]?: ProxyFix };
 }

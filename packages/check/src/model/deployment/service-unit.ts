@@ -1,5 +1,5 @@
 import type { Position } from "../finding.ts";
-import type { ElectionUse } from "./lnd-settings.ts";
+import type { ElectionStatus } from "./lnd-settings.ts";
 
 /**
  * How systemd or Docker supervises a process. Times are in milliseconds, and Infinity means no
@@ -10,7 +10,7 @@ export interface Supervision {
    * When the service counts as started: immediately, when lnd sends its notification, or when the
    * main process exits.
    */
-  readonly startsWhen: "running" | "notified" | "exited";
+  readonly startedWhen: "running" | "notified" | "exited";
   readonly startLimitMs: number;
   /** The watchdog timeout. lnd never pings systemd's watchdog. */
   readonly watchdogMs: number;
@@ -25,7 +25,7 @@ export interface Supervision {
 
 /** A systemd service that runs lnd. */
 export interface ServiceUnit {
-  readonly election: ElectionUse;
+  readonly election: ElectionStatus;
   readonly supervision: Supervision;
   /** The flags that give a simulated node its version and election timings. Default: none. */
   readonly lndFlags?: readonly string[] | undefined;

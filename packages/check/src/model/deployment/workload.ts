@@ -1,8 +1,8 @@
 import type { Edit, Position } from "../finding.ts";
 import type { DeclaredNode } from "./declared-node.ts";
 import type { ConfEntry } from "./lnd-settings.ts";
+import type { ParsedProbe } from "./parsed-probe.ts";
 import type { ProbeRole, ProbeTimings } from "./probe.ts";
-import type { ParsedProbe } from "./read-probe.ts";
 
 /** A number of pods, or a percentage such as `25%`. */
 export type PodCount = number | `${number}%`;
@@ -60,7 +60,7 @@ export interface ProxiedProbe {
   readonly role: Exclude<ProbeRole, "waiter">;
   readonly timings: ProbeTimings;
   /** Whether the proxy has all nodes as backends, rather than only the one in its pod. */
-  readonly knowsAll: boolean;
+  readonly reachesAllNodes: boolean;
 }
 
 /** A container in a pod that runs lnd. */
@@ -84,9 +84,9 @@ export interface Workload extends KubernetesObject {
   /** lnd's container comes first. */
   readonly containers: readonly PodContainer[];
   /** The flags of each lnd container. There is usually one. */
-  readonly lnds: readonly DeclaredNode[];
+  readonly lndNodes: readonly DeclaredNode[];
   /** The commands and probes that must pass before the kubelet starts lnd. */
-  readonly startGates?: readonly ParsedProbe[];
+  readonly startupBlockers?: readonly ParsedProbe[];
   /** lnd's container as findings name it. */
   readonly container: {
     readonly name: string;
@@ -98,9 +98,7 @@ export interface Workload extends KubernetesObject {
   readonly isConfigured: boolean;
   /** The names of the ConfigMaps and Secrets that are mounted into the pods. */
   readonly mounts: readonly string[];
-  /**
-   * The ports, by number and name, of a `leaderlab proxy` sidecar that has all nodes as backends.
-   */
+  /** The ports, by number and name, of a `leaderlab proxy` sidecar that has all nodes as backends. */
   readonly proxyPorts: readonly string[];
 }
 

@@ -20,4 +20,4 @@ export interface ProjectSource extends SourceText {
 }
 
 /** Returns the position of a whole file, which may be embedded in another one. */
-export const locateWhole = (file: ScriptText) => file.position([0, file.text.length]);
+export const getFilePosition = (file: ScriptText) => file.position([0, file.text.length]);

@@ -13,9 +13,7 @@ export function scalarOffsets(source: string, scalar: YamlScalar): readonly numb
   return offsets.length === text.length ? [...offsets, end] : undefined;
 }
 
-/**
- * Tokenizers for each style: spaces, line breaks with their indentation, escapes, and other text.
- */
+/** Tokenizers for each style: spaces, line breaks with their indentation, escapes, and other text. */
 const tokenizers = {
   plain: /[ \t]+|(?:\r?\n[ \t]*)+|[^ \t\r\n]+|\r/g,
   single: /[ \t]+|(?:\r?\n[ \t]*)+|''|[^ \t\r\n']+|\r/g,

@@ -3,9 +3,7 @@ import type { SourceText } from "./source-text.ts";
 
 const mebibyte = 1024 * 1024;
 
-/**
- * The maximum size of any file: 4 MiB, since one file may hold the manifests of a whole cluster.
- */
+/** The maximum size of any file: 4 MiB, since one file may hold the manifests of a whole cluster. */
 export const maxSourceBytes = 4 * mebibyte;
 /** The maximum size of a proxy configuration, lnd.conf, Dockerfile or script. */
 export const maxPlainChars = mebibyte;

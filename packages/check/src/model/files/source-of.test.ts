@@ -4,7 +4,7 @@ import { embeddedFiles } from "../../formats/embedded-files.ts";
 import { explainUnsupportedFile } from "../../formats/kind-by-name.ts";
 import { nearRules, ruleIdOf, ruleLines, ruleTable } from "../../rules/index.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
-import { edited, errorIn, onLine, textIn } from "../../testing/source-ranges.ts";
+import { catchSourceError, edited, getTextAt, onLine } from "../../testing/source-ranges.ts";
 import { scriptFromScalar } from "../scripts/script-text.ts";
 import { hasLine } from "./has-line.ts";
 import { readToml } from "./read-toml.ts";
@@ -85,7 +85,7 @@ test("YAML's merges, nulls and errors keep their positions", async () => {
   assert.deepEqual(root && toPlainValue(root.root), { a: 3, b: 1, c: 16, "<<": true, d: null });
   const key = "k".repeat(61);
   await assertRows(
-    (text: string) => errorIn(text, read),
+    (text: string) => catchSourceError(text, read),
     [
       ["<<: [{}, 1]", "<< takes a map or a list of maps @ [{}, 1]"],
       ["<<: []", "<< takes a map or a list of maps @ []"],
@@ -111,7 +111,9 @@ test("TOML's tables have the positions of their keys, and are nested at most 50 
   const list = findEntry(nodeAt(read(text), "a"), "bb");
   const value = findEntry(nodeAt(list?.value, 0, "c"), "dd");
   assert.deepEqual(
-    [list?.keyPosition, value?.keyPosition, value?.value.position].map((one) => textIn(text, one)),
+    [list?.keyPosition, value?.keyPosition, value?.value.position].map((one) =>
+      getTextAt(text, one),
+    ),
     ["bb", "dd", "'x'"],
   );
   for (const nested of [
@@ -120,8 +122,8 @@ test("TOML's tables have the positions of their keys, and are nested at most 50 
     (depth: number) => `a = ${"[".repeat(depth)}1${"]".repeat(depth)}`,
     (depth: number) => `a = ${"{a = ".repeat(depth - 1)}1${"}".repeat(depth - 1)}`,
   ]) {
-    assert.equal(errorIn(nested(50), read), undefined);
-    assert.match(errorIn(nested(51), read) ?? "", /nested more than 50 levels deep/);
+    assert.equal(catchSourceError(nested(50), read), undefined);
+    assert.match(catchSourceError(nested(51), read) ?? "", /nested more than 50 levels deep/);
   }
 });
 

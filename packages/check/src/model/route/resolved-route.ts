@@ -2,7 +2,7 @@ import type { DeclaredNode } from "../deployment/declared-node.ts";
 import type { ConfEntry, LndSettings } from "../deployment/lnd-settings.ts";
 import type { Service, Workload } from "../deployment/workload.ts";
 import type { Position } from "../finding.ts";
-import type { Doubt } from "../policy.ts";
+import type { Uncertainty } from "../policy.ts";
 import type { PoolFacts } from "./pool-facts.ts";
 import type { LinkKind, Route, RouteLink } from "./route.ts";
 
@@ -22,7 +22,7 @@ export interface VerifyingClient {
   /** The host name that it dials. */
   readonly host: string;
   /** Whether the program is known to verify that name. */
-  readonly isProven: boolean;
+  readonly isVerified: boolean;
 }
 
 /** How clients get to the nodes, as far as it matters for lnd's certificate. */
@@ -39,10 +39,10 @@ export interface ClientAccess {
 }
 
 /** A node's misconfiguration, in a form that the lab can simulate. */
-export interface NodeWiring {
+export interface NodeMisconfiguration {
   readonly flags?: readonly string[];
   /** Whether it cannot reach etcd. */
-  readonly isCutOff?: boolean | undefined;
+  readonly isPartitioned?: boolean | undefined;
   readonly hasOwnDatabase?: boolean;
   /** Whether it has no password file, or one with another password. */
   readonly password?: "none" | "wrong";
@@ -56,7 +56,7 @@ export interface LinkDefect {
   readonly advice?: string | undefined;
   readonly position?: Position | undefined;
   /** Why the route may still work, for example because the part is unused or is fixed elsewhere. */
-  readonly doubt?: Doubt | undefined;
+  readonly uncertainty?: Uncertainty | undefined;
 }
 
 /** A `cluster.id` that several nodes of one election have. */
@@ -76,7 +76,7 @@ export interface BaseLink<Kind extends LinkKind> extends RouteLink {
   /** A sentence that says what was assumed but not tested. Reports then show the link as unknown. */
   readonly assumption?: string | undefined;
   /** How each node is misconfigured, if the lab can simulate what breaks the link. */
-  readonly wiring?: readonly NodeWiring[] | undefined;
+  readonly misconfigurations?: readonly NodeMisconfiguration[] | undefined;
 }
 
 /** A Service, published port or proxy between the clients and the nodes. */

@@ -1,4 +1,4 @@
-import { queries } from "../../facts/probes/called-command.ts";
+import { isLndQuery } from "../../facts/probes/called-command.ts";
 import { findExtraField } from "../../facts/probes/correct-check.ts";
 import { startingStates } from "../../facts/probes/early-states.ts";
 import type { ProbeResults } from "../../facts/probes/probe-results.ts";
@@ -46,7 +46,7 @@ export const getinfo: CheckRule = {
     *probe({ probe, standbys }) {
       const { action } = probe.parsed.probe;
       const isHttp = action.kind === "http" && /^\/v1\/(?!state)\w/.test(action.path);
-      const command = probe.commands.find((called) => queries(called, "info"));
+      const command = probe.commands.find((called) => isLndQuery(called, "info"));
       if (!isHttp && command === undefined) return;
       const activeVerdicts = ([1, 2] as const).map((spaces) =>
         probe.verdict("SERVER_ACTIVE", spaces),

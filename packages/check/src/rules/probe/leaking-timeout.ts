@@ -10,7 +10,7 @@ export const leakingTimeout: CheckRule = {
   family: "probe",
   impact: {
     consequence: "no-recovery",
-    doubt: { condition: "the container runs until no process IDs are left" },
+    uncertainty: { condition: "the container runs until no process IDs are left" },
   },
   title: "a probe that leaks a process on every run",
   reason:

@@ -1,7 +1,6 @@
-import type { AdvisedCommands } from "../../facts/probes/advised-commands.ts";
-import { adviseCommands } from "../../facts/probes/advised-commands.ts";
-import { describeFollowUps } from "../../facts/probes/follow-ups.ts";
-import { hasBlank } from "../../facts/probes/lncli-flags.ts";
+import { type AdvisedCommands, adviseCommands } from "../../facts/probes/advised-commands.ts";
+import { describeDependentChanges } from "../../facts/probes/dependent-changes.ts";
+import { needsUserValue } from "../../facts/probes/lncli-flags.ts";
 import { standbyTraffic } from "../advice.ts";
 import type { CheckRule } from "../rule.ts";
 
@@ -26,14 +25,14 @@ export const missingReadinessProbe: CheckRule = {
   check: {
     *cluster({ traffic }, { facts: { settings, joint } }) {
       for (const { service, unprobed } of traffic) {
-        for (const { name, container, lnds } of unprobed) {
-          const commands = adviseCommands(settings.contract, lnds[0]);
+        for (const { name, container, lndNodes } of unprobed) {
+          const commands = adviseCommands(settings.contract, lndNodes[0]);
           yield {
             about: container,
             position: container.position,
             message: `${service.name} sends traffic to every node, standbys too: there is no readiness probe to identify the leader`,
-            advice: advise(commands) + describeFollowUps(name, joint.clusters),
-            edits: hasBlank(commands.ready) ? [] : container.addProbe(commands.ready),
+            advice: advise(commands) + describeDependentChanges(name, joint.clusters),
+            edits: needsUserValue(commands.ready) ? [] : container.addProbe(commands.ready),
           };
         }
       }

@@ -1,5 +1,9 @@
 import { findQueriedNode } from "../../facts/probes/advised-commands.ts";
-import { buildTimeout, reapsOrphans, runsIn } from "../../facts/probes/command-timeout.ts";
+import {
+  buildTimeout,
+  reapsOrphans,
+  runsInNodeContainer,
+} from "../../facts/probes/command-timeout.ts";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import type { CheckRule } from "../rule.ts";
 
@@ -31,7 +35,11 @@ export const missingTimeout: CheckRule = {
   check: {
     *probe({ probe, container }, { facts }) {
       const node = findQueriedNode(container, facts.deployment);
-      if (probe.role === "waiter" || !(probe.parsed.isContainer || runsIn(node, probe))) return;
+      if (
+        probe.role === "waiter" ||
+        !(probe.parsed.isContainer || runsInNodeContainer(node, probe))
+      )
+        return;
       const hangingCommand = probe.commands.find(
         ({ name, args, range, innerRange }) =>
           mayHang(name, args) &&

@@ -1,11 +1,10 @@
-import { queries } from "../../facts/probes/called-command.ts";
+import { isLndQuery } from "../../facts/probes/called-command.ts";
 import type { ProbeResults } from "../../facts/probes/probe-results.ts";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import { lndStates } from "../../model/check-report.ts";
 import { adviseCheck, adviseReady, pickCommand } from "../advice.ts";
-import type { CheckRule, RuleMatch } from "../rule.ts";
-import { explainsRun } from "../rule.ts";
-import type { ProbeSubject } from "../subjects.ts";
+import { type CheckRule, explainsRun, type RuleMatch } from "../rule.ts";
+import type { ProbeInput } from "../rule-inputs.ts";
 import { shouldPass } from "./wrong-states.ts";
 
 /** Explains why a script's request fails even though lnd is serving. */
@@ -38,7 +37,7 @@ function explainEndlessWait(probe: ProbeResults): string | undefined {
   const isAnswered = script
     .getRun("SERVER_ACTIVE")
     ?.programs.some(({ name, exitCode }) => name === query?.name && exitCode === 0);
-  return isAnswered && durations.size === 1 && !commands.some((item) => queries(item, "info"))
+  return isAnswered && durations.size === 1 && !commands.some((item) => isLndQuery(item, "info"))
     ? "its condition is met in no state"
     : undefined;
 }
@@ -86,7 +85,7 @@ export const neverPasses: CheckRule = {
   },
 };
 
-function* checkWaiter(subject: ProbeSubject): Iterable<RuleMatch> {
+function* checkWaiter(subject: ProbeInput): Iterable<RuleMatch> {
   const { probe } = subject;
   const advice = adviseReady(subject);
   if (probe.isWatcher) {
@@ -99,7 +98,7 @@ function* checkWaiter(subject: ProbeSubject): Iterable<RuleMatch> {
   }
   // A script may wait for several states in sequence, so that no single state satisfies it.
   const problem =
-    probe.passingStates().length === 0 && probe.wait?.hasGuesses !== true
+    probe.passingStates().length === 0 && probe.wait?.usesGuessedValues !== true
       ? (explainRequestFailure(probe) ?? explainEndlessWait(probe))
       : undefined;
   if (problem === undefined) return;
@@ -108,7 +107,7 @@ function* checkWaiter(subject: ProbeSubject): Iterable<RuleMatch> {
 }
 
 /** Returns whether a probe already runs the command that the advice would recommend. */
-function hasAdvisedCommand(subject: ProbeSubject): boolean {
+function hasAdvisedCommand(subject: ProbeInput): boolean {
   const normalize = (command = "") => command.replace(/\btimeout \S+|\s/g, "");
   return normalize(subject.probe.parsed.script?.text.text) === normalize(pickCommand(subject));
 }

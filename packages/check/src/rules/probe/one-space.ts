@@ -1,4 +1,4 @@
-import { type CalledCommand, queries, rangeInWord } from "../../facts/probes/called-command.ts";
+import { type CalledCommand, isLndQuery, rangeInWord } from "../../facts/probes/called-command.ts";
 import { evaluatedStates, type ProbeResults } from "../../facts/probes/probe-results.ts";
 import { parseGrep } from "../../harness/scripts/programs/grep.ts";
 import type { CheckRule, RuleMatch } from "../rule.ts";
@@ -10,7 +10,9 @@ export const oneSpace: CheckRule = {
   family: "probe",
   impact: {
     consequence: "no-recovery",
-    doubt: { condition: "the image's lncli prints the spacing that the pattern does not expect" },
+    uncertainty: {
+      condition: "the image's lncli prints the spacing that the pattern does not expect",
+    },
   },
   title: "a pattern that needs exactly one space in lncli's output",
   reason:
@@ -50,7 +52,7 @@ export const oneSpace: CheckRule = {
 };
 
 function queriesOnlyWithLncli({ commands }: ProbeResults): boolean {
-  const stateQueries = commands.filter((command) => queries(command, "state"));
+  const stateQueries = commands.filter((command) => isLndQuery(command, "state"));
   return stateQueries.length > 0 && stateQueries.every(({ name }) => name === "lncli");
 }
 

@@ -1,4 +1,4 @@
-import { queries } from "../../facts/probes/called-command.ts";
+import { isLndQuery } from "../../facts/probes/called-command.ts";
 import { internalPrograms } from "../../harness/scripts/adapt-script.ts";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import { adviseReady } from "../advice.ts";
@@ -23,7 +23,7 @@ export const passesWhileLocked: CheckRule = {
   isFixedAsNote: true,
   check: {
     *probe({ probe }) {
-      if (probe.wait?.isForFiles) {
+      if (probe.wait?.waitsForFiles) {
         if (probe.verdict("LOCKED") !== "yes") return;
         const message =
           "it only waits for lnd's files, which also exist while the wallet is locked";
@@ -38,7 +38,7 @@ export const passesWhileLocked: CheckRule = {
       if (probe.unlocksWallet) return;
       // PROBE012 reports a probe that tells the states apart, and accepts too many.
       if (probe.verdict("LOCKED") !== "yes" || probe.verdict("WAITING_TO_START") !== "yes") return;
-      const request = probe.commands.find((command) => queries(command, "info"));
+      const request = probe.commands.find((command) => isLndQuery(command, "info"));
       const command =
         probe.stateCommand() ??
         request ??

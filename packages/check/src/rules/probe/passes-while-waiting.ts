@@ -1,4 +1,4 @@
-import { queries } from "../../facts/probes/called-command.ts";
+import { isLndQuery } from "../../facts/probes/called-command.ts";
 import type { ProbeResults } from "../../facts/probes/probe-results.ts";
 import { internalPrograms } from "../../harness/scripts/adapt-script.ts";
 import { adviseCheck } from "../advice.ts";
@@ -28,14 +28,14 @@ export const passesWhileWaiting: CheckRule = {
       if (standbys !== "waiting") return;
       if (!probe.gatesOnLeader || probe.verdict("WAITING_TO_START") !== "yes") return;
       // PROBE022 warns about a wait for files, which the script may only need to read.
-      if (probe.wait?.isForFiles) return;
+      if (probe.wait?.waitsForFiles) return;
       // A loop that keeps trying to unlock the wallet is harmless on a standby.
       if (probe.unlocksWallet && probe.script?.isDaemon === true) return;
-      const stateQuery = probe.commands.find((command) => queries(command, "state"));
+      const stateQuery = probe.commands.find((command) => isLndQuery(command, "state"));
       const { action } = probe.parsed.probe;
       if (probe.continuesAfterRetries) {
         const message = "it gives up after a few attempts, and then continues without a leader";
-        const query = stateQuery ?? probe.commands.find((command) => queries(command, "info"));
+        const query = stateQuery ?? probe.commands.find((command) => isLndQuery(command, "info"));
         yield { message, position: probe.positionOf(query, query?.pipeline) };
         return;
       }

@@ -47,7 +47,10 @@ export const passesWithoutLnd: CheckRule = {
         yield {
           message: `jq 1.6 (Debian 12's) exits with 0 on empty input despite -e, so with it this also passes in ${formatList(probe.oldJqStates)}`,
           advice: `Use jq 1.7 or later, or do without it: ${acceptsStandbys ? pickCommand(subject) : commands.ready}.`,
-          impact: { consequence: "standby-traffic", doubt: { condition: "it runs with jq 1.6" } },
+          impact: {
+            consequence: "standby-traffic",
+            uncertainty: { condition: "it runs with jq 1.6" },
+          },
           position: probe.positionOf(probe.commands.findLast(({ name }) => name === "jq")),
         };
       }

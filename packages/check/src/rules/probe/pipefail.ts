@@ -35,7 +35,7 @@ export const pipefail: CheckRule = {
             : "/bin/sh may be dash (Debian, Ubuntu), which has no pipefail: the script then ends here with exit code 2",
           impact: isDash
             ? undefined
-            : { consequence: "no-recovery", doubt: { condition: "its sh is dash" } },
+            : { consequence: "no-recovery", uncertainty: { condition: "its sh is dash" } },
           position: probe.positionOf(command),
           edits: [withoutPipefail(command)],
         };
@@ -44,9 +44,7 @@ export const pipefail: CheckRule = {
   },
 };
 
-/**
- * Reports whether an image is based on Alpine, where sh is BusyBox. The official lnd images are.
- */
+/** Reports whether an image is based on Alpine, where sh is BusyBox. The official lnd images are. */
 function isAlpine(image = ""): boolean {
   return /[:/-]alpine/.test(image) || officialVersion(image) !== undefined;
 }

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { LintSettings } from "../../model/file-kind.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { createRuleLinter, curl } from "../../testing/rule-linter.ts";
-import { textIn } from "../../testing/source-ranges.ts";
+import { getTextAt } from "../../testing/source-ranges.ts";
 
 test("PROBE006 and PROBE007 accept probes that pass on a standby", async () => {
   const { inManifest } = createRuleLinter("PROBE006", "PROBE007");
@@ -88,7 +88,7 @@ test("a finding says what the probe does in its role, and marks the command that
     (await lint(text, { role })).findings
       .map(
         ({ message, position, advice }) =>
-          `${message.split(/[:,] /)[0]} @ ${textIn(text, position)}${/^Check only/.test(advice) ? " (responds)" : ""}`,
+          `${message.split(/[:,] /)[0]} @ ${getTextAt(text, position)}${/^Check only/.test(advice) ? " (responds)" : ""}`,
       )
       .join("\n");
   const early = "lncli state | grep -q RPC_ACTIVE";

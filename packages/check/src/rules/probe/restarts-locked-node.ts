@@ -10,7 +10,7 @@ export const restartsLockedNode: CheckRule = {
   family: "probe",
   impact: {
     consequence: "no-recovery",
-    doubt: { condition: "unlocking or migrating takes longer than that" },
+    uncertainty: { condition: "unlocking or migrating takes longer than that" },
   },
   title: "a liveness probe that restarts a single node before it serves",
   reason:

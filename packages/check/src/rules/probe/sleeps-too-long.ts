@@ -10,7 +10,7 @@ export const sleepsTooLong: CheckRule = {
   family: "probe",
   impact: {
     consequence: "no-recovery",
-    doubt: { condition: "the probe takes that long on a healthy node in production" },
+    uncertainty: { condition: "the probe takes that long on a healthy node in production" },
   },
   title: "a timeout that is shorter than the probe takes",
   reason:

@@ -1,4 +1,4 @@
-import { queries } from "../../facts/probes/called-command.ts";
+import { isLndQuery } from "../../facts/probes/called-command.ts";
 import { evaluatedStates, type ProbeResults } from "../../facts/probes/probe-results.ts";
 import type { CheckRule } from "../rule.ts";
 import { passesOnOpenPort } from "./wrong-states.ts";
@@ -31,7 +31,7 @@ export const statusOnly: CheckRule = {
         };
         return;
       }
-      const stateQuery = probe.commands.find((command) => queries(command, "state"));
+      const stateQuery = probe.commands.find((command) => isLndQuery(command, "state"));
       if (stateQuery === undefined) return;
       yield {
         message: `it passes whichever state ${stateQuery.name} reports, also on a standby`,

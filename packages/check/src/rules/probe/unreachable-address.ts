@@ -2,18 +2,18 @@ import { lndPorts } from "../../harness/scripts/lnd-addresses.ts";
 import {
   describeListener,
   findListener,
+  isWrongPort,
   type ListeningPorts,
-  type MissedPort,
-  missesLnd,
+  type PortMismatch,
 } from "../../model/deployment/listening-ports.ts";
-import { explainUnreachable } from "../../model/deployment/read-probe.ts";
+import { explainUnreachable } from "../../model/deployment/parsed-probe.ts";
 import { pickCommand } from "../advice.ts";
 import type { CheckRule } from "../rule.ts";
 import { shouldPass } from "./wrong-states.ts";
 
 /** Names the ports that a probe was probably meant for. */
 function explainMissedPort(
-  { port, listener }: MissedPort,
+  { port, listener }: PortMismatch,
   ports: ListeningPorts,
   lncliCheck: string | undefined,
 ) {
@@ -33,7 +33,7 @@ function explainMissedPort(
 const listenOptions = { gRPC: "rpclisten", REST: "restlisten", peers: "listen" } as const;
 
 /** Explains a connection to the right port on localhost, which lnd has bound to another address. */
-function explainMissedAddress({ port }: MissedPort, ports: ListeningPorts) {
+function explainMissedAddress({ port }: PortMismatch, ports: ListeningPorts) {
   const option = listenOptions[findListener(ports, port) ?? "gRPC"];
   return {
     message: `it connects to localhost:${port}, but ${option} binds that port to another address only: it always fails`,
@@ -71,7 +71,7 @@ export const unreachableAddress: CheckRule = {
       if (missedPort && parsed.listening && probe.verdict("SERVER_ACTIVE") === "no") {
         const usesLncli = commands.some(({ name }) => name === "lncli");
         yield {
-          ...(missesLnd(parsed.listening, missedPort)
+          ...(isWrongPort(parsed.listening, missedPort)
             ? explainMissedPort(
                 missedPort,
                 parsed.listening,

@@ -1,5 +1,5 @@
 import { formatRoundedSeconds } from "@leaderlab/clock";
-import { isTooShort } from "../../model/deployment/proxied-pool.ts";
+import { isIdleTimeoutTooShort } from "../../model/deployment/proxied-pool.ts";
 import type { CheckRule } from "../rule.ts";
 
 /** PROXY004: lnd's streams can be silent for days. */
@@ -8,7 +8,7 @@ export const idleTimeout: CheckRule = {
   family: "proxy",
   impact: {
     consequence: "no-recovery",
-    doubt: { condition: "a client does not subscribe again when its stream is cut" },
+    uncertainty: { condition: "a client does not subscribe again when its stream is cut" },
   },
   title: "an idle timeout cuts SubscribeState",
   reason:
@@ -21,7 +21,9 @@ export const idleTimeout: CheckRule = {
   explainsRequirements: ["idle-streams"],
   check: {
     *pool({ pool }) {
-      for (const { name, ms, position, passesPings } of pool.idleLimits.filter(isTooShort)) {
+      for (const { name, ms, position, passesPings } of pool.idleLimits.filter(
+        isIdleTimeoutTooShort,
+      )) {
         if (position === undefined) continue;
         const reason = passesPings
           ? ", and lnd pings only once a minute"

@@ -16,12 +16,12 @@ export const openSessions: CheckRule = {
   },
   explainsRequirements: ["fails-fast", "closes-streams"],
   check: {
-    *pool({ pool: { cutsSessions, cannotCutSessions, servers, check }, isLoadBalanced }) {
+    *pool({ pool: { cutsSessions, cannotCloseConnections, servers, check }, isLoadBalanced }) {
       if (!isLoadBalanced || cutsSessions) return;
       const message =
         "open connections to a server that is marked down stay open, so a stream to a paused leader hangs";
       const server = servers.find((item) => item.cutsSessions !== true);
-      const impact = cannotCutSessions ? ({ consequence: "unavoidable" } as const) : undefined;
+      const impact = cannotCloseConnections ? ({ consequence: "unavoidable" } as const) : undefined;
       yield { message, impact, position: server?.position ?? check.position };
     },
   },

@@ -31,7 +31,10 @@ export const wrongTransport: CheckRule = {
           message: server ? `server ${server.name}: ${problem}` : problem,
           position,
           impact: mayHaveNoRestTls
-            ? { consequence: "no-recovery", doubt: { condition: "lnd runs without no-rest-tls" } }
+            ? {
+                consequence: "no-recovery",
+                uncertainty: { condition: "lnd runs without no-rest-tls" },
+              }
             : undefined,
         };
       }

@@ -7,7 +7,7 @@ export const outdatedLeader: CheckRule = {
   family: "rollout",
   impact: {
     consequence: "no-recovery",
-    doubt: { condition: "your update procedure does not delete the leader's pod" },
+    uncertainty: { condition: "your update procedure does not delete the leader's pod" },
   },
   title: "a rolling update that leaves the leader's pod",
   reason:

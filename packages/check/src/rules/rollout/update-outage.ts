@@ -3,9 +3,7 @@ import { formatDuration } from "../../model/format.ts";
 import type { CheckRule } from "../rule.ts";
 import { atObject, parallelFields } from "./objects.ts";
 
-/**
- * A graceful failover takes seconds. An outage longer than this means that a lease had to expire.
- */
+/** A graceful failover takes seconds. An outage longer than this means that a lease had to expire. */
 const outageMs = 45_000;
 
 /** ROLLOUT004: new pods queue behind the old pods' election keys. */

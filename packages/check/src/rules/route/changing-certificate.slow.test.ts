@@ -1,16 +1,16 @@
 import { createCase, flag } from "../../testing/advice/route-cases.ts";
 import { testAdvice } from "../../testing/advice/test-advice.ts";
-import { wiredManifest } from "../../testing/wired-clusters.ts";
+import { soundManifest } from "../../testing/sound-clusters.ts";
 
 testAdvice("ROUTE006", [
   createCase(
-    wiredManifest,
+    soundManifest,
     ["dnsNames: [lnd.pay.svc, ", "dnsNames: ["],
     "Issue the certificate for lnd",
     ["dnsNames: [", "dnsNames: [lnd, "],
   ),
   createCase(
-    wiredManifest,
+    soundManifest,
     [flag("tlskeypath=/tls/tls.key"), ""],
     "Mount the shared key at /root/.lnd/tls.key",
     [

@@ -1,15 +1,15 @@
 import { createCase, flag } from "../../testing/advice/route-cases.ts";
 import { testAdvice } from "../../testing/advice/test-advice.ts";
-import { wiredManifest } from "../../testing/wired-clusters.ts";
+import { soundManifest } from "../../testing/sound-clusters.ts";
 
 testAdvice("ROUTE005", [
   createCase(
-    wiredManifest,
+    soundManifest,
     [flag("wallet-unlock-password-file=/wallet/password"), ""],
     "Set wallet-unlock-password-file",
   ),
   createCase(
-    wiredManifest,
+    soundManifest,
     ["=/wallet/password", "=/secrets/password"],
     "Mount the password at /secrets/password",
     ["mountPath: /wallet", "mountPath: /secrets"],

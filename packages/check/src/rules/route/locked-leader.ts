@@ -17,11 +17,15 @@ export const lockedLeader: CheckRule = {
   check: {
     *link(subject, { facts }) {
       // The `leader` contract implies that an operator connects to a locked leader to unlock it.
-      const lacksUnlocker = subject.link.wiring?.some(({ password }) => password === "none");
+      const lacksUnlocker = subject.link.misconfigurations?.some(
+        ({ password }) => password === "none",
+      );
       const mayBeManual = lacksUnlocker === true && facts.settings.contract === "leader";
-      const doubt = { condition: "nobody unlocks each new leader by hand" };
+      const uncertainty = { condition: "nobody unlocks each new leader by hand" };
       for (const match of checkLink("unlock")(subject))
-        yield mayBeManual ? { ...match, impact: { consequence: "no-recovery", doubt } } : match;
+        yield mayBeManual
+          ? { ...match, impact: { consequence: "no-recovery", uncertainty } }
+          : match;
     },
   },
 };

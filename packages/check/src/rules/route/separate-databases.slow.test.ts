@@ -5,11 +5,11 @@ import { ready } from "../../testing/advice/probe-cases.ts";
 import { createCase } from "../../testing/advice/route-cases.ts";
 import { testAdvice } from "../../testing/advice/test-advice.ts";
 import { checkFolder } from "../../testing/check-folder.ts";
-import { wiredCompose, wiredManifest } from "../../testing/wired-clusters.ts";
+import { soundCompose, soundManifest } from "../../testing/sound-clusters.ts";
 
 testAdvice("ROUTE004", [
-  createCase(wiredManifest, ["backend=postgres", "backend=bolt"], "db.backend=postgres"),
-  createCase(wiredCompose, ["namespace=lnd", "namespace=lnd1"], "the same db.etcd.namespace"),
+  createCase(soundManifest, ["backend=postgres", "backend=bolt"], "db.backend=postgres"),
+  createCase(soundCompose, ["namespace=lnd", "namespace=lnd1"], "the same db.etcd.namespace"),
 ]);
 
 test("asCluster reports a single node's local database, in every format", async () => {

@@ -27,7 +27,9 @@ export const separateDatabases: CheckRule = {
       if (settings.asCluster === undefined || !isAssumed || outer?.nodes?.length) return;
       const backend = findLastEntry(entries, "db.backend");
       const isLocal =
-        backend === undefined ? !effective?.optionGaps.length : isLocalBackend(backend.value);
+        backend === undefined
+          ? !effective?.unreadOptionSources.length
+          : isLocalBackend(backend.value);
       if (!isLocal) return;
       yield {
         message: `db.backend ${backend ? `is ${backend.value}` : "is not set here and defaults to bolt"}, a local file that a cluster's nodes cannot share`,
@@ -35,7 +37,10 @@ export const separateDatabases: CheckRule = {
           "Migrate the data to a shared database first, from bolt with lndinit migrate-db. Then set db.backend on every node: by itself, that starts an empty database.",
         impact: backend
           ? undefined
-          : { consequence: "no-recovery", doubt: { condition: "nothing else sets db.backend" } },
+          : {
+              consequence: "no-recovery",
+              uncertainty: { condition: "nothing else sets db.backend" },
+            },
         position: backend?.position ?? launch?.position,
       };
     },

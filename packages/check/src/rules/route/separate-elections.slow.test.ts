@@ -1,6 +1,6 @@
 import { createCase, flag } from "../../testing/advice/route-cases.ts";
 import { testAdvice } from "../../testing/advice/test-advice.ts";
-import { wiredCompose, wiredManifest } from "../../testing/wired-clusters.ts";
+import { soundCompose, soundManifest } from "../../testing/sound-clusters.ts";
 
 const closedEtcd =
   "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: etcd, namespace: pay}, spec: {podSelector: {matchLabels: {app: etcd}}, ingress: []}}";
@@ -9,16 +9,16 @@ const lndRule = "{from: [{podSelector: {matchLabels: {app: lnd}}}], ports: [{por
 
 testAdvice("ROUTE003", [
   createCase(
-    wiredManifest,
+    soundManifest,
     ["prefix=leader", "prefix=$(POD)"],
     "the same cluster.etcd-election-prefix",
   ),
-  createCase(wiredManifest, [flag("db.etcd.disabletls"), ""], "Set db.etcd.disabletls"),
-  createCase(wiredCompose, ["host=etcd1", "host=ectd"], "Use the host etcd1"),
+  createCase(soundManifest, [flag("db.etcd.disabletls"), ""], "Set db.etcd.disabletls"),
+  createCase(soundCompose, ["host=etcd1", "host=ectd"], "Use the host etcd1"),
   {
     variant: "a NetworkPolicy that closes etcd",
     file: "lnd.yaml",
-    text: `${wiredManifest}---\n${closedEtcd}\n`,
+    text: `${soundManifest}---\n${closedEtcd}\n`,
     follow: {
       says: [`ingress rule ${lndRule}`],
       edit: [["ingress: []", `ingress: [${lndRule}]`]],

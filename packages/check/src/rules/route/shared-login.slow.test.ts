@@ -2,16 +2,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { testAdvice } from "../../testing/advice/test-advice.ts";
 import { checkFolder } from "../../testing/check-folder.ts";
-import { wiredManifest, withSlips } from "../../testing/wired-clusters.ts";
+import { applyTextEdits, soundManifest } from "../../testing/sound-clusters.ts";
 
-const sharedManifest = withSlips(wiredManifest, [["//$(POD):", "//lnd:"]]);
+const sharedManifest = applyTextEdits(soundManifest, [["//$(POD):", "//lnd:"]]);
 
 testAdvice("ROUTE007", [
   {
     variant: "one login for all pods",
     file: "lnd.yaml",
     text: sharedManifest,
-    follow: { says: ["its own login"], edit: wiredManifest },
+    follow: { says: ["its own login"], edit: soundManifest },
   },
 ]);
 
@@ -42,14 +42,14 @@ test("a login with a placeholder is unknown", async () => {
   const fence = "SELECT lnd_fence.add_node('lnd_0');";
   for (const login of placeholders.map((placeholder) => `lnd_${placeholder}`))
     for (const userInfo of [login, `${login}:hunter2hunter2`]) {
-      const manifest = withSlips(wiredManifest, [["$(POD):hunter2hunter2", userInfo]]);
+      const manifest = applyTextEdits(soundManifest, [["$(POD):hunter2hunter2", userInfo]]);
       const { text } = await checkFolder({ "lnd.yaml": manifest, "nodes.sql": fence });
       assert.doesNotMatch(text, /ROUTE007/, userInfo);
     }
 });
 
 test("replicas share a DSN that comes from one Secret", async () => {
-  const text = withSlips(wiredManifest, [
+  const text = applyTextEdits(soundManifest, [
     ["postgres://$(POD):hunter2hunter2@pg:5432/lnd?sslmode=disable", "$(DSN)"],
     [
       "env: [{name: POD",

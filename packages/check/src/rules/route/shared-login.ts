@@ -1,15 +1,14 @@
 import { findDatabase } from "../../facts/route/database-link.ts";
 import { findSharedLogin, identifyLogin } from "../../facts/route/database-login.ts";
-import type { Member } from "../../facts/route/members.ts";
-import { getEntry, listMembers } from "../../facts/route/members.ts";
+import { getEntry, listMembers, type Member } from "../../facts/route/members.ts";
 import type { Fence } from "../../model/deployment/fence.ts";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
-import type { Surroundings } from "../../model/route/surroundings.ts";
+import type { Infrastructure } from "../../model/route/infrastructure.ts";
 import type { CheckRule } from "../rule.ts";
 
 const defeatsFence = {
   consequence: "split-brain",
-  doubt: { condition: "these nodes rely on the fence in the checked files" },
+  uncertainty: { condition: "these nodes rely on the fence in the checked files" },
 } as const;
 
 /** ROUTE007: the fence tells the nodes apart by their logins. */
@@ -30,9 +29,9 @@ export const sharedLogin: CheckRule = {
   check: {
     *deployment({ routes, deployment, settings: { fence } }) {
       for (const { group } of routes) {
-        const members = listMembers(group.nodes, deployment.surroundings);
+        const members = listMembers(group.nodes, deployment.infrastructure);
         for (const member of members) {
-          const match = fence && checkFencedLogin(member, fence, deployment.surroundings);
+          const match = fence && checkFencedLogin(member, fence, deployment.infrastructure);
           if (match)
             yield {
               ...match,
@@ -54,11 +53,15 @@ export const sharedLogin: CheckRule = {
 };
 
 /** Finds a login that the fence cannot lock out, or does not let in. */
-function checkFencedLogin(member: Member, fence: Fence, surroundings: Surroundings | undefined) {
+function checkFencedLogin(
+  member: Member,
+  fence: Fence,
+  infrastructure: Infrastructure | undefined,
+) {
   const login = identifyLogin(member);
   if (login === undefined || hasPlaceholder(login)) return undefined;
   const admin =
-    findDatabase(member, surroundings)?.dialed?.server?.env.get("POSTGRES_USER") ?? "postgres";
+    findDatabase(member, infrastructure)?.dialed?.server?.env.get("POSTGRES_USER") ?? "postgres";
   if ([admin, ...fence.superusers].includes(login))
     return {
       message: `${member.name} logs in to Postgres as a superuser, which the fence cannot lock out`,
@@ -71,7 +74,7 @@ function checkFencedLogin(member: Member, fence: Fence, surroundings: Surroundin
     advice: "Call lnd_fence.add_node for it.",
     impact: {
       consequence: "no-recovery",
-      doubt: { condition: "nothing else registers it" },
+      uncertainty: { condition: "nothing else registers it" },
     } as const,
   };
 }

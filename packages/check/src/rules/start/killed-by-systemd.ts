@@ -24,14 +24,14 @@ export const killedBySystemd: CheckRule = {
       );
       if (termination === undefined || (!affectsAll && unit.election === "no")) return;
       const isCertain = affectsAll || unit.election === "yes";
-      const doubt = {
+      const uncertainty = {
         unread: "check the unit together with its lnd.conf, which may have no election",
       };
       const delay = formatDuration(Math.round(termination.afterMs / 1000) * 1000);
       const setting = findResponsibleSetting(termination.reason, unit);
       yield {
         message: `systemd kills ${affectsAll ? "every node" : "each standby"} ${delay} after its start: ${reasons[termination.reason](unit)}`,
-        impact: isCertain ? undefined : { consequence: "no-recovery", doubt },
+        impact: isCertain ? undefined : { consequence: "no-recovery", uncertainty },
         position: unit.positions.get(setting) ?? unit.positions.get("ExecStart"),
         advice: adviceBySetting[setting],
       };
@@ -48,17 +48,17 @@ const adviceBySetting: { readonly [setting: string]: string } = {
 /** Returns the name of the setting that makes systemd kill the node. */
 function findResponsibleSetting(
   reason: ExitReason,
-  { supervision: { startsWhen } }: ServiceUnit,
+  { supervision: { startedWhen } }: ServiceUnit,
 ): string {
   if (reason === "watchdog") return "WatchdogSec";
-  return reason === "start timeout" && startsWhen !== "running" ? "Type" : "ExecStartPost";
+  return reason === "start timeout" && startedWhen !== "running" ? "Type" : "ExecStartPost";
 }
 
 const reasons: { readonly [Reason in ExitReason]: (unit: ServiceUnit) => string } = {
-  "start timeout": ({ supervision: { startsWhen } }) =>
-    startsWhen === "exited"
+  "start timeout": ({ supervision: { startedWhen } }) =>
+    startedWhen === "exited"
       ? "it waits for lnd to fork, which lnd does not do"
-      : startsWhen === "notified"
+      : startedWhen === "notified"
         ? "lnd reports that it is ready only after its election"
         : "ExecStartPost waits for a leader",
   "failed command": () => "ExecStartPost fails there",

@@ -2,14 +2,14 @@ import { test } from "node:test";
 import { testAdvice } from "../../testing/advice/test-advice.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { checkFolder } from "../../testing/check-folder.ts";
-import { wiredManifest, withSlips } from "../../testing/wired-clusters.ts";
+import { applyTextEdits, soundManifest } from "../../testing/sound-clusters.ts";
 
 const script =
   "#!/bin/sh\ntimeout 4 lncli --tlscertpath=/tls/tls.crt state | grep -q SERVER_ACTIVE";
 const volume = "configMap: {name: bin}";
 
 function buildManifest(command: string, source = volume): string {
-  const mounted = withSlips(wiredManifest.replace(/exec: .*/, `exec: {command: ${command}}`), [
+  const mounted = applyTextEdits(soundManifest.replace(/exec: .*/, `exec: {command: ${command}}`), [
     ["volumeMounts:", "volumeMounts:\n            - {name: bin, mountPath: /s}"],
     ["volumes:", `volumes:\n        - {name: bin, ${source}}`],
   ]);

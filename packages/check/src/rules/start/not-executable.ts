@@ -1,7 +1,6 @@
 import { innerCommand } from "../../harness/scripts/programs/wrappers.ts";
-import { shellOf } from "../../model/deployment/read-probe.ts";
-import type { ProvidedFile } from "../../model/route/file-mount.ts";
-import { baseName } from "../../model/route/file-mount.ts";
+import { findShellCall } from "../../model/deployment/parsed-probe.ts";
+import { baseName, type ProvidedFile } from "../../model/route/file-mount.ts";
 import type { CheckRule } from "../rule.ts";
 
 /** START009: the files of a ConfigMap or Secret are not executable by default. */
@@ -20,9 +19,9 @@ export const notExecutable: CheckRule = {
   },
   survivalDetail: "a script of its pods cannot be executed",
   check: {
-    *deployment({ deployment: { surroundings, kubernetes } }) {
+    *deployment({ deployment: { infrastructure, kubernetes } }) {
       const owners = new Set(kubernetes?.workloads.map(({ name }) => name));
-      for (const { subject, owner, locate, commands = [] } of surroundings?.programs ?? []) {
+      for (const { subject, owner, locate, commands = [] } of infrastructure?.programs ?? []) {
         if (!owners.has(owner)) continue;
         for (const { field, argv, position } of commands) {
           const path = findProgram(argv);
@@ -38,7 +37,7 @@ export const notExecutable: CheckRule = {
             impact: {
               // The kubelet ignores a failed preStop hook.
               consequence: field === "preStop" ? "delay" : "no-recovery",
-              doubt: hasFallback
+              uncertainty: hasFallback
                 ? { condition: "the command after || cannot replace it" }
                 : undefined,
             },
@@ -74,7 +73,7 @@ const preamble = /^(?:\s|set [^;&\n]*[;&\n]+|\w+=[\w./:-]*[\s;])*/;
 
 /** Returns the first program that a command runs, looking through `sh -c` and wrappers such as `timeout`. */
 function findProgram(argv: readonly string[]): string {
-  const shell = shellOf(argv);
+  const shell = findShellCall(argv);
   const words =
     shell === undefined
       ? argv

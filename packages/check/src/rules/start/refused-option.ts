@@ -6,10 +6,9 @@ import {
   parseLndRelease,
 } from "@leaderlab/lnd-sim";
 import { nearest } from "@leaderlab/options";
-import type { EffectiveConfig, Refusal } from "../../model/deployment/lnd-settings.ts";
+import type { ConfigError, EffectiveConfig } from "../../model/deployment/lnd-settings.ts";
 import { isSamePosition } from "../../model/finding.ts";
-import type { CheckRule, RuleMatch } from "../rule.ts";
-import { atOption } from "../rule.ts";
+import { atOption, type CheckRule, type RuleMatch } from "../rule.ts";
 
 const knownOptions = new Set(
   lndFlagRows.map(({ name }) => name).filter((name) => !name.startsWith("sim.")),
@@ -35,7 +34,7 @@ export const refusedOption: CheckRule = {
       const timings = entries.filter(({ name }) =>
         /leader-session-ttl|^healthcheck\.leader/.test(name),
       );
-      for (const refusal of effective.refusals) {
+      for (const refusal of effective.configErrors) {
         const isBadTiming =
           refusal.unknownOption === undefined &&
           timings.some(({ position }) => isSamePosition(position, refusal.position));
@@ -48,7 +47,7 @@ export const refusedOption: CheckRule = {
 };
 
 const refusedIf = (condition: string) =>
-  ({ impact: { consequence: "no-recovery", doubt: { condition } } }) as const;
+  ({ impact: { consequence: "no-recovery", uncertainty: { condition } } }) as const;
 
 const byVersion = refusedIf("the node's version lacks the option");
 
@@ -57,7 +56,7 @@ const byVersion = refusedIf("the node's version lacks the option");
  * version may accept is only a warning. A likely typo is always an error.
  */
 function explainRefusal(
-  { message, unknownOption, unknownSection, mayBeSetElsewhere }: Refusal,
+  { message, unknownOption, unknownSection, mayBeSetElsewhere }: ConfigError,
   { version, release }: EffectiveConfig,
 ): Omit<RuleMatch, "position"> {
   const patch = version?.patch === undefined ? "" : `.${version.patch}`;

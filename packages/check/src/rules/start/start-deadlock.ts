@@ -1,7 +1,7 @@
 import type { ProbeResults } from "../../facts/probes/probe-results.ts";
-import { withoutKind } from "../../facts/route/entry/topology.ts";
+import { stripKind } from "../../facts/route/entry/topology.ts";
 import { isLocalHost } from "../../harness/scripts/target-host.ts";
-import { selects } from "../../model/deployment/election.ts";
+import { selectsWorkload } from "../../model/deployment/election.ts";
 import type { Service } from "../../model/deployment/workload.ts";
 import type { CheckRule } from "../rule.ts";
 
@@ -23,9 +23,11 @@ export const startDeadlock: CheckRule = {
   check: {
     *deployment({ deployment, joint, probes }) {
       for (const workload of deployment.kubernetes?.workloads ?? []) {
-        const services = joint.objects.services.filter((service) => selects(service, workload));
+        const services = joint.objects.services.filter((service) =>
+          selectsWorkload(service, workload),
+        );
         for (const { declared, last } of probes) {
-          if (!workload.startGates?.includes(declared) || !waitsForOwnNode(last, services))
+          if (!workload.startupBlockers?.includes(declared) || !waitsForOwnNode(last, services))
             continue;
           yield {
             about: declared.probe,
@@ -39,7 +41,7 @@ export const startDeadlock: CheckRule = {
 };
 
 function waitsForOwnNode(probe: ProbeResults, services: readonly Service[]): boolean {
-  const names = services.map(withoutKind);
+  const names = services.map(stripKind);
   // The Service is the first label of a host name, or the second after a pod's name.
   const isOwn = (host: string) =>
     isLocalHost(host) || host.split(".", 2).some((label) => names.includes(label));

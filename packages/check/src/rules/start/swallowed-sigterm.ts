@@ -14,7 +14,7 @@ export const swallowedSigterm: CheckRule = {
   isFixedAsNote: true,
   check: {
     *node({ node }) {
-      const position = node.effective?.shutdown.swallowedAt;
+      const position = node.effective?.shutdown.sigtermIgnoredAt;
       if (position === undefined) return;
       yield {
         message:

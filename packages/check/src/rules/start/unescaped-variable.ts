@@ -17,7 +17,7 @@ export const unescapedVariable: CheckRule = {
   explainsState: () => true,
   check: {
     *probe({ probe }) {
-      const unescaped = probe.parsed.lostVariables ?? [];
+      const unescaped = probe.parsed.unescapedVariables ?? [];
       const [first] = unescaped;
       if (first === undefined) return;
       const isWrong =

@@ -29,7 +29,7 @@ export const waitsForStandby: CheckRule = {
           impact: dependsOnLeader
             ? {
                 consequence: "no-recovery",
-                doubt: { condition: "another node leads when compose starts it" },
+                uncertainty: { condition: "another node leads when compose starts it" },
               }
             : undefined,
           message: dependsOnLeader

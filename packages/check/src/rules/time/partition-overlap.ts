@@ -1,7 +1,6 @@
 import { explainAdviceLimit, listCosts, seconds, type TimingSettings } from "@leaderlab/lnd-timing";
 import { canOverlap } from "../../facts/nodes/node-facts.ts";
-import type { CheckRule } from "../rule.ts";
-import { atOption } from "../rule.ts";
+import { atOption, type CheckRule } from "../rule.ts";
 
 /** The longest TTL to suggest. */
 const maxTtlSeconds = 3600;

@@ -32,7 +32,7 @@ export const sharedId: CheckRule = {
           "cluster.id is not set: it defaults to the hostname, and two nodes with the same hostname would both lead",
         impact: {
           consequence: "split-brain",
-          doubt: { condition: "two hosts have the same name" },
+          uncertainty: { condition: "two hosts have the same name" },
         },
         ...atOption(election.enabled),
       };
@@ -75,7 +75,10 @@ export function describeSharedId(
   return isUncertain
     ? {
         ...match,
-        impact: { consequence: "split-brain", doubt: { condition: "they use the same etcd" } },
+        impact: {
+          consequence: "split-brain",
+          uncertainty: { condition: "they use the same etcd" },
+        },
       }
     : match;
 }

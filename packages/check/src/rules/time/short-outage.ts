@@ -1,6 +1,5 @@
 import { explainSplitBrainOutage, splitBrainOutageMs } from "@leaderlab/lnd-timing";
-import type { CheckRule } from "../rule.ts";
-import { atOption } from "../rule.ts";
+import { atOption, type CheckRule } from "../rule.ts";
 
 /** A restart or upgrade of etcd can cause an outage of up to this length. */
 const shortOutageMs = 60_000;

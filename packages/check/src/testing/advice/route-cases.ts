@@ -1,13 +1,18 @@
-import { type Slip, wiredCompose, withSlips } from "../wired-clusters.ts";
+import { applyTextEdits, soundCompose, type TextEdit } from "../sound-clusters.ts";
 import type { AdviceCase } from "./advice-case.ts";
 
-/** Creates a case from a slip in a sound file. Its advice is followed by `edit`, or else by undoing the slip. */
-export function createCase(text: string, slip: Slip, says: string, edit?: Slip): AdviceCase {
+/** Creates a case from a mistake in a sound file. Its advice is followed by `fix`, or else by undoing the mistake. */
+export function createCase(
+  text: string,
+  mistake: TextEdit,
+  says: string,
+  fix?: TextEdit,
+): AdviceCase {
   return {
-    variant: `${slip[0].trim()} becomes ${slip[1].trim() || "nothing"}`,
-    file: text === wiredCompose ? "compose.yaml" : "lnd.yaml",
-    text: withSlips(text, [slip]),
-    follow: { says: [says], edit: edit === undefined ? text : [edit] },
+    variant: `${mistake[0].trim()} becomes ${mistake[1].trim() || "nothing"}`,
+    file: text === soundCompose ? "compose.yaml" : "lnd.yaml",
+    text: applyTextEdits(text, [mistake]),
+    follow: { says: [says], edit: fix === undefined ? text : [fix] },
   };
 }
 

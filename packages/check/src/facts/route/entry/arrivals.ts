@@ -94,7 +94,7 @@ function receiveAtNode(arrival: Arrival, node: DeclaredNode): Omit<Reception, "a
     message: `${subject} sends ${purpose} to port ${port}, but ${describeListener(api, socket, noRest !== undefined, port)}`,
     advice: noRest ? `Remove norest, and set ${address}.` : `Set ${address}.`,
     position: (entry ?? findSibling(node) ?? node.launch)?.position,
-    doubt:
+    uncertainty:
       certainty === "certain"
         ? undefined
         : { unread: `set ${option} here, or mount the lnd.conf that sets it` },
@@ -124,9 +124,9 @@ function findSibling({ entries }: DeclaredNode) {
  * `unknown`. The option could be set outside the checked files, for example by a custom image.
  */
 function judgeDefault({ effective, launch }: DeclaredNode, api: Api) {
-  if (effective?.localPorts?.includes(apis[api].port) === true) return "certain";
-  if (effective?.replicas[0]?.otherOptions === "none") return "certain";
-  const isVisible = effective?.gaps.length === 0 && launch?.isPartial === false;
+  if (effective?.loopbackPorts?.includes(apis[api].port) === true) return "certain";
+  if (effective?.replicas[0]?.unreadOptions === "none") return "certain";
+  const isVisible = effective?.unverified.length === 0 && launch?.isPartial === false;
   return isVisible && isOfficialImage(launch.image) ? "likely" : "unknown";
 }
 

@@ -91,7 +91,7 @@ export function findBackendDefects(
       {
         ...mistake,
         position,
-        ...(isSpare && { doubt: { condition: "that server is meant to be a node" } }),
+        ...(isSpare && { uncertainty: { condition: "that server is meant to be a node" } }),
       },
     ];
   });

@@ -1,5 +1,5 @@
 import type { ClientAccess } from "../../../model/route/resolved-route.ts";
-import { type Topology, withoutKind } from "./topology.ts";
+import { stripKind, type Topology } from "./topology.ts";
 import type { Entry } from "./trace-entry.ts";
 
 /** Describes the names that clients dial, and whether they see lnd's certificate. `names` is empty if the files do not give them. */
@@ -13,8 +13,8 @@ export function describeAccess(
   const isExternal =
     fronts.some(({ service }) => service.isExternal) || (compose?.ports.length ?? 0) > 0;
   const serviceNames = fronts.flatMap(({ service }) => {
-    const qualified = `${withoutKind(service)}.${service.namespace ?? namespace}`;
-    return [withoutKind(service), qualified, `${qualified}.svc`, `${qualified}.svc.cluster.local`];
+    const qualified = `${stripKind(service)}.${service.namespace ?? namespace}`;
+    return [stripKind(service), qualified, `${qualified}.svc`, `${qualified}.svc.cluster.local`];
   });
   const outermost = traced.filter(({ proxy }) => proxy === traced[0]?.proxy);
   const innermost = traced.findLast(({ pool }) => pool.transport !== undefined);

@@ -2,19 +2,19 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { checkFiles } from "../../../check/check-files.ts";
-import { fileKindOf } from "../../../formats/file-kinds.ts";
+import { detectFileKind } from "../../../formats/file-kinds.ts";
 import { resolveDeployment } from "../../../harness/launch/resolve-deployment.ts";
 import { judgeFacts } from "../../../testing/judge-facts.ts";
-import { type Slip, wiredManifest, withSlips } from "../../../testing/wired-clusters.ts";
+import { applyTextEdits, soundManifest, type TextEdit } from "../../../testing/sound-clusters.ts";
 import { resolveRoutes } from "../resolve-routes.ts";
 
-type Row = readonly [name: string, expected: RegExp, ...slips: Slip[]];
+type Row = readonly [name: string, expected: RegExp, ...edits: TextEdit[]];
 
 function testRows(manifest: string, rows: readonly Row[]): void {
-  for (const [name, expected, ...slips] of rows) {
+  for (const [name, expected, ...edits] of rows) {
     test(name, async () => {
-      const source = { file: "lnd.yaml", text: withSlips(manifest, slips) };
-      const deployment = await resolveDeployment(fileKindOf(source).read(source, {}), {});
+      const source = { file: "lnd.yaml", text: applyTextEdits(manifest, edits) };
+      const deployment = await resolveDeployment(detectFileKind(source).read(source, {}), {});
       const [route] = await resolveRoutes(deployment, new Map());
       assert.ok(route);
       const lines = (await judgeFacts({ routes: [route] })).findings.map(
@@ -27,7 +27,7 @@ function testRows(manifest: string, rows: readonly Row[]): void {
 
 const nothing = /^$/;
 const labelCommand = 'kubectl label pod "$POD" role="$role" --overwrite';
-const labeled = withSlips(wiredManifest, [
+const labeled = applyTextEdits(soundManifest, [
   ["readinessProbe", "livenessProbe"],
   ["selector: {app: lnd}", "selector: {app: lnd, role: leader}"],
   [
@@ -53,10 +53,10 @@ const roles = `{${rbac}, kind: Role, metadata: {name: pods}, rules: [{apiGroups:
 ---
 ${bind(account, "Role", "pods")}
 `;
-const add = (object: string): Slip => ["---\n", `---\n${object}\n---\n`];
-const noLabel: Slip = [", role: leader}", "}"];
-const noPatch: Slip = ["get, patch", "get, update"];
-const byPatch: Slip = [
+const add = (object: string): TextEdit => ["---\n", `---\n${object}\n---\n`];
+const noLabel: TextEdit = [", role: leader}", "}"];
+const noPatch: TextEdit = ["get, patch", "get, update"];
+const byPatch: TextEdit = [
   labelCommand,
   String.raw`curl -X PATCH -d "{\"metadata\":{\"labels\":{\"role\":\"$role\"}}}" $API/pods/$POD`,
 ];
@@ -120,18 +120,22 @@ test("a Role in a file of its own is found, and the selector is blamed instead o
   const block = roles.replace(/^\{(.*)\}$/gm, (_, fields: string) =>
     fields.replace(/, (?=kind: Role|metadata|rules|subjects|roleRef)/g, "\n"),
   );
-  assert.deepEqual(await findErrors(manifest, withSlips(block, [noPatch])), ["ROUTE001 rbac.yaml"]);
-  assert.deepEqual(await findErrors(withSlips(manifest, [noLabel]), block), ["ROUTE001 lnd.yaml"]);
+  assert.deepEqual(await findErrors(manifest, applyTextEdits(block, [noPatch])), [
+    "ROUTE001 rbac.yaml",
+  ]);
+  assert.deepEqual(await findErrors(applyTextEdits(manifest, [noLabel]), block), [
+    "ROUTE001 lnd.yaml",
+  ]);
 });
 
 const variable = "{name: LND_HOST, value: 'lnd.pay.svc:10009'}";
-const withClient = `${wiredManifest}---
+const withClient = `${soundManifest}---
 {apiVersion: v1, kind: Service, metadata: {name: all, namespace: pay}, spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: lnd}}}
 ---
 {apiVersion: batch/v1, kind: Job, metadata: {name: shop, namespace: pay}, spec: {template: {spec: {containers: [{name: app, image: shop, args: [run], env: [{name: LND_CERT, value: /c}, ${variable}]}]}}}}
 `;
-const dial = (address: string): Slip => ["lnd.pay.svc:10009", address];
-const run = (args: string): Slip => ["[run]", `[${args}]`];
+const dial = (address: string): TextEdit => ["lnd.pay.svc:10009", address];
+const run = (args: string): TextEdit => ["[run]", `[${args}]`];
 const standbys = /^warning ROUTE001: Job shop.* dials all.*standbys.*Service lnd\.$/;
 const unnamed = /^warning ROUTE006: Job shop.* dials lnd,/;
 

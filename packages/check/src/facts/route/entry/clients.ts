@@ -1,18 +1,18 @@
 import type { Host } from "../../../model/deployment/host.ts";
 import type { Position } from "../../../model/finding.ts";
+import type { DeployedProgram, Infrastructure } from "../../../model/route/infrastructure.ts";
 import type { VerifyingClient } from "../../../model/route/resolved-route.ts";
-import type { Program, Surroundings } from "../../../model/route/surroundings.ts";
 import type { EntryContext } from "./backends.ts";
 import { lookUpInCompose } from "./compose-dns.ts";
 import { lookUpInKubernetes } from "./kubernetes-dns.ts";
 import { selectPods } from "./select-pods.ts";
-import { type Endpoint, type Lookup, withoutKind } from "./topology.ts";
+import { type Endpoint, type Lookup, stripKind } from "./topology.ts";
 import type { Entry } from "./trace-entry.ts";
 import { findApi, findPoolsAt } from "./trace-pools.ts";
 
 /** An address in a container's variable or flag. */
 interface Dial {
-  readonly program: Program;
+  readonly program: DeployedProgram;
   /** The variable or flag. */
   readonly setting: string;
   readonly host: string;
@@ -26,16 +26,16 @@ const visitsNodes =
 const overridesVerification =
   /insecure|(?:skip|no|disable)\w{0,6}.?(?:verif|tls|ssl)|verify\w*[= ](?:false|0|no)|unauthorized|server.?name|target.?name|override|authority|\bsni\b|_sni\b|\s-[a-z]*k[a-z]*\s/i;
 
-const describe = ({ subject, image, text, env }: Program) =>
+const describe = ({ subject, image, text, env }: DeployedProgram) =>
   [subject, image, text, ...[...env].map((pair) => pair.join("="))].join("\n");
 
 /** Follows the addresses that the containers in the files dial, and reports those that lead to standbys. */
 export function applyClients(
   entry: Entry,
   context: EntryContext,
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): Entry {
-  const dials = (surroundings?.programs ?? [])
+  const dials = (infrastructure?.programs ?? [])
     .filter((program) => program.runs !== "hook" && !visitsNodes.test(describe(program)))
     .flatMap(listDials)
     .map((dial) => ({ ...dial, ...lookUp(dial, context) }))
@@ -62,7 +62,7 @@ export function applyClients(
     const front = entry.fronts.find((item) => item.service !== service)?.service;
     return {
       subject,
-      doubt: { condition: "that client does not find the leader itself" },
+      uncertainty: { condition: "that client does not find the leader itself" },
       message: `${subject} dials ${host} (${setting}), and ${service?.name} includes standbys, which serve no requests`,
       advice: `Dial ${front?.name ?? "a Service or proxy that leads only to the leader"}.`,
       position,
@@ -79,7 +79,7 @@ export function applyClients(
 }
 
 /** Lists the variables and flags whose value is a host with a port, which may be in a setting of its own. */
-function listDials(program: Program): readonly Dial[] {
+function listDials(program: DeployedProgram): readonly Dial[] {
   const { env, text, envPositions } = program;
   const flags = [...text.matchAll(/(?:^|\s)(--?\w[\w.-]*)[= ]["']?([^\s"'-][^\s"']*)/g)];
   const settings = new Map([
@@ -112,14 +112,14 @@ function lookUp({ program, host, port }: Dial, context: EntryContext): Lookup {
   // A job has no host, and only the namespace matters for a Service's name.
   const from: Host = { ...node, pod: { ...node.pod, namespace: program.namespace } };
   const found = lookUpInKubernetes(host, port, from, context);
-  return found.service && withoutKind(found.service) === host.split(".")[0] ? found : none;
+  return found.service && stripKind(found.service) === host.split(".")[0] ? found : none;
 }
 
 /** Returns a client that is given a certificate and shows no sign of ignoring the names in it. */
 function toVerifyingClient({ program, setting, host }: Dial): VerifyingClient | undefined {
   const text = [describe(program), ...program.mountPaths].join("\n");
-  const isProven = setting === "LNCLI_RPCSERVER" && /\blncli\b/.test(program.text);
-  if (overridesVerification.test(text) || !(isProven || /cert|\.crt\b|tls/i.test(text)))
+  const isVerified = setting === "LNCLI_RPCSERVER" && /\blncli\b/.test(program.text);
+  if (overridesVerification.test(text) || !(isVerified || /cert|\.crt\b|tls/i.test(text)))
     return undefined;
-  return { subject: program.subject, host, isProven };
+  return { subject: program.subject, host, isVerified };
 }

@@ -1,8 +1,7 @@
 import { type Host, isIpAddress, isLoopback } from "../../../model/deployment/host.ts";
 import { formatList } from "../../../model/format.ts";
 import { listSockets } from "./sockets.ts";
-import type { Endpoint, Lookup, Topology } from "./topology.ts";
-import { listReplicas, withoutKind } from "./topology.ts";
+import { type Endpoint, type Lookup, listReplicas, stripKind, type Topology } from "./topology.ts";
 
 /** Resolves an address as Docker's DNS and published ports do for a container of `from`. */
 export function lookUpInCompose(
@@ -12,12 +11,12 @@ export function lookUpInCompose(
   topology: Topology,
 ): Lookup {
   const written = address.toLowerCase().replace(/\.$/, "");
-  const name = from.compose?.ownNames.get(written) ?? written;
-  const isOnHost = from.compose?.networkMode === "host";
-  if (/^host(?:-gateway|\.docker\.internal)$/.test(name) || (isOnHost && isLoopback(name)))
-    return lookUpHostPort(port, isOnHost, topology);
+  const name = from.compose?.hostAliases.get(written) ?? written;
+  const hasHostPort = from.compose?.networkMode === "host";
+  if (/^host(?:-gateway|\.docker\.internal)$/.test(name) || (hasHostPort && isLoopback(name)))
+    return lookUpHostPort(port, hasHostPort, topology);
   if (isLoopback(name)) return { endpoints: [{ host: from, ordinal: 0, port, isLoopback: true }] };
-  const ownNetworks = isOnHost ? [] : [...(from.compose?.networks.keys() ?? [])];
+  const ownNetworks = hasHostPort ? [] : [...(from.compose?.networks.keys() ?? [])];
   const findReplicas = (host: Host, networks: Iterable<string>) =>
     listReplicas(host).filter(({ ordinal }) =>
       [...networks].some((network) => hasName(host, ordinal, network, name)),
@@ -36,7 +35,7 @@ export function lookUpInCompose(
     const [apart, missing] = isProxyApart ? [from, own] : [unreachable, network];
     const mistake = {
       message: `${from.name} shares no network with ${isProxyApart ? "the nodes" : unreachable.name}, so it cannot resolve ${isProxyApart ? "their names" : address}`,
-      advice: isOnHost
+      advice: hasHostPort
         ? `Remove network_mode from ${from.name}.`
         : `Add ${missing} to the networks of ${apart.name}.`,
       position: apart.position,
@@ -46,7 +45,7 @@ export function lookUpInCompose(
   if (isIpAddress(name) || name.includes(".")) return { endpoints: [] };
   const mistake = {
     message: `no service, container or alias is called ${address}`,
-    advice: `Name the nodes' services: ${formatList([...topology.nodes.keys()].map(withoutKind))}.`,
+    advice: `Name the nodes' services: ${formatList([...topology.nodes.keys()].map(stripKind))}.`,
   };
   return { endpoints: [], mistake };
 }

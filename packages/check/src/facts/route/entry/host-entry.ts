@@ -164,7 +164,7 @@ function findMissedSocket(
     own.length > 0 ? [own] : all.map(({ host }) => all.filter((item) => item.host === host));
   const missed = hosts.map((servers) => servers.find((server) => !isOpen(server)));
   const [server] = missed.every(Boolean) ? missed : [];
-  if (server === undefined || node.effective?.replicas[0]?.otherOptions === "possible")
+  if (server === undefined || node.effective?.replicas[0]?.unreadOptions === "possible")
     return undefined;
   const { option } = apis[isGrpcPort(server.port) ? "gRPC" : "REST"];
   return {
@@ -172,7 +172,7 @@ function findMissedSocket(
     message: `the proxy dials ${server.host}:${server.port}, where the node of ${node.subject} does not listen`,
     advice: `Correct the proxy's address, or set ${option}=0.0.0.0:${server.port}.`,
     position: (findLastEntry(node.entries, option) ?? node.launch)?.position,
-    doubt: { condition: "nothing forwards that address to lnd" },
+    uncertainty: { condition: "nothing forwards that address to lnd" },
   };
 }
 

@@ -2,8 +2,7 @@ import { type Host, isIpAddress, isLoopback } from "../../../model/deployment/ho
 import type { Service } from "../../../model/deployment/workload.ts";
 import { formatList } from "../../../model/format.ts";
 import { mapServicePort, mayShareNamespace, selectPods } from "./select-pods.ts";
-import type { Lookup, Mistake, Topology } from "./topology.ts";
-import { withoutKind } from "./topology.ts";
+import { type Lookup, type Mistake, stripKind, type Topology } from "./topology.ts";
 
 /** One interpretation of a DNS name of the form `[POD.]SERVICE[.NAMESPACE[.svc[.DOMAIN]]]`. */
 interface ServiceName {
@@ -28,8 +27,7 @@ export function lookUpInKubernetes(
   for (const reading of readings) {
     const service = topology.services.find(
       (item) =>
-        withoutKind(item) === reading.service &&
-        mayShareNamespace(item.namespace, reading.namespace),
+        stripKind(item) === reading.service && mayShareNamespace(item.namespace, reading.namespace),
     );
     if (service === undefined) continue;
     if (reading.pod !== undefined) return lookUpPod(reading.pod, port, service, topology);
@@ -49,7 +47,7 @@ function parseName(
   const [first = "", second, third, ...more] = local.split(".");
   const namespace = from.pod?.namespace;
   const isPod = hosts.some(({ pod }) => pod?.names.includes(first));
-  const isService = (label?: string) => services.some((item) => withoutKind(item) === label);
+  const isService = (label?: string) => services.some((item) => stripKind(item) === label);
   if (second === undefined) return [{ service: first, namespace }];
   if (more.length > 0) return [];
   if (third !== undefined) {
@@ -110,9 +108,9 @@ function lookUpPod(
     });
   }
   const subdomain = pod.host.pod?.subdomain;
-  if (subdomain?.name !== withoutKind(service)) {
+  if (subdomain?.name !== stripKind(service)) {
     return fail({
-      message: `the pods of ${pod.host.name} have no DNS names under ${withoutKind(service)}, because its serviceName is ${subdomain?.name ?? "not set"}`,
+      message: `the pods of ${pod.host.name} have no DNS names under ${stripKind(service)}, because its serviceName is ${subdomain?.name ?? "not set"}`,
       advice: `Use the name of the headless Service both as serviceName and in the proxy's addresses.`,
       position: service.isHeadless ? (subdomain ?? pod.host).position : undefined,
     });
@@ -123,7 +121,7 @@ function lookUpPod(
     message: `${service.name} is not headless, and Kubernetes promises the pods' DNS names only for a headless Service`,
     advice: `Set clusterIP: None in ${service.name}.`,
     position: service.position,
-    doubt: { condition: "the cluster's DNS does not serve them anyway" },
+    uncertainty: { condition: "the cluster's DNS does not serve them anyway" },
   } as const;
   return { service, endpoints, mistake };
 }
@@ -134,7 +132,7 @@ function explainUnknownName(address: string, reading: ServiceName, topology: Top
     endpoints: [],
     mistake: { message, advice },
   });
-  const elsewhere = services.find((item) => withoutKind(item) === reading.service);
+  const elsewhere = services.find((item) => stripKind(item) === reading.service);
   if (elsewhere !== undefined) {
     return fail(
       `${address} does not resolve: ${elsewhere.name} is in namespace ${elsewhere.namespace}, not ${reading.namespace}`,
@@ -157,7 +155,7 @@ function explainUnknownName(address: string, reading: ServiceName, topology: Top
   );
   if (headless === undefined) return { endpoints: [], missingService: reading.service };
   return fail(
-    `${address} does not resolve: there is no Service ${reading.service}, and the pods' headless Service is ${withoutKind(headless)}`,
+    `${address} does not resolve: there is no Service ${reading.service}, and the pods' headless Service is ${stripKind(headless)}`,
     `Use one name for the headless Service, for serviceName and in this address.`,
   );
 }

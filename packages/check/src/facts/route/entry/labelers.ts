@@ -1,7 +1,7 @@
 import type { Service } from "../../../model/deployment/workload.ts";
 import { formatList } from "../../../model/format.ts";
+import type { DeployedProgram, Infrastructure } from "../../../model/route/infrastructure.ts";
 import type { LinkDefect } from "../../../model/route/resolved-route.ts";
-import type { Program, Surroundings } from "../../../model/route/surroundings.ts";
 import type { EntryContext } from "./backends.ts";
 import { findMissingPermission } from "./permissions.ts";
 import { hasWord, selectPods } from "./select-pods.ts";
@@ -9,7 +9,7 @@ import type { Entry } from "./trace-entry.ts";
 
 /** A label that a container sets on a pod with a PATCH request. */
 interface Labeling {
-  readonly program: Program;
+  readonly program: DeployedProgram;
   readonly key: string;
   /** The values that it can have. One that is computed at run time is undefined. */
   readonly values: readonly (string | undefined)[];
@@ -21,17 +21,17 @@ interface Labeling {
 export function applyLabelers(
   entry: Entry,
   context: EntryContext,
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): Entry {
-  const labelings = (surroundings?.programs ?? []).flatMap(listLabelings);
-  if (surroundings === undefined || labelings.length === 0) return entry;
+  const labelings = (infrastructure?.programs ?? []).flatMap(listLabelings);
+  if (infrastructure === undefined || labelings.length === 0) return entry;
   const defects = new Map<Service, LinkDefect>();
   const readinessServices = new Set(entry.readinessServices);
   for (const service of listUsedServices(entry)) {
     const unselected =
       readinessServices.has(service) && findUnselectedLabel(service, labelings, context);
     if (unselected) readinessServices.delete(service);
-    const defect = unselected || findUnsetLabel(service, labelings, context, surroundings);
+    const defect = unselected || findUnsetLabel(service, labelings, context, infrastructure);
     if (defect) defects.set(service, defect);
   }
   const listDefects = (isFront: boolean) =>
@@ -48,7 +48,7 @@ export function applyLabelers(
 }
 
 /** Finds the labels in `kubectl label pod` commands, and in the bodies of patches to a pod. */
-function listLabelings(program: Program): readonly Labeling[] {
+function listLabelings(program: DeployedProgram): readonly Labeling[] {
   const text = program.text.replaceAll("\\\n", " ").replace(/["'\\]/g, "");
   const commands = text.match(/\bkubectl\b[^\n;|&]* label [^\n;|&]*/g) ?? [];
   const isPatch = /\bkubectl\b.* patch +pods?\b/.test(text) || /\bPATCH\b/.test(text);
@@ -102,7 +102,7 @@ function findUnsetLabel(
   service: Service,
   labelings: readonly Labeling[],
   context: EntryContext,
-  surroundings: Surroundings,
+  infrastructure: Infrastructure,
 ): LinkDefect | undefined {
   const [key, value] = selectPods(service, context).leaderLabel?.text.split(": ") ?? [];
   if (key === undefined) return undefined;
@@ -110,7 +110,7 @@ function findUnsetLabel(
   const programs = own.map(({ program }) => program);
   const mayBeSetByOthers = context.hosts.some(
     ({ name, pod }) =>
-      hasWord(pod?.labelingText ?? "", key) && !programs.some(({ owner }) => owner === name),
+      hasWord(pod?.labelerText ?? "", key) && !programs.some(({ owner }) => owner === name),
   );
   if (programs.length === 0 || mayBeSetByOthers) return undefined;
   const values = own.flatMap((item) => item.values);
@@ -129,7 +129,7 @@ function findUnsetLabel(
       position: service.selectorPosition,
     };
   }
-  const denials = programs.map((program) => findMissingPermission(program, surroundings));
+  const denials = programs.map((program) => findMissingPermission(program, infrastructure));
   const [denial] = denials;
   if (denial === undefined || denials.includes(undefined)) return undefined;
   return {

@@ -1,6 +1,6 @@
 import { hasPlaceholder } from "../../../model/deployment/launch.ts";
+import type { DeployedProgram, Infrastructure } from "../../../model/route/infrastructure.ts";
 import type { RbacBinding } from "../../../model/route/rbac.ts";
-import type { Program, Surroundings } from "../../../model/route/surroundings.ts";
 import { mayShareNamespace } from "./select-pods.ts";
 import type { Mistake } from "./topology.ts";
 
@@ -14,8 +14,8 @@ const mayInclude = (items: readonly string[], wanted: string) =>
  * ServiceAccount and have every role that may apply to it.
  */
 export function findMissingPermission(
-  { subject, serviceAccount, namespace, text, env }: Program,
-  { roles = [], bindings = [] }: Surroundings,
+  { subject, serviceAccount, namespace, text, env }: DeployedProgram,
+  { roles = [], bindings = [] }: Infrastructure,
 ): Mistake | undefined {
   // Other credentials, or a subresource, are subject to other rules.
   if (env.has("KUBECONFIG") || /kubeconfig|--(?:token|as|subresource)\b|\/status\b/i.test(text))

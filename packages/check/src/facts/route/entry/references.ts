@@ -1,9 +1,9 @@
+import type { Infrastructure, ServiceReference } from "../../../model/route/infrastructure.ts";
 import type { LinkDefect } from "../../../model/route/resolved-route.ts";
-import type { ServiceReference, Surroundings } from "../../../model/route/surroundings.ts";
 import type { EntryContext } from "./backends.ts";
 import { mapServicePort, mayShareNamespace, selectPods } from "./select-pods.ts";
 import { apis } from "./sockets.ts";
-import { withoutKind } from "./topology.ts";
+import { stripKind } from "./topology.ts";
 import type { Entry } from "./trace-entry.ts";
 import { findApi, findPoolsAt } from "./trace-pools.ts";
 
@@ -11,9 +11,9 @@ import { findApi, findPoolsAt } from "./trace-pools.ts";
 export function applyReferences(
   entry: Entry,
   context: EntryContext,
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): Entry {
-  const defects = (surroundings?.references ?? []).flatMap(
+  const defects = (infrastructure?.references ?? []).flatMap(
     (item) => checkReference(item, entry, context) ?? [],
   );
   const side = entry.fronts.length > 0 ? "frontDefects" : "backendDefects";
@@ -26,7 +26,7 @@ function checkReference(
   context: EntryContext,
 ): LinkDefect | undefined {
   const service = context.services.find(
-    (item) => withoutKind(item) === name && mayShareNamespace(item.namespace, namespace),
+    (item) => stripKind(item) === name && mayShareNamespace(item.namespace, namespace),
   );
   const front = entry.fronts.find((item) => item.service !== service)?.service;
   const useFront = `Name ${front?.name ?? "a Service that leads only to the leader"}.`;
@@ -39,7 +39,7 @@ function checkReference(
     message: `${subject} names Service ${name}, which ${problem}`,
     advice,
     position,
-    doubt: unread === undefined ? undefined : { unread },
+    uncertainty: unread === undefined ? undefined : { unread },
   });
   if (service === undefined)
     return isRoute && Number(port) === apis.gRPC.port

@@ -23,8 +23,8 @@ export function selectPods(service: Service, { hosts, nodes }: Topology): Select
     .flatMap(listReplicas);
   const pods = candidates.filter((pod) => findMismatches(service, pod).length === 0);
   if (pods.length > 0) return { pods };
-  const labelingText = hosts.map(({ pod }) => pod?.labelingText).join("\n");
-  const isSet = ([key, value]: Label) => hasWord(labelingText, key) && hasWord(labelingText, value);
+  const labelerText = hosts.map(({ pod }) => pod?.labelerText).join("\n");
+  const isSet = ([key, value]: Label) => hasWord(labelerText, key) && hasWord(labelerText, value);
   const mayBeSet = (label: Label) =>
     /(?:^|[^a-z])(?:leader|active|primary|master)(?:[^a-z]|$)/i.test(label.join("="));
   const labeled = candidates.filter((pod) => {

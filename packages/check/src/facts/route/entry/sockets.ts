@@ -59,14 +59,15 @@ export function isListenerKnown(
   option: string,
   addresses: readonly Address[],
 ): boolean {
-  const { otherOptions = "possible" } = effective?.replicas[0] ?? {};
-  if (otherOptions === "possible" || addresses.some(({ port }) => port === undefined)) return false;
+  const { unreadOptions = "possible" } = effective?.replicas[0] ?? {};
+  if (unreadOptions === "possible" || addresses.some(({ port }) => port === undefined))
+    return false;
   const listPorts = (items: readonly ConfEntry[]) =>
     items.flatMap((item) => (item.name === option ? [parse(item, 0).port] : [])).join();
   // Replicas may derive their ports from their ordinals.
   if (effective?.replicas.some((replica) => listPorts(replica.entries) !== listPorts(entries)))
     return false;
-  return otherOptions === "none" || addresses.every(({ entry }) => entry !== undefined);
+  return unreadOptions === "none" || addresses.every(({ entry }) => entry !== undefined);
 }
 
 function listAddresses(node: DeclaredNode, option: string, fallback: Address): readonly Address[] {

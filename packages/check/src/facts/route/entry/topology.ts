@@ -3,7 +3,7 @@ import type { Deployment } from "../../../model/deployment/deployment.ts";
 import type { Host } from "../../../model/deployment/host.ts";
 import type { Service } from "../../../model/deployment/workload.ts";
 import type { Position } from "../../../model/finding.ts";
-import type { Doubt } from "../../../model/policy.ts";
+import type { Uncertainty } from "../../../model/policy.ts";
 import type { NodeGroup } from "../../../model/route/resolved-route.ts";
 
 /** The parts of a deployment through which traffic can get to one group of nodes. */
@@ -37,7 +37,7 @@ export interface Mistake {
   readonly advice: string;
   /** Default: where the address is written. */
   readonly position?: Position | undefined;
-  readonly doubt?: Doubt;
+  readonly uncertainty?: Uncertainty;
 }
 
 /** What an address resolves to. Without endpoints, a mistake or a missing Service, it is outside the deployment. */
@@ -70,7 +70,7 @@ export function createTopology(group: NodeGroup, deployment: Deployment): Topolo
       }),
   );
   const nodes = group.nodes.flatMap((node) => {
-    const workload = group.workloads.find(({ lnds }) => lnds.includes(node));
+    const workload = group.workloads.find(({ lndNodes }) => lndNodes.includes(node));
     const own = declared.find(
       ({ name, pod }) =>
         name === (workload?.name ?? node.subject) && pod?.namespace === workload?.namespace,
@@ -83,7 +83,7 @@ export function createTopology(group: NodeGroup, deployment: Deployment): Topolo
     hosts: [...merged.values()],
     services: keepNearest(services, ({ namespace }) => namespace, file),
     nodes: new Map(nodes),
-    hasSidecars: (deployment.surroundings?.programs ?? []).some(
+    hasSidecars: (deployment.infrastructure?.programs ?? []).some(
       ({ owner, subject, runs }) =>
         runs === "restarted" &&
         group.workloads.some(({ name }) => name === owner) &&
@@ -120,7 +120,7 @@ export function listReplicas(host: Host): readonly Replica[] {
 
 /** Returns a replica's pod name or service name, such as `lnd-2`. */
 export function formatReplica({ host, ordinal }: Replica): string {
-  const name = withoutKind(host);
+  const name = stripKind(host);
   return (
     host.pod?.names[ordinal] ?? (host.replicas === 1 ? name : `replica ${ordinal + 1} of ${name}`)
   );
@@ -130,5 +130,4 @@ export const isSameReplica = (a: Replica, b: Replica) =>
   a.host === b.host && a.ordinal === b.ordinal;
 
 /** Returns `lnd` for `Service lnd`. */
-export const withoutKind = ({ name }: { readonly name: string }) =>
-  name.slice(name.indexOf(" ") + 1);
+export const stripKind = ({ name }: { readonly name: string }) => name.slice(name.indexOf(" ") + 1);

@@ -13,7 +13,7 @@ import {
 } from "./select-pods.ts";
 import { apis, guessApi } from "./sockets.ts";
 import type { Endpoint, Mistake, Topology } from "./topology.ts";
-import { formatReplica, isSameReplica, listReplicas, withoutKind } from "./topology.ts";
+import { formatReplica, isSameReplica, listReplicas, stripKind } from "./topology.ts";
 import { findApi, findPoolsAt, type TracedPool } from "./trace-pools.ts";
 
 /** A Service that carries gRPC or REST traffic to the nodes or to their proxy, or that is meant to. */
@@ -54,8 +54,8 @@ export function traceServices(
     // If clients have another way in, this Service may be unused, or select pods outside the checked files.
     const isNeeded = isNamed || (!hasFront && !service.isHeadless);
 
-    const doubt = isNeeded ? undefined : { condition: "clients use this Service" };
-    const defect = { subject: service.name, ...mistake, doubt };
+    const uncertainty = isNeeded ? undefined : { condition: "clients use this Service" };
+    const defect = { subject: service.name, ...mistake, uncertainty };
     return [{ service, pods: [], arrivals: [], defects: [defect] }];
   });
   return [...traced, ...astray];
@@ -184,7 +184,7 @@ export function listPublishedArrivals(pools: readonly TracedPool[]): readonly Ar
         (!isEntered || published === apis.REST.port) &&
         !listeners.some((item) => item.port === port);
       const isMeant = api !== undefined || isDead || findPoolsAt({ host, port }, pools).length > 0;
-      const subject = `the published port ${published ?? port} of ${withoutKind(host)}`;
+      const subject = `the published port ${published ?? port} of ${stripKind(host)}`;
       return isMeant
         ? [{ host, ordinal: 0, port, subject, position, purpose: "traffic", api }]
         : [];

@@ -1,6 +1,6 @@
 import type { Host } from "../../../model/deployment/host.ts";
+import type { Infrastructure } from "../../../model/route/infrastructure.ts";
 import type { LinkDefect } from "../../../model/route/resolved-route.ts";
-import type { Surroundings } from "../../../model/route/surroundings.ts";
 import type { Arrival } from "../entry/arrivals.ts";
 import { listPoolArrivals } from "../entry/backends.ts";
 import type { Endpoint } from "../entry/topology.ts";
@@ -10,8 +10,11 @@ import { createNetwork, findBlock, findDnsBlock, type Network } from "./find-blo
 import type { Pod } from "./match-policy.ts";
 
 /** Adds the defects about NetworkPolicies that keep clients or a proxy from the next hop. */
-export function applyEntryPolicies(entry: Entry, surroundings: Surroundings | undefined): Entry {
-  const network = createNetwork(surroundings);
+export function applyEntryPolicies(
+  entry: Entry,
+  infrastructure: Infrastructure | undefined,
+): Entry {
+  const network = createNetwork(infrastructure);
   if (network === undefined) return entry;
   const arrivals = entry.fronts.flatMap((front) => front.arrivals);
   const pools = [...entry.pools].filter(([, chooser]) => chooser !== "none");
@@ -49,7 +52,7 @@ function findBlockedClients(arrivals: readonly Arrival[], network: Network): rea
     return {
       ...block,
       subject,
-      doubt: isSpare ? { condition: "clients need that port" } : undefined,
+      uncertainty: isSpare ? { condition: "clients need that port" } : undefined,
     };
   });
 }

@@ -1,6 +1,6 @@
 import type { Position } from "../../../model/finding.ts";
+import type { DeployedProgram, Infrastructure } from "../../../model/route/infrastructure.ts";
 import type { NetworkPolicy, NetworkRules } from "../../../model/route/network-policy.ts";
-import type { Program, Surroundings } from "../../../model/route/surroundings.ts";
 import type { Connection, Pod } from "./match-policy.ts";
 import { mayMatchPeer, mayMatchPort, selectsPod } from "./match-policy.ts";
 
@@ -20,16 +20,16 @@ export interface Network extends NetworkRules {
 }
 
 /** Collects the policies and pods. Returns undefined if there are no policies, or some that we cannot evaluate. */
-export function createNetwork(surroundings: Surroundings | undefined): Network | undefined {
-  const { network, programs = [] } = surroundings ?? {};
+export function createNetwork(infrastructure: Infrastructure | undefined): Network | undefined {
+  const { network, programs = [] } = infrastructure ?? {};
   if (network === undefined || network.policies.length === 0 || network.hasOtherPolicies)
     return undefined;
   return { ...network, pods: programs.map((program) => toPod(program, programs)) };
 }
 
 /** Returns the pod that a container is in. */
-export function toPod(program: Program, programs: readonly Program[]): Pod {
-  const { owner, namespace, labels, sharesNetworkOf } = program;
+export function toPod(program: DeployedProgram, programs: readonly DeployedProgram[]): Pod {
+  const { owner, namespace, labels, sharedNetwork } = program;
   const containers = programs.filter(
     (item) => item.owner === owner && item.namespace === namespace,
   );
@@ -38,7 +38,7 @@ export function toPod(program: Program, programs: readonly Program[]): Pod {
     namespace,
     labels,
     namedPorts: new Map(containers.flatMap(({ namedPorts = [] }) => [...namedPorts])),
-    isOnHostNetwork: sharesNetworkOf === "host",
+    isOnHostNetwork: sharedNetwork === "host",
   };
 }
 

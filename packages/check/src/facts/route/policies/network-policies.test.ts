@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { checkFiles } from "../../../check/check-files.ts";
-import { fileKindOf } from "../../../formats/file-kinds.ts";
+import { detectFileKind } from "../../../formats/file-kinds.ts";
 import { resolveDeployment } from "../../../harness/launch/resolve-deployment.ts";
 import { judgeFacts } from "../../../testing/judge-facts.ts";
-import { wiredManifest, withSlips } from "../../../testing/wired-clusters.ts";
+import { applyTextEdits, soundManifest } from "../../../testing/sound-clusters.ts";
 import { resolveRoutes } from "../resolve-routes.ts";
 
 const folder = new URL("../../../../../../test/data/routes/kubernetes-haproxy/", import.meta.url);
@@ -33,7 +33,7 @@ const servers = "to: [{podSelector: {}}]";
 
 async function describeFindings(...documents: readonly string[]): Promise<string> {
   const source = { file: "lnd.yaml", text: documents.join("\n---\n") };
-  const deployment = await resolveDeployment(fileKindOf(source).read(source, {}), {});
+  const deployment = await resolveDeployment(detectFileKind(source).read(source, {}), {});
   const [route] = await resolveRoutes(deployment, new Map());
   assert.ok(route);
   const lines = (await judgeFacts({ routes: [route] })).findings
@@ -63,7 +63,7 @@ const noDns = ["ROUTE003", "ROUTE004"]
   .map((rule) => `error ${rule} egress from StatefulSet lnd to cluster DNS on UDP port 53`)
   .join("; ");
 
-testRows(wiredManifest, [
+testRows(soundManifest, [
   ["a default deny", [clients, etcd, postgres("ingress")].join("; "), policy("podSelector: {}")],
   ["a default deny elsewhere", "", policy("podSelector: {}", "other")],
   ["a default deny without a namespace", "", policy("podSelector: {}", "null")],
@@ -110,11 +110,11 @@ testRows(wiredManifest, [
 ]);
 
 testRows(
-  withSlips(wiredManifest, [["      volumes:", "      hostNetwork: true\n      volumes:"]]),
+  applyTextEdits(soundManifest, [["      volumes:", "      hostNetwork: true\n      volumes:"]]),
   [["a pod on its node's network", "", closedEtcd]],
 );
 
-testRows(wiredManifest.replaceAll("namespace: pay", "namespace: default"), [
+testRows(soundManifest.replaceAll("namespace: pay", "namespace: default"), [
   [
     "the name of the namespace that a chart is installed in",
     "",
@@ -125,14 +125,17 @@ testRows(wiredManifest.replaceAll("namespace: pay", "namespace: default"), [
   ],
 ]);
 
-testRows(withSlips(wiredManifest, [["labels: {app: lnd}", "labels: {app: lnd, role: standby}"]]), [
+testRows(
+  applyTextEdits(soundManifest, [["labels: {app: lnd}", "labels: {app: lnd, role: standby}"]]),
   [
-    "a label whose value changes on the leader",
-    "",
-    policy(pods("lnd")),
-    policy("podSelector: {matchLabels: {role: leader}}, ingress: [{}]"),
+    [
+      "a label whose value changes on the leader",
+      "",
+      policy(pods("lnd")),
+      policy("podSelector: {matchLabels: {role: leader}}, ingress: [{}]"),
+    ],
   ],
-]);
+);
 
 const named = (name: string) => `podSelector: {matchLabels: {app.kubernetes.io/name: ${name}}}`;
 const toNodes = (peer: string, ports: string) =>
@@ -168,7 +171,7 @@ testRows(peerChecked, [
 test("a policy in a file of its own is reported at the peer that matches no pod", async () => {
   const text = policy(`${pods("pg")}, ingress: [{from: [\n {${pods("pg")}},\n {${pods("lmd")}}]}]`);
   const sources = [
-    { file: "lnd.yaml", text: wiredManifest, isInFolder: true },
+    { file: "lnd.yaml", text: soundManifest, isInFolder: true },
     { file: "policy.yaml", text, isInFolder: true },
   ];
   const deps = { clock: createVirtualClock(), random: createSeededRandom(1) };

@@ -1,7 +1,7 @@
 import { isIpAddress } from "../../../model/deployment/host.ts";
 import { hasPlaceholder } from "../../../model/deployment/launch.ts";
+import type { DeployedProgram, Infrastructure } from "../../../model/route/infrastructure.ts";
 import type { ResolvedLink } from "../../../model/route/resolved-route.ts";
-import type { Program, Surroundings } from "../../../model/route/surroundings.ts";
 import { type Address, isLocalHost, parseDsn, parseEtcdHost } from "../addresses.ts";
 import { brokenLink } from "../create-link.ts";
 import { dialServer } from "../dial-server.ts";
@@ -21,21 +21,21 @@ import {
 export function applyNodePolicies(
   link: ResolvedLink,
   members: readonly Member[],
-  surroundings: Surroundings | undefined,
+  infrastructure: Infrastructure | undefined,
 ): ResolvedLink {
   const { kind, defects = [] } = link;
   if (kind !== "election" && kind !== "database") return link;
   const isAlreadyBroken =
     (kind === "election" && link.sharedIds !== undefined) ||
-    defects.some(({ doubt }) => doubt === undefined);
-  if (surroundings === undefined || isAlreadyBroken) return link;
+    defects.some(({ uncertainty }) => uncertainty === undefined);
+  if (infrastructure === undefined || isAlreadyBroken) return link;
   const server = kind === "election" ? "etcd" : "Postgres";
-  const blocks = members.map((member) => findServerBlock(member, server, surroundings));
+  const blocks = members.map((member) => findServerBlock(member, server, infrastructure));
   const index = blocks.findIndex(Boolean);
   const [member, block] = [members[index], blocks[index]];
   if (member === undefined || block === undefined) {
     const assumption = `A NetworkPolicy limits the nodes' egress, and ${server} is not in the files, so they do not show that it is allowed.`;
-    return members.some((item) => mayBeBlocked(item, server, surroundings))
+    return members.some((item) => mayBeBlocked(item, server, infrastructure))
       ? { ...link, assumption }
       : link;
   }
@@ -43,14 +43,15 @@ export function applyNodePolicies(
     ...block,
     text: `${server} blocked by ${block.policy}`,
     member,
-    wiring: kind === "election" ? blocks.map((item) => ({ isCutOff: Boolean(item) })) : undefined,
+    misconfigurations:
+      kind === "election" ? blocks.map((item) => ({ isPartitioned: Boolean(item) })) : undefined,
   });
   return { ...broken, defects: [...(broken.defects ?? []), ...defects] };
 }
 
 /** Returns whether a server outside the files is reachable only if it has the labels or address that a policy names. */
-function mayBeBlocked(member: Member, kind: ServerKind, surroundings: Surroundings): boolean {
-  const egress = findEgress(member, kind, surroundings);
+function mayBeBlocked(member: Member, kind: ServerKind, infrastructure: Infrastructure): boolean {
+  const egress = findEgress(member, kind, infrastructure);
   return (
     egress !== undefined &&
     egress.server === undefined &&
@@ -59,12 +60,12 @@ function mayBeBlocked(member: Member, kind: ServerKind, surroundings: Surroundin
 }
 
 /** Describes a member's connection to a server. Returns undefined if no policy can apply to it. */
-function findEgress(member: Member, kind: ServerKind, surroundings: Surroundings) {
-  const network = createNetwork(surroundings);
+function findEgress(member: Member, kind: ServerKind, infrastructure: Infrastructure) {
+  const network = createNetwork(infrastructure);
   const address = findAddress(member, kind);
   if (!network || !member.program || !address || isLocalHost(address.host)) return undefined;
-  const from = toPod(member.program, surroundings.programs);
-  return { network, address, from, ...dialServer(member, kind, address, surroundings) };
+  const from = toPod(member.program, infrastructure.programs);
+  return { network, address, from, ...dialServer(member, kind, address, infrastructure) };
 }
 
 function findAddress(member: Member, kind: ServerKind): Address | undefined {
@@ -77,10 +78,10 @@ function findAddress(member: Member, kind: ServerKind): Address | undefined {
 function findServerBlock(
   member: Member,
   kind: ServerKind,
-  surroundings: Surroundings,
+  infrastructure: Infrastructure,
 ): Block | undefined {
-  const { programs } = surroundings;
-  const egress = findEgress(member, kind, surroundings);
+  const { programs } = infrastructure;
+  const egress = findEgress(member, kind, infrastructure);
   if (egress === undefined) return undefined;
   const { network, address, from, server, key } = egress;
   // The members of one etcd cluster may be separate workloads, and one of them is enough.
@@ -89,7 +90,7 @@ function findServerBlock(
   );
   const blocks =
     server === undefined
-      ? [findPortBlock(from, kind, listOutsidePorts(kind, address, surroundings), network)]
+      ? [findPortBlock(from, kind, listOutsidePorts(kind, address, infrastructure), network)]
       : servers.flatMap((item) =>
           listPorts(item, address).map((port) =>
             findBlock({ from, to: toPod(item, programs), port, protocol: "TCP" }, network),
@@ -101,7 +102,7 @@ function findServerBlock(
 }
 
 /** Returns the ports of a server's pod at which a connection to `address` may arrive. */
-function listPorts(server: Program, { port }: Address): readonly (number | undefined)[] {
+function listPorts(server: DeployedProgram, { port }: Address): readonly (number | undefined)[] {
   const declared = [...(server.namedPorts?.values() ?? [])];
   return listClientPorts(server) ?? [declared.find((item) => item === port)];
 }
@@ -116,7 +117,7 @@ const usualPorts = { etcd: [2379, 23790], Postgres: [5432, 6432, 7432, 9999, 500
 function listOutsidePorts(
   kind: ServerKind,
   { host, port }: Address,
-  { services }: Surroundings,
+  { services }: Infrastructure,
 ): readonly (number | undefined)[] {
   // A Service is dialed as NAME, NAME.NAMESPACE or NAME.NAMESPACE.svc.
   const mayBeService = /\.svc\b/.test(host) || host.split(".").length <= 2;

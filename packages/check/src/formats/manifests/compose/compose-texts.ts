@@ -6,7 +6,7 @@ import {
   createSubstitution,
   findUnescapedVariables,
   interpolate,
-  variablesSetIn,
+  listAssignedVariables,
 } from "./compose-variables.ts";
 
 /** A command from a compose file after variable interpolation. */
@@ -49,7 +49,7 @@ export class ComposeInterpolator {
     if (file === undefined) throw new Error(`${scalar.position.file} is not part of the project`);
     const variables = {
       knownValues: this.#knownValues,
-      containerOnly: new Set([...containerVariables, ...variablesSetIn(scalar.text)]),
+      containerOnly: new Set([...containerVariables, ...listAssignedVariables(scalar.text)]),
     };
     const { source, positions } = file;
     const substitution = createSubstitution(variables, scalar.position);

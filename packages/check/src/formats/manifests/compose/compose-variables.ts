@@ -59,7 +59,7 @@ export function interpolate(text: string, variables: ComposeVariables): string {
 }
 
 /** Lists the variables that a script assigns. */
-export function variablesSetIn(script: string): readonly string[] {
+export function listAssignedVariables(script: string): readonly string[] {
   const assignmentPattern =
     /(?:^|[\s;&|(`])(?:([A-Za-z_]\w*)\+?=|for\s+([A-Za-z_]\w*)\b|read\s+(?:-\w+\s+)*([A-Za-z_]\w*))/g;
   return [...script.matchAll(assignmentPattern)].map(

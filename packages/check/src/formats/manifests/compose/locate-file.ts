@@ -3,8 +3,7 @@ import { findVolume } from "../../../model/deployment/launch.ts";
 import type { LintSettings } from "../../../model/file-kind.ts";
 import type { YamlNode } from "../../../model/files/yaml-node.ts";
 import { booleanAt, itemsAt, nodeAt, textAt } from "../../../model/files/yaml-node.ts";
-import type { FileMount, LocateFile } from "../../../model/route/file-mount.ts";
-import { cleanPath } from "../../../model/route/file-mount.ts";
+import { cleanPath, type FileMount, type LocateFile } from "../../../model/route/file-mount.ts";
 import type { MountContext } from "./service-facts.ts";
 
 /** What is needed to tell where a service's files come from. */

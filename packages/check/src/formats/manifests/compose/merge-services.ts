@@ -4,9 +4,7 @@ import type { Position } from "../../../model/finding.ts";
 /** Lists that an override file replaces. All other lists are appended to. */
 const replacedLists = /^(command|entrypoint|test)$/;
 
-/**
- * Merges a node of a compose file with the corresponding node of an override file, as compose does.
- */
+/** Merges a node of a compose file with the corresponding node of an override file, as compose does. */
 export function mergeParts(base: YamlNode, override: YamlNode, key = ""): YamlNode {
   if (base.kind === "list" && override.kind === "list" && !replacedLists.test(key)) {
     return { ...override, items: [...base.items, ...override.items] };

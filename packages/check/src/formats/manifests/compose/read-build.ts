@@ -85,9 +85,7 @@ export function readBuiltProcess(
 /** Returns whether a path is lnd's configuration, and not a path below it. */
 const isLndConf = (path: string) => /lnd[\w.-]*\.conf$/.test(path) && !path.includes(".conf/");
 
-/**
- * Reads a service's Dockerfile. Returns undefined if the build targets a stage other than the last.
- */
+/** Reads a service's Dockerfile. Returns undefined if the build targets a stage other than the last. */
 function readBuild(service: YamlNode, { interpolator, readFile }: MountContext) {
   const build = nodeAt(service, "build");
   if (build === undefined || nodeAt(build, "target")) return undefined;

@@ -1,5 +1,5 @@
 import { type ParsedCommand, readCommand } from "../../../harness/scripts/read-command.ts";
-import { shellOf } from "../../../model/deployment/read-probe.ts";
+import { findShellCall } from "../../../model/deployment/parsed-probe.ts";
 import type { YamlNode } from "../../../model/files/yaml-node.ts";
 import type { Position } from "../../../model/finding.ts";
 import type { ComposeInterpolator, ComposeScript } from "./compose-texts.ts";
@@ -39,7 +39,7 @@ export function readContainerCommand(
   const [first] = words;
   if (first === undefined) return undefined;
   const argv = words.map(({ word }) => word);
-  const shell = shellOf(argv);
+  const shell = findShellCall(argv);
   const scriptWord = words[shell?.index ?? -1];
   const lost = words.flatMap((word) => word.lost);
   const { position } = scriptWord ?? first;

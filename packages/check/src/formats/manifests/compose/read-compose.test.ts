@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SourceError } from "../../../model/files/source-error.ts";
-import { resolved } from "../../../testing/resolved.ts";
+import { resolveWithDefaults } from "../../../testing/resolve-with-defaults.ts";
 import { readCompose } from "./read-compose.ts";
 
 const read = (healthcheck: string) =>
@@ -100,7 +100,7 @@ test("a variable of .env is replaced, and one that only the container has is los
       .containers[0]?.probes[0];
   };
   const lost = (test: string, env?: string) =>
-    probeIn(test, env)?.lostVariables?.map(({ name }) => name);
+    probeIn(test, env)?.unescapedVariables?.map(({ name }) => name);
   assert.deepEqual(lost("S=$(lncli state); echo $S $NET $OTHER"), ["S", "NET"]);
   assert.deepEqual(lost("S=$(lncli state); echo $$S $$NET"), []);
   assert.deepEqual(lost("lncli -n $NET state", "NET=mainnet"), []);
@@ -120,7 +120,7 @@ test("the files of a project are read together, and services that extend others 
   };
   const text =
     "services: {lnd: {extends: {file: base.yml, service: node}, command: [--cluster.enable-leader-election]}, app: {image: app}}";
-  const { project, nodes } = await resolved(
+  const { project, nodes } = await resolveWithDefaults(
     readCompose({ file: "deploy/compose.yaml", text }, { readFile: (path) => files[path] }),
   );
   const [lnd, app] = project?.services ?? [];

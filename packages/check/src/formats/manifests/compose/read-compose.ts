@@ -3,7 +3,7 @@ import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
 import {
   detectDeclaredElection,
-  type ElectionUse,
+  type ElectionStatus,
 } from "../../../model/deployment/lnd-settings.ts";
 import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
 import { mentionsLnd } from "../../../model/files/mentions-lnd.ts";
@@ -13,15 +13,15 @@ import { nodeAt, textAt } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
 import { readLabelPools } from "../../proxies/traefik/traefik-labels.ts";
 import { ObjectWriter } from "../kubernetes/object-writer.ts";
-import { settingsIn } from "../lnd-conf/read-conf.ts";
+import { readConfEntries } from "../lnd-conf/read-conf.ts";
 import { findComposeFeatures, needsCompose } from "./compose-keys.ts";
 import { ComposeInterpolator } from "./compose-texts.ts";
 import { readEnvFile } from "./compose-variables.ts";
 import { extendedService } from "./merge-services.ts";
 import { ProjectFiles } from "./project-files.ts";
 import { readHost } from "./read-host.ts";
+import { readInfrastructure } from "./read-infrastructure.ts";
 import { readService } from "./read-service.ts";
-import { readSurroundings } from "./read-surroundings.ts";
 
 /** The file kind for Docker Compose files. */
 export const composeKind: FileKind = {
@@ -99,7 +99,7 @@ export function readCompose(
     ),
     project: { services },
     pools: root ? readLabelPools({ ...root, kind: "map", entries: extended }) : [],
-    surroundings: readSurroundings(
+    infrastructure: readInfrastructure(
       parsedServices.map(({ service, node }) => ({ name: service.name, node })),
       { interpolator, root, readFile, listFiles },
     ),
@@ -126,24 +126,24 @@ function findUnknownHealthchecks(services: readonly ComposeService[]): readonly 
  * Guesses whether nodes with unknown settings hold an election. An etcd service implies that they
  * do. A project with its own chain backend that never mentions etcd implies that they do not.
  */
-function guessElection(images: readonly string[], text: string): ElectionUse {
+function guessElection(images: readonly string[], text: string): ElectionStatus {
   const hasEtcd = images.some((image) => /\betcd\b/.test(image));
   const hasChain = images.some((image) => /bitcoin|btcd/.test(image)) && !text.includes("etcd");
   return hasEtcd ? "yes" : hasChain ? "no" : "unknown";
 }
 
 /** Returns whether a service's flags and mounted files use leader election, or else the guess. */
-function readElection({ entries, launch }: DeclaredNode, guess: ElectionUse): ElectionUse {
+function readElection({ entries, launch }: DeclaredNode, guess: ElectionStatus): ElectionStatus {
   const main = launch?.processes(0).main;
   const files = (main?.paths ?? []).map((file) => ({
     file,
     text: main?.readFile(file)?.text.text ?? "",
   }));
-  const election = detectDeclaredElection([...settingsIn(files), ...entries]);
+  const election = detectDeclaredElection([...readConfEntries(files), ...entries]);
   return election === "unknown" ? guess : election;
 }
 
-function withGuess(node: DeclaredNode, guess: ElectionUse): DeclaredNode {
+function withGuess(node: DeclaredNode, guess: ElectionStatus): DeclaredNode {
   if (node.launch === undefined || guess === "unknown") return node;
   return {
     ...node,

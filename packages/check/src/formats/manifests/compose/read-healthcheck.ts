@@ -1,7 +1,7 @@
 import { parseGoDuration, toMs } from "@leaderlab/golang";
 import { type FindScript, withScriptFile } from "../../../harness/scripts/script-file.ts";
+import type { ParsedProbe } from "../../../model/deployment/parsed-probe.ts";
 import type { ProbeTimings } from "../../../model/deployment/probe.ts";
-import type { ParsedProbe } from "../../../model/deployment/read-probe.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
 import {
   booleanAt,
@@ -19,9 +19,7 @@ import { type ContainerCommand, readContainerCommand } from "./read-command-fiel
 
 const fields = "test interval timeout retries start_period start_interval disable".split(" ");
 
-/**
- * Converts a service's healthcheck to a probe. Returns undefined if it has no test or is disabled.
- */
+/** Converts a service's healthcheck to a probe. Returns undefined if it has no test or is disabled. */
 export function readHealthcheck(
   healthcheck: YamlMap,
   name: string,
@@ -49,7 +47,7 @@ export function readHealthcheck(
       position: healthcheck.position,
     },
     ...(command.script !== undefined && { script: command.script }),
-    lostVariables: command.lost,
+    unescapedVariables: command.lost,
     fields: mapPositions(healthcheck),
     handler: {
       position: test.position,

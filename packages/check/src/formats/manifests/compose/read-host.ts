@@ -1,13 +1,11 @@
 import { readSiblingScript } from "../../../harness/scripts/script-file.ts";
 import type { ComposeAddresses, DeployedProxy, Host } from "../../../model/deployment/host.ts";
 import { findVolume } from "../../../model/deployment/launch.ts";
-import type { YamlNode } from "../../../model/files/yaml-node.ts";
-import { itemsAt, nodeAt } from "../../../model/files/yaml-node.ts";
+import { itemsAt, nodeAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import { readDeployedProxy } from "../../proxies/deployed-proxies.ts";
 import type { ComposeInterpolator } from "./compose-texts.ts";
 import { readContainerCommand } from "./read-command-field.ts";
-import type { MountContext } from "./service-facts.ts";
-import { readServiceMounts } from "./service-facts.ts";
+import { type MountContext, readServiceMounts } from "./service-facts.ts";
 
 interface HostContext extends MountContext {
   /** Lists a folder of the project. */
@@ -27,7 +25,7 @@ export function readHost(name: string, node: YamlNode, isLnd: boolean, context: 
     compose: {
       service: name,
       networks: readNetworks(name, node, interpolator),
-      ownNames: readOwnNames(node, interpolator),
+      hostAliases: readOwnNames(node, interpolator),
       networkMode: interpolator.at(node, "network_mode"),
       ports: itemsAt(node, "ports").flatMap((item) => readPort(item, interpolator)),
     },

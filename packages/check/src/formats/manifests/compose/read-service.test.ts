@@ -3,13 +3,13 @@ import { test } from "node:test";
 import { findClusterServices, planProject } from "../../../facts/starts/plan-project.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
 import { assertRows } from "../../../testing/assert-rows.ts";
-import { resolved } from "../../../testing/resolved.ts";
-import { errorIn, textIn } from "../../../testing/source-ranges.ts";
+import { resolveWithDefaults } from "../../../testing/resolve-with-defaults.ts";
+import { catchSourceError, getTextAt } from "../../../testing/source-ranges.ts";
 import { readDockerfile } from "../dockerfile/read-dockerfile.ts";
 import { keepalivedKind } from "../keepalived/read-keepalived.ts";
 import { readUnit } from "../systemd/read-unit.ts";
 import { readWorkflow } from "../workflows/read-workflow.ts";
-import { interpolate, readEnvFile, variablesSetIn } from "./compose-variables.ts";
+import { interpolate, listAssignedVariables, readEnvFile } from "./compose-variables.ts";
 import { readCompose } from "./read-compose.ts";
 
 type Files = { readonly [path: string]: string };
@@ -40,11 +40,15 @@ test("variables are replaced as the Compose Specification describes", async () =
       ["@{A:+x} <@{EMPTY:+x}> @{EMPTY+x} <@{OTHER+x}> @{A:?x}", "x <> x <> a"],
     ],
   );
-  assert.deepEqual(variablesSetIn("a=1; for b in x; do read -r c; done --d=1"), ["a", "b", "c"]);
+  assert.deepEqual(listAssignedVariables("a=1; for b in x; do read -r c; done --d=1"), [
+    "a",
+    "b",
+    "c",
+  ]);
   const test = "healthcheck: {test: 'lncli $A $B $C @{A:-x}'}".replace("@", "$");
   const [probe] = probesIn(read(`a: {environment: [A=1, B, C=$C], ${test}}`));
   assert.deepEqual(
-    probe?.lostVariables?.map(({ name, edit }) => `${name} ${edit?.text}`),
+    probe?.unescapedVariables?.map(({ name, edit }) => `${name} ${edit?.text}`),
     ["A $$A"],
   );
   assert.deepEqual(
@@ -62,7 +66,7 @@ test("a service runs lnd by its command or its image, and elects by its settings
     "./a.conf": "bitcoin.node=x",
   };
   const electionOf = async (services: string) => {
-    const { project } = await resolved(read(`a: ${services}`, conf));
+    const { project } = await resolveWithDefaults(read(`a: ${services}`, conf));
     const [{ election, hasOtherSettings } = assert.fail()] = project?.services ?? [];
     return `${election}${hasOtherSettings ? " elsewhere" : ""}`;
   };
@@ -97,7 +101,7 @@ test("a service runs lnd by its command or its image, and elects by its settings
   const text = `services: {a: {command: [lnd, --id, one, '--ttl=5']}}`;
   const entries = readCompose({ file: "f", text }).nodes?.[0]?.entries ?? [];
   const places = entries.flatMap((one) =>
-    [one.position, one.namePosition, one.valuePosition].map((at) => textIn(text, at)),
+    [one.position, one.namePosition, one.valuePosition].map((at) => getTextAt(text, at)),
   );
   assert.deepEqual(places, ["--id", "--id", "one", "--ttl=5", "--ttl", "5"]);
 });
@@ -246,7 +250,7 @@ test("a Dockerfile's last stage inherits its healthcheck, and finds the script t
   assert.deepEqual([periodMs, failureThreshold, graceMs], [30_000, 3, undefined]);
   for (const check of ["a", "CMD"]) {
     assert.match(
-      errorIn(`FROM lnd; HEALTHCHECK ${check}`, dockerfile) ?? "",
+      catchSourceError(`FROM lnd; HEALTHCHECK ${check}`, dockerfile) ?? "",
       /^HEALTHCHECK takes flags/,
     );
   }
@@ -263,7 +267,7 @@ test("keepalived's scripts are probes with keepalived's timings", () => {
     "0 1000 500 1 1",
   ]);
   for (const line of ['script "lncli state"', "script lncli state "]) {
-    assert.equal(textIn(textOf(line), probesIn(script(line))[0]?.probe.position), "lncli state");
+    assert.equal(getTextAt(textOf(line), probesIn(script(line))[0]?.probe.position), "lncli state");
   }
   const counts = ({ containers, notices, unjudged = [] }: Deployment) =>
     [containers, notices, unjudged].map(({ length }) => length).join("");
@@ -298,7 +302,7 @@ test("a unit's commands that wait for lnd are waiters, and its limits are system
   );
   const never = Number.POSITIVE_INFINITY;
   assert.deepEqual(unit?.supervision, {
-    ...{ startsWhen: "exited", startLimitMs: never, watchdogMs: never, restart: "no" },
+    ...{ startedWhen: "exited", startLimitMs: never, watchdogMs: never, restart: "no" },
     ...{ restartDelayMs: 100, burst: { starts: never, withinMs: 10_000 } },
   });
   assert.deepEqual(unit.afterStart, ["ExecStartPost, line 6"]);

@@ -1,5 +1,5 @@
 import { withScriptFile } from "../../../harness/scripts/script-file.ts";
-import { mentionsTrust } from "../../../model/deployment/client-trust.ts";
+import { mentionsTlsConfig } from "../../../model/deployment/client-tls.ts";
 import type {
   ComposeService,
   ServiceDependency,
@@ -13,7 +13,7 @@ import {
   isAboutLnd,
   type ParsedContainer,
   type ParsedProbe,
-} from "../../../model/deployment/read-probe.ts";
+} from "../../../model/deployment/parsed-probe.ts";
 import {
   booleanAt,
   itemsAt,
@@ -48,9 +48,7 @@ export interface ParsedService {
 
 /** Project-wide information that reading a service needs. */
 export interface ServiceContext extends MountContext {
-  /**
-   * Whether the project runs autoheal, which restarts unhealthy containers. Docker itself does not.
-   */
+  /** Whether the project runs autoheal, which restarts unhealthy containers. Docker itself does not. */
   readonly hasAutoheal: boolean;
   readonly writer: ObjectWriter;
 }
@@ -99,7 +97,7 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
       ? [
           {
             ...parsedProbe,
-            mayHaveTrust: mentionsTrust(node),
+            mayHaveTlsConfig: mentionsTlsConfig(node),
             ...(isLnd ? { ...containerFields, extraPaths } : { env: values }),
             probe: { ...parsedProbe.probe, role } as const,
           },
@@ -167,7 +165,7 @@ function findWaitScripts(
   const field = nodeAt(node, "entrypoint") === undefined ? "command" : "entrypoint";
   // A value that is empty here may come from the environment in which compose runs.
   const env = new Map([...variables].filter(([, value]) => value !== "" && !value.includes("$")));
-  const settings = { lostVariables: lost, env, mayHaveTrust: mentionsTrust(node) };
+  const settings = { unescapedVariables: lost, env, mayHaveTlsConfig: mentionsTlsConfig(node) };
   return [createWaiter(`${subject}, ${field}`, command, position, settings)];
 }
 

@@ -53,9 +53,7 @@ export function runsLnd(
 /** An environment variable of a container. */
 export interface ContainerVariable {
   readonly value: string;
-  /**
-   * Whether the value is a literal, rather than taken from the environment that compose runs in.
-   */
+  /** Whether the value is a literal, rather than taken from the environment that compose runs in. */
   readonly isLiteral: boolean;
 }
 

@@ -3,13 +3,18 @@ import type { Healthcheck } from "dockerfile-ast";
 import type { ParsedCommand } from "../../../harness/scripts/read-command.ts";
 import { readSiblingScript, withScriptFile } from "../../../harness/scripts/script-file.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
+import {
+  findShellCall,
+  isAboutLnd,
+  type ParsedProbe,
+} from "../../../model/deployment/parsed-probe.ts";
 import type { ProbeTimings } from "../../../model/deployment/probe.ts";
-import { isAboutLnd, type ParsedProbe, shellOf } from "../../../model/deployment/read-probe.ts";
 import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
 import { hasLine } from "../../../model/files/has-line.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
+import { baseName } from "../../../model/route/file-mount.ts";
 import { scriptFromFile } from "../../../model/scripts/script-text.ts";
 import { dockerTimings, toStartPeriod } from "./docker-timings.ts";
 import { parseExecForm, readFinalStage, type Stage, toOffsets } from "./final-stage.ts";
@@ -49,7 +54,7 @@ export function readDockerfile(
   const probe: ParsedProbe = {
     probe: { name: `${name}, HEALTHCHECK`, role: "readiness", action, timings, position },
     image,
-    installs: runs,
+    runInstructions: runs,
     fields: new Map(),
     ...(script !== undefined && { script }),
   };
@@ -58,7 +63,7 @@ export function readDockerfile(
 
 /** Returns the file of the build context that is copied to this path in the image, or an empty string. */
 function findCopySource(path: string, copies: Stage["copies"]): string {
-  const name = path.slice(path.lastIndexOf("/") + 1);
+  const name = baseName(path);
   for (const copy of copies) {
     const sources = copy.slice(0, -1);
     const destination = copy.at(-1) ?? "";
@@ -94,7 +99,7 @@ function readHealthcheck(source: SourceText, healthcheck: Healthcheck, shellForm
   const joined = rawCommand.replace(/[\\`][ \t]*\r?\n(?:[ \t]*(?:#[^\n]*|\r)?\n)*/g, "");
   const text = joined === rawCommand.replaceAll("\\\n", "") ? rawCommand : joined;
   const argv = parseExecForm(joined) ?? [...shellForm, text];
-  const shell = shellOf(argv);
+  const shell = findShellCall(argv);
   const script = argv[shell?.index ?? -1];
   const scriptStart = start + Math.max(0, rawCommand.indexOf(script ?? ""));
   const encode = (inner: string) => (script === rawCommand ? inner : undefined);

@@ -5,12 +5,12 @@ import {
   withScriptFile,
 } from "../../../harness/scripts/script-file.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
-import type { ProbeTimings } from "../../../model/deployment/probe.ts";
 import {
   isAboutLnd,
   type ParsedContainer,
   type ParsedProbe,
-} from "../../../model/deployment/read-probe.ts";
+} from "../../../model/deployment/parsed-probe.ts";
+import type { ProbeTimings } from "../../../model/deployment/probe.ts";
 import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
 import { hasLine } from "../../../model/files/has-line.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
@@ -19,9 +19,7 @@ import type { Notice } from "../../../model/finding.ts";
 import { type ScriptText, scriptFromFile } from "../../../model/scripts/script-text.ts";
 import { virtualServers } from "../../proxies/keepalived/virtual-servers.ts";
 
-/**
- * The file kind for keepalived configurations, which decide which host holds a floating IP address.
- */
+/** The file kind for keepalived configurations, which decide which host holds a floating IP address. */
 export const keepalivedKind: FileKind = {
   name: "keepalived",
   recognises: ({ text }) => hasLine(text, /^\s*(vrrp_(script|instance)|virtual_server)\s+[^{]*\{/),

@@ -1,14 +1,12 @@
-import type { MountedFile } from "../../../model/deployment/launch.ts";
-import { unknownValue } from "../../../model/deployment/launch.ts";
+import { type MountedFile, unknownValue } from "../../../model/deployment/launch.ts";
 import type { ConfEntry } from "../../../model/deployment/lnd-settings.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { yamlRoots } from "../../../model/files/yaml-document.ts";
-import type { YamlNode } from "../../../model/files/yaml-node.ts";
-import { itemsAt, nodeAt, textAt } from "../../../model/files/yaml-node.ts";
+import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import { ScriptText, scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import { decodeBase64Text } from "../../../model/secrets/base64.ts";
-import { settingsIn } from "../lnd-conf/read-conf.ts";
+import { readConfEntries } from "../lnd-conf/read-conf.ts";
 
 /** The keys of a ConfigMap or Secret, with their decoded values. */
 export type ConfigData = ReadonlyMap<string, MountedFile>;
@@ -78,7 +76,7 @@ export function readConfigSettings(
     const file = textAt(root, "metadata", "name");
     if (file === undefined || (kind !== "ConfigMap" && kind !== "Secret")) continue;
     const values = [...readData(source, root, kind === "Secret", positions).values()];
-    const entries = settingsIn(values.map(({ text }) => ({ file, text: text.text })));
+    const entries = readConfEntries(values.map(({ text }) => ({ file, text: text.text })));
     if (entries.length > 0) settings.set(file, entries);
   }
   return settings;

@@ -1,8 +1,7 @@
 import { listExtraPaths } from "../../../model/deployment/image-programs.ts";
 import type { MountedFile, ProcessSpec, Volume } from "../../../model/deployment/launch.ts";
 import { unknownValue } from "../../../model/deployment/launch.ts";
-import type { YamlNode } from "../../../model/files/yaml-node.ts";
-import { itemsAt, nodeAt, textAt } from "../../../model/files/yaml-node.ts";
+import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import type { FindConfig } from "./config-objects.ts";
 
 /** What a container's environment and files depend on. */

@@ -1,5 +1,5 @@
 import type { ProcessSpec } from "../../../model/deployment/launch.ts";
-import { shellOf } from "../../../model/deployment/read-probe.ts";
+import { findShellCall } from "../../../model/deployment/parsed-probe.ts";
 import { isWatchdogPath } from "../../../model/deployment/watchdog.ts";
 import {
   itemsAt,
@@ -16,9 +16,7 @@ export const readContainerCommand = (container: YamlNode): readonly YamlScalar[]
     (word) => word.kind === "scalar",
   );
 
-/**
- * Splits a container's `command` and `args` into words, including those inside an inline script.
- */
+/** Splits a container's `command` and `args` into words, including those inside an inline script. */
 export const commandWords = (container: YamlNode) =>
   readContainerCommand(container).flatMap(({ text }) => text.split(/\s+/));
 
@@ -57,7 +55,7 @@ export function onlyRunsScript(
   if (words.some(isWatchdogPath)) return false;
   const isKnown =
     scripts.length > 0 ||
-    (shellOf(words) !== undefined && !/(?:entrypoint|start|run)[\w-]*\.sh\b/.test(text));
+    (findShellCall(words) !== undefined && !/(?:entrypoint|start|run)[\w-]*\.sh\b/.test(text));
   return isKnown && ![text, ...scripts].some((item) => /(^|[\s/;&])lnd(\s|$)/m.test(item));
 }
 
@@ -65,7 +63,7 @@ export function onlyRunsScript(
  * Returns the ports on which lnd listens on localhost only. That is the default, which applies if
  * the container has flags but no configuration file.
  */
-export function findLocalPorts(container: YamlNode): readonly number[] {
+export function findLoopbackPorts(container: YamlNode): readonly number[] {
   const words = commandWords(container).filter((word) => word.startsWith("--"));
   const mounts = itemsAt(container, "volumeMounts").map((mount) =>
     JSON.stringify(toPlainValue(mount)),

@@ -1,14 +1,14 @@
 import type { ParsedCommand } from "../../../harness/scripts/read-command.ts";
 import { withScriptFile } from "../../../harness/scripts/script-file.ts";
-import { mentionsTrust } from "../../../model/deployment/client-trust.ts";
-import type { ProbeRole } from "../../../model/deployment/probe.ts";
+import { mentionsTlsConfig } from "../../../model/deployment/client-tls.ts";
 import {
   createWaiter,
+  findShellCall,
   isAboutLnd,
   type ParsedContainer,
   type ParsedProbe,
-  shellOf,
-} from "../../../model/deployment/read-probe.ts";
+} from "../../../model/deployment/parsed-probe.ts";
+import type { ProbeRole } from "../../../model/deployment/probe.ts";
 import type { PodContainer, ProxiedProbe } from "../../../model/deployment/workload.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
@@ -24,7 +24,7 @@ import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import { readBooleanField } from "./check-fields.ts";
 import type { FindConfig } from "./config-objects.ts";
 import { readExtraPaths, resolveEnv, resolveMounts } from "./container-environment.ts";
-import { findLocalPorts, isLnd, readImage, readVariables } from "./container-facts.ts";
+import { findLoopbackPorts, isLnd, readImage, readVariables } from "./container-facts.ts";
 import { type ProxyContainer, proxyContainer } from "./proxy-container.ts";
 import type { PodSource } from "./read-pods.ts";
 import {
@@ -74,7 +74,7 @@ export interface ParsedPod {
   /** All long-running containers, with lnd's first. */
   readonly parts: readonly PodContainer[];
   /** The commands and probes that must pass before lnd's container starts. */
-  readonly startGates: readonly ParsedProbe[];
+  readonly startupBlockers: readonly ParsedProbe[];
   readonly findConfig: FindConfig;
   readonly proxies: readonly ProxyContainer[];
 }
@@ -123,7 +123,7 @@ export class ContainerReader {
       }
     }
     // The kubelet also waits for a sidecar's startup probe and postStart hook, but not for its command.
-    const startGates = containers.flatMap((container) =>
+    const startupBlockers = containers.flatMap((container) =>
       container.probes.filter(
         ({ probe, isHook }) => initContainers.has(container) || probe.role === "startup" || isHook,
       ),
@@ -134,7 +134,7 @@ export class ContainerReader {
       containers: containers.map((container) => ({ ...container, owner })),
       parts: parts.toSorted((a, b) => Number(b.isLnd) - Number(a.isLnd)),
       proxies,
-      startGates,
+      startupBlockers,
       findConfig,
     };
   }
@@ -187,7 +187,7 @@ export class ContainerReader {
     proxied.push({
       role,
       timings: readProbeTimings(fieldNode, role),
-      knowsAll: proxy.knowsAll,
+      reachesAllNodes: proxy.reachesAllNodes,
     });
     return true;
   }
@@ -236,18 +236,16 @@ export class ContainerReader {
         extraPaths: readExtraPaths(container, pod),
         ...readClientSettings(container, pod),
         ...(!(targetsHost(fieldNode) && pod.usesHostNetwork) && {
-          localPorts: findLocalPorts(container),
+          loopbackPorts: findLoopbackPorts(container),
         }),
-        asksMachine: targetsHost(fieldNode) && !pod.usesHostNetwork,
+        targetsKubernetesNode: targetsHost(fieldNode) && !pod.usesHostNetwork,
         fields: fieldPositions(fieldNode),
         ...locateHandler(fieldNode, this.#source, this.#positions),
       },
     ];
   }
 
-  /**
-   * Reads a container's command if it waits for lnd. Only init containers can do so without a loop.
-   */
+  /** Reads a container's command if it waits for lnd. Only init containers can do so without a loop. */
   #readWaiter(
     node: YamlNode,
     name: string,
@@ -278,7 +276,7 @@ export class ContainerReader {
         : undefined,
     );
     const argv = scripts.map((script) => script?.text ?? "");
-    const shell = shellOf(argv);
+    const shell = findShellCall(argv);
     const text = scripts[shell?.index ?? -1];
     const command = {
       argv,
@@ -314,12 +312,10 @@ export class ContainerReader {
 /** Reads what a container passes to the clients that its scripts run. */
 function readClientSettings(container: YamlNode, pod: PodContext) {
   const { env, hasUnknownEnv } = resolveEnv(container, pod);
-  return { env, mayHaveTrust: hasUnknownEnv === true || mentionsTrust(container) };
+  return { env, mayHaveTlsConfig: hasUnknownEnv === true || mentionsTlsConfig(container) };
 }
 
-/**
- * Locates a probe's handler for replacement. The new text is valid in both block and flow style.
- */
+/** Locates a probe's handler for replacement. The new text is valid in both block and flow style. */
 function locateHandler(
   field: YamlNode,
   { text }: SourceText,

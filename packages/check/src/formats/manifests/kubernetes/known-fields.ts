@@ -1,6 +1,4 @@
-/**
- * The type of a Kubernetes field: a scalar type or the name of an object. `any` is not validated.
- */
+/** The type of a Kubernetes field: a scalar type or the name of an object. `any` is not validated. */
 export type FieldKind = "any" | "integer" | "text" | "texts" | keyof typeof knownFields;
 
 const uncheckedFields = (names: string): { readonly [name: string]: "any" } =>

@@ -1,8 +1,6 @@
 import { findVolume } from "../../../model/deployment/launch.ts";
-import type { YamlNode } from "../../../model/files/yaml-node.ts";
-import { itemsAt, nodeAt, textAt } from "../../../model/files/yaml-node.ts";
-import type { FileMount, LocateFile } from "../../../model/route/file-mount.ts";
-import { cleanPath } from "../../../model/route/file-mount.ts";
+import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { cleanPath, type FileMount, type LocateFile } from "../../../model/route/file-mount.ts";
 import type { FindConfig } from "./config-objects.ts";
 import { type PodSource, textsAt } from "./read-pods.ts";
 

@@ -9,7 +9,7 @@ export interface ProxyContainer {
   /** The ports for clients, by number and name. */
   readonly ports: readonly string[];
   /** Whether the proxy has backends in other pods, and so can reach every node. */
-  readonly knowsAll: boolean;
+  readonly reachesAllNodes: boolean;
 }
 
 const defaults = { admin: 9110, grpc: 11_009, rest: 8090 };
@@ -40,6 +40,6 @@ export function proxyContainer(node: YamlNode): ProxyContainer | undefined {
     node,
     adminPort: getPort("admin"),
     ports: [...clientPorts.map(String), ...names],
-    knowsAll: backends.some((backend) => !/^(localhost|127\.|\[::1\])/.test(backend)),
+    reachesAllNodes: backends.some((backend) => !/^(localhost|127\.|\[::1\])/.test(backend)),
   };
 }

@@ -53,10 +53,10 @@ export function readHost(pod: PodSource, findConfig: FindConfig): Host | undefin
       names: listPodNames(pod),
       subdomain: subdomain && { name: textAt(subdomain) ?? "", position: subdomain.position },
       ports: containers.flatMap(readPorts),
-      isOnHost:
+      hasHostPort:
         booleanAt(podSpec, "hostNetwork") === true ||
         declaredPorts.some((port) => nodeAt(port, "hostPort") !== undefined),
-      labelingText: containers
+      labelerText: containers
         .flatMap((node) => {
           const { paths, readFile } = resolveMounts(node, context);
           const scripts = paths.map((path) => readFile(path)?.text.text ?? "");

@@ -1,8 +1,7 @@
 import type { ContainerInit, LndLaunch, ProcessSpec } from "../../../model/deployment/launch.ts";
 import { unknownValue } from "../../../model/deployment/launch.ts";
 import { isOfficialImage, withImageEntrypoint } from "../../../model/deployment/lnd-image.ts";
-import type { ConfEntry } from "../../../model/deployment/lnd-settings.ts";
-import { createEntry } from "../../../model/deployment/lnd-settings.ts";
+import { type ConfEntry, createEntry } from "../../../model/deployment/lnd-settings.ts";
 import type { YamlNode } from "../../../model/files/yaml-node.ts";
 import { itemsAt, nodeAt, textAt, toPlainValue } from "../../../model/files/yaml-node.ts";
 import type { ScriptText } from "../../../model/scripts/script-text.ts";

@@ -11,9 +11,9 @@ import { createConfigLookup, flattenList, readConfigSettings } from "./config-ob
 import { ContainerReader } from "./container-reader.ts";
 import { ObjectWriter } from "./object-writer.ts";
 import { readHost } from "./read-host.ts";
+import { readInfrastructure } from "./read-infrastructure.ts";
 import { findPods } from "./read-pods.ts";
 import { readBudget, readService } from "./read-services.ts";
-import { readSurroundings } from "./read-surroundings.ts";
 import { readValues } from "./read-values.ts";
 import { readWorkload } from "./read-workload.ts";
 
@@ -96,9 +96,9 @@ export function readManifest(source: SourceText, others: readonly SourceText[] =
     containers: pods.flatMap(({ read }) => read.containers),
     notices,
     unjudged,
-    nodes: workloads.flatMap(({ lnds }) => lnds),
+    nodes: workloads.flatMap(({ lndNodes }) => lndNodes),
     hosts: pods.flatMap(({ pod, findConfig }) => readHost(pod, findConfig) ?? []),
     kubernetes,
-    surroundings: readSurroundings(objects, pods),
+    infrastructure: readInfrastructure(objects, pods),
   };
 }

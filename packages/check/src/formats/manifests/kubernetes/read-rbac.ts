@@ -1,10 +1,9 @@
-import type { YamlNode } from "../../../model/files/yaml-node.ts";
-import { itemsAt, nodeAt, textAt } from "../../../model/files/yaml-node.ts";
+import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import type { Infrastructure } from "../../../model/route/infrastructure.ts";
 import type { RbacBinding, RbacRole } from "../../../model/route/rbac.ts";
-import type { Surroundings } from "../../../model/route/surroundings.ts";
 
 /** Reads the roles and role bindings of a manifest. */
-export function readRbac(objects: readonly YamlNode[]): Pick<Surroundings, "roles" | "bindings"> {
+export function readRbac(objects: readonly YamlNode[]): Pick<Infrastructure, "roles" | "bindings"> {
   const filter = (kind: RegExp) => objects.filter((root) => kind.test(textAt(root, "kind") ?? ""));
   return {
     roles: filter(/^(?:Cluster)?Role$/).map(readRole),

@@ -1,6 +1,5 @@
-import type { YamlNode } from "../../../model/files/yaml-node.ts";
-import { nodeAt, textAt, toPlainValue } from "../../../model/files/yaml-node.ts";
-import type { ServiceReference } from "../../../model/route/surroundings.ts";
+import { nodeAt, textAt, toPlainValue, type YamlNode } from "../../../model/files/yaml-node.ts";
+import type { ServiceReference } from "../../../model/route/infrastructure.ts";
 import { textsAt } from "./read-pods.ts";
 
 /** Kinds that name a Service without sending clients to it, or whose containers are followed instead. */

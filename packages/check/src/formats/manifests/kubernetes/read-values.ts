@@ -1,7 +1,7 @@
 import type { Deployment } from "../../../model/deployment/deployment.ts";
 import { flagEntries } from "../../../model/deployment/flag-entries.ts";
 import { enablesElection, type LndSettings } from "../../../model/deployment/lnd-settings.ts";
-import type { ParsedContainer } from "../../../model/deployment/read-probe.ts";
+import type { ParsedContainer } from "../../../model/deployment/parsed-probe.ts";
 import type { FileKind } from "../../../model/file-kind.ts";
 import { mentionsLnd } from "../../../model/files/mentions-lnd.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
@@ -11,7 +11,7 @@ import { readYaml, yamlRoots } from "../../../model/files/yaml-document.ts";
 import { nodeAt, textAt, type YamlMap, type YamlNode } from "../../../model/files/yaml-node.ts";
 import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import { embeddedFiles } from "../../embedded-files.ts";
-import { settingsIn } from "../lnd-conf/read-conf.ts";
+import { readConfEntries } from "../lnd-conf/read-conf.ts";
 import { ContainerReader, noPod, probeFields } from "./container-reader.ts";
 
 /** The file kind for Helm values, which can contain probes and embedded files. */
@@ -52,7 +52,7 @@ export function readValues(
       visit(value, path === "" ? key : `${path}.${key}`, depth + 1);
   };
   for (const root of roots) visit(root, "", 0);
-  const files = settingsIn(
+  const files = readConfEntries(
     embeddedFiles(source).map(({ name, text }) => ({ file: name, text: text.text })),
   );
   const isStandalone =

@@ -3,11 +3,11 @@ import { test } from "node:test";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
 import { clientServices, detectWorkloadElection } from "../../../model/deployment/election.ts";
 import { joinDeployments } from "../../../model/deployment/join-deployments.ts";
-import { explainUnreachable } from "../../../model/deployment/read-probe.ts";
+import { explainUnreachable } from "../../../model/deployment/parsed-probe.ts";
 import { yamlRoots } from "../../../model/files/yaml-document.ts";
 import { assertRows } from "../../../testing/assert-rows.ts";
-import { resolved } from "../../../testing/resolved.ts";
-import { edited, errorIn, textIn } from "../../../testing/source-ranges.ts";
+import { resolveWithDefaults } from "../../../testing/resolve-with-defaults.ts";
+import { catchSourceError, edited, getTextAt } from "../../../testing/source-ranges.ts";
 import { kustomizeKind } from "../kustomize/kustomize-kind.ts";
 import { ObjectWriter } from "./object-writer.ts";
 import { readManifest } from "./read-manifest.ts";
@@ -68,7 +68,7 @@ test("a probe's fields are accepted up to the limits that Kubernetes sets", asyn
   const tcp = "tcpSocket: {port: 1}";
   await assertRows(
     (probe: string) =>
-      errorIn(workload(`readinessProbe: {${probe}}`), read)?.replace(/^\S*Probe\./, ""),
+      catchSourceError(workload(`readinessProbe: {${probe}}`), read)?.replace(/^\S*Probe\./, ""),
     [
       [`${tcp}, periodSeconds: 2147483647, timeoutSeconds: ~`, undefined],
       [
@@ -159,7 +159,7 @@ test("a probe runs a script that its container mounts from a ConfigMap", async (
     /-c, \$\$\(A\) \$\$\(C\) \$\$\$\$\]/,
   );
   assert.deepEqual(
-    [[...(env ?? [])], textIn(text, handler?.position)],
+    [[...(env ?? [])], getTextAt(text, handler?.position)],
     [
       [
         ["A", "b"],
@@ -197,7 +197,9 @@ test("a leaderlab proxy in the pod answers the probes of its admin port", async 
     const proxy = `{name: p, image: leaderlab, restartPolicy: Always, args: [${args}], ${ports}, readinessProbe: {grpc: {port: 9110}}}`;
     const objects = objectsIn(workload("", `initContainers: [${proxy}]`));
     const [{ containers, proxyPorts } = assert.fail()] = objects.workloads;
-    const proxied = containers.map((one) => one.proxied.map(({ knowsAll }) => knowsAll).join());
+    const proxied = containers.map((one) =>
+      one.proxied.map(({ reachesAllNodes }) => reachesAllNodes).join(),
+    );
     return [...proxied, proxyPorts.join()].join("|");
   };
   await assertRows(beside, [
@@ -211,7 +213,7 @@ test("a leaderlab proxy in the pod answers the probes of its admin port", async 
 
 test("settings, Services and labels decide whether pods elect a leader, and which Services lead to them", async () => {
   const factsOf = async (documents: string[]) => {
-    const objects = (await resolved(read(...documents))).kubernetes ?? assert.fail();
+    const objects = (await resolveWithDefaults(read(...documents))).kubernetes ?? assert.fail();
     const [one = assert.fail()] = objects.workloads;
     return [detectWorkloadElection(one), clientServices(one, objects).length].join(" ");
   };
@@ -237,7 +239,7 @@ test("settings, Services and labels decide whether pods elect a leader, and whic
     [[mounting, object("Secret", "stringData: {c: cluster.enable-leader-election=1}")], "yes 0"],
   ]);
   const idOf = async ([container, pod, kind]: string[]) => {
-    const { nodes } = await resolved(read(workload(container, pod, "", kind)));
+    const { nodes } = await resolveWithDefaults(read(workload(container, pod, "", kind)));
     return nodes?.[0]?.entries.at(-1)?.value ?? "";
   };
   await assertRows(idOf, [
@@ -302,7 +304,7 @@ test("a chart's values and a patch by paths have probes where a map has one", ()
     subject,
     count,
     hasOwnHostname,
-    ...entries.map(({ isOwn }) => isOwn),
+    ...entries.map(({ isPerNode }) => isPerNode),
   ]);
   assert.deepEqual(settings, [
     ["the chart's container", 3, true, true, undefined],

@@ -26,15 +26,15 @@ const buildProbe = (script: string) => ({
 /** Reads a workload. Returns undefined if its pods do not run lnd. */
 export function readWorkload(
   pod: PodSource,
-  { parts, proxies, startGates, findConfig }: ParsedPod,
+  { parts, proxies, startupBlockers, findConfig }: ParsedPod,
   source: SourceText,
   writer: ObjectWriter,
 ): Workload | undefined {
   const { name, kind, owner, podSpec, replicas, labels } = pod;
-  const lnds = itemsAt(podSpec, "containers").filter(
+  const lndNodes = itemsAt(podSpec, "containers").filter(
     (node) => isLnd(node) && !onlyRunsScript(node, resolveMounts(node, { podSpec, findConfig })),
   );
-  const [container] = lnds;
+  const [container] = lndNodes;
   if (container === undefined) return undefined;
   validateWorkload(pod);
   const spec = nodeAt(owner, "spec");
@@ -55,8 +55,10 @@ export function readWorkload(
     labels,
     ...(serviceName !== undefined && { serviceName }),
     containers: parts,
-    lnds: lnds.map((node) => readSettings(pod, node, formatName(node), { source, findConfig })),
-    startGates,
+    lndNodes: lndNodes.map((node) =>
+      readSettings(pod, node, formatName(node), { source, findConfig }),
+    ),
+    startupBlockers,
     container: {
       name: formatName(container),
       position: container.position,
@@ -66,7 +68,9 @@ export function readWorkload(
       (field) => itemsAt(container, field).length > 0,
     ),
     mounts: readMounts(podSpec),
-    proxyPorts: proxies.filter(({ knowsAll }) => knowsAll).flatMap(({ ports }) => ports),
+    proxyPorts: proxies
+      .filter(({ reachesAllNodes }) => reachesAllNodes)
+      .flatMap(({ ports }) => ports),
   };
 }
 

@@ -3,8 +3,7 @@ import type { YamlNode } from "../../../model/files/yaml-node.ts";
 import { findEntry, nodeAt, textAt, toPlainValue } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
 import { workloadFields } from "./known-fields.ts";
-import type { PodSource } from "./read-pods.ts";
-import { textsAt } from "./read-pods.ts";
+import { type PodSource, textsAt } from "./read-pods.ts";
 
 /** The fields of a custom workload, such as an Argo Rollout, that mean the same as in a Deployment. */
 const deploymentFields = workloadFields["Deployment"] ?? new Set();

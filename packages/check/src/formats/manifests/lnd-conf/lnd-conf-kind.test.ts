@@ -4,7 +4,7 @@ import { duplicateIds } from "../../../check/duplicate-ids.ts";
 import { judgeFile } from "../../../check/judge-file.ts";
 import { readNodeFacts } from "../../../facts/nodes/node-facts.ts";
 import { judgeFacts } from "../../../testing/judge-facts.ts";
-import { rulesFoundIn } from "../../../testing/rules-found.ts";
+import { listReportedRules } from "../../../testing/reported-rules.ts";
 import { edited } from "../../../testing/source-ranges.ts";
 import { lndConfKind } from "./lnd-conf-kind.ts";
 import { readConf } from "./read-conf.ts";
@@ -12,7 +12,10 @@ import { readConf } from "./read-conf.ts";
 const elected = "[cluster]\ncluster.enable-leader-election=true\ncluster.id=lnd-1\n";
 
 test("lnd's default timings are consistent, but allow split brain after a short etcd outage or a partition", async () => {
-  assert.deepEqual(await rulesFoundIn(lndConfKind, elected), ["TIME003 line 2", "TIME004 line 2"]);
+  assert.deepEqual(await listReportedRules(lndConfKind, elected), [
+    "TIME003 line 2",
+    "TIME004 line 2",
+  ]);
 });
 
 test("a lease that expires before a leader notices is reported with the numbers, and fixed", async () => {
@@ -35,20 +38,20 @@ test("a lease that expires before a leader notices is reported with the numbers,
 
 test("invalid timings are reported with their position, but variables are not", async () => {
   const ttl = (value: string) => `${elected}cluster.leader-session-ttl=${value}\n`;
-  assert.deepEqual(await rulesFoundIn(lndConfKind, ttl("90s")), ["TIME001 line 4"]);
-  assert.deepEqual(await rulesFoundIn(lndConfKind, ttl("$(TTL)")), []);
+  assert.deepEqual(await listReportedRules(lndConfKind, ttl("90s")), ["TIME001 line 4"]);
+  assert.deepEqual(await listReportedRules(lndConfKind, ttl("$(TTL)")), []);
   const noTime = `${ttl("90")}[healthcheck]\nhealthcheck.leader.timeout=0s\n`;
-  assert.deepEqual(await rulesFoundIn(lndConfKind, noTime), ["TIME001 line 6"]);
+  assert.deepEqual(await listReportedRules(lndConfKind, noTime), ["TIME001 line 6"]);
 });
 
 test("a missing cluster.id is a warning only with leader election", async () => {
   const text = "cluster.enable-leader-election=1\n";
-  assert.deepEqual(await rulesFoundIn(lndConfKind, text), [
+  assert.deepEqual(await listReportedRules(lndConfKind, text), [
     "TIME002 line 1",
     "TIME003 line 1",
     "TIME004 line 1",
   ]);
-  assert.deepEqual(await rulesFoundIn(lndConfKind, "bitcoin.mainnet=true\n"), []);
+  assert.deepEqual(await listReportedRules(lndConfKind, "bitcoin.mainnet=true\n"), []);
 });
 
 test("of two files with the same id, the second is reported", () => {

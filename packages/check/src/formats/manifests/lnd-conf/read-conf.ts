@@ -24,7 +24,7 @@ export function readConf(source: SourceText): readonly ConfEntry[] {
 }
 
 /** Returns the options of every text that is a valid lnd.conf. */
-export function settingsIn(sources: readonly SourceText[]): readonly ConfEntry[] {
+export function readConfEntries(sources: readonly SourceText[]): readonly ConfEntry[] {
   const isConf = /^\s*(?:bitcoin|bitcoind|cluster|db|rpclisten|restlisten)[\w.-]*\s*=/m;
   return sources.flatMap((source) => {
     try {

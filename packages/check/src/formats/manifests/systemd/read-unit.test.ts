@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { resolved } from "../../../testing/resolved.ts";
+import { resolveWithDefaults } from "../../../testing/resolve-with-defaults.ts";
 import { readUnit } from "./read-unit.ts";
 import { unitTimeMs } from "./unit-settings.ts";
 
@@ -18,14 +18,14 @@ test("times are systemd's", () => {
 test("a unit has systemd's defaults, and a drop-in changes it", async () => {
   const text =
     "[Service]\nType=notify\nExecStart=/usr/bin/lnd \\\n  --cluster.enable-leader-election\n";
-  const { unit } = await resolved(read(text));
-  const { startsWhen, startLimitMs, restart, burst } = unit?.supervision ?? {};
+  const { unit } = await resolveWithDefaults(read(text));
+  const { startedWhen, startLimitMs, restart, burst } = unit?.supervision ?? {};
   assert.deepEqual(
-    [startsWhen, startLimitMs, restart, burst?.starts],
+    [startedWhen, startLimitMs, restart, burst?.starts],
     ["notified", 90_000, "no", 5],
   );
   assert.equal(unit?.election, "yes");
-  const changed = await resolved(
+  const changed = await resolveWithDefaults(
     read(
       text,
       "[Service]\nTimeoutStartSec=0\nExecStart=\nExecStart=/usr/bin/lnd --bitcoin.mainnet\n",

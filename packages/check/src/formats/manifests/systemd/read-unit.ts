@@ -13,7 +13,7 @@ import {
   createWaiter,
   isAboutLnd,
   type ParsedContainer,
-} from "../../../model/deployment/read-probe.ts";
+} from "../../../model/deployment/parsed-probe.ts";
 import type { ServiceUnit } from "../../../model/deployment/service-unit.ts";
 import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
 import { hasLine } from "../../../model/files/has-line.ts";
@@ -125,7 +125,7 @@ function buildUnit(settings: readonly UnitSetting[], entries: readonly ConfEntry
   return {
     election: detectDeclaredElection(entries),
     supervision: {
-      startsWhen: /^notify/.test(type) ? "notified" : type === "forking" ? "exited" : "running",
+      startedWhen: /^notify/.test(type) ? "notified" : type === "forking" ? "exited" : "running",
       startLimitMs:
         parseTimeMs(lastValue("TimeoutStartSec", "TimeoutSec"), 90_000) || Number.POSITIVE_INFINITY,
       watchdogMs: parseTimeMs(lastValue("WatchdogSec"), 0) || Number.POSITIVE_INFINITY,

@@ -1,9 +1,7 @@
-import type { ParsedCommand } from "../../../harness/scripts/read-command.ts";
-import { readCommand } from "../../../harness/scripts/read-command.ts";
+import { type ParsedCommand, readCommand } from "../../../harness/scripts/read-command.ts";
 import type { ProcessSpec } from "../../../model/deployment/launch.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
-import type { Substitution } from "../../../model/scripts/script-text.ts";
-import { scriptFromRange } from "../../../model/scripts/script-text.ts";
+import { type Substitution, scriptFromRange } from "../../../model/scripts/script-text.ts";
 import { parseEnvironmentFile } from "./environment-file.ts";
 import type { UnitSetting } from "./unit-settings.ts";
 

@@ -3,7 +3,7 @@ import {
   createWaiter,
   isAboutLnd,
   type ParsedContainer,
-} from "../../../model/deployment/read-probe.ts";
+} from "../../../model/deployment/parsed-probe.ts";
 import type { FileKind } from "../../../model/file-kind.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";

@@ -10,11 +10,11 @@ import type { Edit } from "../../../model/finding.ts";
 import { type CheckSchedule, computeDetection } from "../detection.ts";
 import { type HostAddress, parseHostAddress } from "../text/address.ts";
 import { replaceAt, type Word, withComment } from "../text/config-text.ts";
-import { allDirectives } from "../text/read-blocks.ts";
+import { allDirectives, findDirective } from "../text/read-blocks.ts";
 import { parseProxyDuration } from "../time-span.ts";
 import type { CaddySegment, CaddySite } from "./caddy-site.ts";
 import { findUnevaluated } from "./caddy-unevaluated.ts";
-import { type Caddyfile, segmentOf } from "./read-caddyfile.ts";
+import type { Caddyfile } from "./read-caddyfile.ts";
 
 /** An upstream's address, and the word that contains it. */
 export interface CaddyUpstream extends HostAddress {
@@ -43,7 +43,7 @@ function readPool(site: CaddySite, segment: CaddySegment, file: Caddyfile): Cadd
   const { block, from, to, words, parent } = segment;
   const upstreams = readUpstreams(segment);
   const transport = detectTransport(segment, upstreams);
-  const value = (name: string) => segmentOf(block, name)?.args[0];
+  const value = (name: string) => findDirective(block, name)?.args[0];
   const idle = idleSegments(segment, file);
   return {
     subject: `site ${site.addresses[0]?.text ?? ""}, reverse_proxy`,
@@ -64,7 +64,7 @@ function readPool(site: CaddySite, segment: CaddySegment, file: Caddyfile): Cadd
     check: readCheck(segment, transport, file),
     ...(healthUri(segment) !== undefined && computeDetection(readSchedule(segment, file))),
     cutsSessions: false,
-    cannotCutSessions: true,
+    cannotCloseConnections: true,
     saysLeaderProxy: isLeaderProxy(file.text.slice(from, to)),
     ownText: [...(parent?.words ?? []).map(({ text }) => text), withComment(file, from, to)].join(
       " ",
@@ -120,7 +120,7 @@ function readUpstreams({ args, block }: CaddySegment): readonly CaddyUpstream[] 
 
 /** Determines the upstream transport. Caddy verifies certificates by default. */
 function detectTransport({ block }: CaddySegment, upstreams: readonly CaddyUpstream[]): Transport {
-  const names = (segmentOf(block, "transport")?.block ?? []).map(({ name }) => name.text);
+  const names = (findDirective(block, "transport")?.block ?? []).map(({ name }) => name.text);
   const isTls =
     upstreams.some(({ scheme }) => scheme === "https://") ||
     names.some((name) => /^tls(_(?!timeout)\w+)?$/.test(name));
@@ -131,13 +131,13 @@ function detectTransport({ block }: CaddySegment, upstreams: readonly CaddyUpstr
 }
 
 function healthUri({ block }: CaddySegment): CaddySegment | undefined {
-  return segmentOf(block, "health_uri") ?? segmentOf(block, "health_path");
+  return findDirective(block, "health_uri") ?? findDirective(block, "health_path");
 }
 
 /** Reads the health check. If only `health_port` is set, Caddy requests `/`. */
 function readCheck(segment: CaddySegment, transport: Transport, file: Caddyfile): PoolCheck {
   const { block, from, words, to } = segment;
-  const find = (name: string) => segmentOf(block, name);
+  const find = (name: string) => findDirective(block, name);
   const port = find("health_port");
   const target = healthUri(segment) ?? port;
   if (target === undefined) {
@@ -173,8 +173,8 @@ function acceptedStatus(text: string | undefined): Pick<HttpCheck, "acceptsStatu
 }
 
 function readSchedule({ block }: CaddySegment, file: Caddyfile): CheckSchedule {
-  const getText = (name: string) => segmentOf(block, name)?.args[0]?.text ?? "";
-  const intervalDirective = segmentOf(block, "health_interval");
+  const getText = (name: string) => findDirective(block, name)?.args[0]?.text ?? "";
+  const intervalDirective = findDirective(block, "health_interval");
   return {
     intervalMs: parseProxyDuration(getText("health_interval"), "s") ?? 30_000,
     timeoutMs: parseProxyDuration(getText("health_timeout"), "s") ?? 5000,
@@ -186,14 +186,14 @@ function readSchedule({ block }: CaddySegment, file: Caddyfile): CheckSchedule {
 
 /** Returns the timeout directives that can close an idle or long-running response. */
 function idleSegments({ block }: CaddySegment, { options }: Caddyfile): readonly CaddySegment[] {
-  const transport = segmentOf(block, "transport");
+  const transport = findDirective(block, "transport");
   const servers = (options?.block ?? []).filter(({ name }) => name.text === "servers");
-  const timeouts = servers.flatMap((item) => segmentOf(item.block, "timeouts")?.block ?? []);
+  const timeouts = servers.flatMap((item) => findDirective(item.block, "timeouts")?.block ?? []);
   return [
-    segmentOf(transport?.block, "read_timeout"),
-    segmentOf(transport?.block, "write_timeout"),
-    segmentOf(block, "stream_timeout"),
-    segmentOf(timeouts, "write"),
+    findDirective(transport?.block, "read_timeout"),
+    findDirective(transport?.block, "write_timeout"),
+    findDirective(block, "stream_timeout"),
+    findDirective(timeouts, "write"),
   ].filter((item) => item !== undefined);
 }
 
@@ -209,7 +209,7 @@ function readIdleLimit({ name, args, from, to }: CaddySegment, file: Caddyfile):
 const healthBody = 'health_body `"state":"SERVER_ACTIVE"`';
 
 function bodyEdits(segment: CaddySegment, file: Caddyfile): readonly Edit[] {
-  const body = segmentOf(segment.block, "health_body");
+  const body = findDirective(segment.block, "health_body");
   if (body !== undefined) return replaceAt(file, body, healthBody);
   const uri = healthUri(segment);
   if (uri?.args[0]?.text.startsWith("/v1/state") !== true) return [];
@@ -221,7 +221,7 @@ function tlsEdits(
   upstreams: readonly CaddyUpstream[],
   file: Caddyfile,
 ): readonly Edit[] {
-  const transport = segmentOf(block, "transport");
+  const transport = findDirective(block, "transport");
   const insertAt = (at: number, text: string) => replaceAt(file, { from: at, to: at }, text);
   const skipVerify = "tls_insecure_skip_verify";
   const transportBlock = `\n${indent}\ttransport http {\n${indent}\t\t${skipVerify}\n${indent}\t}`;
@@ -244,10 +244,11 @@ function tlsEdits(
 
 /** Returns whether upstreams are verified against one file. With several, each may have its own. */
 function verifiesAgainstOneFile({ block }: CaddySegment): boolean {
-  const options = segmentOf(block, "transport")?.block;
-  const trust = segmentOf(options, "tls_trust_pool") ?? segmentOf(options, "tls_trusted_ca_certs");
+  const options = findDirective(block, "transport")?.block;
+  const trust =
+    findDirective(options, "tls_trust_pool") ?? findDirective(options, "tls_trusted_ca_certs");
   const files = allDirectives(trust === undefined ? [] : [trust])
     .flatMap(({ args }) => args)
     .filter(({ text }) => text !== "file" && text !== "inline");
-  return files.length <= 1 && segmentOf(options, "tls_insecure_skip_verify") === undefined;
+  return files.length <= 1 && findDirective(options, "tls_insecure_skip_verify") === undefined;
 }

@@ -1,7 +1,7 @@
 import type { SourceText } from "../../../model/files/source-text.ts";
 import type { IncludeSyntax } from "../includes/expand-includes.ts";
 import { type ConfigText, configText, type Word } from "../text/config-text.ts";
-import { findDirective, readBlocks } from "../text/read-blocks.ts";
+import { readBlocks } from "../text/read-blocks.ts";
 import type { CaddySegment, CaddySite } from "./caddy-site.ts";
 import { isCaddyJson, readJsonSites } from "./read-caddy-json.ts";
 
@@ -86,6 +86,3 @@ function readSites(
   }
   return sites;
 }
-
-/** Finds the directive with the given name in a block. */
-export const segmentOf = findDirective;

@@ -2,10 +2,10 @@ import { guessProtocol } from "../../../harness/proxies/guess-protocol.ts";
 import type { ProxyEngine, RewriteTargets } from "../../../harness/proxies/proxy-engine.ts";
 import { lndPools } from "../../../model/deployment/lnd-pools.ts";
 import type { Replacement } from "../../../model/files/replace-ranges.ts";
-import { allDirectives } from "../text/read-blocks.ts";
+import { allDirectives, findDirective } from "../text/read-blocks.ts";
 import { type CaddyPool, type CaddyUpstream, caddyPools } from "./caddy-pools.ts";
 import type { CaddySite } from "./caddy-site.ts";
-import { type Caddyfile, readCaddyfile, segmentOf } from "./read-caddyfile.ts";
+import { type Caddyfile, readCaddyfile } from "./read-caddyfile.ts";
 
 /**
  * Global options that are removed for the test run, because they need privileges, other files or
@@ -20,7 +20,7 @@ const droppedDirectives = /^(tls|log|bind|basic_auth|basicauth)$/;
 export const caddyEngine: ProxyEngine = {
   program: { name: "caddy" },
   fileName: "Caddyfile",
-  onlyRead: {
+  lintOnly: {
     pattern: /^\s*\{\s*"/,
     reason: "is Caddy's JSON, so it is only read: check the Caddyfile",
   },
@@ -69,7 +69,7 @@ function redirectUpstream(
 }
 
 function detectProtocol({ upstreams, segment, site }: CaddyPool) {
-  const versions = segmentOf(segmentOf(segment.block, "transport")?.block, "versions");
+  const versions = findDirective(findDirective(segment.block, "transport")?.block, "versions");
   const isHttp2 =
     upstreams.some(({ scheme }) => scheme === "h2c://") ||
     (versions !== undefined && !versions.args.some(({ text }) => text === "1.1"));
@@ -92,7 +92,7 @@ function optionChanges({ options }: Caddyfile): readonly Replacement[] {
 }
 
 const hasHealthPort = ({ segment }: CaddyPool) =>
-  segmentOf(segment.block, "health_port") !== undefined;
+  findDirective(segment.block, "health_port") !== undefined;
 
 const checksLeaderProxy = ({ check }: CaddyPool) =>
   check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
@@ -105,7 +105,9 @@ function proxyChanges(pool: CaddyPool, targets: RewriteTargets): Replacement[] {
   };
   const checksOwnPort = !checksLeaderProxy(pool) && detectProtocol(pool) === "rest";
   // `health_port` alone turns the checks on.
-  const hasPath = ["health_uri", "health_path"].some((name) => segmentOf(pool.segment.block, name));
+  const hasPath = ["health_uri", "health_path"].some((name) =>
+    findDirective(pool.segment.block, name),
+  );
   return allDirectives(pool.segment.block ?? []).flatMap(({ name, args: [value], from, to }) => {
     if (name.text === "health_port" && checksOwnPort)
       return [{ from, to, text: hasPath ? "" : "health_uri /" }];
@@ -122,7 +124,7 @@ function proxyChanges(pool: CaddyPool, targets: RewriteTargets): Replacement[] {
 function isTls({ addresses, segments }: CaddySite): boolean {
   const address = addresses[0]?.text.replace(/,$/, "") ?? "";
   if (address.startsWith("http://")) return false;
-  if (address.startsWith("https://") || segmentOf(segments, "tls") !== undefined) return true;
+  if (address.startsWith("https://") || findDirective(segments, "tls") !== undefined) return true;
   const port = /:(\d+)$/.exec(address)?.[1];
   return port === "443" || (port !== "80" && !/^:\d+$/.test(address));
 }

@@ -131,9 +131,7 @@ function detectTransport(name: string, cluster: YamlNode, root: YamlNode): Trans
   return isPassthrough ? undefined : "plain";
 }
 
-/**
- * Inserts a line below the cluster's name. Returns no edit if the cluster is written on one line.
- */
+/** Inserts a line below the cluster's name. Returns no edit if the cluster is written on one line. */
 function insertAfterName(cluster: YamlNode, line: string): readonly Edit[] {
   const name = findEntry(cluster, "name");
   const next =

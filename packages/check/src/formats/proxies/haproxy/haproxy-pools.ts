@@ -58,7 +58,7 @@ function readPool(section: HaproxySection, file: HaproxyFile, isCheckOnly: boole
   const checkedSection = trackedSection(servers, file) ?? section;
   const checkedServers = checkedSection === section ? servers : readServers(checkedSection);
   const checkLines = readCheckLines(checkedSection);
-  const frontends = section.kind === "listen" ? [section] : frontendsOf(section, file);
+  const frontends = section.kind === "listen" ? [section] : findFrontends(section, file);
   // HAProxy's own default is TCP.
   const mode = lastLine(section, "mode")?.words[1]?.text === "http" ? "http" : "tcp";
   const skipsVerification = file.sections.some((item) =>
@@ -258,7 +258,10 @@ function readIdleLimits(
 }
 
 /** Returns the frontends that use a backend. */
-export function frontendsOf(backend: HaproxySection, file: HaproxyFile): readonly HaproxySection[] {
+export function findFrontends(
+  backend: HaproxySection,
+  file: HaproxyFile,
+): readonly HaproxySection[] {
   return file.sections.filter(
     (section) =>
       (section.kind === "frontend" || section.kind === "listen") &&

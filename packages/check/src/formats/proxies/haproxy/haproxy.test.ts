@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { judgeFile } from "../../../check/judge-file.ts";
-import { rulesFoundIn } from "../../../testing/rules-found.ts";
+import { listReportedRules } from "../../../testing/reported-rules.ts";
 import { haproxy } from "./haproxy.ts";
 import { haproxyPools } from "./haproxy-pools.ts";
 import { readHaproxy } from "./read-haproxy.ts";
@@ -12,7 +12,10 @@ const servers = (options: string) => `
 const good = "check check-ssl verify none inter 1s fall 2 on-marked-down shutdown-sessions";
 
 test("HAProxy's bare httpchk sends OPTIONS and checks only the status", async () => {
-  const found = await rulesFoundIn(haproxy, `backend lnd\n    option httpchk${servers(good)}\n`);
+  const found = await listReportedRules(
+    haproxy,
+    `backend lnd\n    option httpchk${servers(good)}\n`,
+  );
   assert.deepEqual(found, ["PROXY001 line 2", "PROXY005 line 2"]);
 });
 
@@ -27,11 +30,11 @@ test("a check of the body, sessions that are cut and long timeouts give no findi
     default-server ${good} port 8080
 backend lnd_grpc${servers("")}
 `;
-  assert.deepEqual(await rulesFoundIn(haproxy, text), []);
+  assert.deepEqual(await listReportedRules(haproxy, text), []);
 });
 
 test("a server that tracks the health of another node cannot be used", () => {
-  const refusals = (tracked: string) => {
+  const configErrors = (tracked: string) => {
     const text = `backend rest${servers(good)}
 backend grpc
     server a 10.0.0.1:10009 track rest/lnd-1
@@ -40,8 +43,8 @@ backend grpc
     const [, grpc] = haproxyPools(readHaproxy({ file: "haproxy.cfg", text }), []);
     return grpc?.servers.flatMap(({ refusal }) => refusal?.message ?? []);
   };
-  assert.deepEqual(refusals("lnd-2"), []);
-  assert.deepEqual(refusals("lnd-1"), [
+  assert.deepEqual(configErrors("lnd-2"), []);
+  assert.deepEqual(configErrors("lnd-1"), [
     "server b tracks the health of 10.0.0.1, so it gets traffic while that node leads, and none while 10.0.0.2 does",
   ]);
 });
@@ -60,12 +63,12 @@ backend lnd_other
     option httpchk GET /v1/state
     http-check expect rstring SERVER_ACTIVE${servers(`ssl ${good}`)}
 `;
-  assert.deepEqual(await rulesFoundIn(haproxy, text), ["PROXY004 line 2"]);
+  assert.deepEqual(await listReportedRules(haproxy, text), ["PROXY004 line 2"]);
 });
 
 test("a pattern is tried on lnd's answer in each state", async () => {
   const checked = async (expect: string) =>
-    await rulesFoundIn(
+    await listReportedRules(
       haproxy,
       `backend lnd\n    option httpchk GET /v1/state\n    http-check expect ${expect}${servers(good)}\n`,
     );
@@ -83,7 +86,7 @@ test("late checks, kept sessions and a trailing slash are found at their positio
     http-check expect rstring SERVER_ACTIVE${servers("check check-ssl verify none inter 30s fall 3")}
 `;
   const found = ["PROXY002 line 5", "PROXY003 line 5", "PROXY006 line 3"];
-  assert.deepEqual(await rulesFoundIn(haproxy, text), found);
+  assert.deepEqual(await listReportedRules(haproxy, text), found);
 });
 
 test("conditions are not evaluated, and a missing closing quote is reported with its position", async () => {
@@ -107,7 +110,7 @@ backend lnd_grpc
     server lnd-2 10.0.0.2:10009 track lnd_rest/lnd-2 ${cut}
 `;
   const found = async (check: string, cut = "on-marked-down shutdown-sessions") =>
-    await rulesFoundIn(haproxy, text(check, cut));
+    await listReportedRules(haproxy, text(check, cut));
   const body = "option httpchk GET /v1/state\n    http-check expect string SERVER_ACTIVE";
   assert.deepEqual(await found(body), []);
   assert.deepEqual(await found(body, ""), ["PROXY003 line 10"]);
@@ -122,7 +125,7 @@ test("a request of tcp-check may be sent in several parts, and a regular express
     tcp-check send \\r\\n
     tcp-check expect rstring \\"state\\":\\s*\\"SERVER_ACTIVE${servers(good)}
 `;
-  assert.deepEqual(await rulesFoundIn(haproxy, text), []);
+  assert.deepEqual(await listReportedRules(haproxy, text), []);
 });
 
 test("a configuration is recognised by sections with an address or the name of their defaults", () => {
@@ -135,7 +138,7 @@ test("a configuration is recognised by sections with an address or the name of t
 test("an option that only one server lacks is reported on that server's line", async () => {
   const options = `ssl ${good} port 8080`;
   const found = (first: string, second: string) =>
-    rulesFoundIn(
+    listReportedRules(
       haproxy,
       `backend lnd
     mode http

@@ -38,9 +38,7 @@ export interface HaproxyFile extends ConfigText {
 const sectionKinds =
   /^(global|defaults|frontend|backend|listen|userlist|peers|resolvers|mailers|cache|program|http-errors|ring|log-forward|log-profile|fcgi-app|crt-store|traces|acme)$/;
 
-/**
- * Reads sections, lines and words. Throws a SourceError for an unclosed quote and for lines before the first section.
- */
+/** Reads sections, lines and words. Throws a SourceError for an unclosed quote and for lines before the first section. */
 export function readHaproxy(source: SourceText): HaproxyFile {
   const file = configText(source);
   const sections: (HaproxySection & { lines: HaproxyLine[] })[] = [];
@@ -86,9 +84,7 @@ export function startsWith({ words }: HaproxyLine, ...first: readonly string[]):
   return first.every((text, index) => words[index]?.text === text);
 }
 
-/**
- * Returns the effective setting: the last line that starts with these words, including `defaults`.
- */
+/** Returns the effective setting: the last line that starts with these words, including `defaults`. */
 export function lastLine(
   section: HaproxySection,
   ...first: readonly string[]

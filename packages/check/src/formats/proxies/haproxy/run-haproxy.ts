@@ -8,7 +8,7 @@ import { lndPools } from "../../../model/deployment/lnd-pools.ts";
 import type { Replacement } from "../../../model/files/replace-ranges.ts";
 import { readCheckLines } from "./haproxy-check.ts";
 import type { HaproxyPool } from "./haproxy-pool.ts";
-import { frontendsOf, haproxyPools } from "./haproxy-pools.ts";
+import { findFrontends, haproxyPools } from "./haproxy-pools.ts";
 import type { HaproxyServer } from "./haproxy-server.ts";
 import {
   type HaproxyFile,
@@ -60,7 +60,7 @@ export const haproxyEngine: ProxyEngine = {
           .map((line) => ({ section, words: line.words })),
       );
     const leadsTo = (section: HaproxySection) => (pool: HaproxyPool) =>
-      pool.section === section || frontendsOf(pool.section, file).includes(section);
+      pool.section === section || findFrontends(pool.section, file).includes(section);
     const frontends = binds.map(({ section, words: [, address] }) => ({
       pools: pools.filter(leadsTo(section)),
       listen: (port: number) =>
@@ -111,7 +111,7 @@ function createFrontend<Pool extends HaproxyPool>(pool: Pool, end: number) {
 }
 
 function detectProtocol(pool: HaproxyPool, file: HaproxyFile) {
-  const sections = [...frontendsOf(pool.section, file), pool.section];
+  const sections = [...findFrontends(pool.section, file), pool.section];
   const binds = sections.flatMap(({ lines }) =>
     lines
       .filter((line) => startsWith(line, "bind"))

@@ -22,7 +22,7 @@ export function toUnevaluated(
 }
 
 /** Removes the includes that are left in an expanded text, which a real proxy would look up on this machine. */
-export function removeUnread(syntax: IncludeSyntax, source: SourceText): string {
+export function removeUnreadIncludes(syntax: IncludeSyntax, source: SourceText): string {
   const unread = allDirectives(syntax.parse(configText(source)))
     .filter(({ name }) => name.text === syntax.directive)
     .filter(({ args }) => syntax.installedModules?.test(args[0]?.text ?? "") !== true);

@@ -2,7 +2,7 @@ import type { ProxyListener } from "../../../model/deployment/proxied-pool.ts";
 import { parseHostAddress } from "../text/address.ts";
 import { allDirectives } from "../text/read-blocks.ts";
 import type { NginxPool } from "./nginx-pools.ts";
-import { around, type NginxFile } from "./read-nginx.ts";
+import { findEnclosingBlock, type NginxFile } from "./read-nginx.ts";
 
 /** Returns a listener for each `listen` directive, with the upstreams that its server block uses. */
 export function nginxListeners(
@@ -16,7 +16,9 @@ export function nginxListeners(
       ...parseHostAddress((address?.text ?? "").replace(/^(?=\d+$)/, "*:")),
       position: file.at(from, to),
       pools: pools
-        .filter(({ passes }) => passes.some((pass) => around(pass.directive, "server") === parent))
+        .filter(({ passes }) =>
+          passes.some((pass) => findEnclosingBlock(pass.directive, "server") === parent),
+        )
         .map(({ subject }) => subject),
     }));
 }

@@ -14,7 +14,12 @@ import { timeoutOrDefault } from "../time-span.ts";
 import { readHealthCheck } from "./nginx-check.ts";
 import type { NginxPass } from "./nginx-pass.ts";
 import { findUnevaluated, findUnresolvedPasses } from "./nginx-unevaluated.ts";
-import { around, findInherited, type NginxDirective, type NginxFile } from "./read-nginx.ts";
+import {
+  findEnclosingBlock,
+  findInherited,
+  type NginxDirective,
+  type NginxFile,
+} from "./read-nginx.ts";
 
 /**
  * An upstream or a directly addressed server, with the `proxy_pass` and `grpc_pass` directives that
@@ -41,7 +46,7 @@ function findPasses(file: NginxFile): readonly NginxPass[] {
     const [first, ...others] = expandVariables(url.text, values).map(splitUrl);
     // A target with an unknown variable is only usable if it ends in a literal port.
     if (first === undefined || /^$|\$(?!.*:\d+$)/.test(first.target)) return [];
-    const isStream = around(directive, "stream") !== undefined;
+    const isStream = findEnclosingBlock(directive, "stream") !== undefined;
     return [
       {
         directive,
@@ -171,7 +176,7 @@ function readPool(first: NginxPass, passes: readonly NginxPass[], file: NginxFil
     ...check.detection,
     choosesElsewhere: check.kind === "unknown",
     cutsSessions: check.kind !== "passive" && isOn(directive, "proxy_session_drop"),
-    cannotCutSessions: true,
+    cannotCloseConnections: true,
     idleLimits: passes.map((pass) => readIdleLimit(pass, isGrpc, file)),
     ownText: [upstream, ...passes.flatMap((pass) => findContext(pass.directive))]
       .map((item) => (item === undefined ? "" : withComment(file, item.from, item.to)))
@@ -196,12 +201,13 @@ function readPool(first: NginxPass, passes: readonly NginxPass[], file: NginxFil
   };
 }
 
-/**
- * Returns the enclosing `location` and the `server_name`, which hint at what a directive is for.
- */
+/** Returns the enclosing `location` and the `server_name`, which hint at what a directive is for. */
 function findContext(directive: NginxDirective): readonly NginxDirective[] {
-  const names = findDirective(around(directive, "server")?.block, "server_name");
-  return [around(directive, "location") ?? directive, ...(names === undefined ? [] : [names])];
+  const names = findDirective(findEnclosingBlock(directive, "server")?.block, "server_name");
+  return [
+    findEnclosingBlock(directive, "location") ?? directive,
+    ...(names === undefined ? [] : [names]),
+  ];
 }
 
 /**
@@ -210,7 +216,9 @@ function findContext(directive: NginxDirective): readonly NginxDirective[] {
  */
 function detectTransport({ directive, kind, isTls }: NginxPass): Transport | undefined {
   if (isTls) return "tls";
-  const listens = around(directive, "server")?.block?.filter(({ name }) => name.text === "listen");
+  const listens = findEnclosingBlock(directive, "server")?.block?.filter(
+    ({ name }) => name.text === "listen",
+  );
   const terminatesTls =
     listens?.some(({ args }) => args.some(({ text }) => text === "ssl")) === true;
   return kind === "stream" && !terminatesTls ? undefined : "plain";

@@ -12,9 +12,7 @@ export interface NginxFile extends ConfigText {
   readonly directives: readonly NginxDirective[];
 }
 
-/**
- * Parses directives and blocks. Throws a SourceError for an unterminated quote, block or directive.
- */
+/** Parses directives and blocks. Throws a SourceError for an unterminated quote, block or directive. */
 export function readNginx(source: SourceText): NginxFile {
   const file = configText(source);
   return { ...file, directives: nginxIncludes.parse(file) };
@@ -33,9 +31,7 @@ export const nginxIncludes: IncludeSyntax = {
   installedModules: /^\/(?:etc\/nginx\/modules-enabled|usr\/share\/nginx\/modules)\/[\w*-]+\.conf$/,
 };
 
-/**
- * Returns the effective directive with this name, from the innermost enclosing block that has one.
- */
+/** Returns the effective directive with this name, from the innermost enclosing block that has one. */
 export function findInherited(from: NginxDirective, name: string): NginxDirective | undefined {
   for (let at = from.parent; at !== undefined; at = at.parent) {
     const found = findDirective(at.block, name);
@@ -45,7 +41,10 @@ export function findInherited(from: NginxDirective, name: string): NginxDirectiv
 }
 
 /** Returns the innermost block with this name that encloses a directive. */
-export function around(directive: NginxDirective, name: string): NginxDirective | undefined {
+export function findEnclosingBlock(
+  directive: NginxDirective,
+  name: string,
+): NginxDirective | undefined {
   for (let at = directive.parent; at !== undefined; at = at.parent) {
     if (at.name.text === name) return at;
   }

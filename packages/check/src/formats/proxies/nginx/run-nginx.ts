@@ -5,7 +5,7 @@ import { parseHostAddress } from "../text/address.ts";
 import { allDirectives } from "../text/read-blocks.ts";
 import type { NginxPass } from "./nginx-pass.ts";
 import { type NginxPool, nginxPools } from "./nginx-pools.ts";
-import { around, type NginxDirective, readNginx } from "./read-nginx.ts";
+import { findEnclosingBlock, type NginxDirective, readNginx } from "./read-nginx.ts";
 
 /** Directives that need privileges or other system paths, and do not affect requests. */
 const droppedDirectives =
@@ -16,7 +16,7 @@ export const nginxEngine: ProxyEngine = {
   program: { name: "nginx" },
   fileName: "nginx.conf",
   runsPrograms: /^[^#]*\b(\w+_by_lua(_\w+)?|perl(_\w+)?|js_import|js_include)\s/,
-  onlyRead: {
+  lintOnly: {
     pattern: /\$\{[A-Z][A-Z0-9_]*\}/,
     reason: "is a template, so it is only read: check the output of envsubst",
   },
@@ -34,7 +34,8 @@ export const nginxEngine: ProxyEngine = {
     return {
       pools,
       fronts: listens.map(({ args: [address], parent }) => {
-        const isInServer = ({ directive }: NginxPass) => around(directive, "server") === parent;
+        const isInServer = ({ directive }: NginxPass) =>
+          findEnclosingBlock(directive, "server") === parent;
         return {
           pools: pools.filter(({ passes }) => passes.some(isInServer)),
           restPrefix: pools
@@ -58,7 +59,7 @@ function detectProtocol({ passes, servers, upstream }: NginxPool) {
   if (passes.some(({ kind }) => kind === "grpc")) return "grpc";
   if (!passes.some(({ kind }) => kind === "stream")) return "rest";
   const listens = passes.flatMap(({ directive }) =>
-    (around(directive, "server")?.block ?? [])
+    (findEnclosingBlock(directive, "server")?.block ?? [])
       .filter(({ name }) => name.text === "listen")
       .map(({ args }) => Number(/(\d+)$/.exec(args[0]?.text ?? "")?.[1])),
   );
@@ -90,7 +91,7 @@ function listAddresses({ passes, upstream, serverLines, servers }: NginxPool) {
  * forwarding.
  */
 function findPathPrefix({ directive, path }: NginxPass): string | undefined {
-  const location = around(directive, "location");
+  const location = findEnclosingBlock(directive, "location");
   const target = location?.args.at(-1)?.text;
   if (target === undefined || target === "/" || !target.startsWith("/")) return undefined;
   const isReplaced = path === "/" || location?.block?.some(({ name }) => name.text === "rewrite");

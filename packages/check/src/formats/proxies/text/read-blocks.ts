@@ -34,9 +34,7 @@ export interface BlockSyntax {
 /** The nesting limit, which is far above that of any real configuration. */
 const maxDepth = 50;
 
-/**
- * Parses directives and blocks. Throws a SourceError for an unterminated quote, block or directive.
- */
+/** Parses directives and blocks. Throws a SourceError for an unterminated quote, block or directive. */
 export function readBlocks(file: ConfigText, syntax: BlockSyntax): readonly Directive[] {
   return new BlockReader(file, syntax).readBlock(undefined, 0);
 }

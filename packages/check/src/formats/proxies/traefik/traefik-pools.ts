@@ -140,7 +140,7 @@ export function servicePool(service: TraefikService): ProxiedPool {
     ...(check !== undefined && computeDetection(readSchedule(check))),
     ...(transport !== undefined && { transport }),
     cutsSessions: false,
-    cannotCutSessions: true,
+    cannotCloseConnections: true,
     ownText,
     idleLimits: [],
     fixes: {

@@ -1,4 +1,4 @@
-import { trustVariable } from "../../../model/deployment/client-trust.ts";
+import { tlsVariablePattern } from "../../../model/deployment/client-tls.ts";
 import type { ProgramCall } from "./program.ts";
 
 /** Matches addresses and names for which no public CA issues a certificate. */
@@ -14,5 +14,7 @@ export function mayTrustLnd({ env, machine }: ProgramCall, host: string, caFile?
   // A name such as lnd-0.lnd has a dot too, but does not end in a public suffix.
   const isPublic =
     !privateHost.test(host) && /\.(?:[a-z]{2}|com|net|org|dev|app|cloud)$/.test(host);
-  return isPublic || [...env].some(([name, value]) => value !== "" && trustVariable.test(name));
+  return (
+    isPublic || [...env].some(([name, value]) => value !== "" && tlsVariablePattern.test(name))
+  );
 }

@@ -73,9 +73,7 @@ function toExtendedSyntax(pattern: string): string {
 
 const maxInputChars = 20_000;
 
-/**
- * Runs grep with JavaScript's regular expressions, since the shell's own engine has no lookaround.
- */
+/** Runs grep with JavaScript's regular expressions, since the shell's own engine has no lookaround. */
 function withLookaround(
   { args, stdin, machine, name }: Parameters<ShellProgram>[0],
   pattern: string,

@@ -1,4 +1,4 @@
-import type { MissedPort } from "../../../model/deployment/listening-ports.ts";
+import type { PortMismatch } from "../../../model/deployment/listening-ports.ts";
 import { lndPorts } from "../lnd-addresses.ts";
 import type { ScriptTarget } from "../machine.ts";
 import { ProgramFlags } from "./parse-flags.ts";
@@ -11,9 +11,7 @@ const flagsWithValue = new Set(
   ),
 );
 
-/**
- * Splits lncli's arguments into global flags and the subcommand. Go's flags accept one dash or two.
- */
+/** Splits lncli's arguments into global flags and the subcommand. Go's flags accept one dash or two. */
 export function parseLncli(args: readonly (string | undefined)[]): {
   readonly globals: readonly (string | undefined)[];
   readonly verb: string | undefined;
@@ -49,7 +47,7 @@ const withNodePort =
 function findServer(
   args: readonly string[],
   env: ReadonlyMap<string, string>,
-): MissedPort | undefined {
+): PortMismatch | undefined {
   const { globals, verb = "help" } = parseLncli(args);
   const flags = globals.join(" ");
   if (/^(?:h|help|profile)$/.test(verb) || /-(?:profile|p|socksproxy)\b/.test(flags))

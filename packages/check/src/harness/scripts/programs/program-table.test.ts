@@ -23,7 +23,7 @@ interface Scene {
 async function call(line: string, scene: Scene = {}) {
   const { node = stubNode(), stdin = "", isAboutLnd = true, printed = "" } = scene;
   const [name = "", ...args] = line.split(" ").map((word) => word.replaceAll("~", " "));
-  const machine = new Machine({ node, spaces: 2, unknownSucceeds: true, isAboutLnd });
+  const machine = new Machine({ node, spaces: 2, unknownProgramsSucceed: true, isAboutLnd });
   const files = new Map(Object.entries({ "tls.cert": "CERT", other: "\x01z", "own.log": "" }));
   const started: string[] = [];
   const program = programs.get(name) ?? assert.fail(`no program ${name}`);

@@ -1,9 +1,7 @@
 import { readShellArguments } from "../../../model/scripts/shell-arguments.ts";
 import type { ShellProgram } from "./program.ts";
 
-/**
- * Simulates sh, bash, dash and ash. A script file that does not exist counts as an unknown program.
- */
+/** Simulates sh, bash, dash and ash. A script file that does not exist counts as an unknown program. */
 export const shell: ShellProgram = async (call) => {
   const { args, machine, original } = call;
   if (original === undefined) return call.run(["sh", ...args]);

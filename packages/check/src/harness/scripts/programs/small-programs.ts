@@ -1,4 +1,4 @@
-import { programName } from "../adapt-script.ts";
+import { baseName } from "../../../model/route/file-mount.ts";
 import {
   markPartialOutput,
   notModelled,
@@ -37,7 +37,7 @@ export const install: ShellProgram = async ({ args, readFile, writeFile }) => {
   const [source = "", target = ""] = args.slice(-2);
   const text = args.includes("-d") ? undefined : await readFile(source).catch(() => undefined);
   if (text !== undefined)
-    await writeFile(target.endsWith("/") ? target + programName(source) : target, text).catch(
+    await writeFile(target.endsWith("/") ? target + baseName(source) : target, text).catch(
       () => {},
     );
   return programResult(0);

@@ -21,9 +21,7 @@ import { bashShim, type LncliServerAddress, nodeShim } from "./lncli-shim.ts";
 export interface SandboxedRun {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string>>;
-  /**
-   * Returns whether a loop was killed after sleeping often enough to show that it keeps waiting.
-   */
+  /** Returns whether a loop was killed after sleeping often enough to show that it keeps waiting. */
   wasStillWaiting(): boolean;
   /** Removes the run's files, and stops answering its lncli calls. */
   cleanUp(): void;
@@ -136,9 +134,7 @@ export class ExecSandbox implements AsyncDisposable {
 
   readonly #toolFolders = new Map<boolean, string>();
 
-  /**
-   * Returns the directory with the process tool shims, for a node whose lnd is running or is not.
-   */
+  /** Returns the directory with the process tool shims, for a node whose lnd is running or is not. */
   #getProcessToolsDir(hasLnd: boolean): string {
     const cachedFolder = this.#toolFolders.get(hasLnd);
     if (cachedFolder !== undefined) return cachedFolder;
@@ -193,9 +189,7 @@ function processShim(name: string, hasLnd: boolean): string {
   }\n`;
 }
 
-/**
- * Kills all processes with this marker in their environment. Does nothing on systems without /proc.
- */
+/** Kills all processes with this marker in their environment. Does nothing on systems without /proc. */
 function killMarked(marker: string): void {
   for (const pid of processIds()) {
     try {

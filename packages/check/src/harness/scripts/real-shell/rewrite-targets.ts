@@ -1,3 +1,4 @@
+import { baseName } from "../../../model/route/file-mount.ts";
 import type { HeldNode, HeldPorts } from "../../lab/held-node.ts";
 
 /** The node that a command's requests are redirected to. */
@@ -59,5 +60,3 @@ export function rewriteTargets(text: string, { node, ports, known }: TargetRewri
       (_whole, matchedPort: string) => mapPort(matchedPort),
     );
 }
-
-const baseName = (path: string) => path.slice(path.lastIndexOf("/") + 1);

@@ -88,9 +88,7 @@ function killGroup({ pid }: ChildProcess): void {
   }
 }
 
-/**
- * Reads both streams, and returns a function that gives the start of the output as printable text.
- */
+/** Reads both streams, and returns a function that gives the start of the output as printable text. */
 function collectOutput({ stdout, stderr }: ChildProcess): () => string {
   const chunks: Buffer[] = [];
   let keptBytes = 0;

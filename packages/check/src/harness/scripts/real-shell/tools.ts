@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { findProgram, getInstallHint } from "@leaderlab/files/system";
+import { baseName } from "../../../model/route/file-mount.ts";
 import { ProbeProblem } from "../../run/run-settings.ts";
 
 /** Programs that probes commonly use, and that systems have packages for. */
@@ -53,7 +54,7 @@ const shimmedPrograms = /^(lncli|pidof|pgrep|hostname)$/;
  * ProbeProblem if it is missing.
  */
 export function localProgram(program: string, path: string): string {
-  const name = program.slice(program.lastIndexOf("/") + 1);
+  const name = baseName(program);
   if (shimmedPrograms.test(name)) return name;
   if (program.includes("/") && existsSync(program)) return program;
   if (findProgram(name, path) !== undefined) return name;
@@ -91,5 +92,5 @@ function findCalledPrograms([program = "", ...args]: readonly string[]): Readonl
   const calledPrograms = args
     .filter(mayBeScript)
     .flatMap((text) => [...text.matchAll(pattern)].map(([, name = ""]) => name));
-  return new Set([program.slice(program.lastIndexOf("/") + 1), ...calledPrograms]);
+  return new Set([baseName(program), ...calledPrograms]);
 }

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { literalText, ShellSyntaxError } from "../../../model/scripts/syntax.ts";
-import { commandsIn } from "./commands-in.ts";
 import { readScript } from "./read-script.ts";
+import { walkCommands } from "./walk-commands.ts";
 
 /** The texts of a script's commands, as they are written. */
 async function written(text: string): Promise<readonly string[]> {
-  const commands = [...commandsIn(await readScript(text))];
+  const commands = [...walkCommands(await readScript(text))];
   return commands.filter(({ kind }) => kind === "simple").map(({ range }) => text.slice(...range));
 }
 
@@ -27,7 +27,7 @@ fi`;
     "cat <<EOF",
     "lncli state 2>&1 >/dev/null",
   ]);
-  const last = [...commandsIn(await readScript(text))].at(-1);
+  const last = [...walkCommands(await readScript(text))].at(-1);
   assert.equal(last?.range[0], text.lastIndexOf("lncli state"));
 });
 
@@ -137,7 +137,7 @@ test("assignments and redirections are kept apart from a command's words", async
 
 test("lists, loops and tests keep their operators and words", async () => {
   const text = "! a && b || c &\nuntil d; do (e); done; for i in i 2; do [[ $x = y ]]; ((z)); done";
-  const commands = [...commandsIn(await readScript(text))];
+  const commands = [...walkCommands(await readScript(text))];
   const described = commands.flatMap((one) => {
     if (one.kind === "and-or") return one.rest.map(({ operator }) => operator);
     if (one.kind === "pipeline") return `${one.isNegated} ${text.slice(...one.range)}`;

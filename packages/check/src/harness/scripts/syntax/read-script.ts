@@ -51,9 +51,7 @@ export async function locateScript(text: string): Promise<LocatedScript> {
 
 type NodeOf<Type extends CommandNode["type"]> = Extract<CommandNode, { type: Type }>;
 
-/**
- * Recovers the source ranges that the shell's syntax tree lacks, by scanning the text alongside it.
- */
+/** Recovers the source ranges that the shell's syntax tree lacks, by scanning the text alongside it. */
 class ScriptReader {
   readonly #scanner: ScriptScanner;
   readonly #wordReader: WordReader;

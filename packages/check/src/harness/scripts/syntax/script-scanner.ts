@@ -41,9 +41,7 @@ export class ScriptScanner {
     return this.at >= this.text.length || delimiter.test(this.text.charAt(this.at));
   }
 
-  /**
-   * Like `take`, but allows the backslash escapes and line continuations that a shell would remove.
-   */
+  /** Like `take`, but allows the backslash escapes and line continuations that a shell would remove. */
   takeEscaped(text: string): boolean {
     const start = this.at;
     for (const char of text) {

@@ -17,9 +17,9 @@ export interface EvaluatedWait {
   /** The range of the loop in the original script. */
   readonly range: Range;
   /** Whether it only waits for lnd's certificate or a macaroon to exist. */
-  readonly isForFiles?: boolean;
+  readonly waitsForFiles?: boolean;
   /** Whether it uses an argument, a variable or a macaroon whose real value is not known. */
-  readonly hasGuesses?: boolean;
+  readonly usesGuessedValues?: boolean;
   /** Whether it runs in the background while the script goes on to use lnd. */
   readonly isDetached?: boolean;
   /** Whether it was skipped, because only a script's last `maxWaits` loops are run. */
@@ -59,8 +59,8 @@ export async function evaluateWaits(
       const own = text.compose([...pieces, ...topic]);
       const script = await read(own.text);
       await script.runInStates(["SERVER_ACTIVE", "WAITING_TO_START", "nothing-listening"]);
-      const hasGuesses = hasGuessedArguments || usesGuesses(own.text);
-      return { text: own, script, range: wait.path[0].range, hasGuesses };
+      const usesGuessedValues = hasGuessedArguments || usesGuesses(own.text);
+      return { text: own, script, range: wait.path[0].range, usesGuessedValues };
     };
     const bare = await extract(false);
     const result = mayHaveGivenUp(bare.script) ? await extract(true) : bare;
@@ -88,13 +88,17 @@ export async function evaluateWaits(
  * Returns whether the script gets past the wait in a state, assuming that unknown programs succeed.
  * `spaces` is the number of spaces after a colon in lncli's JSON, which differs between builds.
  */
-export function goesOn(script: ScriptEvaluation, state: HeldState, spaces: 1 | 2 = 2): boolean {
+export function proceedsInState(
+  script: ScriptEvaluation,
+  state: HeldState,
+  spaces: 1 | 2 = 2,
+): boolean {
   const run = script.getRun(state, spaces) ?? script.getRun(state);
   return run?.outcome === "ended" && run.exitCode === 0;
 }
 
 const endsWhenServing = (script: ScriptEvaluation) =>
-  goesOn(script, "SERVER_ACTIVE", 1) && goesOn(script, "SERVER_ACTIVE", 2);
+  proceedsInState(script, "SERVER_ACTIVE", 1) && proceedsInState(script, "SERVER_ACTIVE", 2);
 
 const durationIn = (script: ScriptEvaluation, state: HeldState) =>
   script.getRun(state)?.durationMs ?? 0;
@@ -102,7 +106,7 @@ const durationIn = (script: ScriptEvaluation, state: HeldState) =>
 /** Returns whether a loop ended after retries in a state in which it should have kept waiting. */
 function mayHaveGivenUp(script: ScriptEvaluation): boolean {
   return (["WAITING_TO_START", "nothing-listening"] as const).some(
-    (state) => goesOn(script, state) && durationIn(script, state) > 0,
+    (state) => proceedsInState(script, state) && durationIn(script, state) > 0,
   );
 }
 
@@ -113,9 +117,9 @@ function waitsForReadiness({ source }: Wait, script: ScriptEvaluation): boolean 
     durationIn(script, "SERVER_ACTIVE"),
   ];
   const isCertain = script.runs.every((run) => !run.usesUnknownOutput);
-  if (isCertain && goesOn(script, "nothing-listening") && down < serving) return false;
+  if (isCertain && proceedsInState(script, "nothing-listening") && down < serving) return false;
   const readsData = waitsForData.test(source) && /\| *(?:jq|grep)|\$\(/.test(source);
-  if (goesOn(script, "SERVER_ACTIVE") && serving < down)
+  if (proceedsInState(script, "SERVER_ACTIVE") && serving < down)
     return readinessQuery.test(source) || !readsData;
   const asksForState = script.runs.some(({ programs }) =>
     programs.some(({ args }) => args.some((arg) => /(?:^|\/v1\/)state$/.test(arg))),
@@ -150,7 +154,7 @@ async function evaluateFileWait(
     const own = text.compose([`until [ -f /root/.lnd/${file} ]; do sleep 1; done`]);
     const script = await read(own.text);
     await script.runInStates(heldStates);
-    return [{ text: own, script, range: loop.condition.range, isForFiles: true }];
+    return [{ text: own, script, range: loop.condition.range, waitsForFiles: true }];
   }
   return [];
 }

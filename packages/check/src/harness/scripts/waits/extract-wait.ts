@@ -1,5 +1,5 @@
 import type { Range, ShellCommand, SimpleCommand } from "../../../model/scripts/syntax.ts";
-import { childCommands } from "../syntax/commands-in.ts";
+import { childCommands } from "../syntax/walk-commands.ts";
 import type { Wait } from "./find-waits.ts";
 import { commandName, type ScriptOutline } from "./script-outline.ts";
 
@@ -187,11 +187,11 @@ function findDependencies(
       define(command.name, command);
   }
   // A variable that is only set in a branch or in another function gets its first value.
-  const ownNames = outline.sourceWithCallees(kept.filter(({ kind }) => kind !== "simple"));
+  const hostAliases = outline.sourceWithCallees(kept.filter(({ kind }) => kind !== "simple"));
   for (const command of outline.simpleCommands) {
     if (commandName(command) === "local") continue;
     for (const name of listSet(command, outline))
-      if (!definitions.has(name) && !ownNames.includes(`${name}=`)) define(name, command);
+      if (!definitions.has(name) && !hostAliases.includes(`${name}=`)) define(name, command);
   }
   for (const [name, callee] of outline.functions)
     if (!replaced.includes(callee)) define(name, callee);

@@ -4,7 +4,7 @@ import {
   type ShellCommand,
   type SimpleCommand,
 } from "../../../model/scripts/syntax.ts";
-import { childCommands, commandsIn } from "../syntax/commands-in.ts";
+import { childCommands, walkCommands } from "../syntax/walk-commands.ts";
 
 /** A function definition. */
 export type ShellFunction = Extract<ShellCommand, { kind: "function" }>;
@@ -24,7 +24,7 @@ export class ScriptOutline {
 
   constructor(block: Block, text: string) {
     this.#text = text;
-    this.commands = [...commandsIn(block)];
+    this.commands = [...walkCommands(block)];
     this.simpleCommands = this.commands.filter((command) => command.kind === "simple");
     const { range } = block;
     const root = { kind: "group", isSubshell: false, body: block, redirects: [], range } as const;

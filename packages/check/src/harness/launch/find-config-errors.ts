@@ -1,10 +1,9 @@
 import { createFakeEnvironment, loadLndConfig } from "@leaderlab/lnd-sim";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
-import type { ConfEntry, Refusal } from "../../model/deployment/lnd-settings.ts";
+import type { ConfEntry, ConfigError } from "../../model/deployment/lnd-settings.ts";
 import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import type { Position } from "../../model/finding.ts";
-import type { ConfFile, Flag } from "./read-options.ts";
-import { blankLines, readConfEntries } from "./read-options.ts";
+import { blankLines, type ConfFile, type Flag, readConfEntries } from "./read-options.ts";
 
 /** A node's command line and configuration file. */
 export interface NodeInput {
@@ -37,15 +36,15 @@ export function loadConfig(args: readonly string[], conf = ""): string | undefin
  * Passes a node's options to lnd's own loader, and returns what it refuses. lnd stops at the first
  * mistake, so each one is removed before the next attempt.
  */
-export function findRefusals(input: NodeInput): readonly Refusal[] {
+export function findConfigErrors(input: NodeInput): readonly ConfigError[] {
   const { conf, versionFlags, isComplete, position } = input;
   const flags = input.flags.filter(({ entry }) => entry.name !== "configfile");
-  const refusals = [
+  const configErrors = [
     ...flags.flatMap((flag) => checkFlag(flag, versionFlags)),
     ...(conf ? checkConf(conf, versionFlags) : []),
   ];
   const args = flags.flatMap(({ words }) => words);
-  if (refusals.length > 0) return refusals;
+  if (configErrors.length > 0) return configErrors;
   const refusedValue = findRefusedValue(input);
   if (refusedValue !== undefined) return [refusedValue];
   if (!isComplete) return [];
@@ -63,7 +62,11 @@ const curableError =
   /must be (?:set|specified$|enabled)|without|bolt backend|credentials|channel size|backoff|real hops/;
 
 /** Finds a value that lnd refuses whatever the options that are not in the files may be. */
-function findRefusedValue({ entries, versionFlags, isComplete }: NodeInput): Refusal | undefined {
+function findRefusedValue({
+  entries,
+  versionFlags,
+  isComplete,
+}: NodeInput): ConfigError | undefined {
   const isReplaced = (entry: ConfEntry) =>
     !entry.isFlag && entries.some(({ name, isFlag }) => isFlag && name === entry.name);
   const known = entries.filter(
@@ -98,7 +101,10 @@ function checkEtcdHost({ entries, conf }: NodeInput): string | undefined {
   return isEtcd && !isSet && !hasUnknownLine ? loadConfig(["--db.backend=etcd"]) : undefined;
 }
 
-function checkFlag({ entry, words }: Flag, versionFlags: readonly string[]): readonly Refusal[] {
+function checkFlag(
+  { entry, words }: Flag,
+  versionFlags: readonly string[],
+): readonly ConfigError[] {
   if (hasPlaceholder(entry.name)) return [];
   const message = loadConfig(["--sim.strict", ...versionFlags, ...words]) ?? "";
   const position = entry.namePosition;
@@ -110,11 +116,15 @@ function checkFlag({ entry, words }: Flag, versionFlags: readonly string[]): rea
   return isInvalid && !hasPlaceholder(entry.value) ? [{ message, position, isSecret: false }] : [];
 }
 
-function checkConf(conf: ConfFile, versionFlags: readonly string[]): readonly Refusal[] {
-  const refusals: Refusal[] = [];
+function checkConf(conf: ConfFile, versionFlags: readonly string[]): readonly ConfigError[] {
+  const configErrors: ConfigError[] = [];
   const entries = readConfEntries(conf);
   let text = conf.text;
-  for (let attempt = 0; attempt < 10 * maxRefusals && refusals.length < maxRefusals; attempt++) {
+  for (
+    let attempt = 0;
+    attempt < 10 * maxRefusals && configErrors.length < maxRefusals;
+    attempt++
+  ) {
     const error = loadConfig(versionFlags, text) ?? "";
     const lines = text.split("\n");
     const section = /^could not find option group `(.*)'$/.exec(error)?.[1];
@@ -132,7 +142,7 @@ function checkConf(conf: ConfFile, versionFlags: readonly string[]): readonly Re
     const unknownOption = entries.find((entry) => entry.name === name);
     const location = conf.locate([from, from + (name ?? line.trim()).length]);
     if (!hasPlaceholder(name ?? line)) {
-      refusals.push({
+      configErrors.push({
         message,
         ...location,
         ...(unknownOption && { unknownOption }),
@@ -144,5 +154,5 @@ function checkConf(conf: ConfFile, versionFlags: readonly string[]): readonly Re
     const end = section === undefined ? index + 1 : nextHeading < 0 ? lines.length : nextHeading;
     text = blankLines(text, (_item, at) => at >= index && at < end);
   }
-  return refusals;
+  return configErrors;
 }

@@ -2,7 +2,7 @@ import { judgeFile } from "../check/judge-file.ts";
 import type { TrafficContract } from "../model/check-report.ts";
 
 /** Lists the rules that a text breaks, such as `PROXY001 line 3`. */
-export async function rulesFoundIn(
+export async function listReportedRules(
   kind: { readonly name: string },
   text: string,
   contract: TrafficContract = "serving",

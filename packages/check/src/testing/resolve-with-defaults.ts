@@ -2,4 +2,4 @@ import { resolveDeployment } from "../harness/launch/resolve-deployment.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 
 /** Resolves a deployment as `check` does before it applies the rules. */
-export const resolved = (deployment: Deployment) => resolveDeployment(deployment, {});
+export const resolveWithDefaults = (deployment: Deployment) => resolveDeployment(deployment, {});

@@ -14,7 +14,7 @@ const backoff = { factor: 10, maxMs: 1600 };
 const maxInFlight = 64;
 
 /** Sends requests through a proxy, and records what its clients see. */
-export class Observation {
+export class TrafficRecorder {
   readonly endpoints: ProxyEndpoints;
   readonly clock: Clock;
   readonly startMs: number;

@@ -1,16 +1,16 @@
 /** A replacement of the first occurrence of a string. */
-export type Slip = readonly [from: string, to: string];
+export type TextEdit = readonly [from: string, to: string];
 
 /** Applies replacements to a text. Throws if one of them finds nothing. */
-export function withSlips(text: string, slips: readonly Slip[]): string {
-  return slips.reduce((edited, [from, to]) => {
+export function applyTextEdits(text: string, edits: readonly TextEdit[]): string {
+  return edits.reduce((edited, [from, to]) => {
     if (!edited.includes(from)) throw new Error(`the text has no ${from}`);
     return edited.replace(from, () => to);
   }, text);
 }
 
 /** A cluster on Kubernetes with a sound route, and the etcd and Postgres that it uses. */
-export const wiredManifest = `apiVersion: apps/v1
+export const soundManifest = `apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: lnd, namespace: pay}
 spec:
@@ -102,6 +102,6 @@ const etcdMember = (number: number) => `  etcd${number}:
 `;
 
 /** A cluster in Compose whose nodes each use their own member of one etcd cluster. */
-export const wiredCompose = `secrets: {password: {file: ./password.txt}}
+export const soundCompose = `secrets: {password: {file: ./password.txt}}
 services:
 ${[1, 2, 3].map(composeNode).join("")}${[1, 2, 3].map(etcdMember).join("")}`;

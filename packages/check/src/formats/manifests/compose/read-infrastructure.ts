@@ -1,20 +1,19 @@
-import type { YamlNode } from "../../../model/files/yaml-node.ts";
-import { itemsAt, nodeAt, textAt } from "../../../model/files/yaml-node.ts";
-import type { Program, Surroundings } from "../../../model/route/surroundings.ts";
-import { readProgramText } from "../../../model/route/surroundings.ts";
+import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import type { DeployedProgram, Infrastructure } from "../../../model/route/infrastructure.ts";
+import { readProgramText } from "../../../model/route/infrastructure.ts";
 import { createFileLocator, type LocateContext } from "./locate-file.ts";
 import { readServiceMounts, readVariables } from "./service-facts.ts";
 
 /** Reads what each service of a project runs, and how the others reach it. */
-export function readSurroundings(
+export function readInfrastructure(
   services: readonly { readonly name: string; readonly node: YamlNode }[],
   context: LocateContext,
-): Surroundings {
+): Infrastructure {
   const programs = services.map(({ name, node }) => readProgram(name, node, context));
   return { programs, services: [], secrets: [], usedSecrets: [] };
 }
 
-function readProgram(name: string, node: YamlNode, context: LocateContext): Program {
+function readProgram(name: string, node: YamlNode, context: LocateContext): DeployedProgram {
   const { interpolator, root } = context;
   const listTexts = (from: YamlNode | undefined, key: string) => {
     const value = nodeAt(from, key);
@@ -59,6 +58,6 @@ function readProgram(name: string, node: YamlNode, context: LocateContext): Prog
       ...attachments.flatMap(({ value }) => listTexts(value, "ipv4_address")),
     ],
     networks: seesOtherNames ? undefined : networks,
-    sharesNetworkOf: interpolator.at(node, "network_mode")?.replace(/^service:/, "service "),
+    sharedNetwork: interpolator.at(node, "network_mode")?.replace(/^service:/, "service "),
   };
 }

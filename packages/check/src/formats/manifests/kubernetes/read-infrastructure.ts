@@ -7,12 +7,12 @@ import {
 } from "../../../model/files/yaml-node.ts";
 import {
   type DeclaredSecret,
+  type DeployedProgram,
+  type Infrastructure,
   type KubeletCommand,
   type NamedService,
-  type Program,
   readProgramText,
-  type Surroundings,
-} from "../../../model/route/surroundings.ts";
+} from "../../../model/route/infrastructure.ts";
 import type { FindConfig } from "./config-objects.ts";
 import { expandReferences, resolveEnv, resolveMounts } from "./container-environment.ts";
 import { readContainerCommand, readImage } from "./container-facts.ts";
@@ -24,10 +24,10 @@ import { readRbac } from "./read-rbac.ts";
 import { readReferences } from "./read-references.ts";
 
 /** Reads the containers, Services, Secrets, NetworkPolicies and RBAC rules of a manifest. */
-export function readSurroundings(
+export function readInfrastructure(
   objects: readonly YamlNode[],
   pods: readonly { readonly pod: PodSource; readonly findConfig: FindConfig }[],
-): Surroundings {
+): Infrastructure {
   return {
     programs: pods.flatMap(({ pod, findConfig }) => readPrograms(pod, findConfig)),
     services: [
@@ -42,17 +42,21 @@ export function readSurroundings(
   };
 }
 
-function readPrograms(pod: PodSource, findConfig: FindConfig): readonly Program[] {
+function readPrograms(pod: PodSource, findConfig: FindConfig): readonly DeployedProgram[] {
   const { name: owner, kind, podSpec, replicas, labels } = pod;
   const policy = textAt(podSpec, "restartPolicy") ?? "Always";
   const runsOnce = kind === "Job" || (kind === "Pod" && policy !== "Always");
-  const read = (node: YamlNode, role: string, runs: Program["runs"]): readonly Program[] => {
+  const read = (
+    node: YamlNode,
+    role: string,
+    runs: DeployedProgram["runs"],
+  ): readonly DeployedProgram[] => {
     const { env, hasUnknownEnv } = resolveEnv(node, { podSpec, findConfig });
     const { readFile, volumes } = resolveMounts(node, { podSpec, findConfig });
     const argv = readContainerCommand(node).map(({ text }) => expandReferences(text, env));
     const { text, isPartial } = readProgramText({ argv, env, readFile });
     const container = `${role} ${textAt(node, "name") ?? "without a name"}`;
-    const program: Program = {
+    const program: DeployedProgram = {
       subject: `${owner}, ${container}`,
       owner,
       container,
@@ -80,7 +84,7 @@ function readPrograms(pod: PodSource, findConfig: FindConfig): readonly Program[
       missingKeys: findMissingKeys(node, findConfig),
       labels,
       namedPorts: namedPorts(node),
-      sharesNetworkOf: booleanAt(podSpec, "hostNetwork") ? "host" : undefined,
+      sharedNetwork: booleanAt(podSpec, "hostNetwork") ? "host" : undefined,
     };
     const hook = nodeAt(node, "lifecycle", "postStart", "exec");
     if (hook === undefined) return [program];

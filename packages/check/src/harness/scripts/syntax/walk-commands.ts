@@ -1,7 +1,7 @@
 import type { Block, ShellCommand } from "../../../model/scripts/syntax.ts";
 
 /** Yields every command of the blocks, including nested ones but not those in `$(…)`. */
-export function* commandsIn(...blocks: readonly Block[]): Iterable<ShellCommand> {
+export function* walkCommands(...blocks: readonly Block[]): Iterable<ShellCommand> {
   for (const { items } of blocks) {
     for (const item of items) yield* walk(item);
   }

@@ -1,14 +1,13 @@
 import type { EvaluatedCluster } from "../../model/cluster/evaluated-cluster.ts";
 import type { DisruptionBudget, Workload } from "../../model/deployment/workload.ts";
-import type { ComposeFacts } from "../starts/compose-facts.ts";
-import { listHealthDependents } from "../starts/compose-facts.ts";
+import { type ComposeFacts, listHealthDependents } from "../starts/compose-facts.ts";
 
 /**
  * A correct readiness probe passes only on the leader, which blocks whatever waits for every node.
  * Returns a sentence with the changes that a container then needs and that no run has shown yet,
  * with a leading space. It is empty if there are none.
  */
-export function describeFollowUps(
+export function describeDependentChanges(
   owner: string,
   clusters: readonly EvaluatedCluster[],
   compose?: ComposeFacts,

@@ -15,7 +15,7 @@ import type { PoolFacts } from "../model/route/pool-facts.ts";
 import type { ResolvedLink } from "../model/route/resolved-route.ts";
 
 /** A probe, or one of a script's waits. */
-export interface ProbeSubject extends ProbeFacts {
+export interface ProbeInput extends ProbeFacts {
   readonly probe: ProbeResults;
   readonly commands: AdvisedCommands;
   /** Whether it should pass only on the leader, rather than wherever lnd responds. */
@@ -23,11 +23,11 @@ export interface ProbeSubject extends ProbeFacts {
 }
 
 /** The kinds of things that a rule can check, and the facts about each. */
-export interface Subjects {
+export interface RuleInputs {
   readonly link: { readonly link: ResolvedLink };
-  readonly probe: ProbeSubject;
+  readonly probe: ProbeInput;
   /** A postStart hook. */
-  readonly hook: ProbeSubject;
+  readonly hook: ProbeInput;
   readonly node: NodeFacts;
   /** The whole file, for a rule that compares its parts or reports only one of them. */
   readonly deployment: Facts;
@@ -40,44 +40,44 @@ export interface Subjects {
 }
 
 /** One thing to check. `name` is how reports refer to it. */
-export type Subject<Kind extends keyof Subjects = keyof Subjects> = {
-  [K in Kind]: Subjects[K] & { readonly kind: K; readonly name: string };
+export type RuleInput<Kind extends keyof RuleInputs = keyof RuleInputs> = {
+  [K in Kind]: RuleInputs[K] & { readonly kind: K; readonly name: string };
 }[Kind];
 
-/** Subjects that can share a mistake, which is then reported once: the waits of a script, or the pools on a link. */
-export type SubjectGroup = readonly Subject[];
+/** Inputs that can share a mistake, which is then reported once: the waits of a script, or the pools on a link. */
+export type RuleInputGroup = readonly RuleInput[];
 
 /** Lists everything to check in a file, in the order of the report. */
-export function listSubjects(facts: Facts): readonly SubjectGroup[] {
+export function listRuleInputs(facts: Facts): readonly RuleInputGroup[] {
   const { routes, probes, nodes, compose, unit, clusters, pools } = facts;
-  const singles: readonly (Subject | undefined)[] = [
-    ...nodes.map((item): Subject => ({ ...item, kind: "node", name: item.node.subject })),
+  const singles: readonly (RuleInput | undefined)[] = [
+    ...nodes.map((item): RuleInput => ({ ...item, kind: "node", name: item.node.subject })),
     { ...facts, kind: "deployment", name: "the deployment" },
     compose && { ...compose, kind: "compose", name: "the services of this file" },
     unit && { ...unit, kind: "unit", name: "ExecStart" },
-    ...clusters.map((item): Subject => ({ ...item, kind: "cluster", name: "the cluster" })),
-    ...pools.map(toPoolSubject),
+    ...clusters.map((item): RuleInput => ({ ...item, kind: "cluster", name: "the cluster" })),
+    ...pools.map(toPoolInput),
   ];
   return [
-    ...routes.flatMap(({ links }) => links.map(listLinkSubjects)),
-    ...probes.map((probe) => listProbeSubjects(probe, facts)),
-    ...singles.flatMap((subject) => (subject === undefined ? [] : [[subject]])),
+    ...routes.flatMap(({ links }) => links.map(listLinkInputs)),
+    ...probes.map((probe) => listProbeInputs(probe, facts)),
+    ...singles.flatMap((input) => (input === undefined ? [] : [[input]])),
   ];
 }
 
 /** Lists a link of a route, followed by the pools on it. */
-export function listLinkSubjects(link: ResolvedLink): SubjectGroup {
+export function listLinkInputs(link: ResolvedLink): RuleInputGroup {
   const pools = link.kind === "entry" ? (link.pools ?? []) : [];
-  return [{ link, kind: "link", name: link.text }, ...pools.map(toPoolSubject)];
+  return [{ link, kind: "link", name: link.text }, ...pools.map(toPoolInput)];
 }
 
-const toPoolSubject = (facts: PoolFacts): Subject => ({
+const toPoolInput = (facts: PoolFacts): RuleInput => ({
   ...facts,
   kind: "pool",
   name: facts.pool.subject,
 });
 
-function listProbeSubjects(facts: ProbeFacts, { deployment, settings }: Facts): SubjectGroup {
+function listProbeInputs(facts: ProbeFacts, { deployment, settings }: Facts): RuleInputGroup {
   const { declared, container, parts, standbys } = facts;
   const node = findQueriedNode(container, deployment);
   return parts

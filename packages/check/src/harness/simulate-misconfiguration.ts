@@ -3,18 +3,18 @@ import { startMemoryClusterWith } from "@leaderlab/lnd-cluster/memory";
 import { predictionFlags } from "@leaderlab/lnd-timing";
 import type { Lane } from "../model/check-report.ts";
 import { getSessionTtl } from "../model/cluster/session-ttl.ts";
-import type { NodeWiring } from "../model/route/resolved-route.ts";
+import type { NodeMisconfiguration } from "../model/route/resolved-route.ts";
 import { RunRecord } from "./kubernetes/run-record.ts";
 
 /** A node of the cluster to play. */
-export interface WiredNode extends NodeWiring {
+export interface MisconfiguredNode extends NodeMisconfiguration {
   readonly name: string;
   /** The flags for its version and election timings. */
   readonly timings: readonly string[];
 }
 
 /** What a cluster did with the wiring that it was given. */
-export interface WiringResult {
+export interface MisconfigurationResult {
   /** What went wrong, as a clause. Undefined if one node served at a time, before and after a failover. */
   readonly problem: string | undefined;
   readonly lanes: readonly Lane[];
@@ -27,7 +27,9 @@ const startMs = 20_000;
  * Starts the nodes in order, kills the leader, and reports the first thing that goes wrong. The first
  * node creates the wallet.
  */
-export async function playWiring(nodes: readonly WiredNode[]): Promise<WiringResult> {
+export async function simulateMisconfiguration(
+  nodes: readonly MisconfiguredNode[],
+): Promise<MisconfigurationResult> {
   await using cluster = await startMemoryClusterWith({
     abridgesStartup: true,
     runtime: "memory",
@@ -45,7 +47,7 @@ export async function playWiring(nodes: readonly WiredNode[]): Promise<WiringRes
   const record = recordStates(cluster, getName);
   const fromMs = cluster.clock.now();
   for (const [index, node] of cluster.nodes.entries()) {
-    if (nodes[index]?.isCutOff)
+    if (nodes[index]?.isPartitioned)
       await cluster.fault({ kind: "partition", link: `${node.name}:etcd` });
     void node.start().catch(() => {});
     await cluster.advance(startMs);
@@ -64,7 +66,7 @@ export async function playWiring(nodes: readonly WiredNode[]): Promise<WiringRes
  * The lab keeps every database in etcd. A node with its own gets a namespace, and the rest of the
  * others' election prefix, so that it still campaigns with them.
  */
-function toFlags(node: WiredNode | undefined, index: number): readonly string[] {
+function toFlags(node: MisconfiguredNode | undefined, index: number): readonly string[] {
   const { timings = [], flags = [], hasOwnDatabase } = node ?? {};
   const placement =
     hasOwnDatabase && index > 0

@@ -1,4 +1,5 @@
 import type { Edit, Position } from "../finding.ts";
+import { baseName } from "../route/file-mount.ts";
 import type { ScriptText } from "../scripts/script-text.ts";
 import { readShellArguments } from "../scripts/shell-arguments.ts";
 import type { ListeningPorts } from "./listening-ports.ts";
@@ -20,13 +21,13 @@ export interface ParsedProbe {
    */
   readonly script?: { readonly text: ScriptText; readonly shell: ShellProgram };
   /** The RUN commands of its Dockerfile, which may have installed programs. */
-  readonly installs?: string;
+  readonly runInstructions?: string;
   /** The paths at which its container may have programs that the image lacks. Undefined if they are not known. */
   readonly extraPaths?: readonly string[];
   /** Whether it runs inside a container, where the runtime enforces its timeout. */
   readonly isContainer?: boolean;
   /** Whether it is a standalone script whose role nobody has stated. It has no timeout. */
-  readonly hasNoLimit?: boolean;
+  readonly isRoleGuessed?: boolean;
   /**
    * What to judge: the `whole` script, or only its `waits` for lnd. By default, that is a waiter's
    * waits if it has any, and otherwise the whole script.
@@ -35,22 +36,20 @@ export interface ParsedProbe {
   /** Whether it is a postStart hook rather than a probe. */
   readonly isHook?: boolean;
   /** Ports on which lnd listens on loopback only. */
-  readonly localPorts?: readonly number[];
+  readonly loopbackPorts?: readonly number[];
   /** The ports that are open next to its node, if they are known. */
   readonly listening?: ListeningPorts | undefined;
   /** Whether its host is localhost, which for the kubelet is the Kubernetes node and not the pod. */
-  readonly asksMachine?: boolean;
+  readonly targetsKubernetesNode?: boolean;
   /** The container's environment variables. */
   readonly env?: ReadonlyMap<string, string>;
   /** Whether its container may give clients a CA or an rc file, through a variable or a mount. */
-  readonly mayHaveTrust?: boolean;
+  readonly mayHaveTlsConfig?: boolean;
   /** Unescaped variables in its script, which compose replaces with empty strings. */
-  readonly lostVariables?: readonly UnescapedVariable[];
+  readonly unescapedVariables?: readonly UnescapedVariable[];
   /** The positions of its fields by name, such as `timeoutSeconds` or `path`. */
   readonly fields: ReadonlyMap<string, Position>;
-  /**
-   * The position of the probe's handler, and a function that renders an exec handler to replace it.
-   */
+  /** The position of the probe's handler, and a function that renders an exec handler to replace it. */
   readonly handler?: { readonly position: Position; write(script: string): string };
 }
 
@@ -101,11 +100,11 @@ export interface ParsedContainer {
  */
 export function explainUnreachable({
   probe: { action },
-  localPorts,
-  asksMachine,
+  loopbackPorts,
+  targetsKubernetesNode,
 }: ParsedProbe): "machine" | "address" | undefined {
-  if (asksMachine === true) return "machine";
-  if (action.kind === "exec" || localPorts?.includes(action.port) !== true) return undefined;
+  if (targetsKubernetesNode === true) return "machine";
+  if (action.kind === "exec" || loopbackPorts?.includes(action.port) !== true) return undefined;
   const isLocal = action.kind === "http" && /^(localhost|127\.|::1)/.test(action.host ?? "");
   return isLocal ? undefined : "address";
 }
@@ -116,10 +115,10 @@ const shellNames: ReadonlySet<string> = new Set(["sh", "bash", "dash", "ash"]);
  * Finds the shell that a command invokes with `-c`, and the index of the script argument. Returns
  * undefined if there is none.
  */
-export function shellOf(
+export function findShellCall(
   argv: readonly string[],
 ): { readonly shell: ShellProgram; readonly index: number } | undefined {
-  const names = argv.map((word) => word.slice(word.lastIndexOf("/") + 1));
+  const names = argv.map(baseName);
   const programIndex = names.findIndex(
     (name) => name !== "env" && name !== "busybox" && !/=/.test(name),
   );

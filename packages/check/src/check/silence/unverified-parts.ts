@@ -49,7 +49,7 @@ export function listUnverified({
  * Makes a report inconclusive if it has an unverified part that no ignore comment covers. If the
  * report already fails, such parts remain notices.
  */
-export function settleUnjudged(
+export function applyUnverified(
   report: CheckReport,
   isVouched: (note: Finding) => boolean,
   isStrict: boolean,

@@ -13,7 +13,7 @@ export interface KubeletCommand {
 }
 
 /** A container or hook of a deployment: lnd itself, or something that it may depend on. */
-export interface Program {
+export interface DeployedProgram {
   /** For example `StatefulSet lnd, container unlocker` or `service etcd`. */
   readonly subject: string;
   /** Its workload or compose service. */
@@ -57,7 +57,7 @@ export interface Program {
   /** The networks of a compose service. Undefined if it can also resolve names outside its project. */
   readonly networks?: readonly string[] | undefined;
   /** `host`, or the compose service whose loopback interface it shares. */
-  readonly sharesNetworkOf?: string | undefined;
+  readonly sharedNetwork?: string | undefined;
 }
 
 /** A Kubernetes Service, as a name that lnd can dial. */
@@ -94,8 +94,8 @@ export interface ServiceReference {
 }
 
 /** The containers, Services, Secrets and NetworkPolicies of a deployment, which lnd's options may refer to. */
-export interface Surroundings {
-  readonly programs: readonly Program[];
+export interface Infrastructure {
+  readonly programs: readonly DeployedProgram[];
   readonly services: readonly NamedService[];
   readonly secrets: readonly DeclaredSecret[];
   /** The names of the Secrets that any object refers to. */
@@ -108,7 +108,7 @@ export interface Surroundings {
 }
 
 /** Merges the surroundings of several files. */
-export function joinSurroundings(all: readonly Surroundings[]): Surroundings {
+export function joinSurroundings(all: readonly Infrastructure[]): Infrastructure {
   return {
     programs: all.flatMap(({ programs }) => programs),
     services: all.flatMap(({ services }) => services),
@@ -126,7 +126,7 @@ export function readProgramText({
   argv,
   env,
   readFile,
-}: Pick<ProcessSpec, "argv" | "env" | "readFile">): Pick<Program, "text" | "isPartial"> {
+}: Pick<ProcessSpec, "argv" | "env" | "readFile">): Pick<DeployedProgram, "text" | "isPartial"> {
   const command = argv.join(" ");
   const isScript = (path: string) =>
     path.endsWith(".sh") || readFile(path)?.text.text.startsWith("#!") === true;
