@@ -250,12 +250,8 @@ function checkConnection(
     const isRefused = getValue(member, "db.backend") === "etcd";
     if (isRefused || member.unreadOptions === "possible") return undefined;
     const message = `${hostOption} is not set, so ${member.name} has no etcd to campaign at, and waits forever`;
-    return fail(
-      message,
-      shareEtcd,
-      hostOption,
-      getMissingOptionUncertainty(member, members, hostOption),
-    );
+    const uncertainty = getMissingOptionUncertainty(member, members, hostOption);
+    return fail(message, shareEtcd, hostOption, uncertainty);
   }
   if (entry.value.includes(",")) {
     const message = `the leader elector dials the whole list in ${hostOption} as one address, and waits forever; only the database splits it`;
@@ -265,24 +261,21 @@ function checkConnection(
   if (variable !== undefined) return fail(variable.message, variable.advice);
   if (dialed.problem !== undefined) {
     const { message, advice, uncertainty } = dialed.problem;
-    return entry.isSecret
-      ? fail(`${hostOption} does not lead to a shared etcd`, shareEtcd, hostOption, uncertainty)
-      : fail(
-          `${hostOption} is ${quoteValue(entry)}, but ${message}`,
-          advice,
-          hostOption,
-          uncertainty,
-        );
+    if (entry.isSecret)
+      return fail(
+        `${hostOption} does not lead to a shared etcd`,
+        shareEtcd,
+        hostOption,
+        uncertainty,
+      );
+    const problem = `${hostOption} is ${quoteValue(entry)}, but ${message}`;
+    return fail(problem, advice, hostOption, uncertainty);
   }
   const mismatch = dialed.server && checkListener(member, dialed.server);
   if (mismatch !== undefined) {
     const { message, advice, option, lacks } = mismatch;
-    return fail(
-      message,
-      advice,
-      option,
-      lacks ? getMissingOptionUncertainty(member, members, lacks) : undefined,
-    );
+    const uncertainty = lacks ? getMissingOptionUncertainty(member, members, lacks) : undefined;
+    return fail(message, advice, option, uncertainty);
   }
   const wrongName = dialed.server && checkServerName(member, dialed.server, infrastructure);
   if (wrongName !== undefined)

@@ -40,7 +40,7 @@ export function flagEntries(
       {
         name,
         value: unquotedValue,
-        ...(isPerNode(unquotedValue) && { isOwn: true }),
+        ...(isPerNode(unquotedValue) && { isPerNode: true }),
         position: word.position([from, from + text.length]),
         namePosition: word.position([from, from + dashes.length + name.length]),
         valuePosition: (valueToken?.word ?? word).position([
