@@ -18,9 +18,10 @@ export class LaneRecorder {
 
   /** Returns the lanes for a period, with times relative to its start. */
   lanes(fromMs: number, toMs: number): readonly Lane[] {
-    return [...this.#changes].map(([name, changes]) => {
-      return { name, segments: toSegments(changes, fromMs, toMs) };
-    });
+    return [...this.#changes].map(([name, changes]) => ({
+      name,
+      segments: toSegments(changes, fromMs, toMs),
+    }));
   }
 }
 
@@ -32,13 +33,13 @@ function toSegments(
 ): readonly LaneSegment[] {
   const segments: LaneSegment[] = [];
   for (const [index, { atMs, label, tone }] of changes.entries()) {
-    const begin = Math.round(Math.max(atMs, fromMs) - fromMs);
+    const start = Math.round(Math.max(atMs, fromMs) - fromMs);
     const end = Math.round(Math.min(changes[index + 1]?.atMs ?? toMs, toMs) - fromMs);
     const last = segments.at(-1);
-    if (end <= begin) continue;
+    if (end <= start) continue;
     if (last?.label === label && last.tone === tone) {
       segments[segments.length - 1] = { ...last, toMs: end };
-    } else segments.push({ fromMs: begin, toMs: end, label, tone });
+    } else segments.push({ fromMs: start, toMs: end, label, tone });
   }
   return segments;
 }

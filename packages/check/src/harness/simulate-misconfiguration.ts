@@ -6,14 +6,13 @@ import { getSessionTtl } from "../model/cluster/session-ttl.ts";
 import type { NodeMisconfiguration } from "../model/route/resolved-route.ts";
 import { RunRecord } from "./kubernetes/run-record.ts";
 
-/** A node of the cluster to play. */
+/** A node to simulate, with the mistakes in its configuration. */
 export interface MisconfiguredNode extends NodeMisconfiguration {
   readonly name: string;
   /** The flags for its version and election timings. */
   readonly timings: readonly string[];
 }
 
-/** What a cluster did with the wiring that it was given. */
 export interface MisconfigurationResult {
   /** What went wrong, as a clause. Undefined if one node served at a time, before and after a failover. */
   readonly problem: string | undefined;
@@ -63,29 +62,27 @@ export async function simulateMisconfiguration(
 }
 
 /**
- * The lab keeps every database in etcd. A node with its own gets a namespace, and the rest of the
- * others' election prefix, so that it still campaigns with them.
+ * Returns a node's flags. The lab keeps every database in etcd, so a node with a separate database
+ * gets the namespace `/own`. The prefixes are chosen so that all nodes campaign under
+ * `/own/leader/`.
  */
 function toFlags(node: MisconfiguredNode | undefined, index: number): readonly string[] {
   const { timings = [], flags = [], hasOwnDatabase } = node ?? {};
-  const placement =
+  const etcdFlags =
     hasOwnDatabase && index > 0
       ? ["--db.etcd.namespace=/own", "--cluster.etcd-election-prefix=/leader/"]
       : ["--cluster.etcd-election-prefix=/own/leader/"];
-  return [...timings, ...placement, ...flags];
+  return [...timings, ...etcdFlags, ...flags];
 }
 
 function recordStates(cluster: Cluster, getName: (node: ClusterNode) => string): RunRecord {
   const record = new RunRecord();
   cluster.timeline.onEvent(() => {
     for (const node of cluster.nodes) {
-      const [state, isReady] = [node.state ?? "down", isServing(node)] as const;
-      record.note(getName(node), {
-        atMs: cluster.clock.now(),
-        state,
-        isReady,
-        shouldGetTraffic: isReady,
-      });
+      const atMs = cluster.clock.now();
+      const state = node.state ?? "down";
+      const isReady = isServing(node);
+      record.note(getName(node), { atMs, state, isReady, shouldGetTraffic: isReady });
     }
   });
   return record;
@@ -106,7 +103,7 @@ async function failOver(
   const [leader] = serving;
   if (serving.length > 1) return `${serving.map(getName).join(" and ")} served at the same time`;
   if (leader === undefined) return `no node ever served: ${cluster.nodes.map(describe).join(", ")}`;
-  // The lab creates a wallet for a node that finds none.
+  // The lab creates a wallet for a node that finds none, so this event reveals a missing wallet.
   const withoutWallet = new Set<string>();
   cluster.timeline.onEvent(
     (event) => event.kind === "walletCreated" && withoutWallet.add(event.node),
@@ -114,9 +111,9 @@ async function failOver(
   await leader.kill();
   await cluster.advance(ttlMs + startMs);
   const standbys = cluster.nodes.filter((node) => node !== leader);
-  const stranger = standbys.find(({ name }) => withoutWallet.has(name));
-  if (stranger !== undefined)
-    return `after ${getName(leader)} was killed, ${getName(stranger)} took over and found no wallet`;
+  const successorWithoutWallet = standbys.find(({ name }) => withoutWallet.has(name));
+  if (successorWithoutWallet !== undefined)
+    return `after ${getName(leader)} was killed, ${getName(successorWithoutWallet)} took over and found no wallet`;
   return standbys.some(isServing)
     ? undefined
     : `after ${getName(leader)} was killed, no node served: ${standbys.map(describe).join(", ")}`;

@@ -3,8 +3,8 @@ import { startMemoryClusterWith } from "@leaderlab/lnd-cluster/memory";
 import { leaderDefaults, predictionFlags } from "@leaderlab/lnd-timing";
 
 /**
- * Creates an in-memory cluster with no node started yet. `lndFlags` returns a node's flags, without
- * which it has lnd's default timings. The same seed gives the same run.
+ * Creates an in-memory cluster whose nodes are not started yet. They have lnd's default timings
+ * unless `lndFlags` overrides them. The same seed gives the same run.
  */
 export function startIdleCluster(
   nodes: number,
@@ -12,7 +12,6 @@ export function startIdleCluster(
   lndFlags: (index: number) => readonly string[] = () => [],
   etcdLatencyMs = 0,
 ): Promise<Cluster> {
-  const ttl = leaderDefaults.ttlSeconds;
   return startMemoryClusterWith({
     runtime: "memory",
     seed,
@@ -20,7 +19,7 @@ export function startIdleCluster(
     startsNodes: false,
     // With a distant etcd, a start takes long enough for faults to interrupt it.
     abridgesStartup: etcdLatencyMs === 0,
-    ttl,
+    ttl: leaderDefaults.ttlSeconds,
     lndFlags: (index) => [...predictionFlags, ...lndFlags(index)],
   });
 }

@@ -24,11 +24,10 @@ export interface ProbeRestart extends Pick<NodeStateChange, "atMs" | "state"> {
   readonly role: PlannedProbe["role"];
 }
 
-/** Options for a simulated control plane. */
 export interface ControlPlaneOptions {
   /** The same seed gives the same run. Default: 1. */
   readonly seed?: number;
-  /** Returns the name under which a pod is recorded. Default: `OWNER/ORDINAL`. */
+  /** Names a pod in the record. `owner` is the index of its workload. Default: `OWNER/ORDINAL`. */
   podName?(owner: number, ordinal: number): string;
 }
 
@@ -42,7 +41,6 @@ export class ControlPlane implements AsyncDisposable {
   /** The workload and time of each pod deletion. */
   readonly deletions: { readonly owner: number; readonly atMs: number }[] = [];
   readonly restarts: ProbeRestart[] = [];
-  /** The in-memory cluster in which the pods' lnd nodes run. */
   readonly cluster: Cluster;
   readonly #random: Random;
   readonly #podName: (owner: number, ordinal: number) => string;
@@ -50,7 +48,7 @@ export class ControlPlane implements AsyncDisposable {
   #pods: readonly Pod[] = [];
   /** The revision of each workload's pod template, or 0 before it is first applied. */
   readonly #revisions: number[];
-  #isSyncing = false;
+  #isSyncScheduled = false;
   /** The pending retry of an eviction that a budget refused. */
   #evictionTimer: Timer | undefined;
   #lastChangeMs = 0;
@@ -76,13 +74,10 @@ export class ControlPlane implements AsyncDisposable {
   static async start(plan: ClusterPlan, options: ControlPlaneOptions = {}): Promise<ControlPlane> {
     const owners = listNodeOwners(plan);
     const getFlags = (index: number) => plan.workloads[owners[index] ?? 0]?.flags ?? [];
-    const cluster = await startIdleCluster(
-      owners.length,
-      options.seed,
-      getFlags,
-      plan.etcdLatencyMs,
-    );
-    const latencyMs = (plan.etcdLatencyMs ?? 0) / 2;
+    const { etcdLatencyMs = 0 } = plan;
+    const cluster = await startIdleCluster(owners.length, options.seed, getFlags, etcdLatencyMs);
+    // The fault delays each direction, so it gets half of the round trip.
+    const latencyMs = etcdLatencyMs / 2;
     if (latencyMs > 0) await cluster.fault({ kind: "latency", link: "*:etcd", latencyMs });
     return new ControlPlane(plan, cluster, options);
   }
@@ -106,7 +101,6 @@ export class ControlPlane implements AsyncDisposable {
     return this.pods.find(({ node }) => node.isElected);
   }
 
-  /** Returns whether a pod should get traffic according to the contract. */
   shouldGetTraffic({ state }: Pod): boolean {
     return shouldGetTraffic(state, this.plan.contract);
   }
@@ -177,12 +171,12 @@ export class ControlPlane implements AsyncDisposable {
   }
 
   /** Schedules a controller sync after a pod was created, deleted or changed readiness. */
-  #scheduleSync(delayMs = syncDelayMs): void {
+  #scheduleSync(): void {
     this.#lastChangeMs = this.nowMs;
-    if (this.#isSyncing) return;
-    this.#isSyncing = true;
-    this.cluster.clock.setTimer(delayMs, () => {
-      this.#isSyncing = false;
+    if (this.#isSyncScheduled) return;
+    this.#isSyncScheduled = true;
+    this.cluster.clock.setTimer(syncDelayMs, () => {
+      this.#isSyncScheduled = false;
       this.#sync();
     });
   }
@@ -207,7 +201,7 @@ export class ControlPlane implements AsyncDisposable {
     const { control } = workload;
     switch (control.kind) {
       case "DaemonSet":
-        // DaemonSets have always replaced unready pods first.
+        // A DaemonSet rolls out like a StatefulSet that replaces unready pods first.
         return syncStatefulSet({
           ...view,
           version: "unready first",
@@ -285,19 +279,19 @@ export class ControlPlane implements AsyncDisposable {
   }
 }
 
-/**
- * Returns the maximum number of nodes that a workload can need. A Deployment runs old and new pods
- * side by side.
- */
-function maxNodesFor({ replicas, control }: PlannedWorkload): number {
+/** Returns the most pods that a workload can have. A rolling Deployment runs old and new ones at once. */
+function getMaxPods({ replicas, control }: PlannedWorkload): number {
   return control.kind === "Deployment" && control.update === "RollingUpdate"
     ? 2 * replicas + 1
     : replicas;
 }
 
-/** Returns the workload of each simulated node. A node keeps the flags of its workload. */
+/**
+ * Returns each simulated node's workload index. A node's flags are fixed, so workloads share no
+ * nodes.
+ */
 function listNodeOwners({ workloads }: ClusterPlan): readonly number[] {
   return workloads.flatMap((workload, owner) =>
-    Array.from({ length: maxNodesFor(workload) }, () => owner),
+    Array.from({ length: getMaxPods(workload) }, () => owner),
   );
 }

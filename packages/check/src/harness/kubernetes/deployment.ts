@@ -16,7 +16,6 @@ export class ReplicaSets {
     this.#sizes = new Map(sizes);
   }
 
-  /** Runs one reconciliation, and returns the pods to create and remove. */
   sync(view: DeploymentView): PodChanges {
     const { workload, revision, pods } = view;
     const { replicas, control } = workload;
@@ -53,9 +52,11 @@ export class ReplicaSets {
   ): void {
     const { replicas, control, minReadyMs } = workload;
     const maxUnavailable = resolvePodCount(control.maxUnavailable, replicas, "down");
-    const allowsNoChange =
+    const areBothLimitsZero =
       maxUnavailable === 0 && resolvePodCount(control.maxSurge, replicas, "up") === 0;
-    const minAvailable = replicas - (allowsNoChange ? 1 : maxUnavailable);
+    // If both limits round to zero, Kubernetes allows one unavailable pod so that the rollout can
+    // proceed.
+    const minAvailable = replicas - (areBothLimitsZero ? 1 : maxUnavailable);
     const countAvailable = (candidate: number) =>
       pods.filter((pod) => pod.revision === candidate && isAvailable(pod, minReadyMs, nowMs))
         .length;
@@ -82,10 +83,7 @@ export class ReplicaSets {
     }
   }
 
-  /**
-   * Creates or removes pods until each ReplicaSet has its desired size. Unready pods are removed
-   * first.
-   */
+  /** Creates or removes pods until each ReplicaSet has its desired size. Unready pods go first. */
   #scale({ pods, nowMs }: DeploymentView): PodChanges {
     const create: NewPod[] = [];
     const remove: Pod[] = [];

@@ -12,7 +12,6 @@ export interface NewPod {
   readonly revision: number;
 }
 
-/** The changes that one reconciliation makes. */
 export interface PodChanges {
   readonly create: readonly NewPod[];
   readonly remove: readonly Pod[];
@@ -28,13 +27,11 @@ export interface ControllerView<Control extends PlannedWorkload["control"]> {
   readonly nowMs: number;
 }
 
-/** Options for a `Pod`. */
 export interface PodOptions extends NewPod {
   readonly name: string;
   /** The index of its workload. */
   readonly owner: number;
   readonly workload: PlannedWorkload;
-  /** The lnd that runs in it. */
   readonly node: ClusterNode;
   readonly clock: Clock;
   readonly random: Random;
@@ -91,7 +88,6 @@ export class Pod {
     this.#options.onChange(this);
   }
 
-  /** Handles the exit of its lnd process. */
   onExit(): void {
     this.#stopTimer?.cancel();
     this.#stopTimer = undefined;
@@ -116,10 +112,9 @@ export class Pod {
     }
     const { graceMs, stopDelayMs = 0 } = workload;
     // The kubelet interrupts a hook at the end of the grace period, and then allows two more seconds.
-    const killMs =
-      Number.isFinite(stopDelayMs) && stopDelayMs >= graceMs && stopDelayMs > 0
-        ? graceMs + 2000
-        : graceMs;
+    const isHookInterrupted =
+      Number.isFinite(stopDelayMs) && stopDelayMs > 0 && stopDelayMs >= graceMs;
+    const killMs = isHookInterrupted ? graceMs + 2000 : graceMs;
     this.#graceTimer = clock.setTimer(killMs, () => void this.#kill());
     this.#stop();
     this.update();
@@ -154,8 +149,8 @@ export class Pod {
   }
 
   /**
-   * Creates the kubelet for a container. Only the first one runs lnd; the others just contribute
-   * their readiness.
+   * Creates a container's kubelet. Only the first container runs lnd; the others only affect
+   * readiness.
    */
   #createKubelet(probes: readonly PlannedProbe[], index: number): Kubelet<PlannedProbe> {
     const { clock, random, workload, onRestart } = this.#options;

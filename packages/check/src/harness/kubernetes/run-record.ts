@@ -12,11 +12,9 @@ export interface NodeStateChange {
   readonly shouldGetTraffic: boolean;
 }
 
-/** How long a condition held for several nodes, and for none. */
+/** The total time for which a condition was true of more than one node, and of no node. */
 export interface DurationByCount {
-  /** Total time during which it held for more than one node. */
   readonly severalMs: number;
-  /** Total time during which it held for no node. */
   readonly noneMs: number;
 }
 
@@ -50,20 +48,18 @@ export class RunRecord {
     return this.#history.get(node) ?? [];
   }
 
-  /** Returns a node's state at a point in time. */
   at(node: string, atMs: number): NodeStateChange | undefined {
     return this.history(node).findLast((change) => change.atMs <= atMs);
   }
 
-  /** Measures how long `predicate` held for several nodes, and for none, within a period. */
+  /** Measures how long `predicate` was true of several nodes, and of none, within a period. */
   spans(
     fromMs: number,
     toMs: number,
     predicate: (change: NodeStateChange) => boolean,
   ): DurationByCount {
-    const times = [
-      ...new Set([fromMs, ...[...this.#history.values()].flat().map(({ atMs }) => atMs), toMs]),
-    ]
+    const changeTimes = [...this.#history.values()].flat().map(({ atMs }) => atMs);
+    const times = [...new Set([fromMs, ...changeTimes, toMs])]
       .filter((ms) => ms >= fromMs && ms <= toMs)
       .toSorted((a, b) => a - b);
     let severalMs = 0;
@@ -80,10 +76,7 @@ export class RunRecord {
     return { severalMs, noneMs };
   }
 
-  /**
-   * Returns two lanes for each node, for its state and its readiness. Times are relative to
-   * `fromMs`.
-   */
+  /** Returns a state lane and a readiness lane for each node, with times relative to `fromMs`. */
   lanes(fromMs: number, toMs: number): readonly Lane[] {
     const recorder = new LaneRecorder();
     for (const [node, history] of this.#history) {

@@ -43,14 +43,17 @@ class ClusterRun {
   readonly #controlPlane: ControlPlane;
   /** How long a stopped standby stays in the election queue. */
   readonly #staleKeyMs: number;
+  /** A scenario is considered stuck if no pod changes for this long. */
   readonly #idleTimeoutMs: number;
 
   constructor(controlPlane: ControlPlane) {
     this.#controlPlane = controlPlane;
     const { workloads } = controlPlane.plan;
     this.#staleKeyMs = getStaleKeySeconds(controlPlane.plan) * 1000;
-    const stepsMs = workloads.map((item) => slowestProbeMs(item) + item.minReadyMs + item.graceMs);
-    this.#idleTimeoutMs = 2 * this.#staleKeyMs + Math.max(0, ...stepsMs);
+    const replaceTimesMs = workloads.map(
+      (item) => slowestProbeMs(item) + item.minReadyMs + item.graceMs,
+    );
+    this.#idleTimeoutMs = 2 * this.#staleKeyMs + Math.max(0, ...replaceTimesMs);
   }
 
   async start() {
@@ -118,18 +121,15 @@ class ClusterRun {
     return { ...this.#scenarioResult(fromMs), replacedAllAtOnce, workloads: results };
   }
 
-  /**
-   * Deletes each standby's pod, and then the leader's once the standbys' old election keys have
-   * expired.
-   */
+  /** Deletes the standbys' pods, waits for their election keys to expire, and deletes the leader's. */
   async #deletePodsManually(owner: number): Promise<void> {
     const controlPlane = this.#controlPlane;
     const ownedPods = controlPlane.pods.filter((pod) => pod.owner === owner).toSorted(leaderLast);
-    for (const next of ownedPods) {
-      if (next.node.isElected && ownedPods.length > 1) await controlPlane.advance(this.#staleKeyMs);
-      next.delete();
+    for (const pod of ownedPods) {
+      if (pod.node.isElected && ownedPods.length > 1) await controlPlane.advance(this.#staleKeyMs);
+      pod.delete();
       await this.#until(() =>
-        controlPlane.pods.some(({ name, node }) => name === next.name && node.isUp),
+        controlPlane.pods.some(({ name, node }) => name === pod.name && node.isUp),
       );
     }
   }
@@ -143,9 +143,9 @@ class ClusterRun {
   }
 
   /**
-   * Drains each pod's machine as soon as the previous one is empty, in the worst order. A stopped
-   * standby's key stays in the election queue until its lease expires, so the leader comes last. The
-   * standbys are evicted twice, as when they move to other old machines, so their leases are new.
+   * Simulates a node pool's upgrade, which drains one Kubernetes node after another. This is the
+   * worst order: the standbys go first, and their stale election keys delay the leader's successor.
+   * They are evicted twice, as if rescheduled onto old nodes, so that those keys have fresh leases.
    */
   async drainPool() {
     const controlPlane = this.#controlPlane;
@@ -179,10 +179,7 @@ class ClusterRun {
     return { ...this.#scenarioResult(nowMs), hasRecovered };
   }
 
-  /**
-   * Waits until all pods are up and have been probed, one leads, and no stale key is left in the
-   * election queue.
-   */
+  /** Restores all pods, and waits until they are up, a leader is ready, and stale keys have expired. */
   async settle(): Promise<void> {
     const { workloads } = this.#controlPlane.plan;
     this.#controlPlane.repair();

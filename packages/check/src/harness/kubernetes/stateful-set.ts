@@ -46,8 +46,8 @@ function nextToReplace({ workload, pods, revision, nowMs }: StatefulSetView): re
 }
 
 /**
- * Returns as many outdated pods as maxUnavailable allows. From 1.37 on, unavailable ones do not
- * count against it.
+ * Returns the outdated pods to delete now, as many as maxUnavailable allows. From Kubernetes 1.37
+ * on, a Parallel StatefulSet also deletes every outdated pod that is already unavailable.
  */
 function selectWithinBudget(view: StatefulSetView, oldPods: readonly Pod[]): readonly Pod[] {
   const { workload, pods, version, nowMs } = view;

@@ -5,10 +5,7 @@ import type { SimulatedHost } from "./simulated-host.ts";
 const directoryFlag = /^--?(lnddir|datadir|tlscertpath|adminmacaroonpath)\b/;
 const networkFlag = /^--?bitcoin\.(mainnet|testnet|regtest|simnet|signet)/;
 
-/**
- * Copies the macaroons into every network's directory, unless the flags select a network. A probe
- * may then use any.
- */
+/** Copies the macaroons to every network's directory, unless the flags select a network. */
 export function addOtherNetworks(
   { files, config }: Pick<SimulatedHost, "files" | "config">,
   flags: readonly string[],
@@ -34,13 +31,14 @@ export function clientFiles(
   flags: readonly string[],
   readScriptFile: (path: string) => Uint8Array | undefined = () => undefined,
 ): Files {
-  const hasFlag = (pattern: RegExp) => flags.some((flag) => pattern.test(flag));
+  const setsDirectory = flags.some((flag) => directoryFlag.test(flag));
+  const setsNetwork = flags.some((flag) => networkFlag.test(flag));
   const resolvePath = (path: string): string => {
     const isMacaroon = path.endsWith(".macaroon");
     if (files.has(path)) return path;
-    if (hasFlag(directoryFlag) && (hasFlag(networkFlag) || !isMacaroon)) return path;
+    if (setsDirectory && (setsNetwork || !isMacaroon)) return path;
     const network = parseNetwork(path);
-    if (hasFlag(networkFlag) && network !== undefined && network !== config.network) return path;
+    if (setsNetwork && network !== undefined && network !== config.network) return path;
     if (!isMacaroon) return config.tls.certPath;
     const sameNamePath = `${config.networkDir}${path.slice(path.lastIndexOf("/"))}`;
     return files.has(sameNamePath) ? sameNamePath : config.macaroons.paths.admin;

@@ -16,10 +16,7 @@ export function startGarbagePort(port: number): Promise<FakeListener> {
 /** The page of an unrelated server that listens on lnd's port by mistake. */
 const page = "<!doctype html><title>Welcome</title><h1>It works!</h1>\n";
 
-/**
- * Starts an HTTPS server with the node's certificate that answers every request with 200 and an
- * unrelated page.
- */
+/** Starts an HTTPS server with the node's certificate that answers every request with that page. */
 export async function startUnrelatedSite(
   port: number,
   files: { readonly certificatePath: string; readonly keyPath: string },

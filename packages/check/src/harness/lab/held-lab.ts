@@ -16,10 +16,7 @@ export interface HeldLabOptions {
 
 /** Options for `HeldLab.node`. */
 export interface HeldNodeOptions {
-  /**
-   * The response delay in the `slow` state, in milliseconds. Default: 1000, Kubernetes' probe
-   * timeout.
-   */
+  /** The response delay in the `slow` state, in milliseconds. Default: 1000, the kubelet's timeout. */
   readonly slowMs?: number;
 }
 
@@ -27,10 +24,7 @@ export interface HeldNodeOptions {
 export interface HoldOptions extends HeldNodeOptions {
   /** The ports to listen on. A port of 0 picks a free one, which is the default. */
   readonly ports?: HeldPorts;
-  /**
-   * Whether the node can be paused and resumed without a restart, as with SIGSTOP and SIGCONT.
-   * Default: false.
-   */
+  /** Whether the node can be paused and resumed, as with SIGSTOP and SIGCONT. Default: false. */
   readonly isStoppable?: boolean;
 }
 
@@ -54,9 +48,9 @@ const defaultSlowMs = 1000;
  * const node = await lab.hold("LOCKED");
  * await node.moveTo("SERVER_ACTIVE");
  */
-export async function startHeldLab(given: Partial<HeldLabOptions> = {}): Promise<HeldLab> {
-  const options: Partial<HeldLabOptions> = checkOptions("startHeldLab", given, heldLabTable);
-  const { clock = createRealClock(), random = createSystemRandom() } = options;
+export async function startHeldLab(options: Partial<HeldLabOptions> = {}): Promise<HeldLab> {
+  const checked: Partial<HeldLabOptions> = checkOptions("startHeldLab", options, heldLabTable);
+  const { clock = createRealClock(), random = createSystemRandom() } = checked;
   return new Lab({ clock, random });
 }
 
@@ -85,11 +79,11 @@ class Lab implements HeldLab {
     return node;
   }
 
-  hold(state: HeldState, given?: WithDurations<HoldOptions>): Promise<HeldNodeSlot> {
+  hold(state: HeldState, options?: WithDurations<HoldOptions>): Promise<HeldNodeSlot> {
     is.oneOf(heldStates)(state, "hold: the state");
-    const options = checkOptions("hold", given, holdTable);
+    const checked = checkOptions("hold", options, holdTable);
     if (this.#isStopped) throw new Error("the lab has stopped");
-    const slot = this.#hold(state, options);
+    const slot = this.#hold(state, checked);
     this.#slots.add(slot);
     slot.catch(() => this.#slots.delete(slot));
     return slot;
@@ -116,10 +110,7 @@ class Lab implements HeldLab {
       this.#folderCount += 1;
       const lndDir = join(this.#folder, `${this.#folderCount}-${targetState}`, ".lnd");
       const context = { ...this.#options, lndDir, walletFolder, slowMs, isStoppable };
-      return {
-        lndDir,
-        heldProcess: holdState(targetState, { ...context, ports: slotPorts }),
-      };
+      return { lndDir, heldProcess: holdState(targetState, { ...context, ports: slotPorts }) };
     });
   }
 
@@ -131,7 +122,6 @@ class Lab implements HeldLab {
   }
 }
 
-/** The accepted options. */
 const heldLabTable: OptionTable<HeldLabOptions> = { clock: is.clock, random: is.random };
 
 const holdTable: OptionTable<HoldOptions> = {

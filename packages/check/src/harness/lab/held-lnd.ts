@@ -10,20 +10,16 @@ import {
 } from "@leaderlab/lnd-sim";
 import type { HeldPorts } from "./held-node.ts";
 
-/** Options for a simulated lnd that is held in one state. */
 export interface HeldLndOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly lndDir: string;
   /** A port of 0 picks a free one. */
   readonly ports: HeldPorts;
-  /** Extra lnd flags. */
   readonly flags: readonly string[];
-  /** The state in which it is held. */
   readonly state: WalletState;
 }
 
-/** A simulated lnd that is held in a state. */
 export interface HeldLnd {
   readonly ports: HeldPorts;
   /** Lets the node continue to a later state, and resolves when it gets there. */
@@ -34,8 +30,8 @@ export interface HeldLnd {
 const commonFlags = ["--bitcoin.regtest", "--bitcoin.node=nochainbackend"] as const;
 
 /**
- * Starts a node and waits until it reaches its state. Rejects with a ListenError when a port is in use, and with an
- * Error when the node ends before it reaches the state.
+ * Starts a simulated lnd, and resolves once it is in `state`. Rejects with a ListenError if a port
+ * is in use, or with an Error if lnd exits first.
  */
 export async function startHeldLnd(options: HeldLndOptions): Promise<HeldLnd> {
   const { clock, random, lndDir, ports, flags, state } = options;

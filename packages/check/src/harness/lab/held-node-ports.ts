@@ -14,13 +14,16 @@ type StartHold = (
 /** Creates a slot, which is a fixed pair of ports whose node can be replaced. A port of 0 picks a free one. */
 export async function createSlot(
   initialState: HeldState,
-  wanted: HeldPorts,
+  requestedPorts: HeldPorts,
   start: StartHold,
 ): Promise<HeldNodeSlot> {
   const reservations = new PortReservations();
-  const pin = async (port: number) => port || (await reservations.reserve("127.0.0.1"));
+  const resolvePort = async (port: number) => port || (await reservations.reserve("127.0.0.1"));
   try {
-    const ports = { rest: await pin(wanted.rest), rpc: await pin(wanted.rpc) };
+    const ports = {
+      rest: await resolvePort(requestedPorts.rest),
+      rpc: await resolvePort(requestedPorts.rpc),
+    };
     return await startSlot(initialState, ports, start, reservations);
   } catch (error) {
     reservations.release();
@@ -46,10 +49,7 @@ async function startSlot(
     queueTail = done.catch(() => {});
     return done;
   };
-  /**
-   * Restarts the node on the same ports. If another program binds one in between, the slot is left
-   * with nothing listening.
-   */
+  /** Restarts the node on the same ports. If that fails, the state is `nothing-listening`. */
   const restart = async (targetState: HeldState) => {
     await heldProcess.release();
     heldProcess = { ports, release: async () => {} };
@@ -62,7 +62,8 @@ async function startSlot(
     enqueue(async () => {
       if (isReleased) throw new Error("the node has been released");
       if (targetState === state) return;
-      if (!((await heldProcess.advanceTo?.(targetState)) ?? false)) await restart(targetState);
+      const hasAdvanced = await heldProcess.advanceTo?.(targetState);
+      if (!hasAdvanced) await restart(targetState);
       state = targetState;
     });
   return {

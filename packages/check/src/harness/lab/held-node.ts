@@ -15,10 +15,7 @@ export interface HeldNode {
    * random bytes, and a server for an unrelated web page. Empty for other states.
    */
   readonly guises: readonly { readonly name: string; readonly ports: HeldPorts }[];
-  /**
-   * lnd's directory, with `tls.cert` and, if there is a wallet, the macaroons. The network is
-   * regtest.
-   */
+  /** lnd's directory, with `tls.cert` and, if there is a wallet, the macaroons for regtest. */
   readonly lndDir: string;
   readonly certificatePath: string;
   /** The path of the admin macaroon, which only exists if there is a wallet. */

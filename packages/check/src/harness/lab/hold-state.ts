@@ -15,7 +15,6 @@ import { clientPaths, copyCertificate, makeLndFolder } from "./lnd-folder.ts";
 import { type FakeListener, startSilentPort } from "./silent-port.ts";
 import { autoUnlockFlag, startRecipes } from "./start-recipes.ts";
 
-/** Options for `holdState`. */
 export interface HoldStateOptions {
   readonly clock: Clock;
   readonly random: Random;
@@ -30,14 +29,10 @@ export interface HoldStateOptions {
   readonly isStoppable: boolean;
 }
 
-/** A node that is being held in a state. */
 export interface HeldProcess {
   readonly ports: HeldPorts;
   readonly guises?: HeldNode["guises"];
-  /**
-   * Moves to another state without a restart. Resolves with false, and changes nothing, if a real
-   * lnd could not do that.
-   */
+  /** Moves to another state without a restart. Resolves with false if a real lnd could not. */
   advanceTo?(state: HeldState): Promise<boolean>;
   release(): Promise<void>;
 }
@@ -72,15 +67,12 @@ const setups: { readonly [S in Exclude<HeldState, WalletState>]: Setup } = {
 
 /** Puts a node into a state and holds it there. Rejects if a port is in use. */
 export function holdState(state: HeldState, options: HoldStateOptions): Promise<HeldProcess> {
-  const setup = Object.hasOwn(setups, state)
-    ? setups[state as keyof typeof setups]
-    : startRecipes[state].flags.includes(autoUnlockFlag)
-      ? holdDuringStartup(state)
-      : createSetup(state);
-  return setup(options);
+  if (Object.hasOwn(setups, state)) return setups[state as keyof typeof setups](options);
+  const unlocksItself = startRecipes[state].flags.includes(autoUnlockFlag);
+  return unlocksItself ? holdDuringStartup(state)(options) : createSetup(state)(options);
 }
 
-/** Starts an lnd that stays in the state. */
+/** Returns a setup that starts lnd with the state's `StartRecipe`. */
 function createSetup(state: HeldState, extraFlags: readonly string[] = []): Setup {
   const { reaches, flags, hasWallet = true } = startRecipes[state];
   return async (options) => {
@@ -90,7 +82,7 @@ function createSetup(state: HeldState, extraFlags: readonly string[] = []): Setu
   };
 }
 
-/** Starts an lnd that unlocks its own wallet, and can later continue to further states. */
+/** Returns a setup for an lnd that unlocks its own wallet, and can be advanced to later states. */
 function holdDuringStartup(state: HeldState): Setup {
   const start = createSetup(state);
   return (options) => (options.isStoppable ? holdPausable(options, start) : start(options));

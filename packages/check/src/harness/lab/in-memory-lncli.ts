@@ -11,22 +11,17 @@ import { createFakeEnvironment, type Files } from "@leaderlab/lnd-sim";
 import { homeDir, type SimulatedHost } from "./simulated-host.ts";
 import type { LncliCallOptions, ProgramResult } from "./simulated-node.ts";
 
-/** The environment of an in-memory lncli call. */
 export interface InMemoryLncliDeps {
   readonly clock: SimulatedHost["clock"];
   readonly files: Files;
   readonly node: Omit<NodeInMemory, "during">;
-  /**
-   * Advances the clock until the work is done. Resolves with the time that took, or Infinity if it
-   * never finishes.
-   */
+  /** Advances the clock until `work` settles. Resolves with the time taken, or Infinity if it hangs. */
   finish(work: Promise<unknown>): Promise<number>;
 }
 
 /** The exit code of a process that was killed by SIGTERM. */
 const sigtermExitCode = 128 + 15;
 
-/** Runs lncli in memory against a node. */
 export async function runLncliInMemory(
   argv: readonly string[],
   { env, stdin, spaces }: LncliCallOptions,
@@ -34,13 +29,13 @@ export async function runLncliInMemory(
 ): Promise<ProgramResult> {
   let tookMs = 0;
   const output = { stdout: "", stderr: "" };
-  let stall: () => void = () => {};
-  const stalled = new Promise<void>((resolve) => {
-    stall = resolve;
+  let reportHang: () => void = () => {};
+  const hang = new Promise<void>((resolve) => {
+    reportHang = resolve;
   });
   const during = async <T>(work: Promise<T>): Promise<T> => {
     tookMs += await finish(work);
-    if (tookMs === Number.POSITIVE_INFINITY) stall();
+    if (tookMs === Number.POSITIVE_INFINITY) reportHang();
     return work;
   };
   const machine: LncliMachine = {
@@ -63,7 +58,7 @@ export async function runLncliInMemory(
     },
     cancelOnSignal: () => new AbortController().signal,
   });
-  const exitCode = await Promise.race([pendingExitCode, stalled]);
+  const exitCode = await Promise.race([pendingExitCode, hang]);
   const stdout = spaces === 1 ? withOneSpace(output.stdout) : output.stdout;
   return { stdout, stderr: output.stderr, exitCode: exitCode ?? sigtermExitCode, tookMs };
 }

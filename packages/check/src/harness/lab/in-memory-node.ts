@@ -33,9 +33,8 @@ function getPeerPort(flags: readonly string[]): number | undefined {
   return Number(listenPort ?? 9735);
 }
 
-/** Options for an `InMemoryNode`. */
 export interface InMemoryNodeOptions {
-  readonly machine: SimulatedHost;
+  readonly host: SimulatedHost;
   readonly files: Map<string, Uint8Array>;
   /** lnd's flags in the deployment. */
   readonly flags: readonly string[];
@@ -52,7 +51,7 @@ export class InMemoryNode implements SimulatedNode {
   }
 
   get ports(): HeldPorts {
-    const { rest, rpc } = this.#options.machine.config;
+    const { rest, rpc } = this.#options.host.config;
     const firstPort = ([listener]: readonly object[]) =>
       listener !== undefined && "port" in listener ? Number(listener.port) : 0;
     return { rest: firstPort(rest.listeners), rpc: firstPort(rpc.listeners) };
@@ -63,7 +62,7 @@ export class InMemoryNode implements SimulatedNode {
   }
 
   async rest(request: HttpRequest): Promise<HttpReply> {
-    const { clock, config, handleRest } = this.#options.machine;
+    const { clock, config, handleRest } = this.#options.host;
     const portKind = this.#getPortKind(request.port ?? this.ports.rest);
     if (portKind === "closed") return "refused";
     if (portKind !== "rest") return portKind === "silent" ? portKind : "garbage";
@@ -84,8 +83,8 @@ export class InMemoryNode implements SimulatedNode {
   }
 
   lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramResult> {
-    const { machine, files, flags } = this.#options;
-    const { clock, config, router, certificate } = machine;
+    const { host, files, flags } = this.#options;
+    const { clock, config, router, certificate } = host;
     return runLncliInMemory(argv, options, {
       clock,
       files: clientFiles({ files, config }, flags, options.readFile),
@@ -100,13 +99,14 @@ export class InMemoryNode implements SimulatedNode {
   }
 
   #getPortKind(port: number): PortInMemory {
-    const { config, isListening, lndState } = this.#options.machine;
+    const { config, isListening, lndState } = this.#options.host;
     const includesPort = (addresses: readonly object[]) =>
       addresses.some((listener) => "port" in listener && listener.port === port);
     const isRpc = includesPort(config.rpc.listeners);
     const isPeer =
       port === getPeerPort(this.#options.flags) && stateTable[lndState].allows === "everything";
     if (!isListening || !(isRpc || isPeer || includesPort(config.rest.listeners))) return "closed";
+    // The peer protocol is garbage to an HTTP or gRPC client.
     return brokenPorts[this.state] ?? (isRpc ? "grpc" : isPeer ? "garbage" : "rest");
   }
 
@@ -115,7 +115,7 @@ export class InMemoryNode implements SimulatedNode {
    * the virtual time that the work took, or Infinity if it never finishes.
    */
   async #runToCompletion(work: Promise<unknown>): Promise<number> {
-    const { clock } = this.#options.machine;
+    const { clock } = this.#options.host;
     const startMs = clock.now();
     let tookMs = Number.POSITIVE_INFINITY;
     const done = () => {

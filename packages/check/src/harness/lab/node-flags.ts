@@ -14,8 +14,7 @@ export function toNodeFlags(entries: readonly ConfEntry[]): readonly string[] {
   const flags = entries.flatMap(({ name, value }) => {
     if (booleanOptions.test(name)) return /^(|1|t|true)$/i.test(value) ? [`--${name}`] : [];
     if (pathOptions.test(name)) return value.includes("$") ? [] : [`--${name}=${value}`];
-    // Always use loopback: reachability is checked elsewhere, and lnd allows --no-rest-tls only
-    // there.
+    // Reachability is checked elsewhere, and lnd allows --no-rest-tls only on loopback.
     const port = addressOptions.test(name) ? /(?:^|:)(\d+)$/.exec(value)?.[1] : undefined;
     return port === undefined ? [] : [`--${name}=127.0.0.1:${port}`];
   });

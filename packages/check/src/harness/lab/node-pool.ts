@@ -13,15 +13,11 @@ import {
 import type { NodePool, NodePoolOptions, SimulatedNode } from "./simulated-node.ts";
 import { type StartRecipe, startRecipes } from "./start-recipes.ts";
 
-/**
- * Creates a pool of in-memory nodes, which start on first use. They share one wallet, as the nodes
- * of a cluster do.
- */
+/** Creates a pool of in-memory nodes that start on first use, and share one wallet. */
 export function createNodePool(options: NodePoolOptions = {}): NodePool {
   return new InMemoryNodePool(options);
 }
 
-/** The maximum number of cached pools. */
 const maxPools = 8;
 const poolsByFlags = new Map<string, NodePool>();
 
@@ -49,25 +45,22 @@ class InMemoryNodePool implements NodePool {
   }
 
   async node(state: HeldState): Promise<SimulatedNode> {
-    const machine = await this.#getHost(startRecipes[state]);
-    const files = state === "tls-changed" ? withOtherCertificate(machine) : machine.files;
-    return new InMemoryNode(state, { machine, files, flags: this.#flags });
+    const host = await this.#getHost(startRecipes[state]);
+    const files = state === "tls-changed" ? withOtherCertificate(host) : host.files;
+    return new InMemoryNode(state, { host, files, flags: this.#flags });
   }
 
   async stop(): Promise<void> {
-    const machines = [...this.#hosts.values()];
+    const hosts = [...this.#hosts.values()];
     this.#hosts.clear();
-    await Promise.all(machines.map(async (machine) => (await machine).stop()));
+    await Promise.all(hosts.map(async (host) => (await host).stop()));
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.stop();
   }
 
-  /**
-   * Returns the host for a state. If a client has unlocked or stopped its lnd, the host is replaced
-   * first.
-   */
+  /** Returns the host for a recipe. It is replaced if a client has unlocked or stopped its lnd. */
   async #getHost(recipe: StartRecipe): Promise<SimulatedHost> {
     const cachedHost = this.#hosts.get(recipe);
     if (cachedHost !== undefined && (await cachedHost).isHeld) return cachedHost;
@@ -80,15 +73,12 @@ class InMemoryNodePool implements NodePool {
     this.#config ??= readConfig(this.#flags);
     const content = await this.#getInitialContent(recipe);
     const options = { config: this.#config, seed: this.#seed, content };
-    const machine = await startSimulatedHost(recipe, options);
-    addOtherNetworks(machine, this.#flags);
-    return machine;
+    const host = await startSimulatedHost(recipe, options);
+    addOtherNetworks(host, this.#flags);
+    return host;
   }
 
-  /**
-   * Returns a machine's initial content. The first node with a wallet creates it, and the others
-   * get a copy.
-   */
+  /** Returns a host's initial files and database, copied from the host that created the wallet. */
   async #getInitialContent(recipe: StartRecipe): Promise<HostContent> {
     if (recipe === walletCreator) return { files: new Map(), database: new Map() };
     const { files, database, config } = await this.#getHost(walletCreator);

@@ -38,17 +38,12 @@ export interface SimulatedHost extends HostContent {
   /** Whether lnd is still in its intended state. A client may have unlocked or stopped it. */
   readonly isHeld: boolean;
   readonly lndState: WalletState;
-  /** Whether its ports are open. */
   readonly isListening: boolean;
   stop(): Promise<void>;
 }
 
-/** Options for `startSimulatedHost`. */
 export interface SimulatedHostOptions {
-  /**
-   * The deployment's configuration. The `StartRecipe` overrides the parts that decide the node's
-   * state.
-   */
+  /** The deployment's configuration. The `StartRecipe` overrides the parts that decide the state. */
   readonly config: LndConfig;
   readonly seed: number;
   readonly content: HostContent;
@@ -58,10 +53,7 @@ export interface SimulatedHostOptions {
 export const homeDir = "/root";
 /** The hostname in the node's certificate. */
 export const hostName = "lnd-0";
-/**
- * A start takes less than a second of virtual time, so a node that has not reached its state by
- * this timeout never will.
- */
+/** A generous limit, since a start takes less than a second of virtual time. */
 const startTimeoutMs = 10_000;
 
 /** Starts lnd, and resolves when it has reached its state. */

@@ -1,7 +1,6 @@
 import type { HeldState } from "../../model/check-report.ts";
 import type { HeldPorts } from "./held-node.ts";
 
-/** A request to a node's REST port. */
 export interface HttpRequest {
   readonly isTls: boolean;
   /** Default: lnd's REST port. */
@@ -29,7 +28,6 @@ export type HttpReply =
   | "silent"
   | "garbage";
 
-/** The output and exit code of a program. */
 export interface ProgramResult {
   readonly stdout: string;
   readonly stderr: string;
@@ -53,7 +51,6 @@ export interface SimulatedNode {
   lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramResult>;
 }
 
-/** Options for a call of lncli. */
 export interface LncliCallOptions {
   readonly env: ReadonlyMap<string, string>;
   readonly stdin: string;
@@ -69,7 +66,6 @@ export interface NodePool extends AsyncDisposable {
   stop(): Promise<void>;
 }
 
-/** Options for a pool of nodes. */
 export interface NodePoolOptions {
   readonly seed?: number;
   /** The checked deployment's lnd flags that affect responses. */

@@ -23,10 +23,7 @@ const holdIn = (state: WalletState): StartRecipe => ({
   flags: [autoUnlockFlag, `--sim.hold-in=${state}`],
 });
 
-/**
- * How to start lnd for each state. For states that simulate a broken port, a serving node runs
- * behind that port.
- */
+/** The recipe for each state. The states with a broken port have a serving node behind it. */
 export const startRecipes: { readonly [S in HeldState]: StartRecipe } = {
   ...(Object.fromEntries(lndStates.map((state) => [state, holdIn(state)])) as {
     readonly [S in WalletState]: StartRecipe;

@@ -8,8 +8,9 @@ import { walkCommands } from "../scripts/syntax/walk-commands.ts";
 import { IsolatedScript } from "../scripts/worker/isolated-script.ts";
 
 /**
- * Rewrites a start script so that the virtual shell sources its files, finds programs at computed
- * paths and records computed variable names. Also lists the variables that the script tests.
+ * Rewrites a start script for the virtual shell. `. FILE` runs the file's content, `exec $DIR/lnd`
+ * finds lnd, and names that are computed at run time, as in `printenv DSN_$N`, are recorded. Also
+ * returns the variables that the script uses in `test`, `[`, `[[` and `case`.
  */
 export async function adaptEntrypoint(text: string, files: StartupResult["files"] = {}) {
   const edits: Replacement[] = [];
@@ -26,9 +27,10 @@ export async function adaptEntrypoint(text: string, files: StartupResult["files"
       testedVariables.push(...variables.map((variable) => variable.name));
     if (command.kind !== "simple") continue;
     const [from, to] = command.range;
+    const indirectVariables = variables.filter(({ range }) => slice(range).startsWith("${!"));
     const lookups = [
       ...(name === "eval" || name === "printenv" ? args.map(({ range }) => slice(range)) : []),
-      ...variables.flatMap((part) => (slice(part.range).startsWith("${!") ? `$${part.name}` : [])),
+      ...indirectVariables.map((variable) => `$${variable.name}`),
     ];
     if (lookups.length > 0) {
       insert(from, `{ ${internalPrograms.lookUp} ${lookups.join(" ")}; `);
@@ -36,12 +38,13 @@ export async function adaptEntrypoint(text: string, files: StartupResult["files"
     }
     const [first] = args;
     if (first === undefined) continue;
-    // nohup, like every simulated wrapper, finds a program by its name in any directory.
+    // Inserting nohup makes `exec $DIR/lnd` work, because simulated wrappers ignore the directory.
     if (name === "exec" && literalText(first) === undefined) insert(first.range[0], "nohup ");
     if (name !== "." && name !== "source") continue;
     const content = files[literalText(first) ?? ""];
     if (content === undefined || isUnknownText(content)) {
-      // The path is only known at run time, and a placeholder must not be evaluated.
+      // Read the file at run time, and evaluate it unless it is a placeholder, which starts with
+      // `$`.
       const read = `LAB_FILE=$(cat ${slice(first.range)})`;
       insert(from, "{ ");
       insert(to, `; ${read}; [[ $LAB_FILE == '$'* ]] || eval "$LAB_FILE"; }`);
@@ -68,5 +71,6 @@ function listWords(command: ShellCommand): readonly Word[] {
   if (command.kind === "case") return [command.subject];
   if (command.kind !== "simple") return [];
   const { assignments, words, redirects } = command;
-  return [...assignments.map(({ value }) => value), ...words, ...redirects.map((r) => r.target)];
+  const targets = redirects.map(({ target }) => target);
+  return [...assignments.map(({ value }) => value), ...words, ...targets];
 }

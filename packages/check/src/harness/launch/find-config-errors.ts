@@ -11,7 +11,7 @@ export interface NodeInput {
   readonly conf: ConfFile | undefined;
   /** The `--sim.version` flag for its image, if any. */
   readonly versionFlags: readonly string[];
-  /** Whether it has no other options, so that missing and conflicting ones can be reported too. */
+  /** Whether all of its options are known, so that missing and conflicting ones can be reported. */
   readonly isComplete: boolean;
   readonly mayHaveHiddenConf: boolean;
   readonly entries: readonly ConfEntry[];
@@ -19,7 +19,8 @@ export interface NodeInput {
 }
 
 const confPath = "/lnd.conf";
-const maxRefusals = 20;
+const maxErrors = 20;
+const maxAttempts = 10 * maxErrors;
 
 /** Runs lnd's configuration loader. Returns its error message, if any. */
 export function loadConfig(args: readonly string[], conf = ""): string | undefined {
@@ -33,8 +34,8 @@ export function loadConfig(args: readonly string[], conf = ""): string | undefin
 }
 
 /**
- * Passes a node's options to lnd's own loader, and returns what it refuses. lnd stops at the first
- * mistake, so each one is removed before the next attempt.
+ * Runs lnd's own loader on a node's options, and returns its errors. lnd stops at the first error,
+ * so each invalid option is removed before the next attempt.
  */
 export function findConfigErrors(input: NodeInput): readonly ConfigError[] {
   const { conf, versionFlags, isComplete, position } = input;
@@ -45,8 +46,8 @@ export function findConfigErrors(input: NodeInput): readonly ConfigError[] {
   ];
   const args = flags.flatMap(({ words }) => words);
   if (configErrors.length > 0) return configErrors;
-  const refusedValue = findRefusedValue(input);
-  if (refusedValue !== undefined) return [refusedValue];
+  const invalidValue = findInvalidValue(input);
+  if (invalidValue !== undefined) return [invalidValue];
   if (!isComplete) return [];
   const message = hasPlaceholder(`${args.join(" ")} ${conf?.text}`)
     ? checkEtcdHost(input)
@@ -57,22 +58,22 @@ export function findConfigErrors(input: NodeInput): readonly ConfigError[] {
   return [{ message, position, isSecret, mayBeSetElsewhere }];
 }
 
-/** Matches the errors that an option which was not read could remove. */
-const curableError =
+/** Matches the errors that another, unread option could resolve. */
+const missingOptionError =
   /must be (?:set|specified$|enabled)|without|bolt backend|credentials|channel size|backoff|real hops/;
 
-/** Finds a value that lnd refuses whatever the options that are not in the files may be. */
-function findRefusedValue({
+/** Finds a value that lnd rejects regardless of any unread options. */
+function findInvalidValue({
   entries,
   versionFlags,
   isComplete,
 }: NodeInput): ConfigError | undefined {
-  const isReplaced = (entry: ConfEntry) =>
+  const isOverridden = (entry: ConfEntry) =>
     !entry.isFlag && entries.some(({ name, isFlag }) => isFlag && name === entry.name);
   const known = entries.filter(
     (entry) =>
       !hasPlaceholder(entry.name + entry.value) &&
-      !isReplaced(entry) &&
+      !isOverridden(entry) &&
       entry.name !== "configfile",
   );
   const load = (options: readonly ConfEntry[]) => {
@@ -83,15 +84,16 @@ function findRefusedValue({
     );
   };
   const message = load(known);
-  if (message === undefined || message.startsWith(confPath) || curableError.test(message))
+  if (message === undefined || message.startsWith(confPath) || missingOptionError.test(message))
     return undefined;
+  // The invalid option is the one whose removal changes the error.
   const entry = known.findLast((item) => load(known.filter((other) => other !== item)) !== message);
-  // An empty value may be a blank that something outside the files fills in.
+  // An empty value may be filled in by something outside the checked files.
   if (entry === undefined || (entry.value === "" && !isComplete)) return undefined;
   return { message, position: entry.position, isSecret: entry.isSecret === true };
 }
 
-/** Looks for a missing etcd host among options whose values are not all known. Another option's value cannot supply it. */
+/** Returns lnd's error for a missing etcd host. This is certain even if some values are placeholders. */
 function checkEtcdHost({ entries, conf }: NodeInput): string | undefined {
   const hasUnknownLine = conf?.text
     .split("\n")
@@ -120,11 +122,7 @@ function checkConf(conf: ConfFile, versionFlags: readonly string[]): readonly Co
   const configErrors: ConfigError[] = [];
   const entries = readConfEntries(conf);
   let text = conf.text;
-  for (
-    let attempt = 0;
-    attempt < 10 * maxRefusals && configErrors.length < maxRefusals;
-    attempt++
-  ) {
+  for (let attempt = 0; attempt < maxAttempts && configErrors.length < maxErrors; attempt++) {
     const error = loadConfig(versionFlags, text) ?? "";
     const lines = text.split("\n");
     const section = /^could not find option group `(.*)'$/.exec(error)?.[1];
@@ -135,9 +133,8 @@ function checkConf(conf: ConfFile, versionFlags: readonly string[]): readonly Co
         : lines.findIndex((item) => item.trim().slice(1, -1).trim() === section);
     const line = lines[index];
     if (line === undefined) break;
-    const from = lines
-      .slice(0, index)
-      .reduce((sum, item) => sum + item.length + 1, line.search(/\S/));
+    const lineOffset = lines.slice(0, index).reduce((sum, item) => sum + item.length + 1, 0);
+    const from = lineOffset + line.search(/\S/);
     const name = /^unknown option: (.*)$/.exec(message)?.[1];
     const unknownOption = entries.find((entry) => entry.name === name);
     const location = conf.locate([from, from + (name ?? line.trim()).length]);
@@ -149,9 +146,10 @@ function checkConf(conf: ConfFile, versionFlags: readonly string[]): readonly Co
         ...(section !== undefined && { unknownSection: section }),
       });
     }
-    // The options of an unknown section go with it.
+    // Blank out the invalid line, or all of an unknown section, and try again.
     const nextHeading = lines.findIndex((item, at) => at > index && item.trim().startsWith("["));
-    const end = section === undefined ? index + 1 : nextHeading < 0 ? lines.length : nextHeading;
+    const sectionEnd = nextHeading < 0 ? lines.length : nextHeading;
+    const end = section === undefined ? index + 1 : sectionEnd;
     text = blankLines(text, (_item, at) => at >= index && at < end);
   }
   return configErrors;

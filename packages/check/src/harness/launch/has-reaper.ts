@@ -8,8 +8,8 @@ import { type EntrypointResult, findScript } from "./run-entrypoint.ts";
 const maxDepth = 5;
 
 /**
- * Returns whether a container's PID 1 reaps orphans. An init or a shell does, and lnd does not.
- * Returns undefined if the files do not tell.
+ * Returns whether a container's PID 1 reaps orphaned processes. An init process or a shell does,
+ * and lnd does not. Returns undefined if the checked files do not show what PID 1 is.
  */
 export async function hasReaper(
   { init, isPartial, processes }: LndLaunch,
@@ -19,7 +19,7 @@ export async function hasReaper(
   if (init.isEnabled || watchdog !== undefined) return true;
   if (isPartial) return undefined;
   const { argv } = processes(0).main;
-  const follow = async (
+  const reapsOrphans = async (
     command: readonly string[],
     depth: number,
   ): Promise<boolean | undefined> => {
@@ -31,13 +31,13 @@ export async function hasReaper(
     if (script === undefined || depth === maxDepth) return undefined;
     if ((await findChildLnd(script.text, script.isInline)) !== undefined) return true;
     const commands = await listCommands(script.text, script.isInline);
-    const last = commands.findLast(({ replacesShell }) => replacesShell);
-    if (last === undefined) return commands.length > 0 ? true : undefined;
-    const next = last.words.flatMap(
+    const finalExec = commands.findLast(({ replacesShell }) => replacesShell);
+    if (finalExec === undefined) return commands.length > 0 ? true : undefined;
+    const nextCommand = finalExec.words.flatMap(
       (word) =>
         literalText(word) ?? (script.text.slice(...word.range) === '"$@"' ? script.args : ""),
     );
-    return follow(next, depth + 1);
+    return reapsOrphans(nextCommand, depth + 1);
   };
-  return follow(argv, 0);
+  return reapsOrphans(argv, 0);
 }

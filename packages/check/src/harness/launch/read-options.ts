@@ -29,8 +29,8 @@ const rowsByName = new Map(
 );
 
 /**
- * Splits lnd's arguments into flags. Each takes the position of the `declared` flag with its name,
- * or else `fallback`, as when it comes from a variable.
+ * Splits lnd's arguments into flags. Each gets the source position of the `declared` flag with the
+ * same name. One that is not declared, because it comes from a variable, gets `fallback`.
  */
 export function splitFlags(
   args: readonly string[],
@@ -40,44 +40,44 @@ export function splitFlags(
   const flags: Flag[] = [];
   const pending = [...args];
   for (let word = pending.shift(); word !== undefined && word !== "--"; word = pending.shift()) {
-    const [, written, attached] = /^--?([^=\s]+)(?:[=\s](.*))?$/s.exec(word) ?? [];
-    if (written === undefined) continue;
-    const row = rowsByName.get(written);
-    const takesNext =
-      attached === undefined && row?.type !== "bool" && !/^-\D/.test(pending[0] ?? "--");
+    const [, typedName, inlineValue] = /^--?([^=\s]+)(?:[=\s](.*))?$/s.exec(word) ?? [];
+    if (typedName === undefined) continue;
+    const row = rowsByName.get(typedName);
+    const isValueNext = pending[0] !== undefined && !/^-\D/.test(pending[0]);
+    const takesNext = inlineValue === undefined && row?.type !== "bool" && isValueNext;
     const next = takesNext ? pending.splice(0, 1) : [];
-    const value = attached ?? next[0] ?? "";
-    const named = declared.filter(({ name }) => name === written);
+    const value = inlineValue ?? next[0] ?? "";
+    const sameName = declared.filter(({ name }) => name === typedName);
     const {
       position = fallback,
       namePosition = fallback,
       valuePosition = fallback,
-    } = named.findLast((entry) => entry.value === value) ?? named.at(-1) ?? {};
+    } = sameName.findLast((entry) => entry.value === value) ?? sameName.at(-1) ?? {};
     flags.push({
-      entry: { name: row?.name ?? written, value, position, namePosition, valuePosition },
+      entry: { name: row?.name ?? typedName, value, position, namePosition, valuePosition },
       words: [word, ...next],
     });
   }
   return flags;
 }
 
-/** Describes an lnd.conf with this text. Its lines are looked up in the files that it may have been made from. */
+/** Creates a `ConfFile` that locates its lines in `origins`, the files it may have been built from. */
 export function traceConf(
   text: string,
   origins: readonly MountedFile[],
   fallback: Position,
 ): ConfFile {
-  const copy = origins.find((origin) => origin.text.text === text);
+  const identical = origins.find((origin) => origin.text.text === text);
   return {
     text,
     locate([from, to]) {
       const lineStart = text.lastIndexOf("\n", from - 1) + 1;
       const prefix = text.slice(lineStart, to);
-      const origin = copy ?? origins.find((item) => item.text.text.includes(prefix));
+      const origin = identical ?? origins.find((item) => item.text.text.includes(prefix));
       // A line of unknown origin may have been built from a Secret.
       if (origin === undefined)
         return { position: fallback, isSecret: origins.some(({ isSecret }) => isSecret) };
-      const shift = origin === copy ? 0 : origin.text.text.indexOf(prefix) - lineStart;
+      const shift = origin === identical ? 0 : origin.text.text.indexOf(prefix) - lineStart;
       return {
         position: origin.text.position([from + shift, to + shift]),
         isSecret: origin.isSecret === true,

@@ -46,7 +46,7 @@ export async function resolveDeployment(
     ...deployment,
     nodes,
     containers: deployment.containers.map((container) =>
-      withStandbys(container, launched, settings),
+      resolveStandbys(container, launched, settings),
     ),
     notices: [...deployment.notices, ...unread],
     unjudged: [
@@ -70,13 +70,13 @@ function listUnreadSources({ effective, launch, isFile }: DeclaredNode): readonl
   const rule = "ROUTE003";
   const message =
     "the entrypoint of lnd's image was not read, and may switch the election on: set the container's entrypoint or command";
-  const hasOwnEntrypoint =
+  const hasUnreadEntrypoint =
     launch?.isPartial === true && isFile !== true && isContainer && !isOfficialImage(launch.image);
   return [
     ...unverified.map(
-      (gap): Notice => (unreadOptionSources.includes(gap) ? { ...gap, rule } : gap),
+      (notice): Notice => (unreadOptionSources.includes(notice) ? { ...notice, rule } : notice),
     ),
-    ...(hasOwnEntrypoint ? [{ message, position: launch.position, rule } as const] : []),
+    ...(hasUnreadEntrypoint ? [{ message, position: launch.position, rule } as const] : []),
   ];
 }
 
@@ -92,7 +92,7 @@ export function findProbedNode<Node extends LndSettings>(
   );
 }
 
-function withStandbys(
+function resolveStandbys(
   { standbys, ...container }: ParsedContainer,
   nodes: readonly DeclaredNode[],
   { asCluster, isSingleNode = false }: Pick<LintSettings, "asCluster" | "isSingleNode">,
@@ -100,9 +100,9 @@ function withStandbys(
   if (asCluster !== undefined) return container;
   const node = findProbedNode(container, nodes);
   const candidates = node === undefined ? nodes : [node];
-  const hasNone =
+  const hasNoStandbys =
     candidates.length === 0
       ? isSingleNode || standbys === "none"
       : candidates.every(({ effective }) => effective?.election === "no");
-  return hasNone ? { ...container, standbys: "none" } : container;
+  return hasNoStandbys ? { ...container, standbys: "none" } : container;
 }

@@ -21,7 +21,7 @@ import { hasReaper } from "./has-reaper.ts";
 import { resolveShutdown } from "./resolve-shutdown.ts";
 import { type Replica, startReplica } from "./start-replica.ts";
 
-/** The options that decide how an election goes. */
+/** The options that enable the election and set its timings. */
 const electionOptions: readonly string[] = [
   "cluster.enable-leader-election",
   ...leaderSettingFlags,
@@ -50,11 +50,12 @@ export async function resolveNode(
     launch.looksStandalone === true || isSingleNode,
     node.nodes,
   );
-  const isConverted = asCluster !== undefined && configured !== "yes" && node.isFile !== true;
-  const election = isConverted ? "yes" : configured;
-  const nodes = isConverted ? asCluster : (node.nodes ?? 1);
+  // `--as-cluster` checks a single node as if it were a cluster.
+  const isForcedCluster = asCluster !== undefined && configured !== "yes" && node.isFile !== true;
+  const election = isForcedCluster ? "yes" : configured;
+  const nodes = isForcedCluster ? asCluster : (node.nodes ?? 1);
   const replicas = [replica];
-  // Only files can give a later replica a mistake that the second one lacks.
+  // The first two replicas are representative, unless each may read a different file.
   const readsFiles = node.isUnit === true || Object.keys(replica.entrypoint.files).length > 0;
   while (replicas.length < Math.min(nodes, readsFiles ? maxReplicas : 2))
     replicas.push(await startReplica(node, launch, replicas.length));
@@ -64,9 +65,9 @@ export async function resolveNode(
       .map((item) => findConfigErrors({ ...item, versionFlags, position: launch.position }))
       .find(({ length }) => length > 0) ?? [];
   const entries = [
-    ...(launch.hostname && !isConverted ? [launch.hostname] : []),
+    ...(launch.hostname && !isForcedCluster ? [launch.hostname] : []),
     ...(election === "yes" && second ? markPerNodeValues(replica, second) : replica.entries),
-    ...(isConverted
+    ...(isForcedCluster
       ? [createEntry("cluster.enable-leader-election", "true", launch.position)]
       : []),
   ];
@@ -74,10 +75,10 @@ export async function resolveNode(
     election === "yes"
       ? await resolveShutdown(launch, replica.entrypoint, replica.origins)
       : { shutdown: { delayMs: 0 }, unverified: [] };
-  const names = ["cluster.etcd-election-prefix", "db.etcd.host", "db.etcd.namespace"];
-  const keyParts = isConverted
+  const keyOptions = ["cluster.etcd-election-prefix", "db.etcd.host", "db.etcd.namespace"];
+  const keyParts = isForcedCluster
     ? [node.subject]
-    : names.map((name) => findLastEntry(entries, name)?.value ?? "");
+    : keyOptions.map((name) => findLastEntry(entries, name)?.value ?? "");
   const unreadOptionSources = [
     ...(replicas.find((item) => item.unverified.length > 0)?.unverified ?? []),
     ...findUnknownValues(entries, nodes),
@@ -92,7 +93,7 @@ export async function resolveNode(
     loopbackPorts: findLoopbackPorts(replica),
     shutdown,
     hasReaper: await hasReaper(launch, replica.entrypoint),
-    replicas: isConverted ? [] : replicas.map((item) => toStartedReplica(item, node)),
+    replicas: isForcedCluster ? [] : replicas.map((item) => toStartedReplica(item, node)),
     unreadOptionSources,
     unverified: [
       ...unreadOptionSources,
@@ -101,27 +102,24 @@ export async function resolveNode(
       ...(election === "yes" ? (launch.unmodelled ?? []) : []),
     ],
   };
-  return { ...node, entries, nodes, effective, ...(isConverted && { hasOwnHostname: true }) };
+  return { ...node, entries, nodes, effective, ...(isForcedCluster && { hasOwnHostname: true }) };
 }
 
 function toStartedReplica(replica: Replica, node: DeclaredNode): StartedReplica {
   const { subject, isFile, launch } = node;
   const { entries, env, unverified, isComplete, mayHaveHiddenConf, entrypoint } = replica;
-  // A file by itself may be completed by flags, and a unit usually has its options in lnd.conf.
+  // A standalone lnd.conf may be completed by flags, and a systemd unit usually has an lnd.conf.
   const isContainer = isFile !== true && env.has("HOSTNAME");
-  const isVisible = isContainer && unverified.length === 0 && entrypoint.args !== undefined;
-  // Flags that go as far as choosing the chain backend are not a supplement to an lnd.conf in a volume.
+  const areOptionsVisible = isContainer && unverified.length === 0 && entrypoint.args !== undefined;
+  // If the flags even select the chain backend, there is probably no lnd.conf in a volume.
   const isSelfContained =
     isComplete ||
     (launch?.isPartial === false && findLastEntry(entries, "bitcoin.node") !== undefined);
+  const unreadIfVisible = isSelfContained && !mayHaveHiddenConf ? "none" : "unlikely";
   return {
     name: env.get("HOSTNAME") ?? subject,
     entries,
-    unreadOptions: !isVisible
-      ? "possible"
-      : isSelfContained && !mayHaveHiddenConf
-        ? "none"
-        : "unlikely",
+    unreadOptions: areOptionsVisible ? unreadIfVisible : "possible",
     env,
     files: entrypoint.files,
     watchdog: replica.watchdog,
@@ -133,13 +131,13 @@ function detectElection(
   looksStandalone: boolean,
   nodes = 1,
 ): ElectionStatus {
-  // The watchdog lets lnd run only in an election.
+  // The watchdog only runs lnd with leader election, so an unread source must enable it.
   if (enablesElection(entries) || (watchdog && unverified.length > 0)) return "yes";
   if (hasPlaceholder(findLastEntry(entries, "cluster.enable-leader-election")?.value ?? ""))
     return "unknown";
   const hasFlags = nodes <= 1 && flags.some(({ entry }) => isInformative(entry));
-  const isVisible = unverified.length === 0 && (conf !== undefined || hasFlags);
-  return isVisible || (looksStandalone && nodes <= 1) ? "no" : "unknown";
+  const areOptionsVisible = unverified.length === 0 && (conf !== undefined || hasFlags);
+  return areOptionsVisible || (looksStandalone && nodes <= 1) ? "no" : "unknown";
 }
 
 /** Marks the options whose value differs between two replicas. */
@@ -148,7 +146,9 @@ function markPerNodeValues({ entries }: Replica, other: Replica): readonly ConfE
     const isShared = other.entries.some(
       ({ name, value }) => name === entry.name && value === entry.value,
     );
-    return isShared && !/\$\{!|%[Hlim]/.test(entry.value) ? entry : { ...entry, isPerNode: true };
+    // A program's output, and a systemd specifier such as `%H`, can differ between hosts.
+    const mayVary = /\$\{!|%[Hlim]/.test(entry.value);
+    return isShared && !mayVary ? entry : { ...entry, isPerNode: true };
   });
 }
 
@@ -172,7 +172,7 @@ function findExcessiveTtl(entries: readonly ConfEntry[]): readonly Notice[] {
   return ttl && Number(ttl.value) > maxTtlSeconds ? [{ message, position: ttl.position }] : [];
 }
 
-/** Returns the election timings as flags, without those that lnd refuses. The rules report these. */
+/** Returns the election timings as flags. Invalid values are left out, since rules report them. */
 function toTimingFlags(
   entries: readonly ConfEntry[],
   versionFlags: readonly string[],
@@ -180,7 +180,8 @@ function toTimingFlags(
   return leaderSettingFlags.flatMap((name) => {
     const value = findLastEntry(entries, name)?.value;
     const flag = `--${name}=${value}`;
-    // A leader that checks itself more than once a second would only slow the simulation down.
+    // A very long TTL, or a leader check more than once a second, would make the simulation too
+    // slow.
     const isExtreme = name.endsWith("ttl")
       ? Number(value) > maxTtlSeconds
       : name.endsWith("interval") && /^(?:-|0|[\d.]+[mnuµ]s$)/.test(value ?? "");
@@ -206,7 +207,7 @@ function findLoopbackPorts({
   });
 }
 
-/** Returns an image's release, or the oldest simulated one if it is older. A newer image gets the default. */
+/** Returns the simulated release for an image's version, or the next newer one. Undefined if none is. */
 function findRelease(version: ImageVersion | undefined): LndRelease | undefined {
   if (version === undefined) return undefined;
   const { minor, patch } = version;
@@ -215,9 +216,7 @@ function findRelease(version: ImageVersion | undefined): LndRelease | undefined 
 }
 
 function toVersionFlags(release: LndRelease | undefined): readonly string[] {
-  return release === undefined
-    ? []
-    : [
-        `--sim.version=${release.api === "master" ? "master" : `0.${release.minor}.${release.patch}`}`,
-      ];
+  if (release === undefined) return [];
+  const version = release.api === "master" ? "master" : `0.${release.minor}.${release.patch}`;
+  return [`--sim.version=${version}`];
 }

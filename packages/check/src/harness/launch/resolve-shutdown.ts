@@ -11,8 +11,8 @@ import { findUnsignalledLnd } from "./lnd-process.ts";
 import type { EntrypointResult } from "./run-entrypoint.ts";
 
 /**
- * Works out when lnd is asked to stop: by its preStop hook, by SIGTERM after that hook, or never,
- * because a shell keeps the signal to itself.
+ * Determines when lnd is told to stop: during its preStop hook, by the SIGTERM after that hook, or
+ * never, because a parent shell does not forward the signal.
  */
 export async function resolveShutdown(
   launch: LndLaunch,
@@ -53,16 +53,16 @@ async function runPreStop({ preStop, processes }: LndLaunch): Promise<HookResult
   });
   await script.runInStates(["SERVER_ACTIVE"]);
   const run = script.getRun("SERVER_ACTIVE");
-  const stop = run?.programs.find(({ name, args }) =>
+  const stopCall = run?.programs.find(({ name, args }) =>
     name === "lncli"
       ? parseLncli(args).verb === "stop"
       : /^(?:kill|pkill|killall)$/.test(name) && !args.includes("-0"),
   );
   const unknown = run?.programs.find(
-    ({ name, atMs }) => !programs.has(name) && atMs <= (stop?.atMs ?? atMs),
+    ({ name, atMs }) => !programs.has(name) && atMs <= (stopCall?.atMs ?? atMs),
   );
   if (run !== undefined && unknown === undefined)
-    return { durationMs: run.durationMs, stopsAtMs: stop?.atMs };
+    return { durationMs: run.durationMs, stopsAtMs: stopCall?.atMs };
   const reason =
     unknown === undefined ? "is not understood" : `runs ${unknown.name}, which is not known here`;
   return {

@@ -28,16 +28,16 @@ export interface EntrypointResult extends StartupResult {
   readonly scripts: readonly string[];
   /** Whether the first script was passed with `-c`, in which case the shell execs its last command. */
   readonly isInline: boolean;
-  /** A program that the virtual shell lacks, and that was given a configuration file. */
+  /** A program that is not simulated, and may have written lnd.conf because it was passed its path. */
   readonly unknownWriter?: string | undefined;
   readonly watchdog?: WatchdogLaunch;
-  /** The files that it read, but that its ConfigMaps and Secrets lack. */
+  /** The files that it needed, but that its ConfigMaps and Secrets do not contain. */
   readonly absentFiles?: readonly string[];
   /** Whether it sourced a file that is not in the checked files. */
   readonly hasUnreadSource?: boolean;
 }
 
-/** The machine of a container in which lnd has not started yet. */
+/** What a script finds on localhost before lnd has started. */
 const noNode: ScriptTarget = {
   state: "nothing-listening",
   ports: { rest: 0, rpc: 0 },
@@ -47,6 +47,7 @@ const noNode: ScriptTarget = {
   lncli: async () => ({ exitCode: 1, stdout: "", stderr: "connection refused\n" }),
 };
 
+const shellVariables = ["HOME", "USER", "PWD", "PATH", "IFS"];
 const maxPaths = 100;
 /** Each run of a script can reveal further files that it needs. */
 const maxRuns = 8;
@@ -59,12 +60,12 @@ export async function runEntrypoint(
   process: ProcessSpec,
   written: StartupResult["files"] = {},
 ): Promise<EntrypointResult> {
-  const direct = findGuardedCommand(
+  const guardedCommand = findGuardedCommand(
     unwrap(process.argv),
     (path) => process.readFile(path)?.text.text,
   );
-  const outer: EntrypointResult = direct
-    ? { guarded: direct, files: written, scripts: [], isInline: false }
+  const outer: EntrypointResult = guardedCommand
+    ? { guarded: guardedCommand, files: written, scripts: [], isInline: false }
     : await runProcess(process, written);
   if (outer.guarded === undefined) return outer;
   const hasUnknownEnv = process.hasUnknownEnv === true || outer.hasUnreadSource === true;
@@ -81,7 +82,7 @@ export async function runEntrypoint(
     ...inner,
     watchdog: { ...watchdog, isLndDetached },
     scripts: [...outer.scripts, ...inner.scripts],
-    isInline: (direct ? inner : outer).isInline,
+    isInline: (guardedCommand ? inner : outer).isInline,
     unknownWriter: outer.unknownWriter ?? inner.unknownWriter,
   };
 }
@@ -118,7 +119,7 @@ async function runProcess(
   }
 }
 
-/** Reruns a script, each time with the files and variables that the previous run missed. */
+/** Runs a script repeatedly, each time adding the files and variables that the last run lacked. */
 async function runWithFiles(
   script: { readonly text: string; readonly args: readonly string[] },
   process: ProcessSpec,
@@ -130,7 +131,7 @@ async function runWithFiles(
   const required = new Set<string>();
   let sourced: readonly string[] = [];
   const countInputs = () => Object.keys(files).length + sourced.length + required.size;
-  for (let count = 1; ; count++) {
+  for (let runCount = 1; ; runCount++) {
     const main = await adaptEntrypoint(script.text, files);
     const scripts = [main];
     const adapted = { ...files };
@@ -144,7 +145,7 @@ async function runWithFiles(
     const env = completeEnv(process, allText, sourced.filter(isUnread), required);
     const parsed = await IsolatedScript.parse(prologue + main.text, { env });
     const run = await parsed.run({ node: noNode, startup: { files: adapted } });
-    const before = countInputs();
+    const inputCount = countInputs();
     const listArgs = (program: string) =>
       run.programs.flatMap(({ name, args }) => (name === program ? [args] : []));
     sourced = listArgs(internalPrograms.source).flatMap((args) => args.slice(0, 1));
@@ -158,32 +159,34 @@ async function runWithFiles(
       const lookups = listArgs(internalPrograms.lookUp).flat();
       for (const name of lookups.flatMap(findLookedUpNames)) required.add(name);
       // If no other input is missing, the script may have failed because a variable is empty.
-      if (hasFailed && countInputs() === before)
+      if (hasFailed && countInputs() === inputCount)
         for (const name of scripts.flatMap((item) => item.testedVariables)) required.add(name);
     }
-    if (count < maxRuns && countInputs() > before) continue;
-    const left = Object.entries(run.startup?.files ?? {})
+    if (runCount < maxRuns && countInputs() > inputCount) continue;
+    // Undo the rewriting of the scripts that the run did not change.
+    const finalFiles = Object.entries(run.startup?.files ?? {})
       .map(([path, item]) => [path, item === adapted[path] ? (files[path] ?? item) : item] as const)
-      // A placeholder is no evidence that its file exists.
+      // Drop the placeholders that were supplied above, since those files may not exist.
       .filter(([path, item]) => path in initial || item !== files[path] || !isUnknownText(item));
     const absentFiles = missed.flatMap(([path, use]) =>
       (use === "read" || hasFailed) && !(path in files) ? [path] : [],
     );
     return {
       run,
-      files: Object.fromEntries(left),
+      files: Object.fromEntries(finalFiles),
       absentFiles,
       hasUnreadSource: sourced.some(isUnread),
     };
   }
 }
 
-/** Finds the variable names in an argument of `printenv` or `eval`. */
+/** Finds the variables that an argument refers to, as in `printenv DSN_1` or `eval 'X=$DSN_1'`. */
 const findLookedUpNames = (arg: string) => arg.match(/^\w+$|(?<=\$\{?)\w+(?![\w:=+-])/g) ?? [];
 
 /**
- * Returns a file's content, or a placeholder if it was not read. It is absent only if its volume is
- * fully known, or if the script can do without it, as on a first start.
+ * Returns the content for a file that a script looked for, or a placeholder if it is unread.
+ * Returns undefined if the file should not exist: its volume is fully known, or the script does not
+ * need it.
  */
 function supplyFile(
   { readFile, volumes }: ProcessSpec,
@@ -196,8 +199,9 @@ function supplyFile(
   const unread = `${unknownValue(path + (volume?.podPath ?? ""))}\n`;
   if (volume?.missing !== undefined) return unread;
   if (!isNeeded || (volume !== undefined && volume.isPersistent === undefined)) return undefined;
-  const isSupplied = volume?.isPersistent === true || /^\/(?:vault|var\/run\/secrets)\//.test(path);
-  return isSupplied ? unread : `${unknownOutput(path)}\n`;
+  const isSuppliedExternally =
+    volume?.isPersistent === true || /^\/(?:vault|var\/run\/secrets)\//.test(path);
+  return isSuppliedExternally ? unread : `${unknownOutput(path)}\n`;
 }
 
 /** Returns the script that a command runs, with its positional parameters. */
@@ -214,7 +218,7 @@ export function findScript(argv: readonly string[], files: StartupResult["files"
     : { text, args: argv.slice(index + 1), isInline: false };
 }
 
-/** Loads the mounted files that the process names. */
+/** Loads the mounted files that a process's arguments, variables and scripts refer to. */
 function collectFiles(process: ProcessSpec): StartupResult["files"] {
   const { argv, env, paths, readFile } = process;
   const files: { [path: string]: string } = {};
@@ -235,8 +239,8 @@ function collectFiles(process: ProcessSpec): StartupResult["files"] {
 }
 
 /**
- * Gives a value to each variable that a script reads without a default, and to the `required` ones:
- * a placeholder if it may be set elsewhere, or else the empty string.
+ * Returns a script's environment. Variables that are `required`, or read without a default, get a
+ * placeholder if they may be set outside the checked files, and otherwise the empty string.
  */
 function completeEnv(
   { env, hasUnknownEnv, mayInheritEnv }: ProcessSpec,
@@ -246,7 +250,7 @@ function completeEnv(
 ): ReadonlyMap<string, string> {
   const isUnknown = hasUnknownEnv === true || mayInheritEnv === true || unreadSources.length > 0;
   // This scans the text, because a quoted string may be run as a script too.
-  const unset = [...text.matchAll(/\$\{?([A-Za-z]\w*)/g)]
+  const withoutDefault = [...text.matchAll(/\$\{?([A-Za-z]\w*)/g)]
     .map(([, name = ""]) => name)
     .filter((name) => !new RegExp(`\\$\\{${name}:?[-=+]`).test(text));
   const guess = (name: string) => {
@@ -254,10 +258,10 @@ function completeEnv(
     return isUnknown ? unknownValue([...unreadSources, name].join(".")) : "";
   };
   return new Map([
-    ...[...unset, ...required]
-      .filter((name) => /^(?!(?:HOME|USER|PWD|PATH|IFS)$)[A-Za-z]\w*$/.test(name))
+    ...[...withoutDefault, ...required]
+      .filter((name) => /^[A-Za-z]\w*$/.test(name) && !shellVariables.includes(name))
       .map((name) => [name, guess(name)] as const),
-    // The name of a plain host is not known, so it gets systemd's specifier.
+    // Outside a container the host name is unknown, so systemd's `%H` stands in for it.
     ["HOSTNAME", "%H"],
     ...env,
   ]);

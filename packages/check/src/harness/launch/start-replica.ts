@@ -58,31 +58,28 @@ export async function startReplica(
   const mounted = main.readFile(path);
   const found = entrypoint.files[path] ?? mounted?.text.text;
   const isPartial = launch.isPartial || entrypoint.args === undefined;
-  // An entrypoint that is not in the files may take lnd.conf from anywhere.
-  const text =
-    found !== undefined && !isUnknownText(found)
-      ? found
-      : isPartial
-        ? guessConf(origins, main)
-        : undefined;
+  let text = found !== undefined && !isUnknownText(found) ? found : undefined;
+  // An unread entrypoint may take lnd.conf from any mounted file or variable.
+  if (isPartial) text ??= guessConf(origins, main);
   const conf =
     text === undefined
       ? undefined
       : traceConf(text, [...(mounted ? [mounted] : []), ...origins], position);
   const volume = findVolume(main.volumes, path);
-  const isNamed = flags.some(({ entry }) => entry.name === "configfile");
+  const hasConfigFlag = flags.some(({ entry }) => entry.name === "configfile");
   const writer = entrypoint.unknownWriter ?? unknownWriter;
-  const unsupplied = /\$\{!(\/[^}]*)\}/.exec(`${args.join(" ")} ${text}`)?.[1];
+  // `${!/path}` is the placeholder for a file that a script read, and that nothing supplies.
+  const missingInput = /\$\{!(\/[^}]*)\}/.exec(`${args.join(" ")} ${text}`)?.[1];
   const [absent] = [...absentFiles, ...(entrypoint.absentFiles ?? [])];
   const problems = [
-    unsupplied !== undefined && describeAbsent(unsupplied),
+    missingInput !== undefined && describeAbsent(missingInput),
     entrypoint.args === undefined &&
       !launch.isPartial &&
       `${main.argv[0]} could not be followed up to the start of lnd, so its options are unknown: check a copy whose command starts lnd directly`,
     writer !== undefined &&
       `${writer} may write lnd.conf, and is not known here: check a copy that mounts the finished lnd.conf instead`,
     conf === undefined &&
-      isNamed &&
+      hasConfigFlag &&
       volume?.missing === undefined &&
       `${path} is not among the checked files: check a copy that mounts it`,
     (args.some((arg) => /^\$[\w{(]/.test(arg)) ||
@@ -97,7 +94,8 @@ export async function startReplica(
   ];
   const isComplete =
     !isPartial && unverified.length === 0 && (conf !== undefined || volume?.isPersistent !== true);
-  // A file that is certainly absent hides no options, so what lnd refuses without it still counts.
+  // This comes after `isComplete`, because a file that is known to be absent cannot hide any
+  // options.
   if (absent !== undefined) unverified.push({ message: describeAbsent(absent), position });
   const entries = listEntries(conf, flags);
   const mayHaveHiddenConf =
@@ -144,15 +142,15 @@ function guessConf(origins: readonly MountedFile[], { env }: ProcessSpec): strin
   return confs.length === 0 ? undefined : [...new Set(confs)].join("\n[Application Options]\n");
 }
 
-/** Runs the init containers that share a volume with lnd, and returns the files that they leave there, by lnd's paths. */
+/** Runs the init containers that share a volume with lnd. Returns their files at lnd's mount paths. */
 async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec) {
-  const shared = new Map<string, string>();
+  const volumeFiles = new Map<string, string>();
   let unknownWriter: string | undefined;
   const absentFiles: string[] = [];
-  const viewOf = ({ volumes }: ProcessSpec) =>
+  const getSharedFiles = ({ volumes }: ProcessSpec) =>
     Object.fromEntries(
       volumes.flatMap(({ id, path }) =>
-        [...shared].flatMap(([key, text]) =>
+        [...volumeFiles].flatMap(([key, text]) =>
           id !== undefined && `${key}/`.startsWith(`${id}/`)
             ? [[path + key.slice(id.length), text]]
             : [],
@@ -165,20 +163,21 @@ async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec
       /conf|dsn|postgres|\.(?:sh|env)\b/i.test(word),
     );
     if (!sharesVolume || !mayWriteConf) continue;
-    const isCommand =
+    const needsShell =
       !/sh$/.test(process.argv[0] ?? "") &&
       findShellCall(process.argv) === undefined &&
       process.readFile(process.argv[0] ?? "") === undefined;
-    const argv = isCommand ? ["sh", "-c", process.argv.map(singleQuote).join(" ")] : process.argv;
-    const result = await runEntrypoint({ ...process, argv }, viewOf(process));
+    const argv = needsShell ? ["sh", "-c", process.argv.map(singleQuote).join(" ")] : process.argv;
+    const result = await runEntrypoint({ ...process, argv }, getSharedFiles(process));
     unknownWriter ??= result.unknownWriter;
     absentFiles.push(...(result.absentFiles ?? []));
     for (const [path, text] of Object.entries(result.files)) {
       const volume = findVolume(process.volumes, path);
-      if (volume?.id !== undefined) shared.set(volume.id + path.slice(volume.path.length), text);
+      if (volume?.id !== undefined)
+        volumeFiles.set(volume.id + path.slice(volume.path.length), text);
     }
   }
-  return { files: viewOf(main) as StartupResult["files"], unknownWriter, absentFiles };
+  return { files: getSharedFiles(main) as StartupResult["files"], unknownWriter, absentFiles };
 }
 
 /** Returns whether a container mounts any part of another container's volume. */
@@ -187,7 +186,7 @@ function mountsVolume({ volumes }: ProcessSpec, volume: Volume | undefined): boo
   return name !== undefined && volumes.some(({ id }) => id?.split("/")[0] === name);
 }
 
-/** Infers from the watchdog's variables that an image's own entrypoint runs it. */
+/** Infers that an image's unread entrypoint runs the watchdog, if the watchdog's variables are set. */
 function findImageWatchdog(
   { launch, isUnit }: DeclaredNode,
   main: ProcessSpec,
@@ -224,6 +223,5 @@ function readFlags(
     node.entries
       .filter(({ name }) => isLndOption(name))
       .map(({ name, value }) => (value === "" ? `--${name}` : `--${name}=${value}`));
-  const flags = splitFlags(args, declared, position);
-  return { args, flags };
+  return { args, flags: splitFlags(args, declared, position) };
 }

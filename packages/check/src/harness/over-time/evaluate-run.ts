@@ -12,7 +12,6 @@ import type { ControlPlane, ProbeRestart } from "../kubernetes/control-plane.ts"
 import type { NodeStateChange, RunRecord } from "../kubernetes/run-record.ts";
 import type { TimeScenario } from "./time-scenarios.ts";
 
-/** A finished run. */
 export interface FinishedRun {
   readonly scenario: TimeScenario;
   readonly container: ProbedContainer;
@@ -77,16 +76,6 @@ function evaluateTraffic(run: FinishedRun, readiness: Probe) {
   const actual = record.spans(fromMs, toMs, ({ isReady }) => isReady);
   const nextLeader = findNextReady(run);
   const measures: Measure[] = [
-    ...(scenario.hasFailover && nextLeader?.isReady === true
-      ? [
-          {
-            name: "first ready on the new leader",
-            value: nextLeader.ms,
-            unit: "ms" as const,
-            limit: becomeReadyMs,
-          },
-        ]
-      : []),
     {
       name: severalReadyMeasure,
       value: actual.severalMs,
@@ -102,6 +91,10 @@ function evaluateTraffic(run: FinishedRun, readiness: Probe) {
     { name: splitBrainMeasure, value: ideal.severalMs, unit: "ms" },
     { name: "lnd's own: none to send to", value: ideal.noneMs, unit: "ms" },
   ];
+  if (scenario.hasFailover && nextLeader?.isReady === true) {
+    const name = "first ready on the new leader";
+    measures.unshift({ name, value: nextLeader.ms, unit: "ms", limit: becomeReadyMs });
+  }
   const demands: Requirement[] = [
     {
       id: "leader-ready",
@@ -142,20 +135,14 @@ function requireNewLeaderReady(nextLeader: ReturnType<typeof findNextReady>): Re
   };
 }
 
-/**
- * Counts how often a node started to qualify for traffic (`in`), and how often one stopped while
- * still running (`out`).
- */
+/** Counts how often a node became eligible for traffic (`in`), or ineligible while running (`out`). */
 function countTransitions(record: RunRecord, fromMs: number, toMs: number) {
   const transitions = { in: 0, out: 0 };
   for (const node of record.nodes) {
     let previous: NodeStateChange | undefined;
     for (const change of record.history(node)) {
-      if (
-        change.atMs >= fromMs &&
-        change.atMs <= toMs &&
-        previous?.shouldGetTraffic !== change.shouldGetTraffic
-      ) {
+      const isInPeriod = change.atMs >= fromMs && change.atMs <= toMs;
+      if (isInPeriod && previous?.shouldGetTraffic !== change.shouldGetTraffic) {
         if (change.shouldGetTraffic) transitions.in += 1;
         else if (previous !== undefined && change.state !== "down") transitions.out += 1;
       }

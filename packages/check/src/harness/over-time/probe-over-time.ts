@@ -58,16 +58,10 @@ export async function probeOverTime(
     // With a long session, the election can outlast the scenario.
     if (leader !== undefined && extraTtlMs > 0) await controlPlane.advance(2 * extraTtlMs);
     const firstLeader = leader?.name ?? "no node";
-    const run = {
-      scenario,
-      container,
-      controlPlane,
-      firstLeader,
-      wasReady,
-      fromMs,
-      toMs: controlPlane.nowMs,
-    };
-    verdicts.push(evaluateRun(run));
+    const period = { fromMs, toMs: controlPlane.nowMs };
+    verdicts.push(
+      evaluateRun({ scenario, container, controlPlane, firstLeader, wasReady, ...period }),
+    );
   }
   return verdicts;
 }

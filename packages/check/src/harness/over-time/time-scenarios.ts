@@ -18,7 +18,7 @@ export interface TimeScenario {
 const second = 1000;
 const minute = 60 * second;
 
-/** All probe scenarios. Faults last long enough for lnd's default session TTL of 90 s, and longer if the nodes' TTL is. */
+/** All probe scenarios. Each fault outlasts the session TTL, which is 90 s by default. */
 export const timeScenarios: readonly TimeScenario[] = [
   {
     name: "graceful stop",

@@ -33,7 +33,6 @@ interface EvaluationContext extends ObservedCluster {
   readonly getEventTime: (event: TimelineEvent) => number;
 }
 
-/** Evaluates what clients saw in a scenario. */
 export function evaluateScenario(
   scenario: LabScenario,
   observed: ObservedCluster,
@@ -61,21 +60,23 @@ export function evaluateScenario(
   const lanes = buildLanes(lab.cluster, observation, { getEventTime, terms });
   const verdict = { scenario: scenario.title, subject, holds, demands, measures, lanes };
   if (cause === undefined) return verdict;
-  const certain = demands.filter((demand) => demand.holds || isIndependentOfLoad(demand, context));
-  return certain.every((demand) => demand.holds)
+  const loadIndependent = demands.filter(
+    (demand) => demand.holds || isIndependentOfLoad(demand, context),
+  );
+  return loadIndependent.every((demand) => demand.holds)
     ? { ...verdict, holds: false, demands: [...demands, labFailure(cause)] }
-    : { ...verdict, demands: certain, measures: withoutLimits(measures) };
+    : { ...verdict, demands: loadIndependent, measures: withoutLimits(measures) };
 }
 
 const withoutLimits = (measures: readonly Measure[]) =>
   measures.map(({ limit: _limit, ...measure }) => measure);
 
-/** Returns whether a proxy would have missed a requirement on an idle machine too. */
+/** Returns whether an unmet requirement would have failed on an idle machine too. */
 function isIndependentOfLoad({ id }: Requirement, context: EvaluationContext): boolean {
   const { lab, observation, stalls, getEventTime } = context;
   const { events } = lab.cluster.timeline;
   if (id === "closes-streams") {
-    // The proxy has left the frozen leader, and then had far more time than any stall took.
+    // The proxy failed over from the paused leader in time, and then had far longer than any stall.
     return (
       events.some(({ kind }) => kind === "resumed") &&
       findLateProtocols(context).length === 0 &&
@@ -83,7 +84,7 @@ function isIndependentOfLoad({ id }: Requirement, context: EvaluationContext): b
     );
   }
   if (id !== "no-standby-traffic") return false;
-  // Until a node has exited, no standby has ever led, so not even a late health check can pass one.
+  // Before the first exit no standby has ever led, so a late health check cannot explain this.
   const exit = events.find(({ kind }) => kind === "exited" || kind === "killed");
   return observation.responses.some(
     ({ kind, toMs }) => kind === "follower" && (exit === undefined || toMs < getEventTime(exit)),
@@ -111,7 +112,6 @@ export function withRecovery(
   return { ...verdict, holds: true, demands: demands.filter(({ holds }) => holds), measures };
 }
 
-/** Creates a requirement that holds if there are no violations. */
 function requirement(
   id: RequirementId,
   name: string,
@@ -158,8 +158,8 @@ function requireNoFollowerResponses(context: EvaluationContext): Requirement {
 }
 
 /**
- * A leader that restarts as a standby gets requests until its health check fails. No proxy that
- * polls can prevent that, and those requests would otherwise have been refused.
+ * Splits the responses from standbys into avoidable and unavoidable ones. A leader that restarts as
+ * a standby gets requests until its health check fails, which no polling proxy can prevent.
  */
 function splitFollowerResponses({ observation, lab, terms, getEventTime }: EvaluationContext) {
   const { events } = lab.cluster.timeline;
@@ -168,9 +168,9 @@ function splitFollowerResponses({ observation, lab, terms, getEventTime }: Evalu
       (event) => "node" in event && event.node === node && getEventTime(event) >= fromMs,
     );
     const end = later.find(({ kind }) => kind === "exited" || kind === "killed");
-    const back = later.find(({ kind }) => kind === "nodeStarted");
-    if (end === undefined || back === undefined) return [];
-    return { fromMs: getEventTime(back), toMs: getEventTime(end) + proxyLimits.reachMs };
+    const restart = later.find(({ kind }) => kind === "nodeStarted");
+    if (end === undefined || restart === undefined) return [];
+    return { fromMs: getEventTime(restart), toMs: getEventTime(end) + proxyLimits.reachMs };
   });
   const isInWindow = ({ fromMs, toMs }: RequestResult) =>
     windows.some((window) => toMs >= window.fromMs && fromMs <= window.toMs);
@@ -238,11 +238,11 @@ function failoverRequirements(context: EvaluationContext): readonly Requirement[
   if (first === undefined || next === undefined)
     return [labFailure("no other node served within 30 s")];
   const waitMs = longestErrorWaitMs(context);
-  const counts = observation.protocols.map((protocol) =>
+  const switchCounts = observation.protocols.map((protocol) =>
     countSwitches(sortResponses(observation.responses, protocol)),
   );
   const allowedSwitches = maxSwitches(observation);
-  const switchSummary = `the responding node changed ${counts.join(" and ")} times, at most ${allowedSwitches} allowed`;
+  const switchSummary = `the responding node changed ${switchCounts.join(" and ")} times, at most ${allowedSwitches} allowed`;
   const errorSummary = `${failedRequests(observation).length} errors, the longest after ${Math.round(waitMs)} ms`;
   return [
     requirement(
@@ -254,7 +254,7 @@ function failoverRequirements(context: EvaluationContext): readonly Requirement[
     requirement(
       "single-leader",
       "requests are not spread over two leaders",
-      counts.some((count) => count > allowedSwitches) ? [switchSummary] : [],
+      switchCounts.some((count) => count > allowedSwitches) ? [switchSummary] : [],
       switchSummary,
     ),
     requirement(
@@ -268,10 +268,7 @@ function failoverRequirements(context: EvaluationContext): readonly Requirement[
 }
 
 /** Returns, for each protocol, when a node other than the first leader first responded. */
-function findFailoverTimes({
-  observation,
-  terms,
-}: Pick<EvaluationContext, "observation" | "terms">) {
+function findFailoverTimes({ observation, terms }: EvaluationContext) {
   const oldLeader = terms[0]?.node;
   return observation.protocols.map((protocol) => ({
     protocol,
@@ -290,10 +287,7 @@ function findLateProtocols(context: EvaluationContext): readonly string[] {
   });
 }
 
-/**
- * Returns the earliest time at which health checks alone could reveal that the first leader was
- * replaced.
- */
+/** Returns the earliest time at which health checks could show that the first leader was replaced. */
 function earliestDetectionMs({ terms, lab, scenario, getEventTime }: EvaluationContext): number {
   const next = terms[1]?.fromMs ?? 0;
   if (scenario.closesStreams) return next;
@@ -350,11 +344,12 @@ function requireStreamsClosed(
     const deadlineMs = resumed === undefined ? limitMs : Math.min(limitMs, getEventTime(resumed));
     return endedMs === undefined || endedMs > deadlineMs;
   });
-  const silent = observation.protocols
+  const silentProtocols = observation.protocols
     .filter((name) => observation.streams.some(({ protocol }) => protocol === name))
     .filter((name) => !streams.some(({ protocol }) => protocol === name))
     .map((name) => `nothing arrived on any stream over ${protocolName(name)}`);
-  if (silent.length > 0 && lingeringStreams.length === 0) return requireStreamsStarted(silent, "");
+  if (silentProtocols.length > 0 && lingeringStreams.length === 0)
+    return requireStreamsStarted(silentProtocols, "");
   return requirement(
     "closes-streams",
     "streams to the old leader are cut",
@@ -372,9 +367,7 @@ function collectMeasures(context: EvaluationContext): readonly Measure[] {
   const staleMs = times.length === 0 ? 0 : Math.max(...times) - Math.min(...times);
   const { avoidable, unavoidable } = splitFollowerResponses(context);
   const count = (name: string, value: number) => ({ name, value, unit: "count" }) as const;
-  const time = (name: string, value: number) => {
-    return { name, value: Math.round(value), unit: "ms" } as const;
-  };
+  const time = (name: string, ms: number) => ({ name, value: Math.round(ms), unit: "ms" }) as const;
   const reached = scenario.isSteady === true ? [] : findFailoverTimes(context);
   return [
     count("requests", responses.length),

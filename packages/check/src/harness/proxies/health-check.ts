@@ -35,7 +35,6 @@ function adminMacaroonHex({ files }: SimulatedNode): string {
   return Buffer.from(macaroon).toString("hex");
 }
 
-/** Returns whether lnd answered without an error. */
 export function isSuccessReply(reply: CheckReply): boolean {
   return typeof reply !== "string" && reply.status < 400;
 }
@@ -64,7 +63,7 @@ export function passesHealthCheck(
   });
 }
 
-/** Returns why a health check cannot be evaluated here, if `passesHealthCheck` has thrown or would throw for it. */
+/** Returns why a health check's regular expression cannot be evaluated, or undefined if it can. */
 export function explainUnsupportedPattern({
   acceptsStatus,
   bodies,

@@ -6,15 +6,15 @@ import type { ProxyLab } from "./proxy-lab.ts";
 import { requestGetInfo } from "./requests.ts";
 
 const sampleMs = 100;
-const controlIntervalMs = 1000;
+const requestIntervalMs = 1000;
 /** A stall of this length makes a healthy node miss a health check that runs every second. */
 const maxStallMs = 1000;
 /** A process that runs late for this share of the time cannot keep up with its nodes' work. */
 const maxLateRatio = 0.4;
-/** A takeover needs about a second. After one this slow, a scenario may have moved on without the successor. */
+/** A takeover normally takes a second. If it takes this long, the scenario may not have waited for it. */
 const maxTakeoverMs = 15_000;
 
-/** How late this process ran its timers, or its nodes answered. */
+/** Delays in this process's timers, or in its nodes' responses. */
 export interface Stalls {
   readonly longestMs: number;
   /** The share of the elapsed time by which timers were late. */
@@ -41,8 +41,8 @@ export function measureStalls(clock: Clock): () => Stalls {
 }
 
 /**
- * Like `measureStalls`, with a control: it also times requests that bypass the proxy, to the leader
- * that the scenario leaves alone. A node can fall behind with its calls to etcd while timers are on time.
+ * Like `measureStalls`, but also times requests that bypass the proxy and go straight to a leader
+ * that the scenario does not disturb. Nodes can be slow even while timers fire on time.
  */
 export function measureLab(
   { cluster, clock, places }: ProxyLab,
@@ -62,7 +62,7 @@ export function measureLab(
         const { fromMs, toMs } = await requestGetInfo("rest", endpoint, clock);
         slowestMs = Math.max(slowestMs, toMs - fromMs);
       }
-      await clock.sleep(controlIntervalMs, stopController.signal).catch(() => {});
+      await clock.sleep(requestIntervalMs, stopController.signal).catch(() => {});
     }
     return slowestMs;
   };
@@ -75,8 +75,8 @@ export function measureLab(
 }
 
 /**
- * Says what went wrong in the lab itself, if anything. Its nodes run in this process, so on a busy
- * machine they miss health checks and lose their leases, which no proxy can hide.
+ * Describes a failure of the lab itself, if there was one. Its nodes run in this process, so on a
+ * busy machine they miss health checks and lose their leases through no fault of the proxy.
  */
 export function explainLabFailure(
   { isSteady }: Pick<LabScenario, "isSteady">,
@@ -85,27 +85,29 @@ export function explainLabFailure(
 ): string | undefined {
   if (longestMs >= maxStallMs || lateRatio >= maxLateRatio)
     return `this machine was too busy for its nodes, which stalled for up to ${formatSeconds(longestMs, 1)}`;
-  // A scenario replaces the leader at most once, with another node, and leaves that one alone.
+  // A scenario plans at most one failover, to another node, and does not disturb the new leader.
   const elections = events.filter((event) => event.kind === "elected");
-  const [last, unplanned] = elections.slice(isSteady === true ? 0 : 1);
-  if (last === undefined) return undefined;
+  const [planned, unplanned] = elections.slice(isSteady === true ? 0 : 1);
+  if (planned === undefined) return undefined;
   if (unplanned !== undefined) return `${unplanned.node} won an unplanned election`;
-  const later = events
-    .slice(events.indexOf(last))
-    .filter((event) => "node" in event && event.node === last.node);
-  if (later.some(({ kind }) => kind === "leadershipLost"))
-    return `${last.node} lost its leadership unplanned`;
+  const laterEvents = events
+    .slice(events.indexOf(planned))
+    .filter((event) => "node" in event && event.node === planned.node);
+  if (laterEvents.some(({ kind }) => kind === "leadershipLost"))
+    return `${planned.node} lost its leadership unplanned`;
   if (isSteady === true) return undefined;
-  if (last.node === elections[0]?.node)
-    return `${last.node} was elected again instead of a standby`;
-  const serving = later.find((event) => event.kind === "state" && event.state === "SERVER_ACTIVE");
-  const takeoverMs = (serving ?? last).unixMs - last.unixMs;
+  if (planned.node === elections[0]?.node)
+    return `${planned.node} was elected again instead of a standby`;
+  const serving = laterEvents.find(
+    (event) => event.kind === "state" && event.state === "SERVER_ACTIVE",
+  );
+  const takeoverMs = (serving ?? planned).unixMs - planned.unixMs;
   return takeoverMs < maxTakeoverMs
     ? undefined
-    : `${last.node} needed ${formatSeconds(takeoverMs, 1)} to take over`;
+    : `${planned.node} needed ${formatSeconds(takeoverMs, 1)} to take over`;
 }
 
-/** Returns why a scenario says nothing about its proxy, or undefined if its verdict stands. */
+/** Returns the lab failure that makes a verdict inconclusive, or undefined if there was none. */
 export function findLabFailure({ demands }: Pick<ScenarioVerdict, "demands">): string | undefined {
   return demands.find(({ id }) => id === "lab-health")?.detail;
 }

@@ -17,17 +17,13 @@ export interface ScenarioContext {
   readonly observations: readonly TrafficRecorder[];
 }
 
-/** A scenario for a cluster behind a proxy. */
 export interface LabScenario {
   readonly title: string;
   /** Whether the first leader is replaced, so that its streams must end. */
   readonly closesStreams: boolean;
   /** Whether the scenario has no failure at all. */
   readonly isSteady?: boolean;
-  /**
-   * The divisor for the proxy's idle timeouts. If it is set, clients send no requests, so that
-   * streams stay idle.
-   */
+  /** Divides the proxy's idle timeouts. If it is set, clients send no requests, so streams stay idle. */
   readonly idleScale?: number;
   run(context: ScenarioContext): Promise<void>;
 }
@@ -152,10 +148,7 @@ export function validateScenarios(names: readonly string[]): void {
   throw new ProxyError(`${problem}; choose from ${labScenarioNames.join(", ")}`);
 }
 
-/**
- * Returns the serving node, waiting for one if a failover is in progress. Rejects with a
- * ProxyError on timeout.
- */
+/** Returns the serving node, once any failover has finished. Rejects with a ProxyError on timeout. */
 async function waitForLeader({ cluster, clock }: ProxyLab) {
   const isLeaderServing = () => isServing(findLeader(cluster));
   if (await poll(clock, isLeaderServing, { timeoutMs: eventTimeoutMs })) return cluster.node("lnd");
@@ -166,19 +159,12 @@ function lastSeq({ timeline }: Cluster): number {
   return timeline.events.at(-1)?.seq ?? 0;
 }
 
-/** Returns a predicate for the event in which another node reaches SERVER_ACTIVE. */
-function isOtherNodeServing(name: string) {
-  return (event: TimelineEvent) =>
-    event.kind === "state" && event.state === "SERVER_ACTIVE" && event.node !== name;
-}
-
-/**
- * Waits until another node serves. On timeout the scenario continues, and its requirements report
- * the failure.
- */
+/** Waits until another node serves. A timeout is ignored here, because the verdict reports it. */
 async function waitForNextLeader(lab: ProxyLab, name: string): Promise<void> {
+  const isOtherNodeServing = (event: TimelineEvent) =>
+    event.kind === "state" && event.state === "SERVER_ACTIVE" && event.node !== name;
   await withTimeout(lab.clock, eventTimeoutMs, (signal) =>
-    awaitEvent(lab.cluster.timeline, isOtherNodeServing(name), { signal }),
+    awaitEvent(lab.cluster.timeline, isOtherNodeServing, { signal }),
   ).catch(ignoreTimeout);
 }
 
@@ -209,21 +195,13 @@ async function waitForStreamsToClose(
 }
 
 /** Waits until the supervisor has restarted a node. */
-async function waitForRestart(lab: ProxyLab, name: string, afterSeq?: number): Promise<void> {
-  const isExit = ({ kind }: TimelineEvent) => kind === "exited" || kind === "killed";
+async function waitForRestart(lab: ProxyLab, name: string, afterSeq = 0): Promise<void> {
+  const isExit = (event: TimelineEvent) =>
+    (event.kind === "exited" || event.kind === "killed") && event.node === name;
+  const isStart = (event: TimelineEvent) => event.kind === "nodeStarted" && event.node === name;
   const { timeline } = lab.cluster;
   await withTimeout(lab.clock, eventTimeoutMs, async (signal) => {
-    const exitEvent = await awaitEvent(
-      timeline,
-      (event) => isExit(event) && "node" in event && event.node === name,
-      {
-        signal,
-        afterSeq: afterSeq ?? 0,
-      },
-    );
-    await awaitEvent(timeline, (event) => event.kind === "nodeStarted" && event.node === name, {
-      signal,
-      afterSeq: exitEvent.seq,
-    });
+    const exit = await awaitEvent(timeline, isExit, { signal, afterSeq });
+    await awaitEvent(timeline, isStart, { signal, afterSeq: exit.seq });
   }).catch(ignoreTimeout);
 }

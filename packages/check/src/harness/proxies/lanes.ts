@@ -12,10 +12,7 @@ interface LaneContext {
 
 type Appearance = Omit<LaneChange, "atMs">;
 
-/**
- * Returns a lane for each node's state, and one per protocol for the node that responded through
- * the proxy.
- */
+/** Returns a lane for each node's state, and one per protocol that shows which node responded. */
 export function buildLanes(
   { nodes, timeline }: Cluster,
   { responses, protocols, startMs }: TrafficRecorder,

@@ -42,10 +42,7 @@ export function sortResponses(
     .toSorted((a, b) => a.fromMs - b.fromMs);
 }
 
-/**
- * Returns the responses from an old leader to requests that were sent when a newer one was already
- * serving.
- */
+/** Returns the responses from an old leader to requests sent after a newer one began to serve. */
 export function findStaleResponses(
   responses: readonly RequestResult[],
   terms: readonly LeaderTerm[],

@@ -10,7 +10,6 @@ export interface Program {
   readonly name: string;
 }
 
-/** Options for starting a program. */
 export interface ProgramOptions {
   readonly args: readonly string[];
   readonly folder: string;
@@ -27,7 +26,7 @@ const maxOutputChars = 20_000;
 /** A configuration check can hang, for example on a DNS lookup or on including a pipe. */
 const validateTimeoutMs = 60_000;
 
-/** A running program, with the tail of its output. It ends with this process, even after SIGKILL. */
+/** A running program and the tail of its output. It is killed when this process dies, even by SIGKILL. */
 export class RunningProgram {
   readonly #group: Promise<ProcessGroup>;
   readonly #exited: Promise<number | null>;
@@ -113,8 +112,8 @@ export async function validate(
 
 /** Returns a program's output without the informational lines of its log, so that the cause comes first. */
 export function dropInfoLines(output: string): string {
-  const isRoutine = /^\{"level":"(?:debug|info|warn)"|^\[(?:NOTICE|WARNING)\]|^nginx: \[warn\]/;
+  const infoLine = /^\{"level":"(?:debug|info|warn)"|^\[(?:NOTICE|WARNING)\]|^nginx: \[warn\]/;
   const lines = output.trim().split("\n");
-  const causes = lines.filter((line) => !isRoutine.test(line));
+  const causes = lines.filter((line) => !infoLine.test(line));
   return (causes.length > 0 ? causes : lines).join("\n").slice(0, 2000);
 }

@@ -12,17 +12,11 @@ export interface ProxyEngine {
   readonly fileName: string;
   /** Matches directives that run programs or scripts. */
   readonly runsPrograms?: RegExp;
-  /**
-   * Matches configurations that can be linted but not run. `reason` completes the sentence
-   * "nginx.conf …".
-   */
+  /** Matches configurations that can be linted but not run. `reason` follows the file's name. */
   readonly lintOnly?: { readonly pattern: RegExp; readonly reason: string };
-  /** Whether a configuration can only check nodes that all use the same ports. Default: false. */
+  /** Whether the health checks require every node to listen on the same ports. Default: false. */
   needsSharedPorts?(source: SourceText): boolean;
-  /**
-   * Returns the parts of a configuration that must be adapted to the test cluster. Throws a
-   * SourceError.
-   */
+  /** Finds what must change for a configuration to use the test cluster. Throws a SourceError. */
   forLab(source: SourceText, targets: RewriteTargets): ConfigAdaptation;
   validateArgs(path: string, folder: string): readonly string[];
   runArgs(path: string, folder: string): readonly string[];
@@ -34,10 +28,7 @@ export interface ConfigAdaptation {
   readonly pools: readonly LabPool[];
   /** The listeners (frontends) that clients connect to. */
   readonly fronts: readonly LabListener[];
-  /**
-   * Changes that do not depend on the nodes, such as removing directives that need root, other
-   * files or other hosts.
-   */
+  /** Other edits, such as removing directives that need root, other files or other hosts. */
   readonly changes: readonly Replacement[];
   /** The explanation to show if no frontend leads to lnd. */
   readonly hint: string;
@@ -58,7 +49,6 @@ export interface LabPool extends ProxiedPool {
 /** The addresses of a node, or of `leaderlab proxy`, which also has an admin port. */
 export type BackendTarget = NodeAddresses & { readonly adminPort?: number };
 
-/** A listener of the proxy. */
 export interface LabListener {
   /** The pools that its clients may reach. */
   readonly pools: readonly LabPool[];

@@ -1,6 +1,6 @@
 /** Thrown when a proxy cannot be tested. The message says what to do. */
 export class ProxyError extends Error {
-  /** The name that the class had in earlier releases, which programs may compare. */
+  /** Earlier releases called the class `ProxyProblem`, and programs may still test for that name. */
   override readonly name = "ProxyProblem";
 }
 

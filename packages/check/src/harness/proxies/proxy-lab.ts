@@ -27,7 +27,6 @@ export interface ProxyLab extends AsyncDisposable {
   readonly nodeCertificates: string;
 }
 
-/** Options for `startProxyLab`. */
 export interface ProxyLabOptions {
   readonly clock: Clock;
   readonly random: Random;
@@ -54,8 +53,9 @@ const startTimeoutMs = 60_000;
 /** Starts the nodes and waits until the first one serves. Rejects with a ProxyError when it cannot. */
 export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab> {
   const { clock, random, folder } = options;
-  const pick = options.sharesPorts ? pickHosts : pickPorts;
-  const places = options.places ?? (await pick(random, Math.min(options.nodes ?? 3, maxNodes)));
+  const pickAddresses = options.sharesPorts ? pickHosts : pickPorts;
+  const places =
+    options.places ?? (await pickAddresses(random, Math.min(options.nodes ?? 3, maxNodes)));
   const cluster = await startCluster({
     clock,
     random,

@@ -7,7 +7,6 @@ import { createRpcClient } from "@leaderlab/rpc/client";
 import { noCaContext } from "./no-ca-context.ts";
 import type { ProxyEndpoint } from "./proxy-endpoints.ts";
 
-/** The protocols that lnd serves. */
 export type Protocol = "grpc" | "rest";
 
 /** The result of one request through a proxy. */
@@ -28,7 +27,6 @@ export interface RequestResult {
 /** The timeout after which a request counts as hanging. */
 const requestTimeoutMs = 20_000;
 
-/** The error message of a standby. */
 const standbyMessage = /waiting to start/i;
 
 /** Calls GetInfo once, over a new connection. Never rejects. */

@@ -15,8 +15,8 @@ import type { NodeAddresses } from "./proxy-lab.ts";
 const closedPort = "127.0.0.1:1";
 
 /**
- * Rewrites a configuration to use the test cluster. Rejects with a ProxyError if it has no route
- * to lnd.
+ * Rewrites a configuration to use the test cluster. Rejects with a ProxyError if it never reaches
+ * lnd.
  */
 export async function rewriteForLab(
   engine: ProxyEngine,
@@ -29,7 +29,7 @@ export async function rewriteForLab(
     const reason = `its checks use lnd's port for other nodes (${peerPort}), which the lab's nodes do not open`;
     throw new ProxyError(`${source.file} cannot be run here: ${reason}; use --lint-only`);
   }
-  const toNode = nodeMapping(
+  const toNode = createNodeMapper(
     nodePools.map(({ addresses }) => addresses),
     targets.nodes,
   );
@@ -66,10 +66,7 @@ export async function rewriteForLab(
   };
 }
 
-/**
- * Scales down idle timeouts that are too short for the contract, so that they take effect within
- * seconds.
- */
+/** Scales down the idle timeouts that are too short for the contract, so that they fire in seconds. */
 function scaleIdleTimeouts(
   pools: readonly ProxiedPool[],
   source: SourceText,
@@ -92,7 +89,7 @@ function scaleIdleTimeouts(
  * Maps a configuration's servers to test nodes: by host if the hosts differ, otherwise by position
  * in the pool. Nodes are reused if there are more servers than nodes.
  */
-function nodeMapping(
+function createNodeMapper(
   pools: readonly (readonly { readonly host: string }[])[],
   nodes: readonly NodeAddresses[],
 ): (host: string, indexInPool: number) => NodeAddresses {

@@ -10,7 +10,6 @@ import { ProxyError } from "./proxy-error.ts";
 import { type ProxyLab, writeText } from "./proxy-lab.ts";
 import { rewriteForLab } from "./rewrite-for-lab.ts";
 
-/** A running proxy under test. */
 export interface StartedProxy {
   readonly endpoints: ProxyEndpoints;
   stop(): Promise<void>;
@@ -22,10 +21,7 @@ const listenTimeoutMs = 20_000;
 const tlsDetectionTimeoutMs = 10_000;
 const loopback = "127.0.0.1";
 
-/**
- * Starts a proxy with a copy of the user's configuration, rewritten for the test cluster. Rejects
- * with a ProxyError.
- */
+/** Starts a proxy with a rewritten copy of the user's configuration. Rejects with a ProxyError. */
 export async function startEngine(
   engine: ProxyEngine,
   source: SourceText,

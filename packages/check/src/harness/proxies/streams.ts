@@ -12,7 +12,6 @@ export interface OpenStream {
   readonly messageCount: number;
   /** Undefined while it is open. */
   readonly endedMs: number | undefined;
-  /** The reason why it ended. */
   readonly closeReason: string;
   close(): void;
 }

@@ -1,7 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Cluster } from "@leaderlab/lnd-cluster";
 
-/** Restarts nodes whose process has exited. */
 export interface Supervisor {
   /** Stops restarting, and waits for pending starts. */
   stop(): Promise<void>;

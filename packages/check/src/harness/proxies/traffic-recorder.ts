@@ -7,10 +7,7 @@ import { type OpenStream, openStreams } from "./streams.ts";
 const periodMs = 400;
 /** Each millisecond of event loop lag adds `factor` ms to that interval, up to `maxMs`. */
 const backoff = { factor: 10, maxMs: 1600 };
-/**
- * The maximum number of requests in flight per protocol. Requests overlap, so that a hanging
- * request does not block the next.
- */
+/** The limit for each protocol. Requests overlap, so that one that hangs does not delay the next. */
 const maxInFlight = 64;
 
 /** Sends requests through a proxy, and records what its clients see. */
@@ -56,11 +53,11 @@ export class TrafficRecorder {
     const inFlight = new Set<Promise<void>>();
     while (!signal.aborted) {
       if (inFlight.size < maxInFlight) {
-        const item = requestGetInfo(protocol, endpoint, clock).then((response) => {
+        const request = requestGetInfo(protocol, endpoint, clock).then((response) => {
           this.responses.push(response);
         });
-        inFlight.add(item);
-        void item.then(() => inFlight.delete(item));
+        inFlight.add(request);
+        void request.then(() => inFlight.delete(request));
       }
       const dueMs = clock.now() + periodMs;
       await clock.sleep(periodMs, signal).catch(() => {});
@@ -70,10 +67,7 @@ export class TrafficRecorder {
     await Promise.all(inFlight);
   }
 
-  /**
-   * Waits until each protocol has a matching response to a request sent after `sinceMs`. Returns
-   * false on timeout.
-   */
+  /** Waits for a matching response on each protocol, sent after `sinceMs`. Returns false on timeout. */
   async until(
     predicate: (response: RequestResult) => boolean,
     { sinceMs, limitMs }: { readonly sinceMs: number; readonly limitMs: number },

@@ -2,18 +2,12 @@ import { machinePath } from "../scripts/real-shell/exec-sandbox.ts";
 import { runCommand } from "../scripts/real-shell/run-command.ts";
 import type { RunSettings } from "./run-settings.ts";
 
-/**
- * An empty shell command normally takes a few milliseconds. If it takes longer than this, the
- * machine is too slow for timeouts to be evaluated.
- */
+/** An empty shell command normally takes a few milliseconds. Above this, timeouts are not judged. */
 const slowThresholdMs = 60;
 const sampleCount = 5;
 const limitMs = 5000;
 
-/**
- * Times a few empty shell commands. Returns a message if the machine is too slow for measured
- * durations to mean anything, and otherwise undefined.
- */
+/** Times a few empty shell commands. Returns a message if the machine is too slow to judge timeouts. */
 export async function measureSlowdown({
   clock,
 }: Pick<RunSettings, "clock">): Promise<string | undefined> {

@@ -12,13 +12,12 @@ export interface NetworkOutcome {
   readonly detail: string;
 }
 
-/** Runs a network probe against a node in every state. */
 export async function runNetworkProbeInAllStates(
   configuredAction: NetworkAction,
   nodes: NodePool,
 ): Promise<ReadonlyMap<HeldState, NetworkOutcome>> {
   const servingNode = await nodes.node("SERVER_ACTIVE");
-  // Assume that an unknown port was assigned to lnd by configuration that we cannot see.
+  // If lnd does not listen on the probe's port, assume that unread configuration moves it there.
   const defaultPort =
     configuredAction.kind === "http" ? servingNode.ports.rest : servingNode.ports.rpc;
   const action = {

@@ -25,12 +25,8 @@ export async function reachesNode(
   });
   try {
     const target = { node, ports: { rest: port, rpc: port }, isLoop: probe.role === "waiter" };
-    await runExec(
-      sandbox,
-      command,
-      { ...target, variant, limitMs: getRunTimeout(probe, settings) },
-      settings,
-    );
+    const limitMs = getRunTimeout(probe, settings);
+    await runExec(sandbox, command, { ...target, variant, limitMs }, settings);
     return hasConnected;
   } finally {
     await stop();

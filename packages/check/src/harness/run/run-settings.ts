@@ -27,10 +27,7 @@ export interface RunSettings {
   readonly shells?: readonly Shell[];
   /** The environment variables of the probe's container. */
   readonly env?: ReadonlyMap<string, string>;
-  /**
-   * The lnd ports that the probe uses, which are redirected to the held node. Default: 8080 and
-   * 10009.
-   */
+  /** The probe's lnd ports, which are redirected to the held node. Default: 8080 and 10009. */
   readonly ports?: HeldPorts;
   /**
    * How long a waiter may run before it counts as still waiting, in milliseconds. One that sleeps

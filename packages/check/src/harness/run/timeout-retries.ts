@@ -5,12 +5,8 @@ export interface RetriableRun {
   run: ProbeRun;
 }
 
-/** How many times a run that timed out is retried. */
 const maxRetries = 2;
-/**
- * After this many consecutive timeouts are confirmed, the remaining ones are accepted without a
- * retry.
- */
+/** After this many confirmed timeouts in a row, the remaining ones are not retried. */
 const maxConfirmedTimeouts = 3;
 
 /** Collects runs that timed out while others were running, and retries them one at a time. */

@@ -5,6 +5,7 @@ import { getExpectedResults } from "../../model/deployment/expectations.ts";
 import type { Probe } from "../../model/deployment/probe.ts";
 import { combineRuns } from "../../model/format.ts";
 import type { HeldLab } from "../lab/held-lab.ts";
+import type { HeldNode } from "../lab/held-node.ts";
 import { getSharedNodePool } from "../lab/node-pool.ts";
 import {
   describeVariant,
@@ -18,10 +19,7 @@ import { runNetworkProbeInAllStates } from "./network-probe.ts";
 import { ProbeProblem, type RunSettings, type TruthTableOptions } from "./run-settings.ts";
 import { TimeoutRetries } from "./timeout-retries.ts";
 
-/**
- * States in which a probe mostly waits. These runs use no CPU, so they have their own concurrency
- * limit.
- */
+/** In these states a probe mostly waits and uses no CPU, so they have a separate concurrency limit. */
 const waitingStates: ReadonlySet<HeldState> = new Set(["hanging", "stopped-leader", "slow"]);
 const maxWaitingRuns = 12;
 const defaultConcurrency = 4;
@@ -36,7 +34,6 @@ const statesWithoutResponse: ReadonlySet<HeldState> = new Set([
   "garbage",
 ]);
 
-/** The default timeout of a waiter. */
 const defaultWaiterLimitMs = 10_000;
 
 /** Returns the timeout of a run: the probe's own, or the time that a waiter is given. */
@@ -59,12 +56,10 @@ export async function truthTable(
   options: TruthTableOptions,
 ): Promise<TruthTable> {
   const { action, role } = probe;
-  if (action.kind !== "exec")
-    return buildNetworkTable(
-      probe,
-      await runNetworkProbeInAllStates(action, getSharedNodePool()),
-      options,
-    );
+  if (action.kind !== "exec") {
+    const outcomes = await runNetworkProbeInAllStates(action, getSharedNodePool());
+    return buildNetworkTable(probe, outcomes, options);
+  }
   requirePosix("a real shell", "Leave out --shell to use the virtual one.");
   const { lncli } = options;
   const shells = options.shells?.length ? options.shells : (["dash"] as const);
@@ -81,14 +76,10 @@ export async function truthTable(
     const node = await lab.node(state, { slowMs });
     const limit = waitingStates.has(state) ? waitingRunLimit : activeRunLimit;
     const runs = planRuns(node, variants).map(({ name, ports, variant }) => {
+      const runOptions = { node, ports, limitMs, variant, isLoop: role === "waiter" };
       const runOnce = async (): Promise<ProbeRun> => ({
         variant: name,
-        ...(await runExec(
-          sandbox,
-          command,
-          { node, ports, limitMs, variant, isLoop: role === "waiter" },
-          options,
-        )),
+        ...(await runExec(sandbox, command, runOptions, options)),
       });
       return limit.take(async () =>
         shouldRetryTimeout(probe, state, expected)
@@ -111,7 +102,6 @@ export async function truthTable(
   };
 }
 
-/** Builds the truth table of a network probe. */
 function buildNetworkTable(
   { name, role }: Probe,
   outcomes: Awaited<ReturnType<typeof runNetworkProbeInAllStates>>,
@@ -130,10 +120,7 @@ function buildNetworkTable(
 /** A shell's exit code when it does not find the program. */
 const commandNotFound = 127;
 
-/**
- * Throws if every run failed because a program is missing, since the table then says nothing about
- * the probe.
- */
+/** Throws if a missing program made every run fail, since the table would be meaningless. */
 function assertProgramsFound(runs: readonly ProbeRun[]): void {
   const [first] = runs;
   if (first === undefined || runs.some(({ exitCode }) => exitCode !== commandNotFound)) return;
@@ -142,10 +129,7 @@ function assertProgramsFound(runs: readonly ProbeRun[]): void {
   );
 }
 
-/**
- * Returns whether a timeout could be caused by concurrent runs alone. A waiter is supposed to time
- * out unless it should have continued.
- */
+/** Returns whether a timeout is unexpected in this state, and so may be due to concurrent runs. */
 function shouldRetryTimeout(
   { role }: Probe,
   state: HeldState,
@@ -154,7 +138,7 @@ function shouldRetryTimeout(
   return !waitingStates.has(state) && (role !== "waiter" || expected === "yes");
 }
 
-/** Waits for all promises to settle before it rejects, so that no work continues after the error is reported. */
+/** Like `Promise.all`, but rejects only after every promise has settled, so no work is left running. */
 async function allSettledOrThrow<T>(promises: readonly Promise<T>[]): Promise<readonly T[]> {
   const settled = await Promise.allSettled(promises);
   return settled.map((item) => {
@@ -163,11 +147,8 @@ async function allSettledOrThrow<T>(promises: readonly Promise<T>[]): Promise<re
   });
 }
 
-/**
- * Lists the runs for a node: each command variant, and the first one also against each variant of
- * the node's state.
- */
-function planRuns(node: Awaited<ReturnType<HeldLab["node"]>>, variants: readonly ExecVariant[]) {
+/** Lists the runs for a node: one per command variant, and the first for each of `node.guises`. */
+function planRuns(node: HeldNode, variants: readonly ExecVariant[]) {
   const [first, ...others] = variants;
   if (first === undefined) return [];
   const stateVariants = node.guises.length === 0 ? [{ name: "", ports: node.ports }] : node.guises;

@@ -27,7 +27,6 @@ export const internalPrograms = {
   shorten: "shortened-list",
 } as const;
 
-/** Returns the replacement for a syntax node. */
 type Replace = (node: { readonly type: string }) => unknown;
 
 /** Replaces the nodes of a syntax tree in place, bottom-up. */
@@ -84,16 +83,16 @@ export function setOptions(script: ScriptNode, options: readonly string[]): void
 function isPrompt({ name, args, redirections }: SimpleCommandNode): boolean {
   if (wordText(name) !== "read" || redirections.length > 0) return false;
   const words = args.map((arg) => wordText(arg) ?? "");
-  return words.every(
-    (word, index) => /^-[^t]+$/.test(word) || /^-\w*[pn]$/.test(words[index - 1] ?? ""),
-  );
+  const isFlagWithoutTimeout = (word: string) => /^-[^t]+$/.test(word);
+  const takesValue = (flag = "") => /^-\w*[pn]$/.test(flag);
+  return words.every((word, index) => isFlagWithoutTimeout(word) || takesValue(words[index - 1]));
 }
 
 function adaptCommand(node: SimpleCommandNode): CommandNode {
-  const port = node.redirections.find(({ target }) => isSocketPath(target));
-  if (port !== undefined) {
-    const connection = command(internalPrograms.connect, port.target as WordNode);
-    port.target = literal("/dev/null");
+  const socket = node.redirections.find(({ target }) => isSocketPath(target));
+  if (socket !== undefined) {
+    const connection = command(internalPrograms.connect, socket.target as WordNode);
+    socket.target = literal("/dev/null");
     return createGroup([connection, adaptCommand(node)]);
   }
   const name = wordText(node.name);
@@ -131,10 +130,7 @@ function withSplitName(node: SimpleCommandNode, name: WordNode): CommandNode {
 const isSocketPath = (target: { readonly type: string }) =>
   target.type === "Word" && /^\/dev\/(tcp|udp)\//.test(leadingText(target as WordNode));
 
-/**
- * Shortens lists such as `{1..300}` and `$(seq 300)`. The iterations in the middle behave like the
- * first ones.
- */
+/** Shortens lists such as `{1..300}` and `$(seq 300)`, whose middle iterations add nothing. */
 function withShortList(node: Extract<CommandNode, { type: "For" }>): CommandNode {
   const { words } = node;
   const isNumericRange = words?.some(({ parts: [part] }) =>
@@ -149,7 +145,10 @@ function withShortList(node: Extract<CommandNode, { type: "For" }>): CommandNode
   return { ...node, words: [{ type: "Word", parts: [part] }] };
 }
 
-/** The virtual shell reads `${HOSTNAME##*-}` in arithmetic as 0, so such an expression is expanded as a string first. */
+/**
+ * Works around the virtual shell evaluating `$((${HOSTNAME##*-}))` to 0, by expanding the operands
+ * first.
+ */
 function withExpandedOperands(
   node: Extract<WordPartNode, { type: "ArithmeticExpansion" }>,
 ): WordPartNode {

@@ -1,10 +1,7 @@
 import type { CommandNode, PipelineNode, SimpleCommandNode, StatementNode } from "./just-bash.ts";
 import type { CommandUse } from "./machine.ts";
 
-/**
- * Works out, for each command of a script, whether its exit code is tested and whether its output
- * is read.
- */
+/** Determines for each command of a script whether its exit code is tested and its output is read. */
 export function analyzeUses(
   statements: readonly StatementNode[],
 ): ReadonlyMap<SimpleCommandNode, CommandUse> {

@@ -1,6 +1,7 @@
 import { wordText } from "./adapt-script.ts";
 import type { ScriptNode, SimpleCommandNode, WordNode } from "./just-bash.ts";
 
+const likelyLimit = "30";
 /** Plausible values for variables that a script expects from its environment, by name. */
 const likelyValues: readonly (readonly [name: RegExp, value: string])[] = [
   [/^(?:LNCLI|LND?_CLI)(?:_(?:BIN|CMD|PATH))?$/, "lncli"],
@@ -13,7 +14,7 @@ const likelyValues: readonly (readonly [name: RegExp, value: string])[] = [
   [/HOST|ADDR|SERVER|(^|_)IP$/, "localhost"],
   [/DIR|PATH|HOME/, "/root/.lnd"],
   [/NETWORK|CHAIN/, "mainnet"],
-  [/TIMEOUT|RETR|TRIES|ATTEMPT|MAX|INTERVAL|DELAY|SLEEP|WAIT|LIMIT/, "30"],
+  [/TIMEOUT|RETR|TRIES|ATTEMPT|MAX|INTERVAL|DELAY|SLEEP|WAIT|LIMIT/, likelyLimit],
 ];
 
 /** Builtins whose arguments name variables that they set. */
@@ -23,7 +24,6 @@ const assigningBuiltins =
 /** Programs whose result may depend on the exact value of an argument. */
 const comparingPrograms = /^(?:\[|test|grep|egrep|fgrep|jq|awk|sed|case)$/;
 
-/** The variables that a script expects from its environment. */
 export interface ExternalVariables {
   readonly values: ReadonlyMap<string, string>;
   /** Whether the script compares anything with one of them. */
@@ -47,17 +47,20 @@ export function findExternalVariables(
     if (type === "Assignment") definedNames.add(String(name));
     if (type === "For") definedNames.add(String(variable));
     if (type === "SimpleCommand") {
-      for (const assignedName of namesSetBy(node as SimpleCommandNode))
+      for (const assignedName of listAssignedNames(node as SimpleCommandNode))
         definedNames.add(assignedName);
     }
-    // An unset counter starts at 0, but a limit comes from the environment.
+    // In arithmetic, an unset counter starts at 0, but a limit such as MAX_TRIES comes from
+    // outside.
     if (
       type === "ArithVariable" &&
       /^[A-Z_]+$/.test(String(name)) &&
-      likelyValue(String(name)) === "30"
+      likelyValue(String(name)) === likelyLimit
     )
       readNames.add(String(name));
     if (type !== "ParameterExpansion") return;
+    // `$X` and `${X:?}` need a value. Any other expansion, such as `${X:-1}`, is taken to have a
+    // default.
     const { type: kind = "ErrorIfUnset" } = (operation ?? {}) as { readonly type?: string };
     (kind === "ErrorIfUnset" ? readNames : definedNames).add(String(parameter));
   });
@@ -79,6 +82,7 @@ function comparesAny(script: ScriptNode, values: ReadonlyMap<string, string>): b
     if (!isTest && !(type === "SimpleCommand" && comparingPrograms.test(commandName(name)))) return;
     visit(node, (part) => {
       const { parameter } = part as { readonly parameter?: string };
+      // A variable without a plausible value has its own name as its value.
       if (parameter !== undefined && values.get(parameter) === parameter) isCompared = true;
     });
   });
@@ -96,7 +100,7 @@ function likelyValue(name: string): string {
   return likelyValues.find(([pattern]) => pattern.test(upper))?.[1] ?? name;
 }
 
-function namesSetBy({ name, args }: SimpleCommandNode): readonly string[] {
+function listAssignedNames({ name, args }: SimpleCommandNode): readonly string[] {
   if (!assigningBuiltins.test(wordText(name) ?? "")) return [];
   return args.flatMap((arg) => {
     const [part] = arg.parts;

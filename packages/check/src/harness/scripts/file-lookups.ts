@@ -1,11 +1,11 @@
 import type { CommandContext } from "./just-bash.ts";
 
-/** The paths that a script looked for without having written them, and whether it wanted their content. */
+/** The paths that a script accessed without writing them first, and how it accessed them. */
 export type FileLookups = ReadonlyMap<string, "read" | "tested">;
 
 const maxLookups = 200;
 
-/** Records the files that a script expects from its machine, since the virtual one may lack them. */
+/** Wraps a virtual file system's methods to record the files that a script expects to exist. */
 export function recordLookups(fs: CommandContext["fs"]): FileLookups {
   const lookups = new Map<string, "read" | "tested">();
   const written = new Set<string>();
@@ -18,13 +18,11 @@ export function recordLookups(fs: CommandContext["fs"]): FileLookups {
   for (const [method, use] of Object.entries(uses)) {
     const original = Reflect.get(fs, method).bind(fs);
     Reflect.set(fs, method, (path: string, ...rest: unknown[]) => {
-      const isSettled =
-        written.has(path) ||
-        lookups.get(path) === "read" ||
-        /^\/(?:dev|(?:usr\/)?bin)\//.test(path);
+      const isSystemPath = /^\/(?:dev|(?:usr\/)?bin)\//.test(path);
+      const isIgnored = isSystemPath || written.has(path) || lookups.get(path) === "read";
       if (use === "written") written.add(path);
-      if (use === "written" && !isSettled) lookups.delete(path);
-      if (use !== "written" && !isSettled && lookups.size < maxLookups) lookups.set(path, use);
+      if (use === "written" && !isIgnored) lookups.delete(path);
+      if (use !== "written" && !isIgnored && lookups.size < maxLookups) lookups.set(path, use);
       return original(path, ...rest);
     });
   }

@@ -38,10 +38,7 @@ type Library = typeof import("just-bash/browser");
 
 let library: Promise<Library> | undefined;
 
-/**
- * Loads the browser bundle, which does not depend on Node and has no program that can reach this
- * machine.
- */
+/** Loads just-bash's browser bundle, which has no access to this machine's files or network. */
 function load(): Promise<Library> {
   library ??= import("just-bash/browser");
   return library;
@@ -71,7 +68,6 @@ export const limitExitCode = 126;
 /** Transforms a script after it is parsed and before it runs. */
 export type PrepareScript = (script: ScriptNode) => ScriptNode;
 
-/** Options for `createShell`. */
 export interface ShellOptions extends Pick<BashOptions, "env" | "files"> {
   /** The built-in programs to enable. */
   readonly commands: readonly CommandName[];

@@ -1,12 +1,12 @@
 /** lnd's default ports. */
 export const lndPorts = { rest: 8080, rpc: 10_009, peers: 9735 } as const;
 
-/** Words that show that a text is about lnd. */
+/** Matches a mention of lnd, its client, its REST API or its macaroons. */
 const lndWords = /\blncli\b|\blnd\b|\blnd[-_]|lightning|\/v1\/(?:state|getinfo)\b|\.macaroon\b/i;
 /** REST paths that only lnd is likely to have. */
 const lndPaths =
   /^\/v[12]\/(?:state|getinfo|genseed|initwallet|unlockwallet|changepassword|balance\/(?:blockchain|channels)|channels|graph|macaroon|payreq)\b/;
-const localHost = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?|\d+\.\d+\.\d+\.\d+)$/;
+const localhostOrIp = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?|\d+\.\d+\.\d+\.\d+)$/;
 
 /** Common choices for the gRPC ports of additional nodes, such as 10010 and 11009. */
 const otherRpcPorts = /^1\d0[01]\d$/;
@@ -22,7 +22,7 @@ export function identifyLndPort(
   port: number,
   isAboutLnd: boolean,
 ): keyof typeof lndPorts | undefined {
-  const mayBeLnd = isAboutLnd || (port === lndPorts.rpc && localHost.test(host));
+  const mayBeLnd = isAboutLnd || (port === lndPorts.rpc && localhostOrIp.test(host));
   if (!mayBeLnd) return undefined;
   const names = ["rest", "rpc", "peers"] as const;
   const portName = names.find((name) => lndPorts[name] === port);

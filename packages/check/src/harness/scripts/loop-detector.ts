@@ -1,24 +1,17 @@
 /** A loop that sleeps is considered endless after this many identical iterations. */
 const maxSleepingRounds = 3;
-/**
- * The number of identical iterations for a loop that does not sleep. It is higher, because a script
- * may call a program several times in a row.
- */
+/** The same limit for a loop that does not sleep. It is higher, since scripts may repeat a call. */
 const maxBusyRounds = 12;
-/**
- * After this many iterations in which counters grow steadily, the loop is extrapolated to its next
- * limit.
- */
+/** After this many iterations with steadily changing counters, a loop is fast-forwarded. */
 const minCountingRounds = 5;
 /**
- * If no limit lies ahead, each skip is ten times as long as the last. After this many skips, the
- * loop is considered endless.
+ * A loop with no limit ahead is skipped by 10, 100, … iterations. After this many skips it is
+ * endless.
  */
 const maxSkips = 4;
 /** A loop that has slept this often without a recognisable pattern is considered endless too. */
 const maxSleeps = 1000;
 
-/** The variables of a shell. */
 type Variables = ReadonlyMap<string, string>;
 
 /** What is known about a command that a script reaches repeatedly. */
@@ -34,13 +27,9 @@ interface CallSite {
   readonly seen: Map<string, number>;
 }
 
-/**
- * What a loop is predicted to do: the outcome is not known yet (`undecided`), the loop never ends,
- * or it can be fast-forwarded.
- */
+/** What a loop is predicted to do. */
 export type LoopPrediction =
   | "undecided"
-  /** Nothing will ever change. */
   | "endless"
   /** The next `rounds` iterations will each change the counters by `steps`, and can be skipped. */
   | { readonly rounds: number; readonly steps: ReadonlyMap<string, number> };
@@ -88,8 +77,9 @@ export class LoopDetector {
       this.#hasReadClock = false;
       this.#sleepCount++;
     }
-    // Variables may also cycle, for example through the frames of a spinner or a list of nodes.
-    // Only the sleep decides about a loop that sleeps: a program under `docker exec` never sees its counter.
+    // Count repeated states, because variables may also cycle, as through the frames of a spinner.
+    // Other commands count repeats only since the last sleep: one that runs under `docker exec`
+    // cannot see the loop's counter, so the loop would wrongly look endless.
     const state = JSON.stringify([isSleep ? 0 : this.#sleepCount, ...variables]);
     const repeatCount = (seen.get(state) ?? 0) + 1;
     seen.set(state, repeatCount);
@@ -115,10 +105,7 @@ export class LoopDetector {
     return { rounds: 10 ** (skips + 1), steps };
   }
 
-  /**
-   * Returns how many iterations can safely be skipped before a counter reaches a limit, or
-   * undefined if none is ahead.
-   */
+  /** Returns how many iterations can be skipped before a counter nears a limit, if one lies ahead. */
   #roundsLeft(steps: ReadonlyMap<string, number>, variables: Variables): number | undefined {
     const limits = [...this.#limits, ...[...variables.values()].map(Number)];
     const distances = [...steps].flatMap(([name, step]) =>
@@ -130,10 +117,7 @@ export class LoopDetector {
   }
 }
 
-/**
- * Accounts for the iterations omitted from a shortened list, if the loop variable has just jumped
- * over them.
- */
+/** Returns the iterations omitted from a shortened list, if the loop variable just jumped over them. */
 function omittedRounds(
   name: string,
   previous: CallSite,
@@ -145,10 +129,7 @@ function omittedRounds(
   return { rounds, steps: new Map(steps) };
 }
 
-/**
- * Returns how each numeric variable changed. Other values, such as dates, rarely affect control
- * flow.
- */
+/** Returns how each numeric variable changed. Other values rarely affect control flow. */
 function stepsBetween(previous: Variables, current: Variables): ReadonlyMap<string, number> {
   return new Map(
     [...current].flatMap(([name, value]) => {

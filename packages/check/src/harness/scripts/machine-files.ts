@@ -6,7 +6,7 @@ const lndFilePattern = /((?:\/[\w.-]+)+)\/(?:tls\.cert|data\/chain\/|[\w-]+\.mac
 const inputFilePattern = /(?:<\s*|\bcat\s+)((?:\/[\w.-]+)+)/g;
 const placeholderPassword = "hello\n";
 const defaultLndDir = "/root/.lnd";
-/** lnd directories of common images, each with the text that shows that a script may use it. */
+/** lnd's directory in common images. Each is created if a script contains the text beside it. */
 const imageFolders = new Map([
   ["/home/lnd/.lnd", "/home/lnd"],
   ["/data/.lnd", "/data"],

@@ -9,10 +9,7 @@ import type { SimpleCommand } from "../../model/scripts/syntax.ts";
 import type { ProgramResult, SimulatedNode } from "../lab/simulated-node.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
-/**
- * The node that a script runs against. `connects` may be asynchronous, because the shell runs in a
- * worker thread.
- */
+/** The node that a script runs against. `connects` is asynchronous in a worker thread. */
 export interface ScriptTarget extends Omit<SimulatedNode, "connects"> {
   connects(port: number): boolean | Promise<boolean>;
 }
@@ -25,7 +22,6 @@ export interface CommandUse {
   readonly isRead: boolean;
 }
 
-/** A program that a script called. */
 export interface ProgramRun {
   readonly name: string;
   readonly args: readonly string[];
@@ -38,7 +34,6 @@ export interface ProgramRun {
   readonly command: SimpleCommand | undefined;
 }
 
-/** Options for a `Machine`. */
 export interface MachineOptions {
   readonly node: ScriptTarget;
   /** Number of spaces after a colon in lncli's output. */
@@ -59,7 +54,7 @@ export class Machine {
   readonly spaces: 1 | 2;
   readonly isAboutLnd: boolean;
   readonly listening: ListeningPorts | undefined;
-  /** The first connection that missed lnd's ports. */
+  /** The first connection to a port on which lnd does not listen. */
   missedPort: PortMismatch | undefined;
   /** The clock. It is swapped while a background job runs. */
   time = new VirtualTime();
@@ -75,7 +70,6 @@ export class Machine {
   readonly unknownOutputs = new Map<string, SimpleCommand | undefined>();
   /** The placeholders that were returned as the output of unknown programs. */
   readonly stubOutputs = new Set<string>();
-  /** The command that is currently running. */
   command: SimpleCommand | undefined;
   /** What the script does with that command's result. */
   use: CommandUse = { isTested: true, isRead: false };
@@ -83,7 +77,7 @@ export class Machine {
   sleepMultiplier = 1;
   /** Whether the last program read the clock. */
   hasReadClock = false;
-  readonly #unknownSucceeds: boolean;
+  readonly #unknownProgramsSucceed: boolean;
   readonly #isStartup: boolean;
 
   constructor(options: MachineOptions) {
@@ -91,7 +85,7 @@ export class Machine {
     this.spaces = options.spaces;
     this.isAboutLnd = options.isAboutLnd;
     this.listening = options.listening;
-    this.#unknownSucceeds = options.unknownProgramsSucceed;
+    this.#unknownProgramsSucceed = options.unknownProgramsSucceed;
     this.#isStartup = options.isStartup === true;
   }
 
@@ -100,7 +94,7 @@ export class Machine {
     return isLoopback(host) || host === "0.0.0.0" ? this.listening : undefined;
   }
 
-  /** Returns whether a connection certainly misses lnd, and records it if so. */
+  /** Returns whether a connection is known to use the wrong port, and records it if so. */
   misses(connection: PortMismatch): boolean {
     const ports = this.getPortsAt(connection.host);
     if (ports === undefined) return false;
@@ -116,7 +110,7 @@ export class Machine {
     const { isTested, isRead } = this.use;
     if (isTested) this.unknown.set(name, this.command);
     if (isRead) this.unknownOutputs.set(name, this.command);
-    const isFailure = isTested && !this.#unknownSucceeds;
+    const isFailure = isTested && !this.#unknownProgramsSucceed;
     if (this.#isStartup) return { exitCode: 0, stdout: `${unknownOutput(name)}\n`, stderr: "" };
     const stdout = isRead && !isFailure ? stdin || `${name}\n` : "";
     if (stdin === "") this.stubOutputs.add(stdout);

@@ -4,7 +4,6 @@ import type { ScriptNode, StatementNode } from "./just-bash.ts";
 import type { CommandUse, ScriptTarget } from "./machine.ts";
 import type { StartupOptions } from "./startup-run.ts";
 
-/** Options for one run of a script. */
 export interface ScriptRunOptions {
   readonly node: ScriptTarget;
   /** Number of spaces after a colon in lncli's output. Default: 2. */

@@ -30,6 +30,7 @@ export function readCommand(text: ScriptText, [from, to]: Range): ParsedCommand 
   return { argv, script: { text: nestedScript, shell: shell.shell } };
 }
 
+/** Matches a single-quoted, double-quoted or unquoted part of a word. */
 const wordPart = /'([^']*)'|"((?:[^"\\]|\\.)*)"|((?:[^\s'"\\]|\\[\s\S])+)/y;
 
 function splitWords(line: string, offset: number): readonly SplitWord[] | undefined {
@@ -47,11 +48,11 @@ function splitWords(line: string, offset: number): readonly SplitWord[] | undefi
     const [matchedText, singleQuoted, doubleQuoted, unquoted = ""] = match;
     const text =
       singleQuoted ?? (doubleQuoted ?? unquoted).replace(/\\\n/g, "").replace(/\\([\s\S])/g, "$1");
-    const quotes = unquoted === "" ? 1 : 0;
+    const quoteLength = unquoted === "" ? 1 : 0;
     const previousWord = isInWord ? words.pop() : undefined;
     words.push(
       previousWord === undefined
-        ? { text, start: offset + cursor + quotes }
+        ? { text, start: offset + cursor + quoteLength }
         : { text: previousWord.text + text, start: undefined },
     );
     isInWord = true;

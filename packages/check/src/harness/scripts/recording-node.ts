@@ -10,13 +10,12 @@ import type {
 
 /** A call that a script makes to a node. */
 type NodeRequest =
-  | { readonly of: "lncli"; readonly argv: readonly string[]; readonly options: LncliCallOptions }
-  | { readonly of: "rest"; readonly http: HttpRequest }
-  | { readonly of: "port"; readonly port: number };
+  | { readonly kind: "lncli"; readonly argv: readonly string[]; readonly options: LncliCallOptions }
+  | { readonly kind: "rest"; readonly http: HttpRequest }
+  | { readonly kind: "port"; readonly port: number };
 
 type NodeResponse = ProgramResult | HttpReply | boolean;
 
-/** A call together with its response. */
 export interface Exchange {
   readonly request: NodeRequest;
   readonly response: NodeResponse;
@@ -69,29 +68,29 @@ export class RecordingNode implements SimulatedNode {
 
   connects(port: number): boolean {
     const response = this.#node.connects(port);
-    this.#exchanges.set(`port ${port}`, { request: { of: "port", port }, response });
+    this.#exchanges.set(`port ${port}`, { request: { kind: "port", port }, response });
     return response;
   }
 
   async rest(request: HttpRequest): Promise<HttpReply> {
-    return (await this.#send({ of: "rest", http: request })) as HttpReply;
+    return (await this.#send({ kind: "rest", http: request })) as HttpReply;
   }
 
   async lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramResult> {
-    return (await this.#send({ of: "lncli", argv, options })) as ProgramResult;
+    return (await this.#send({ kind: "lncli", argv, options })) as ProgramResult;
   }
 
   /** Returns whether this node gives the same responses as in these recorded exchanges. */
   async matchesExchanges(exchanges: readonly Exchange[]): Promise<boolean> {
     for (const { request, response } of exchanges) {
       const actualResponse =
-        request.of === "port" ? this.connects(request.port) : await this.#send(request);
+        request.kind === "port" ? this.connects(request.port) : await this.#send(request);
       if (JSON.stringify(actualResponse) !== JSON.stringify(response)) return false;
     }
     return true;
   }
 
-  async #send(request: Exclude<NodeRequest, { of: "port" }>): Promise<NodeResponse> {
+  async #send(request: Exclude<NodeRequest, { kind: "port" }>): Promise<NodeResponse> {
     if (mayModify(request)) this.isModified = true;
     const key = JSON.stringify([this.state, this.#spaces, request, lncliVariables(request)]);
     const cachedResponse = this.isModified ? undefined : this.#responses.get(key);
@@ -101,23 +100,21 @@ export class RecordingNode implements SimulatedNode {
     return response;
   }
 
-  #forward(request: Exclude<NodeRequest, { of: "port" }>): Promise<NodeResponse> {
-    return request.of === "rest"
+  #forward(request: Exclude<NodeRequest, { kind: "port" }>): Promise<NodeResponse> {
+    return request.kind === "rest"
       ? this.#node.rest(request.http)
       : this.#node.lncli(request.argv, { ...request.options, spaces: this.#spaces });
   }
 }
 
 const lncliVariables = (request: NodeRequest) =>
-  request.of === "lncli" ? [...request.options.env].filter(([name]) => /^LNCLI_/.test(name)) : [];
+  request.kind === "lncli" ? [...request.options.env].filter(([name]) => /^LNCLI_/.test(name)) : [];
 
-/** Returns whether a call may modify the node. */
 function mayModify(request: NodeRequest): boolean {
-  if (request.of === "rest") return request.http.method !== "GET";
-  return request.of === "lncli" && !isReadOnlyCommand(request.argv);
+  if (request.kind === "rest") return request.http.method !== "GET";
+  return request.kind === "lncli" && !isReadOnlyCommand(request.argv);
 }
 
-/** Returns whether an lncli command is read-only. */
 function isReadOnlyCommand(argv: readonly (string | undefined)[]): boolean {
   return argv.some((word = "") => /^(?:state|version|help|get\w+|list\w+|\w+balance)$/.test(word));
 }

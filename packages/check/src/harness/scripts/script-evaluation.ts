@@ -20,7 +20,6 @@ import { walkCommands } from "./syntax/walk-commands.ts";
 import { IsolatedScript } from "./worker/isolated-script.ts";
 import { ScriptAbortedError } from "./worker/shell-worker.ts";
 
-/** Options for `ScriptEvaluation.read`. */
 export interface ScriptEvaluationOptions {
   readonly nodes: NodePool;
   /** The script, if the command runs one in a shell. Default: the command itself. */
@@ -63,10 +62,7 @@ export class ScriptEvaluation {
   readonly #pendingOutcomes = new Map<string, Promise<RunOutcome>>();
   /** The final result of each run, by state and spacing. */
   readonly #results = new Map<string, RunOutcome>();
-  /**
-   * The calls and the result of each run. If another node responds the same way, the result is
-   * reused.
-   */
+  /** Each run's calls and result. The result is reused for a node that responds the same way. */
   readonly #recordings: {
     readonly exchanges: readonly Exchange[];
     readonly outcome: RunOutcome;
@@ -93,12 +89,8 @@ export class ScriptEvaluation {
     command: readonly string[],
     options: ScriptEvaluationOptions,
   ): Promise<ScriptEvaluation> {
-    const {
-      nodes,
-      text = command.map(quoteForShell).join(" "),
-      isWaiter,
-      env = new Map(),
-    } = options;
+    const { nodes, isWaiter, env = new Map() } = options;
+    const text = options.text ?? command.map(quoteForShell).join(" ");
     const evaluations = cache.get(nodes) ?? new Map<string, Promise<ScriptEvaluation>>();
     const shellOptions = options.text === undefined ? [] : getShellOptions(command);
     const key = JSON.stringify([text, isWaiter, [...env], shellOptions, options.listening]);
@@ -156,7 +148,7 @@ export class ScriptEvaluation {
     if (this.#script === undefined || this.#abortReason !== undefined) return;
     for (const state of states) {
       const { run } = await this.at(state);
-      // lncli's spacing only matters if the script looks at more than whole words.
+      // Builds of lncli print one or two spaces after a colon. Try both if the script could notice.
       if (run.usedLncliOutput && spacingSensitive.test(this.text)) await this.at(state, 1);
     }
     this.#markUncertain();
@@ -219,7 +211,7 @@ export class ScriptEvaluation {
     if (script === undefined) throw new Error("a script with a syntax error cannot be run");
     const { nodes, isWaiter, listening, hasOldJq } = this.#options;
     const comparisonNode = await RecordingNode.in(state, nodes, spaces);
-    const files = describeFiles(comparisonNode, this.text);
+    const files = getFilesKey(comparisonNode, this.text);
     for (const recording of this.#recordings) {
       if (recording.files !== files) continue;
       if (await comparisonNode.matchesExchanges(recording.exchanges)) return recording.outcome;
@@ -229,7 +221,9 @@ export class ScriptEvaluation {
     const passes = hasPassed(script.block, run, isWaiter);
     const outcome: RunOutcome = { run, judgement: passes ? "yes" : "no" };
     if (!node.isModified) this.#recordings.push({ exchanges: node.exchanges, outcome, files });
-    if (run.unknown.size === 0 || isLastUnknown(run, isWaiter)) return outcome;
+    if (run.unknown.size === 0 || isOnlyLastCommandUnknown(run, isWaiter)) return outcome;
+    // The first run assumed that unknown programs succeed. If their failure changes the result, it
+    // is unknown.
     const failingRun = await script.run({
       node: await RecordingNode.in(state, nodes, spaces),
       spaces,
@@ -240,12 +234,8 @@ export class ScriptEvaluation {
     if (hasPassed(script.block, failingRun, isWaiter) === passes) return outcome;
     if (isWaiter && waitsForOtherService(run, failingRun)) return outcome;
     const unknownOutcome: RunOutcome = { run, judgement: "unknown" };
-    if (!node.isModified)
-      this.#recordings[this.#recordings.length - 1] = {
-        exchanges: node.exchanges,
-        outcome: unknownOutcome,
-        files,
-      };
+    const recording = { exchanges: node.exchanges, outcome: unknownOutcome, files };
+    if (!node.isModified) this.#recordings[this.#recordings.length - 1] = recording;
     return unknownOutcome;
   }
 
@@ -265,11 +255,12 @@ export class ScriptEvaluation {
       }
     }
     // If a script fails even on a serving node after it missed a file, that file may be the cause.
-    const missesFile = (outcome?: RunOutcome) =>
+    const failsOnMissingFile = (outcome?: RunOutcome) =>
       outcome?.judgement === "no" && listUnknownFiles(outcome.run).length > 0;
-    if (missesFile(this.#results.get("SERVER_ACTIVE 2"))) {
+    if (failsOnMissingFile(this.#results.get("SERVER_ACTIVE 2"))) {
       for (const [key, outcome] of this.#results)
-        if (missesFile(outcome)) this.#results.set(key, { ...outcome, judgement: "unknown" });
+        if (failsOnMissingFile(outcome))
+          this.#results.set(key, { ...outcome, judgement: "unknown" });
     }
     const runs = new Map([...this.#results].map(([key, { run }]) => [key, run]));
     this.#isDaemon = [...runs.values()].every(({ outcome }) => outcome === "waiting");
@@ -308,10 +299,7 @@ function isKeepAliveLoop(command: ShellCommand): boolean {
 const serverClients =
   /^(?:telnet|wait-.*|dockerize|pg_isready|redis-cli|mysqladmin|(?:bitcoin|lightning|elements)-cli)$/;
 
-/**
- * Returns whether a waiter that fails with unknown programs is only waiting for another service,
- * which can be assumed to come up.
- */
+/** Returns whether a waiter's unknown programs only wait for another service, assumed to come up. */
 function waitsForOtherService(run: ScriptRun, failedRun: ScriptRun): boolean {
   if (run.queriedLnd && !failedRun.queriedLnd) return true;
   return (
@@ -322,11 +310,8 @@ function waitsForOtherService(run: ScriptRun, failedRun: ScriptRun): boolean {
   );
 }
 
-/**
- * Returns whether the only unknown program is the one that a waiter starts last. The waiter has
- * continued by then, whatever that program does.
- */
-function isLastUnknown({ unknown, commands }: ScriptRun, isWaiter: boolean): boolean {
+/** Returns whether a waiter's only unknown program is its last command, which runs after the wait. */
+function isOnlyLastCommandUnknown({ unknown, commands }: ScriptRun, isWaiter: boolean): boolean {
   const [command, ...others] = unknown.values();
   return (
     isWaiter && others.length === 0 && command !== undefined && command === [...commands].at(-1)
@@ -351,8 +336,8 @@ async function parseNested(block: Block, found: Map<string, Block>): Promise<voi
   }
 }
 
-/** Summarizes the files of a node that a script may look at, since they differ between states too. */
-function describeFiles({ files, state }: SimulatedNode, script: string): string {
+/** Returns a cache key for a node's files, which differ between states, if the script may use them. */
+function getFilesKey({ files, state }: SimulatedNode, script: string): string {
   if (!/macaroon|\.backup|\.cert|\.db\b|\.lnd\b/i.test(script)) return "";
   return [state === "tls-changed", ...[...files.keys()].sort()].join();
 }

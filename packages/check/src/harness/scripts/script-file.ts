@@ -5,16 +5,10 @@ import { type ScriptText, scriptFromFile, unixLines } from "../../model/scripts/
 import { shebangFlags } from "../../model/scripts/shell-arguments.ts";
 import type { ParsedCommand } from "./read-command.ts";
 
-/**
- * Looks up the script at a path that a command uses. Returns undefined if the file is not
- * available.
- */
+/** Looks up a script by the path that a command uses. Returns undefined if it is not available. */
 export type FindScript = (path: string) => ScriptText | undefined;
 
-/**
- * Inlines the script file that a command runs, as in `/check.sh` or `sh /check.sh`, if it is
- * available.
- */
+/** Inlines the script that a command such as `/check.sh` or `sh /check.sh` runs, if it is available. */
 export function withScriptFile<Command extends ParsedCommand>(
   command: Command,
   find: FindScript,
@@ -64,8 +58,8 @@ export const createSiblingLookup =
   (source: SourceText, readFile: (path: string) => string | undefined): FindScript =>
   (path) => {
     const sibling = readSiblingScript(source, baseName(path), readFile);
-    const isInRoot = /(?:^|\/)etc\/systemd\/system\/[^/]+$/.test(source.file);
-    if (sibling !== undefined || !isInRoot || !/^\/.*\.sh$/.test(path)) return sibling;
+    const isInRootFileSystem = /(?:^|\/)etc\/systemd\/system\/[^/]+$/.test(source.file);
+    if (sibling !== undefined || !isInRootFileSystem || !/^\/.*\.sh$/.test(path)) return sibling;
     return readSiblingScript(source, `../../..${path}`, readFile);
   };
 

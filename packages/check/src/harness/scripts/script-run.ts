@@ -5,7 +5,6 @@ import type { FileLookups } from "./file-lookups.ts";
 import type { ProgramRun } from "./machine.ts";
 import type { StartupResult } from "./startup-run.ts";
 
-/** The result of one run of a script. */
 export interface ScriptRun extends ProgramResult {
   /** `waiting` means that it would keep running for as long as the node stays in its state. */
   readonly outcome: "ended" | "waiting";
@@ -15,13 +14,11 @@ export interface ScriptRun extends ProgramResult {
   readonly programs: readonly ProgramRun[];
   /** The commands that ran, ordered by their most recent start. */
   readonly commands: ReadonlySet<SimpleCommand>;
-  /** Whether it queried lnd. */
   readonly queriedLnd: boolean;
   /** Unknown programs and servers whose exit code it tested, each with the command that called it. */
   readonly unknown: ReadonlyMap<string, SimpleCommand | undefined>;
   /** Unknown programs and servers whose output it used. */
   readonly unknownOutputs: ReadonlyMap<string, SimpleCommand | undefined>;
-  /** Whether it used lncli's output. */
   readonly usedLncliOutput: boolean;
   /** Whether it used any output or variable whose value was guessed. */
   readonly usesUnknownOutput: boolean;

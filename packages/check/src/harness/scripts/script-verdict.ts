@@ -5,10 +5,7 @@ import { walkCommands } from "./syntax/walk-commands.ts";
 /** Whether a probe passes against a node. `no` includes still waiting. */
 export type ProbeVerdict = "yes" | "no" | "unknown";
 
-/**
- * Returns whether a run counts as a pass. A waiter passes once it gets past its loop, whatever its
- * exit code.
- */
+/** Returns whether a run passes. A waiter passes once it gets past its loop, whatever its exit code. */
 export function hasPassed(block: Block, run: ScriptRun, isWaiter: boolean): boolean {
   if (run.outcome !== "ended") return false;
   return run.exitCode === 0 || (isWaiter && hasContinued(block, run));
@@ -32,9 +29,9 @@ function hasContinued(block: Block, { commands }: ScriptRun): boolean {
 }
 
 /**
- * Evaluates a script that never exits. Commands that run while lnd serves, but not while it is
- * down, mark a pass, so the script passes in every state in which it runs all of them. Returns
- * undefined if there are no such commands.
+ * Evaluates a script that never exits. The commands that run while lnd serves, but not while it is
+ * down, are taken as its success path. The script passes in every state in which it runs all of
+ * them. Returns undefined if there are no such commands.
  */
 export function evaluateDaemon<State>(
   runs: ReadonlyMap<State, ScriptRun>,

@@ -127,8 +127,8 @@ export class ShellSession {
       result === "timeout" || !result ? programResult(124) : result;
     const isStopped =
       result === "timeout" || (exitCode === limitExitCode && limitReached.test(stderr));
-    const present = new Set(fs?.getAllPaths());
-    const missedFiles = new Map([...(lookups ?? [])].filter(([path]) => !present.has(path)));
+    const existingPaths = new Set(fs?.getAllPaths());
+    const missedFiles = new Map([...(lookups ?? [])].filter(([path]) => !existingPaths.has(path)));
     if (this.#isStartup && this.#shell !== undefined)
       this.#startup ??= { files: await snapshotFiles(this.#shell.fs) };
     const { queriedLnd, usedLncliOutput, unknown, unknownOutputs } = this.#machine;
@@ -152,20 +152,16 @@ export class ShellSession {
   }
 
   /**
-   * Transforms each text that the shell parses. The placeholder becomes the prepared script, and
-   * nested scripts are adapted.
+   * Swaps the placeholder for the prepared script, and adapts any nested script that the shell
+   * parses.
    */
   #prepare(parsed: ScriptNode): ScriptNode {
     const [first] = parsed.statements[0]?.pipelines[0]?.commands ?? [];
     if (first?.type === "SimpleCommand" && wordText(first.name) === scriptPlaceholder) {
       const job = this.#jobs[Number(wordText(first.args[0] ?? null))];
-      const mainScript = this.#script.script;
-      this.#registerUnknownPrograms(
-        job === undefined ? mainScript : { type: "Script", statements: [job] },
-      );
-      return job === undefined
-        ? mainScript
-        : { type: "Script", statements: [...this.#script.functions, job] };
+      const { script, functions } = this.#script;
+      this.#registerUnknownPrograms(job ? { type: "Script", statements: [job] } : script);
+      return job ? { type: "Script", statements: [...functions, job] } : script;
     }
     adaptScript(parsed, this.#jobs);
     this.#registerUnknownPrograms(parsed);
@@ -174,8 +170,8 @@ export class ShellSession {
   }
 
   /**
-   * Registers the unknown programs that a script calls. If a command name comes from a variable, it
-   * could be any word of the script.
+   * Registers the unknown programs that a script calls. If a command's name is computed, the words
+   * that are passed as arguments are registered too.
    */
   #registerUnknownPrograms(script: ScriptNode): void {
     const names = new Set<string>();
@@ -202,8 +198,8 @@ export class ShellSession {
   /** Runs one of the shell's own tools. A call with an option that it lacks counts as unknown. */
   #guardBuiltIn(name: string, { hasOldJq }: ScriptRunOptions): Command {
     const execute: Command["execute"] = async (args, context) => {
-      const unknown = this.#isStartup && (await filterUnknown(name, args, context));
-      if (unknown) return programResult(0, unknown);
+      const placeholder = this.#isStartup && (await filterUnknown(name, args, context));
+      if (placeholder) return programResult(0, placeholder);
       const result = (await context.origCommand?.(args)) ?? programResult(127);
       if (hasOldJq && name === "jq" && (await hasNoJqInput(args, context))) return programResult(0);
       const option = rejectsOption(result);
@@ -234,8 +230,8 @@ export class ShellSession {
       ...(isNestedScript && { isRead: true }),
     };
     if (this.#isStartup) await this.#stopAtLnd(name, args, context);
-    const unknown = this.#isStartup && (await filterUnknown(name, args, context));
-    if (unknown) return programResult(0, unknown);
+    const placeholder = this.#isStartup && (await filterUnknown(name, args, context));
+    if (placeholder) return programResult(0, placeholder);
     if (name !== "date") this.#fastForward(site?.command ?? name, name === "sleep", context);
     const result = time.hasExpired
       ? programResult(1)

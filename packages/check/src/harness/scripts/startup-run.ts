@@ -38,7 +38,10 @@ export function startsDaemon(args: readonly (string | undefined)[]): boolean {
   return !args.some((arg) => /^(?:--version|-V|--help|-h)$/.test(arg ?? ""));
 }
 
-/** Returns the output of a text filter whose whole input is unknown, which is another unknown value. */
+/**
+ * Returns a new placeholder as the output of a text filter, such as jq or sed, whose whole input is
+ * a placeholder. Returns undefined for any other call.
+ */
 export async function filterUnknown(
   name: string,
   args: readonly string[],
@@ -50,6 +53,6 @@ export async function filterUnknown(
     String(stdin) ||
     (fs.getAllPaths().includes(path) ? await fs.readFile(path).catch(() => "") : "");
   if (!isUnknownText(input)) return undefined;
-  // The arguments may select a node's own part of the input, so they are part of the new value's name.
+  // Append the arguments to the name: `jq .lnd0` turns `${?file}` into `${?file.lnd0}`.
   return `${input.trim().slice(0, -1)}.${args.join("").replace(/\W/g, "")}}\n`;
 }

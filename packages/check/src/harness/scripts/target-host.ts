@@ -3,6 +3,10 @@ import type { ProgramRun } from "./machine.ts";
 import { lndClients } from "./programs/lnd-clients.ts";
 import { innerCommand } from "./programs/wrappers.ts";
 
+/** Captures the host in `lnd:10009`, `lnd 8080` or `/dev/tcp/lnd/9735`, also with nearby ports. */
+const hostBeforeLndPort = /([\w.-]+)[:/ ](?:1\d0[01]\d|80[89]\d|9735)\b/;
+const hostInRestUrl = /\/\/([\w.-]+)\S*\/v1\//;
+
 /** Returns whether a host name refers to the machine or pod that uses it. */
 export const isLocalHost = (host: string) =>
   /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?|)$/.test(host);
@@ -17,8 +21,8 @@ export function findTargetHost(
 ): string | undefined {
   if (/^(?:docker|podman|docker-compose|kubectl|oc)$/.test(name)) {
     const inner = innerCommand(name, args);
-    const isLndClient = inner?.some((word) => /lncli|\/v1\/|\b10009\b/.test(word ?? "")) === true;
-    return isLndClient ? [name, ...args.slice(0, -inner.length)].join(" ") : undefined;
+    const queriesLnd = inner?.some((word) => /lncli|\/v1\/|\b10009\b/.test(word ?? "")) === true;
+    return queriesLnd ? [name, ...args.slice(0, -inner.length)].join(" ") : undefined;
   }
   const text = args.join(" ");
   if (name === "lncli" || (name === "lndinit" && args.includes("wait-ready"))) {
@@ -31,9 +35,6 @@ export function findTargetHost(
     lndClients.has(name) ||
     name === internalPrograms.connect ||
     /^(?:telnet|wait-|dockerize)/.test(name);
-  const [, host] =
-    /([\w.-]+)[:/ ](?:1\d0[01]\d|80[89]\d|9735)\b/.exec(text) ??
-    /\/\/([\w.-]+)\S*\/v1\//.exec(text) ??
-    [];
-  return isClient ? host : undefined;
+  if (!isClient) return undefined;
+  return (hostBeforeLndPort.exec(text) ?? hostInRestUrl.exec(text))?.[1];
 }

@@ -1,7 +1,4 @@
-/**
- * A part of a script that is terminated as a whole: the script itself, a command under `timeout`,
- * or a background job.
- */
+/** What a timeout terminates: the whole script, a command under `timeout`, or a background job. */
 interface Scope {
   readonly endsAtMs: number;
   hasTimedOut: boolean;

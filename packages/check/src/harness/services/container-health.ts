@@ -1,6 +1,5 @@
 import type { ProbeTimings } from "../../model/deployment/probe.ts";
 
-/** The health status that Docker reports for a container. */
 export type HealthStatus = "starting" | "healthy" | "unhealthy";
 
 /** Docker's health monitor for one container. The first check runs one interval after the start. */
@@ -17,10 +16,7 @@ export class ContainerHealth {
     this.nextMs = startedMs + timings.periodMs;
   }
 
-  /**
-   * Records the result of the next check. Failures during the start period do not count until a
-   * check has passed.
-   */
+  /** Records the next check's result. In the start period, failures before the first pass are ignored. */
   record(isPass: boolean): void {
     const { periodMs, graceMs = 0, failureThreshold } = this.#timings;
     const isInStartPeriod = this.status === "starting" && this.nextMs - this.#startedMs < graceMs;

@@ -6,10 +6,7 @@ import { LaneRecorder } from "../lane-recorder.ts";
 import { startIdleCluster } from "../start-idle-cluster.ts";
 import { ContainerHealth } from "./container-health.ts";
 
-/**
- * A service that compose starts. It holds only plain values, so equal projects are simulated only
- * once.
- */
+/** A service that Compose starts. It is plain data, so that results can be cached by value. */
 export interface PlannedService {
   readonly name: string;
   /** Whether it runs a node of the cluster. */
@@ -38,10 +35,7 @@ export interface ComposeResult {
   readonly lanes: readonly Lane[];
 }
 
-/**
- * The delay between starting two nodes, which campaign in the order that Docker happens to start
- * them.
- */
+/** The delay between starting two nodes, so that they campaign in a known order. */
 const staggerMs = 1000;
 
 /** A container that is still starting after this many checks is assumed never to become healthy. */
@@ -163,11 +157,10 @@ function explainMissedStart(
   const withoutHealthcheck = runningDependencies.filter(
     ({ service }) => containers.get(service)?.health === undefined,
   );
-  const [awaited, reason] =
-    withoutHealthcheck.length > 0
-      ? ([withoutHealthcheck, "no healthcheck"] as const)
-      : runningDependencies.length > 0
-        ? ([runningDependencies, "unhealthy"] as const)
-        : ([unmetDependencies, "not started"] as const);
-  return { awaited: awaited.map(({ service }) => service), reason };
+  const names = (dependencies: readonly Dependency[]) => dependencies.map(({ service }) => service);
+  if (withoutHealthcheck.length > 0)
+    return { awaited: names(withoutHealthcheck), reason: "no healthcheck" };
+  if (runningDependencies.length > 0)
+    return { awaited: names(runningDependencies), reason: "unhealthy" };
+  return { awaited: names(unmetDependencies), reason: "not started" };
 }

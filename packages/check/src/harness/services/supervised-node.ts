@@ -2,7 +2,7 @@ import type { Clock, Timer } from "@leaderlab/clock";
 import type { ClusterNode } from "@leaderlab/lnd-cluster";
 import type { Supervision } from "../../model/deployment/service-unit.ts";
 
-/** How a node is supervised. It holds only plain values, so equal plans are simulated only once. */
+/** How a node is supervised. It is plain data, so that results can be cached by value. */
 export interface SupervisorPlan extends Supervision {
   /** What the ExecStartPost commands do on a standby. */
   readonly afterStart: "pass" | "wait" | "fail";
@@ -13,7 +13,6 @@ export interface SupervisorPlan extends Supervision {
 /** Why a process ended. `clean` means that it exited by itself with code 0. */
 export type ExitReason = "start timeout" | "failed command" | "watchdog" | "clean" | "exit code";
 
-/** A termination by the supervisor. */
 export interface Termination {
   readonly reason: ExitReason;
   /** The time since the process started. */
@@ -21,6 +20,7 @@ export interface Termination {
   readonly isStandby: boolean;
 }
 
+/** The exit reasons after which each of systemd's `Restart=` settings restarts a service. */
 const restartsOn: { readonly [restart: string]: readonly ExitReason[] } = {
   always: ["start timeout", "failed command", "watchdog", "clean", "exit code"],
   "on-success": ["clean"],
@@ -38,7 +38,6 @@ const maxStarts = 20;
 
 /** A node whose process a supervisor starts, terminates and restarts. */
 export class SupervisedNode {
-  /** Each time that the supervisor terminated it. */
   readonly terminations: Termination[] = [];
   /** Whether the supervisor has stopped restarting it. */
   isAbandoned = false;
@@ -100,7 +99,7 @@ export class SupervisedNode {
     } else this.isAbandoned = true;
   }
 
-  /** lnd notifies systemd once it has been elected. */
+  /** Whether lnd has won the election, which is when it notifies systemd. */
   get #isElected(): boolean {
     return this.node.state !== undefined && this.node.state !== "WAITING_TO_START";
   }

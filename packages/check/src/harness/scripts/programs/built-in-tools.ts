@@ -5,22 +5,23 @@ import type { CommandContext } from "../just-bash.ts";
 export const builtInTools: readonly string[] =
   "jq sed awk cut tr head sort uniq wc base64 xargs cat tee find stat ls".split(" ");
 
-const rejection =
+const unsupportedPattern =
   /(?:invalid|unrecognized|unknown) option(?: --)? ?'?([\w=-]*)|Unknown function: (\w+)/i;
 
-/** Returns the option or function that one of the shell's programs failed on because it lacks it. */
+/** Returns the unsupported option or jq function that made a built-in tool fail, if any. */
 export function rejectsOption({ exitCode, stderr }: ProgramResult): string | undefined {
-  const [found, option, name] = (exitCode !== 0 && rejection.exec(stderr)) || [];
+  const [found, option, name] = (exitCode !== 0 && unsupportedPattern.exec(stderr)) || [];
   if (found === undefined) return undefined;
   return name ?? (option?.length === 1 ? `-${option}` : option);
 }
 
-/** Returns whether jq never runs its filter, because its files, or else its standard input, are blank. */
+/** Returns whether jq's input is empty, in which case it never runs its filter. */
 export async function hasNoJqInput(
   args: readonly string[],
   { fs, cwd, stdin }: CommandContext,
 ): Promise<boolean> {
-  if (args.some((arg) => /^-[a-zA-Z]*[ns]|^--(?:null-input|slurp)$/.test(arg))) return false;
+  const runsWithoutInput = args.some((arg) => /^-[a-zA-Z]*[ns]|^--(?:null-input|slurp)$/.test(arg));
+  if (runsWithoutInput) return false;
   const isOptionValue = (index: number) =>
     args.slice(Math.max(0, index - 2), index).some((arg) => /^--arg(?:json)?$/.test(arg));
   const [, ...files] = args.filter((arg, index) => !arg.startsWith("-") && !isOptionValue(index));

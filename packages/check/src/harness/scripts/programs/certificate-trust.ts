@@ -5,8 +5,8 @@ import type { ProgramCall } from "./program.ts";
 const privateHost = /^(?:[^.]*|[\d.]+|.*\.(?:local|localhost|localdomain|internal|svc|lan))$/;
 
 /**
- * Returns whether a client may accept lnd's certificate. The content of a mounted CA file or rc file
- * is not known, so only a client that was given neither is certain to reject it.
+ * Returns whether a client may accept lnd's self-signed certificate. It may if it is passed a CA
+ * file, has a TLS variable in its environment, or connects to a public host name.
  */
 export function mayTrustLnd({ env, machine }: ProgramCall, host: string, caFile?: string): boolean {
   if (machine.node.state === "tls-changed") return false;

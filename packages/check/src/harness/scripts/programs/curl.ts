@@ -35,7 +35,8 @@ export const curl: ShellProgram = async (call) => {
   const flags = new ProgramFlags(call.args, flagsWithValue, switches);
   if (flags.has("V", "version", "h", "help")) return succeedUnlessRead(call, "--version");
   const data = await Promise.all(flags.values(...dataFlags).map((text) => readData(call, text)));
-  const unknown = findUnknownPart(flags) ?? (data.includes(undefined) ? "--data @FILE" : undefined);
+  const unknown =
+    findUnsupportedUsage(flags) ?? (data.includes(undefined) ? "--data @FILE" : undefined);
   if (unknown !== undefined) return notModelledRequest(call, unknown);
   const url = parseUrl(flags.value("url") ?? flags.rest[0]);
   if (url === undefined) return programResult(3);
@@ -57,7 +58,7 @@ export const curl: ShellProgram = async (call) => {
   return outcome === "not-lnd" ? call.machine.stubUnknown(call) : writeResult(call, flags, outcome);
 };
 
-function findUnknownPart(flags: ProgramFlags): string | undefined {
+function findUnsupportedUsage(flags: ProgramFlags): string | undefined {
   if (flags.unknown !== undefined) return flags.unknown;
   if (flags.rest.length + flags.values("url").length > 1) return "with several URLs";
   if (flags.values("H", "header").some((line) => line.startsWith("@"))) return "--header @FILE";
@@ -88,12 +89,10 @@ async function writeResult(
 ) {
   const reply = typeof outcome === "string" ? undefined : outcome;
   const isHttpFailure = (reply?.status ?? 0) >= 400 && flags.has("f", "fail", "fail-with-body");
-  const [exitCode, reason] =
-    typeof outcome === "string"
-      ? failures[outcome]
-      : isHttpFailure
-        ? [22, `The requested URL returned error: ${outcome.status}`]
-        : [0, ""];
+  const httpResult: readonly [number, string] = isHttpFailure
+    ? [22, `The requested URL returned error: ${reply?.status}`]
+    : [0, ""];
+  const [exitCode, reason] = typeof outcome === "string" ? failures[outcome] : httpResult;
   const printsBody = reply !== undefined && (!isHttpFailure || flags.has("fail-with-body"));
   const printsHead = flags.has("i", "include", "I", "head");
   const head = printsHead && reply ? `${formatHead(reply).join("\r\n")}\r\n\r\n` : "";

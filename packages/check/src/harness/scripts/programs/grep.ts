@@ -30,10 +30,7 @@ export function parseGrep(
   return { pattern, kind, ignoresCase: hasFlag("i", "y", "ignore-case") };
 }
 
-/**
- * Adds GNU extensions to the shell's grep: `\|`, `\+` and `\?` in basic patterns, and lookaround in
- * Perl patterns.
- */
+/** Extends the shell's grep with GNU's `\|`, `\+` and `\?`, and with lookaround for `-P`. */
 export const grep: ShellProgram = async (call) => {
   const result = await search(call);
   const option = rejectsOption(result);
@@ -64,6 +61,7 @@ function replacePattern(arg: string, pattern: string, replacement: string): stri
 
 /** Converts a basic regular expression to extended syntax. */
 function toExtendedSyntax(pattern: string): string {
+  // `(){}|+?` are operators when escaped in basic syntax, and when unescaped in extended syntax.
   return pattern.replace(/\\?[(){}|+?]|\\.|\[\^?\]?[^\]]*\]/g, (found) => {
     if (found.startsWith("[")) return found;
     if (found.length === 1) return `\\${found}`;
@@ -79,22 +77,21 @@ function withLookaround(
   pattern: string,
 ): ReturnType<ShellProgram> {
   const { flags, rest } = parseFlags(args, flagsWithValue);
-  const isFile = rest.length > (flags.has("e") ? 0 : 1);
+  const readsFile = rest.length > (flags.has("e") ? 0 : 1);
   const hasUnknownFlag = [...flags.keys()].some((flag) => !/^[Pexwivqcos]$/.test(flag));
   // Nested quantifiers can backtrack catastrophically.
-  if (isFile || hasUnknownFlag || stdin.length > maxInputChars || /[+*}]\)[+*{]/.test(pattern)) {
+  if (readsFile || hasUnknownFlag || stdin.length > maxInputChars || /[+*}]\)[+*{]/.test(pattern)) {
     return machine.stubUnknown({ name, stdin });
   }
   const [before, after] = pattern.includes("\\K") ? pattern.split("\\K") : ["", pattern];
   const source = before === "" ? after : `(?<=${before})${after}`;
-  const anchoredSource = flags.has("x")
-    ? `^(?:${source})$`
-    : flags.has("w")
-      ? `\\b(?:${source})\\b`
-      : source;
+  let anchoredSource = source;
+  if (flags.has("x")) anchoredSource = `^(?:${source})$`;
+  else if (flags.has("w")) anchoredSource = `\\b(?:${source})\\b`;
   const expression = new RegExp(anchoredSource ?? "", flags.has("i") ? "gi" : "g");
+  const isInverted = flags.has("v");
   const lines = stdin.replace(/\n$/, "").split("\n");
-  const found = lines.filter((line) => line.search(expression) >= 0 !== flags.has("v"));
+  const found = lines.filter((line) => (line.search(expression) !== -1) !== isInverted);
   const exitCode = found.length > 0 ? 0 : 1;
   if (flags.has("q")) return programResult(exitCode);
   if (flags.has("c")) return programResult(exitCode, `${found.length}\n`);

@@ -3,10 +3,7 @@ import { mayTrustLnd } from "./certificate-trust.ts";
 import { findUnknownGoFlag } from "./parse-flags.ts";
 import { notModelled, type ProgramCall, programResult, type ShellProgram } from "./program.ts";
 
-/**
- * Returns whether a call targets lnd's gRPC port. One without an address does if the script
- * mentions lnd.
- */
+/** Returns whether a call targets lnd. Without an address, it does if the script mentions lnd. */
 function targetsLnd({ args, machine }: ProgramCall): boolean {
   const address = findAddress(args);
   if (!address) return machine.isAboutLnd;
@@ -59,10 +56,9 @@ export const grpcurl: ShellProgram = async (call) => {
   if (typeof reply === "string") return dialFailure;
   // lnd has no reflection service, so grpcurl needs the definition of the method.
   if (!args.some((arg) => /^--?proto(?:set)?\b/.test(arg))) return reflectionFailure;
+  // NON_EXISTING is the enum's zero value, which grpcurl omits by default.
   const isOmitted =
     reply.body.includes("NON_EXISTING") && !args.some((arg) => arg.endsWith("-emit-defaults"));
-  return programResult(
-    0,
-    `${JSON.stringify(isOmitted ? {} : JSON.parse(reply.body), undefined, 2)}\n`,
-  );
+  const response = isOmitted ? {} : JSON.parse(reply.body);
+  return programResult(0, `${JSON.stringify(response, undefined, 2)}\n`);
 };

@@ -1,21 +1,19 @@
 import { ProgramFlags } from "./parse-flags.ts";
 import { notModelled, type ProgramCall, programResult, type ShellProgram } from "./program.ts";
 
-/** Prints a file, or standard input, given a function that lays out its bytes as pairs of hex digits. */
+/** Prints a file or standard input. `format` receives each byte as two hex digits. */
 async function dump(
   call: ProgramCall,
   path: string | undefined,
-  layOut: (pairs: string[]) => string,
+  format: (pairs: string[]) => string,
 ) {
   const bytes = path === undefined || path === "-" ? call.stdin : await call.readFile(path);
   if (bytes === undefined) {
     const message = `${call.name}: ${path}: No such file or directory\n`;
     return programResult(call.name === "xxd" ? 2 : 1, "", message);
   }
-  return programResult(
-    0,
-    layOut([...bytes].map((char) => char.charCodeAt(0).toString(16).padStart(2, "0"))),
-  );
+  const pairs = [...bytes].map((char) => char.charCodeAt(0).toString(16).padStart(2, "0"));
+  return programResult(0, format(pairs));
 }
 
 /** Splits pairs into lines of `width`, each with its line break. 0 makes one line. */
@@ -49,29 +47,22 @@ export const od: ShellProgram = (call) => {
   const isHex = flags.value("A") === "n" && /^x[1C]$/.test(flags.value("t") ?? "");
   if (flags.unknown !== undefined || !isHex || flags.rest.length > 1 || !(width > 0))
     return notModelled(call, flags.unknown ?? "");
-  return dump(call, flags.rest[0], (pairs) =>
-    toLines(
-      pairs.map((pair) => ` ${pair}`),
-      width,
-    )
-      .map((line, index, lines) => {
-        if (flags.has("v") || line !== lines[index - 1]) return line;
-        return line === lines[index - 2] ? "" : "*\n";
-      })
-      .join(""),
-  );
+  const collapseRepeat = (line: string, index: number, lines: readonly string[]) => {
+    if (flags.has("v") || line !== lines[index - 1]) return line;
+    return line === lines[index - 2] ? "" : "*\n";
+  };
+  return dump(call, flags.rest[0], (pairs) => {
+    const spacedPairs = pairs.map((pair) => ` ${pair}`);
+    return toLines(spacedPairs, width).map(collapseRepeat).join("");
+  });
 };
 
 /** Simulates `hexdump -v -e '/1 "%02x"'`. */
 export const hexdump: ShellProgram = (call) => {
   const flags = new ProgramFlags(call.args, "e", "v");
   const [, letter] = /^1?\/1 +"%(?:02|\.2)([xX])"$/.exec(flags.value("e") ?? "") ?? [];
-  if (
-    flags.unknown !== undefined ||
-    letter === undefined ||
-    !flags.has("v") ||
-    flags.rest.length > 1
-  )
+  const isHex = letter !== undefined && flags.has("v");
+  if (flags.unknown !== undefined || !isHex || flags.rest.length > 1)
     return notModelled(call, flags.unknown ?? "");
   return dump(call, flags.rest[0], (pairs) =>
     letter === "X" ? pairs.join("").toUpperCase() : pairs.join(""),

@@ -79,11 +79,8 @@ export const lncli: ShellProgram = async (call) => {
   const server = findServer(args, env);
   if (server !== undefined && machine.misses(server)) {
     const cause = `transport: Error while dialing: dial tcp 127.0.0.1:${server.port}: connect: connection refused`;
-    return programResult(
-      1,
-      "",
-      `[lncli] rpc error: code = Unavailable desc = connection error: desc = "${cause}"\n`,
-    );
+    const message = `rpc error: code = Unavailable desc = connection error: desc = "${cause}"`;
+    return programResult(1, "", `[lncli] ${message}\n`);
   }
   const result = await node.lncli(args.map(withNodePort(node)), { env, stdin, spaces });
   time.pass(result.tookMs ?? 0);

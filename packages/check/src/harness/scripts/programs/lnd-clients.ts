@@ -6,10 +6,7 @@ import { pgrep, pidof } from "./processes.ts";
 import type { ShellProgram } from "./program.ts";
 import { wget } from "./wget.ts";
 
-/**
- * A program that scripts query lnd with: its simulation, and what the rules and `fix` need to know
- * about it.
- */
+/** A program that can query lnd: its simulation, and the facts that rules and fixes need. */
 interface LndClient {
   readonly run: ShellProgram;
   /** Whether it takes a URL. */

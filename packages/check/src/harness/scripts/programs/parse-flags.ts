@@ -1,6 +1,5 @@
 type Arguments = readonly (string | undefined)[];
 
-/** Arguments split into flags and operands. */
 export interface ParsedFlags {
   /** The flags by name, with their values. Repeated values are joined by newlines. */
   readonly flags: ReadonlyMap<string, string | undefined>;
@@ -95,11 +94,11 @@ export function findUnknownGoFlag(args: readonly string[], modelled: string): st
     .find((flag) => !names.includes(flag.replace(/^-+/, "")));
 }
 
-const units: { readonly [unit: string]: number } = { s: 1, m: 60, h: 3600, d: 86_400 };
+const secondsPerUnit: { readonly [unit: string]: number } = { s: 1, m: 60, h: 3600, d: 86_400 };
 
 /** Parses a duration as `sleep` and `curl -m` accept it, and returns milliseconds. */
 export function parseDurationMs(text: string | undefined): number | undefined {
   if (text === "infinity") return Number.POSITIVE_INFINITY;
   const [, count, unit = ""] = /^(\d+(?:\.\d+)?|\.\d+)([smhd]?)$/.exec(text ?? "") ?? [];
-  return count === undefined ? undefined : Number(count) * (units[unit] ?? 1) * 1000;
+  return count === undefined ? undefined : Number(count) * (secondsPerUnit[unit] ?? 1) * 1000;
 }

@@ -12,13 +12,16 @@ import {
 const refused = programResult(1, "", "Connection refused\n");
 const portNames = { gRPC: "rpc", REST: "rest", peers: "peers" } as const;
 
-/** Simulates a TCP connect. Exits with 1 if nothing listens. `unknown` is a part of the call that is not modelled. */
+/**
+ * Simulates a TCP connect, and exits with 1 if nothing listens. `unknown` is an unsupported flag,
+ * if any.
+ */
 async function connect(call: ProgramCall, host: string, port: string, unknown?: string) {
   const { machine } = call;
   if (unknown === undefined && machine.misses({ host, port: Number(port), listener: undefined }))
     return refused;
-  const open = machine.getPortsAt(host);
-  const listener = open && findListener(open, Number(port));
+  const openPorts = machine.getPortsAt(host);
+  const listener = openPorts && findListener(openPorts, Number(port));
   const portName = listener
     ? portNames[listener]
     : identifyLndPort(host, Number(port), machine.isAboutLnd);
@@ -36,7 +39,7 @@ export const nc: ShellProgram = (call) => {
   // The value of an unknown flag counts as an operand, so take the last two.
   const [host = "", port = ""] = flags.rest.slice(-2);
   const [targetHost = "", targetPort = ""] = /^(.*):(\d+)$/.exec(host)?.slice(1) ?? [host, port];
-  // The implementations differ in their messages, and those of telnet in their exit code too.
+  // Output differs between implementations of nc, and so does telnet's exit code.
   if (flags.has("v", "verbose") || !flags.has("z")) markPartialOutput(call);
   const isTelnetTested = call.name === "telnet" && call.machine.use.isTested;
   return connect(call, targetHost, targetPort, isTelnetTested ? "exit code" : flags.unknown);
@@ -48,10 +51,7 @@ export const connectToPort: ShellProgram = (call) => {
   return connect(call, host, port);
 };
 
-/**
- * Simulates wait-for-it, dockerize and similar tools, which wait for a port and eventually time
- * out.
- */
+/** Simulates wait-for-it, dockerize and similar tools, which wait for a port until a timeout. */
 export const waitForPort: ShellProgram = async (call) => {
   const { machine } = call;
   const args = call.args.includes("--") ? call.args.slice(0, call.args.indexOf("--")) : call.args;
@@ -71,8 +71,8 @@ export const waitForPort: ShellProgram = async (call) => {
 
 /** Returns how long a tool waits for a port. wait-on counts in milliseconds, and 0 means forever. */
 function getWaitTimeoutMs(name: string, args: readonly string[]): number {
-  const defaults = name === "wait-on" ? "0" : name === "dockerize" ? "10s" : "15s";
-  const [, text = defaults] = /(?:^| )--?t(?:imeout)?[ =](\S+)/.exec(args.join(" ")) ?? [];
+  const defaultTimeout = name === "wait-on" ? "0" : name === "dockerize" ? "10s" : "15s";
+  const [, text = defaultTimeout] = /(?:^| )--?t(?:imeout)?[ =](\S+)/.exec(args.join(" ")) ?? [];
   const ms = name === "wait-on" && /^\d+$/.test(text) ? Number(text) : parseDurationMs(text);
   return ms || Number.POSITIVE_INFINITY;
 }

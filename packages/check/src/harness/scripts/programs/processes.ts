@@ -19,14 +19,13 @@ export async function isLndRunning({ machine }: ProgramCall): Promise<boolean> {
 /** Matches the patterns that select lnd whatever its path and arguments are, such as `[l]nd`. */
 const lndPattern = /^(?:\^|\\b)?(?:l|\[l\])nd(?:\$|\\b)?$/;
 
-/** Handles a query for a process that is not modelled. It is about lnd if it names lnd. */
+/** Handles a process query that is not modelled. It counts as querying lnd if it mentions lnd. */
 function unknownQuery(call: ProgramCall, flag: string | undefined) {
   if (call.args.some((arg) => /\blnd\b/.test(arg.replace("[l]", "l"))))
     call.machine.queriedLnd = true;
   return notModelled(call, flag ?? "");
 }
 
-/** Simulates pidof. */
 export const pidof: ShellProgram = async (call) => {
   const flags = new ProgramFlags(call.args, "o", "s x q");
   if (flags.unknown !== undefined || !/^(?:\S*\/)?lnd$/.test(flags.rest.join(" ")))
@@ -35,7 +34,7 @@ export const pidof: ShellProgram = async (call) => {
   return programResult(0, flags.has("q") ? "" : `${lndPid}\n`);
 };
 
-/** Simulates pgrep. lnd belongs to whichever user is asked for. */
+/** Simulates pgrep. The user filters `-u` and `-U` always match lnd. */
 export const pgrep: ShellProgram = async (call) => {
   const flags = new ProgramFlags(call.args, "u U", "x f l c n o exact full count newest oldest");
   const pattern = flags.rest.join(" ");
@@ -51,10 +50,11 @@ export const pgrep: ShellProgram = async (call) => {
     : programResult(1);
 };
 
-/** Simulates kill, pkill and killall. Signal 0 asks whether a process exists, and others have no effect. */
+/** Simulates kill, pkill and killall. Signal 0 tests whether a process exists; others do nothing. */
 export const kill: ShellProgram = async (call) => {
   const { name, args } = call;
-  if (!/(?:^| )(?:-|-s |--signal[ =])0(?: |$)/.test(args.join(" "))) return programResult(0);
+  const isSignalZero = /(?:^| )(?:-|-s |--signal[ =])0(?: |$)/.test(args.join(" "));
+  if (!isSignalZero) return programResult(0);
   if (args.at(-1) !== (name === "kill" ? lndPid : "lnd")) return unknownQuery(call, "-0");
   return programResult((await isLndRunning(call)) ? 0 : 1);
 };

@@ -2,7 +2,6 @@ import { literalText } from "../../../model/scripts/syntax.ts";
 import type { ProgramResult } from "../../lab/simulated-node.ts";
 import type { Machine } from "../machine.ts";
 
-/** A call of a simulated program. */
 export interface ProgramCall {
   /** The program's name, without its directory. */
   readonly name: string;
@@ -13,19 +12,14 @@ export interface ProgramCall {
   /** Reads a file as one character per byte. Resolves with undefined if it does not exist. */
   readFile(path: string): Promise<string | undefined>;
   writeFile(path: string, text: string): Promise<void>;
-  /**
-   * Runs another program, as `sudo` and `docker exec` do. It exits with 124 if it reaches
-   * `limitMs`.
-   */
+  /** Runs another program, as `sudo` does. Exits with 124 if it reaches `limitMs`. */
   run(argv: readonly string[], limitMs?: number): Promise<ProgramResult>;
   /** Runs the shell's built-in program of the same name. Undefined if there is none. */
   original?(args: readonly string[]): Promise<ProgramResult>;
 }
 
-/** A simulated program. */
 export type ShellProgram = (call: ProgramCall) => ProgramResult | Promise<ProgramResult>;
 
-/** Creates a program's result. */
 export function programResult(exitCode: number, stdout = "", stderr = ""): ProgramResult {
   return { exitCode, stdout, stderr };
 }
@@ -39,8 +33,8 @@ export function notModelled({ name, machine }: ProgramCall, part: string): Progr
 }
 
 /**
- * Records that a program prints only a part of what the real one does. A result that rests on its
- * output then counts only if it varies with lnd's state.
+ * Records that a simulated program's output is incomplete. A verdict that depends on it is then
+ * unknown, unless it varies with lnd's state.
  */
 export function markPartialOutput({ name, machine }: ProgramCall): void {
   if (machine.use.isRead) machine.unknownOutputs.set(name, machine.command);
@@ -51,15 +45,12 @@ export function succeedUnlessRead(call: ProgramCall, part = ""): ProgramResult {
   return call.machine.use.isRead ? notModelled(call, part) : programResult(0);
 }
 
-/**
- * Handles any other program: runs it if the script itself wrote the file, and otherwise guesses its
- * result.
- */
+/** The fallback for other programs. Runs a script file that exists, and otherwise stubs the result. */
 export const unknownProgram: ShellProgram = async (call) => {
   const { name, args, machine } = call;
   const path = literalText(machine.command?.words[0]) ?? "";
-  const isWritten = path.endsWith(`/${name}`) && (await call.readFile(path)) !== undefined;
-  if (isWritten) return call.run(["sh", path, ...args]);
+  const isScriptFile = path.endsWith(`/${name}`) && (await call.readFile(path)) !== undefined;
+  if (isScriptFile) return call.run(["sh", path, ...args]);
   // Projects wrap `docker compose` under many names, as in `dc exec lnd lncli state`.
   const lncliIndex = args[0] === "exec" ? args.indexOf("lncli") : -1;
   return lncliIndex > 1 ? call.run(args.slice(lncliIndex)) : machine.stubUnknown(call);

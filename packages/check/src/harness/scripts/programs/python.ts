@@ -4,18 +4,14 @@ import { programResult, type ShellProgram } from "./program.ts";
 const stdinJsonPattern =
   /\bjson\.loads?\(\s*(?:sys\.stdin(?:\.read\(\))?|open\((?:0|"\/dev\/stdin")\))\s*\)/g;
 
-/**
- * Simulates Python one-liners that inspect JSON, by translating them to jq. Any other script counts
- * as an unknown program.
- */
+/** Simulates Python one-liners that inspect JSON by translating them to jq. Other scripts are unknown. */
 export const python: ShellProgram = async (call) => {
   const { args, machine } = call;
-  const script = args[args.findIndex((arg) => /^-\w*c$/.test(arg)) + 1] ?? "";
-  const filter = translateScript(script.replaceAll("'", '"'));
-  if (!args.some((arg) => /^-\w*c$/.test(arg)) || filter === undefined)
-    return machine.stubUnknown(call);
-  const { verb, filter: jqFilter } = filter;
-  const { exitCode, stdout } = await call.run(["jq", "-r", jqFilter]);
+  const flagIndex = args.findIndex((arg) => /^-\w*c$/.test(arg));
+  const translation = translateScript((args[flagIndex + 1] ?? "").replaceAll("'", '"'));
+  if (flagIndex < 0 || translation === undefined) return machine.stubUnknown(call);
+  const { verb, filter } = translation;
+  const { exitCode, stdout } = await call.run(["jq", "-r", filter]);
   // Python fails on invalid JSON and on empty input.
   if (exitCode !== 0 || stdout === "")
     return programResult(1, "", "json.decoder.JSONDecodeError\n");
@@ -24,13 +20,13 @@ export const python: ShellProgram = async (call) => {
   if (/^(?:[[{]|null$)/.test(value)) return machine.stubUnknown(call);
   if (verb === "print")
     return programResult(0, stdout.replace(/^true$/m, "True").replace(/^false$/m, "False"));
-  if (verb === "assert") return programResult(Number(/^(?:false|0|)$/.test(value)));
+  if (verb === "assert") return programResult(["false", "0", ""].includes(value) ? 1 : 0);
   return programResult(value === "false" ? 0 : /^\d+$/.test(value) ? Number(value) % 256 : 1);
 };
 
 /**
- * Translates a script to its final action and a jq filter. Returns undefined if it does more than
- * that.
+ * Translates a script that ends in `print`, `exit` or `assert` to jq. Undefined if that is not
+ * possible.
  */
 function translateScript(script: string) {
   const lines = script
@@ -41,6 +37,7 @@ function translateScript(script: string) {
   if (last === null) return undefined;
   const [, functionName, argument, assert, condition] = last;
   let expression = (argument ?? condition ?? "").replace(stdinJsonPattern, " . ");
+  // Every earlier line must be an assignment, whose value is substituted into the expression.
   for (const line of lines.toReversed()) {
     const [, name = "", value = ""] = /^(\w+)\s*=\s*([^=].*)$/.exec(line) ?? [];
     if (name === "") return undefined;
@@ -59,6 +56,7 @@ function translateExpression(expression: string): string | undefined {
     if (parts.includes(undefined)) return undefined;
     return `if ${parts[0]} then ${parts[1]} else ${parts[2]} end`;
   }
+  // `.get("a")` becomes `["a"]`, and `x in (1, 2)` becomes `x | IN(1, 2)`.
   const filter = expression
     .replace(/\.get\(\s*("\w+")\s*(?:,\s*("\w*"|None))?\s*\)/g, "[$1]")
     .replace(/\s+(not\s+)?in\s+[[(]([^\])]*)[\])]/g, (_whole, not, list: string) => {

@@ -3,7 +3,7 @@ import { isLndRunning } from "./processes.ts";
 import { notModelled, type ProgramCall, programResult, type ShellProgram } from "./program.ts";
 
 /** The verbs that change a unit. They succeed, and have no effect on the node. */
-const actions =
+const modifyingVerbs =
   /^(?:start|stop|(?:try-)?restart|reload|enable|disable|(?:un)?mask|daemon-reload|reset-failed)$/;
 const lndUnit = /^lnd(?:\b|_|\d)/;
 const lndHelperUnit = /unlock|backup|init|exporter|mon/;
@@ -14,11 +14,11 @@ const properties: ReadonlyMap<string, readonly [running: string, stopped: string
   ["SubState", ["running", "dead"]],
 ]);
 
-/** Simulates the commands of systemctl that change a unit, or ask whether lnd's is running. */
+/** Simulates the systemctl commands that change a unit, or query whether lnd's unit is running. */
 export const systemctl: ShellProgram = async (call) => {
   const flags = new ProgramFlags(call.args, "p property", "q quiet value user system no-pager");
   const [verb = "", ...units] = flags.rest;
-  if (actions.test(verb)) return programResult(0);
+  if (modifyingVerbs.test(verb)) return programResult(0);
   if (!units.some(isLndUnit)) return notModelled(call, verb);
   const isRunning = await isLndRunning(call);
   if (flags.unknown !== undefined || units.length > 1)
@@ -29,7 +29,7 @@ export const systemctl: ShellProgram = async (call) => {
   if (verb === "is-failed" && isRunning) return programResult(1, stdout);
   if (verb === "status") return printStatus(call, isRunning);
   const property = flags.value("p", "property") ?? "";
-  const value = properties.get(property)?.[Number(!isRunning)];
+  const value = properties.get(property)?.[isRunning ? 0 : 1];
   if (verb !== "show" || value === undefined) return notModelled(call, verb);
   return programResult(0, flags.has("value") ? `${value}\n` : `${property}=${value}\n`);
 };
@@ -37,14 +37,14 @@ export const systemctl: ShellProgram = async (call) => {
 /** Simulates `service NAME VERB`. */
 export const service: ShellProgram = async (call) => {
   const [unit = "", verb = ""] = call.args;
-  if (actions.test(verb)) return programResult(0);
+  if (modifyingVerbs.test(verb)) return programResult(0);
   if (verb !== "status" || !isLndUnit(unit)) return notModelled(call, verb);
   return printStatus(call, await isLndRunning(call));
 };
 
 const isLndUnit = (unit: string) => lndUnit.test(unit) && !lndHelperUnit.test(unit);
 
-/** Only the exit code of a status is modelled. Its text has the unit's description and its log. */
+/** Simulates the exit code of `status`. Its output is not modelled. */
 function printStatus(call: ProgramCall, isRunning: boolean) {
   return call.machine.use.isRead ? notModelled(call, "status") : programResult(isRunning ? 0 : 3);
 }

@@ -17,7 +17,6 @@ export const quietPrograms =
 export const opaquePrograms =
   "jobs umask ulimit stty mount sysctl apt-get apt apk yum dnf ifconfig ip getent".split(" ");
 
-/** Succeeds and prints nothing. */
 export const succeed: ShellProgram = () => programResult(0);
 
 /** Simulates one of `opaquePrograms`. */
@@ -52,12 +51,15 @@ export const tail: ShellProgram = async (call) => {
 };
 
 const maxListLength = 24;
-const [firstTries, lastTries] = [8, 4] as const;
+const headLength = 8;
+const tailLength = 4;
 
 /** Prints its arguments, omitting the middle of a long list of retries. */
 export const printAbridged: ShellProgram = ({ args }) => {
   const shortenedArgs =
-    args.length <= maxListLength ? args : [...args.slice(0, firstTries), ...args.slice(-lastTries)];
+    args.length <= maxListLength
+      ? args
+      : [...args.slice(0, headLength), ...args.slice(-tailLength)];
   return programResult(0, `${shortenedArgs.join("\n")}\n`);
 };
 
@@ -73,11 +75,8 @@ export const hostname: ShellProgram = (call) => {
 
 /** Simulates envsubst. Variables that are not set are kept, so that they show up as unknown. */
 export const envsubst: ShellProgram = (call) => {
-  const {
-    args: [format],
-    stdin,
-    env,
-  } = call;
+  const { args, stdin, env } = call;
+  const [format] = args;
   if (format?.startsWith("-")) return notModelled(call, format);
   const expand = (whole: string, braced?: string, plain?: string) => {
     const name = braced ?? plain ?? "";

@@ -4,7 +4,6 @@ import { isLndUrl } from "../lnd-addresses.ts";
 import { mayTrustLnd } from "./certificate-trust.ts";
 import { notModelled, type ProgramCall } from "./program.ts";
 
-/** A request that curl or wget makes. */
 export interface WebRequest {
   readonly url: URL;
   readonly method: string;
@@ -18,16 +17,12 @@ export interface WebRequest {
   readonly limitMs: number | undefined;
 }
 
-/** Why there is no response. */
 export type WebFailure = "refused" | "timeout" | "garbage" | "distrusted";
 
 /** The outcome of a request: a response, a failure, or `not-lnd` if the server is not lnd. */
 export type WebOutcome = Exclude<HttpReply, string> | WebFailure | "not-lnd";
 
-/**
- * Parses an argument as a URL, with `http://` as the default scheme. Returns undefined if it is not
- * one.
- */
+/** Parses a URL, with `http://` as the default scheme. Returns undefined if it is invalid. */
 export function parseUrl(text: string | undefined): URL | undefined {
   if (text === undefined || text === "") return undefined;
   const absoluteUrl = /^[a-z]+:\/\//i.test(text) ? text : `http://${text}`;
@@ -49,7 +44,7 @@ export function parseHeaders(lines: readonly string[]): WebRequest["headers"] {
   });
 }
 
-/** Handles a request with a flag that is not modelled. It may still be one to lnd. */
+/** Handles a request with an unsupported flag, and records whether it was addressed to lnd. */
 export function notModelledRequest(call: ProgramCall, part: string): ProgramResult {
   const { args, machine } = call;
   const url = findUrl(args) ?? parseUrl(args.at(-1));
@@ -91,12 +86,8 @@ export async function sendWebRequest(call: ProgramCall, request: WebRequest): Pr
     port: (await node.connects(Number(url.port))) ? Number(url.port) : node.ports.rest,
     path: `${url.pathname}${url.search}`,
   });
-  const tookMs =
-    reply === "silent"
-      ? Number.POSITIVE_INFINITY
-      : typeof reply === "string"
-        ? 0
-        : (reply.tookMs ?? 0);
+  let tookMs = typeof reply === "string" ? 0 : (reply.tookMs ?? 0);
+  if (reply === "silent") tookMs = Number.POSITIVE_INFINITY;
   time.pass(Math.min(tookMs, limitMs ?? tookMs));
   if (reply === "silent" || tookMs > (limitMs ?? tookMs)) return "timeout";
   if (typeof reply === "string") return reply;

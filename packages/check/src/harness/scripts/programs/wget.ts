@@ -17,15 +17,12 @@ const flagsWithValue =
   "O T t U timeout tries header output-document post-data ca-certificate user-agent waitretry";
 const switches =
   "q S 4 quiet server-response spider no-check-certificate no-verbose no-proxy inet4-only";
-const failures = { refused: 4, timeout: 4, garbage: 4, distrusted: 5 } as const;
+const exitCodes = { refused: 4, timeout: 4, garbage: 4, distrusted: 5 } as const;
 
 /** Simulates wget for requests to lnd's REST port. */
 export const wget: ShellProgram = async (call) => {
-  const flags = new ProgramFlags(
-    call.args.filter((arg) => arg !== "-nv"),
-    flagsWithValue,
-    switches,
-  );
+  const args = call.args.filter((arg) => arg !== "-nv");
+  const flags = new ProgramFlags(args, flagsWithValue, switches);
   if (flags.has("V", "version", "h", "help")) return succeedUnlessRead(call, "--version");
   const unknown = flags.unknown ?? (flags.rest.length > 1 ? "with several URLs" : undefined);
   if (unknown !== undefined) return notModelledRequest(call, unknown);
@@ -44,11 +41,11 @@ export const wget: ShellProgram = async (call) => {
   if (outcome === "not-lnd") return call.machine.stubUnknown(call);
   const isQuiet = flags.has("q", "quiet");
   const printsHead = flags.has("S", "server-response");
-  // Its messages differ between GNU and BusyBox.
+  // wget's own messages differ between GNU and BusyBox, so only the body is reliable output.
   const printsBody = flags.value("O", "output-document") === "-" && !flags.has("spider");
   if (printsHead || !(isQuiet || printsBody)) markPartialOutput(call);
   if (typeof outcome === "string") {
-    return programResult(failures[outcome], "", isQuiet ? "" : `wget: ${outcome}\n`);
+    return programResult(exitCodes[outcome], "", isQuiet ? "" : `wget: ${outcome}\n`);
   }
   const { status, body } = outcome;
   const head = printsHead ? `  ${formatHead(outcome).join("\n  ")}\n` : "";

@@ -32,20 +32,20 @@ const detachingFlags: ReadonlyMap<string, RegExp> = new Map([
 
 /** Returns the first flag before the wrapped command whose effect is not modelled. */
 function findUnknownFlag(name: string, args: readonly string[], argv: readonly string[]) {
-  const own = args.slice(0, args.length - argv.length);
-  const known =
-    `${flagsWithValue.get(name)} ${flagsWithValue.get("docker-compose")} ${execFlagsWithValue}`.split(
-      " ",
-    );
-  // Nothing tells whether an unknown long flag takes the next argument as its value.
+  const wrapperArgs = args.slice(0, args.length - argv.length);
+  const flagLists = [flagsWithValue.get(name), flagsWithValue.get("docker-compose")];
+  const knownFlags = [...flagLists, execFlagsWithValue].join(" ").split(" "); // An unknown long flag may or may not take the next argument as its value.
   const isAmbiguous = (arg: string) =>
     /^--[\w-]+$/.test(arg) &&
-    !known.includes(arg) &&
+    !knownFlags.includes(arg) &&
     !harmlessSwitches.test(arg) &&
-    !own.includes("--");
-  return own.find((arg) => detachingFlags.get(name)?.test(arg) || isAmbiguous(arg));
+    !wrapperArgs.includes("--");
+  return wrapperArgs.find((arg) => detachingFlags.get(name)?.test(arg) || isAmbiguous(arg));
 }
 
+/** Matches the wrappers whose command follows their flags directly. */
+const plainWrappers =
+  /^(?:sudo|doas|runuser|command|exec|nice|nohup|time|stdbuf|setsid|ionice|tini|dumb-init)$/;
 const harmlessSwitches =
   /^--(?:foreground|verbose|interactive|tty|no-TTY|no-tty|privileged|preserve-env|non-interactive|login|set-home|wait|single-child)$/;
 
@@ -66,11 +66,7 @@ export function innerCommand(name: string, args: Arguments): Arguments | undefin
     const at = rest.findIndex((arg) => arg === undefined || !/^\w+=/.test(arg));
     return at < 0 ? undefined : rest.slice(at);
   }
-  return /^(?:sudo|doas|runuser|command|exec|nice|nohup|time|stdbuf|setsid|ionice|tini|dumb-init)$/.test(
-    name,
-  )
-    ? rest
-    : undefined;
+  return plainWrappers.test(name) ? rest : undefined;
 }
 
 function dropFlags(args: Arguments, flags: string): Arguments {
@@ -98,8 +94,9 @@ export const wrapper: ShellProgram = (call) => {
 
 /** Simulates su, as in `su -c 'lncli state' lnd`. */
 export const su: ShellProgram = (call) => {
-  const script = call.args[call.args.findIndex((arg) => /^(?:-\w*c|--command)$/.test(arg)) + 1];
-  return call.args.some((arg) => /^(?:-\w*c|--command)$/.test(arg)) && script !== undefined
+  const flagIndex = call.args.findIndex((arg) => /^(?:-\w*c|--command)$/.test(arg));
+  const script = call.args[flagIndex + 1];
+  return flagIndex >= 0 && script !== undefined
     ? call.run(["sh", "-c", script])
     : notModelledWrapper(call, "");
 };

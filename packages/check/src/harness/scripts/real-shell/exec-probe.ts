@@ -16,7 +16,6 @@ export interface ExecVariant {
   readonly spaces: 1 | 2;
 }
 
-/** The node that a command queries, and its timeout. */
 export interface ExecRunOptions {
   readonly node: HeldNode;
   readonly ports: HeldPorts;
@@ -50,12 +49,8 @@ export function execVariants(
   const shellVariants: readonly ExecVariant[] = isShell
     ? shells.map((shell) => ({ shell, spaces: 2 }))
     : [{ spaces: 2 }];
-  return usesLncli
-    ? [
-        ...shellVariants,
-        ...shellVariants.slice(0, 1).map((variant) => ({ ...variant, spaces: 1 as const })),
-      ]
-    : shellVariants;
+  const [first] = shellVariants;
+  return usesLncli && first ? [...shellVariants, { ...first, spaces: 1 }] : shellVariants;
 }
 
 /** Throws unless the script of `sh FILE` exists here. It is usually only in the image. */
@@ -80,14 +75,14 @@ export async function runExec(
   { node, ports, limitMs, variant, isLoop = false }: ExecRunOptions,
   {
     clock,
-    ports: known = { rest: 8080, rpc: 10_009 },
+    ports: originalPorts = { rest: 8080, rpc: 10_009 },
     signal,
     cwd,
     env: containerEnv = new Map(),
   }: RunSettings,
 ): Promise<Omit<ProbeRun, "variant">> {
   const [program = "", ...args] = command.map((word) =>
-    rewriteTargets(word, { node, ports, known }),
+    rewriteTargets(word, { node, ports, known: originalPorts }),
   );
   const { shell, spaces } = variant;
   const isBusybox = shell === "busybox";

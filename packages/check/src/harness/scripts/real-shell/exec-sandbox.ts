@@ -27,7 +27,6 @@ export interface SandboxedRun {
   cleanUp(): void;
 }
 
-/** Options for one run. */
 export interface SandboxedRunOptions {
   readonly node: HeldNode;
   readonly ports: HeldPorts;
@@ -43,7 +42,6 @@ const applets =
   "awk basename cat cut date dirname echo egrep expr false fgrep grep head printf sed seq sleep sort tail tee test timeout tr true uniq wc xargs".split(
     " ",
   );
-/** The PATH to use if the environment has none. */
 const defaultPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
 /** The PATH on which this machine's programs are looked up. */
@@ -60,6 +58,8 @@ export class ExecSandbox implements AsyncDisposable {
   readonly #marker: string;
   readonly #server: LncliServer | undefined;
   readonly #bash = findProgram("bash", machinePath);
+  readonly #toolFolders = new Map<boolean, string>();
+  #appletFolder: string | undefined;
   #runCount = 0;
 
   private constructor(marker: string, server: LncliServer | undefined) {
@@ -76,8 +76,9 @@ export class ExecSandbox implements AsyncDisposable {
   enter({ node, ports, spaces, isBusybox, isLoop }: SandboxedRunOptions): SandboxedRun {
     this.#runCount += 1;
     const folder = join(this.#folder, String(this.#runCount));
-    const [bin, home, tempDir] = ["bin", "home", "tmp"].map((name) => join(folder, name));
-    if (bin === undefined || home === undefined || tempDir === undefined) throw new Error();
+    const bin = join(folder, "bin");
+    const home = join(folder, "home");
+    const tempDir = join(folder, "tmp");
     for (const path of [bin, home, tempDir]) mkdirSync(path, { recursive: true, mode: 0o700 });
     symlinkSync(node.lndDir, join(home, ".lnd"));
     const caller = this.#server?.register({ node, ports, spaces });
@@ -116,10 +117,6 @@ export class ExecSandbox implements AsyncDisposable {
     };
   }
 
-  get hasLncli(): boolean {
-    return this.#server !== undefined;
-  }
-
   async [Symbol.asyncDispose](): Promise<void> {
     killMarked(this.#marker);
     await this.#server?.stop();
@@ -131,8 +128,6 @@ export class ExecSandbox implements AsyncDisposable {
       ? nodeShim(process.execPath, caller)
       : bashShim(this.#bash, caller);
   }
-
-  readonly #toolFolders = new Map<boolean, string>();
 
   /** Returns the directory with the process tool shims, for a node whose lnd is running or is not. */
   #getProcessToolsDir(hasLnd: boolean): string {
@@ -147,8 +142,6 @@ export class ExecSandbox implements AsyncDisposable {
     this.#toolFolders.set(hasLnd, folder);
     return folder;
   }
-
-  #appletFolder: string | undefined;
 
   #getAppletsDir(): string {
     if (this.#appletFolder !== undefined) return this.#appletFolder;
@@ -166,10 +159,7 @@ function writeProgram(path: string, text: string): void {
   chmodSync(path, 0o700);
 }
 
-/**
- * Returns a `sleep` shim that returns almost at once. On its third call the loop counts as waiting,
- * and its process group is killed.
- */
+/** Returns a `sleep` shim that takes 50 ms. Its third call marks the loop as waiting, and kills it. */
 function sleepShim(path: string): string {
   const realProgram = findProgram("sleep", machinePath) ?? "sleep";
   return `#!/bin/sh
@@ -184,9 +174,8 @@ exec '${realProgram}' 0.05
 function processShim(name: string, hasLnd: boolean): string {
   const lndResult = hasLnd ? "echo 1; exit 0" : "exit 1";
   const realProgram = findProgram(name, machinePath);
-  return `#!/bin/sh\nfor last; do :; done\n[ "$last" = lnd ] && { ${lndResult}; }\n${
-    realProgram === undefined ? "exit 1" : `exec '${realProgram}' "$@"`
-  }\n`;
+  const fallback = realProgram === undefined ? "exit 1" : `exec '${realProgram}' "$@"`;
+  return `#!/bin/sh\nfor last; do :; done\n[ "$last" = lnd ] && { ${lndResult}; }\n${fallback}\n`;
 }
 
 /** Kills all processes with this marker in their environment. Does nothing on systems without /proc. */

@@ -7,16 +7,12 @@ const switches = new Set(["no-macaroons", "insecure", "help", "h", "version", "v
 /** Global flags that point to the user's node. They are replaced with the held node's. */
 const targetFlags = new Set(["rpcserver", "lnddir", "tlscertpath", "macaroonpath"]);
 
-/** The node that lncli should query. */
 export interface LncliTarget {
   readonly node: Pick<HeldNode, "lndDir" | "macaroonPath">;
   readonly ports: HeldPorts;
 }
 
-/**
- * Rewrites lncli's arguments to query the held node. Flags for the user's node and its files are
- * dropped, and everything else is kept.
- */
+/** Rewrites lncli's arguments to use the held node's address and files instead of the user's. */
 export function lncliArgv(
   argv: readonly string[],
   { node, ports }: LncliTarget,

@@ -66,10 +66,10 @@ async function serve(
 ): Promise<void> {
   const disconnected = new AbortController();
   socket.once("close", () => disconnected.abort(new Error("the probe's run has ended")));
-  const send = (kind: 1 | 2) => (text: string) => {
+  const send = (fd: 1 | 2) => (text: string) => {
     const bytes = Buffer.from(caller.spaces === 2 ? text : withOneSpace(text));
     if (bytes.length > 0 && socket.writable) {
-      socket.write(Buffer.concat([Buffer.from(`${kind} ${bytes.length}\n`), bytes]));
+      socket.write(Buffer.concat([Buffer.from(`${fd} ${bytes.length}\n`), bytes]));
     }
   };
   const call = {
@@ -92,24 +92,24 @@ interface ShimRequest {
   readonly variables: Readonly<Record<string, string>>;
 }
 
-/** Parses a request from the shim. Returns undefined while it is incomplete. */
+/** Parses a request in the format that `bashShim` describes. Returns undefined while it is incomplete. */
 function readRequest(bytes: Buffer): ShimRequest | undefined {
   let offset = 0;
   const readLine = () => {
-    const end = bytes.indexOf(10, offset);
+    const end = bytes.indexOf("\n", offset);
     if (end < 0) return undefined;
     const text = bytes.toString("latin1", offset, end);
     offset = end + 1;
     return text;
   };
-  const number = () => {
+  const readNumber = () => {
     const text = readLine() ?? "";
     return /^\d{1,7}$/.test(text) ? Number(text) : Number.NaN;
   };
   const readList = () => {
     const texts: string[] = [];
-    for (const count = number(); texts.length !== count; ) {
-      const length = number();
+    for (const count = readNumber(); texts.length !== count; ) {
+      const length = readNumber();
       if (!(offset + length <= bytes.length)) return undefined;
       texts.push(bytes.toString("utf8", offset, offset + length));
       offset += length;

@@ -43,17 +43,17 @@ const variables = Object.entries(process.env).filter(([name]) => name.startsWith
 server.write("${token}\\n");
 server.write(send(process.argv.slice(1)));
 server.write(send(variables));
-let held = Buffer.alloc(0);
+let buffered = Buffer.alloc(0);
 server.on("data", (bytes) => {
-  held = Buffer.concat([held, bytes]);
+  buffered = Buffer.concat([buffered, bytes]);
   for (;;) {
-    const end = held.indexOf(10);
+    const end = buffered.indexOf(10);
     if (end < 0) return;
-    const [kind, length] = held.subarray(0, end).toString().split(" ").map(Number);
+    const [kind, length] = buffered.subarray(0, end).toString().split(" ").map(Number);
     if (kind === 0) process.exit(length);
-    if (held.length < end + 1 + length) return;
-    require("node:fs").writeSync(kind, held.subarray(end + 1, end + 1 + length));
-    held = held.subarray(end + 1 + length);
+    if (buffered.length < end + 1 + length) return;
+    require("node:fs").writeSync(kind, buffered.subarray(end + 1, end + 1 + length));
+    buffered = buffered.subarray(end + 1 + length);
   }
 });
 server.on("error", () => process.exit(1));

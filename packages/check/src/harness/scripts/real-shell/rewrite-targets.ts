@@ -29,34 +29,26 @@ const lndFilePattern = String.raw`~?(?:/[\w.-]+)+/(tls\.cert|\w+\.macaroon)`;
  */
 export function rewriteTargets(text: string, { node, ports, known }: TargetRewrite): string {
   const { lndDir } = node;
-  const mapPort = (matchedPort: string) =>
-    String(Number(matchedPort) === known.rest ? ports.rest : ports.rpc);
+  const mapPort = (port: string) => String(Number(port) === known.rest ? ports.rest : ports.rpc);
   const knownPort = `(${known.rest}|${known.rpc})`;
+  const lncliPath = /(?<![\w./-])(?:\/[\w.-]+)+\/lncli(?![\w./-])/g;
+  const filePath = new RegExp(`(?<![\\w./}~-])${lndFilePattern}(?![\\w.-])`, "g");
+  const folderPath = new RegExp(`(?<![\\w./-])(?:${folderPattern})(?![\\w.-])`, "g");
+  const devTcpPath = new RegExp(`/dev/tcp/[^/\\s]+/${knownPort}(?!\\w)`, "g");
+  const hostAndPort = new RegExp(`(?<![\\w.$-])${hostPattern}:${knownPort}(?!\\w|\\.\\d)`, "g");
+  const netcatCall = new RegExp(
+    `(?<![\\w./-])((?:nc|ncat|netcat|telnet)(?:\\s+-\\S+(?:\\s+\\d+)?)*\\s+)["']?${hostPattern}["']?\\s+${knownPort}(?!\\w)`,
+    "g",
+  );
+  const barePort = new RegExp(`(?<![\\w.$])${knownPort}(?!\\w|\\.\\d)`, "g");
+  const mapFile = (file: string) =>
+    file.endsWith(".macaroon") ? `data/chain/bitcoin/regtest/${baseName(file)}` : file;
   return text
-    .replace(/(?<![\w./-])(?:\/[\w.-]+)+\/lncli(?![\w./-])/g, "lncli")
-    .replace(
-      new RegExp(`(?<![\\w./}~-])${lndFilePattern}(?![\\w.-])`, "g"),
-      (_path, file: string) =>
-        `${lndDir}/${file.endsWith(".macaroon") ? `data/chain/bitcoin/regtest/${baseName(file)}` : file}`,
-    )
-    .replace(new RegExp(`(?<![\\w./-])(?:${folderPattern})(?![\\w.-])`, "g"), lndDir)
-    .replace(
-      new RegExp(`/dev/tcp/[^/\\s]+/${knownPort}(?!\\w)`, "g"),
-      (_match, matchedPort: string) => `/dev/tcp/${loopback}/${mapPort(matchedPort)}`,
-    )
-    .replace(
-      new RegExp(`(?<![\\w.$-])${hostPattern}:${knownPort}(?!\\w|\\.\\d)`, "g"),
-      (_match, matchedPort: string) => `${loopback}:${mapPort(matchedPort)}`,
-    )
-    .replace(
-      new RegExp(
-        `(?<![\\w./-])((?:nc|ncat|netcat|telnet)(?:\\s+-\\S+(?:\\s+\\d+)?)*\\s+)["']?${hostPattern}["']?\\s+${knownPort}(?!\\w)`,
-        "g",
-      ),
-      (_call, start: string, matchedPort: string) => `${start}${loopback} ${mapPort(matchedPort)}`,
-    )
-    .replace(
-      new RegExp(`(?<![\\w.$])${knownPort}(?!\\w|\\.\\d)`, "g"),
-      (_whole, matchedPort: string) => mapPort(matchedPort),
-    );
+    .replace(lncliPath, "lncli")
+    .replace(filePath, (_match, file: string) => `${lndDir}/${mapFile(file)}`)
+    .replace(folderPath, lndDir)
+    .replace(devTcpPath, (_match, port: string) => `/dev/tcp/${loopback}/${mapPort(port)}`)
+    .replace(hostAndPort, (_match, port: string) => `${loopback}:${mapPort(port)}`)
+    .replace(netcatCall, (_match, nc: string, port: string) => `${nc}${loopback} ${mapPort(port)}`)
+    .replace(barePort, (_match, port: string) => mapPort(port));
 }

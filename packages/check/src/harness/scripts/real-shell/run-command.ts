@@ -3,7 +3,6 @@ import type { Clock } from "@leaderlab/clock";
 import { startWatchdog } from "@leaderlab/lnd-cluster/processes";
 import type { ProbeRun } from "../../../model/check-report.ts";
 
-/** A command with its environment and limits. */
 export interface BoundedCommand {
   readonly clock: Clock;
   readonly argv: readonly [string, ...string[]];
@@ -16,10 +15,7 @@ export interface BoundedCommand {
 
 /** The maximum number of output characters that are kept for a report. */
 const maxOutputChars = 1000;
-/**
- * Output beyond this is not read, so the command blocks until its timeout, as it would under a
- * container runtime.
- */
+/** Output beyond this is not read, so the command blocks until its timeout, as in a container. */
 const maxReadBytes = 16 * 1024 * 1024;
 /** How long to wait for remaining output, since another process may still hold the pipe open. */
 const drainTimeoutMs = 200;

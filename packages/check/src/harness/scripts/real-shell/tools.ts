@@ -49,10 +49,7 @@ export function requireProgram(name: string, path: string): string {
 /** Programs that are replaced by shims. */
 const shimmedPrograms = /^(lncli|pidof|pgrep|hostname)$/;
 
-/**
- * Resolves a command's program on this machine, by its exact path or else on the PATH. Throws a
- * ProbeProblem if it is missing.
- */
+/** Resolves a program by its exact path, or else on the PATH. Throws a ProbeProblem if it is missing. */
 export function localProgram(program: string, path: string): string {
   const name = baseName(program);
   if (shimmedPrograms.test(name)) return name;

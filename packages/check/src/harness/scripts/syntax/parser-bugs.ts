@@ -8,9 +8,9 @@ const mask = (text: string, characters: RegExp) =>
   text.replace(characters, (found) => String.fromCharCode(maskOffset + found.charCodeAt(0)));
 
 /**
- * Hides the valid bash that just-bash 3.6 rejects, keeping every offset: a here-string in `$(…)`,
- * which it takes for a here-document, quotes and parentheses in a comment there, and a pattern of
- * `case` that looks like an assignment.
+ * Masks valid bash that just-bash 3.6 rejects, without changing any offset. The three replacements
+ * are for a here-string inside `$(…)`, quotes and parentheses in a comment inside `$(…)`, and a
+ * `case` pattern that looks like an assignment, such as `--port=*)`.
  */
 export function maskParserBugs(text: string): string {
   return text

@@ -49,7 +49,7 @@ export async function locateScript(text: string): Promise<LocatedScript> {
   return { script, block, commands };
 }
 
-type NodeOf<Type extends CommandNode["type"]> = Extract<CommandNode, { type: Type }>;
+type NodeByType<Type extends CommandNode["type"]> = Extract<CommandNode, { type: Type }>;
 
 /** Recovers the source ranges that the shell's syntax tree lacks, by scanning the text alongside it. */
 class ScriptReader {
@@ -68,8 +68,10 @@ class ScriptReader {
     this.#commands = commands;
     this.#start = start;
     // The parser counts lines anew in `$(…)`, but not in `<(…)`.
-    this.#wordReader = new WordReader(scanner, (statements, isFile) =>
-      new ScriptReader(scanner, commands, isFile ? start : scanner.at).block(statements),
+    this.#wordReader = new WordReader(scanner, (statements, isProcessSubstitution) =>
+      new ScriptReader(scanner, commands, isProcessSubstitution ? start : scanner.at).block(
+        statements,
+      ),
     );
   }
 
@@ -138,18 +140,18 @@ class ScriptReader {
   #simple(node: SimpleCommandNode): SimpleCommand {
     const scanner = this.#scanner;
     if (node.line !== undefined) scanner.toLine(node.line, this.#start);
-    // Skip what joins the command to the one before it, since a redirection may come first.
+    // If the command starts with a redirection, skip the separators and keywords before it.
     scanner.match(/(?:[\s;|!{(]|&(?!>)|\b(?:then|do|else|if|elif)\s)*(?=\d*[<>])/y);
     const assignments: Assignment[] = [];
     const redirects: Redirect[] = [];
     const remaining = [...node.redirections];
     let start: number | undefined;
     const readInOrder = <T>(read: () => T & { readonly range: Range }): T => {
-      const isNext = () => {
+      const isRedirectNext = () => {
         scanner.skipBlanks();
         return remaining[0] !== undefined && this.#wordReader.isAtRedirect();
       };
-      while (isNext()) {
+      while (isRedirectNext()) {
         const redirect = this.#redirect(remaining.shift());
         redirects.push(redirect);
         start ??= redirect.range[0];
@@ -208,18 +210,19 @@ class ScriptReader {
     return this.#wordReader.redirect(node);
   }
 
-  #if({ clauses, elseBody, redirections }: NodeOf<"If">): ShellCommand {
+  #if({ clauses, elseBody, redirections }: NodeByType<"If">): ShellCommand {
     const start = this.#consumeKeyword("if");
-    const read = clauses.map(({ condition, body }) => {
-      return { condition: this.block(condition), body: this.block(body) };
-    });
+    const branches = clauses.map(({ condition, body }) => ({
+      condition: this.block(condition),
+      body: this.block(body),
+    }));
     const otherwise = elseBody === null ? undefined : this.block(elseBody);
     this.#scanner.seekWord("fi");
     const redirects = this.#redirects(redirections);
-    return { kind: "if", clauses: read, otherwise, redirects, range: this.#rangeFrom(start) };
+    return { kind: "if", clauses: branches, otherwise, redirects, range: this.#rangeFrom(start) };
   }
 
-  #loop(node: NodeOf<"While"> | NodeOf<"Until">): ShellCommand {
+  #loop(node: NodeByType<"While"> | NodeByType<"Until">): ShellCommand {
     const isUntil = node.type === "Until";
     const start = this.#consumeKeyword(isUntil ? "until" : "while");
     const condition = this.block(node.condition);
@@ -228,7 +231,7 @@ class ScriptReader {
     return { kind: "loop", isUntil, condition, body, redirects, range: this.#rangeFrom(start) };
   }
 
-  #for(node: NodeOf<"For"> | NodeOf<"CStyleFor">): ShellCommand {
+  #for(node: NodeByType<"For"> | NodeByType<"CStyleFor">): ShellCommand {
     const start = this.#consumeKeyword("for");
     const name = node.type === "For" ? node.variable : "";
     const listWords = node.type === "For" ? (node.words ?? []) : [];
@@ -246,14 +249,14 @@ class ScriptReader {
     return body;
   }
 
-  #case({ word, items, redirections }: NodeOf<"Case">): ShellCommand {
+  #case({ word, items, redirections }: NodeByType<"Case">): ShellCommand {
     const start = this.#consumeKeyword("case");
     const subject = this.#wordReader.nextWord(word);
     this.#scanner.seekWord("in");
     const clauses = items.map(({ patterns, body, terminator }) => {
-      const read = patterns.map((pattern) => this.#wordReader.word(pattern));
+      const words = patterns.map((pattern) => this.#wordReader.word(pattern));
       this.#scanner.seekWord(")");
-      return { patterns: read, body: this.block(body), end: terminator };
+      return { patterns: words, body: this.block(body), end: terminator };
     });
     this.#scanner.seekWord("esac");
     const redirects = this.#redirects(redirections);
@@ -261,11 +264,13 @@ class ScriptReader {
   }
 
   /** Represents `[[ … ]]` and `((…))` as simple commands. */
-  #testCommand(node: NodeOf<"ConditionalCommand"> | NodeOf<"ArithmeticCommand">): ShellCommand {
+  #testCommand(
+    node: NodeByType<"ConditionalCommand"> | NodeByType<"ArithmeticCommand">,
+  ): ShellCommand {
     const isArithmetic = node.type === "ArithmeticCommand";
     const [open, close] = isArithmetic ? ["((", "))"] : ["[[", "]]"];
     const start = this.#consumeKeyword(open);
-    const words = this.#wordReader.wordsUntil(close, conditionWords(node));
+    const words = this.#wordReader.wordsUntil(close, listOperands(node));
     const redirects = this.#redirects(node.redirections);
     return { kind: "simple", assignments: [], words, redirects, range: this.#rangeFrom(start) };
   }
@@ -283,11 +288,9 @@ class ScriptReader {
 const emptyCommand = { kind: "simple", assignments: [], words: [], redirects: [] } as const;
 
 /** Returns the operands of a test, in order. */
-function conditionWords(node: object): readonly WordNode[] {
+function listOperands(node: object): readonly WordNode[] {
   return Object.values(node).flatMap((value) => {
     if (typeof value !== "object" || value === null) return [];
-    return (value as { type?: string }).type === "Word"
-      ? [value as WordNode]
-      : conditionWords(value);
+    return (value as { type?: string }).type === "Word" ? [value as WordNode] : listOperands(value);
   });
 }

@@ -54,10 +54,7 @@ export class ScriptScanner {
     return true;
   }
 
-  /**
-   * Skips separators, comments and words until `read` returns a value. If it never does, the cursor
-   * stays where it was.
-   */
+  /** Advances until `read` returns a value, skipping comments. If it never does, the cursor is reset. */
   seek<T>(read: () => T | undefined): T | undefined {
     const start = this.at;
     while (this.at < this.text.length) {
@@ -108,6 +105,7 @@ export class ScriptScanner {
     while (this.at < this.text.length) {
       const closer = closers.at(-1);
       if (closer !== undefined && this.take(closer)) closers.pop();
+      // Skip an escaped character, or a single-quoted string unless it is inside double quotes.
       else if (this.match(closer === '"' ? /\\./sy : /\\.|'[^']*'/sy) !== undefined) continue;
       else {
         const opener = this.match(closer === '"' ? /\$[({[]|`/y : /\$[{[]|[$<>]?\(|["`]/y)?.at(-1);

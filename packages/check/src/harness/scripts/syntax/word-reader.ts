@@ -2,8 +2,11 @@ import type { Block, Range, Redirect, Word, WordPart } from "../../../model/scri
 import type { RedirectionNode, StatementNode, WordNode, WordPartNode } from "../just-bash.ts";
 import type { ScriptScanner } from "./script-scanner.ts";
 
-const operators = /(?:\d+|\{\w+\})?(<<<|<<-?|<>|<&|<|&>>?|>>|>&|>\||>)/y;
+const redirectOperator = /(?:\d+|\{\w+\})?(<<<|<<-?|<>|<&|<|&>>?|>>|>&|>\||>)/y;
 
+type ExpansionType =
+  | `${"Parameter" | "Arithmetic"}Expansion`
+  | `${"Command" | "Process"}Substitution`;
 type ReadBlock = (statements: readonly StatementNode[], isFile: boolean) => Block;
 
 /** Recovers the source ranges of the words in the shell's syntax tree. */
@@ -39,10 +42,7 @@ export class WordReader {
     return { parts: node.parts.map((part) => withoutLocation(part, range)), range };
   }
 
-  /**
-   * Locates the words of `[[ … ]]`, including both brackets. The opening one has already been
-   * consumed.
-   */
+  /** Locates the words of `[[ … ]]` or `((…))`, whose opening bracket has already been consumed. */
   wordsUntil(close: string, nodes: readonly WordNode[]): readonly Word[] {
     const open = this.#literal(close === "]]" ? "[[" : "((");
     const scanner = this.#scanner;
@@ -64,7 +64,7 @@ export class WordReader {
   /** Returns whether a redirection comes next. */
   isAtRedirect(): boolean {
     const { at } = this.#scanner;
-    const isNext = this.#scanner.match(operators) !== undefined && !this.#scanner.isAt("(");
+    const isNext = this.#scanner.match(redirectOperator) !== undefined && !this.#scanner.isAt("(");
     this.#scanner.at = at;
     return isNext;
   }
@@ -73,7 +73,7 @@ export class WordReader {
     const scanner = this.#scanner;
     const start = scanner.seek(() => {
       const { at } = scanner;
-      return scanner.match(operators) === undefined ? undefined : at;
+      return scanner.match(redirectOperator) === undefined ? undefined : at;
     });
     const normalizedOperator = operator === "&>>" ? "&>" : operator === "<<-" ? "<<" : operator;
     const word = target.type === "Word" ? this.nextWord(target) : this.#heredoc(target);
@@ -85,10 +85,7 @@ export class WordReader {
     };
   }
 
-  /**
-   * Locates a here-document's body, which starts on the next line. The cursor stays after the
-   * delimiter.
-   */
+  /** Locates a here-document's body on the next line. The cursor stays after the delimiter. */
   #heredoc({ content }: Exclude<RedirectionNode["target"], WordNode>): Word {
     const scanner = this.#scanner;
     scanner.match(/[ \t]*[^\s;&|<>()]*/y);
@@ -171,16 +168,7 @@ export class WordReader {
   }
 
   #expansion(
-    node: Extract<
-      WordPartNode,
-      {
-        type:
-          | "ParameterExpansion"
-          | "CommandSubstitution"
-          | "ArithmeticExpansion"
-          | "ProcessSubstitution";
-      }
-    >,
+    node: Extract<WordPartNode, { type: ExpansionType }>,
     isQuoted: boolean,
   ): readonly WordPart[] | undefined {
     const scanner = this.#scanner;

@@ -3,29 +3,36 @@ import { commandName, type ScriptOutline } from "./script-outline.ts";
 
 type Loop = Extract<ShellCommand, { kind: "loop" }>;
 
+const alwaysTrue = /^(?:(?:\/bin\/)?true|:|sleep \S+|\[+ (?:1|true) \]+)$/;
+/** Captures the path in a condition such as `[ ! -f /tmp/stop ]`. */
+const stopFileTest = /^[![ ]+-[ef] (\S*(?:stop|shutdown|terminat)\S*) \]+$/i;
+/** Captures the variable in a condition such as `$running` or `[ "$running" = 1 ]`. */
+const flagTest = /^(?:\[+ (?:-[nz] )?)?"?\$\{?(\w+)[^\s$]*(?: \S+ [\w"']+)?(?: \]+)?$/;
+
 /** Returns whether a loop is meant to run until its process is stopped or fails. */
 export function isEndless(loop: ShellCommand, outline: ScriptOutline): boolean {
-  return loop.kind === "loop" && holdsUntilStopped(loop, outline) && !hasWayOut(loop, outline);
+  return (
+    loop.kind === "loop" && isTrueUntilStopped(loop, outline) && !canExitNormally(loop, outline)
+  );
 }
 
-/** Returns whether a loop's condition is constant, or only changes when it is told to stop. */
-function holdsUntilStopped(loop: Loop, outline: ScriptOutline): boolean {
+/** Returns whether a loop's condition is constant, or only changes through a stop file or a trap. */
+function isTrueUntilStopped(loop: Loop, outline: ScriptOutline): boolean {
   const condition = outline.source(loop.condition).trim();
   if (loop.isUntil && condition === "false") return true;
-  if (/^(?:(?:\/bin\/)?true|:|sleep \S+|\[+ (?:1|true) \]+)$/.test(condition)) return true;
+  if (alwaysTrue.test(condition)) return true;
   const body = outline.sourceWithCallees(loop.body.items);
-  const stopFile = /^[![ ]+-[ef] (\S*(?:stop|shutdown|terminat)\S*) \]+$/i.exec(condition)?.[1];
+  const stopFile = stopFileTest.exec(condition)?.[1];
   if (stopFile !== undefined) return !body.includes(stopFile);
-  const flag = /^(?:\[+ (?:-[nz] )?)?"?\$\{?(\w+)[^\s$]*(?: \S+ [\w"']+)?(?: \]+)?$/.exec(
-    condition,
-  )?.[1];
+  const flag = flagTest.exec(condition)?.[1];
+  // If the body uses the flag's name without `$`, it may assign it.
   if (flag === undefined || new RegExp(`(?<![$\\{])\\b${flag}\\b`).test(body)) return false;
   const traps = outline.simpleCommands.filter((command) => commandName(command) === "trap");
   return outline.sourceWithCallees(traps).includes(`${flag}=`);
 }
 
 /** Returns whether a command in a loop can end it other than by failing. */
-function hasWayOut(loop: Loop, outline: ScriptOutline): boolean {
+function canExitNormally(loop: Loop, outline: ScriptOutline): boolean {
   return outline.simpleCommandsWithCallees([loop]).some((command) => {
     const ancestors = outline.ancestors(command);
     const argument = literalText(command.words[1]);

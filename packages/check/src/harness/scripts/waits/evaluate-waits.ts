@@ -20,7 +20,7 @@ export interface EvaluatedWait {
   readonly waitsForFiles?: boolean;
   /** Whether it uses an argument, a variable or a macaroon whose real value is not known. */
   readonly usesGuessedValues?: boolean;
-  /** Whether it runs in the background while the script goes on to use lnd. */
+  /** Whether it runs in the background while the script proceeds to use lnd. */
   readonly isDetached?: boolean;
   /** Whether it was skipped, because only a script's last `maxWaits` loops are run. */
   readonly isOverLimit?: boolean;
@@ -31,7 +31,8 @@ type ReadScript = (text: string) => Promise<ScriptEvaluation>;
 
 /** Matches a wait for something that the simulated node never has, such as coins or channels. */
 const waitsForData = /balance|channel|peers|height|invoice|pending/i;
-const namesLndClient = /lncli|\/v1\/|\b10009\b|\$\{?\w*LND/;
+const lndClientPattern = /lncli|\/v1\/|\b10009\b|\$\{?\w*LND/;
+/** Captures the path in a file test such as `-f "$CERT"`. */
 const fileTest = /-[efrs] +("[^"\n]*"|[^\s;\]]+)/;
 
 /** Runs each of a script's waits for lnd by itself. `whole` is the parsed script. */
@@ -43,45 +44,48 @@ export async function evaluateWaits(
   const outline = new ScriptOutline(whole.block, text.text);
   // A port such as 8080 only counts as lnd's in a script that mentions lnd, so each extracted wait
   // keeps that mention.
-  const topic = scriptMentionsLnd(text.text) ? ["# lnd\n"] : [];
+  const lndMention = scriptMentionsLnd(text.text) ? ["# lnd\n"] : [];
   const evaluated: EvaluatedWait[] = [];
   const waits = findWaits(outline);
   // The waits are run from last to first, because what follows a wait decides how strict it must be.
-  const later: TargetedWait[] = [];
+  const laterWaits: TargetedWait[] = [];
   for (const wait of waits.slice(-maxWaits).toReversed()) {
     if (wait.isEndless) {
       if (readinessQuery.test(wait.source) || usesLnd(wait.source))
-        later.unshift({ wait, targets: [] });
+        laterWaits.unshift({ wait, targets: [] });
       continue;
     }
     const extract = async (withEpilogue: boolean): Promise<EvaluatedWait> => {
       const { pieces, hasGuessedArguments } = extractWait(wait, outline, withEpilogue);
-      const own = text.compose([...pieces, ...topic]);
-      const script = await read(own.text);
+      const standalone = text.compose([...pieces, ...lndMention]);
+      const script = await read(standalone.text);
       await script.runInStates(["SERVER_ACTIVE", "WAITING_TO_START", "nothing-listening"]);
-      const usesGuessedValues = hasGuessedArguments || usesGuesses(own.text);
-      return { text: own, script, range: wait.path[0].range, usesGuessedValues };
+      const usesGuessedValues = hasGuessedArguments || usesGuesses(standalone.text);
+      return { text: standalone, script, range: wait.path[0].range, usesGuessedValues };
     };
-    const bare = await extract(false);
-    const result = mayHaveGivenUp(bare.script) ? await extract(true) : bare;
-    if (!bare.script.queriedLnd && !namesLndClient.test(wait.source)) continue;
+    const loopOnly = await extract(false);
+    const result = mayHaveGivenUp(loopOnly.script) ? await extract(true) : loopOnly;
+    if (!loopOnly.script.queriedLnd && !lndClientPattern.test(wait.source)) continue;
     await result.script.runInStates(heldStates);
-    if (!waitsForReadiness(wait, bare.script)) continue;
-    const current = { wait, targets: listTargets(wait, bare.script, outline) };
-    // A wait may end too early if another one follows it up, but it must end once lnd serves.
-    if (!(isFollowedUp(current, later, outline) && endsWhenServing(result.script)))
+    if (!waitsForReadiness(wait, loopOnly.script)) continue;
+    const current = { wait, targets: listTargets(wait, loopOnly.script, outline) };
+    // A wait may end early if a later one covers the same node, but it must end once lnd serves.
+    if (!(isFollowedUp(current, laterWaits, outline) && endsWhenServing(result.script)))
       evaluated.unshift({ ...result, isDetached: isDetached(current, waits.length > 1, outline) });
-    later.unshift(current);
+    laterWaits.unshift(current);
   }
   const skipped = waits
     .slice(0, -maxWaits)
-    .findLast(({ source }) => namesLndClient.test(source) || scriptMentionsLnd(source));
+    .findLast(({ source }) => lndClientPattern.test(source) || scriptMentionsLnd(source));
   if (skipped !== undefined) {
     const { range } = skipped.path[0];
-    const own = text.compose([":"]);
-    return [{ text: own, script: await read(own.text), range, isOverLimit: true }, ...evaluated];
+    const standalone = text.compose([":"]);
+    return [
+      { text: standalone, script: await read(standalone.text), range, isOverLimit: true },
+      ...evaluated,
+    ];
   }
-  return later.length === 0 ? evaluateFileWait(text, outline, read) : evaluated;
+  return laterWaits.length === 0 ? evaluateFileWait(text, outline, read) : evaluated;
 }
 
 /**
@@ -100,31 +104,29 @@ export function proceedsInState(
 const endsWhenServing = (script: ScriptEvaluation) =>
   proceedsInState(script, "SERVER_ACTIVE", 1) && proceedsInState(script, "SERVER_ACTIVE", 2);
 
-const durationIn = (script: ScriptEvaluation, state: HeldState) =>
+const getDurationMs = (script: ScriptEvaluation, state: HeldState) =>
   script.getRun(state)?.durationMs ?? 0;
 
 /** Returns whether a loop ended after retries in a state in which it should have kept waiting. */
 function mayHaveGivenUp(script: ScriptEvaluation): boolean {
   return (["WAITING_TO_START", "nothing-listening"] as const).some(
-    (state) => proceedsInState(script, state) && durationIn(script, state) > 0,
+    (state) => proceedsInState(script, state) && getDurationMs(script, state) > 0,
   );
 }
 
 /** Returns whether a loop waits for lnd to come up, rather than to stop or to get coins or channels. */
 function waitsForReadiness({ source }: Wait, script: ScriptEvaluation): boolean {
-  const [down, serving] = [
-    durationIn(script, "nothing-listening"),
-    durationIn(script, "SERVER_ACTIVE"),
-  ];
+  const downMs = getDurationMs(script, "nothing-listening");
+  const servingMs = getDurationMs(script, "SERVER_ACTIVE");
   const isCertain = script.runs.every((run) => !run.usesUnknownOutput);
-  if (isCertain && proceedsInState(script, "nothing-listening") && down < serving) return false;
+  if (isCertain && proceedsInState(script, "nothing-listening") && downMs < servingMs) return false;
   const readsData = waitsForData.test(source) && /\| *(?:jq|grep)|\$\(/.test(source);
-  if (proceedsInState(script, "SERVER_ACTIVE") && serving < down)
+  if (proceedsInState(script, "SERVER_ACTIVE") && servingMs < downMs)
     return readinessQuery.test(source) || !readsData;
-  const asksForState = script.runs.some(({ programs }) =>
+  const queriesState = script.runs.some(({ programs }) =>
     programs.some(({ args }) => args.some((arg) => /(?:^|\/v1\/)state$/.test(arg))),
   );
-  return asksForState || (readinessQuery.test(source) && !readsData);
+  return queriesState || (readinessQuery.test(source) && !readsData);
 }
 
 /** Returns whether a script reads a macaroon, or a variable that it never sets. */
@@ -151,10 +153,10 @@ async function evaluateFileWait(
     const isMacaroon = /\b(?:admin|invoices?|readonly)\.macaroon\b/.test(path);
     if (!isMacaroon && !/lnd.*\btls\.cert\b/i.test(path)) continue;
     const file = isMacaroon ? "data/chain/bitcoin/mainnet/admin.macaroon" : "tls.cert";
-    const own = text.compose([`until [ -f /root/.lnd/${file} ]; do sleep 1; done`]);
-    const script = await read(own.text);
+    const standalone = text.compose([`until [ -f /root/.lnd/${file} ]; do sleep 1; done`]);
+    const script = await read(standalone.text);
     await script.runInStates(heldStates);
-    return [{ text: own, script, range: loop.condition.range, waitsForFiles: true }];
+    return [{ text: standalone, script, range: loop.condition.range, waitsForFiles: true }];
   }
   return [];
 }

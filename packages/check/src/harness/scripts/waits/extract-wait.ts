@@ -9,7 +9,7 @@ type Piece = Range | string;
 /** A wait as a script of its own, which exits with 0 if the original script would get past the wait. */
 export interface ExtractedWait {
   readonly pieces: readonly Piece[];
-  /** Whether it reads arguments that the script does not show. */
+  /** Whether it reads positional parameters whose values are unknown. */
   readonly hasGuessedArguments: boolean;
 }
 
@@ -21,19 +21,19 @@ interface Frame {
   readonly after: readonly ShellCommand[];
   /** Whether the script tests the exit code, as in `if` or before `||`. */
   readonly isTested: boolean;
-  /** Whether the script goes on whatever the exit code is, as after `|| true`. */
+  /** Whether the script continues regardless of the exit code, as after `|| true`. */
   readonly isIgnored: boolean;
   /** The commands that `&&` joins to it. */
   readonly conditions: readonly ShellCommand[];
 }
 
-/** Matches a query for whether lnd is ready, as opposed to a use of it. */
+/** Matches a command that tests whether lnd is ready: getinfo, state, or a check of the gRPC port. */
 export const readinessQuery =
   /\bgetinfo\b|\/v1\/state\b|cli[^\n|;]* state\b|(?:\bn(?:c|cat|etcat) |\/dev\/tcp|grpcurl |wait-|dockerize)[^\n|;]*\b10009\b|\bwait-ready\b/i;
 /** Functions that end the script by convention. They often come from a file that is not available. */
 const abortFunctions = ["die", "fail", "fatal", "abort"];
 /** Placeholders for unknown arguments. `30` is valid as a host, a container, an index and a timeout. */
-const anyArguments = " 30 30 30";
+const placeholderArguments = " 30 30 30";
 
 /**
  * Cuts a script down to one wait, with the variables and functions that it uses. `withEpilogue` also
@@ -54,21 +54,21 @@ export function extractWait(
   ]);
   // A loop's first test may depend on the statement before it, as in `while [ $? != 0 ]`.
   const previous = frames[0]?.before.at(-1);
-  const isPrimed =
+  const needsPrevious =
     previous !== undefined &&
     path[0].kind === "loop" &&
     (outline.source(path[0].condition).includes("$?") ||
       path[0].body.items.some((item) => outline.source(item) === outline.source(previous)));
-  const primer = isPrimed ? [previous] : [];
-  kept.push(...primer);
+  const preamble = needsPrevious ? [previous] : [];
+  kept.push(...preamble);
   const needed = findDependencies(kept, frames, outline);
   const functions = frames.map(({ command }) => outline.enclosingFunction(command));
   const bodies = frames.map((frame, index): Piece[] => {
     const { command, before, after, isTested, isIgnored, conditions } = frame;
     const body = [
-      ...before.filter((item) => needed.has(item)).flatMap(renderSetting),
+      ...before.filter((item) => needed.has(item)).flatMap(renderDefinition),
       ...(isTested ? ["{ "] : []),
-      ...(index === 0 ? primer.flatMap(({ range }) => [range, "\n"]) : []),
+      ...(index === 0 ? preamble.flatMap(({ range }) => [range, "\n"]) : []),
       command.range,
       isIgnored ? " || :\n" : "\n",
       // Other statements become `:`, so that a run that reaches one exits with 0.
@@ -79,21 +79,24 @@ export function extractWait(
     const name = functions[index]?.name;
     return name === undefined ? body : [`${name}() {\n`, ...body, "}\n"];
   });
-  const uncalled = functions.at(-1);
+  const uncalledFunction = functions.at(-1);
   const used = [...kept, ...needed].filter(
-    (item) => item.kind !== "function" && outline.enclosingFunction(item) === uncalled,
+    (item) => item.kind !== "function" && outline.enclosingFunction(item) === uncalledFunction,
   );
   const usedText = used.map((item) => outline.source(item)).join("\n");
+  // It reads `$1` or `$@`, and has no default such as `${1:-lnd}`.
   const hasGuessedArguments = /\$\{?[1-9@*](?!:?-)/.test(usedText) && !/\$\{\d:?-/.test(usedText);
-  const args = hasGuessedArguments ? anyArguments : "";
-  const local = new Set(frames.flatMap(({ before }) => before));
-  const global = [...needed].filter((item) => !local.has(item));
+  const args = hasGuessedArguments ? placeholderArguments : "";
+  const inFrames = new Set(frames.flatMap(({ before }) => before));
+  const outsideFrames = [...needed].filter((item) => !inFrames.has(item));
   const pieces = [
     ...abortFunctions.map((name) => `${name}() { exit 1; }\n`),
-    ...(uncalled === undefined ? [`set --${args}\n`] : []),
-    ...global.toSorted((left, right) => left.range[0] - right.range[0]).flatMap(renderSetting),
+    ...(uncalledFunction === undefined ? [`set --${args}\n`] : []),
+    ...outsideFrames
+      .toSorted((left, right) => left.range[0] - right.range[0])
+      .flatMap(renderDefinition),
     ...bodies.flat(),
-    ...(uncalled === undefined ? [] : [`${uncalled.name}${args}\n`]),
+    ...(uncalledFunction === undefined ? [] : [`${uncalledFunction.name}${args}\n`]),
   ];
   return { pieces, hasGuessedArguments };
 }
@@ -103,8 +106,8 @@ function describeFrame(command: ShellCommand, outline: ScriptOutline): Frame {
   const after: ShellCommand[] = [];
   const conditions: ShellCommand[] = [];
   let isTested = false;
-  const ignoring = findIgnoringStatement(command, outline);
-  let inner = ignoring ?? command;
+  const ignoringStatement = findIgnoringStatement(command, outline);
+  let inner = ignoringStatement ?? command;
   for (const outer of outline.ancestors(inner)) {
     if (outer.kind === "function") break;
     const statements = listBodies(outer).find((items) => items.includes(inner)) ?? [];
@@ -117,7 +120,14 @@ function describeFrame(command: ShellCommand, outline: ScriptOutline): Frame {
         if (operator === "&&" && next.range[0] > command.range[0]) conditions.push(next);
     inner = outer;
   }
-  return { command, before, after, isTested, isIgnored: ignoring !== undefined, conditions };
+  return {
+    command,
+    before,
+    after,
+    isTested,
+    isIgnored: ignoringStatement !== undefined,
+    conditions,
+  };
 }
 
 /** Returns the `||` or `if` that tests a command, if it does no more than print a message. */
@@ -166,35 +176,35 @@ function testsOutcome(
   return isTest && (source.match(/\w+/g) ?? []).some((word) => loopVariables.has(word));
 }
 
-/** Returns the functions and settings that these commands use, directly or not. */
+/** Returns the functions, assignments and shell options that the `kept` commands depend on. */
 function findDependencies(
   kept: readonly ShellCommand[],
   frames: readonly Frame[],
   outline: ScriptOutline,
 ): ReadonlySet<ShellCommand> {
-  const replaced = frames.map(({ command }) => outline.enclosingFunction(command));
+  const rebuiltFunctions = frames.map(({ command }) => outline.enclosingFunction(command));
   const earlier = frames.flatMap(({ before }) => before);
   // If nothing calls the function, the script is a library, whose whole top level runs before it.
-  if (replaced.at(-1) !== undefined)
+  if (rebuiltFunctions.at(-1) !== undefined)
     earlier.push(...outline.simpleCommands.filter((item) => outline.ancestors(item).length === 1));
   const definitions = new Map<string, ShellCommand[]>();
   const define = (name: string, command: ShellCommand) =>
     definitions.set(name, [...(definitions.get(name) ?? []), command]);
   for (const command of earlier) {
     if (command.kind === "simple")
-      for (const name of listSet(command, outline)) define(name, command);
+      for (const name of listAssignedVariables(command, outline)) define(name, command);
     else if (command.kind === "for" && frames.some((frame) => isWithin(frame.command, command)))
       define(command.name, command);
   }
   // A variable that is only set in a branch or in another function gets its first value.
-  const hostAliases = outline.sourceWithCallees(kept.filter(({ kind }) => kind !== "simple"));
+  const compoundSource = outline.sourceWithCallees(kept.filter(({ kind }) => kind !== "simple"));
   for (const command of outline.simpleCommands) {
     if (commandName(command) === "local") continue;
-    for (const name of listSet(command, outline))
-      if (!definitions.has(name) && !hostAliases.includes(`${name}=`)) define(name, command);
+    for (const name of listAssignedVariables(command, outline))
+      if (!definitions.has(name) && !compoundSource.includes(`${name}=`)) define(name, command);
   }
   for (const [name, callee] of outline.functions)
-    if (!replaced.includes(callee)) define(name, callee);
+    if (!rebuiltFunctions.includes(callee)) define(name, callee);
   const options = earlier.filter((item) => /^(?:set|shift|shopt|alias)$/.test(commandName(item)));
   // lncli reads these variables, although the wait does not name them.
   const exported = [...definitions].flatMap(([name, commands]) =>
@@ -216,7 +226,7 @@ const isWithin = (inner: ShellCommand, { range: [start, end] }: ShellCommand) =>
   start <= inner.range[0] && inner.range[0] < end;
 
 /** Returns the variables that a command sets without running a program. */
-function listSet(command: SimpleCommand, outline: ScriptOutline): readonly string[] {
+function listAssignedVariables(command: SimpleCommand, outline: ScriptOutline): readonly string[] {
   if (command.words.length === 0) return command.assignments.map(({ name }) => name);
   if (!/^(?:export|readonly|declare|typeset|local|:)$/.test(commandName(command))) return [];
   return command.words.flatMap(
@@ -224,11 +234,12 @@ function listSet(command: SimpleCommand, outline: ScriptOutline): readonly strin
   );
 }
 
+/** Lists the variables in `$NAME`, `for NAME`, `((NAME` and `NAME=`. */
 const listVariables = (source: string) =>
   source.match(/(?<=\$\{?|\bfor +|\(\( *)[A-Za-z_]\w*|(?<![-\w])\w+(?==)/g) ?? [];
 
 /** Renders a definition. A failure in it, such as a missing file, must not end the script. */
-function renderSetting(command: ShellCommand): readonly Piece[] {
+function renderDefinition(command: ShellCommand): readonly Piece[] {
   if (command.kind !== "for") return [command.range, command.kind === "simple" ? " || :\n" : "\n"];
   const list = command.words.flatMap(({ range }) => [" ", range]);
   return [`for ${command.name} in`, ...list, "; do break; done\n"];

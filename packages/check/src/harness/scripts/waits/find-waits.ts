@@ -8,7 +8,7 @@ export interface Wait {
   readonly path: readonly [ShellCommand, ...ShellCommand[]];
   /** The source text of the loop, of the functions that it uses, and of the calls that lead to it. */
   readonly source: string;
-  /** Whether the loop has no way to end, so that it watches lnd instead of waiting for it. */
+  /** Whether the loop never ends, which makes it a monitor rather than a wait. */
   readonly isEndless: boolean;
 }
 
@@ -30,8 +30,11 @@ export function findWaits(outline: ScriptOutline): readonly Wait[] {
     .filter((command) => isPolling(command, outline))
     .flatMap((loop) =>
       findCallPaths(loop, outline).map((path) => {
-        const passed = path.slice(1).flatMap((call) => (call.kind === "simple" ? call.words : []));
-        const helpers = passed.flatMap((word) => {
+        const callWords = path
+          .slice(1)
+          .flatMap((call) => (call.kind === "simple" ? call.words : []));
+        // Include functions that are passed by name, as in `retry check_lnd`.
+        const helpers = callWords.flatMap((word) => {
           const helper = outline.functions.get(outline.source(word));
           return helper && !path.some((item) => outline.enclosingFunction(item) === helper)
             ? [helper]
@@ -52,6 +55,7 @@ export function findWaits(outline: ScriptOutline): readonly Wait[] {
     .toSorted(compareOrder);
 }
 
+/** Orders waits by the positions of their calls, starting with the outermost. */
 function compareOrder(left: Wait, right: Wait): number {
   const differences = left.path.map(
     (_, index) =>
@@ -95,8 +99,8 @@ function extendPath(path: Wait["path"], outline: ScriptOutline): readonly Wait["
       !path.some((item) => outline.enclosingFunction(item) === outline.enclosingFunction(call)),
   );
   // A general helper, such as `retry`, has calls that have nothing to do with lnd.
-  const aboutLnd = calls.filter((call) => mayQueryLnd.test(outline.source(call)));
-  const ordered = [...new Set([...aboutLnd, ...calls])];
+  const lndCalls = calls.filter((call) => mayQueryLnd.test(outline.source(call)));
+  const ordered = [...new Set([...lndCalls, ...calls])];
   const statements = ordered.map((call) => {
     const [parent] = outline.ancestors(call);
     const affectsCall =

@@ -11,10 +11,10 @@ const restUse =
 const inertCommand =
   /^(?:echo|printf|log|logger|log_?(?:info|warn|error)|trap|alias|export|local|readonly|declare|chmod|chown|cp|mv|ln|install|which|type|test|\[\[?)$/;
 
-/** Returns whether text has a call that needs a ready lnd, as opposed to a query for whether it is ready. */
+/** Returns whether a text has a call that needs lnd to be ready. Readiness checks do not count. */
 export const usesLnd = (text: string) => lncliUse.test(text) || restUse.test(text);
 
-/** Returns what these commands and their functions run, one command per line, without messages and settings. */
+/** Lists the program calls in these commands and their functions, one per line. */
 export function listCalls(commands: readonly ShellCommand[], outline: ScriptOutline): string {
   // A message or a trap can name a function without calling it.
   const active = commands.filter((item) => item.kind !== "simple" || toCall(item, outline) !== "");
@@ -31,12 +31,12 @@ function toCall(command: SimpleCommand, outline: ScriptOutline): string {
   // Even a message runs its command substitutions.
   const call = isInert ? (/(?:\$\(|(?<!\\)`).*/s.exec(source)?.[0] ?? "") : source;
   return call.replace(/(?<=^|\$\(|`)"?\$\{?(\w+)\}?"?/g, (reference, name: string) =>
-    holdsLncli(name, outline) ? "lncli" : reference,
+    isLncliVariable(name, outline) ? "lncli" : reference,
   );
 }
 
 /** Returns whether the script assigns an lncli command line to a variable, as in `CLI="lncli -n regtest"`. */
-function holdsLncli(name: string, outline: ScriptOutline): boolean {
+function isLncliVariable(name: string, outline: ScriptOutline): boolean {
   const isAssignment = (command: SimpleCommand) =>
     command.assignments.some((assignment) => assignment.name === name);
   return outline.simpleCommands.some(

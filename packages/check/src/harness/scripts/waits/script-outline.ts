@@ -6,7 +6,6 @@ import {
 } from "../../../model/scripts/syntax.ts";
 import { childCommands, walkCommands } from "../syntax/walk-commands.ts";
 
-/** A function definition. */
 export type ShellFunction = Extract<ShellCommand, { kind: "function" }>;
 
 /** Returns the program, builtin or function that a simple command names, or an empty string. */

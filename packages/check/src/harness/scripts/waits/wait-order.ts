@@ -31,7 +31,6 @@ export function listTargets(
   return containers.length > 0 ? containers : targets;
 }
 
-/** A wait, with the addresses that it queried. */
 export interface TargetedWait {
   readonly wait: Wait;
   readonly targets: readonly Target[];
@@ -52,17 +51,19 @@ export function isFollowedUp(
         next.targets.length === 0 || next.targets.some((other) => mayBeSameNode(target, other)),
     );
   const nextWaits = targets.length === 0 ? [later[0]] : targets.map(findNext);
-  return nextWaits.every((next) => next !== undefined && leadsTo(wait, next.wait, outline));
+  return nextWaits.every(
+    (next) => next !== undefined && reachesWithoutUsingLnd(wait, next.wait, outline),
+  );
 }
 
 const splitWords = (text: string) => text.split(/[\W_]+/);
 
 function mayBeSameNode(one: Target, other: Target): boolean {
-  const isLocal = [one, other].map(({ host }) => isLocalHost(host));
-  if (one.host === other.host || !isLocal.includes(false))
+  const hosts = [one.host, other.host];
+  if (one.host === other.host || hosts.every(isLocalHost))
     return !one.rpcPort || !other.rpcPort || one.rpcPort === other.rpcPort;
-  // A local port can be forwarded to any node.
-  if (isLocal.includes(true)) return true;
+  // A loopback port can be forwarded to any node.
+  if (hosts.some(isLocalHost)) return true;
   // Any name may resolve to an IP address.
   if (/^[\d.]+$/.test(one.host) !== /^[\d.]+$/.test(other.host)) return true;
   // `alice` may also be reached as `alice.default.svc` or through `docker exec lnd-alice`.
@@ -77,7 +78,7 @@ function mayBeSameNode(one: Target, other: Target): boolean {
 }
 
 /** Returns whether a script gets from one wait to the next without using lnd in between. */
-function leadsTo(wait: Wait, next: Wait, outline: ScriptOutline): boolean {
+function reachesWithoutUsingLnd(wait: Wait, next: Wait, outline: ScriptOutline): boolean {
   for (const from of wait.path) {
     const scope = outline.enclosingFunction(from);
     const to = next.path.find((item) => outline.enclosingFunction(item) === scope);
@@ -102,7 +103,7 @@ export function isDetached(
   );
   const index = jobs.findIndex((job) => job !== undefined);
   const job = jobs[index];
-  // If the job goes on to use lnd, the wait is there to protect the job, and not the script.
+  // If the job itself uses lnd, the wait protects the job rather than the script.
   if (job === undefined || usesLnd(listCalls([job], outline))) return false;
   const later = [job, ...path.slice(index + 1)].flatMap((item) => listCommandsAfter(item, outline));
   const end = later.findIndex((command) => mayJoinJob(command, outline));

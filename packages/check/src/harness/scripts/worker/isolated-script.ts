@@ -12,10 +12,7 @@ function getSharedWorker(): ShellWorker {
   return sharedWorker;
 }
 
-/**
- * A parsed script that runs in the shell's worker thread. This is the main thread's handle to a
- * `RunnableScript`.
- */
+/** The main thread's handle to a `RunnableScript` in the shell's worker thread. */
 export class IsolatedScript {
   readonly text: string;
   readonly block: Block;

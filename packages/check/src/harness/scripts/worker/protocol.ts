@@ -52,12 +52,10 @@ export type NodeCall =
 /** Performs a `NodeCall` and resolves with the method's return value. */
 export type CallNode = (call: NodeCall) => Promise<unknown>;
 
-/** A message from the main thread to the worker. */
 export type ToWorker =
   | { readonly type: "request"; readonly request: ShellRequest }
   | { readonly type: "reply"; readonly id: number; readonly value: unknown };
 
-/** A message from the worker to the main thread. */
 export type FromWorker =
   | { readonly type: "call"; readonly id: number; readonly call: NodeCall }
   | { readonly type: "result"; readonly result: ParseResult | RunResult }
