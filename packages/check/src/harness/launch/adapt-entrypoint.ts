@@ -1,6 +1,6 @@
 import { isUnknownText } from "../../model/deployment/launch.ts";
 import { type Replacement, replaceRanges } from "../../model/files/replace-ranges.ts";
-import type { Block, Range, ShellCommand, Word } from "../../model/scripts/syntax.ts";
+import type { Block, ShellCommand, Word } from "../../model/scripts/syntax.ts";
 import { literalText } from "../../model/scripts/syntax.ts";
 import { internalPrograms } from "../scripts/adapt-script.ts";
 import type { StartupResult } from "../scripts/startup-run.ts";
@@ -8,54 +8,68 @@ import { walkCommands } from "../scripts/syntax/walk-commands.ts";
 import { IsolatedScript } from "../scripts/worker/isolated-script.ts";
 
 /**
- * Rewrites a start script for the virtual shell. `. FILE` runs the file's content, `exec $DIR/lnd`
- * finds lnd, and names that are computed at run time, as in `printenv DSN_$N`, are recorded. Also
- * returns the variables that the script uses in `test`, `[`, `[[` and `case`.
+ * Rewrites a start script for the virtual shell. `. FILE` runs the file's content, and `exec $DIR/lnd`
+ * finds lnd. A run also records the variables that it tests, and those whose names it computes.
  */
-export async function adaptEntrypoint(text: string, files: StartupResult["files"] = {}) {
+export async function adaptEntrypoint(
+  text: string,
+  files: StartupResult["files"] = {},
+): Promise<string> {
   const edits: Replacement[] = [];
-  const testedVariables: string[] = [];
-  const slice = (range: Range) => text.slice(...range);
-  const insert = (at: number, addition: string) => edits.push({ from: at, to: at, text: addition });
   for (const command of listNestedCommands(await IsolatedScript.parseBlock(text))) {
-    const variables = listWords(command)
-      .flatMap(({ parts }) => parts)
-      .filter((part) => part.kind === "variable");
-    const [program, ...args] = command.kind === "simple" ? command.words : [];
-    const name = literalText(program) ?? "";
-    if (command.kind === "case" || ["[", "[[", "test"].includes(name))
-      testedVariables.push(...variables.map((variable) => variable.name));
+    edits.push(...recordVariables(command, text));
     if (command.kind !== "simple") continue;
-    const [from, to] = command.range;
-    const indirectVariables = variables.filter(({ range }) => slice(range).startsWith("${!"));
-    const lookups = [
-      ...(name === "eval" || name === "printenv" ? args.map(({ range }) => slice(range)) : []),
-      ...indirectVariables.map((variable) => `$${variable.name}`),
-    ];
-    if (lookups.length > 0) {
-      insert(from, `{ ${internalPrograms.lookUp} ${lookups.join(" ")}; `);
-      insert(to, "; }");
-    }
-    const [first] = args;
+    const [program, first] = command.words;
+    const name = literalText(program);
     if (first === undefined) continue;
     // Inserting nohup makes `exec $DIR/lnd` work, because simulated wrappers ignore the directory.
-    if (name === "exec" && literalText(first) === undefined) insert(first.range[0], "nohup ");
+    if (name === "exec" && literalText(first) === undefined)
+      edits.push(insert(first.range[0], "nohup "));
     if (name !== "." && name !== "source") continue;
+    const [from, to] = command.range;
     const content = files[literalText(first) ?? ""];
     if (content === undefined || isUnknownText(content)) {
-      // Read the file at run time, and evaluate it unless it is a placeholder, which starts with
-      // `$`.
-      const read = `LAB_FILE=$(cat ${slice(first.range)})`;
-      insert(from, "{ ");
-      insert(to, `; ${read}; [[ $LAB_FILE == '$'* ]] || eval "$LAB_FILE"; }`);
+      // Read the file at run time, and evaluate it unless it is a placeholder, which starts with `$`.
+      const read = `LAB_FILE=$(cat ${text.slice(...first.range)})`;
+      const evaluate = `[[ $LAB_FILE == '$'* ]] || eval "$LAB_FILE"`;
+      edits.push(insert(from, "{ "), insert(to, `; ${read}; ${evaluate}; }`));
     } else {
-      const inlined = await adaptEntrypoint(content);
-      testedVariables.push(...inlined.testedVariables);
-      edits.push({ from, to, text: `{ ${inlined.text}\n:; }` });
+      edits.push({ from, to, text: `{ ${await adaptEntrypoint(content)}\n:; }` });
     }
   }
-  return { text: replaceRanges(text, edits), testedVariables };
+  return replaceRanges(text, edits);
 }
+
+const insert = (at: number, text: string): Replacement => ({ from: at, to: at, text });
+
+/** Inserts command substitutions that record a command's variables, and leave its arguments as they are. */
+function recordVariables(command: ShellCommand, text: string): readonly Replacement[] {
+  const variables = listWords(command)
+    .flatMap(({ parts }) => parts)
+    .filter((part) => part.kind === "variable");
+  const edits = variables
+    .filter(({ range }) => text.startsWith("${!", range[0]))
+    .map(({ name, range }) =>
+      insert(range[1], `$(${internalPrograms.lookUp} $${name} >/dev/null)`),
+    );
+  const [program, ...args] = command.kind === "simple" ? command.words : [];
+  const name = literalText(program) ?? "";
+  const lastVariable = variables.at(-1);
+  if (lastVariable && (command.kind === "case" || ["[", "[[", "test"].includes(name))) {
+    const names = variables.map((variable) => variable.name).filter(isVariableName);
+    edits.push(insert(lastVariable.range[1], `$(${internalPrograms.test} ${names.join(" ")})`));
+  }
+  const [first, last] = [args[0], args.at(-1)];
+  if (first && last && (name === "eval" || name === "printenv")) {
+    const quote = name === "eval" ? '"' : "";
+    edits.push(insert(first.range[0], `${quote}$(${internalPrograms.lookUp} `));
+    edits.push(insert(last.range[1], `)${quote}`));
+  }
+  return edits;
+}
+
+/** Returns false for the shell's special parameters, such as `$1` and `$?`. */
+export const isVariableName = (name: string) => /^[A-Za-z]\w*$/.test(name);
 
 /** Lists a block's commands, including those in `$(…)`. */
 function listNestedCommands(block: Block | undefined): readonly ShellCommand[] {
@@ -69,6 +83,7 @@ function listNestedCommands(block: Block | undefined): readonly ShellCommand[] {
 
 function listWords(command: ShellCommand): readonly Word[] {
   if (command.kind === "case") return [command.subject];
+  if (command.kind === "for") return command.words;
   if (command.kind !== "simple") return [];
   const { assignments, words, redirects } = command;
   const targets = redirects.map(({ target }) => target);

@@ -69,3 +69,26 @@ test("a variable with a computed name is unknown, also in a nested script", asyn
     assert.equal(await start("bash /s.sh", { "/s.sh": script }), unknownValue("DSN_12"), lookup);
   }
 });
+
+test("a guard that fails makes only its own variables unknown", async () => {
+  const guards = `[ -n "\${DSN:-}" ] || exit 1; [ -n "\${USER_2:-}" ] || exit 1`;
+  await assertRows(
+    (script: string) => start(`${guards}\n${script}\nexec lnd $A`),
+    [
+      [`A=tls; if [ -n "\${NO_TLS:-}" ]; then A=no-tls; fi`, "tls"],
+      [`A=single; if [ "\${HA:-true}" = true ]; then A=cluster; fi`, "cluster"],
+      [`[ -n "\${TTL:-}" ] && echo custom; A=\${TTL:-30}`, "30"],
+    ],
+  );
+});
+
+test("recording a look-up or a test does not change what a script does", async () => {
+  await assertRows(
+    (script: string) => start(`${script}\nexec lnd $A`),
+    [
+      ['eval "$(echo n >> /count; echo B=1)"; A=$(cat /count)', "n"],
+      ["B=1; false; [ $? = $B ] && A=failed", "failed"],
+      [`n=DSN_1; case \${!n} in "") exit 1;; esac; A=\${!n}`, unknownValue("DSN_1")],
+    ],
+  );
+});

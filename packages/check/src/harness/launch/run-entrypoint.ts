@@ -19,7 +19,7 @@ import { programs } from "../scripts/programs/program-table.ts";
 import type { StartupResult } from "../scripts/startup-run.ts";
 import { IsolatedScript } from "../scripts/worker/isolated-script.ts";
 import { ScriptAbortedError } from "../scripts/worker/shell-worker.ts";
-import { adaptEntrypoint } from "./adapt-entrypoint.ts";
+import { adaptEntrypoint, isVariableName } from "./adapt-entrypoint.ts";
 import { findChildLnd, unwrap } from "./lnd-process.ts";
 
 /** What a container has done by the time that it starts lnd. */
@@ -49,8 +49,8 @@ const noNode: ScriptTarget = {
 
 const shellVariables = ["HOME", "USER", "PWD", "PATH", "IFS"];
 const maxPaths = 100;
-/** Each run of a script can reveal further files that it needs. */
-const maxRuns = 8;
+/** Each run of a script can reveal further files and variables that it needs. */
+const maxRuns = 16;
 
 /**
  * Runs a process in the virtual shell until it starts lnd. `written` holds the files that earlier
@@ -133,17 +133,14 @@ async function runWithFiles(
   const countInputs = () => Object.keys(files).length + sourced.length + required.size;
   for (let runCount = 1; ; runCount++) {
     const main = await adaptEntrypoint(script.text, files);
-    const scripts = [main];
     const adapted = { ...files };
-    for (const [path, text] of Object.entries(files)) {
-      if (!text.startsWith("#!") || isWatchdogPath(path)) continue;
-      const nested = await adaptEntrypoint(text, files);
-      scripts.push(nested);
-      adapted[path] = nested.text;
-    }
-    const allText = scripts.map(({ text }) => text).join("\n");
+    const nested = Object.entries(files).filter(
+      ([path, text]) => text.startsWith("#!") && !isWatchdogPath(path),
+    );
+    for (const [path, text] of nested) adapted[path] = await adaptEntrypoint(text, files);
+    const allText = [main, ...nested.map(([path]) => adapted[path])].join("\n");
     const env = completeEnv(process, allText, sourced.filter(isUnread), required);
-    const parsed = await IsolatedScript.parse(prologue + main.text, { env });
+    const parsed = await IsolatedScript.parse(prologue + main, { env });
     const run = await parsed.run({ node: noNode, startup: { files: adapted } });
     const inputCount = countInputs();
     const listArgs = (program: string) =>
@@ -158,9 +155,12 @@ async function runWithFiles(
     if (process.hasUnknownEnv || sourced.some(isUnread)) {
       const lookups = listArgs(internalPrograms.lookUp).flat();
       for (const name of lookups.flatMap(findLookedUpNames)) required.add(name);
-      // If no other input is missing, the script may have failed because a variable is empty.
+      // If no other input is missing, the script may have failed at its last test of an unset variable.
+      const guard = listArgs(internalPrograms.test).findLast((names) =>
+        names.some((name) => !env.has(name)),
+      );
       if (hasFailed && countInputs() === inputCount)
-        for (const name of scripts.flatMap((item) => item.testedVariables)) required.add(name);
+        for (const name of guard ?? []) required.add(name);
     }
     if (runCount < maxRuns && countInputs() > inputCount) continue;
     // Undo the rewriting of the scripts that the run did not change.
@@ -259,7 +259,7 @@ function completeEnv(
   };
   return new Map([
     ...[...withoutDefault, ...required]
-      .filter((name) => /^[A-Za-z]\w*$/.test(name) && !shellVariables.includes(name))
+      .filter((name) => isVariableName(name) && !shellVariables.includes(name))
       .map((name) => [name, guess(name)] as const),
     // Outside a container the host name is unknown, so systemd's `%H` stands in for it.
     ["HOSTNAME", "%H"],

@@ -21,8 +21,10 @@ export const internalPrograms = {
   wait: "wait-for-jobs",
   /** Replaces `.` and `source`, since the sourced file is not available. */
   source: "source-file",
-  /** Records the computed names of the variables that a start script reads. */
+  /** Records the computed names of the variables that a start script reads, and echoes them. */
   lookUp: "look-up-variables",
+  /** Records the names of the variables that a start script tests. */
+  test: "test-variables",
   /** Prints its arguments, omitting the middle of a long list. */
   shorten: "shortened-list",
 } as const;

@@ -11,6 +11,7 @@ import { python } from "./python.ts";
 import { service, systemctl } from "./services.ts";
 import { shell } from "./shells.ts";
 import {
+  echo,
   envsubst,
   hostname,
   install,
@@ -63,6 +64,7 @@ export const programs: ReadonlyMap<string, ShellProgram> = new Map([
   ...entriesFor("nproc", prints({ "": "2" })),
   ...entriesFor(internalPrograms.wait, waitForJobs),
   ...entriesFor(internalPrograms.connect, connectToPort),
-  ...entriesFor(`${internalPrograms.source} ${internalPrograms.lookUp}`, succeed),
+  ...entriesFor(`${internalPrograms.source} ${internalPrograms.test}`, succeed),
+  ...entriesFor(internalPrograms.lookUp, echo),
   ...entriesFor(internalPrograms.shorten, printAbridged),
 ]);

@@ -19,6 +19,8 @@ export const opaquePrograms =
 
 export const succeed: ShellProgram = () => programResult(0);
 
+export const echo: ShellProgram = ({ args }) => programResult(0, `${args.join(" ")}\n`);
+
 /** Simulates one of `opaquePrograms`. */
 export const opaque: ShellProgram = (call) => succeedUnlessRead(call);
 
