@@ -7,10 +7,7 @@ import { decodeBase64Text, isBase64 } from "../model/secrets/base64.ts";
 import { findSecretValues } from "../model/secrets/secret-values.ts";
 import { explainUnsupportedFile, kindsByName } from "./kind-by-name.ts";
 
-/**
- * A file that is embedded as a string in a YAML file: in a ConfigMap, a Secret, Helm values or a
- * compose config.
- */
+/** A file that is embedded in YAML, as in a ConfigMap, a Secret, Helm values or a Compose config. */
 export interface EmbeddedFile {
   /** Its key, such as `haproxy.cfg`. */
   readonly name: string;
@@ -19,7 +16,7 @@ export interface EmbeddedFile {
   readonly isSecret: boolean;
 }
 
-/** The most embedded files that are checked in one file. */
+/** The maximum number of embedded files that are checked per file. */
 export const maxEmbeddedFiles = 100;
 const maxDepth = 10;
 
@@ -62,10 +59,7 @@ function getFileName(key: string, parent: string): string {
   return key === "content" ? parent : key;
 }
 
-/**
- * Returns whether a string may be a file: its key is a known file name, or it has several lines and
- * is not a command.
- */
+/** Returns whether a string's key is a known file name, or it is multiline and not a command. */
 function mayBeFile({ value, text }: Pick<YamlScalar, "value" | "text">, key: string): boolean {
   if (typeof value !== "string") return false;
   if (kindsByName(key) !== undefined) return true;

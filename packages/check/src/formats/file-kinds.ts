@@ -37,7 +37,7 @@ export const fileKinds: readonly FileKind[] = [
 export const readsYaml = ({ name }: FileKind) =>
   /^(kubernetes|compose|kustomization|helm-values)$/.test(name) ||
   allProxyFormats.some((item) => item.name === name && item.extensions?.includes("yaml") === true);
-const names = fileKinds.map((kind) => kind.name).join(", ");
+const kindNames = fileKinds.map((kind) => kind.name).join(", ");
 const findKind = (name: string | undefined) => fileKinds.find((kind) => kind.name === name);
 
 /** The error for a file in an unknown format. Callers put the file's name before it. */
@@ -52,7 +52,7 @@ export function detectFileKind(source: SourceText, name?: string): FileKind {
   if (name !== undefined) {
     const namedKind = findKind(name);
     if (namedKind === undefined)
-      throw new SourceError(`unknown kind "${name}"; the kinds are ${names}`);
+      throw new SourceError(`unknown kind "${name}"; the kinds are ${kindNames}`);
     return namedKind;
   }
   if (hasShellShebang(source.text)) return scriptKind;
@@ -66,6 +66,6 @@ export function detectFileKind(source: SourceText, name?: string): FileKind {
   if (found !== undefined) return found;
   const hint = unsupportedReason === undefined ? "" : ` (it looks like ${unsupportedReason})`;
   throw new SourceError(
-    `${source.file} ${unknownKindMessage}${hint}; name one with --kind: ${names}`,
+    `${source.file} ${unknownKindMessage}${hint}; name one with --kind: ${kindNames}`,
   );
 }

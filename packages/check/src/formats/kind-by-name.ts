@@ -21,8 +21,7 @@ const byName: readonly (readonly [RegExp, NamedKinds])[] = [
   [/\.service(\.d\/.*\.conf)?$/, exactKind("systemd")],
   [/(^|\/)keepalived[^/]*\.conf$/, exactKind("keepalived")],
   [
-    // Matches `lnd.conf`, `lnd-1.conf` and `sample-lnd.conf`. An nginx site file can have such a
-    // name too.
+    // Matches `lnd.conf`, `lnd-1.conf` and `sample-lnd.conf`, which may also be nginx site files.
     /(^|\/)([\w.-]*[-_.])?lnd([-_.]?\w+)?\.conf$/,
     { among: allProxyFormats.map(({ name }) => name), otherwise: "lnd.conf" },
   ],
@@ -33,15 +32,8 @@ function exactKind(name: string): NamedKinds {
 }
 
 function yamlKinds(): readonly string[] {
-  return [
-    "kubernetes",
-    "compose",
-    ...proxiesUsing("yaml"),
-    ...proxiesUsing("json"),
-    "kustomization",
-    "workflow",
-    "helm-values",
-  ];
+  const proxies = [...proxiesUsing("yaml"), ...proxiesUsing("json")];
+  return ["kubernetes", "compose", ...proxies, "kustomization", "workflow", "helm-values"];
 }
 
 function proxiesUsing(extension: "yaml" | "json" | "toml"): readonly string[] {
@@ -54,10 +46,7 @@ export function kindsByName(file: string): NamedKinds | undefined {
   return byName.find(([pattern]) => pattern.test(file))?.[1];
 }
 
-/**
- * Explains why a file cannot be checked and what to do instead. Returns undefined if the cause is
- * unknown.
- */
+/** Explains why a file cannot be checked and what to do instead, if the cause is known. */
 export function explainUnsupportedFile({ file, text }: SourceText): string | undefined {
   const program = /^#!\s*(?:\S*\/env\s+(?:-\S+\s+)*)?(\S+)/.exec(text)?.[1];
   if (program !== undefined) {

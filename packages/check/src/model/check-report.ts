@@ -34,10 +34,7 @@ export type HeldState = (typeof heldStates)[number];
 
 /** One run of a probe against one state. */
 export interface ProbeRun {
-  /**
-   * What distinguishes this run from others in the same state, such as the shell or lncli's
-   * spacing. May be empty.
-   */
+  /** What sets this run apart from others in the same state, such as the shell. May be empty. */
   readonly variant: string;
   readonly outcome: "success" | "failure" | "timeout";
   /** The command's exit code. Null if no command ran or it was killed at its timeout. */
@@ -118,7 +115,7 @@ export interface ScenarioVerdict {
 export interface SurvivalAnswer {
   readonly question: "failover" | "rollout" | "drain";
   readonly holds: boolean;
-  /** Whether it only fails to hold because a link of the cluster's route is unknown. */
+  /** Whether `holds` is false only because a link of the cluster's route is unknown. */
   readonly isUnknown?: boolean;
   /** What happened, as one sentence. */
   readonly detail: string;
@@ -202,7 +199,7 @@ export function outcomeOf(report: CheckReport): CheckOutcome {
   return hasNothingToCheck || report.problems.length > 0 ? "could-not-run" : "holds";
 }
 
-/** Returns whether a report is about a file with nothing to check, which does not count towards the overall outcome. */
+/** Returns whether a file had nothing to check, and so does not affect the overall outcome. */
 export function isSkipped(report: CheckReport): boolean {
   const hasNothingToCheck = report.isEmpty === true || report.isUnrelated === true;
   return hasNothingToCheck && report.problems.length === 0 && outcomeOf(report) !== "broken";

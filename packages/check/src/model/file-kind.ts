@@ -29,10 +29,7 @@ export interface LintSettings {
   readonly timeoutMs?: number | undefined;
   /** The Kubernetes version to simulate, such as `1.35`. Default: `1.34`. */
   readonly kubernetes?: string | undefined;
-  /**
-   * Reads another file of the same project, by its path relative to the checked file. Returns
-   * undefined if it does not exist.
-   */
+  /** Reads a file by its path relative to the checked file. Returns undefined if it does not exist. */
   readonly readFile?: ((path: string) => string | undefined) | undefined;
   /** Lists the names in a folder of the same project, by its path relative to the checked file. */
   readonly listFiles?: ((folder: string) => readonly string[]) | undefined;
@@ -40,11 +37,11 @@ export interface LintSettings {
   readonly fence?: Fence | undefined;
   /** The manifests that are checked together with this file. Pods can use their ConfigMaps and Secrets. */
   readonly manifests?: readonly SourceText[] | undefined;
-  /** Checks each node without an election as if it were one of this many nodes with one. Default: as configured. */
+  /** Treats each standalone node as a cluster with this many members. Default: as configured. */
   readonly asCluster?: number | undefined;
   /** The round trip between the nodes and etcd, in milliseconds, up to 500. Default: 0, for a nearby etcd. */
   readonly etcdLatencyMs?: number | undefined;
-  /** Whether the project is known to have no election, which then also applies to its scripts. Default: false. */
+  /** Whether no node in the project uses leader election, so scripts need not expect standbys. Default: false. */
   readonly isSingleNode?: boolean | undefined;
   /** The clusters of all files that are checked together. Default: the file is checked alone. */
   readonly together?: JointFacts | undefined;
@@ -54,19 +51,13 @@ export interface LintSettings {
 export interface Linted {
   /** The containers and their probes. Empty for a proxy configuration. */
   readonly containers: readonly ProbedContainer[];
-  /**
-   * The probes that call a program which the virtual shell lacks. Only a real shell can evaluate
-   * them.
-   */
+  /** The probes that need a real shell, because they call a program that the virtual shell lacks. */
   readonly unsimulated?: readonly ProbedContainer[];
   readonly findings: readonly Finding[];
   readonly notices: readonly Notice[];
   /** Parts that could not be evaluated, each with the reason. Any entry makes a pass inconclusive. */
   readonly unjudged?: readonly Unjudged[];
-  /**
-   * Number of probes, backend pools and node configurations that the rules were applied to. Zero
-   * means that nothing was checked.
-   */
+  /** Number of probes, backend pools and node configurations that the rules were applied to. */
   readonly judged: number;
   /** Whether the file starts lnd, and none of its nodes has an election. */
   readonly isSingleNode?: boolean;
@@ -86,12 +77,9 @@ export interface Linted {
 
 /** A part of a file that cannot be evaluated without more information. */
 export interface Unjudged extends Notice {
-  /**
-   * The name of the probe, if the part is a probe. Running it in a real shell may still give a
-   * result.
-   */
+  /** The probe's name, if the part is a probe. A real shell may still be able to evaluate it. */
   readonly subject?: string;
-  /** Whether it is a part of a proxy's configuration that running the proxy does not evaluate either. */
+  /** Whether it depends on other files or hosts, so that even a test run of the proxy cannot verify it. */
   readonly isExternal?: boolean;
 }
 
@@ -110,10 +98,7 @@ export interface Rewrite {
 export interface FileKind {
   /** The name that `--kind` takes, such as `kubernetes` or `haproxy`. */
   readonly name: string;
-  /**
-   * Returns whether a file looks like this format. Formats are tried in order, and the first match
-   * wins.
-   */
+  /** Returns whether a file looks like this format. The first format that matches is used. */
   recognises(source: SourceText): boolean;
   /** Parses a file. Throws a SourceError with a position if that fails. */
   read(

@@ -42,7 +42,7 @@ export interface SilencedFinding extends Omit<Finding, "edits"> {
 export interface Notice {
   readonly message: string;
   readonly position?: Position;
-  /** Whether this part would make the check inconclusive if it did not fail anyway. */
+  /** Whether this part would have made the check inconclusive, had the check not failed. */
   readonly isUnjudged?: boolean;
   /**
    * The rule that could not be evaluated for this part. `--strict` does not pass unless an ignore

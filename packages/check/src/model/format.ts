@@ -6,20 +6,20 @@ import type { Notice, Position } from "./finding.ts";
 /** The column heading and the cell texts for each role of a probe. */
 const roleLabels: {
   readonly [Role in ProbeRole]: {
-    readonly question: string;
+    readonly heading: string;
     readonly yes: string;
     readonly no: string;
   };
 } = {
-  readiness: { question: "ready", yes: "ready", no: "not ready" },
-  liveness: { question: "live", yes: "live", no: "restarted" },
-  startup: { question: "started", yes: "started", no: "not started" },
-  waiter: { question: "continues", yes: "continues", no: "waits" },
+  readiness: { heading: "ready", yes: "ready", no: "not ready" },
+  liveness: { heading: "live", yes: "live", no: "restarted" },
+  startup: { heading: "started", yes: "started", no: "not started" },
+  waiter: { heading: "continues", yes: "continues", no: "waits" },
 };
 
 /** Returns the heading of the verdict column for a role. */
 export function verdictHeading(role: ProbeRole): string {
-  return roleLabels[role].question;
+  return roleLabels[role].heading;
 }
 
 /** Combines the runs in one state into a verdict, which is `mixed` if they disagree. */
@@ -60,11 +60,10 @@ export function formatDuration(ms: number): string {
   if (ms < 999.5) return `${Math.round(ms)} ms`;
   if (ms < 59_950) return formatRoundedSeconds(ms, 1);
   const wholeSeconds = Math.round(ms / 1000);
-  const [major, majorUnit, minor, minorUnit] =
-    wholeSeconds < 3600
-      ? [Math.floor(wholeSeconds / 60), "min", wholeSeconds % 60, "s"]
-      : [Math.floor(wholeSeconds / 3600), "h", Math.floor((wholeSeconds % 3600) / 60), "min"];
-  return minor === 0 ? `${major} ${majorUnit}` : `${major} ${majorUnit} ${minor} ${minorUnit}`;
+  const [minutes, seconds] = [Math.floor(wholeSeconds / 60), wholeSeconds % 60];
+  if (minutes < 60) return seconds === 0 ? `${minutes} min` : `${minutes} min ${seconds} s`;
+  const hours = Math.floor(minutes / 60);
+  return minutes % 60 === 0 ? `${hours} h` : `${hours} h ${minutes % 60} min`;
 }
 
 /** Formats a position, such as `lnd.yaml:12:9`. */

@@ -12,7 +12,7 @@ const consequences = {
   unavoidable: { kind: "bounded", text: "a weakness that no setting of that program removes" },
 } as const;
 
-/** The reason why a consequence is uncertain. */
+/** Why a consequence is uncertain. */
 export type Uncertainty =
   /** A condition that the files do not determine. It completes "This does lasting harm if …". */
   | { readonly condition: string }
@@ -29,7 +29,6 @@ export interface Impact {
 /** A finding's severity, or `unjudged` if it depends on an input that was not read. */
 export type Weight = Severity | "unjudged";
 
-/** One row of the policy. */
 interface PolicyRow {
   readonly weight: Weight;
   /** The row's description in the generated documentation. */
@@ -39,7 +38,7 @@ interface PolicyRow {
 
 const isKind = (kind: string, { consequence }: Impact) => consequences[consequence].kind === kind;
 
-const listTexts = (kind: string) =>
+const describeConsequences = (kind: string) =>
   Object.values(consequences)
     .flatMap((item) => (item.kind === kind ? [item.text] : []))
     .join("; ");
@@ -53,7 +52,7 @@ export const policy: readonly PolicyRow[] = [
   },
   {
     weight: "note",
-    text: `Bounded harm: ${listTexts("bounded")}`,
+    text: `Bounded harm: ${describeConsequences("bounded")}`,
     applies: (impact) => isKind("bounded", impact),
   },
   {
@@ -63,12 +62,12 @@ export const policy: readonly PolicyRow[] = [
   },
   {
     weight: "error",
-    text: `Lasting harm, on inputs that were fully read: ${listTexts("lasting")}`,
+    text: `Lasting harm, on inputs that were fully read: ${describeConsequences("lasting")}`,
     applies: (impact) => isKind("lasting", impact),
   },
   {
     weight: "error",
-    text: `Your own standard: ${listTexts("breach")}, with \`--command\`, \`--url\`, \`--contract\`, \`--role\` or a contract of the library`,
+    text: `Your own standard: ${describeConsequences("breach")}, with \`--command\`, \`--url\`, \`--contract\`, \`--role\` or a contract of the library`,
     applies: (impact) => isKind("breach", impact),
   },
 ];
@@ -78,7 +77,7 @@ export function classifyImpact(impact: Impact): Weight {
   return policy.find(({ applies }) => applies(impact))?.weight ?? "error";
 }
 
-/** Returns an impact's severity. An unjudged impact counts as a note. */
+/** Returns an impact's severity. An impact that depends on an unread input is a note. */
 export function getSeverity(impact: Impact): Severity {
   const weight = classifyImpact(impact);
   return weight === "unjudged" ? "note" : weight;

@@ -21,7 +21,7 @@ export const podRequirementIds = [
   "pod-failover",
 ] as const;
 
-/** Identifies a requirement, however it is worded. `lab-health` is about the lab rather than the files. */
+/** A requirement's stable ID. `lab-health` tests the simulation itself, not the checked files. */
 export type RequirementId =
   | (typeof proxyRequirementIds)[number]
   | (typeof podRequirementIds)[number]
@@ -33,7 +33,7 @@ export type RequirementId =
   | "one-node-serves"
   | "lab-health";
 
-/** Returns whether a requirement is unmet because of a finding, and has its message as the detail. */
+/** Returns whether a requirement's `detail` is the message of the finding that made it fail. */
 export function quotesFinding({ id, rule }: Requirement): boolean {
   return rule !== undefined && [...podRequirementIds, "unit-waits"].some((other) => other === id);
 }

@@ -1,7 +1,7 @@
 /** What a rule is about. */
 export type RuleFamily = "probe" | "proxy" | "time" | "rollout" | "start" | "route";
 
-/** An error does lasting harm, a warning does so under a condition that it names, and a note is about bounded harm. */
+/** `error` is lasting harm, `warning` is lasting harm under some condition, and `note` is bounded harm. */
 export type Severity = "error" | "warning" | "note";
 
 /** A known mistake in probes or proxies. */

@@ -71,10 +71,7 @@ export function leaderProxyCommand({
   const { host, grpcPort, restPort, adminPort } = leaderProxy;
   return [
     "leaderlab proxy",
-    ...nodes.map(
-      ({ name, host: node, grpcPort: grpc, restPort: rest }) =>
-        `--node ${name}=${node}:${grpc}:${rest}`,
-    ),
+    ...nodes.map((node) => `--node ${node.name}=${node.host}:${node.grpcPort}:${node.restPort}`),
     `--grpc ${host}:${grpcPort} --rest ${host}:${restPort} --admin ${host}:${adminPort}`,
     ...(contract === "serving" ? [] : [`--contract ${contract}`]),
   ];

@@ -5,16 +5,16 @@ import type { GenerateOptions, NamedNode } from "./generate-options.ts";
 export const getPeerPort = (address: Pick<NamedNode, "peerPort">) => address.peerPort ?? peerPort;
 
 /**
- * Returns the port on which a proxy accepts peers. Returns undefined if no peer port was given and
- * the proxy may share a machine with a node, whose lnd could not start with 9735 taken.
+ * Returns the port on which a proxy accepts peers. Returns undefined if none was specified and the
+ * proxy may run on a node's host, where taking port 9735 would stop lnd from starting.
  */
 export function choosePeerListenPort({ nodes, listen }: GenerateOptions): number | undefined {
-  const isGiven = [listen, ...nodes].some((address) => address.peerPort !== undefined);
+  const isExplicit = [listen, ...nodes].some((address) => address.peerPort !== undefined);
   // A proxy that binds the nodes' gRPC port on all interfaces cannot run next to one.
   const hasOwnMachine =
     ["", "0.0.0.0"].includes(listen.host) &&
     nodes.every(({ grpcPort }) => grpcPort === listen.grpcPort);
-  return isGiven || hasOwnMachine ? getPeerPort(listen) : undefined;
+  return isExplicit || hasOwnMachine ? getPeerPort(listen) : undefined;
 }
 
 /** Returns a comment that says what lnd must announce. `listenPort` is the proxy's peer port, if it has one. */

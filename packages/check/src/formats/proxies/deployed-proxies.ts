@@ -29,7 +29,7 @@ export interface ContainerSpec extends Pick<ProcessSpec, "volumes" | "paths" | "
 const defaultFileNames = ["haproxy.cfg", "envoy.yaml", "nginx.conf", "default.conf", "Caddyfile"];
 const maxFiles = 50;
 
-/** Returns the proxy that a container runs, with the configuration that it mounts, or undefined if it runs none. */
+/** Returns the proxy that a container runs, if any, with its mounted configuration. */
 export function readDeployedProxy(container: ContainerSpec): DeployedProxy | undefined {
   const { name, image, words, position } = container;
   const leaderProxy = readLeaderProxy(image, words);
@@ -37,22 +37,22 @@ export function readDeployedProxy(container: ContainerSpec): DeployedProxy | und
   const program = image.replace(/[:@][^/]*$/, "");
   if (/exporter/.test(program)) return undefined;
   const hints = [program, name, ...words.map(({ text }) => text)].join(" ").toLowerCase();
-  const named = allProxyFormats.filter((format) => hints.includes(format.name));
+  const mentioned = allProxyFormats.filter((format) => hints.includes(format.name));
   const mayBeProxy = /proxy|\blb\b|balancer|gateway|openresty/.test(hints);
-  const formats = named.length > 0 ? named : mayBeProxy ? allProxyFormats : [];
+  const formats = mentioned.length > 0 ? mentioned : mayBeProxy ? allProxyFormats : [];
   if (formats.length === 0) return undefined;
   const files = toIncludable(container);
   const read = (candidates: readonly NamedFile[]) => readProxy(formats, candidates, files);
   const configs = readCandidates(listConfigArguments(words), files);
   const configured = read(configs);
-  // The named file may only include others, which the entrypoint writes from mounted templates.
+  // The file on the command line may only include others, which are generated from mounted templates.
   const isOnlyIncluding = configured?.pools.length === 0 && configured.notices.length > 0;
   const proxy =
     configs.length === 0 || isOnlyIncluding
       ? (read(readCandidates(listMountedPaths(container), files)) ?? configured)
       : configured;
   if (proxy !== undefined) return proxy;
-  // nginx, Caddy and Traefik also serve sites, and work without a file.
+  // Only HAProxy and Envoy are certainly proxies. The others may be plain web servers, or need no file.
   const kind = /(?:^|\/)(haproxy|envoy)[\w-]*$/.exec(program)?.[1];
   if (kind === undefined) return undefined;
   const message = "its configuration is not among the checked files";
@@ -106,7 +106,7 @@ function readCandidates(paths: readonly string[], files: IncludableFiles): reado
   });
 }
 
-/** Reads the candidates in the first format that any of them has. One that another includes is only read as part of it. */
+/** Parses the candidates in the first format that matches any. An included file is not parsed by itself. */
 function readProxy(
   formats: readonly ProxyFormat[],
   candidates: readonly NamedFile[],
@@ -114,7 +114,7 @@ function readProxy(
 ): DeployedProxy | undefined {
   const identify = (text: MountedFile["text"]) => formatPosition(getFilePosition(text));
   for (const format of formats) {
-    const mains = new Map<string, NamedConfig>();
+    const mainFiles = new Map<string, NamedConfig>();
     const seen = new Set<string>();
     for (const { path, text } of candidates) {
       const name = baseName(path);
@@ -124,11 +124,11 @@ function readProxy(
       const config = expandIncludes(format.includes, { path, text }, files);
       for (const id of [text, ...config.included].map(identify)) {
         seen.add(id);
-        mains.delete(id);
+        mainFiles.delete(id);
       }
-      mains.set(identify(text), { name, ...config });
+      mainFiles.set(identify(text), { name, ...config });
     }
-    if (mains.size > 0) return readConfigs(format, [...mains.values()]);
+    if (mainFiles.size > 0) return readConfigs(format, [...mainFiles.values()]);
   }
   return undefined;
 }

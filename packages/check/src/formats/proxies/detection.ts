@@ -11,18 +11,13 @@ export interface CheckSchedule extends SerialChecks {
   readonly position?: Position | undefined;
 }
 
-/**
- * Calculates how long an unresponsive server can keep getting traffic, with the formula for the
- * report.
- */
+/** Calculates how long an unresponsive server can keep getting traffic, and the formula to show. */
 export function computeDetection(
   schedule: CheckSchedule,
 ): Pick<ProxiedPool, "detectMs" | "detectFormula" | "detectPosition"> {
   const { intervalMs, timeoutMs, failures, overlaps = false, position } = schedule;
-  const [interval, timeout] = [
-    `interval ${formatSeconds(intervalMs)}`,
-    `timeout ${formatSeconds(timeoutMs)}`,
-  ];
+  const interval = `interval ${formatSeconds(intervalMs)}`;
+  const timeout = `timeout ${formatSeconds(timeoutMs)}`;
   return {
     detectMs: overlaps ? intervalMs * failures + timeoutMs : takenOutMs(schedule),
     detectFormula: overlaps

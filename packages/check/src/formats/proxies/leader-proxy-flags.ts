@@ -25,7 +25,7 @@ export function readLeaderProxy(
       return text.startsWith(`--${flag}=`) ? [{ text: text.slice(flag.length + 3), position }] : [];
     });
   const nodes = ["node", "backend"].flatMap(findValues).map(parseNode);
-  const parts = (["grpc", "rest"] as const).flatMap((protocol) => {
+  const frontends = (["grpc", "rest"] as const).flatMap((protocol) => {
     const servers = nodes.flatMap((node) => node[protocol] ?? []);
     if (servers.length === 0) return [];
     const { text, position } = findValues(protocol).at(-1) ?? { ...command, text: "" };
@@ -45,8 +45,8 @@ export function readLeaderProxy(
   });
   return {
     kind: "leaderlab proxy",
-    pools: parts.map(({ pool }) => pool),
-    listeners: parts.map(({ listener }) => listener),
+    pools: frontends.map(({ pool }) => pool),
+    listeners: frontends.map(({ listener }) => listener),
     files: [],
     notices: [],
   };
@@ -61,6 +61,7 @@ function parseNode({ text, position }: CommandWord): { grpc: PooledServer; rest?
     ...parseHostAddress(address),
     position,
   });
+  // A bare host has both default ports, but `HOST:GRPC` has no REST port.
   const restPort = grpc === undefined ? 8080 : rest;
   const restAddress = second ?? (restPort && `${host}:${restPort}`);
   return {

@@ -25,7 +25,7 @@ export interface ProxyFormat extends Omit<FileKind, "read"> {
   readonly extensions?: readonly ("yaml" | "json" | "toml")[];
   /** Reads a configuration. Throws a SourceError. */
   read(source: SourceText): ProxyConfig;
-  /** How it includes files, which are inserted before `read` sees the text. Default: none are read. */
+  /** Its include syntax. Included files are inlined before `read` is called. Default: no includes. */
   readonly includes?: IncludeSyntax;
   /** Writes a reference configuration. */
   generate(options: GenerateOptions): string;

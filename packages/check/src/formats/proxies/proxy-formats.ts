@@ -29,10 +29,7 @@ export const proxyEngines = Object.fromEntries(
   allProxyFormats.flatMap(({ name, engine }) => (engine === undefined ? [] : [[name, engine]])),
 ) as { readonly [Name in ProxyEngineName]: ProxyEngine };
 
-/**
- * The proxies' file kinds. Those with their own syntax come last, because their detection is less
- * precise.
- */
+/** The proxies' file kinds. Those with a custom syntax come last, as their detection is less precise. */
 export const proxyKinds = allProxyFormats
   .toSorted((a, b) => Number(hasCustomSyntax(a)) - Number(hasCustomSyntax(b)))
   .map(proxyKind);

@@ -6,7 +6,7 @@ import type { Position } from "../../model/finding.ts";
 import type { ProxyConfig, ProxyFormat } from "./proxy-format.ts";
 
 /**
- * Parses a configuration, and translates its positions and edits to the files that hold its text,
+ * Parses a configuration, and translates its positions and edits to the files that contain its text,
  * such as an included file or a ConfigMap. Throws a SourceError.
  */
 export function readExpanded(
@@ -16,10 +16,10 @@ export function readExpanded(
 ): ProxyConfig {
   if (config.error !== undefined) throw config.error;
   const { joined } = config;
-  const inner = { file, text: joined.text };
-  const positions = new SourcePositions(inner);
+  const source = { file, text: joined.text };
+  const positions = new SourcePositions(source);
   try {
-    return relocateConfig(format.read(inner), positions, joined);
+    return relocateConfig(format.read(source), positions, joined);
   } catch (error) {
     if (!(error instanceof SourceError) || error.position === undefined) throw error;
     throw new SourceError(error.message, joined.position(positions.offsetsOf(error.position)));
@@ -35,12 +35,12 @@ function relocateConfig(
   const relocate = <Part extends { readonly position?: Position }>(part: Part): Part =>
     part.position === undefined ? part : { ...part, position: locate(part.position) };
   const relocateFix = ({ edits = [], ...fix }: ProxyFix): ProxyFix => {
-    const outer = edits.flatMap(
+    const relocated = edits.flatMap(
       (edit) => text.edit(positions.offsetsOf(edit.position), edit.text) ?? [],
     );
     // The edits of a fix belong together, so either all of them are offered or none.
-    const isComplete = outer.length === edits.length;
-    return isComplete ? { ...fix, edits: outer } : fix;
+    const isComplete = relocated.length === edits.length;
+    return isComplete ? { ...fix, edits: relocated } : fix;
   };
   const relocatePool = (pool: ProxiedPool): ProxiedPool => {
     const { check, leak, transportPosition, detectPosition } = pool;

@@ -1,6 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
 
-const units: { readonly [unit: string]: number } = {
+const msPerUnit: { readonly [unit: string]: number } = {
   us: 0.001,
   µs: 0.001,
   ns: 0.000_001,
@@ -17,19 +17,18 @@ const units: { readonly [unit: string]: number } = {
  * `bareUnit`. Returns undefined for anything else, such as a variable.
  */
 export function parseProxyDuration(text: string, bareUnit: "ms" | "s"): number | undefined {
-  const bare = /^\d+(\.\d+)?$/.exec(text);
-  if (bare !== null) return Number(text) * (bareUnit === "s" ? 1000 : 1);
+  if (/^\d+(\.\d+)?$/.test(text)) return Number(text) * (bareUnit === "s" ? 1000 : 1);
   if (!/^(\d+(\.\d+)?(us|µs|ns|ms|s|m|h|d|w)\s*)+$/.test(text)) return undefined;
   let totalMs = 0;
   for (const [, count, unit] of text.matchAll(/(\d+(?:\.\d+)?)(us|µs|ns|ms|s|m|h|d|w)/g)) {
-    totalMs += Number(count) * (units[unit ?? "s"] ?? 0);
+    totalMs += Number(count) * (msPerUnit[unit ?? "s"] ?? 0);
   }
   return totalMs;
 }
 
 /** Returns a timeout's value and display name. If it is not set, the name mentions the default. */
-export function timeoutOrDefault(name: string, set: string | undefined, defaultMs: number) {
-  return set === undefined
+export function timeoutOrDefault(name: string, value: string | undefined, defaultMs: number) {
+  return value === undefined
     ? { name: `${name}, which is ${formatSeconds(defaultMs)} when it is not set,`, ms: defaultMs }
-    : { name, ms: parseProxyDuration(set, "s") ?? 0 };
+    : { name, ms: parseProxyDuration(value, "s") ?? 0 };
 }

@@ -9,8 +9,8 @@ import { shebangFlags } from "../../model/scripts/shell-arguments.ts";
 import { inlineLibraries, readLibraries } from "./sourced-files.ts";
 
 /**
- * Reads a script or command as one probe. With a role, it is judged in full. Without one, only its
- * waits for lnd are, unless it has no loop and may be a readiness probe.
+ * Reads a script or command as one probe. If no role is given and the script turns out to be a
+ * waiter, only its wait loops are judged. Otherwise the whole script is.
  */
 export function readScriptFile(
   source: SourceText,
@@ -50,9 +50,8 @@ export function readScriptFile(
 }
 
 /**
- * Returns whether the user has named a script, or whether a file in a folder tests that lnd is
- * active. One that also knows a standby's state may be a liveness probe, and needs a role.
- * An embedded script is a probe only if a deployment runs it as one.
+ * Returns whether a script may be a readiness probe. One that was found in a folder must test for
+ * an ACTIVE state, and not for WAITING_TO_START, which suggests a liveness probe.
  */
 function mayBeProbe({ text, isInFolder, isEmbedded = false }: SourceText): boolean {
   if (isInFolder !== true) return true;
@@ -64,7 +63,7 @@ function mayBeProbe({ text, isInFolder, isEmbedded = false }: SourceText): boole
 function hasWait(script: string): boolean {
   return (
     hasCommand("until|\\S*(?:wait-for|wait-on|dockerize|lndinit)\\S*", script) ||
-    // A loop over lines of input waits for nothing.
+    // `while read`, `while getopts` and `while [ $# … ]` loop over input rather than wait.
     hasCommand('while(?! +(?:IFS=\\S* +)?(?:read|getopts)\\b| +\\[+ +"?\\$#)', script) ||
     (hasCommand("for", script) &&
       hasCommand("sleep", script) &&
@@ -72,8 +71,8 @@ function hasWait(script: string): boolean {
   );
 }
 
-/** Returns whether one of these words is in command position, rather than in a comment or a message. */
-function hasCommand(words: string, script: string): boolean {
+/** Returns whether a pattern matches at the start of a command, rather than in an argument. */
+function hasCommand(pattern: string, script: string): boolean {
   const commandStart = /(?:^|[;&|({]|\b(?:do|then|else)\s|\s-c["',\s]+)/.source;
-  return new RegExp(`${commandStart}\\s*(?:${words})\\s`, "m").test(script);
+  return new RegExp(`${commandStart}\\s*(?:${pattern})\\s`, "m").test(script);
 }

@@ -3,11 +3,13 @@ import { type Substitution, unixLines } from "../../model/scripts/script-text.ts
 /** A file that a script sources for its functions. */
 export interface Library {
   readonly text: string;
-  /** The text of each function that the script names, up to the next definition. */
+  /** The text of each function that the script mentions, up to the next definition. */
   readonly usedFunctions: readonly string[];
 }
 
+/** Matches a line that has only `source FILE` or `. FILE`. */
 const sourceCommand = /^[ \t]*(?:source|\.)[ \t]+([^\r\n;&|#]*[^\s;&|#])(?=[ \t]*(?:#|\r?$))/gm;
+/** Matches the position before `function name` or `name()`. */
 const functionHeader = /^(?=(?:function +[\w-]+|[\w-]+ *\(\)))/m;
 const maxLibraries = 10;
 
@@ -20,9 +22,10 @@ export function readLibraries(
   const words = new Set(script.match(/[\w-]+/g));
   for (const [command, path = ""] of [...script.matchAll(sourceCommand)].slice(0, maxLibraries)) {
     // The start of the path is usually a variable for the script's folder or its parent.
-    const tail = /(?:^|\/)([\w./-]+)$/.exec(path.replace(/["']/g, ""))?.[1]?.replace(/^\//, "");
-    if (tail === undefined) continue;
-    const content = readFile(tail) ?? readFile(`../${tail}`) ?? readFile(tail.replace(/^.*\//, ""));
+    const suffix = /(?:^|\/)([\w./-]+)$/.exec(path.replace(/["']/g, ""))?.[1]?.replace(/^\//, "");
+    if (suffix === undefined) continue;
+    const content =
+      readFile(suffix) ?? readFile(`../${suffix}`) ?? readFile(suffix.replace(/^.*\//, ""));
     const text = content?.replaceAll("\r\n", "\n") ?? "";
     const usedFunctions = text.split(functionHeader).filter((part) => {
       const [, keywordName, name = keywordName] =

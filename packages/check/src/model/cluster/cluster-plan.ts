@@ -21,18 +21,18 @@ export interface PlannedWorkload
   readonly containers: readonly (readonly PlannedProbe[])[];
   /** The flags for its nodes' version and election timings. Default: lnd's defaults. */
   readonly flags?: readonly string[];
-  /** The time from a pod's deletion until lnd is asked to stop. Default: 0. */
+  /** The time from a pod's deletion until lnd receives SIGTERM. Default: 0. */
   readonly stopDelayMs?: number;
 }
 
-/** A PodDisruptionBudget. */
+/** The parts of a PodDisruptionBudget that the simulation needs. */
 export interface PlannedBudget
   extends Pick<DisruptionBudget, "minAvailable" | "maxUnavailable" | "evictsUnready"> {
   /** Indexes of the workloads whose pods it selects. */
   readonly workloads: readonly number[];
 }
 
-/** A Service. */
+/** The parts of a Service that the simulation needs. */
 export interface PlannedService extends Pick<Service, "publishesNotReady"> {
   /** Indexes of the workloads whose pods it selects. */
   readonly workloads: readonly number[];

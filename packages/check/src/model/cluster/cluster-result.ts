@@ -17,18 +17,12 @@ export interface ScenarioResult {
   readonly outageMs: number;
 }
 
-/**
- * The results of simulating a cluster on Kubernetes. Workloads are in the same order as in the
- * plan.
- */
+/** The results of simulating a cluster on Kubernetes. Workloads are in the order of the plan. */
 export interface ClusterResult {
   readonly start: ScenarioResult & {
     /** Number of pods created for each workload. */
     readonly created: readonly number[];
-    /**
-     * For each Service: the number of its pods that are standbys, and how many of those are among
-     * its endpoints.
-     */
+    /** For each Service, how many standbys it selects, and how many of them are its endpoints. */
     readonly services: readonly { readonly standbys: number; readonly reached: number }[];
     /** Number of ready pods. */
     readonly ready: number;
@@ -43,13 +37,10 @@ export interface ClusterResult {
   /** Undefined if there was no standby. */
   readonly standbyDrain: (ScenarioResult & { readonly outcome: DrainOutcome }) | undefined;
   readonly leaderDrain: (ScenarioResult & { readonly outcome: DrainOutcome }) | undefined;
-  /**
-   * The result of killing the leader with SIGKILL. `hasRecovered` is true if another pod became
-   * ready.
-   */
+  /** The result of killing the leader with SIGKILL. It has recovered if another pod became ready. */
   readonly failover: (ScenarioResult & { readonly hasRecovered: boolean }) | undefined;
   /**
-   * The result of draining every machine in turn, as a node pool's upgrade does. `hasRecovered` is
+   * The result of draining every Kubernetes node in turn, as a node pool's upgrade does. `hasRecovered` is
    * true if every pod was evicted, and a leader was then ready. Undefined unless both single drains
    * and the failover succeeded.
    */

@@ -18,10 +18,7 @@ export interface PlannedCluster {
   readonly workloads: readonly Workload[];
   readonly services: readonly Service[];
   readonly budgets: readonly DisruptionBudget[];
-  /**
-   * `unknown` means that several nodes are behind a Service, but their configuration is not in the
-   * files.
-   */
+  /** `unknown` means that several nodes are behind a Service, but their configuration is unread. */
   readonly election: ElectionStatus;
 }
 
@@ -60,11 +57,11 @@ export interface JointFacts {
   readonly routes?: readonly ResolvedRoute[];
   /** Positions inside the files that the pods mount, and that are judged as part of them. */
   readonly mounted?: readonly Position[];
-  /** For an lnd.conf or a systemd unit: its node, with the options of both. */
+  /** When an lnd.conf or a systemd unit is checked, the node that the two define together. */
   readonly hostNode?: DeclaredNode | undefined;
-  /** For a proxy's configuration: the ports on which a systemd unit runs `leaderlab proxy`. */
+  /** When a proxy is checked, the ports on which a systemd unit runs `leaderlab proxy`. */
   readonly leaderPorts?: readonly number[];
-  /** For an lnd.conf: the ids that repeat among all hosts. */
+  /** When an lnd.conf is checked, the `cluster.id` values that several hosts share. */
   readonly repeatedIds?: readonly SharedId[];
 }
 

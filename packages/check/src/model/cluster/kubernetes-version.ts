@@ -7,19 +7,13 @@
  */
 export type KubernetesVersion = "one by one" | "within a budget" | "unready first";
 
-/**
- * The default version. It is the newest release that behaves like the releases that most clusters
- * run.
- */
+/** The version that is simulated by default. It behaves like the releases that most clusters run. */
 export const defaultKubernetesVersion = "1.34";
 
 /** Returns whether a string is a Kubernetes version that can be simulated. */
 export const isKubernetesVersion = (text: string) => kubernetesVersion(text) !== undefined;
 
-/**
- * Returns the rollout behaviour of a version such as `1.35` or `v1.37.2`, or undefined if it is not
- * a version.
- */
+/** Returns the rollout behaviour of a version such as `1.35` or `v1.37.2`, or undefined if it is invalid. */
 export function kubernetesVersion(text: string): KubernetesVersion | undefined {
   const [, major, minor, patch = "0"] = /^v?(\d+)\.(\d+)(?:\.(\d+))?(?:[-+].*)?$/.exec(text) ?? [];
   if (major !== "1" || minor === undefined) return undefined;

@@ -1,7 +1,7 @@
 import type { LndLaunch } from "./launch.ts";
 import type { LndSettings } from "./lnd-settings.ts";
 
-/** A node as a reader finds it. Its entries are the options that are spelled out in the file. */
+/** One definition of lnd in the files. Its `entries` are only the options that are set explicitly. */
 export interface DeclaredNode extends LndSettings {
   /** How it is started. Undefined if the file has only some options, as Helm values do. */
   readonly launch?: LndLaunch;
@@ -9,7 +9,7 @@ export interface DeclaredNode extends LndSettings {
   readonly isUnit?: boolean;
 }
 
-/** Lists what lnd refuses on a node's command line, whatever its lnd.conf says. */
+/** Lists the config errors in a node's own flags, which no lnd.conf could fix. */
 export function listFlagErrors({ effective, launch }: DeclaredNode) {
   return (effective?.configErrors ?? []).filter(
     ({ position, mayBeSetElsewhere }) =>

@@ -8,10 +8,7 @@ import type { ProxiedPool } from "./proxied-pool.ts";
 import type { ServiceUnit } from "./service-unit.ts";
 import type { KubernetesObjects } from "./workload.ts";
 
-/**
- * What a file deploys, independent of its format, with notices about the parts that were not
- * understood.
- */
+/** What a file deploys, independent of its format. */
 export interface Deployment {
   readonly containers: readonly ParsedContainer[];
   /** The backend pools of its proxies. */

@@ -16,13 +16,16 @@ export function detectWorkloadElection({ lndNodes }: Pick<Workload, "lndNodes">)
 /** A Service or PodDisruptionBudget, which selects pods in its namespace by label. */
 type PodSelector = Pick<Service, "selector" | "namespace"> & Pick<DisruptionBudget, "expressions">;
 
-/** Returns whether a Service or budget selects a workload's pods. A Service without a selector selects none, and a budget with an empty one selects all. */
+/**
+ * Returns whether a Service or budget selects a workload's pods. An empty selector selects nothing
+ * in a Service, but everything in a budget.
+ */
 export function selectsWorkload(
   { selector, namespace, expressions }: PodSelector,
   workload: Pick<Workload, "labels" | "namespace">,
 ): boolean {
   const isSameNamespace =
-    [namespace, undefined].includes(workload.namespace) || namespace === undefined;
+    namespace === undefined || workload.namespace === undefined || namespace === workload.namespace;
   const hasLabel = ([key, value]: readonly [string, string]) => workload.labels.get(key) === value;
   const hasSelector = selector.size > 0 || expressions !== undefined;
   const matchesAll = (expressions ?? []).every((item) => matchesExpression(item, workload.labels));

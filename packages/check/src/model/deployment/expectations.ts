@@ -4,10 +4,7 @@ import type { ProbeRole } from "./probe.ts";
 
 type Expected = "yes" | "no" | "either";
 
-/**
- * The expected results in one state, for probes that control traffic and for those that control
- * restarts.
- */
+/** The expected results in one state, for probes that control traffic and for liveness probes. */
 interface StateExpectations {
   readonly traffic: Expected;
   readonly liveness: Expected;
@@ -15,10 +12,7 @@ interface StateExpectations {
 
 /** A dead or frozen process must get no traffic. Restarting it is optional. */
 const down: StateExpectations = { traffic: "no", liveness: "either" };
-/**
- * The node serves, but a client may not see that because of a changed certificate or its own
- * timeout.
- */
+/** The node serves, but a changed certificate or a timeout may hide that from a client. */
 const ambiguous: StateExpectations = { traffic: "either", liveness: "either" };
 
 /** Expectations for the states other than lnd's own six, for which the traffic contract decides. */
@@ -42,7 +36,7 @@ export function getExpectedResult(
   role: ProbeRole,
   state: HeldState,
   contract: CheckContract,
-): "yes" | "no" | "either" {
+): Expected {
   switch (role) {
     case "readiness":
     case "waiter":
@@ -58,10 +52,7 @@ export function getExpectedResult(
   }
 }
 
-/**
- * Returns the expected result for every state that the contract covers, in the order that reports
- * list them.
- */
+/** Returns the expected result for each state that the contract covers, in report order. */
 export function getExpectedResults(role: ProbeRole, contract: CheckContract) {
   const states = heldStates.filter((state) => state !== "syncing" || contract === "synced");
   return states.map((state) => ({ state, expected: getExpectedResult(role, state, contract) }));

@@ -3,7 +3,7 @@ import { stripSqlComments } from "./sql-comments.ts";
 
 /** What the checked files say about the fence of `examples/cluster/fence.sql`. */
 export interface Fence {
-  /** The logins that are passed to `add_node`. Empty unless the files spell all of them out. */
+  /** The logins that are passed to `add_node`. Empty unless all of them are literals. */
   readonly logins: readonly string[];
   readonly superusers: readonly string[];
 }
@@ -12,17 +12,16 @@ export interface Fence {
 const superuserStatement =
   /\b(?:CREATE|ALTER) (?:USER|ROLE) "?([\w-]{1,63})(?:(?!(?:CREATE|ALTER) )[^;]){0,500}\sSUPERUSER\b(?![:=])/gi;
 
+/** Matches a call of `add_node` and any literal login, but not its definition or a message about it. */
+const addNodeCall = /(?<!FUNCTION |Run: SELECT )lnd_fence\.add_node\(\s*(?:'"?([\w-]+)"?'\s*\))?/g;
+
 /** Searches files of any kind for the fence's SQL, outside comments. Returns undefined if none has it. */
 export function readFence(sources: readonly SourceText[]): Fence | undefined {
   const text = sources
     .flatMap((source) => (mayConcernFence(source.text) ? [stripSqlComments(source)] : []))
     .join("\n");
   if (!/\blnd_fence\./.test(text)) return undefined;
-  const calls = [
-    ...text.matchAll(
-      /(?<!FUNCTION |Run: SELECT )lnd_fence\.add_node\(\s*(?:'"?([\w-]+)"?'\s*\))?/g,
-    ),
-  ];
+  const calls = [...text.matchAll(addNodeCall)];
   const logins = calls.flatMap(([, login]) => login ?? []);
   const superusers = [...text.matchAll(superuserStatement)];
   return {

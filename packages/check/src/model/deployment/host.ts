@@ -18,7 +18,7 @@ export interface DeployedProxy {
   readonly unread?: Notice & { readonly isInvalid: boolean };
 }
 
-/** A port of a container, with where the files give its number. */
+/** A container's port, and the position of its number. */
 export interface HostPort {
   readonly port: number;
   readonly position: Position;
@@ -29,7 +29,7 @@ export interface ComposeAddresses {
   readonly service: string;
   /** The names and static addresses that it has, in lower case, by network. */
   readonly networks: ReadonlyMap<string, readonly string[]>;
-  /** The further names that it resolves through `links` and `extra_hosts`, and what they stand for. */
+  /** The target of each alias that `links` and `extra_hosts` define. */
   readonly hostAliases: ReadonlyMap<string, string>;
   /** The service's `network_mode`, such as `host` or `service:lnd-1`. */
   readonly networkMode?: string | undefined;

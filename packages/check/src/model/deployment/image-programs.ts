@@ -3,9 +3,9 @@ import { isOfficialImage, parseImageVersion } from "./lnd-image.ts";
 import { isWatchdogPath } from "./watchdog.ts";
 
 /**
- * The programs in every official lnd image: Alpine's BusyBox and tools, the shell's builtins that run
- * as programs here, and the packages of lnd's Dockerfile. Where Alpine's releases differ, it has all
- * of them, because a missing entry would be a false alarm.
+ * The programs in every official lnd image: BusyBox, Alpine's tools, some shell builtins, and the
+ * packages that lnd's Dockerfile installs. It is the union over Alpine's releases, because a
+ * missing entry would cause a false positive.
  */
 const programs = new Set(
   `[ [[ acpid add-shell addgroup adduser adjtimex apk arch arp arping ash awk base64 basename bash bbconfig bc beep bg blkdiscard
@@ -34,17 +34,14 @@ const installedVersions = new Map<string, { readonly from: number; readonly to?:
   ["curl", { from: 12, to: 20 }],
 ]);
 
-/**
- * Returns the minor version of an official lnd image, Infinity for a tag without one, or undefined
- * for other images.
- */
+/** Returns an official lnd image's minor version, Infinity if it has none, or undefined for other images. */
 export function officialVersion(image: string): number | undefined {
   return isOfficialImage(image)
     ? (parseImageVersion(image)?.minor ?? Number.POSITIVE_INFINITY)
     : undefined;
 }
 
-/** Says that an official image lacks a program, as in `no curl since 0.21`. Returns undefined if it may have it. */
+/** Returns a phrase such as `no curl since 0.21` if an official image is known to lack a program. */
 export function describeMissingProgram(image: string, program: string): string | undefined {
   const version = officialVersion(image);
   if (version === undefined || programs.has(program)) return undefined;
@@ -55,8 +52,8 @@ export function describeMissingProgram(image: string, program: string): string |
 }
 
 /**
- * Returns where a container may have programs that its image lacks: in its mounts, where its commands and
- * their scripts copy files to, or anywhere if one of them installs packages or was not read.
+ * Returns the paths that may contain programs which a container's image lacks: its mounts, and the
+ * destinations of commands such as `cp`. The list includes `/` if a destination is unknown.
  */
 export function listExtraPaths(
   mounts: readonly string[],
@@ -73,10 +70,8 @@ export function listExtraPaths(
         texts.add(script.replace(/^[ \t]*#.*/gm, "").replaceAll("\\\n", " "));
     }
   }
-  const copies =
-    [...texts].join("\n").match(/\b(?:apk|tar|cp|mv|ln|install|chmod)\s[^\n;&|]*/g) ?? [];
-  return [
-    ...mounts,
-    ...copies.map((copy) => /^(?!apk|tar).* "?(\/[\w./-]+)"?\s*$/.exec(copy)?.[1] ?? "/"),
-  ];
+  const installCommand = /\b(?:apk|tar|cp|mv|ln|install|chmod)\s[^\n;&|]*/g;
+  const lastPathArgument = /^(?!apk|tar).* "?(\/[\w./-]+)"?\s*$/;
+  const installs = [...texts].join("\n").match(installCommand) ?? [];
+  return [...mounts, ...installs.map((command) => lastPathArgument.exec(command)?.[1] ?? "/")];
 }

@@ -16,9 +16,9 @@ export interface Volume {
   readonly path: string;
   /** Identifies the mounted folder among the containers of a pod, as `NAME` or `NAME/SUBPATH`. */
   readonly id?: string;
-  /** The part of the volume that is mounted, if it depends on the pod. */
+  /** The expanded `subPathExpr`, which can differ between pods. */
   readonly podPath?: string | undefined;
-  /** Names the source if its content is not in the checked files, as in `ConfigMap lnd`. */
+  /** A notice that its source, such as a ConfigMap, is not in the checked files. */
   readonly missing?: Notice;
   /** Whether it outlives the container, and so may hold files that were put there by hand. */
   readonly isPersistent?: boolean;
@@ -55,21 +55,21 @@ export interface ContainerInit {
   readonly edits: readonly Edit[] | undefined;
 }
 
-/** How a platform starts lnd. Readers describe this, and `resolveNode` works out the result. */
+/** How a platform starts lnd. `resolveNode` derives the effective configuration from it. */
 export interface LndLaunch {
   readonly position: Position;
   readonly image?: string | undefined;
-  /** The instructions that build on that image. */
+  /** The text of the Dockerfile that extends that image. */
   readonly dockerfile?: string | undefined;
   /** Whether something that is not in the files, such as an image's own entrypoint, may add options. */
   readonly isPartial: boolean;
-  /** Whether the files suggest a node without an election, in case its options do not tell. */
+  /** Whether the files suggest a standalone node. Used only if its options are inconclusive. */
   readonly looksStandalone?: boolean;
-  /** Whether the files suggest an election, in case its options do not tell. */
+  /** Whether the files suggest leader election. Used only if its options are inconclusive. */
   readonly looksClustered?: boolean;
-  /** The hostname that the files set, as the `cluster.id` that it becomes by default. */
+  /** The configured hostname as a `cluster.id` entry, since that option defaults to it. */
   readonly hostname?: ConfEntry | undefined;
-  /** Names the network in which host names such as `etcd` are resolved. */
+  /** The namespace in which host names such as `etcd` are resolved. */
   readonly scope?: string | undefined;
   /** The arguments as they are written in the file, since they may be scripts that write lnd.conf. */
   readonly scripts?: readonly ScriptText[];
@@ -83,20 +83,23 @@ export interface LndLaunch {
   processes(ordinal: number): NodeProcesses;
 }
 
-/** Stands for a value that is not in the checked files, and that all replicas share. */
+/** Returns the placeholder `${?name}`, for an unread value that all replicas share. */
 export const unknownValue = (name: string) => `\${?${name}}`;
 
-/** Stands for the output of a program that the virtual shell does not have. */
+/** Returns the placeholder `${!program}`, for the output of a program that the virtual shell lacks. */
 export const unknownOutput = (program: string) => `\${!${program}}`;
 
 /** Returns whether a text is nothing but one of the placeholders above. */
 export const isUnknownText = (text: string) => /^\$\{[?!][^}]*\}\s*$/.test(text);
 
-/** Returns whether a text contains a variable, a template expression, a systemd specifier or one of the placeholders above. */
+/**
+ * Returns whether a text has a part that is filled in later, such as `$A`, `${A}`, `{{a}}`, `<a>`,
+ * `%A%`, `__A__`, `@A@` or systemd's `%H`.
+ */
 export function hasPlaceholder(text: string): boolean {
-  return /\$[\w{(]|\{[{%\w]|<[\w -]+>|%[\w.]+%|__\w+__|@[A-Z_][A-Z\d_]*@|%[Hlim](?![a-zA-Z\d])/.test(
-    text,
-  );
+  const pattern =
+    /\$[\w{(]|\{[{%\w]|<[\w -]+>|%[\w.]+%|__\w+__|@[A-Z_][A-Z\d_]*@|%[Hlim](?![a-zA-Z\d])/;
+  return pattern.test(text);
 }
 
 /** Returns the innermost volume that contains a path. */
@@ -109,7 +112,7 @@ export function findVolume<T extends Pick<Volume, "path">>(
     .toSorted((a, b) => b.path.length - a.path.length)[0];
 }
 
-/** Describes a file of the project, so that findings point into it. */
+/** Wraps a project file as a mounted file whose positions point into the original. */
 export function toMountedFile(source: SourceText): MountedFile {
   return { text: scriptFromFile(source, new SourcePositions(source), unixLines()) };
 }

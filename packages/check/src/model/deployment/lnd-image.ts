@@ -15,13 +15,13 @@ export interface ImageVersion {
  */
 export function parseImageVersion(image = ""): ImageVersion | undefined {
   const [, name = "", tag = ""] = /([^/:]+):([^/:]+)$/.exec(image.replace(/@.*/, "")) ?? [];
-  const labelled = /(?:^|[-_])lnd[-_]?(v?0\..*)/.exec(tag)?.[1];
+  const lndSuffix = /(?:^|[-_])lnd[-_]?(v?0\..*)/.exec(tag)?.[1];
   const [, minor, patch, beta] =
-    /^v?0\.(\d{1,2})(?:\.(\d{1,2}))?(-beta)?(?!\.?\d)/.exec(labelled ?? tag) ?? [];
-  // A third party may number its builds of lnd by itself, and then does not say `beta`.
+    /^v?0\.(\d{1,2})(?:\.(\d{1,2}))?(-beta)?(?!\.?\d)/.exec(lndSuffix ?? tag) ?? [];
+  // Third-party images may have their own version numbers, so require lnd's `-beta` suffix.
   const isRebuild = lndBuildName.test(name) && beta !== undefined;
-  if (minor === undefined || !(labelled !== undefined || isOfficialImage(image) || isRebuild))
-    return undefined;
+  const isLndVersion = lndSuffix !== undefined || isOfficialImage(image) || isRebuild;
+  if (minor === undefined || !isLndVersion) return undefined;
   return { minor: Number(minor), patch: patch === undefined ? undefined : Number(patch) };
 }
 

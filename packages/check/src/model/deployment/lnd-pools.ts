@@ -43,9 +43,8 @@ export const isPeerPool = ({ servers }: ProxiedPool) =>
   servers.every(({ port }) => port === peerPort);
 
 /**
- * Returns the pools whose backends are lnd nodes. Neither a port nor a `/v1/` path is proof, since
- * other programs use them too. lnd's ports count only on a host known to run lnd, or if the file is
- * about lnd and no pool is identified otherwise.
+ * Returns the pools whose backends are lnd nodes. Other programs use lnd's ports too, so a port
+ * counts only on a host of a confirmed pool or, if there is none, in a file that mentions lnd.
  */
 export function lndPools<Pool extends ProxiedPool>(pools: readonly Pool[]): readonly Pool[] {
   // Clients use the gRPC and REST ports. Pools for the peer port are out of scope.
@@ -56,12 +55,12 @@ export function lndPools<Pool extends ProxiedPool>(pools: readonly Pool[]): read
   for (const local of ["127.0.0.1", "localhost", "::1"]) hosts.delete(local);
   const usesLndPort = (pool: Pool) =>
     pool.servers.some(({ port }) => port === 8080 || isGrpcPort(port));
-  const hasOtherEvidence = (pool: Pool) =>
+  const hasLndContext = (pool: Pool) =>
     confirmedPools.length === 0
       ? isAboutLnd(pool.fileText ?? "")
       : pool.servers.some(({ host }) => hosts.has(host));
   return clientPools.filter(
-    (pool) => confirmedPools.includes(pool) || (usesLndPort(pool) && hasOtherEvidence(pool)),
+    (pool) => confirmedPools.includes(pool) || (usesLndPort(pool) && hasLndContext(pool)),
   );
 }
 

@@ -32,7 +32,7 @@ export interface LndSettings {
   readonly hasOwnHostname?: boolean;
   /** Whether the options come from a file, so that a fix can add a line. */
   readonly isFile?: boolean;
-  /** What the node does with these options. Readers leave it out, and `resolveNode` adds it. */
+  /** The resulting configuration. Parsers leave it out, and `resolveNode` adds it. */
   readonly effective?: EffectiveConfig;
 }
 
@@ -49,26 +49,26 @@ export interface ConfigError {
   readonly unknownOption?: ConfEntry;
   /** The section of lnd.conf, if lnd does not know it. */
   readonly unknownSection?: string;
-  /** Whether an option is missing that a file outside the checked ones may set. */
+  /** Whether the error is a missing option, which an unread file may set. */
   readonly mayBeSetElsewhere?: boolean;
 }
 
 /** What happens when the platform stops a node. */
 export interface Shutdown {
-  /** The time until lnd is asked to stop. Infinity if it never is, so that it is killed after the grace period. */
+  /** The time until lnd receives SIGTERM. Infinity if it never does, and is killed instead. */
   readonly delayMs: number;
   /** The command that starts lnd, if its shell does not pass SIGTERM on. */
   readonly sigtermIgnoredAt?: Position;
 }
 
-/** The result of starting a node as its files say. Rules and simulations read only this and the entries. */
+/** The configuration that a node ends up with after its entrypoint has run. */
 export interface EffectiveConfig {
   readonly election: ElectionStatus;
   /** Equal for nodes that take part in the same election. */
   readonly electionKey: string;
-  /** The version of lnd in its image, if the tag tells. */
+  /** The version of lnd, if the image's tag shows it. */
   readonly version?: ImageVersion | undefined;
-  /** The release that stands in for that version. Undefined means the latest. */
+  /** The release that is simulated for that version. Undefined means the latest. */
   readonly release?: LndRelease | undefined;
   /** The flags that give a simulated node this node's version and election timings. */
   readonly flags: readonly string[];
@@ -78,11 +78,11 @@ export interface EffectiveConfig {
   readonly shutdown: Shutdown;
   /** Whether its container's PID 1 reaps orphans. Undefined if that is not known. */
   readonly hasReaper?: boolean | undefined;
-  /** Its first replica, and the second if there is one. Empty if the cluster is only assumed. */
+  /** Its first two replicas. Empty if its leader election is inferred rather than configured. */
   readonly replicas: readonly StartedReplica[];
   /** What could not be read or is not simulated. In a cluster, any entry makes a pass inconclusive. */
   readonly unverified: readonly Notice[];
-  /** The gaps that may hide an option or its value. */
+  /** The unread files and variables that may set options. */
   readonly unreadOptionSources: readonly Notice[];
 }
 
@@ -92,8 +92,8 @@ export interface StartedReplica {
   readonly name: string;
   readonly entries: readonly ConfEntry[];
   /**
-   * Whether it has other options: `none`, `unlikely` if only its image or a persistent volume could
-   * add some, or `possible` if a part of its configuration is not in the checked files.
+   * Whether it may have options that were not read. They are `unlikely` if only its image or a
+   * persistent volume could add them, and `possible` if part of its configuration is unread.
    */
   readonly unreadOptions: "none" | "unlikely" | "possible";
   readonly env: ReadonlyMap<string, string>;
@@ -113,12 +113,12 @@ export function enablesElection(entries: readonly ConfEntry[]): boolean {
   return value !== undefined && /^(1|t|true|)$/i.test(value);
 }
 
-/** Returns whether an option reveals anything about the rest of a node's configuration. */
+/** Returns whether an option configures the node itself, rather than only its paths or logging. */
 export function isInformative({ name }: ConfEntry): boolean {
   return !/^(configfile|C|lnddir|datadir|logdir|debuglevel)$/.test(name);
 }
 
-/** Returns whether the options that a file spells out use leader election. `resolveNode` has the final say. */
+/** Infers leader election from the explicitly set options alone. `resolveNode` may overrule it. */
 export function detectDeclaredElection(entries: readonly ConfEntry[]): ElectionStatus {
   if (enablesElection(entries)) return "yes";
   return entries.some(isInformative) ? "no" : "unknown";

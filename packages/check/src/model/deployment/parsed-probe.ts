@@ -15,35 +15,32 @@ export interface ParsedProbe {
   readonly parent?: string;
   /** The container image, if known. */
   readonly image?: string;
-  /**
-   * The script and the shell that runs it. Undefined for a command without a shell, and for other
-   * probe types.
-   */
+  /** The script and the shell that runs it. Undefined if the probe does not use a shell. */
   readonly script?: { readonly text: ScriptText; readonly shell: ShellProgram };
   /** The RUN commands of its Dockerfile, which may have installed programs. */
   readonly runInstructions?: string;
-  /** The paths at which its container may have programs that the image lacks. Undefined if they are not known. */
+  /** Paths that may contain programs which the image lacks, such as mounts. Undefined if unknown. */
   readonly extraPaths?: readonly string[];
   /** Whether it runs inside a container, where the runtime enforces its timeout. */
   readonly isContainer?: boolean;
-  /** Whether it is a standalone script whose role nobody has stated. It has no timeout. */
+  /** Whether it is a standalone script whose role was inferred. Such a script has no timeout. */
   readonly isRoleGuessed?: boolean;
   /**
-   * What to judge: the `whole` script, or only its `waits` for lnd. By default, that is a waiter's
-   * waits if it has any, and otherwise the whole script.
+   * Whether to judge the `whole` script or only the loops in which it `waits` for lnd. Default:
+   * `waits` for a waiter that has such loops, otherwise `whole`.
    */
   readonly scope?: "whole" | "waits";
   /** Whether it is a postStart hook rather than a probe. */
   readonly isHook?: boolean;
   /** Ports on which lnd listens on loopback only. */
   readonly loopbackPorts?: readonly number[];
-  /** The ports that are open next to its node, if they are known. */
+  /** The ports that lnd and the programs beside it listen on, if they are known. */
   readonly listening?: ListeningPorts | undefined;
   /** Whether its host is localhost, which for the kubelet is the Kubernetes node and not the pod. */
   readonly targetsKubernetesNode?: boolean;
   /** The container's environment variables. */
   readonly env?: ReadonlyMap<string, string>;
-  /** Whether its container may give clients a CA or an rc file, through a variable or a mount. */
+  /** Whether a variable or mount may configure TLS for its clients, as a CA file or `.curlrc` does. */
   readonly mayHaveTlsConfig?: boolean;
   /** Unescaped variables in its script, which compose replaces with empty strings. */
   readonly unescapedVariables?: readonly UnescapedVariable[];
@@ -75,7 +72,7 @@ export function createWaiter(
   };
 }
 
-/** A variable that is interpolated away before the shell sees it, with the edit that escapes it. */
+/** A shell variable that Compose replaces before the shell sees it, with the edit that escapes it. */
 export interface UnescapedVariable {
   readonly name: string;
   readonly position: Position;
@@ -95,8 +92,8 @@ export interface ParsedContainer {
 }
 
 /**
- * Returns why the kubelet cannot reach lnd with a probe in any state: it targets the host machine,
- * or the pod's address while lnd listens on loopback only.
+ * Returns why a probe can never reach lnd: `machine` if it targets the Kubernetes node, or
+ * `address` if it targets the pod's IP address while lnd listens on loopback only.
  */
 export function explainUnreachable({
   probe: { action },
@@ -111,10 +108,7 @@ export function explainUnreachable({
 
 const shellNames: ReadonlySet<string> = new Set(["sh", "bash", "dash", "ash"]);
 
-/**
- * Finds the shell that a command invokes with `-c`, and the index of the script argument. Returns
- * undefined if there is none.
- */
+/** Finds the shell and the index of the script in a command such as `env A=1 sh -c SCRIPT`. */
 export function findShellCall(
   argv: readonly string[],
 ): { readonly shell: ShellProgram; readonly index: number } | undefined {
@@ -142,6 +136,8 @@ const lndAddresses = /\/v1\/(?:state|getinfo)\b|\b10009\b/;
  * do not count, since another program may use the same ones.
  */
 export function isAboutLnd(text: string, { byNameOnly = false } = {}): boolean {
-  const rest = text.replace(otherClientCall, "");
-  return lndNames.test(rest) || (!byNameOnly && lndAddresses.test(rest));
+  const withoutOtherClients = text.replace(otherClientCall, "");
+  return (
+    lndNames.test(withoutOtherClients) || (!byNameOnly && lndAddresses.test(withoutOtherClients))
+  );
 }

@@ -19,13 +19,13 @@ export interface PooledServer {
   /** Whether its open connections are closed when it is marked down. Default: as in the pool. */
   readonly cutsSessions?: boolean;
   /**
-   * Which addresses of its name it stands for: the first, one that no other server of the pool has,
-   * or all of them. Default: `first`.
+   * Which addresses it uses if its name resolves to several: the `first` (the default), an `unused`
+   * one that no other server has, or `all`.
    */
   readonly takes?: "first" | "unused" | "all";
   /** Whether the proxy looks its name up only when it starts. Default: false. */
   readonly isResolvedOnce?: boolean;
-  /** Why the proxy cannot use this address, whatever it names, and what to write instead. */
+  /** A config error in this server's definition, and how to fix it. */
   readonly refusal?: { readonly message: string; readonly advice: string };
 }
 
@@ -39,7 +39,7 @@ export interface ProxyListener {
   readonly position: Position;
   /** The subjects of the pools that it forwards to. */
   readonly pools: readonly string[];
-  /** A pool that it names, and that the configuration does not define. */
+  /** A pool that it refers to, but that the configuration does not define. */
   readonly undefinedPool?: string;
 }
 
@@ -64,10 +64,7 @@ export type PoolCheck =
   | { readonly kind: "none" | "passive"; readonly position: Position }
   /** A TCP connect check. */
   | { readonly kind: "tcp"; readonly position: Position; readonly port?: number }
-  /**
-   * An external program decides, so the result is unknown. `reason` completes the sentence "backend
-   * lnd …".
-   */
+  /** An external program decides. `reason` completes the sentence "backend lnd …". */
   | { readonly kind: "unknown"; readonly position: Position; readonly reason: string }
   /** A grpc.health.v1 check. */
   | { readonly kind: "grpc"; readonly position: Position; readonly port?: number }
@@ -107,21 +104,15 @@ export interface IdleLimit {
 
 /** The shortest acceptable idle timeout. A state stream can be silent for days. */
 const minIdleTimeoutMs = 3_600_000;
-/**
- * The shortest acceptable idle timeout if pings reset it. lnd pings idle gRPC connections every
- * minute.
- */
+/** The shortest acceptable idle timeout if pings reset it. lnd pings idle gRPC clients every minute. */
 const minIdleTimeoutWithPingsMs = 120_000;
 
-/** Returns whether an idle timeout would cut streams that clients rely on. */
+/** Returns whether an idle timeout would close streams that clients rely on. */
 export function isIdleTimeoutTooShort({ ms, passesPings }: IdleLimit): boolean {
   return ms > 0 && ms < (passesPings ? minIdleTimeoutWithPingsMs : minIdleTimeoutMs);
 }
 
-/**
- * Returns whether a port is in the range used for lnd's gRPC: 10009, and nearby ports for more
- * nodes on one machine.
- */
+/** Returns whether a port is lnd's gRPC port, 10009, or a nearby one as used by further nodes. */
 export function isGrpcPort(port: number | undefined): boolean {
   return port !== undefined && port >= 10_000 && port < 10_100;
 }
@@ -129,10 +120,7 @@ export function isGrpcPort(port: number | undefined): boolean {
 /** lnd's default peer-to-peer port, which a standby does not open. */
 export const peerPort = 9735;
 
-/**
- * Returns whether a port is in the range used for lnd's REST API: 8080, and nearby ports for more
- * nodes on one machine.
- */
+/** Returns whether a port is typical of lnd's REST API: 8080, a nearby one, or 8443. */
 export function isRestPort(port: number | undefined): boolean {
   return port !== undefined && ((port >= 8000 && port < 8100) || port === 8443);
 }
@@ -148,9 +136,9 @@ export interface ProxyFix {
 export interface UnevaluatedDirective {
   readonly name: string;
   readonly position: Position;
-  /** The step that leads to a verdict. Default: `check a copy without it`. */
+  /** What the user can do to get a verdict. Default: `check a copy without it`. */
   readonly remedy?: string;
-  /** Whether it depends on other files, hosts or variables, so that a test run does not evaluate it either. */
+  /** Whether it depends on other files, hosts or variables, so that even a test run cannot verify it. */
   readonly isExternal?: boolean;
 }
 
@@ -169,10 +157,7 @@ export interface ProxiedPool {
   readonly verifiesServers?: boolean;
   /** Where the transport is configured. Default: at the first server. */
   readonly transportPosition?: Position;
-  /**
-   * How long a dead server may keep getting traffic. Undefined if there is no health check or its
-   * timing is unknown.
-   */
+  /** How long a dead server may keep getting traffic. Undefined if there is no known check schedule. */
   readonly detectMs?: number;
   /** Where the detection time is configured. */
   readonly detectPosition?: Position;
@@ -185,17 +170,11 @@ export interface ProxiedPool {
   readonly idleLimits: readonly IdleLimit[];
   /** A way for traffic to reach a server despite its failed health check. */
   readonly leak?: { readonly message: string; readonly position: Position };
-  /**
-   * Whether node selection is delegated to something behind the proxy, such as a Kubernetes
-   * Service.
-   */
+  /** Whether something behind the proxy selects the node, such as a Kubernetes Service. */
   readonly choosesElsewhere?: boolean;
   /** Whether a comment marks the backend as `leaderlab proxy`. */
   readonly saysLeaderProxy?: boolean;
-  /**
-   * The text of the pool and of the frontends that use it, where a comment, path or certificate may
-   * mention lnd.
-   */
+  /** The source text of the pool and its frontends, which is searched for mentions of lnd. */
   readonly ownText?: string;
   /** The text of the whole file. */
   readonly fileText?: string;

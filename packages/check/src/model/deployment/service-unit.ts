@@ -1,22 +1,16 @@
 import type { Position } from "../finding.ts";
 import type { ElectionStatus } from "./lnd-settings.ts";
 
-/**
- * How systemd or Docker supervises a process. Times are in milliseconds, and Infinity means no
- * limit.
- */
+/** How systemd or Docker supervises a process. A time of Infinity means no limit. */
 export interface Supervision {
-  /**
-   * When the service counts as started: immediately, when lnd sends its notification, or when the
-   * main process exits.
-   */
+  /** When the service counts as started: at once, when lnd notifies systemd, or when the process exits. */
   readonly startedWhen: "running" | "notified" | "exited";
   readonly startLimitMs: number;
   /** The watchdog timeout. lnd never pings systemd's watchdog. */
   readonly watchdogMs: number;
   /** The restart policy in systemd's terms, such as `no`, `always` or `on-failure`. */
   readonly restart: string;
-  /** Whether exit code 0 is restarted, if the unit overrides the policy for it. */
+  /** Whether it restarts after exit code 0. Undefined if the restart policy decides. */
   readonly restartsCleanExit?: boolean;
   readonly restartDelayMs: number;
   /** The start rate limit: at most `starts` within `withinMs`. */

@@ -19,17 +19,17 @@ const embeddedTokens = new RegExp(
   "gim",
 );
 
-/** The deepest nesting of dollar quotes in which comments are removed. */
+/** Comments inside more levels of dollar quotes than this are kept. */
 const maxDepth = 4;
 
 /** Replaces each SQL comment with a space. Outside `.sql` files, it drops lines that start with `#` too. */
 export function stripSqlComments({ file, text }: SourceText): string {
   return /\.sql(?:\.(?:j2|tm?pl|template))?$/i.test(file)
-    ? strip(text, sqlTokens)
-    : strip(text.replaceAll("\\n", "\n"), embeddedTokens);
+    ? stripComments(text, sqlTokens)
+    : stripComments(text.replaceAll("\\n", "\n"), embeddedTokens);
 }
 
-function strip(text: string, tokens: RegExp, depth = 0): string {
+function stripComments(text: string, tokens: RegExp, depth = 0): string {
   const pattern = new RegExp(tokens);
   let result = "";
   let offset = 0;
@@ -38,7 +38,7 @@ function strip(text: string, tokens: RegExp, depth = 0): string {
     result += text.slice(offset, match.index);
     // The body of a function or a DO block has comments of its own.
     if (body !== undefined && depth < maxDepth)
-      result += tag + strip(body, tokens, depth + 1) + tag;
+      result += tag + stripComments(body, tokens, depth + 1) + tag;
     else result += (line ?? block) ? " " : match[0];
     if (block !== undefined) pattern.lastIndex = findCommentEnd(text, pattern.lastIndex);
     offset = pattern.lastIndex;

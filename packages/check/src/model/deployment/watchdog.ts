@@ -1,6 +1,6 @@
 /**
- * Returns the command that `examples/cluster/watchdog.sh` guards, or undefined if `argv` does not run it.
- * The script is usually part of an image, so its name identifies it unless `readText` finds its content.
+ * Returns the command that `examples/cluster/watchdog.sh` runs, or undefined if `argv` is not the
+ * watchdog. It is recognised by its file name, and also by its content if `readText` can read it.
  */
 export function findGuardedCommand(
   argv: readonly string[],

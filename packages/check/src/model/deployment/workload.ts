@@ -7,10 +7,7 @@ import type { ProbeRole, ProbeTimings } from "./probe.ts";
 /** A number of pods, or a percentage such as `25%`. */
 export type PodCount = number | `${number}%`;
 
-/**
- * How a StatefulSet creates and replaces its pods. A DaemonSet is modelled as a parallel
- * StatefulSet.
- */
+/** How a StatefulSet creates and replaces its pods. A DaemonSet is modelled as a parallel one. */
 export interface StatefulSetControl {
   readonly kind: "StatefulSet" | "DaemonSet";
   /** `podManagementPolicy: Parallel`: no pod waits for another one. */
@@ -87,7 +84,7 @@ export interface Workload extends KubernetesObject {
   readonly lndNodes: readonly DeclaredNode[];
   /** The commands and probes that must pass before the kubelet starts lnd. */
   readonly startupBlockers?: readonly ParsedProbe[];
-  /** lnd's container as findings name it. */
+  /** The container that runs lnd. */
   readonly container: {
     readonly name: string;
     readonly position: Position;
@@ -112,7 +109,7 @@ export interface ServicePort {
   readonly position: Position;
 }
 
-/** A Service. */
+/** A Kubernetes Service. */
 export interface Service extends KubernetesObject {
   readonly selector: ReadonlyMap<string, string>;
   /** Whether it only provides DNS names, without load balancing. */

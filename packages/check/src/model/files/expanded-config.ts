@@ -2,7 +2,7 @@ import type { ScriptText } from "../scripts/script-text.ts";
 import type { SourceError } from "./source-error.ts";
 import type { SourceText } from "./source-text.ts";
 
-/** A proxy's configuration in which includes are replaced with their files. Those that cannot be read stay. */
+/** A proxy's configuration with its includes inlined. Those that cannot be read are left in place. */
 export interface ExpandedConfig {
   readonly main: ScriptText;
   readonly included: readonly ScriptText[];
@@ -11,11 +11,11 @@ export interface ExpandedConfig {
   readonly error?: SourceError;
 }
 
-/** A file, with what its project says about the files that it may include. */
+/** A file, with the information that is needed to resolve its includes. */
 export interface ProjectSource extends SourceText {
   /** How many levels its folder is below the checked one. Default: 0. */
   readonly depth?: number;
-  /** Its includes, as the container that mounts it sees them. Default: they are looked up next to it. */
+  /** Its includes, resolved in the container that mounts it. Default: they are looked up next to it. */
   readonly expanded?: ExpandedConfig | undefined;
 }
 

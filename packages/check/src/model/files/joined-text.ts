@@ -25,7 +25,7 @@ export class JoinedText {
     return this.#text;
   }
 
-  /** Appends a range of a file, or a text that stands for that range. */
+  /** Appends a range of a file, or a replacement whose positions map back to that range. */
   append(origin: ScriptText, range: Range, replacement?: string): void {
     const from = this.#text.length;
     this.#text += replacement ?? origin.text.slice(...range);
@@ -50,7 +50,7 @@ export class JoinedText {
     ]);
   }
 
-  /** Returns an edit that replaces a range, or undefined unless one file has that range verbatim. */
+  /** Returns an edit that replaces a range, or undefined if it was not copied verbatim from one file. */
   edit([start, end]: Range, text: string): Edit | undefined {
     const piece = this.#pieces.find(
       ({ from, to, isVerbatim }) => isVerbatim && from <= start && end <= to,

@@ -1,7 +1,4 @@
-/**
- * Returns whether a text mentions lnd. A port or a `/v1/` path is not enough, since other programs
- * use them too.
- */
+/** Returns whether a text mentions lnd, lncli or `/v1/state`. A port number is not enough. */
 export function mentionsLnd(text: string): boolean {
   return /(?<![a-z0-9])(lnd|lncli)(?![a-z0-9])|\/v1\/state\b/i.test(text);
 }

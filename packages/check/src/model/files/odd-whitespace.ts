@@ -2,18 +2,18 @@ import { SourceError } from "./source-error.ts";
 import type { SourcePositions } from "./source-positions.ts";
 import type { YamlScalar } from "./yaml-node.ts";
 
-/** Characters that look like a space or like nothing, and that YAML reads as text. */
-const oddSpace = "[\\u00a0\\u2000-\\u200b\\u202f\\u205f\\u2060\\u3000\\ufeff]";
-/** Matches a line up to such a character or a tab in its indentation, or after its key or dash. */
-const inStructure = new RegExp(
-  `^(?!\\ufeff)(?: *(?:- +)*\\t(?=\\s*[^\\s#])|[ -]*${oddSpace}|[ -]*[\\w./"'-]+:${oddSpace})`,
+/** Unicode spaces and zero-width characters, which YAML treats as text rather than whitespace. */
+const unicodeSpace = "[\\u00a0\\u2000-\\u200b\\u202f\\u205f\\u2060\\u3000\\ufeff]";
+/** Matches a tab or Unicode space in a line's indentation, or a Unicode space after its key. */
+const badIndentPattern = new RegExp(
+  `^(?!\\ufeff)(?: *(?:- +)*\\t(?=\\s*[^\\s#])|[ -]*${unicodeSpace}|[ -]*[\\w./"'-]+:${unicodeSpace})`,
 );
-/** Matches a plain scalar up to such a character where its author meant a separator. */
-const inScalar = new RegExp(
-  `^-?${oddSpace}|^[\\w./-]+:${oddSpace}|^[!-~]+${oddSpace}(?=${oddSpace}*(?:#|$))|\\n[ -]*${oddSpace}`,
+/** Matches a Unicode space that was meant as a separator in a plain scalar, as after `-` or `key:`. */
+const badSeparatorPattern = new RegExp(
+  `^-?${unicodeSpace}|^[\\w./-]+:${unicodeSpace}|^[!-~]+${unicodeSpace}(?=${unicodeSpace}*(?:#|$))|\\n[ -]*${unicodeSpace}`,
 );
 
-/** Returns an error that names the character behind a syntax error at `offset`, if its line or an adjacent one has any. */
+/** Returns a clearer error if a tab or Unicode space near `offset` may have caused a syntax error. */
 export function explainOddWhitespace(
   text: string,
   offset: number,
@@ -22,25 +22,25 @@ export function explainOddWhitespace(
   const { line } = positions.between(offset, offset);
   for (const candidate of [line, line + 1, line - 1]) {
     const start = positions.offsetOf(candidate, 1);
-    const found = inStructure.exec(text.slice(start, positions.offsetOf(candidate + 1, 1)));
-    if (found !== null) return createError(found, start, positions);
+    const match = badIndentPattern.exec(text.slice(start, positions.offsetOf(candidate + 1, 1)));
+    if (match !== null) return createError(match, start, positions);
   }
   return undefined;
 }
 
-/** Throws if a key or plain value has swallowed a character that looks like a space. That is valid YAML with another meaning. */
+/** Throws if a key or plain value has a Unicode space as a separator, which YAML silently misreads. */
 export function assertNoOddWhitespace(
   text: string,
   { style, range }: YamlScalar,
   positions: SourcePositions,
 ): void {
-  const found = style === "plain" ? inScalar.exec(text.slice(...range)) : null;
-  if (found !== null) throw createError(found, range[0], positions);
+  const match = style === "plain" ? badSeparatorPattern.exec(text.slice(...range)) : null;
+  if (match !== null) throw createError(match, range[0], positions);
 }
 
-function createError(found: RegExpExecArray, start: number, positions: SourcePositions) {
-  const end = start + found.index + found[0].length;
-  const code = found[0].charCodeAt(found[0].length - 1);
+function createError(match: RegExpExecArray, start: number, positions: SourcePositions) {
+  const end = start + match.index + match[0].length;
+  const code = match[0].charCodeAt(match[0].length - 1);
   const name = code === 0xa0 || code === 0x202f ? "a no-break space" : "an invisible character";
   const message =
     code === 0x09

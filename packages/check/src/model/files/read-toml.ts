@@ -23,25 +23,18 @@ export function readToml(source: SourceText): YamlNode {
   const positions = new SourcePositions(source);
   const toPosition = ({ range }: { readonly range: AST.Range }) => positions.between(...range);
 
-  /**
-   * Returns the nested table at a path, since the parser lists tables flat. Numbers are indexes
-   * into arrays of tables.
-   */
+  /** Returns the table at a path, creating it if necessary. A number indexes an array of tables. */
   const tableAt = (from: MutableNode, path: readonly (string | number)[], keys: readonly Key[]) => {
-    let at = from;
+    let table = from;
     let keyCount = 0;
     for (const [index, step] of path.entries()) {
       if (typeof step === "string") keyCount += 1;
       const key = keys[keyCount - 1];
       const position = key === undefined ? from.position : toPosition(key);
-      at = getOrCreateChild(
-        at,
-        step,
-        typeof path[index + 1] === "number" ? "list" : "map",
-        position,
-      );
+      const kind = typeof path[index + 1] === "number" ? "list" : "map";
+      table = getOrCreateChild(table, step, kind, position);
     }
-    return at;
+    return table;
   };
   const add = (table: MutableNode, { key, value }: AST.TOMLKeyValue, depth: number) => {
     const { keys } = key;
@@ -99,10 +92,7 @@ function parse({ text }: SourceText, positions: SourcePositions): AST.TOMLProgra
   }
 }
 
-/**
- * Returns a node's child, creating it if necessary. The parser has already rejected keys that clash
- * with values.
- */
+/** Returns or creates a child table. The parser has already rejected keys that clash with values. */
 function getOrCreateChild(
   parent: MutableNode,
   step: string | number,

@@ -1,36 +1,36 @@
 import { hasLine } from "./has-line.ts";
 import type { SourceText } from "./source-text.ts";
 
-/** Matches every text in which a rule could find something. It is cheap, and errs on the side of matching. */
-const anyTrace =
+/** Matches anything that hints at lnd. It is deliberately broad, since other files are skipped. */
+const lndHint =
   /lnd|lncli|lightning|lnrpc|leaderlab|leader.?proxy|SERVER_ACTIVE|\/v1\/state|10009|^\s*(?:cluster|bitcoin)\.[\w-]+\s*=/im;
 
-/** Matches the ways in which a script can query lnd. */
-const queryTrace =
+/** Matches the programs, files, paths and ports that a script may use to query lnd. */
+const lndQueryHint =
   /lncli|\.macaroon\b|tls\.cert\b|\/v1\/|\b1\d0[01]\d\b|\b(?:8080|9735|lndinit|pgrep|pidof|is-active|grpc\w*)\b|\bn(?:c|cat|etcat) |\/dev\/tcp|wait-for/;
 
 /** Returns whether a file found in a folder is worth parsing. */
 export function mayConcernLnd({ file, text, renderedFrom }: SourceText): boolean {
   if (renderedFrom !== undefined) return true;
   if (file.endsWith(".sql")) return false;
-  // The services of a compose file may get everything from another file.
+  // With `extends`, a Compose service may get its image and command from another file.
   if (/^services:/m.test(text) && /\bextends:/.test(text)) return true;
-  if (!anyTrace.test(text) && !/lnd[^/]*$/i.test(file)) return false;
+  if (!lndHint.test(text) && !/lnd[^/]*$/i.test(file)) return false;
   const isScript = /\.(?:ba|da|a)?sh$/.test(file) || text.startsWith("#!");
-  if (isScript) return queryTrace.test(text);
+  if (isScript) return lndQueryHint.test(text);
   // Files without an extension, such as CHANGELOG and Makefile, are skipped unless their name or
   // their text shows a format that we read.
-  const hasUnknownName = /(?:^|\/)(?!(?:docker|container|caddy)file)[^./]+$/i.test(file);
+  const lacksExtension = /(?:^|\/)(?!(?:docker|container|caddy)file)[^./]+$/i.test(file);
   const nginxBlock = /^\s*(?:server|upstream)\b.*\{/m;
-  return !hasUnknownName || nginxBlock.test(text);
+  return !lacksExtension || nginxBlock.test(text);
 }
 
 /** Returns whether a text runs or probes lnd, as opposed to only mentioning it or connecting to it. */
 export function deploysLnd(text: string): boolean {
-  return hasLine(
-    text,
-    /^[^#]*(?:\blncli\b|\/v1\/state\b|\b(?:image|repository|newName)"?:\s*\S*\blnd["']?(?:[:@\s]|$)|enable-leader-election)/,
-  );
+  // Matches lncli, the state endpoint, an lnd image or the election flag, before any `#`.
+  const lndUse =
+    /^[^#]*(?:\blncli\b|\/v1\/state\b|\b(?:image|repository|newName)"?:\s*\S*\blnd["']?(?:[:@\s]|$)|enable-leader-election)/;
+  return hasLine(text, lndUse);
 }
 
 /** Returns whether a text turns on leader election, outside of a comment. */

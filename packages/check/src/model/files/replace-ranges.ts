@@ -9,12 +9,10 @@ export interface Replacement {
 export function replaceRanges(text: string, replacements: readonly Replacement[]): string {
   let result = "";
   let offset = 0;
-  for (const { from, to, text: replacementText } of replacements.toSorted(
-    (a, b) => a.from - b.from,
-  )) {
-    if (from < offset) continue;
-    result += text.slice(offset, from) + replacementText;
-    offset = to;
+  for (const replacement of replacements.toSorted((a, b) => a.from - b.from)) {
+    if (replacement.from < offset) continue;
+    result += text.slice(offset, replacement.from) + replacement.text;
+    offset = replacement.to;
   }
   return result + text.slice(offset);
 }

@@ -1,10 +1,7 @@
 import type { Position } from "../finding.ts";
 import type { SourceText } from "./source-text.ts";
 
-/**
- * Converts between offsets and line and column numbers. Both count UTF-16 code units, as in the
- * Language Server Protocol.
- */
+/** Converts between offsets and line and column numbers. Both count UTF-16 code units. */
 export class SourcePositions {
   readonly #file: string;
   readonly #length: number;

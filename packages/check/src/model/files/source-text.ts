@@ -9,7 +9,7 @@ export interface SourceText {
   readonly isEmbedded?: boolean;
   /** Whether this text is embedded in another file that mentions lnd. */
   readonly isInLndsFile?: boolean;
-  /** Whether the file was found in a folder rather than named. It is then skipped unless it deploys or probes lnd. */
+  /** Whether it was found by scanning a folder. Such a file is skipped unless it deploys or probes lnd. */
   readonly isInFolder?: boolean;
   /** The number of folders between the folder that is checked and this file. Default: 0. */
   readonly depth?: number;

@@ -21,7 +21,6 @@ import {
   type YamlScalar,
 } from "./yaml-node.ts";
 
-/** Limits on the size of a YAML file. */
 const yamlLimits = {
   chars: 4 * 1024 * 1024,
   documents: 2000,
@@ -43,10 +42,8 @@ export interface YamlDocument {
  */
 export function readYaml(source: SourceText): readonly YamlDocument[] {
   const cached = cache.get(source);
-  if (cached !== undefined) {
-    if (cached instanceof SourceError) throw cached;
-    return cached;
-  }
+  if (cached instanceof SourceError) throw cached;
+  if (cached !== undefined) return cached;
   try {
     const documents = readDocuments(source);
     cache.set(source, documents);
@@ -140,13 +137,13 @@ function findTooDeep(tokens: readonly CST.Token[], limit: number): number | unde
   return undefined;
 }
 
-/** Converts the parser's nodes to ours. */
+/** Converts the `yaml` library's nodes to `YamlNode`s, and enforces the limit on their number. */
 class NodeConverter {
   readonly #text: string;
   readonly #positions: SourcePositions;
   #nodeCount = 0;
   /** The anchors of the current document, each with its node and that node's size. */
-  #anchors = new Map<string, { readonly node: YamlNode; readonly weight: number }>();
+  #anchors = new Map<string, { readonly node: YamlNode; readonly size: number }>();
 
   constructor(text: string, positions: SourcePositions) {
     this.#text = text;
@@ -174,7 +171,7 @@ class NodeConverter {
       converted = { kind: "list", items, position };
     } else converted = this.#scalar(node);
     if (node.anchor !== undefined) {
-      this.#anchors.set(node.anchor, { node: converted, weight: this.#nodeCount - countBefore });
+      this.#anchors.set(node.anchor, { node: converted, size: this.#nodeCount - countBefore });
     }
     return converted;
   }
@@ -217,7 +214,7 @@ class NodeConverter {
         continue;
       }
       if (seen.has(key.text)) {
-        throw new SourceError(`duplicate key ${quoted(key.text)}`, key.position);
+        throw new SourceError(`duplicate key ${quoteKey(key.text)}`, key.position);
       }
       seen.add(key.text);
       ownEntries.push({ key: key.text, keyPosition: key.position, value });
@@ -237,7 +234,7 @@ class NodeConverter {
         this.#positions.between(node.range[0], node.range[1]),
       );
     }
-    this.#count(anchor.weight, node);
+    this.#count(anchor.size, node);
     return anchor.node;
   }
 
@@ -258,7 +255,7 @@ function mergedEntries(value: YamlNode): readonly YamlEntry[] {
   throw new SourceError("<< takes a map or a list of maps", value.position);
 }
 
-/** Reads the integers that Go's YAML parsers keep from YAML 1.1: `010` is 8, `0b11` is 3, and `1_000` is 1000. */
+/** Parses YAML 1.1 integers, as Go's parsers do: `010` is 8, `0b11` is 3, and `1_000` is 1000. */
 function parseYaml11Integer(text: string): number | undefined {
   if (!/^[-+]?\d\w*$/.test(text)) return undefined;
   const digits = text.replace(/[-+_]/g, "").replace(/^0(?=[0-7]+$)/, "0o");
@@ -274,7 +271,7 @@ function toScalarStyle(type: string | undefined): ScalarStyle {
   return type === "BLOCK_FOLDED" ? "folded" : "plain";
 }
 
-function quoted(text: string): string {
+function quoteKey(text: string): string {
   return JSON.stringify(text.length > 60 ? `${text.slice(0, 60)}…` : text);
 }
 

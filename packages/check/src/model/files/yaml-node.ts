@@ -1,6 +1,6 @@
 import type { Position } from "../finding.ts";
 
-/** The style of a scalar. */
+/** How a scalar is written: unquoted, in single or double quotes, or as a `|` or `>` block. */
 export type ScalarStyle = "plain" | "single" | "double" | "literal" | "folded";
 
 /** A string, number, boolean or null. */
@@ -15,7 +15,7 @@ export interface YamlScalar {
   readonly range: readonly [start: number, end: number];
 }
 
-/** A list. */
+/** A YAML sequence. */
 export interface YamlList {
   readonly kind: "list";
   readonly items: readonly YamlNode[];
@@ -70,7 +70,7 @@ export function textAt(
 
 /**
  * Returns the boolean at a path, quoted or not. Kubernetes, Helm, Compose and Envoy accept YAML 1.1's
- * `yes` and `on`, and Traefik and ingress-nginx accept Go's `1` and `t`. No spelling has two meanings.
+ * `yes` and `on`, and Traefik and ingress-nginx accept Go's `1` and `t`.
  */
 export function booleanAt(
   node: YamlNode | undefined,
@@ -102,6 +102,15 @@ export function itemsAt(
 ): readonly YamlNode[] {
   const target = nodeAt(node, ...path);
   return target?.kind === "list" ? target.items : [];
+}
+
+/** Returns the entries of the map at a path, or none if it is not a map. */
+export function entriesAt(
+  node: YamlNode | undefined,
+  ...path: readonly (string | number)[]
+): readonly YamlEntry[] {
+  const target = nodeAt(node, ...path);
+  return target?.kind === "map" ? target.entries : [];
 }
 
 /** Renames the keys of all maps in a node. Positions are kept. */

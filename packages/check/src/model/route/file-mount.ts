@@ -10,7 +10,7 @@ export interface ProvidedFile {
   readonly text?: string | undefined;
   /** Its key, if the source is a Secret or ConfigMap that is not among the checked files. */
   readonly key?: string | undefined;
-  /** Its permission bits, if the files decide them. */
+  /** Its permission bits, if the checked files set them. */
   readonly mode?: number | undefined;
 }
 
@@ -33,7 +33,7 @@ export interface VolumeFile {
   readonly source: string;
   /** Whether all replicas mount the same volume, rather than one each. */
   readonly isShared: boolean;
-  /** Whether files can come from outside the deployment: an operator may copy them into a `persistent` volume, and a `host` volume may already have them. */
+  /** Only a `temporary` volume is known to start empty. The others may get files from outside. */
   readonly lifetime: "temporary" | "persistent" | "host";
 }
 

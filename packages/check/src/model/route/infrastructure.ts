@@ -26,8 +26,8 @@ export interface DeployedProgram {
   readonly isJob?: boolean;
   readonly namespace?: string | undefined;
   /**
-   * `init` runs before the other containers of its pod, `hook` at each start of its container, `once`
-   * until it exits, and `restarted` again after it has exited.
+   * When it runs: before its pod's other containers (`init`), whenever its container starts
+   * (`hook`), a single time (`once`), or again after each exit (`restarted`).
    */
   readonly runs: "init" | "hook" | "once" | "restarted";
   readonly image: string;
@@ -68,7 +68,7 @@ export interface NamedService {
   readonly isHeadless: boolean;
   /** The target port, by number or name, of each of its ports. */
   readonly ports: ReadonlyMap<number, string>;
-  /** If it leads to read-only replicas of a database, the name of the Service for the primary. */
+  /** If it selects a database's read-only replicas, the name of the primary's Service. */
   readonly primaryService?: string;
 }
 
@@ -107,7 +107,7 @@ export interface Infrastructure {
   readonly bindings?: readonly RbacBinding[];
 }
 
-/** Merges the surroundings of several files. */
+/** Merges the infrastructure of several files. */
 export function joinSurroundings(all: readonly Infrastructure[]): Infrastructure {
   return {
     programs: all.flatMap(({ programs }) => programs),
@@ -121,7 +121,15 @@ export function joinSurroundings(all: readonly Infrastructure[]): Infrastructure
   };
 }
 
-/** Returns what a container runs, and whether it names a script that is not in the checked files. */
+/** Matches the assignment of an absolute path, such as `DIR="/data"`. */
+const pathAssignment = /\b(\w+)=["']?(\/[\w./-]+)["']?(?=[\s;])/g;
+/** Matches `${NAME}`, `${NAME:-fallback}` and `$NAME`. */
+const variableReference = /\$(?:\{(\w+)(?::?-([^{}]*))?\}|(\w+))/g;
+
+/**
+ * Joins a container's command and the scripts that it runs, drops comments, and expands known
+ * variables. `isPartial` is true if one of the scripts is not in the checked files.
+ */
 export function readProgramText({
   argv,
   env,
@@ -134,11 +142,10 @@ export function readProgramText({
   const scripts = paths.map((path) => readFile(path)?.text.text);
   const text = [command, ...scripts].join("\n").replace(/^[ \t]*#.*$/gm, "");
   const values = new Map(env);
-  for (const [, name = "", value = ""] of text.matchAll(/\b(\w+)=["']?(\/[\w./-]+)["']?(?=[\s;])/g))
-    values.set(name, value);
+  for (const [, name = "", value = ""] of text.matchAll(pathAssignment)) values.set(name, value);
   return {
     text: text.replace(
-      /\$(?:\{(\w+)(?::?-([^{}]*))?\}|(\w+))/g,
+      variableReference,
       (whole, braced, fallback, plain) => values.get(braced ?? plain) ?? fallback ?? whole,
     ),
     isPartial: scripts.includes(undefined),

@@ -1,7 +1,7 @@
 import type { PooledServer, ProxiedPool, Transport } from "../deployment/proxied-pool.ts";
 import type { Position } from "../finding.ts";
 
-/** A part of a health check's request that made a serving node reject it. */
+/** A health check that a serving node rejects, and the part of the request that causes this. */
 export interface Rejection {
   readonly cause: "method" | "macaroon" | "path";
   readonly method: string;
@@ -11,7 +11,7 @@ export interface Rejection {
   readonly position: Position;
 }
 
-/** Connections that never get as far as a request, because proxy and node speak different protocols. */
+/** A connection that fails before any request, because the proxy and the node use different protocols. */
 export interface TransportFailure {
   readonly purpose: "traffic" | "health checks";
   readonly transport: Transport;
@@ -25,12 +25,12 @@ export interface TransportFailure {
 /** What simulated nodes answered to a pool's traffic and health checks. */
 export interface PoolFacts {
   readonly pool: ProxiedPool;
-  /** Whether the pool has to find the leader: it has several servers, and they are not `leaderlab proxy`. */
+  /** Whether the pool has several servers other than `leaderlab proxy`, and so must find the leader. */
   readonly isLoadBalanced: boolean;
   readonly transportFailures: readonly TransportFailure[];
   readonly rejections: readonly Rejection[];
-  /** The states in which a load-balanced pool's HTTP check passes, once its request is corrected. */
+  /** The lnd states in which the pool's HTTP check passes, after any `rejections` are fixed. */
   readonly passingStates: readonly string[] | undefined;
-  /** Whether a standby refuses the connection of its TCP check. */
+  /** Whether the pool's TCP check fails on a standby, because the port is closed. */
   readonly isRefusedByStandby: boolean;
 }

@@ -6,11 +6,11 @@ import type { Uncertainty } from "../policy.ts";
 import type { PoolFacts } from "./pool-facts.ts";
 import type { LinkKind, Route, RouteLink } from "./route.ts";
 
-/** The nodes that are meant to be one cluster, whether or not their wiring makes them one. */
+/** The nodes that are meant to form one cluster, even if a misconfiguration keeps them apart. */
 export interface NodeGroup {
   /** Its workloads or services, such as `StatefulSet lnd`. */
   readonly subject: string;
-  /** One entry per workload or service, with its effective configuration and its replica count in `nodes`. */
+  /** One entry per workload or service. Each may stand for several replicas. */
   readonly nodes: readonly DeclaredNode[];
   /** The workloads that run the nodes. Empty outside Kubernetes. */
   readonly workloads: readonly Workload[];
@@ -25,9 +25,9 @@ export interface VerifyingClient {
   readonly isVerified: boolean;
 }
 
-/** How clients get to the nodes, as far as it matters for lnd's certificate. */
+/** How clients reach the nodes, which determines the names that lnd's certificate needs. */
 export interface ClientAccess {
-  /** The host names that clients may dial. A certificate for any one of them is accepted. */
+  /** The host names that clients may dial. The certificate has to include at least one. */
   readonly names: readonly string[];
   /** The namespace of the Services with these names, unless it is chosen at installation. */
   readonly namespace?: string | undefined;
@@ -44,11 +44,11 @@ export interface NodeMisconfiguration {
   /** Whether it cannot reach etcd. */
   readonly isPartitioned?: boolean | undefined;
   readonly hasOwnDatabase?: boolean;
-  /** Whether it has no password file, or one with another password. */
+  /** `none` means that the node has no password file, and `wrong` that the password is incorrect. */
   readonly password?: "none" | "wrong";
 }
 
-/** Something that was found wrong while a route was traced. */
+/** A misconfiguration that breaks a link. */
 export interface LinkDefect {
   /** The Service, pool or node that has to change, such as `Service lnd`. */
   readonly subject: string;
@@ -73,7 +73,7 @@ export interface SharedId {
 export interface BaseLink<Kind extends LinkKind> extends RouteLink {
   readonly kind: Kind;
   readonly defects?: readonly LinkDefect[];
-  /** A sentence that says what was assumed but not tested. Reports then show the link as unknown. */
+  /** A sentence that states what was assumed. If it is set, reports show the link as unknown. */
   readonly assumption?: string | undefined;
   /** How each node is misconfigured, if the lab can simulate what breaks the link. */
   readonly misconfigurations?: readonly NodeMisconfiguration[] | undefined;
@@ -93,7 +93,6 @@ interface ServerLink<Kind extends LinkKind> extends BaseLink<Kind> {
   readonly needsEtcdCluster?: boolean;
 }
 
-/** The election in which the nodes campaign. */
 interface ElectionLink extends ServerLink<"election"> {
   /** Duplicate `cluster.id` values. Only checked if the link has no other defect. */
   readonly sharedIds?: readonly SharedId[];

@@ -17,8 +17,8 @@ export interface RouteLink {
   /** Why a link is unknown, or what to supply so that it can be checked. */
   readonly advice?: string;
   /**
-   * Whether an unknown link passed every static check and only a real run could verify it. Such a
-   * link passes `--strict`. An entry link is never assumed.
+   * Whether the link is unknown only because it was inferred rather than run. Such a link passes
+   * `--strict`. This is never set for an entry link.
    */
   readonly isAssumed?: boolean;
 }
@@ -29,7 +29,7 @@ export interface Route {
   readonly subject: string;
   /** In the order in which a request depends on them. */
   readonly links: readonly RouteLink[];
-  /** Whether the way from clients to the nodes was not traced, as on plain hosts. Its `entry` link is then unknown. */
+  /** Whether the `entry` link was not traced and so is unknown, as for nodes on plain hosts. */
   readonly isPartial?: boolean;
 }
 

@@ -36,10 +36,7 @@ export class ScriptText {
     return this.#positions.between(...this.#fileRange(range));
   }
 
-  /**
-   * Returns an edit that replaces a range of the script, or undefined if the file's syntax cannot
-   * hold the text there.
-   */
+  /** Returns an edit that replaces a range of the script, or undefined if the file cannot be edited there. */
   edit(range: Range, text: string): Edit | undefined {
     if (this.#offsets === undefined) return undefined;
     // Substituted text, such as that of a sourced file, is not in the file.
@@ -111,9 +108,9 @@ export function scriptFromRange(
     text,
     offsets: Array.from({ length: text.length + 1 }, (_, index) => range[0] + index),
   };
-  const read = substitution === undefined ? whole : substitute(whole, substitution);
-  return new ScriptText(read.text, positions, {
-    offsets: read.offsets,
+  const mapped = substitution === undefined ? whole : substitute(whole, substitution);
+  return new ScriptText(mapped.text, positions, {
+    offsets: mapped.offsets,
     whole: range,
     encode: (inner) => substitution?.escape(inner) ?? inner,
   });
@@ -126,14 +123,11 @@ export const unixLines = (): Substitution => ({
   escape: (text) => text.replaceAll("\n", "\r\n"),
 });
 
-/**
- * A substitution that happens before the shell sees a script, such as `$$` to `$`, or `$(NAME)` to
- * its value.
- */
+/** A replacement that is made before the shell sees a script, such as `$$` to `$`. */
 export interface Substitution {
   readonly pattern: RegExp;
   /** Returns the replacement for a match, or undefined to keep it. */
-  replace(found: RegExpExecArray): string | undefined;
+  replace(match: RegExpExecArray): string | undefined;
   /** Escapes a text so that it is read back unchanged. */
   escape(text: string): string;
 }
@@ -153,7 +147,7 @@ export function scriptFromScalar(
     whole: scalar.range,
     encode: (inner) => {
       const escaped = substitution === undefined ? inner : substitution.escape(inner);
-      return encodeIn(source.text, scalar, escaped);
+      return escapeForScalar(source.text, scalar, escaped);
     },
   });
 }
@@ -173,15 +167,15 @@ function substitute({ text, offsets }: MappedText, { pattern, replace }: Substit
       mappedOffsets.push(offsets?.[cursor]);
     }
   };
-  for (let found = pattern.exec(text); found !== null; found = pattern.exec(text)) {
-    const replaced = replace(found);
+  for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
+    const replaced = replace(match);
     if (replaced === undefined) continue;
-    copy(found.index);
+    copy(match.index);
     for (const char of replaced) {
       output += char;
       for (let unit = 0; unit < char.length; unit++) mappedOffsets.push(offsets?.[cursor]);
     }
-    cursor = found.index + found[0].length;
+    cursor = match.index + match[0].length;
   }
   copy(text.length);
   mappedOffsets.push(offsets?.[text.length]);
@@ -189,20 +183,24 @@ function substitute({ text, offsets }: MappedText, { pattern, replace }: Substit
   return { text: output, offsets: isMapped ? mappedOffsets : undefined };
 }
 
-/** Escapes a text for a scalar. Returns undefined if the scalar's style cannot hold it. */
-function encodeIn(source: string, { style, range }: YamlScalar, text: string): string | undefined {
+/** Escapes text for insertion into a scalar. Returns undefined if its style cannot express the text. */
+function escapeForScalar(
+  source: string,
+  { style, range }: YamlScalar,
+  text: string,
+): string | undefined {
   const isMultiline = text.includes("\n");
   if (style === "double") return JSON.stringify(text).slice(1, -1);
   if (style === "single") return isMultiline ? undefined : text.replaceAll("'", "''");
-  if (style === "plain") return isMultiline || !isPlain(text) ? undefined : text;
+  if (style === "plain") return isMultiline || !isValidPlainScalar(text) ? undefined : text;
   if (style === "folded") return isMultiline ? undefined : text;
-  const header = source.indexOf("\n", range[0]);
-  const indent =
-    /^[^\S\n]*/.exec(source.slice(header + 1).replace(/^(?:[^\S\n]*\n)+/, ""))?.[0] ?? "";
+  const body = source.slice(source.indexOf("\n", range[0]) + 1);
+  const leadingBlankLines = /^(?:[^\S\n]*\n)+/;
+  const indent = /^[^\S\n]*/.exec(body.replace(leadingBlankLines, ""))?.[0] ?? "";
   return text.replaceAll("\n", `\n${indent}`);
 }
 
 /** Returns whether a text is valid as a plain scalar, even inside a flow collection. */
-function isPlain(text: string): boolean {
+function isValidPlainScalar(text: string): boolean {
   return !/: |:$| #|[[\]{},]|^[!&*?|>@`"'%#-]/.test(text);
 }

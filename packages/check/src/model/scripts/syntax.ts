@@ -1,7 +1,7 @@
 /** Offsets in the script's text; the end is exclusive. */
 export type Range = readonly [start: number, end: number];
 
-/** A part of a word. */
+/** A literal or an expansion within a word. `a$b` has two parts. */
 export type WordPart =
   | {
       readonly kind: "text";
@@ -73,10 +73,7 @@ export interface Pipeline {
 export interface CaseClause {
   readonly patterns: readonly Word[];
   readonly body: Block;
-  /**
-   * The terminator: `;;` ends the case, `;&` falls through to the next body, and `;;&` tests the
-   * next pattern.
-   */
+  /** `;;` ends the case, `;&` falls through to the next body, and `;;&` tests the next pattern. */
   readonly end: ";;" | ";&" | ";;&";
 }
 

@@ -30,12 +30,12 @@ export class Redactor {
     return this.#masker.mask(text);
   }
 
-  /** Like `redact`, but leaves a password such as "pass" alone where it is a word of the sentence. */
+  /** Like `redact`, but keeps a secret that is also one of `ordinaryWords`, such as "pass". */
   redactProse(text: string, ordinaryWords: ReadonlySet<string>): string {
     return this.#masker.maskProse(text, ordinaryWords);
   }
 
-  /** Overwrites a file's secrets with asterisks, keeping lines and columns. `findings` are those of that file. */
+  /** Overwrites a file's secrets with asterisks, so that lines and columns stay the same. */
   mask(source: SourceText, findings: readonly Finding[] = []): string {
     const ranges = [
       ...this.learn(source),
@@ -53,10 +53,7 @@ export function redactText(text: string): string {
   return redactor.redact(text);
 }
 
-/**
- * Finds the values of unknown lnd options. They are hidden too, because the option may be a
- * misspelled password option.
- */
+/** Finds the values of unknown lnd options, any of which may be a misspelled password option. */
 function findUnknownOptionValues(source: SourceText, findings: readonly Finding[]) {
   const positions = new SourcePositions(source);
   return findings.flatMap(({ rule, position }): readonly Range[] => {
@@ -64,7 +61,9 @@ function findUnknownOptionValues(source: SourceText, findings: readonly Finding[
     const [, nameEnd] = positions.offsetsOf(position);
     const lineEnd = positions.offsetOf(position.endLine + 1, 1);
     const rest = source.text.slice(nameEnd, lineEnd);
-    const isHarmless = /^\s*=\s*(true|false|\d{1,3}[a-z]{0,2})\s*$/.test(rest);
-    return isHarmless || !rest.includes("=") ? [] : [[nameEnd + rest.indexOf("=") + 1, lineEnd]];
+    const isBooleanOrNumber = /^\s*=\s*(true|false|\d{1,3}[a-z]{0,2})\s*$/.test(rest);
+    return isBooleanOrNumber || !rest.includes("=")
+      ? []
+      : [[nameEnd + rest.indexOf("=") + 1, lineEnd]];
   });
 }

@@ -4,7 +4,7 @@ import { yamlRoots } from "../files/yaml-document.ts";
 import { textAt, type YamlNode, type YamlScalar } from "../files/yaml-node.ts";
 import { isBase64 } from "./base64.ts";
 
-/** A cheap test that saves parsing files which cannot have such values. */
+/** A cheap pre-check, so that files without any secret are not parsed. */
 const mayHaveSecrets = (text: string) => mayHoldSecret(text) || /key|\.conf\b/i.test(text);
 
 /**
@@ -34,7 +34,7 @@ export function findSecretValues(source: SourceText): ReadonlySet<YamlScalar> {
   return secrets;
 }
 
-/** Returns whether a list item is a variable like `RPCPASS=two words`, as in a compose file's `environment`. */
+/** Returns whether a list item sets a credential, as `RPCPASS=two words` does in Compose. */
 function assignsCredential(item: YamlNode): boolean {
   const name = item.kind === "scalar" ? /^(\w+)=[^$/{][^$;|&\n]*$/.exec(item.text)?.[1] : undefined;
   return name !== undefined && isSecretName(name);
@@ -45,7 +45,8 @@ function isSecretField(parent: YamlNode, key: string, value: YamlNode): boolean 
   if (key === "stringData" || key === "literals") return true;
   // `kubectl apply` keeps a copy of the whole object, data included, in this annotation.
   if (key === "kubectl.kubernetes.io/last-applied-configuration") return true;
-  if (value.kind !== "scalar" || /^(\$[\w{(]|\{\{)/.test(value.text)) return false;
+  const startsWithVariable = /^(\$[\w{(]|\{\{)/;
+  if (value.kind !== "scalar" || startsWithVariable.test(value.text)) return false;
   if (key.endsWith(".conf")) return isBase64(value.text);
   const name = key === "value" ? (textAt(parent, "name") ?? "") : key;
   // A line of a script can parse as a YAML map, with most of the command as its key.

@@ -1,5 +1,11 @@
 import type { YamlEntry, YamlNode } from "../../../model/files/yaml-node.ts";
-import { itemsAt, nodeAt, textAt, toPlainValue } from "../../../model/files/yaml-node.ts";
+import {
+  entriesAt,
+  itemsAt,
+  nodeAt,
+  textAt,
+  toPlainValue,
+} from "../../../model/files/yaml-node.ts";
 import type { Notice, Position } from "../../../model/finding.ts";
 import { readEnvFiles } from "./service-facts.ts";
 
@@ -27,7 +33,7 @@ export function findUnmodelledKeys(service: YamlNode): readonly Notice[] {
     harmlessKeys.has(key) ||
     key.startsWith("x-") ||
     (key === "stop_signal" && /^(?:SIG)?(?:TERM|INT|QUIT)$/.test(textAt(value) ?? ""));
-  return (service.kind === "map" ? service.entries : [])
+  return entriesAt(service)
     .filter((entry) => !isKnown(entry))
     .map(({ key, keyPosition }) => ({
       message: `${key} is not simulated, and may change how lnd starts or stops`,
@@ -50,28 +56,34 @@ export function findComposeFeatures(
   dotEnv: ReadonlyMap<string, string>,
   readFile: (path: string) => string | undefined,
 ): readonly Notice[] {
-  const profilesOf = (node: YamlNode) =>
+  const formatProfiles = (node: YamlNode) =>
     itemsAt(node, "profiles")
       .map((item) => textAt(item))
       .join();
-  const hasAlternatives =
-    new Set(services.filter(({ isLnd }) => isLnd).map(({ node }) => profilesOf(node))).size > 1;
-  const nested = [...dotEnv].filter(([, value]) => /\$[\w{]/.test(value)).map(([name]) => name);
+  const hasDifferentProfiles =
+    new Set(services.filter(({ isLnd }) => isLnd).map(({ node }) => formatProfiles(node))).size > 1;
+  const variablesWithReferences = [...dotEnv]
+    .filter(([, value]) => /\$[\w{]/.test(value))
+    .map(([name]) => name);
   return services.flatMap(({ node, isLnd }) => {
     const test = nodeAt(node, "healthcheck");
     const healthcheck = JSON.stringify(test ? toPlainValue(test) : "");
     const text = JSON.stringify(toPlainValue(node));
     const envFile = nodeAt(node, "env_file");
     const envFiles = readEnvFiles(node, readFile).filter((content) => content !== undefined);
+    // An escaped variable or a script may read any value of an env_file.
+    const mayReadEnv = /\$\$|\.sh\b/;
     const usesEnvFile = envFiles.some((content) =>
-      // lnd's own command gets the plain values of an env_file from the built-in loader.
+      // The built-in loader already passes literal values to lnd's own command.
       isLnd && !content.includes("$")
-        ? /\$\$|\.sh\b/.test(healthcheck)
-        : /\$\$|\.sh\b/.test(text) || /cluster/i.test(content),
+        ? mayReadEnv.test(healthcheck)
+        : mayReadEnv.test(text) || /cluster/i.test(content),
     );
-    const variable = nested.find((name) => new RegExp(`\\$\\{?${name}\\b`).test(text));
+    const variable = variablesWithReferences.find((name) =>
+      new RegExp(`\\$\\{?${name}\\b`).test(text),
+    );
     return [
-      ...(hasAlternatives && profilesOf(node) !== ""
+      ...(hasDifferentProfiles && formatProfiles(node) !== ""
         ? [needsCompose("profiles", nodeAt(node, "profiles")?.position)]
         : []),
       ...(usesEnvFile ? [needsCompose("env_file", envFile?.position)] : []),

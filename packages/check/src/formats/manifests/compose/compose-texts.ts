@@ -13,7 +13,7 @@ import {
 export interface ComposeScript {
   readonly text: ScriptText;
   /** The shell variables that compose's interpolation replaced with an empty string. */
-  readonly lost: ReturnType<typeof findUnescapedVariables>;
+  readonly unescapedVariables: ReturnType<typeof findUnescapedVariables>;
 }
 
 /** Reads strings from a compose project's files, with variables interpolated. */
@@ -55,7 +55,10 @@ export class ComposeInterpolator {
     const substitution = createSubstitution(variables, scalar.position);
     return {
       text: scriptFromScalar(source, positions, scalar, substitution),
-      lost: findUnescapedVariables(scriptFromScalar(source, positions, scalar), variables),
+      unescapedVariables: findUnescapedVariables(
+        scriptFromScalar(source, positions, scalar),
+        variables,
+      ),
     };
   }
 }

@@ -2,10 +2,7 @@ import { SourceError } from "../../../model/files/source-error.ts";
 import type { Position } from "../../../model/finding.ts";
 import type { ScriptText, Substitution } from "../../../model/scripts/script-text.ts";
 
-/**
- * Matches `$$`, `$NAME`, `${NAME}`, `${NAME:-default}` with nested variables, and the invalid forms
- * of `${`.
- */
+/** Matches `$$`, `$NAME`, `${NAME}`, `${NAME:-default}` with nested variables, and an invalid `${`. */
 const variablePattern =
   /\$(?:(\$)|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(?:(:?[-+?])((?:[^{}]|\$\{[^{}]*\})*))?\}|(\{))/g;
 
@@ -22,8 +19,8 @@ export interface ComposeVariables {
  * unknown values are left as they are. An invalid `${…}` throws a SourceError at `position`.
  */
 export function createSubstitution(variables: ComposeVariables, position?: Position): Substitution {
-  const replace = (found: readonly (string | undefined)[]): string | undefined => {
-    const [, dollar, plain, braced, operator = "", word = "", invalid] = found;
+  const replace = (match: readonly (string | undefined)[]): string | undefined => {
+    const [, dollar, plain, braced, operator = "", word = "", invalid] = match;
     if (dollar !== undefined) return "$";
     if (invalid !== undefined) {
       const message = "compose rejects this variable: write $$ where the shell needs a $";
@@ -40,7 +37,7 @@ export function createSubstitution(variables: ComposeVariables, position?: Posit
   const expand = (text: string) =>
     text.replace(
       new RegExp(variablePattern.source, "g"),
-      (...found: (string | undefined)[]) => replace(found) ?? found[0] ?? "",
+      (...match: (string | undefined)[]) => replace(match) ?? match[0] ?? "",
     );
   return {
     pattern: new RegExp(variablePattern.source, "g"),
@@ -54,7 +51,7 @@ export function interpolate(text: string, variables: ComposeVariables): string {
   const { pattern, replace } = createSubstitution(variables);
   return text.replace(
     pattern,
-    (...found) => replace(found as unknown as RegExpExecArray) ?? found[0],
+    (...match) => replace(match as unknown as RegExpExecArray) ?? match[0],
   );
 }
 
@@ -67,19 +64,16 @@ export function listAssignedVariables(script: string): readonly string[] {
   );
 }
 
-/**
- * Finds container-only variables that are written with a single `$`, which compose replaces with an
- * empty string.
- */
+/** Finds the container's variables that have a single `$`, and that Compose therefore blanks. */
 export function findUnescapedVariables(
   raw: ScriptText,
   { knownValues, containerOnly }: ComposeVariables,
 ) {
-  return [...raw.text.matchAll(variablePattern)].flatMap((found) => {
-    const [whole, , plain, braced, operator] = found;
+  return [...raw.text.matchAll(variablePattern)].flatMap((match) => {
+    const [whole, , plain, braced, operator] = match;
     const name = plain ?? braced ?? "";
     if (!containerOnly.has(name) || knownValues.has(name) || operator !== undefined) return [];
-    const range = [found.index, found.index + whole.length] as const;
+    const range = [match.index, match.index + whole.length] as const;
     return [{ name, position: raw.position(range), edit: raw.edit(range, `$${whole}`) }];
   });
 }

@@ -12,7 +12,7 @@ export type LocateContext = MountContext & Pick<LintSettings, "listFiles">;
 /** A mount, with the lookup for the paths below it. The mount point itself is the empty path. */
 interface Mount {
   readonly path: string;
-  locate(rest: string): FileMount;
+  locate(relativePath: string): FileMount;
 }
 
 /** Returns a service's mount points, and the lookup for its paths. */
@@ -28,12 +28,13 @@ export function createFileLocator(
       itemsAt(service, field).map((item) => readConfig(field, item, context)),
     ),
   ].toReversed();
-  const inherits = nodeAt(service, "volumes_from") !== undefined;
+  const hasVolumesFrom = nodeAt(service, "volumes_from") !== undefined;
   return {
     mountPaths: mounts.map(({ path }) => path),
     locate(path) {
       const mount = findVolume(mounts, path);
-      if (mount !== undefined || !inherits) return mount?.locate(path.slice(mount.path.length));
+      if (mount !== undefined || !hasVolumesFrom)
+        return mount?.locate(path.slice(mount.path.length));
       return { kind: "volume", id: path, source: "volumes_from", isShared: true, lifetime: "host" };
     },
   };
@@ -47,15 +48,18 @@ function readVolume(service: string, item: YamlNode, context: LocateContext): Mo
   const path = cleanPath(interpolator.at(item, "target") ?? second ?? first ?? "");
   const isReadOnly = /\bro\b/.test(mode) || booleanAt(item, "read_only") === true;
   if (source !== undefined && /^[./~$]/.test(source))
-    return { path, locate: (rest) => locateOnHost(source, rest, isReadOnly, context) };
+    return {
+      path,
+      locate: (relativePath) => locateOnHost(source, relativePath, isReadOnly, context),
+    };
   const volume = nodeAt(root, "volumes", source ?? "");
   const isExternal = booleanAt(volume, "external") || nodeAt(volume, "driver_opts") !== undefined;
   const subPath = interpolator.at(item, "volume", "subpath") ?? "";
   return {
     path,
-    locate: (rest) => ({
+    locate: (relativePath) => ({
       kind: "volume",
-      id: cleanPath(`volume ${source ?? service + path}/${subPath}/${rest}`),
+      id: cleanPath(`volume ${source ?? service + path}/${subPath}/${relativePath}`),
       source: `volume ${source ?? path}`,
       isShared: source !== undefined,
       lifetime: source === undefined ? "temporary" : isExternal ? "host" : "persistent",
@@ -70,8 +74,8 @@ function readConfig(field: string, item: YamlNode, context: LocateContext): Moun
   const folder = field === "secrets" ? "/run/secrets/" : "/";
   const file = interpolator.at(root, field, name, "file")?.replace(/^(?![./~$])/, "./");
   const source = `${field.slice(0, -1)} ${name}`;
-  const locate = (rest: string): FileMount => {
-    if (rest !== "")
+  const locate = (relativePath: string): FileMount => {
+    if (relativePath !== "")
       return { kind: "absent", reason: `${source} is a file`, isReadOnly: true, isCertain: true };
     if (nodeAt(root, field, name) === undefined)
       return {
@@ -87,14 +91,17 @@ function readConfig(field: string, item: YamlNode, context: LocateContext): Moun
   return { path: cleanPath(target.startsWith("/") ? target : folder + target), locate };
 }
 
-/** Looks for a file in a bind mount. Secrets are often left out of a repository, so a missing one proves little. */
+/**
+ * Looks for a file in a bind mount. Secrets are often not committed, so a missing file is only
+ * reported as absent if a similar name suggests a typo.
+ */
 function locateOnHost(
   source: string,
-  rest: string,
+  relativePath: string,
   isReadOnly: boolean,
   context: LocateContext,
 ): FileMount {
-  const id = cleanPath(source + rest);
+  const id = cleanPath(source + relativePath);
   const isLocal = source.startsWith(".");
   const text = isLocal ? context.readFile(id) : undefined;
   const lookalike = isLocal && text === undefined ? findLookalike(id, context) : undefined;
@@ -102,28 +109,31 @@ function locateOnHost(
     const reason = `the project has ${lookalike}, but no ${id}`;
     return { kind: "absent", reason, isReadOnly, isCertain: false };
   }
-  return text !== undefined || rest === ""
-    ? { kind: "provided", id, source: source + rest, isReadOnly, text }
+  return text !== undefined || relativePath === ""
+    ? { kind: "provided", id, source: source + relativePath, isReadOnly, text }
     : { kind: "volume", id, source, isShared: true, lifetime: "host" };
 }
 
 const isWalletPassword = (name: string) =>
   /pass|pw/i.test(name) && !/postgres|pg|db|rpc|bitcoin|etcd|tor|admin|grafana/i.test(name);
 
-/** Returns the file that a missing path was probably meant to name: one of its kind in its folder, or its namesake in a similar folder. */
+/**
+ * Returns the file that a missing path probably meant: another password file or certificate in the
+ * same folder, or a file of the same name in a folder with a similar name.
+ */
 function findLookalike(path: string, { listFiles = () => [] }: LocateContext): string | undefined {
   const [name = "", folderName, ...parents] = path.split("/").reverse();
   const parent = parents.reverse().join("/") || ".";
   const folder = folderName === undefined ? "." : `${parent}/${folderName}`;
   const names = listFiles(folder);
   if (names.includes(name)) return undefined;
-  const getStem = (file: string) => /^(.*)\.ce?rt$/.exec(file)?.[1];
+  const getCertificateName = (file: string) => /^(.*)\.ce?rt$/.exec(file)?.[1];
   const sibling = names.find(
     (other) =>
       !/^\.|\.(?:example|sample|dist|template|sh|md|enc|gpg|age)\b/.test(other) &&
       (isWalletPassword(name)
         ? isWalletPassword(other)
-        : getStem(other) === (getStem(name) ?? "/")),
+        : getCertificateName(other) === (getCertificateName(name) ?? "/")),
   );
   if (sibling !== undefined) return cleanPath(`${folder}/${sibling}`);
   const similar =

@@ -1,4 +1,10 @@
-import { findEntry, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import {
+  entriesAt,
+  findEntry,
+  nodeAt,
+  textAt,
+  type YamlNode,
+} from "../../../model/files/yaml-node.ts";
 import type { Position } from "../../../model/finding.ts";
 
 /** Lists that an override file replaces. All other lists are appended to. */
@@ -38,19 +44,14 @@ export function extendedService(
   return mergeParts(extendedService(base, baseRoot, read, depth + 1), service);
 }
 
-/** Returns a place where one file has a list and the other a map, which only compose itself can merge. */
+/** Finds a field that is a list in one file and a map in the other. Only Compose can merge those. */
 export function findMixedForms(
   base: YamlNode | undefined,
   override: YamlNode | undefined,
 ): Position | undefined {
-  if (
-    base === undefined ||
-    override === undefined ||
-    base.kind === "scalar" ||
-    override.kind === "scalar"
-  )
-    return undefined;
+  if (base === undefined || override === undefined) return undefined;
+  if (base.kind === "scalar" || override.kind === "scalar") return undefined;
   if (base.kind !== override.kind) return override.position;
-  const entries = override.kind === "map" ? override.entries : [];
+  const entries = entriesAt(override);
   return entries.map(({ key, value }) => findMixedForms(nodeAt(base, key), value)).find(Boolean);
 }

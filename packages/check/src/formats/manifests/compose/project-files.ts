@@ -24,7 +24,7 @@ export const overrideNames = [
 
 /** Loads the files of one compose project, skipping those that cannot be read. */
 export class ProjectFiles {
-  /** What the files use that only compose itself can resolve. */
+  /** Notices about the features that only Docker Compose itself can resolve. */
   readonly unresolved: Notice[] = [];
   readonly #source: SourceText;
   readonly #interpolator: ComposeInterpolator;
@@ -77,13 +77,10 @@ export class ProjectFiles {
   #parseRoot(source: SourceText): YamlNode | undefined {
     this.#interpolator.add(source);
     const tag = /(?<=:[ \t]+)!(?:override|reset)\b/.exec(source.text);
-    if (tag !== null)
-      this.unresolved.push(
-        needsCompose(
-          tag[0],
-          new SourcePositions(source).between(tag.index, tag.index + tag[0].length),
-        ),
-      );
+    if (tag !== null) {
+      const position = new SourcePositions(source).between(tag.index, tag.index + tag[0].length);
+      this.unresolved.push(needsCompose(tag[0], position));
+    }
     return mergeAll(readYaml(source).map(({ root }) => root));
   }
 }

@@ -36,12 +36,14 @@ export function readBuiltProcess(
   if (build === undefined) return undefined;
   const { entrypoint, cmd, env, workdir, user, copies } = readImageConfig(build.stage);
   const command = nodeAt(service, "command") === undefined ? cmd : words;
-  const whole = nodeAt(service, "entrypoint") ? words : entrypoint && [...entrypoint, ...command];
-  if (whole === undefined) return undefined;
-  // A RUN instruction that names a file may have changed it.
-  const edits = build.stage.runs.replace(/\b(?:chmod|chown) [^&;|\n]*/g, "");
+  const fullCommand = nodeAt(service, "entrypoint")
+    ? words
+    : entrypoint && [...entrypoint, ...command];
+  if (fullCommand === undefined) return undefined;
+  // A RUN instruction that mentions a file may have changed it.
+  const runCommands = build.stage.runs.replace(/\b(?:chmod|chown) [^&;|\n]*/g, "");
   const readCopy = (path: string) => {
-    if (findVolume(mounts.volumes, path) || edits.includes(baseName(path))) return undefined;
+    if (findVolume(mounts.volumes, path) || runCommands.includes(baseName(path))) return undefined;
     for (const { source, destination } of copies) {
       if (path !== destination && !path.startsWith(destination.replace(/\/?$/, "/"))) continue;
       if (source === undefined && path === destination) return undefined;
@@ -52,7 +54,7 @@ export function readBuiltProcess(
   };
   const readFile = (path: string) => mounts.readFile(path) ?? readCopy(path);
   const folders = [context.interpolator.at(service, "working_dir") ?? workdir, "/usr/local/bin"];
-  const argv = whole.map((word, index) => {
+  const argv = fullCommand.map((word, index) => {
     if (index > 0 && !/^[\w./-]+\.sh$/.test(word)) return word;
     return folders.map((folder) => resolvePath(`/${folder}`, word)).find(readFile) ?? word;
   });
@@ -61,12 +63,12 @@ export function readBuiltProcess(
   const destinations = copies.map(({ destination }) => destination);
   const confs = destinations.filter(isLndConf);
   const hasUnreadConf =
-    /lnd\.conf|cluster\./.test(edits) ||
+    /lnd\.conf|cluster\./.test(runCommands) ||
     copies.some(({ source, destination }) => !source && destination.endsWith("/.lnd")) ||
     confs.some((path) => !readFile(path) && !readFile(cleanPath(`${path}/..`)));
   if (hasUnreadConf) return undefined;
   const { image } = build.stage;
-  const replacesLnd = [edits, ...destinations].some((text) => /bin\/lnd\b/.test(text));
+  const replacesLnd = [runCommands, ...destinations].some((text) => /bin\/lnd\b/.test(text));
   // The image's /etc/passwd is unknown, so infer a non-root user's home from the path of .lnd.
   const isRoot =
     /^(?:root|0)\b/.test(context.interpolator.at(service, "user") ?? user) &&

@@ -6,7 +6,7 @@ import type { ComposeInterpolator, ComposeScript } from "./compose-texts.ts";
 
 /** What a container runs. */
 export interface ContainerCommand extends ParsedCommand {
-  readonly lost: ComposeScript["lost"];
+  readonly unescapedVariables: ComposeScript["unescapedVariables"];
   /** The position of the script argument, or of the first argument if there is no script. */
   readonly position: Position;
 }
@@ -23,17 +23,23 @@ export function readContainerCommand(
   const presentFields = fields.flatMap((field) => field ?? []);
   const [firstField] = presentFields;
   if (presentFields.length === 1 && firstField?.kind === "scalar" && firstField.value !== null) {
-    const { text, lost } = interpolator.script(firstField, containerVariables);
+    const { text, unescapedVariables } = interpolator.script(firstField, containerVariables);
     const parsed = readCommand(text, [0, text.text.length]);
-    return parsed && { ...parsed, lost, position: firstField.position };
+    return parsed && { ...parsed, unescapedVariables, position: firstField.position };
   }
   const words = presentFields.flatMap((field) =>
     (field.kind === "list" ? field.items : [field]).flatMap((part) => {
       if (part.kind !== "scalar" || part.value === null) return [];
-      const { text, lost } = interpolator.script(part, containerVariables);
+      const { text, unescapedVariables } = interpolator.script(part, containerVariables);
       const isSplit = part === field;
       const argv = isSplit ? readCommand(text, [0, text.text.length])?.argv : [text.text];
-      return (argv ?? []).map((word) => ({ word, text, lost, isSplit, position: part.position }));
+      return (argv ?? []).map((word) => ({
+        word,
+        text,
+        unescapedVariables,
+        isSplit,
+        position: part.position,
+      }));
     }),
   );
   const [first] = words;
@@ -41,9 +47,9 @@ export function readContainerCommand(
   const argv = words.map(({ word }) => word);
   const shell = findShellCall(argv);
   const scriptWord = words[shell?.index ?? -1];
-  const lost = words.flatMap((word) => word.lost);
+  const unescapedVariables = words.flatMap((word) => word.unescapedVariables);
   const { position } = scriptWord ?? first;
   return shell === undefined || scriptWord === undefined || scriptWord.isSplit
-    ? { argv, lost, position }
-    : { argv, lost, position, script: { text: scriptWord.text, shell: shell.shell } };
+    ? { argv, unescapedVariables, position }
+    : { argv, unescapedVariables, position, script: { text: scriptWord.text, shell: shell.shell } };
 }

@@ -9,7 +9,7 @@ import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
 import { mentionsLnd } from "../../../model/files/mentions-lnd.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { yamlRoots } from "../../../model/files/yaml-document.ts";
-import { nodeAt, textAt } from "../../../model/files/yaml-node.ts";
+import { entriesAt, nodeAt, textAt } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
 import { readLabelPools } from "../../proxies/traefik/traefik-labels.ts";
 import { ObjectWriter } from "../kubernetes/object-writer.ts";
@@ -34,10 +34,7 @@ export const composeKind: FileKind = {
   read: readCompose,
 };
 
-/**
- * Reads the services of a compose file and of the files that compose merges with it. Throws a
- * SourceError.
- */
+/** Reads the services of a Compose file and of the files that are merged with it. Throws a SourceError. */
 export function readCompose(
   source: SourceText,
   { readFile = () => undefined, listFiles }: Pick<LintSettings, "readFile" | "listFiles"> = {},
@@ -46,27 +43,20 @@ export function readCompose(
   const interpolator = new ComposeInterpolator(dotEnv);
   const files = new ProjectFiles(source, interpolator, readFile);
   const root = files.readMerged();
-  const servicesNode = nodeAt(root, "services");
-  const entries = root !== undefined && servicesNode?.kind === "map" ? servicesNode.entries : [];
+  const entries = entriesAt(root, "services");
   const images = entries.map(({ value }) => interpolator.at(value, "image") ?? "");
   const hasAutoheal = images.some((image) => /autoheal/.test(image));
   const guess = guessElection(images, source.text);
-  const writer = new ObjectWriter(source);
+  const context = { interpolator, root, readFile, hasAutoheal, writer: new ObjectWriter(source) };
   const parsedServices = entries.map(({ key, keyPosition, value }) => {
     const serviceNode =
       root === undefined ? value : extendedService(value, root, (file) => files.read(file));
     const base = nodeAt(value, "extends");
-    const isPlain =
+    const isResolved =
       base === undefined ||
       (serviceNode !== value && !/[^.]\/|\.\.\//.test(textAt(base, "file") ?? ""));
-    if (!isPlain) files.unresolved.push(needsCompose("extends", base.position));
-    const item = readService(key, serviceNode, {
-      interpolator,
-      root,
-      readFile,
-      hasAutoheal,
-      writer,
-    });
+    if (!isResolved) files.unresolved.push(needsCompose("extends", base.position));
+    const item = readService(key, serviceNode, context);
     const service = {
       ...item.service,
       position: keyPosition,
@@ -106,10 +96,7 @@ export function readCompose(
   };
 }
 
-/**
- * Returns a notice for each service that waits on an lnd whose healthcheck can only come from its
- * image.
- */
+/** Returns a notice for each service that waits for an lnd whose healthcheck may be in its image. */
 function findUnknownHealthchecks(services: readonly ComposeService[]): readonly Notice[] {
   return services.flatMap(({ name, dependsOn }) =>
     dependsOn.flatMap(({ service, until, position }) => {
@@ -123,7 +110,7 @@ function findUnknownHealthchecks(services: readonly ComposeService[]): readonly 
 }
 
 /**
- * Guesses whether nodes with unknown settings hold an election. An etcd service implies that they
+ * Guesses whether nodes with unknown settings use leader election. An etcd service implies that they
  * do. A project with its own chain backend that never mentions etcd implies that they do not.
  */
 function guessElection(images: readonly string[], text: string): ElectionStatus {

@@ -19,19 +19,17 @@ import { type ContainerCommand, readContainerCommand } from "./read-command-fiel
 
 const fields = "test interval timeout retries start_period start_interval disable".split(" ");
 
+interface HealthcheckContext {
+  readonly interpolator: ComposeInterpolator;
+  readonly containerVariables: Iterable<string>;
+  readonly find: FindScript;
+}
+
 /** Converts a service's healthcheck to a probe. Returns undefined if it has no test or is disabled. */
 export function readHealthcheck(
   healthcheck: YamlMap,
   name: string,
-  {
-    interpolator,
-    containerVariables,
-    find,
-  }: {
-    readonly interpolator: ComposeInterpolator;
-    readonly containerVariables: Iterable<string>;
-    readonly find: FindScript;
-  },
+  { interpolator, containerVariables, find }: HealthcheckContext,
 ): ParsedProbe | undefined {
   const test = nodeAt(healthcheck, "test");
   const testCommand =
@@ -47,7 +45,7 @@ export function readHealthcheck(
       position: healthcheck.position,
     },
     ...(command.script !== undefined && { script: command.script }),
-    unescapedVariables: command.lost,
+    unescapedVariables: command.unescapedVariables,
     fields: mapPositions(healthcheck),
     handler: {
       position: test.position,
@@ -56,7 +54,7 @@ export function readHealthcheck(
   };
 }
 
-/** Returns a notice for each healthcheck field that compose does not know, and for words that Docker ignores. */
+/** Returns notices for unknown healthcheck fields, and for arguments that Docker ignores. */
 export function unknownFields(healthcheck: YamlMap, name: string): readonly Notice[] {
   const unknown = healthcheck.entries
     .filter(({ key }) => !fields.includes(key) && !key.startsWith("x-"))
@@ -76,7 +74,7 @@ function ignoredWords(healthcheck: YamlMap): readonly Notice[] {
   return [{ message, position: extra.position }];
 }
 
-/** Whether a healthcheck is turned off. */
+/** Returns whether a healthcheck is turned off. */
 export function isDisabled(healthcheck: YamlNode): boolean {
   const test = nodeAt(healthcheck, "test");
   return booleanAt(healthcheck, "disable") === true || (textAt(test, 0) ?? textAt(test)) === "NONE";
@@ -90,9 +88,14 @@ function readTest(
   const toShellCommand = (scalar: YamlNode | undefined) => {
     if (scalar?.kind !== "scalar")
       throw new SourceError("test must be a string or a list of strings", test.position);
-    const { text, lost } = interpolator.script(scalar, containerVariables);
+    const { text, unescapedVariables } = interpolator.script(scalar, containerVariables);
     const script = { text, shell: "sh" } as const;
-    return { argv: ["/bin/sh", "-c", text.text], script, lost, position: scalar.position };
+    return {
+      argv: ["/bin/sh", "-c", text.text],
+      script,
+      unescapedVariables,
+      position: scalar.position,
+    };
   };
   if (test.kind !== "list") return toShellCommand(test);
   const [kind, ...words] = test.items;

@@ -1,7 +1,7 @@
 import { readSiblingScript } from "../../../harness/scripts/script-file.ts";
 import type { ComposeAddresses, DeployedProxy, Host } from "../../../model/deployment/host.ts";
 import { findVolume } from "../../../model/deployment/launch.ts";
-import { itemsAt, nodeAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { entriesAt, itemsAt, nodeAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import { readDeployedProxy } from "../../proxies/deployed-proxies.ts";
 import type { ComposeInterpolator } from "./compose-texts.ts";
 import { readContainerCommand } from "./read-command-field.ts";
@@ -25,7 +25,7 @@ export function readHost(name: string, node: YamlNode, isLnd: boolean, context: 
     compose: {
       service: name,
       networks: readNetworks(name, node, interpolator),
-      hostAliases: readOwnNames(node, interpolator),
+      hostAliases: readHostAliases(node, interpolator),
       networkMode: interpolator.at(node, "network_mode"),
       ports: itemsAt(node, "ports").flatMap((item) => readPort(item, interpolator)),
     },
@@ -70,16 +70,16 @@ function readProxy(name: string, node: YamlNode, context: HostContext): Deployed
   };
   const mounted = readDeployedProxy({ ...container, ...mounts, listFolder });
   if (build === undefined || (mounted?.files.length ?? 0) > 0) return mounted;
-  const isBuilt = (path: string) => `${path}/`.startsWith(`${buildFolder}/`);
+  const isInBuildFolder = (path: string) => `${path}/`.startsWith(`${buildFolder}/`);
   return readDeployedProxy({
     ...container,
     volumes: [{ path: buildFolder }],
     paths: [],
     isBuildContext: true,
     listFolder: (path) =>
-      isBuilt(path) ? (listFiles?.(path.replace(buildFolder, build)) ?? []) : [],
+      isInBuildFolder(path) ? (listFiles?.(path.replace(buildFolder, build)) ?? []) : [],
     readFile: (path) => {
-      if (!isBuilt(path)) return undefined;
+      if (!isInBuildFolder(path)) return undefined;
       const text = readSiblingScript(node.position, path.replace(buildFolder, build), readFile);
       return text && { text };
     },
@@ -97,29 +97,27 @@ function readNetworks(
     field?.kind === "map"
       ? field.entries
       : itemsAt(field).map((item) => ({ key: interpolator.at(item) ?? "", value: undefined }));
+  const attached = networks.length === 0 ? [{ key: "default", value: undefined }] : networks;
   return new Map(
-    (networks.length === 0 ? [{ key: "default", value: undefined }] : networks).map(
-      ({ key, value }) => {
-        const aliases = itemsAt(value, "aliases").map((item) => interpolator.at(item));
-        const addresses = ["ipv4_address", "ipv6_address"].map((at) => interpolator.at(value, at));
-        const all = [...names, ...aliases, ...addresses];
-        return [key, all.flatMap((item) => item?.toLowerCase() ?? [])];
-      },
-    ),
+    attached.map(({ key, value }) => {
+      const aliases = itemsAt(value, "aliases").map((item) => interpolator.at(item));
+      const addresses = ["ipv4_address", "ipv6_address"].map((at) => interpolator.at(value, at));
+      return [
+        key,
+        [...names, ...aliases, ...addresses].flatMap((item) => item?.toLowerCase() ?? []),
+      ];
+    }),
   );
 }
 
-function readOwnNames(node: YamlNode, interpolator: ComposeInterpolator): Map<string, string> {
+function readHostAliases(node: YamlNode, interpolator: ComposeInterpolator): Map<string, string> {
   const split = (item: YamlNode) =>
     /^([^:=]*)[:=]?(.*)$/.exec(interpolator.at(item)?.toLowerCase() ?? "")?.slice(1) ?? [];
   const hosts = nodeAt(node, "extra_hosts");
   const pairs = [
     ...itemsAt(node, "links").map((item) => split(item).toReversed()),
     ...itemsAt(hosts).map(split),
-    ...(hosts?.kind === "map" ? hosts.entries : []).map(({ key, value }) => [
-      key,
-      interpolator.at(value),
-    ]),
+    ...entriesAt(hosts).map(({ key, value }) => [key, interpolator.at(value)]),
   ];
   return new Map(pairs.flatMap(([name, target]) => (name && target ? [[name, target]] : [])));
 }

@@ -1,4 +1,10 @@
-import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import {
+  entriesAt,
+  itemsAt,
+  nodeAt,
+  textAt,
+  type YamlNode,
+} from "../../../model/files/yaml-node.ts";
 import type { DeployedProgram, Infrastructure } from "../../../model/route/infrastructure.ts";
 import { readProgramText } from "../../../model/route/infrastructure.ts";
 import { createFileLocator, type LocateContext } from "./locate-file.ts";
@@ -30,14 +36,13 @@ function readProgram(name: string, node: YamlNode, context: LocateContext): Depl
   const restart =
     interpolator.at(node, "restart") ??
     interpolator.at(node, "deploy", "restart_policy", "condition");
-  const field = nodeAt(node, "networks");
-  const attachments = field?.kind === "map" ? field.entries : [];
+  const attachments = entriesAt(node, "networks");
   const listed = [
     ...attachments.map(({ key }) => key),
     ...itemsAt(node, "networks").flatMap((item) => textAt(item) ?? []),
   ];
   const networks = listed.length > 0 ? listed : ["default"];
-  const seesOtherNames =
+  const resolvesExternalNames =
     networks.some((network) => nodeAt(root, "networks", network, "external") !== undefined) ||
     ["network_mode", "extra_hosts", "links", "external_links"].some((key) => nodeAt(node, key));
   return {
@@ -57,7 +62,7 @@ function readProgram(name: string, node: YamlNode, context: LocateContext): Depl
       ...attachments.flatMap(({ value }) => listTexts(value, "aliases")),
       ...attachments.flatMap(({ value }) => listTexts(value, "ipv4_address")),
     ],
-    networks: seesOtherNames ? undefined : networks,
+    networks: resolvesExternalNames ? undefined : networks,
     sharedNetwork: interpolator.at(node, "network_mode")?.replace(/^service:/, "service "),
   };
 }

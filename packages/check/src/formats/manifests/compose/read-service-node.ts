@@ -16,7 +16,7 @@ import type { BuiltProcess } from "./read-build.ts";
 import { readEnvFiles, readVariables } from "./service-facts.ts";
 
 /** The parts of a service that `readService` has already read. */
-interface ServiceParts {
+interface ServiceNodeOptions {
   readonly interpolator: ComposeInterpolator;
   readonly writer: ObjectWriter;
   readonly mounts: Pick<ProcessSpec, "volumes" | "paths" | "readFile">;
@@ -28,11 +28,11 @@ interface ServiceParts {
   readFile(path: string): string | undefined;
 }
 
-/** Reads the flags that an lnd service spells out, and how Docker starts it. */
+/** Reads the flags in an lnd service's command, and how Docker starts it. */
 export function readServiceNode(
   service: string,
   node: YamlNode,
-  { interpolator, mounts, argv: words, built, readFile, writer }: ServiceParts,
+  { interpolator, mounts, argv: words, built, readFile, writer }: ServiceNodeOptions,
 ): DeclaredNode {
   const scalars = ["entrypoint", "command"].flatMap((field) => {
     const value = nodeAt(node, field);
@@ -53,17 +53,24 @@ export function readServiceNode(
   const mayInheritEnv = hasUnresolved || !isOfficialImage(image);
   const processes = (ordinal: number): NodeProcesses => {
     // Swarm fills in templates such as {{.Task.Slot}} for each replica.
-    const fill = (text: string) =>
+    const fillTemplates = (text: string) =>
       text.replace(/\{\{\s*\.(?:Task|Node)\.\w+\s*\}\}/g, String(ordinal + 1));
-    const ownName = `${service}-${ordinal + 1}`;
+    const replicaName = `${service}-${ordinal + 1}`;
     const env = new Map([
       ...(built?.env ?? []),
-      ["HOSTNAME", fill(hostname ?? ownName)],
+      ["HOSTNAME", fillTemplates(hostname ?? replicaName)],
       ...readEnvFile(envFiles.join("\n")),
-      ...variables.map(([name, { value }]) => [name, fill(value)] as const),
+      ...variables.map(([name, { value }]) => [name, fillTemplates(value)] as const),
     ]);
     return {
-      main: { argv: argv.map(fill), env, hasUnknownEnv, mayInheritEnv, ...mounts, ...built?.files },
+      main: {
+        argv: argv.map(fillTemplates),
+        env,
+        hasUnknownEnv,
+        mayInheritEnv,
+        ...mounts,
+        ...built?.files,
+      },
     };
   };
   const isConfigured = ["command", "entrypoint", "environment", "env_file", "volumes"].some(

@@ -53,10 +53,7 @@ export interface ServiceContext extends MountContext {
   readonly writer: ObjectWriter;
 }
 
-/**
- * Reads a compose service: its healthcheck, any script that waits for lnd, and its startup
- * dependencies.
- */
+/** Reads a Compose service: its healthcheck, any script that waits for lnd, and its dependencies. */
 export function readService(name: string, node: YamlNode, context: ServiceContext): ParsedService {
   const { interpolator } = context;
   const subject = `service ${name}`;
@@ -92,19 +89,17 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
     notices.push({ message, position: parsedProbe.probe.position ?? node.position });
   }
   const role = context.hasAutoheal ? "liveness" : "readiness";
-  const probes = [
-    ...(probesLnd
-      ? [
-          {
-            ...parsedProbe,
-            mayHaveTlsConfig: mentionsTlsConfig(node),
-            ...(isLnd ? { ...containerFields, extraPaths } : { env: values }),
-            probe: { ...parsedProbe.probe, role } as const,
-          },
-        ]
-      : []),
-    ...(command !== undefined && !isLnd ? findWaitScripts(subject, node, command, values) : []),
-  ];
+  const probes: ParsedProbe[] = [];
+  if (probesLnd) {
+    probes.push({
+      ...parsedProbe,
+      mayHaveTlsConfig: mentionsTlsConfig(node),
+      ...(isLnd ? { ...containerFields, extraPaths } : { env: values }),
+      probe: { ...parsedProbe.probe, role },
+    });
+  }
+  if (command !== undefined && !isLnd)
+    probes.push(...findWaitScripts(subject, node, command, values));
   return {
     containers: probes.length === 0 ? [] : [{ name: subject, ...containerFields, probes }],
     settings: isLnd ? readServiceNode(name, node, { ...context, mounts, argv, built }) : undefined,
@@ -159,13 +154,13 @@ function findWaitScripts(
   command: ContainerCommand,
   variables: ReadonlyMap<string, string>,
 ): readonly ParsedProbe[] {
-  const { argv, script, lost, position } = command;
+  const { argv, script, unescapedVariables, position } = command;
   const text = script?.text.text ?? argv.join(" ");
   if (!waitPattern.test(text.replace(/^[ \t]*#.*/gm, "")) || !isAboutLnd(text)) return [];
   const field = nodeAt(node, "entrypoint") === undefined ? "command" : "entrypoint";
   // A value that is empty here may come from the environment in which compose runs.
   const env = new Map([...variables].filter(([, value]) => value !== "" && !value.includes("$")));
-  const settings = { unescapedVariables: lost, env, mayHaveTlsConfig: mentionsTlsConfig(node) };
+  const settings = { unescapedVariables, env, mayHaveTlsConfig: mentionsTlsConfig(node) };
   return [createWaiter(`${subject}, ${field}`, command, position, settings)];
 }
 
@@ -180,11 +175,8 @@ function readDependencies(node: YamlNode): readonly ServiceDependency[] {
   }
   return fieldNode.entries.map(({ key, value }) => {
     const condition = textAt(value, "condition") ?? "service_started";
-    const until = /healthy/.test(condition)
-      ? "healthy"
-      : /completed/.test(condition)
-        ? "completed"
-        : "started";
+    const until =
+      (["healthy", "completed"] as const).find((word) => condition.includes(word)) ?? "started";
     const isOptional = booleanAt(value, "required") === false;
     return { service: key, until, position: value.position, ...(isOptional && { isOptional }) };
   });

@@ -11,10 +11,7 @@ const companionSuffixes =
   /(mon|monitor|exporter|proxy|ui|gui|web|init|unlock|unlocker|manage|manager|backup|cli|hub|wait)$/;
 const lndImage = /(?:^|[-_])lnd(?:$|[-_])/;
 
-/**
- * Reports whether a service runs lnd, judging by its command, or else by its image or build
- * context.
- */
+/** Returns whether a service runs lnd, judging by its command, or else its image or build context. */
 export function runsLnd(
   node: YamlNode,
   argv: readonly string[],
@@ -22,12 +19,12 @@ export function runsLnd(
 ): boolean {
   const [program = ""] = argv;
   // Other programs have watchdogs too, so this one must start lnd or a script.
-  const isGuarded = argv.some((_, at) =>
+  const runsUnderWatchdog = argv.some((_, at) =>
     /lnd|entrypoint|start|\b(?:ba)?sh$/.test(findGuardedCommand(argv.slice(at))?.[0] ?? ""),
   );
-  if (/(?:^|\/)lnd$/.test(program) || isGuarded) return true;
-  if (argv.some((word) => /(?:^|\s)(?:exec\s+)?(?:\S*\/)?lnd\s+(?:\\\s+)?"?(?:--|\$)/.test(word)))
-    return true;
+  if (/(?:^|\/)lnd$/.test(program) || runsUnderWatchdog) return true;
+  const lndWithArguments = /(?:^|\s)(?:exec\s+)?(?:\S*\/)?lnd\s+(?:\\\s+)?"?(?:--|\$)/;
+  if (argv.some((word) => lndWithArguments.test(word))) return true;
   const startsScript =
     /\.sh$/.test(program) &&
     argv.every((word) => !/\blncli\b/.test(word)) &&
@@ -41,12 +38,8 @@ export function runsLnd(
     interpolator.at(node, "image") ??
     interpolator.at(node, "build", "context") ??
     interpolator.at(node, "build");
-  const name =
-    image
-      ?.replace(/[:@][^/]*$/, "")
-      .replace(/\/+$/, "")
-      .split("/")
-      .at(-1) ?? "";
+  const repository = (image ?? "").replace(/[:@][^/]*$/, "").replace(/\/+$/, "");
+  const name = baseName(repository);
   return lndImage.test(name) && !companionSuffixes.test(name);
 }
 
@@ -73,17 +66,13 @@ export function readVariables(
   return new Map(
     pairs.flatMap(([name, rawValue]) => {
       if (name === "" || rawValue === undefined) return [];
-      return [
-        [
-          name,
-          { value: interpolator.expand(rawValue), isLiteral: !rawValue.includes("$") },
-        ] as const,
-      ];
+      const variable = { value: interpolator.expand(rawValue), isLiteral: !rawValue.includes("$") };
+      return [[name, variable] as const];
     }),
   );
 }
 
-/** Returns the content of each of a service's `env_file`s, or undefined for one that is not in the project. */
+/** Returns the content of each `env_file`, or undefined for one that is not in the project. */
 export function readEnvFiles(
   service: YamlNode,
   readFile: MountContext["readFile"],
@@ -93,7 +82,7 @@ export function readEnvFiles(
   return items.map((item) => readFile(textAt(item, "path") ?? textAt(item) ?? ""));
 }
 
-/** A volume or config of a service, with the way to read its files. */
+/** A volume or config of a service. `read` takes a path below the mount point. */
 interface ServiceMount extends Volume {
   read?(relativePath: string): MountedFile | undefined;
 }
@@ -115,7 +104,7 @@ export function readServiceMounts(
   const { interpolator, root, readFile } = context;
   const bind = (from: string, path: string, { position }: YamlNode): ServiceMount => {
     const read = (relativePath: string) => {
-      // A service on the host's network stands for one host, whose lnd.conf is kept beside it, as for a systemd unit.
+      // With host networking, an lnd.conf under /etc is looked up next to the Compose file.
       const file = from + relativePath;
       const isHostConf =
         textAt(service, "network_mode") === "host" && /^\/etc\/.*lnd\.conf$/.test(file);

@@ -42,9 +42,9 @@ export function readImageConfig({ image, instructions, shell }: Stage): ImageCon
     const keyword = instruction.getKeyword();
     const words = instruction.getArguments().map((argument) => argument.getValue());
     const text = words.join(" ");
-    const list = /^\[\s*\]$/.test(text) ? [] : parseExecForm(text);
-    if (keyword === "ENTRYPOINT") entrypoint = list ?? [...shell, text];
-    else if (keyword === "CMD") cmd = list ?? [...shell, text];
+    const execForm = /^\[\s*\]$/.test(text) ? [] : parseExecForm(text);
+    if (keyword === "ENTRYPOINT") entrypoint = execForm ?? [...shell, text];
+    else if (keyword === "CMD") cmd = execForm ?? [...shell, text];
     else if (keyword === "USER") user = text;
     else if (keyword === "WORKDIR") workdir = resolvePath(workdir, text);
     else if (instruction instanceof Env) {
@@ -54,13 +54,13 @@ export function readImageConfig({ image, instructions, shell }: Stage): ImageCon
         env.set(name, value.includes("$") ? unknownValue(name) : value);
       }
     } else if (keyword === "COPY" || keyword === "ADD") {
-      const paths = list ?? words;
+      const paths = execForm ?? words;
       const destination = resolvePath(workdir, paths.at(-1) ?? "");
-      const isForeign =
+      const isOutsideContext =
         instruction instanceof Copy && (instruction.getFromFlag() !== null || text.includes("<<"));
       for (const source of paths.slice(0, -1)) {
         const inFolder = resolvePath(destination, baseName(cleanPath(source)));
-        const copy = { source: isForeign ? undefined : source };
+        const copy = { source: isOutsideContext ? undefined : source };
         copies.unshift({ ...copy, destination }, { ...copy, destination: inFolder });
       }
     }

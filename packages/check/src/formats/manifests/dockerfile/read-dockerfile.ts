@@ -61,7 +61,7 @@ export function readDockerfile(
   return { containers: [{ name, image, probes: [probe] }], notices: [] };
 }
 
-/** Returns the file of the build context that is copied to this path in the image, or an empty string. */
+/** Returns the build context's file that is copied to this path in the image, or an empty string. */
 function findCopySource(path: string, copies: Stage["copies"]): string {
   const name = baseName(path);
   for (const copy of copies) {
@@ -81,7 +81,11 @@ function findCopySource(path: string, copies: Stage["copies"]): string {
 }
 
 /** Reads the command and the schedule of a HEALTHCHECK. Returns undefined for `HEALTHCHECK NONE`. */
-function readHealthcheck(source: SourceText, healthcheck: Healthcheck, shellForm: Stage["shell"]) {
+function readHealthcheck(
+  source: SourceText,
+  healthcheck: Healthcheck,
+  shellCommand: Stage["shell"],
+) {
   const positions = new SourcePositions(source);
   const range = toOffsets(positions, healthcheck.getArgumentsRange() ?? healthcheck.getRange());
   const position = positions.between(...range);
@@ -98,7 +102,7 @@ function readHealthcheck(source: SourceText, healthcheck: Healthcheck, shellForm
   // character.
   const joined = rawCommand.replace(/[\\`][ \t]*\r?\n(?:[ \t]*(?:#[^\n]*|\r)?\n)*/g, "");
   const text = joined === rawCommand.replaceAll("\\\n", "") ? rawCommand : joined;
-  const argv = parseExecForm(joined) ?? [...shellForm, text];
+  const argv = parseExecForm(joined) ?? [...shellCommand, text];
   const shell = findShellCall(argv);
   const script = argv[shell?.index ?? -1];
   const scriptStart = start + Math.max(0, rawCommand.indexOf(script ?? ""));

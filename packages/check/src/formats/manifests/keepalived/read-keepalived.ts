@@ -19,7 +19,7 @@ import type { Notice } from "../../../model/finding.ts";
 import { type ScriptText, scriptFromFile } from "../../../model/scripts/script-text.ts";
 import { virtualServers } from "../../proxies/keepalived/virtual-servers.ts";
 
-/** The file kind for keepalived configurations, which decide which host holds a floating IP address. */
+/** The file kind for keepalived configurations, which decide which host has a floating IP address. */
 export const keepalivedKind: FileKind = {
   name: "keepalived",
   recognises: ({ text }) => hasLine(text, /^\s*(vrrp_(script|instance)|virtual_server)\s+[^{]*\{/),
@@ -66,9 +66,9 @@ function readCheck(
 ): ParsedProbe | undefined {
   const scriptLine = /^([ \t]*script[ \t]+)("[^"]*"|.*)$/m.exec(body);
   if (scriptLine === null) return undefined;
-  const quotes = scriptLine[2]?.startsWith('"') === true ? 1 : 0;
-  const start = from + scriptLine.index + (scriptLine[1]?.length ?? 0) + quotes;
-  const end = start + (scriptLine[2]?.trimEnd().length ?? 0) - 2 * quotes;
+  const quoteLength = scriptLine[2]?.startsWith('"') === true ? 1 : 0;
+  const start = from + scriptLine.index + (scriptLine[1]?.length ?? 0) + quoteLength;
+  const end = start + (scriptLine[2]?.trimEnd().length ?? 0) - 2 * quoteLength;
   const parsedCommand = readCommand(text, [start, end]);
   if (parsedCommand === undefined) return undefined;
   const command = withScriptFile(parsedCommand, find);

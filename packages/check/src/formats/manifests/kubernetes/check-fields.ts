@@ -1,4 +1,4 @@
-import { nearest } from "../../../model/files/near-names.ts";
+import { nearest } from "@leaderlab/options";
 import { SourceError } from "../../../model/files/source-error.ts";
 import {
   nodeAt,
@@ -77,7 +77,7 @@ export function unknownField(key: string, path: string, names: Iterable<string>)
   return `${path} has no field ${JSON.stringify(key)}${hint}; it is ignored, so correct or remove it`;
 }
 
-/** Reads a boolean field, which defaults to false. Throws a SourceError for a value that the API server rejects, such as `"true"`. */
+/** Reads a boolean field, which defaults to false. Throws a SourceError for a string such as `"true"`. */
 export function readBooleanField(owner: YamlNode | undefined, field: string): boolean {
   const node = nodeAt(owner, field);
   if (node === undefined || isNull(node)) return false;

@@ -3,7 +3,7 @@ import type { ConfEntry } from "../../../model/deployment/lnd-settings.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { yamlRoots } from "../../../model/files/yaml-document.ts";
-import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { entriesAt, itemsAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import { ScriptText, scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import { decodeBase64Text } from "../../../model/secrets/base64.ts";
 import { readConfEntries } from "../lnd-conf/read-conf.ts";
@@ -91,13 +91,12 @@ function readData(
   const data = new Map<string, MountedFile>();
   // `stringData` overrides a key of `data`.
   for (const field of ["binaryData", "data", "stringData"]) {
-    const map = nodeAt(root, field);
     const isEncoded = field === "binaryData" || (isSecret && field === "data");
-    for (const { key, value } of map?.kind === "map" ? map.entries : []) {
+    for (const { key, value } of entriesAt(root, field)) {
       if (value.kind !== "scalar") continue;
-      const whole = { offsets: undefined, whole: value.range, encode: () => undefined };
+      const mapping = { offsets: undefined, whole: value.range, encode: () => undefined };
       const text = isEncoded
-        ? new ScriptText(decodeBase64Text(value.text) ?? unknownValue(key), positions, whole)
+        ? new ScriptText(decodeBase64Text(value.text) ?? unknownValue(key), positions, mapping)
         : scriptFromScalar(source, positions, value);
       data.set(key, { text, isSecret: isSecret || isEncoded });
     }

@@ -34,17 +34,17 @@ export function resolveEnv(
   }
   for (const item of itemsAt(container, "env")) {
     const name = textAt(item, "name") ?? "";
-    const from = nodeAt(item, "valueFrom");
+    const valueFrom = nodeAt(item, "valueFrom");
     const value =
-      from === undefined
+      valueFrom === undefined
         ? expandReferences(textAt(item, "value") ?? "", env)
-        : (readReference(from, context) ?? (context.pod && unknownValue(name)));
+        : (readReference(valueFrom, context) ?? (context.pod && unknownValue(name)));
     if (value !== undefined) env.set(name, value);
   }
   return { env, hasUnknownEnv };
 }
 
-/** Implements the kubelet's expansion: `$(NAME)` becomes the variable's value if it is defined, and `$$` becomes `$`. */
+/** Expands `$(NAME)` and `$$` as the kubelet does. An undefined variable is left as it is. */
 export function expandReferences(text: string, env: ReadonlyMap<string, string>): string {
   return text.replace(
     /\$(?:(\$)|\(([-.\w]+)\))/g,
@@ -52,16 +52,19 @@ export function expandReferences(text: string, env: ReadonlyMap<string, string>)
   );
 }
 
-function readReference(from: YamlNode, { findConfig, pod }: PodEnvironment): string | undefined {
-  const field = textAt(from, "fieldRef", "fieldPath");
+function readReference(
+  valueFrom: YamlNode,
+  { findConfig, pod }: PodEnvironment,
+): string | undefined {
+  const field = textAt(valueFrom, "fieldRef", "fieldPath");
   if (field !== undefined) {
     if (pod === undefined) return undefined;
     if (/^status\.(?:pod|host)IP/.test(field)) return `10.0.0.${pod.ordinal + 1}`;
     if (field.includes("pod-index")) return String(pod.ordinal);
     return /^metadata\.(?:name|uid)$|pod-name|^spec\.nodeName$/.test(field) ? pod.name : undefined;
   }
-  const secret = nodeAt(from, "secretKeyRef");
-  const reference = secret ?? nodeAt(from, "configMapKeyRef");
+  const secret = nodeAt(valueFrom, "secretKeyRef");
+  const reference = secret ?? nodeAt(valueFrom, "configMapKeyRef");
   const data = findConfig(
     secret === undefined ? "ConfigMap" : "Secret",
     textAt(reference, "name") ?? "",
@@ -120,7 +123,7 @@ function readVolumeSource(volume: YamlNode | undefined, findConfig: FindConfig) 
   return [{ name: `${kind} ${name}`, position: node.position, data, isBlank: all?.size === 0 }];
 }
 
-/** Returns where a container may have programs that its image lacks. */
+/** Returns the paths that may contain programs which a container's image lacks. */
 export function readExtraPaths(container: YamlNode, context: PodEnvironment): readonly string[] {
   const words = [["command"], ["args"], ["lifecycle", "postStart", "exec", "command"]].flatMap(
     (path) => itemsAt(container, ...path),

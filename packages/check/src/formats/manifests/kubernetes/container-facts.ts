@@ -27,7 +27,10 @@ export function readImage(container: YamlNode): { readonly image?: string } {
   return image === "" ? {} : { image };
 }
 
-/** Whether a container runs lnd, by its image or its name. */
+/** Returns whether an init container is a sidecar, which keeps running beside the other containers. */
+export const isSidecar = (container: YamlNode) => textAt(container, "restartPolicy") === "Always";
+
+/** Returns whether a container runs lnd, judging by its image or its name. */
 export function isLnd(container: YamlNode): boolean {
   const image = readImage(container).image?.split("/").at(-1) ?? "";
   const companionPattern =
@@ -38,10 +41,7 @@ export function isLnd(container: YamlNode): boolean {
   );
 }
 
-/**
- * Reports whether a container uses lnd's image only to run a script, for example to create the
- * wallet.
- */
+/** Returns whether a container uses lnd's image only to run a script, such as one that creates the wallet. */
 export function onlyRunsScript(
   container: YamlNode,
   { readFile }: Pick<ProcessSpec, "readFile">,
@@ -53,10 +53,10 @@ export function onlyRunsScript(
     .flatMap((path) => readFile(path)?.text.text ?? [])
     .filter((file) => file.startsWith("#!"));
   if (words.some(isWatchdogPath)) return false;
-  const isKnown =
+  const isScriptReadable =
     scripts.length > 0 ||
     (findShellCall(words) !== undefined && !/(?:entrypoint|start|run)[\w-]*\.sh\b/.test(text));
-  return isKnown && ![text, ...scripts].some((item) => /(^|[\s/;&])lnd(\s|$)/m.test(item));
+  return isScriptReadable && ![text, ...scripts].some((item) => /(^|[\s/;&])lnd(\s|$)/m.test(item));
 }
 
 /**
@@ -68,11 +68,13 @@ export function findLoopbackPorts(container: YamlNode): readonly number[] {
   const mounts = itemsAt(container, "volumeMounts").map((mount) =>
     JSON.stringify(toPlainValue(mount)),
   );
-  const hasFile = [...words, ...mounts].some((text) => /configfile|lnd\.conf|\.lnd\b/.test(text));
+  const hasConfigFile = [...words, ...mounts].some((text) =>
+    /configfile|lnd\.conf|\.lnd\b/.test(text),
+  );
   const defaults = { rpclisten: 10_009, restlisten: 8080 };
   return Object.entries(defaults).flatMap(([flag, port]) => {
     const addresses = words.flatMap((word) => new RegExp(`^--${flag}=(.*)`).exec(word)?.[1] ?? []);
-    if (addresses.length === 0) return hasFile || words.length === 0 ? [] : [port];
+    if (addresses.length === 0) return hasConfigFile || words.length === 0 ? [] : [port];
     const isLocal = addresses.every((address) => /^(localhost|127\.|\[::1\])/.test(address));
     return isLocal ? addresses.map((address) => Number(/:(\d+)$/.exec(address)?.[1] ?? port)) : [];
   });
@@ -82,7 +84,7 @@ export function findLoopbackPorts(container: YamlNode): readonly number[] {
  * Implements the kubelet's expansion in commands: `$(NAME)` becomes the variable's value if it is
  * defined, and `$$` becomes `$`.
  */
-export function readVariables(values: ReadonlyMap<string, string>): Substitution {
+export function createKubeletSubstitution(values: ReadonlyMap<string, string>): Substitution {
   return {
     pattern: /\$(?:(\$)|\(([-._A-Za-z][-._A-Za-z0-9]*)\))/g,
     replace: ([, dollar, name = ""]) => dollar ?? values.get(name),

@@ -24,7 +24,13 @@ import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import { readBooleanField } from "./check-fields.ts";
 import type { FindConfig } from "./config-objects.ts";
 import { readExtraPaths, resolveEnv, resolveMounts } from "./container-environment.ts";
-import { findLoopbackPorts, isLnd, readImage, readVariables } from "./container-facts.ts";
+import {
+  createKubeletSubstitution,
+  findLoopbackPorts,
+  isLnd,
+  isSidecar,
+  readImage,
+} from "./container-facts.ts";
 import { type ProxyContainer, proxyContainer } from "./proxy-container.ts";
 import type { PodSource } from "./read-pods.ts";
 import {
@@ -46,10 +52,7 @@ export const probeFields: readonly (readonly [field: string, role: ProbeRole])[]
 interface PodContext {
   readonly proxies: readonly ProxyContainer[];
   readonly usesHostNetwork: boolean;
-  /**
-   * Whether the enclosing file is about lnd. If so, lnd's port number is enough to identify a
-   * probe.
-   */
+  /** Whether the enclosing file mentions lnd, in which case lnd's port is enough to identify a probe. */
   readonly isInLndsFile?: boolean;
   /** Collects the probes that target a `leaderlab proxy` sidecar. */
   readonly proxied: ProxiedProbe[];
@@ -112,7 +115,7 @@ export class ContainerReader {
     };
     const initContainers = new Set<ParsedContainer>();
     for (const node of init) {
-      if (textAt(node, "restartPolicy") === "Always") read(node, "sidecar");
+      if (isSidecar(node)) read(node, "sidecar");
       else {
         this.#rejectProbes(node);
         const name = this.#uniqueName(node, `${owner}, init container`);
@@ -169,7 +172,7 @@ export class ContainerReader {
     return all.length === 0 ? undefined : { name, ...readImage(node), env, probes: all };
   }
 
-  /** Reports whether a probe targets a `leaderlab proxy` in the same pod, and records it if so. */
+  /** Returns whether a probe targets a `leaderlab proxy` in the same pod, and records it if so. */
   #targetsProxy(
     node: YamlNode,
     role: ProbeRole,
@@ -195,15 +198,19 @@ export class ContainerReader {
   /** Reads a postStart hook that calls lnd. */
   #readHook(container: YamlNode, name: string, pod: PodContext): readonly ParsedProbe[] {
     const fieldNode = nodeAt(container, "lifecycle", "postStart", "exec");
-    const run = this.#readCommand(container, itemsAt(fieldNode, "command"), pod);
-    if (fieldNode === undefined || run.script === undefined || !isAboutLnd(run.script.text.text))
+    const command = this.#readCommand(container, itemsAt(fieldNode, "command"), pod);
+    if (
+      fieldNode === undefined ||
+      command.script === undefined ||
+      !isAboutLnd(command.script.text.text)
+    )
       return [];
     const probeOptions = {
       ...readImage(container),
       ...readClientSettings(container, pod),
       isHook: true,
     };
-    return [createWaiter(`${name}, postStart`, run, fieldNode.position, probeOptions)];
+    return [createWaiter(`${name}, postStart`, command, fieldNode.position, probeOptions)];
   }
 
   #readProbe(
@@ -218,8 +225,9 @@ export class ContainerReader {
     const action = readProbeAction(fieldNode, namedPorts(container), this.notices);
     if (action === undefined) return [];
     const words = itemsAt(fieldNode, "exec", "command");
-    const run = action.kind === "exec" ? this.#readCommand(container, words, pod) : undefined;
-    const expanded = run === undefined ? action : { kind: "exec" as const, command: run.argv };
+    const command = action.kind === "exec" ? this.#readCommand(container, words, pod) : undefined;
+    const expanded =
+      command === undefined ? action : { kind: "exec" as const, command: command.argv };
     const probe = {
       name: `${name}, ${field}`,
       role,
@@ -231,14 +239,14 @@ export class ContainerReader {
       {
         probe,
         ...readImage(container),
-        ...(run?.script !== undefined && { script: run.script }),
+        ...(command?.script !== undefined && { script: command.script }),
         isContainer: true,
         extraPaths: readExtraPaths(container, pod),
         ...readClientSettings(container, pod),
-        ...(!(targetsHost(fieldNode) && pod.usesHostNetwork) && {
+        ...(!(targetsLocalhost(fieldNode) && pod.usesHostNetwork) && {
           loopbackPorts: findLoopbackPorts(container),
         }),
-        targetsKubernetesNode: targetsHost(fieldNode) && !pod.usesHostNetwork,
+        targetsKubernetesNode: targetsLocalhost(fieldNode) && !pod.usesHostNetwork,
         fields: fieldPositions(fieldNode),
         ...locateHandler(fieldNode, this.#source, this.#positions),
       },
@@ -255,21 +263,18 @@ export class ContainerReader {
     const words = [...itemsAt(node, "command"), ...itemsAt(node, "args")];
     const command = this.#readCommand(node, words, pod);
     const text = command.script?.text.text ?? command.argv.join(" ");
-    if (
-      !loopPattern.test(text) ||
-      !/\blncli\b|\/v1\/(?:state|getinfo)\b|\b10009\b|\bwait-ready\b/.test(text)
-    )
-      return [];
-    const parts = { ...readImage(node), env: resolveEnv(node, pod).env };
+    const lndQuery = /\blncli\b|\/v1\/(?:state|getinfo)\b|\b10009\b|\bwait-ready\b/;
+    if (!loopPattern.test(text) || !lndQuery.test(text)) return [];
+    const fields = { ...readImage(node), env: resolveEnv(node, pod).env };
     const position = command.script?.text.position([0, text.length]) ?? words[0]?.position;
-    const settings = { ...parts, ...readClientSettings(node, pod) };
+    const settings = { ...fields, ...readClientSettings(node, pod) };
     return [
-      { name, ...parts, probes: [createWaiter(`${name}, command`, command, position, settings)] },
+      { name, ...fields, probes: [createWaiter(`${name}, command`, command, position, settings)] },
     ];
   }
 
   #readCommand(container: YamlNode, words: readonly YamlNode[], pod: PodContext): ParsedCommand {
-    const substitution = readVariables(resolveEnv(container, pod).env);
+    const substitution = createKubeletSubstitution(resolveEnv(container, pod).env);
     const scripts = words.map((word) =>
       word.kind === "scalar"
         ? scriptFromScalar(this.#source, this.#positions, word, substitution)
@@ -309,7 +314,7 @@ export class ContainerReader {
   }
 }
 
-/** Reads what a container passes to the clients that its scripts run. */
+/** Reads what a container passes to the clients that its scripts command. */
 function readClientSettings(container: YamlNode, pod: PodContext) {
   const { env, hasUnknownEnv } = resolveEnv(container, pod);
   return { env, mayHaveTlsConfig: hasUnknownEnv === true || mentionsTlsConfig(container) };
@@ -334,11 +339,8 @@ function locateHandler(
   };
 }
 
-/**
- * Reports whether a probe's host is localhost, which for the kubelet means the Kubernetes node and
- * not the pod.
- */
-function targetsHost(field: YamlNode): boolean {
+/** Returns whether a probe's host is localhost, which for the kubelet is the Kubernetes node. */
+function targetsLocalhost(field: YamlNode): boolean {
   const host = textAt(field, "tcpSocket", "host") ?? textAt(field, "httpGet", "host") ?? "";
   return /^(localhost|127\.|::1)/.test(host);
 }

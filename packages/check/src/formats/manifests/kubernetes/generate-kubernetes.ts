@@ -180,10 +180,7 @@ ${storage.env ?? ""}        ports:
 ${storage.mounts ?? ""}`;
 }
 
-/**
- * Generates the probes: readiness checks the wallet state, and liveness only checks that lnd
- * responds.
- */
+/** Generates the probes. Readiness checks lnd's state, and liveness only checks that it responds. */
 function buildProbes(
   grpcPort: number,
   contract: GenerateOptions["contract"],

@@ -32,7 +32,7 @@ export function createFileLocator(
   };
 }
 
-const absent = (reason: string): FileMount => ({
+const createAbsentFile = (reason: string): FileMount => ({
   kind: "absent",
   reason,
   isReadOnly: true,
@@ -46,18 +46,23 @@ function locateInVolume(
   findConfig: FindConfig,
 ): FileMount {
   const source = `volume ${name}`;
-  const own = { kind: "volume", id: `${owner} ${name}/${file}`, source, isShared: false } as const;
+  const perPod = {
+    kind: "volume",
+    id: `${owner} ${name}/${file}`,
+    source,
+    isShared: false,
+  } as const;
   const claims = itemsAt(root, "spec", "volumeClaimTemplates");
   if (claims.some((claim) => textAt(claim, "metadata", "name") === name))
-    return { ...own, lifetime: "persistent" };
+    return { ...perPod, lifetime: "persistent" };
   const volume = itemsAt(podSpec, "volumes").find((item) => textAt(item, "name") === name);
-  if (volume?.kind !== "map") return absent(`the pod has no volume ${name}`);
+  if (volume?.kind !== "map") return createAbsentFile(`the pod has no volume ${name}`);
   const type = volume.entries.find(({ key }) => key !== "name")?.key ?? "emptyDir";
-  if (type === "emptyDir" || type === "ephemeral") return { ...own, lifetime: "temporary" };
-  if (type === "hostPath") return { ...own, lifetime: "host" };
+  if (type === "emptyDir" || type === "ephemeral") return { ...perPod, lifetime: "temporary" };
+  if (type === "hostPath") return { ...perPod, lifetime: "host" };
   if (type === "persistentVolumeClaim") {
     const id = `claim ${textAt(volume, type, "claimName")}/${file}`;
-    return { ...own, id, isShared: true, lifetime: "persistent" };
+    return { ...perPod, id, isShared: true, lifetime: "persistent" };
   }
   if (!/^(?:secret|configMap|projected)$/.test(type))
     return { kind: "provided", id: `${type} ${name}/${file}`, source, isReadOnly: false };
@@ -69,11 +74,11 @@ function locateInVolume(
     provided.find(({ text }) => text !== undefined) ??
     provided[0] ??
     found[0] ??
-    absent(`${source} has no file ${file}`)
+    createAbsentFile(`${source} has no file ${file}`)
   );
 }
 
-/** Looks for a file among the keys of a volume's Secret or ConfigMap. Returns undefined if its `items` leave the file out. */
+/** Looks for a file in a volume's Secret or ConfigMap. Returns undefined if `items` omits it. */
 function locateInObject(
   volume: YamlNode,
   file: string,
@@ -99,13 +104,15 @@ function locateInObject(
     mode,
     isReadOnly: true,
   } as const;
-  if (key === "") return absent(`${source} is mounted there as a folder`);
-  if (key.includes("/")) return absent(`${source} has no folders`);
+  if (key === "") return createAbsentFile(`${source} is mounted there as a folder`);
+  if (key.includes("/")) return createAbsentFile(`${source} has no folders`);
   // A Secret without data is filled in by something else.
   if (data === undefined || data.size === 0) return { ...provided, key };
   const text = data.get(key)?.text.text;
   return text === undefined
-    ? absent(`${source} has no key ${key}, only ${[...data.keys()].slice(0, 5).join(", ")}`)
+    ? createAbsentFile(
+        `${source} has no key ${key}, only ${[...data.keys()].slice(0, 5).join(", ")}`,
+      )
     : { ...provided, text };
 }
 

@@ -84,7 +84,7 @@ export class ObjectWriter {
     return /[,{]/.test(before.trimEnd().slice(-1)) ? ", " : `\n${indent}`;
   }
 
-  /** The end of a map's last value. */
+  /** Returns the offset after a map's last value. */
   #findEnd(map: YamlMap): number {
     const last = map.entries.at(-1)?.value ?? map;
     const [start, end] = this.#positions.offsetsOf(last.position);
@@ -103,10 +103,7 @@ function toYaml(value: FieldValue): string {
 
 const isList = (value: object): value is readonly FieldValue[] => Array.isArray(value);
 
-/**
- * Returns the separator between a map's entries: a comma in flow style, and a newline if each entry
- * has its own line.
- */
+/** Returns the separator between a map's entries: a comma in flow style, then a space or a new line. */
 function detectSeparator({ position, entries }: YamlMap): string {
   const first = entries[0]?.keyPosition ?? position;
   const hasLines = position.line < first.line || position.column === first.column;

@@ -12,7 +12,7 @@ export interface ProxyContainer {
   readonly reachesAllNodes: boolean;
 }
 
-const defaults = { admin: 9110, grpc: 11_009, rest: 8090 };
+const defaultPorts = { admin: 9110, grpc: 11_009, rest: 8090 };
 
 /** Reads a container's `leaderlab proxy` flags. Returns undefined if it runs something else. */
 export function proxyContainer(node: YamlNode): ProxyContainer | undefined {
@@ -25,8 +25,8 @@ export function proxyContainer(node: YamlNode): ProxyContainer | undefined {
       if (word === `--${flag}`) return words[index + 1] ?? [];
       return word.startsWith(`--${flag}=`) ? word.slice(flag.length + 3) : [];
     });
-  const getPort = (flag: keyof typeof defaults) =>
-    Number(/(\d+)$/.exec(findValues(flag)[0] ?? "")?.[1] ?? defaults[flag]);
+  const getPort = (flag: keyof typeof defaultPorts) =>
+    Number(/(\d+)$/.exec(findValues(flag)[0] ?? "")?.[1] ?? defaultPorts[flag]);
   const clientPorts = [getPort("grpc"), getPort("rest")];
   const names = itemsAt(node, "ports").flatMap((port) =>
     clientPorts.includes(numberAt(port, "containerPort") ?? Number.NaN)

@@ -3,33 +3,27 @@ import { nodeAt, numberAt, textAt, type YamlNode } from "../../../model/files/ya
 
 /** Reads how a workload creates and replaces its pods, applying Kubernetes' defaults. */
 export function readControl(kind: string, spec: YamlNode | undefined): Workload["control"] {
+  const strategy = nodeAt(spec, kind === "Deployment" ? "strategy" : "updateStrategy");
+  const updateType = textAt(strategy, "type");
+  const rolling = nodeAt(strategy, "rollingUpdate");
   if (kind === "StatefulSet") {
-    const rolling = nodeAt(spec, "updateStrategy", "rollingUpdate");
     return {
       kind,
       isParallel: textAt(spec, "podManagementPolicy") === "Parallel",
-      update: oneOf(textAt(spec, "updateStrategy", "type"), [
-        "RollingUpdate",
-        "OnDelete",
-        "Recreate",
-      ]),
+      update: oneOf(updateType, ["RollingUpdate", "OnDelete", "Recreate"]),
       partition: readCount(rolling, "partition", 0),
       maxUnavailable: countAt(rolling, "maxUnavailable") ?? 1,
     };
   }
   if (kind === "DaemonSet") {
-    const maxUnavailable = countAt(
-      nodeAt(spec, "updateStrategy", "rollingUpdate"),
-      "maxUnavailable",
-    );
-    const update = oneOf(textAt(spec, "updateStrategy", "type"), ["RollingUpdate", "OnDelete"]);
-    return { kind, isParallel: true, update, partition: 0, maxUnavailable: maxUnavailable ?? 1 };
+    const maxUnavailable = countAt(rolling, "maxUnavailable") ?? 1;
+    const update = oneOf(updateType, ["RollingUpdate", "OnDelete"]);
+    return { kind, isParallel: true, update, partition: 0, maxUnavailable };
   }
   if (kind === "Deployment") {
-    const rolling = nodeAt(spec, "strategy", "rollingUpdate");
     return {
       kind,
-      update: oneOf(textAt(spec, "strategy", "type"), ["RollingUpdate", "Recreate"]),
+      update: oneOf(updateType, ["RollingUpdate", "Recreate"]),
       maxSurge: countAt(rolling, "maxSurge") ?? "25%",
       maxUnavailable: countAt(rolling, "maxUnavailable") ?? "25%",
     };
@@ -37,7 +31,7 @@ export function readControl(kind: string, spec: YamlNode | undefined): Workload[
   return { kind: "plain" };
 }
 
-/** A number or percentage of pods; undefined if the field holds neither. */
+/** Reads a number or percentage of pods. Returns undefined if the field is neither. */
 export function countAt(node: YamlNode | undefined, field: string): PodCount | undefined {
   const text = textAt(node, field);
   if (text === undefined) return undefined;

@@ -11,10 +11,10 @@ import {
 import { readDeployedProxy } from "../../proxies/deployed-proxies.ts";
 import type { FindConfig } from "./config-objects.ts";
 import { expandReferences, resolveEnv, resolveMounts } from "./container-environment.ts";
-import { isLnd, readContainerCommand, readImage } from "./container-facts.ts";
+import { isLnd, isSidecar, readContainerCommand, readImage } from "./container-facts.ts";
 import type { PodSource } from "./read-pods.ts";
 
-/** More pods than this get no names, since no cluster is that large. */
+/** The maximum number of pod names to generate. No real lnd cluster is this large. */
 const maxNamedPods = 100;
 
 /** Reads how a workload's pods are addressed, and the proxies that they run. Returns undefined for a job. */
@@ -23,9 +23,7 @@ export function readHost(pod: PodSource, findConfig: FindConfig): Host | undefin
   if (kind.endsWith("Job")) return undefined;
   const containers = [
     ...itemsAt(podSpec, "containers"),
-    ...itemsAt(podSpec, "initContainers").filter(
-      (node) => textAt(node, "restartPolicy") === "Always",
-    ),
+    ...itemsAt(podSpec, "initContainers").filter(isSidecar),
   ];
   const context = { podSpec, findConfig };
   const others = containers.filter((node) => !isLnd(node));

@@ -15,7 +15,7 @@ import {
 } from "../../../model/route/infrastructure.ts";
 import type { FindConfig } from "./config-objects.ts";
 import { expandReferences, resolveEnv, resolveMounts } from "./container-environment.ts";
-import { readContainerCommand, readImage } from "./container-facts.ts";
+import { isSidecar, readContainerCommand, readImage } from "./container-facts.ts";
 import { createFileLocator } from "./locate-file.ts";
 import { readNetworkRules } from "./read-network-rules.ts";
 import { type PodSource, textsAt } from "./read-pods.ts";
@@ -46,7 +46,7 @@ function readPrograms(pod: PodSource, findConfig: FindConfig): readonly Deployed
   const { name: owner, kind, podSpec, replicas, labels } = pod;
   const policy = textAt(podSpec, "restartPolicy") ?? "Always";
   const runsOnce = kind === "Job" || (kind === "Pod" && policy !== "Always");
-  const read = (
+  const readContainer = (
     node: YamlNode,
     role: string,
     runs: DeployedProgram["runs"],
@@ -98,12 +98,12 @@ function readPrograms(pod: PodSource, findConfig: FindConfig): readonly Deployed
   };
   return [
     ...itemsAt(podSpec, "initContainers").flatMap((node) =>
-      textAt(node, "restartPolicy") === "Always"
-        ? read(node, "sidecar", "restarted")
-        : read(node, "init container", "init"),
+      isSidecar(node)
+        ? readContainer(node, "sidecar", "restarted")
+        : readContainer(node, "init container", "init"),
     ),
     ...itemsAt(podSpec, "containers").flatMap((node) =>
-      read(node, "container", runsOnce ? "once" : "restarted"),
+      readContainer(node, "container", runsOnce ? "once" : "restarted"),
     ),
   ];
 }
@@ -197,9 +197,9 @@ function readSecret(root: YamlNode): DeclaredSecret | undefined {
         keys: [...keysAt("spec", "encryptedData"), ...keysAt("spec", "template", "data")],
       };
     case "ExternalSecret": {
-      const isListed = !nodeAt(spec, "dataFrom") && !nodeAt(spec, "target", "template");
+      const listsAllKeys = !nodeAt(spec, "dataFrom") && !nodeAt(spec, "target", "template");
       const keys = itemsAt(spec, "data").flatMap((item) => textAt(item, "secretKey") ?? []);
-      return { name: textAt(spec, "target", "name") ?? name, keys: isListed ? keys : [] };
+      return { name: textAt(spec, "target", "name") ?? name, keys: listsAllKeys ? keys : [] };
     }
     case "Certificate":
       return {
@@ -226,14 +226,9 @@ function readEnvKeys(node: YamlNode): ReadonlyMap<string, string> {
   return new Map(
     itemsAt(node, "env").flatMap((item) => {
       const key = nodeAt(item, "valueFrom", "secretKeyRef");
-      return key
-        ? [
-            [
-              textAt(item, "name") ?? "",
-              `Secret ${textAt(key, "name")}/${textAt(key, "key")}`,
-            ] as const,
-          ]
-        : [];
+      if (key === undefined) return [];
+      const source = `Secret ${textAt(key, "name")}/${textAt(key, "key")}`;
+      return [[textAt(item, "name") ?? "", source] as const];
     }),
   );
 }

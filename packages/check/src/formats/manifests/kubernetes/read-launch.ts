@@ -8,7 +8,7 @@ import type { ScriptText } from "../../../model/scripts/script-text.ts";
 import { readBooleanField } from "./check-fields.ts";
 import type { FindConfig } from "./config-objects.ts";
 import { expandReferences, resolveEnv, resolveMounts } from "./container-environment.ts";
-import { readContainerCommand, readImage } from "./container-facts.ts";
+import { isSidecar, readContainerCommand, readImage } from "./container-facts.ts";
 import type { ObjectWriter } from "./object-writer.ts";
 import type { PodSource } from "./read-pods.ts";
 import { findUnmodelledFields } from "./unmodelled-fields.ts";
@@ -42,9 +42,7 @@ export function readLaunch(
       ...resolveMounts(node, context),
     };
   };
-  const initContainers = itemsAt(podSpec, "initContainers").filter(
-    (node) => textAt(node, "restartPolicy") !== "Always",
-  );
+  const initContainers = itemsAt(podSpec, "initContainers").filter((node) => !isSidecar(node));
   const isConfigured = ["command", "args", "volumeMounts", "env", "envFrom"].some(
     (field) => itemsAt(container, field).length > 0,
   );
@@ -66,11 +64,9 @@ export function readLaunch(
   };
 }
 
-/** Reads whether the pod's pause process, or the machine's init, is PID 1 for its containers. */
+/** Reads whether a process outside the containers is their PID 1, and so reaps orphans. */
 export function readPodInit({ podSpec }: PodSource, writer: ObjectWriter): ContainerInit {
-  const sidecars = itemsAt(podSpec, "initContainers").filter(
-    (node) => textAt(node, "restartPolicy") === "Always",
-  );
+  const sidecars = itemsAt(podSpec, "initContainers").filter(isSidecar);
   // A shared namespace shows lnd's command line and files to the pod's other containers.
   const isAlone = sidecars.length + itemsAt(podSpec, "containers").length === 1;
   return {

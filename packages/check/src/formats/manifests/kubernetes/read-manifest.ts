@@ -20,10 +20,7 @@ import { readWorkload } from "./read-workload.ts";
 /** Invalid YAML still counts as a manifest if it has both keys, so that its error is reported. */
 const hasManifestKeys = (text: string) => /^apiVersion:\s/m.test(text) && /^kind:\s/m.test(text);
 
-/**
- * Reads Kubernetes manifests, with one object or with several documents as `helm template` prints
- * them.
- */
+/** The file kind for Kubernetes manifests, which may have several documents. */
 export const kubernetesKind: FileKind = {
   name: "kubernetes",
   recognises: (source) =>
@@ -52,10 +49,7 @@ function withReleases(source: SourceText, manifest: Deployment): Deployment {
   };
 }
 
-/**
- * Reads the objects of a manifest that matter to lnd. Throws a SourceError for what the API server
- * would reject.
- */
+/** Reads the objects that matter to lnd. Throws a SourceError if the API server would reject one. */
 export function readManifest(source: SourceText, others: readonly SourceText[] = []): Deployment {
   const notices: Notice[] = [];
   const unjudged: Notice[] = [];
@@ -65,13 +59,10 @@ export function readManifest(source: SourceText, others: readonly SourceText[] =
   const pods = roots.flatMap((root) => {
     const unknownFields: Notice[] = [];
     const found = findPods(root, { notices, unknownFields, unjudged }).map((pod) => {
-      const findConfig = createConfigLookup(
-        source,
-        others,
-        textAt(pod.owner, "metadata", "namespace"),
-      );
-      const read = reader.readPod(pod, findConfig);
-      return { pod, findConfig, read, workload: readWorkload(pod, read, source, writer) };
+      const namespace = textAt(pod.owner, "metadata", "namespace");
+      const findConfig = createConfigLookup(source, others, namespace);
+      const parsed = reader.readPod(pod, findConfig);
+      return { pod, findConfig, parsed, workload: readWorkload(pod, parsed, source, writer) };
     });
     // In lnd's own workload, an unknown field may be a misspelled one that matters.
     const runsLnd = found.some(({ workload }) => workload !== undefined);
@@ -93,7 +84,7 @@ export function readManifest(source: SourceText, others: readonly SourceText[] =
     settings: readConfigSettings(source, objects),
   };
   return {
-    containers: pods.flatMap(({ read }) => read.containers),
+    containers: pods.flatMap(({ parsed }) => parsed.containers),
     notices,
     unjudged,
     nodes: workloads.flatMap(({ lndNodes }) => lndNodes),

@@ -31,9 +31,9 @@ function readPolicy(root: YamlNode): NetworkPolicy {
   const spec = nodeAt(root, "spec");
   const ingress = itemsAt(spec, "ingress").map((rule) => readRule(rule, "from"));
   const egress = itemsAt(spec, "egress").map((rule) => readRule(rule, "to"));
-  const given = readTexts(spec, "policyTypes");
+  const explicitTypes = readTexts(spec, "policyTypes");
   const defaults = egress.length > 0 ? ["Ingress", "Egress"] : ["Ingress"];
-  const types = given.length > 0 ? given : defaults;
+  const types = explicitTypes.length > 0 ? explicitTypes : defaults;
   return {
     name: `NetworkPolicy ${readName(root)}`,
     namespace: textAt(root, "metadata", "namespace"),

@@ -1,7 +1,8 @@
-import { nearest } from "../../../model/files/near-names.ts";
+import { nearest } from "@leaderlab/options";
 import { SourceError } from "../../../model/files/source-error.ts";
 import { isKubernetesObject } from "../../../model/files/yaml-document.ts";
 import {
+  entriesAt,
   findEntry,
   itemsAt,
   nodeAt,
@@ -29,7 +30,7 @@ export interface PodSource {
 
 const maxListDepth = 5;
 
-/** Collects what was not read. */
+/** Collects notices about the parts that could not be read. */
 interface Diagnostics {
   readonly notices: Notice[];
   readonly unknownFields: Notice[];
@@ -61,7 +62,7 @@ export function findPods(
   const fields = Object.hasOwn(workloadFields, kind) ? workloadFields[kind] : undefined;
   if (fields === undefined) return readCustomWorkload(root, kind, name, diagnostics);
   const spec = nodeAt(root, "spec");
-  for (const { key, keyPosition } of spec?.kind === "map" ? spec.entries : []) {
+  for (const { key, keyPosition } of entriesAt(spec)) {
     if (fields.has(key)) continue;
     unknownFields.push({
       message: unknownField(key, `${kind}.spec`, fields),
@@ -125,9 +126,9 @@ export function textsAt(
   node: YamlNode | undefined,
   ...path: readonly string[]
 ): ReadonlyMap<string, string> {
-  const found = nodeAt(node, ...path);
-  const entries = found?.kind === "map" ? found.entries : [];
   return new Map(
-    entries.flatMap(({ key, value }) => (value.kind === "scalar" ? [[key, value.text]] : [])),
+    entriesAt(node, ...path).flatMap(({ key, value }) =>
+      value.kind === "scalar" ? [[key, value.text]] : [],
+    ),
   );
 }

@@ -6,6 +6,7 @@ import {
 } from "../../../model/deployment/probe.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
 import {
+  entriesAt,
   findEntry,
   itemsAt,
   nodeAt,
@@ -18,27 +19,24 @@ import type { Notice, Position } from "../../../model/finding.ts";
 /** The possible handlers of a probe. */
 export const handlers = ["exec", "httpGet", "tcpSocket", "grpc"] as const;
 
-/**
- * Reads a probe's timings, applying Kubernetes' defaults. Throws a SourceError for values that
- * Kubernetes rejects.
- */
+/** Reads a probe's timings, with Kubernetes' defaults. Throws a SourceError for invalid values. */
 export function readProbeTimings(field: YamlNode, role: ProbeRole): ProbeTimings {
-  const number = (name: string, fallback: number, min: number): number => {
-    const found = nodeAt(field, name);
-    if (found?.kind !== "scalar" || found.value === null) return fallback;
-    const value = Number(found.value);
+  const readNumber = (name: string, fallback: number, min: number): number => {
+    const node = nodeAt(field, name);
+    if (node?.kind !== "scalar" || node.value === null) return fallback;
+    const value = Number(node.value);
     // Kubernetes treats 0 as a missing value.
     if (value === 0 && min > 0) return fallback;
     if (value >= min) return value;
-    throw new SourceError(`${name} must be ${min} or more, not ${value}`, found.position);
+    throw new SourceError(`${name} must be ${min} or more, not ${value}`, node.position);
   };
   const { periodMs, timeoutMs, successThreshold, failureThreshold } = kubernetesTimings;
   const timings = {
-    initialDelayMs: number("initialDelaySeconds", 0, 0) * 1000,
-    periodMs: number("periodSeconds", periodMs / 1000, 1) * 1000,
-    timeoutMs: number("timeoutSeconds", timeoutMs / 1000, 1) * 1000,
-    successThreshold: number("successThreshold", successThreshold, 1),
-    failureThreshold: number("failureThreshold", failureThreshold, 1),
+    initialDelayMs: readNumber("initialDelaySeconds", 0, 0) * 1000,
+    periodMs: readNumber("periodSeconds", periodMs / 1000, 1) * 1000,
+    timeoutMs: readNumber("timeoutSeconds", timeoutMs / 1000, 1) * 1000,
+    successThreshold: readNumber("successThreshold", successThreshold, 1),
+    failureThreshold: readNumber("failureThreshold", failureThreshold, 1),
   };
   if (timings.successThreshold !== 1 && role !== "readiness") {
     throw new SourceError(
@@ -87,7 +85,7 @@ export function readProbeAction(
     if (command.length > 0) return { kind: "exec", command };
     throw new SourceError("exec has no command", handlerNode.position);
   }
-  const port = getPort(handlerNode, ports);
+  const port = readPort(handlerNode, ports);
   if (handler === "tcpSocket") return { kind: "tcp", port };
   if (handler === "grpc")
     return { kind: "grpc", port, service: textAt(handlerNode, "service") ?? "" };
@@ -113,24 +111,24 @@ function readHttpGet(handlerNode: YamlNode, port: number): ProbeAction {
   };
 }
 
-function getPort(handlerNode: YamlNode, ports: ReadonlyMap<string, number>): number {
-  const found = nodeAt(handlerNode, "port");
-  if (found?.kind !== "scalar" || found.value === null) {
-    throw new SourceError("port is missing", found?.position ?? handlerNode.position);
+function readPort(handlerNode: YamlNode, ports: ReadonlyMap<string, number>): number {
+  const node = nodeAt(handlerNode, "port");
+  if (node?.kind !== "scalar" || node.value === null) {
+    throw new SourceError("port is missing", node?.position ?? handlerNode.position);
   }
-  const port = typeof found.value === "number" ? found.value : ports.get(found.text);
+  const port = typeof node.value === "number" ? node.value : ports.get(node.text);
   if (port === undefined) {
     const names = [...ports.keys()].join(", ") || "none";
     throw new SourceError(
-      `the container has no port named "${found.text}"; named ports: ${names}`,
-      found.position,
+      `the container has no port named "${node.text}"; named ports: ${names}`,
+      node.position,
     );
   }
   if (Number.isInteger(port) && port >= 1 && port <= 65_535) return port;
-  throw new SourceError(`port must be from 1 to 65535, not ${port}`, found.position);
+  throw new SourceError(`port must be from 1 to 65535, not ${port}`, node.position);
 }
 
-/** A container's ports by their names. */
+/** Returns a container's ports by name. */
 export function namedPorts(container: YamlNode): ReadonlyMap<string, number> {
   return new Map(
     itemsAt(container, "ports").flatMap((port) => {
@@ -144,9 +142,9 @@ export function namedPorts(container: YamlNode): ReadonlyMap<string, number> {
 /** Maps each field of a probe to its position. Nested fields have keys such as `exec.command`. */
 export function fieldPositions(field: YamlNode): ReadonlyMap<string, Position> {
   const positions = new Map<string, Position>();
-  for (const { key, value } of field.kind === "map" ? field.entries : []) {
+  for (const { key, value } of entriesAt(field)) {
     positions.set(key, value.position);
-    for (const inner of value.kind === "map" ? value.entries : []) {
+    for (const inner of entriesAt(value)) {
       positions.set(`${key}.${inner.key}`, inner.value.position);
     }
   }

@@ -2,13 +2,16 @@ import { nodeAt, textAt, toPlainValue, type YamlNode } from "../../../model/file
 import type { ServiceReference } from "../../../model/route/infrastructure.ts";
 import { textsAt } from "./read-pods.ts";
 
-/** Kinds that name a Service without sending clients to it, or whose containers are followed instead. */
+/** Matches the kinds that do not route clients to a Service, and workloads, which are read elsewhere. */
 const passiveKind =
   /(?:Monitor|Scrape|ScrapeConfig|Probe|(?<!API)Rule|Policy|Certificate|Secret|ConfigMap|Role|RoleBinding|Set|Deployment|Job|Pod|Transport|Definition)$/;
 const routeKind = /Ingress|Route|HTTPProxy|Virtual|TransportServer|Mapping|^Service$/;
-/** Matches the path of a field that holds a backend. Elsewhere, a bare name is not taken for a Service's. */
+/** Matches the path of a backend field, in which a bare name counts as a reference to a Service. */
 const backendField =
   /(?:(?:backend|service|destination|upstream|\.to)(?:Ref)?s?(?:\.?name|\.host)?|externalName)$/i;
+/** Matches addresses such as `lnd`, `prod/lnd:8080` and `https://lnd.prod.svc:8080/v1`. */
+const serviceAddress =
+  /^(?:\w+:\/\/|([\w-]+)\/)?([a-z][\w-]*)(?:\.([\w-]+)(?:\.svc[\w.]*)?)?(?::(\w+))?(?:[:/]\S*)?$/;
 
 /** Lists the possible references to Services in an object of any kind. */
 export function readReferences(root: YamlNode): readonly ServiceReference[] {
@@ -23,10 +26,7 @@ export function readReferences(root: YamlNode): readonly ServiceReference[] {
     if (node.kind === "list") return node.items.flatMap((item) => visit(item, path));
     if (node.kind === "map")
       return node.entries.flatMap(({ key, value }) => visit(value, `${path}.${key}`, node));
-    const [, prefix, name, namespace, port] =
-      /^(?:\w+:\/\/|([\w-]+)\/)?([a-z][\w-]*)(?:\.([\w-]+)(?:\.svc[\w.]*)?)?(?::(\w+))?(?:[:/]\S*)?$/.exec(
-        node.text,
-      ) ?? [];
+    const [, prefix, name, namespace, port] = serviceAddress.exec(node.text) ?? [];
     const isBackend = backendField.test(path) || /^\.\d+$/.test(path);
     const isAddress = /\.svc\b|:\d{2,5}(?![\w.])/.test(node.text);
     const isService = (textAt(parent, "kind") ?? "Service") === "Service";

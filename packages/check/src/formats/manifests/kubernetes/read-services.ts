@@ -35,10 +35,8 @@ export function readService(root: YamlNode, writer: ObjectWriter): Service {
 /** Reads a PodDisruptionBudget. */
 export function readBudget(root: YamlNode, writer: ObjectWriter): DisruptionBudget {
   const spec = nodeAt(root, "spec");
-  const [minAvailable, maxUnavailable] = [
-    countAt(spec, "minAvailable"),
-    countAt(spec, "maxUnavailable"),
-  ];
+  const minAvailable = countAt(spec, "minAvailable");
+  const maxUnavailable = countAt(spec, "maxUnavailable");
   if (minAvailable !== undefined && maxUnavailable !== undefined) {
     throw new SourceError(
       "the API server refuses a budget with both minAvailable and maxUnavailable: remove one",

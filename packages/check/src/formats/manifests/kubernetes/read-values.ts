@@ -19,19 +19,16 @@ export const valuesKind: FileKind = {
   name: "helm-values",
   recognises: (source) =>
     yamlRoots(source).length === 1 &&
-    (hasNode(readValues(source)) || embeddedFiles(source).length > 0),
+    (hasProbeOrElection(readValues(source)) || embeddedFiles(source).length > 0),
   read: (source) => readValues(source),
 };
 
-const hasNode = ({ containers, nodes = [] }: Deployment) =>
+const hasProbeOrElection = ({ containers, nodes = [] }: Deployment) =>
   containers.length > 0 || nodes.some(({ entries }) => enablesElection(entries));
 
 const maxDepth = 8;
 
-/**
- * Reads the probes in Helm values. Every map that contains a probe is treated as a container.
- * Throws a SourceError.
- */
+/** Reads the probes in Helm values. Every map with a probe counts as a container. Throws a SourceError. */
 export function readValues(
   source: SourceText,
   roots: readonly YamlNode[] = readYaml(source).map(({ root }) => root),
@@ -44,7 +41,7 @@ export function readValues(
   const visit = (node: YamlNode, path: string, depth: number) => {
     if (node.kind !== "map" || depth > maxDepth) return;
     if (probeFields.some(([field]) => nodeAt(node, field)?.kind === "map")) {
-      const container = buildContainer(reader, node, path, pod);
+      const container = tryReadContainer(reader, node, path, pod);
       if (container !== undefined) containers.push(container);
     }
     nodes.push(readSettings(source, positions, node, path));
@@ -85,11 +82,8 @@ function readSettings(
   return { subject, entries, nodes: Number(replicas[0] ?? 1) || 1, hasOwnHostname: true };
 }
 
-/**
- * Reads a container, skipping it if its probes are incomplete, because the chart's templates may
- * add the rest.
- */
-function buildContainer(
+/** Reads a container, or skips it if its probes are incomplete, since templates may add the rest. */
+function tryReadContainer(
   reader: ContainerReader,
   node: YamlNode,
   path: string,

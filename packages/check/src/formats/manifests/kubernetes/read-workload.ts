@@ -7,7 +7,12 @@ import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yam
 import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import type { FindConfig } from "./config-objects.ts";
 import { resolveEnv, resolveMounts } from "./container-environment.ts";
-import { isLnd, onlyRunsScript, readContainerCommand, readVariables } from "./container-facts.ts";
+import {
+  createKubeletSubstitution,
+  isLnd,
+  onlyRunsScript,
+  readContainerCommand,
+} from "./container-facts.ts";
 import type { ParsedPod } from "./container-reader.ts";
 import { workloadFields } from "./known-fields.ts";
 import { ObjectWriter } from "./object-writer.ts";
@@ -31,10 +36,10 @@ export function readWorkload(
   writer: ObjectWriter,
 ): Workload | undefined {
   const { name, kind, owner, podSpec, replicas, labels } = pod;
-  const lndNodes = itemsAt(podSpec, "containers").filter(
+  const lndContainers = itemsAt(podSpec, "containers").filter(
     (node) => isLnd(node) && !onlyRunsScript(node, resolveMounts(node, { podSpec, findConfig })),
   );
-  const [container] = lndNodes;
+  const [container] = lndContainers;
   if (container === undefined) return undefined;
   validateWorkload(pod);
   const spec = nodeAt(owner, "spec");
@@ -55,8 +60,8 @@ export function readWorkload(
     labels,
     ...(serviceName !== undefined && { serviceName }),
     containers: parts,
-    lndNodes: lndNodes.map((node) =>
-      readSettings(pod, node, formatName(node), { source, findConfig }),
+    lndNodes: lndContainers.map((node) =>
+      readNode(pod, node, formatName(node), { source, findConfig }),
     ),
     startupBlockers,
     container: {
@@ -74,23 +79,20 @@ export function readWorkload(
   };
 }
 
-/** Reads the flags that a container spells out, and how it is started. */
-function readSettings(
+/** Reads the flags in a container's command, and how it is started. */
+function readNode(
   pod: PodSource,
   container: YamlNode,
   subject: string,
   { source, findConfig }: { readonly source: SourceText; readonly findConfig: FindConfig },
 ): DeclaredNode {
   const positions = new SourcePositions(source);
-  const readWords = (node: YamlNode) =>
-    readContainerCommand(node).map((word) =>
-      scriptFromScalar(
-        source,
-        positions,
-        word,
-        readVariables(resolveEnv(node, { ...pod, findConfig }).env),
-      ),
+  const readWords = (node: YamlNode) => {
+    const substitution = createKubeletSubstitution(resolveEnv(node, { ...pod, findConfig }).env);
+    return readContainerCommand(node).map((word) =>
+      scriptFromScalar(source, positions, word, substitution),
     );
+  };
   const words = readWords(container);
   const scripts = [...words, ...itemsAt(pod.podSpec, "initContainers").flatMap(readWords)];
   const launch = readLaunch(pod, container, scripts, findConfig);

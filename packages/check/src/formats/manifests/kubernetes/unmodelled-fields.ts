@@ -1,6 +1,12 @@
 import { SourceError } from "../../../model/files/source-error.ts";
 import type { YamlNode } from "../../../model/files/yaml-node.ts";
-import { findEntry, nodeAt, textAt, toPlainValue } from "../../../model/files/yaml-node.ts";
+import {
+  entriesAt,
+  findEntry,
+  nodeAt,
+  textAt,
+  toPlainValue,
+} from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
 import { workloadFields } from "./known-fields.ts";
 import { type PodSource, textsAt } from "./read-pods.ts";
@@ -17,41 +23,23 @@ export function findUnmodelledFields(
   container: YamlNode,
 ): readonly Notice[] {
   const spec = nodeAt(owner, "spec");
-  const unless = (
-    node: YamlNode | undefined,
-    key: string,
-    harmless = /^(?:false|no?|off|0|\[\])$/i,
-  ) => {
-    const entry = findEntry(node, key);
-    if (entry === undefined) return [];
-    const value = toPlainValue(entry.value);
-    return value === null ||
-      harmless.test(typeof value === "string" ? value : JSON.stringify(value))
-      ? []
-      : [entry];
-  };
-  const except = (node: YamlNode | undefined, known: Iterable<string>) =>
-    node?.kind === "map" ? node.entries.filter(({ key }) => ![...known].includes(key)) : [];
+  const rollingUpdate = nodeAt(spec, "updateStrategy", "rollingUpdate");
   const isCustom = kind !== "Pod" && !Object.hasOwn(workloadFields, kind);
   const entries = [
-    ...(isCustom ? except(spec, deploymentFields) : []),
-    ...except(nodeAt(spec, "strategy"), ["type", "rollingUpdate"]),
-    ...except(nodeAt(spec, "updateStrategy"), ["type", "rollingUpdate"]),
-    ...except(nodeAt(spec, "strategy", "rollingUpdate"), ["maxSurge", "maxUnavailable"]),
-    ...except(nodeAt(spec, "updateStrategy", "rollingUpdate"), [
-      "partition",
-      "maxUnavailable",
-      "maxSurge",
-    ]),
-    ...unless(nodeAt(spec, "updateStrategy", "rollingUpdate"), "maxSurge"),
-    ...unless(spec, "paused"),
+    ...(isCustom ? findOtherFields(spec, deploymentFields) : []),
+    ...findOtherFields(nodeAt(spec, "strategy"), ["type", "rollingUpdate"]),
+    ...findOtherFields(nodeAt(spec, "updateStrategy"), ["type", "rollingUpdate"]),
+    ...findOtherFields(nodeAt(spec, "strategy", "rollingUpdate"), ["maxSurge", "maxUnavailable"]),
+    ...findOtherFields(rollingUpdate, ["partition", "maxUnavailable", "maxSurge"]),
+    ...findIfSet(rollingUpdate, "maxSurge"),
+    ...findIfSet(spec, "paused"),
     ...["readinessGates", "schedulingGates", "activeDeadlineSeconds"].flatMap((key) =>
-      unless(podSpec, key),
+      findIfSet(podSpec, key),
     ),
-    ...[podSpec, container].flatMap((node) => unless(node, "restartPolicy", /^Always$/)),
-    ...unless(container, "restartPolicyRules"),
-    ...except(nodeAt(container, "lifecycle"), ["preStop", "postStart", "stopSignal"]),
-    ...unless(nodeAt(container, "lifecycle"), "stopSignal", /^SIG(?:TERM|INT|QUIT)$/),
+    ...[podSpec, container].flatMap((node) => findIfSet(node, "restartPolicy", /^Always$/)),
+    ...findIfSet(container, "restartPolicyRules"),
+    ...findOtherFields(nodeAt(container, "lifecycle"), ["preStop", "postStart", "stopSignal"]),
+    ...findIfSet(nodeAt(container, "lifecycle"), "stopSignal", /^SIG(?:TERM|INT|QUIT)$/),
   ];
   return entries.map(({ key, keyPosition }) => ({
     message: `${key} is not simulated, and may change how the cluster starts, updates or fails over: check a copy without it`,
@@ -59,12 +47,28 @@ export function findUnmodelledFields(
   }));
 }
 
-/** Throws a SourceError for the settings of a workload that the API server refuses. */
+/** Returns a field's entry, unless it is missing or has a harmless value such as `false`. */
+function findIfSet(
+  node: YamlNode | undefined,
+  key: string,
+  harmless = /^(?:false|no?|off|0|\[\])$/i,
+) {
+  const entry = findEntry(node, key);
+  if (entry === undefined) return [];
+  const value = toPlainValue(entry.value);
+  const text = typeof value === "string" ? value : JSON.stringify(value);
+  return value === null || harmless.test(text) ? [] : [entry];
+}
+
+const findOtherFields = (node: YamlNode | undefined, known: Iterable<string>) =>
+  entriesAt(node).filter(({ key }) => ![...known].includes(key));
+
+/** Throws a SourceError for workload settings that the API server would reject. */
 export function validateWorkload({ kind, owner, labels }: PodSource): void {
   if (!/^(?:StatefulSet|Deployment|DaemonSet)$/.test(kind)) return;
   const spec = nodeAt(owner, "spec");
   const strategy = nodeAt(spec, kind === "Deployment" ? "strategy" : "updateStrategy");
-  const refuse = (reason: string, node: YamlNode | undefined): never => {
+  const reject = (reason: string, node: YamlNode | undefined): never => {
     throw new SourceError(`the API server refuses this ${kind}: ${reason}`, node?.position);
   };
   const requireMatch = (
@@ -75,7 +79,7 @@ export function validateWorkload({ kind, owner, labels }: PodSource): void {
   ) => {
     const text = textAt(parent, key);
     if (text !== undefined && !pattern.test(text))
-      refuse(`${key} must be ${expected}, not ${JSON.stringify(text)}`, nodeAt(parent, key));
+      reject(`${key} must be ${expected}, not ${JSON.stringify(text)}`, nodeAt(parent, key));
   };
   const types = {
     Deployment: ["RollingUpdate", "Recreate"],
@@ -95,7 +99,7 @@ export function validateWorkload({ kind, owner, labels }: PodSource): void {
     requireMatch(rolling, key, /^\d+%?$/, "a number or a percentage");
   const type = textAt(strategy, "type") ?? "RollingUpdate";
   if (rolling?.kind === "map" && type !== "RollingUpdate" && kind !== "DaemonSet") {
-    refuse(
+    reject(
       `rollingUpdate is only allowed with type RollingUpdate; remove it, or change type ${type}`,
       rolling,
     );
@@ -104,7 +108,7 @@ export function validateWorkload({ kind, owner, labels }: PodSource): void {
     ([key, value]) => labels.get(key) !== value,
   );
   if (mismatch !== undefined && labels.size > 0) {
-    refuse(
+    reject(
       `its selector does not match the template's label ${mismatch[0]}`,
       nodeAt(spec, "selector"),
     );

@@ -9,7 +9,7 @@ import { readValues } from "../kubernetes/read-values.ts";
 const kustomizationFields =
   /^(resources|patches|patchesStrategicMerge|patchesJson6902|configMapGenerator|bases|components|helmCharts)$/;
 
-/** Reports whether a document is a JSON Patch (RFC 6902). */
+/** Returns whether a document is a JSON Patch (RFC 6902). */
 const isJsonPatch = (root: YamlNode) =>
   root.kind === "list" &&
   root.items.length > 0 &&
@@ -31,19 +31,19 @@ export const kustomizeKind: FileKind = {
 };
 
 function readPatch(source: SourceText): Deployment {
-  const changes = yamlRoots(source).flatMap((root) =>
+  const operations = yamlRoots(source).flatMap((root) =>
     isJsonPatch(root) && root.kind === "list" ? root.items : [],
   );
-  return readValues(source, changes.flatMap(operationToNodes));
+  return readValues(source, operations.flatMap(operationToNodes));
 }
 
 /** Converts a patch operation on a container into the nested maps that its path describes. */
-function operationToNodes(change: YamlNode): readonly YamlNode[] {
-  const path = textAt(change, "path") ?? "";
-  const value = nodeAt(change, "value");
-  const names = /\/((?:initC|c)ontainers\/(?:\d+|-))(\/.*)?$/.exec(path);
-  if (value === undefined || names === null) return [];
-  const [, container = "", rest = ""] = names;
+function operationToNodes(operation: YamlNode): readonly YamlNode[] {
+  const path = textAt(operation, "path") ?? "";
+  const value = nodeAt(operation, "value");
+  const match = /\/((?:initC|c)ontainers\/(?:\d+|-))(\/.*)?$/.exec(path);
+  if (value === undefined || match === null) return [];
+  const [, container = "", rest = ""] = match;
   const keys = [container, ...rest.split("/").slice(1)];
   return [
     keys.reduceRight<YamlNode>((inner, key) => {

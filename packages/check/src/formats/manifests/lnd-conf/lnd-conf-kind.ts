@@ -18,10 +18,10 @@ export const lndConfKind: FileKind = {
     const file = toMountedFile(source);
     const env = new Map<string, string>();
     const main = { argv: ["lnd"], env, volumes: [], paths: [], readFile: () => file };
-    const head = findHead(file.text.text);
+    const anchor = findAnchorOffset(file.text.text);
     // Flags may add to the file, so it need not be valid by itself.
     const launch = {
-      position: file.text.position([head, head]),
+      position: file.text.position([anchor, anchor]),
       isPartial: true,
       processes: () => ({ main }),
     };
@@ -32,16 +32,16 @@ export const lndConfKind: FileKind = {
 
 /** Matches a line that is neither blank nor a comment. */
 const contentLine = /^[ \t]*[^\s;#].*/gm;
-/** Matches the options on whose lines a broken link of the route is reported. */
+/** Matches the options at which a broken link can be reported. */
 const routeOption =
   /^\s*(?:cluster\.|db\.|tls|wallet-unlock|noseedbackup|bitcoin\.(?:\w+net\d?|regtest)\b)/;
 
 /**
- * Returns the offset of the line that stands for the whole file, usually a section's heading. A
- * comment that vouches for a link goes above it, and would also silence a mistake on that line.
+ * Returns the offset at which notices about the whole file are reported, usually a section heading.
+ * It avoids route options, so that an ignore comment there does not silence their findings too.
  */
-function findHead(text: string): number {
+function findAnchorOffset(text: string): number {
   const lines = [...text.matchAll(contentLine)];
-  const head = lines.find(([line]) => !routeOption.test(line)) ?? lines[0];
-  return head?.index ?? 0;
+  const anchor = lines.find(([line]) => !routeOption.test(line)) ?? lines[0];
+  return anchor?.index ?? 0;
 }

@@ -25,10 +25,10 @@ export function readConf(source: SourceText): readonly ConfEntry[] {
 
 /** Returns the options of every text that is a valid lnd.conf. */
 export function readConfEntries(sources: readonly SourceText[]): readonly ConfEntry[] {
-  const isConf = /^\s*(?:bitcoin|bitcoind|cluster|db|rpclisten|restlisten)[\w.-]*\s*=/m;
+  const lndOptionLine = /^\s*(?:bitcoin|bitcoind|cluster|db|rpclisten|restlisten)[\w.-]*\s*=/m;
   return sources.flatMap((source) => {
     try {
-      return isConf.test(source.text) ? readConf(source) : [];
+      return lndOptionLine.test(source.text) ? readConf(source) : [];
     } catch (error) {
       if (error instanceof SourceError) return [];
       throw error;

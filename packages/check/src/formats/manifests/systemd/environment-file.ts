@@ -1,3 +1,5 @@
+/** Matches a comment, or a variable's name and the `=` after it. */
+const commentOrName = /[ \t\r\n]*(?:[#;][^\r\n]*|([^\r\n][^=\r\n]*)(=)?)?/y;
 /** Matches a quoted part of a value. An unclosed quote runs to the end of the file. */
 const quoted = /[ \t]*(?:'([^']*)'?|"((?:[^"\\]|\\[\s\S]?)*)"?)/y;
 /** Matches the rest of a value, in which quotes and `#` are ordinary characters. */
@@ -17,11 +19,12 @@ export function parseEnvironmentFile(text: string): ReadonlyMap<string, string> 
     return match;
   };
   while (offset < text.length) {
-    const [, name, equals] = take(/[ \t\r\n]*(?:[#;][^\r\n]*|([^\r\n][^=\r\n]*)(=)?)?/y) ?? [];
+    const [, name, equals] = take(commentOrName) ?? [];
     if (name === undefined || equals === undefined) continue;
     let value = "";
     for (let part = take(quoted); part !== null; part = take(quoted))
       value += part[1] ?? part[2]?.replace(/\\(?:(["\\`$])|\n|$)/g, "$1");
+    // Resolve backslash escapes, and drop trailing whitespace unless it is escaped.
     value += take(unquoted)?.[1]?.replace(
       /\\(?:[\r\n]|$|([\s\S]))|([ \t]+)/g,
       (_match, escaped = "", spaces = "", at: number, rest: string) =>

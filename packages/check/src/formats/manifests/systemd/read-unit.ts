@@ -69,14 +69,10 @@ export function readUnit(
     return concernsLnd && (isStartHook || isWaitLoop);
   });
 
-  const environment = readUnitEnvironment(settings, (path) =>
-    readHostFile(
-      path,
-      readFile(
-        locateInstalledFile(source, path, (item) => readFile(item) !== undefined) ?? baseName(path),
-      ),
-    ),
-  );
+  const environment = readUnitEnvironment(settings, (path) => {
+    const installed = locateInstalledFile(source, path, (item) => readFile(item) !== undefined);
+    return readHostFile(path, readFile(installed ?? baseName(path)));
+  });
   const containers = waitCommands.flatMap((item) =>
     readWaitCommand(item, describeSetting(settings, item), { environment, unjudged, find }),
   );
@@ -100,12 +96,12 @@ function locateInstalledFile(
   exists: (path: string) => boolean | undefined,
 ): string | undefined {
   const names = path.split("/").filter((name) => name !== "" && name !== "..");
-  const endings = names.map((_, index) => names.slice(index).join("/"));
+  const suffixes = names.map((_, index) => names.slice(index).join("/"));
   const unitDepth = file.includes(".service.d/") ? 1 : 0;
   const candidates = [
     `${"../".repeat(unitDepth)}${names.at(-1)}`,
-    ...endings.flatMap((ending) =>
-      Array.from({ length: depth + 1 }, (_, up) => "../".repeat(up) + ending),
+    ...suffixes.flatMap((suffix) =>
+      Array.from({ length: depth + 1 }, (_, up) => "../".repeat(up) + suffix),
     ),
   ];
   return [...new Set(candidates)].find(exists);
@@ -152,7 +148,7 @@ function describeSetting(
   return isUnique ? name : `${name}, line ${position.line}`;
 }
 
-/** Returns a unit followed by its drop-ins in systemd's order, whichever of them was given. */
+/** Returns a unit followed by its drop-ins in systemd's order. `source` may be any of them. */
 function withDropIns(
   source: SourceText,
   readFile: (path: string) => string | undefined,
@@ -179,7 +175,7 @@ interface CommandContext {
   readonly find: FindScript;
 }
 
-/** Reads the flags that ExecStart spells out, and how systemd starts lnd. */
+/** Reads the flags in ExecStart, and how systemd starts lnd. */
 function readNode(
   execStart: UnitSetting,
   settings: readonly UnitSetting[],
@@ -219,7 +215,7 @@ function readNode(
   const launch: LndLaunch = {
     position: execStart.position,
     image: words[imageIndex],
-    // Specifiers and the machine's files are not known, so only the options that are there can be judged.
+    // The values of specifiers and the host's other files are unknown, and may add options.
     isPartial: true,
     unmodelled: findUnmodelledSettings(settings),
     processes: () => ({ main }),

@@ -19,12 +19,9 @@ export interface UnitSetting {
 /** Matches a setting. A trailing backslash continues the line, skipping any comment lines. */
 const settingPattern = /^[ \t]*(\w+)[ \t]*=[ \t]*((?:[^\\\n]|\\\n(?:[ \t]*[#;][^\n]*\n)*|\\.)*)/gm;
 
-/**
- * Parses a unit and its drop-ins in systemd's order. An empty value resets the earlier settings of
- * that name.
- */
+/** Parses a unit and its drop-ins in order. An empty value resets earlier settings of that name. */
 export function readUnitSettings(sources: readonly SourceText[]): readonly UnitSetting[] {
-  let found: readonly UnitSetting[] = [];
+  let settings: readonly UnitSetting[] = [];
   for (const source of sources) {
     const text = scriptFromFile(source, new SourcePositions(source));
     let section: string | undefined;
@@ -34,23 +31,19 @@ export function readUnitSettings(sources: readonly SourceText[]): readonly UnitS
       const end = match.index + whole.length;
       const range = [end - rawValue.length, end] as const;
       const value = rawValue.trim();
-      section =
-        [...source.text.slice(offset, match.index).matchAll(/^[ \t]*\[([\w-]+)\]/gm)].at(-1)?.[1] ??
-        section;
+      const headers = source.text.slice(offset, match.index).matchAll(/^[ \t]*\[([\w-]+)\]/gm);
+      section = [...headers].at(-1)?.[1] ?? section;
       offset = end;
       if (isIgnored(section, name)) continue;
       const position = text.position([match.index, end]);
-      if (value === "") found = found.filter((item) => item.name !== name);
-      else found = [...found, { name, value, text, source, range, position }];
+      if (value === "") settings = settings.filter((item) => item.name !== name);
+      else settings = [...settings, { name, value, text, source, range, position }];
     }
   }
-  return found;
+  return settings;
 }
 
-/**
- * Parses a time span such as `90`, `5min 20s` or `infinity`. Returns undefined if systemd would
- * ignore it.
- */
+/** Parses a time span such as `90`, `5min 20s` or `infinity`. Returns undefined if it is invalid. */
 export function unitTimeMs(text: string): number | undefined {
   if (text === "infinity") return Number.POSITIVE_INFINITY;
   const abbreviated = text.replace(
@@ -74,7 +67,7 @@ function isIgnored(section: string | undefined, name: string): boolean {
 const modelledSettings =
   /^(?:Exec(?:Start(?:Pre|Post)?|Condition)|Environment(?:File)?|Restart(?:Sec|(?:Force|Prevent)ExitStatus)?|StartLimit(?:Burst|Interval(?:Sec)?)|Timeout(?:Start)?Sec|Type|User|WatchdogSec)$/;
 
-/** The settings that cannot affect an election: sandboxing, resources, logging, and how a service is stopped by hand. */
+/** Prefixes of the settings that cannot affect an election, such as sandboxing, resources and logging. */
 const harmlessSettings =
   /^(?:Ambient|AppArmor|Bind|CPU|Cache|Capability|Configuration|Device|Dynamic|Exec(?:Reload|Stop|Paths)|Final|Group|IO|IP|Inaccessible|Keyring|Kill|Limit|LoadCredential|Lock|Log|Managed|Memory|Mount|Nice|No(?:New|Exec)|OOM|PIDFile|Permissions|Private|Proc|Protect|Read|Remove|Restrict|RuntimeDirectory|SELinux|Se[ct]|Send|Slice|Standard|State|SuccessExitStatus|Supplementary|Syslog|SystemCall|Tasks|Temporary|Timeout(?:Stop|Abort)|UMask|Working)/;
 

@@ -8,7 +8,13 @@ import type { FileKind } from "../../../model/file-kind.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { readYaml, yamlRoots } from "../../../model/files/yaml-document.ts";
-import { itemsAt, nodeAt, type YamlNode, type YamlScalar } from "../../../model/files/yaml-node.ts";
+import {
+  entriesAt,
+  itemsAt,
+  nodeAt,
+  type YamlNode,
+  type YamlScalar,
+} from "../../../model/files/yaml-node.ts";
 import { type Substitution, scriptFromScalar } from "../../../model/scripts/script-text.ts";
 
 /** The file kind for GitHub, GitLab and CircleCI workflows. */
@@ -26,11 +32,8 @@ interface Step {
 
 /** Lists a workflow's scripts in order: `run` for GitHub and CircleCI, `script` for GitLab. */
 function listSteps(root: YamlNode): readonly Step[] {
-  const jobs = nodeAt(root, "jobs");
-  const jobEntries = [
-    ...(jobs?.kind === "map" ? jobs.entries : []),
-    ...(root.kind === "map" ? root.entries : []),
-  ];
+  // GitLab's jobs are at the top level.
+  const jobEntries = [...entriesAt(root, "jobs"), ...entriesAt(root)];
   return jobEntries.flatMap(({ key, value }) => {
     const runs = itemsAt(value, "steps").flatMap(
       (step) => nodeAt(step, "run", "command") ?? nodeAt(step, "run") ?? [],
@@ -45,17 +48,14 @@ function listSteps(root: YamlNode): readonly Step[] {
   });
 }
 
-/** GitHub inserts the value of an expression before a shell runs: `${{ matrix.os }}`. */
+/** Replaces an expression such as `${{ matrix.os }}` with its last name, as a stand-in for its value. */
 const expressions: Substitution = {
   pattern: /\$\{\{[^}]*?(\w+)\s*\}\}/g,
   replace: ([, name]) => name,
   escape: (text) => text,
 };
 
-/**
- * Reads the steps that wait for lnd. Nodes in CI are assumed to be standalone unless the file
- * enables leader election.
- */
+/** Reads the steps that wait for lnd. Nodes count as standalone unless the file enables leader election. */
 export function readWorkflow(source: SourceText): Deployment {
   const positions = new SourcePositions(source);
   const isCluster = source.text.includes("enable-leader-election");
@@ -67,8 +67,8 @@ export function readWorkflow(source: SourceText): Deployment {
       argv: ["/bin/bash", "-e", "-c", text.text],
       script: { text, shell: "bash" as const },
     };
-    const read = createWaiter(name, command, script.position, { scope: "waits" });
-    return [{ name, ...(!isCluster && { standbys: "none" }), probes: [read] }];
+    const waiter = createWaiter(name, command, script.position, { scope: "waits" });
+    return [{ name, ...(!isCluster && { standbys: "none" }), probes: [waiter] }];
   });
   return { containers, notices: [] };
 }

@@ -44,7 +44,7 @@ function readPool(site: CaddySite, segment: CaddySegment, file: Caddyfile): Cadd
   const upstreams = readUpstreams(segment);
   const transport = detectTransport(segment, upstreams);
   const value = (name: string) => findDirective(block, name)?.args[0];
-  const idle = idleSegments(segment, file);
+  const timeouts = findTimeoutDirectives(segment, file);
   return {
     subject: `site ${site.addresses[0]?.text ?? ""}, reverse_proxy`,
     isAnonymous: true,
@@ -62,7 +62,7 @@ function readPool(site: CaddySite, segment: CaddySegment, file: Caddyfile): Cadd
     transport,
     verifiesServers: transport === "tls" && verifiesAgainstOneFile(segment),
     check: readCheck(segment, transport, file),
-    ...(healthUri(segment) !== undefined && computeDetection(readSchedule(segment, file))),
+    ...(findHealthUri(segment) !== undefined && computeDetection(readSchedule(segment, file))),
     cutsSessions: false,
     cannotCloseConnections: true,
     saysLeaderProxy: isLeaderProxy(file.text.slice(from, to)),
@@ -71,7 +71,7 @@ function readPool(site: CaddySite, segment: CaddySegment, file: Caddyfile): Cadd
     ),
     fileText: file.text,
     unevaluated: findUnevaluated(site, segment, file),
-    idleLimits: idle.flatMap((item) => readIdleLimit(item, file)),
+    idleLimits: timeouts.flatMap((item) => readIdleLimit(item, file)),
     fixes: {
       PROXY001: {
         advice: "Set `health_uri /v1/state`, and match the response with `health_body`.",
@@ -90,10 +90,10 @@ function readPool(site: CaddySite, segment: CaddySegment, file: Caddyfile): Cadd
       PROXY004: {
         advice:
           "Leave `read_timeout`, `write_timeout` and `stream_timeout` out, or set them to 24h.",
-        edits: idle.flatMap(({ args }) => replaceAt(file, args[0], "24h")),
+        edits: timeouts.flatMap(({ args }) => replaceAt(file, args[0], "24h")),
       },
       PROXY005: { edits: replaceAt(file, value("health_method"), "GET") },
-      PROXY006: { edits: replaceAt(file, healthUri(segment)?.args[0], "/v1/state") },
+      PROXY006: { edits: replaceAt(file, findHealthUri(segment)?.args[0], "/v1/state") },
       PROXY007: {
         advice:
           "Write `https://` before each upstream, and `tls_insecure_skip_verify` into `transport http`, or name lnd's tls.cert there.",
@@ -130,7 +130,7 @@ function detectTransport({ block }: CaddySegment, upstreams: readonly CaddyUpstr
     : "public-tls";
 }
 
-function healthUri({ block }: CaddySegment): CaddySegment | undefined {
+function findHealthUri({ block }: CaddySegment): CaddySegment | undefined {
   return findDirective(block, "health_uri") ?? findDirective(block, "health_path");
 }
 
@@ -139,7 +139,7 @@ function readCheck(segment: CaddySegment, transport: Transport, file: Caddyfile)
   const { block, from, words, to } = segment;
   const find = (name: string) => findDirective(block, name);
   const port = find("health_port");
-  const target = healthUri(segment) ?? port;
+  const target = findHealthUri(segment) ?? port;
   if (target === undefined) {
     const isPassive = (block ?? []).some(({ name }) =>
       /^(fail_duration|max_fails|unhealthy_\w+)$/.test(name.text),
@@ -155,10 +155,10 @@ function readCheck(segment: CaddySegment, transport: Transport, file: Caddyfile)
     position: at(body ?? target),
     requestPosition: at(method ?? target),
     method: method?.args[0]?.text ?? "GET",
-    path: healthUri(segment)?.args[0]?.text.replace(/\?.*$/, "") ?? "/",
+    path: findHealthUri(segment)?.args[0]?.text.replace(/\?.*$/, "") ?? "/",
     ...(port !== undefined && { port: Number(port.args[0]?.text) }),
     transport,
-    ...acceptedStatus(find("health_status")?.args[0]?.text),
+    ...parseExpectedStatus(find("health_status")?.args[0]?.text),
     bodies: pattern === undefined ? [] : [{ pattern, isRegex: true, isNegated: false }],
     hasMacaroon: allDirectives(find("health_headers")?.block ?? []).some(({ name }) =>
       /macaroon/i.test(name.text),
@@ -167,7 +167,7 @@ function readCheck(segment: CaddySegment, transport: Transport, file: Caddyfile)
 }
 
 /** Parses an expected status such as `200` or `2xx`. */
-function acceptedStatus(text: string | undefined): Pick<HttpCheck, "acceptsStatus"> {
+function parseExpectedStatus(text: string | undefined): Pick<HttpCheck, "acceptsStatus"> {
   if (text === undefined) return {};
   return { acceptsStatus: (status) => String(status).startsWith(text.replace(/x+$/i, "")) };
 }
@@ -185,7 +185,10 @@ function readSchedule({ block }: CaddySegment, file: Caddyfile): CheckSchedule {
 }
 
 /** Returns the timeout directives that can close an idle or long-running response. */
-function idleSegments({ block }: CaddySegment, { options }: Caddyfile): readonly CaddySegment[] {
+function findTimeoutDirectives(
+  { block }: CaddySegment,
+  { options }: Caddyfile,
+): readonly CaddySegment[] {
   const transport = findDirective(block, "transport");
   const servers = (options?.block ?? []).filter(({ name }) => name.text === "servers");
   const timeouts = servers.flatMap((item) => findDirective(item.block, "timeouts")?.block ?? []);
@@ -211,7 +214,7 @@ const healthBody = 'health_body `"state":"SERVER_ACTIVE"`';
 function bodyEdits(segment: CaddySegment, file: Caddyfile): readonly Edit[] {
   const body = findDirective(segment.block, "health_body");
   if (body !== undefined) return replaceAt(file, body, healthBody);
-  const uri = healthUri(segment);
+  const uri = findHealthUri(segment);
   if (uri?.args[0]?.text.startsWith("/v1/state") !== true) return [];
   return replaceAt(file, { from: uri.to, to: uri.to }, `\n${uri.indent}${healthBody}`);
 }
@@ -225,29 +228,30 @@ function tlsEdits(
   const insertAt = (at: number, text: string) => replaceAt(file, { from: at, to: at }, text);
   const skipVerify = "tls_insecure_skip_verify";
   const transportBlock = `\n${indent}\ttransport http {\n${indent}\t\t${skipVerify}\n${indent}\t}`;
+  const addSkipVerify = () => {
+    if (transport?.blockFrom !== undefined)
+      return insertAt(transport.blockFrom, `\n${transport.indent}\t${skipVerify}`);
+    if (blockFrom !== undefined) return insertAt(blockFrom, transportBlock);
+    return insertAt(to, ` {${transportBlock}\n${indent}}`);
+  };
   return [
     ...upstreams.flatMap(({ word, scheme }) => {
-      // Replace only the scheme. An edit of the whole word would overlap the block that is inserted
-      // after it.
+      // Replace only the scheme, so that the edit does not overlap a block inserted after the word.
       const from = word.from + Number(/["`]/.test(file.text.charAt(word.from)));
       return scheme === "https://"
         ? []
         : replaceAt(file, { from, to: from + scheme.length }, "https://");
     }),
-    ...(transport?.blockFrom !== undefined
-      ? insertAt(transport.blockFrom, `\n${transport.indent}\t${skipVerify}`)
-      : blockFrom !== undefined
-        ? insertAt(blockFrom, transportBlock)
-        : insertAt(to, ` {${transportBlock}\n${indent}}`)),
+    ...addSkipVerify(),
   ];
 }
 
 /** Returns whether upstreams are verified against one file. With several, each may have its own. */
 function verifiesAgainstOneFile({ block }: CaddySegment): boolean {
   const options = findDirective(block, "transport")?.block;
-  const trust =
+  const caDirective =
     findDirective(options, "tls_trust_pool") ?? findDirective(options, "tls_trusted_ca_certs");
-  const files = allDirectives(trust === undefined ? [] : [trust])
+  const files = allDirectives(caDirective === undefined ? [] : [caDirective])
     .flatMap(({ args }) => args)
     .filter(({ text }) => text !== "file" && text !== "inline");
   return files.length <= 1 && findDirective(options, "tls_insecure_skip_verify") === undefined;

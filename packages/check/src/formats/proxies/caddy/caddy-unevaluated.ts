@@ -3,7 +3,7 @@ import { toUnevaluated } from "../includes/unread-includes.ts";
 import type { CaddySegment, CaddySite } from "./caddy-site.ts";
 import type { Caddyfile } from "./read-caddyfile.ts";
 
-/** Lists the directives that can change a `reverse_proxy`'s routing or health, and that the rules do not evaluate. */
+/** Lists the directives that can change a `reverse_proxy`'s routing or health, but are not evaluated. */
 export function findUnevaluated(
   site: CaddySite,
   { block = [] }: CaddySegment,
@@ -14,7 +14,7 @@ export function findUnevaluated(
     position: file.at(from, to),
     isExternal: true,
   });
-  // Only `dynamic a NAME PORT` and its like are read as upstreams.
+  // Only the inline form of `dynamic`, such as `dynamic a NAME PORT`, is parsed as an upstream.
   const isSkipped = ({ name, args }: CaddySegment) =>
     /^(?:health_upstream|dynamic_upstreams)$/.test(name.text) ||
     (name.text === "dynamic" && args.length < 2);

@@ -8,7 +8,7 @@ import { isCaddyJson } from "./read-caddy-json.ts";
 import { caddyImports, readCaddyfile } from "./read-caddyfile.ts";
 import { caddyEngine } from "./run-caddy.ts";
 
-/** Caddy support, for Caddyfiles and JSON. JSON configurations get no automatic fixes. */
+/** The proxy format for Caddyfiles and Caddy's JSON. JSON gets no automatic fixes. */
 export const caddy = {
   name: "caddy",
   fileNames: /(^|\/)[^/]*caddyfile[^/]*$/i,
@@ -30,6 +30,6 @@ export const caddy = {
 } as const satisfies ProxyFormat;
 
 function withoutEdits(pool: ProxiedPool): ProxiedPool {
-  const advices = Object.entries(pool.fixes).map(([rule, { advice }]) => [rule, { advice }]);
-  return { ...pool, fixes: Object.fromEntries(advices) };
+  const fixes = Object.entries(pool.fixes).map(([rule, { advice }]) => [rule, { advice }]);
+  return { ...pool, fixes: Object.fromEntries(fixes) };
 }

@@ -1,26 +1,26 @@
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { readYaml } from "../../../model/files/yaml-document.ts";
-import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import {
+  entriesAt,
+  itemsAt,
+  nodeAt,
+  textAt,
+  type YamlNode,
+} from "../../../model/files/yaml-node.ts";
 import type { Word } from "../text/config-text.ts";
 import type { CaddySegment, CaddySite } from "./caddy-site.ts";
 
-/** Reports whether a configuration is in Caddy's JSON format rather than a Caddyfile. */
+/** Returns whether a configuration is in Caddy's JSON format rather than a Caddyfile. */
 export function isCaddyJson(text: string): boolean {
   return /^\s*\{\s*"/.test(text);
 }
 
-/**
- * Converts a JSON configuration into Caddyfile sites, one per `reverse_proxy` handler. Throws a
- * SourceError.
- */
+/** Converts a JSON configuration to one site per `reverse_proxy` handler. Throws a SourceError. */
 export function readJsonSites(source: SourceText): readonly CaddySite[] {
   return readYaml(source).flatMap(({ root }) => findSites(root, []));
 }
 
-/**
- * Searches recursively, because a handler can be nested in subroutes, where it inherits their
- * hosts.
- */
+/** Finds the handlers at any depth. One in a subroute inherits the hosts of the enclosing routes. */
 function findSites(node: YamlNode, addresses: readonly Word[]): readonly CaddySite[] {
   if (node.kind === "scalar") return [];
   if (node.kind === "list") return node.items.flatMap((item) => findSites(item, addresses));
@@ -42,36 +42,35 @@ function toProxyDirective(handler: YamlNode): CaddySegment {
   const transport = nodeAt(handler, "transport");
   const tls = nodeAt(transport, "tls");
   const connection = [
-    ...toDirectives(transport, (field) => field),
+    ...toDirectives(transport),
     ...toDirectives(tls, (field) => `tls_${field.replace(/^(root_ca\w*|ca)$/, "trust_pool")}`),
   ];
   const block = [
-    ...toDirectives(handler, (field) => field).filter(({ name }) => name.text !== "transport"),
-    ...toDirectives(nodeAt(handler, "health_checks", "passive"), (field) => field),
+    ...toDirectives(handler).filter(({ name }) => name.text !== "transport"),
+    ...toDirectives(nodeAt(handler, "health_checks", "passive")),
     ...toDirectives(
       nodeAt(handler, "health_checks", "active"),
       (field) => `health_${field.replace("expect_", "")}`,
     ),
-    ...(transport === undefined ? [] : [segment("transport", transport, [], connection)]),
+    ...(transport === undefined ? [] : [createSegment("transport", transport, [], connection)]),
   ];
-  return segment("reverse_proxy", nodeAt(handler, "handler") ?? handler, dials, block);
+  return createSegment("reverse_proxy", nodeAt(handler, "handler") ?? handler, dials, block);
 }
 
 /** Converts a map's fields to directives, skipping those that are false. */
 function toDirectives(
   node: YamlNode | undefined,
-  nameOf: (field: string) => string,
+  rename = (field: string) => field,
 ): readonly CaddySegment[] {
-  const entries = node?.kind === "map" ? node.entries : [];
-  return entries
+  return entriesAt(node)
     .filter(({ value }) => textAt(value) !== "false")
     .map(({ key, value }) => {
-      const block = value.kind === "map" ? toDirectives(value, (field) => field) : undefined;
-      return segment(nameOf(key), value, [toWord(value) ?? []].flat(), block);
+      const block = value.kind === "map" ? toDirectives(value) : undefined;
+      return createSegment(rename(key), value, [toWord(value) ?? []].flat(), block);
     });
 }
 
-function segment(
+function createSegment(
   text: string,
   node: YamlNode,
   args: readonly Word[],

@@ -13,7 +13,7 @@ export interface Caddyfile extends ConfigText {
   readonly foreignImports: readonly CaddySegment[];
 }
 
-/** Caddy resolves a relative import against the folder of the file that has it. */
+/** Caddy resolves a relative import against the folder of the importing file. */
 export const caddyImports: IncludeSyntax = {
   directive: "import",
   parse: (file) => (isCaddyJson(file.text) ? [] : readBlocks(file, { end: "\n", quotes: '"`' })),
@@ -54,10 +54,8 @@ export function readCaddyfile(source: SourceText): Caddyfile {
     return { segments: expanded, foreignImports: foreignImports.slice(start) };
   });
   // Top-level imports add more sites, so record them too.
-  expand(
-    rest.filter(({ name }) => name.text === "import"),
-    0,
-  );
+  const topLevelImports = rest.filter(({ name }) => name.text === "import");
+  expand(topLevelImports, 0);
   return {
     ...file,
     options: hasOptions ? first : undefined,

@@ -7,10 +7,7 @@ import { type CaddyPool, type CaddyUpstream, caddyPools } from "./caddy-pools.ts
 import type { CaddySite } from "./caddy-site.ts";
 import { type Caddyfile, readCaddyfile } from "./read-caddyfile.ts";
 
-/**
- * Global options that are removed for the test run, because they need privileges, other files or
- * other hosts.
- */
+/** Global options that a test run removes, because they need privileges, other files or other hosts. */
 const droppedOptions =
   /^(admin|http_port|https_port|auto_https|email|acme_\w+|cert_issuer|storage\w*|log|debug|default_bind|skip_install_trust|ocsp_\w+|on_demand_tls|local_certs|key_type|pki|preferred_chains|persist_config)$/;
 /** Site directives that are removed for the same reason. */
@@ -45,7 +42,10 @@ export const caddyEngine: ProxyEngine = {
         pools: pools.filter((pool) => pool.site === site),
         listen: (port) => listenAt(site, port, targets),
       })),
-      changes: [...optionChanges(file), ...pools.flatMap((pool) => proxyChanges(pool, targets))],
+      changes: [
+        ...rewriteGlobalOptions(file),
+        ...pools.flatMap((pool) => rewriteReverseProxy(pool, targets)),
+      ],
       hint: "no site has a `reverse_proxy` to what looks like lnd",
     };
   },
@@ -54,10 +54,7 @@ export const caddyEngine: ProxyEngine = {
   env: (folder) => ({ XDG_DATA_HOME: `${folder}/data`, XDG_CONFIG_HOME: `${folder}/config` }),
 };
 
-/**
- * Returns the edit that points an upstream at `address`. A `dynamic` line is replaced with a static
- * `to` line.
- */
+/** Returns the edit that points an upstream at `address`. A `dynamic` line becomes a `to` line. */
 function redirectUpstream(
   { word, scheme, dynamic }: CaddyUpstream,
   address: string,
@@ -80,7 +77,7 @@ function detectProtocol({ upstreams, segment, site }: CaddyPool) {
   });
 }
 
-function optionChanges({ options }: Caddyfile): readonly Replacement[] {
+function rewriteGlobalOptions({ options }: Caddyfile): readonly Replacement[] {
   const testOptions = "\n\tadmin off\n\tauto_https disable_redirects\n\tskip_install_trust\n";
   const at = options?.blockFrom ?? 0;
   return [
@@ -97,7 +94,7 @@ const hasHealthPort = ({ segment }: CaddyPool) =>
 const checksLeaderProxy = ({ check }: CaddyPool) =>
   check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
 
-function proxyChanges(pool: CaddyPool, targets: RewriteTargets): Replacement[] {
+function rewriteReverseProxy(pool: CaddyPool, targets: RewriteTargets): Replacement[] {
   const { leaderProxy, nodes, nodeCertificates } = targets;
   const values: { readonly [name: string]: string } = {
     health_port: String(checksLeaderProxy(pool) ? leaderProxy.adminPort : nodes[0]?.restPort),
@@ -111,8 +108,7 @@ function proxyChanges(pool: CaddyPool, targets: RewriteTargets): Replacement[] {
   return allDirectives(pool.segment.block ?? []).flatMap(({ name, args: [value], from, to }) => {
     if (name.text === "health_port" && checksOwnPort)
       return [{ from, to, text: hasPath ? "" : "health_uri /" }];
-    // Use the older directive, which Caddy before 2.8 requires. One file holds all node
-    // certificates.
+    // Caddy before 2.8 only has the older directive. The file contains all nodes' certificates.
     if (name.text === "tls_trust_pool" || name.text === "tls_trusted_ca_certs")
       return [{ from, to, text: `tls_trusted_ca_certs ${nodeCertificates}` }];
     const text = values[name.text];

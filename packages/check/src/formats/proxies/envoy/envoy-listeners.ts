@@ -7,7 +7,7 @@ import {
   type YamlNode,
 } from "../../../model/files/yaml-node.ts";
 
-/** Returns the static listeners, with the clusters that their filters and routes name. */
+/** Returns the static listeners, with the clusters that their filters and routes refer to. */
 export function envoyListeners(root: YamlNode): readonly ProxyListener[] {
   const defined = itemsAt(root, "static_resources", "clusters").map((item) => textAt(item, "name"));
   const isComplete = defined.length > 0 && nodeAt(root, "dynamic_resources") === undefined;

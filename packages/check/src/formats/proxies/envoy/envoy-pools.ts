@@ -40,11 +40,19 @@ function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {
   // All health checks must pass, so the one that inspects the body is decisive.
   const checks = itemsAt(cluster, "health_checks");
   const check = checks.find((item) => nodeAt(item, "http_health_check", "receive")) ?? checks[0];
-  const panic = textAt(cluster, "common_lb_config", "healthy_panic_threshold", "value");
+  const panicThreshold = textAt(cluster, "common_lb_config", "healthy_panic_threshold", "value");
   const transport = detectTransport(name, cluster, root);
   const schedule = readSchedule(check);
   const cutsSessions = booleanAt(cluster, "close_connections_on_host_health_failure") === true;
   const isGrpc = servers.some(({ port }) => isGrpcPort(port));
+  const leak = {
+    position: nodeAt(cluster, "common_lb_config", "healthy_panic_threshold")?.position ?? position,
+    message:
+      "when fewer than half of the nodes are healthy, and one leads, Envoy sends traffic to all of them: " +
+      "healthy_panic_threshold must be 0",
+  };
+  const lacksLbConfig = check !== undefined && findEntry(cluster, "common_lb_config") === undefined;
+  const noPanicMode = "common_lb_config: { healthy_panic_threshold: { value: 0 } }";
   return {
     subject: `cluster ${name}`,
     position,
@@ -59,30 +67,13 @@ function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {
       toPlainValue(cluster),
       ...routesTo(name, root).map(({ match }) => match),
     ]),
-    ...(check !== undefined &&
-      Number(panic ?? 50) !== 0 && {
-        leak: {
-          position:
-            nodeAt(cluster, "common_lb_config", "healthy_panic_threshold")?.position ?? position,
-          message:
-            "when fewer than half of the nodes are healthy, and one leads, Envoy sends traffic to all of them: " +
-            "healthy_panic_threshold must be 0",
-        },
-      }),
+    ...(check !== undefined && Number(panicThreshold ?? 50) !== 0 && { leak }),
     fixes: {
       PROXY001: {
         advice:
           'Match the body with `receive` (`"state":"SERVER_ACTIVE"` in hexadecimal: 227374617465223a225345525645525f41435449564522) ' +
           "and set `common_lb_config.healthy_panic_threshold` to 0.",
-        edits:
-          check !== undefined &&
-          panic === undefined &&
-          findEntry(cluster, "common_lb_config") === undefined
-            ? insertAfterName(
-                cluster,
-                "common_lb_config: { healthy_panic_threshold: { value: 0 } }",
-              )
-            : [],
+        edits: lacksLbConfig ? insertAfterName(cluster, noPanicMode) : [],
       },
       PROXY003: {
         advice: "Set `close_connections_on_host_health_failure: true` on the cluster.",
@@ -122,8 +113,8 @@ function verifiesServers(cluster: YamlNode): boolean {
 }
 
 /**
- * Determines the upstream transport, or undefined for TLS passthrough. Envoy verifies certificates
- * only if a CA is set.
+ * Returns the upstream transport, or undefined for TLS passthrough. By default Envoy accepts any
+ * certificate.
  */
 function detectTransport(name: string, cluster: YamlNode, root: YamlNode): Transport | undefined {
   if (isTls(cluster)) return "tls";
@@ -187,14 +178,15 @@ function readServers(cluster: YamlNode): readonly PooledServer[] {
       ...(type === "STRICT_DNS" && { takes: "all" }),
       ...(reason !== undefined && { refusal }),
     };
-    // A lone name whose hosts are checked resolves to all nodes, so count it as two servers.
-    const isShared =
+    // A single health-checked name that is not numbered like `lnd-1` probably resolves to all
+    // nodes, so count it as two servers.
+    const resolvesToAllNodes =
       type === "STRICT_DNS" &&
       endpoints.length === 1 &&
       isHostName(host) &&
       !/^(?:localhost|[^.]*\d)(?:\.|$)/.test(host) &&
       itemsAt(cluster, "health_checks").length > 0;
-    return isShared ? [server, server] : [server];
+    return resolvesToAllNodes ? [server, server] : [server];
   });
 }
 
@@ -258,32 +250,28 @@ function readSchedule(check: YamlNode | undefined): CheckSchedule | undefined {
   return { intervalMs, timeoutMs, failures, position: findEntry(check, "interval")?.keyPosition };
 }
 
-/** Envoy's defaults, in milliseconds. */
-const defaults = { route: 15_000, stream: 300_000, tcp: 3_600_000 };
+const defaultTimeoutsMs = { route: 15_000, stream: 300_000, tcp: 3_600_000 };
 
 function readIdleLimits(cluster: string, isGrpc: boolean, root: YamlNode): readonly IdleLimit[] {
   const tcp = tcpProxiesTo(cluster, root).map((config): IdleLimit => {
     const entry = findEntry(config, "idle_timeout");
-    const ms = parseProxyDuration(textAt(config, "idle_timeout") ?? "", "s") ?? defaults.tcp;
+    const ms =
+      parseProxyDuration(textAt(config, "idle_timeout") ?? "", "s") ?? defaultTimeoutsMs.tcp;
     const position = entry?.keyPosition ?? config.position;
     return { name: "idle_timeout", ms, position, passesPings: isGrpc };
   });
   const http = routesTo(cluster, root).flatMap(({ route, manager }): readonly IdleLimit[] => {
-    const limit = (name: string, nodes: readonly YamlNode[], defaultMs: number): IdleLimit => {
-      const at = nodes.find((node) => findEntry(node, name) !== undefined);
-      const position = findEntry(at, name)?.keyPosition ?? route.position;
-      return {
-        ...timeoutOrDefault(name, textAt(at, name), defaultMs),
-        position,
-        passesPings: false,
-      };
-    };
+    const readLimit = (name: string, node: YamlNode, defaultMs: number): IdleLimit => ({
+      ...timeoutOrDefault(name, textAt(node, name), defaultMs),
+      position: findEntry(node, name)?.keyPosition ?? route.position,
+      passesPings: false,
+    });
     const idle = findEntry(route, "idle_timeout");
     return [
-      limit("timeout", [route], defaults.route),
+      readLimit("timeout", route, defaultTimeoutsMs.route),
       idle === undefined
-        ? limit("stream_idle_timeout", [manager], defaults.stream)
-        : limit("idle_timeout", [route], defaults.stream),
+        ? readLimit("stream_idle_timeout", manager, defaultTimeoutsMs.stream)
+        : readLimit("idle_timeout", route, defaultTimeoutsMs.stream),
     ];
   });
   return [...tcp, ...http];

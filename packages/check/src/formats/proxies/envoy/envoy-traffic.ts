@@ -26,7 +26,6 @@ function filterConfigs(root: YamlNode, type: string): readonly FilterConfig[] {
     );
 }
 
-/** Whether a filter or a route leads to a cluster. */
 function routesToCluster(cluster: string, node: YamlNode | undefined): boolean {
   const weighted = itemsAt(node, "weighted_clusters", "clusters");
   return (
@@ -37,12 +36,12 @@ function routesToCluster(cluster: string, node: YamlNode | undefined): boolean {
 const tcpFilters = (cluster: string, root: YamlNode) =>
   filterConfigs(root, ".TcpProxy").filter(({ config }) => routesToCluster(cluster, config));
 
-/** The tcp_proxy filters that use a cluster. */
+/** Returns the tcp_proxy filters that use a cluster. */
 export function tcpProxiesTo(cluster: string, root: YamlNode): readonly YamlNode[] {
   return tcpFilters(cluster, root).map(({ config }) => config);
 }
 
-/** Reports whether a listener terminates TLS before tcp_proxy forwards to the cluster. */
+/** Returns whether a listener terminates TLS before tcp_proxy forwards to the cluster. */
 export function terminatesTls(cluster: string, root: YamlNode): boolean {
   return tcpFilters(cluster, root).some(({ chain }) => findEntry(chain, "transport_socket"));
 }

@@ -31,13 +31,13 @@ export function findUnevaluated(
 ): readonly UnevaluatedDirective[] {
   const name = textAt(cluster, "name");
   const listeners = itemsAt(root, "static_resources", "listeners").map(listEntries);
-  const namesCluster = ({ key, value }: YamlEntry) =>
+  const refersToCluster = ({ key, value }: YamlEntry) =>
     key === "cluster"
       ? textAt(value) === name
       : key === "clusters" && itemsAt(value).some((item) => textAt(item, "name") === name);
-  const own = listeners.filter((entries) => entries.some(namesCluster)).flat();
+  const listenerFields = listeners.filter((entries) => entries.some(refersToCluster)).flat();
   const fields = listEntries(cluster);
-  const scripts = [...own, ...fields].flatMap(({ key, value }) => {
+  const scripts = [...listenerFields, ...fields].flatMap(({ key, value }) => {
     const type = key === "@type" ? scriptTypes.exec(textAt(value) ?? "")?.[1] : undefined;
     return type === undefined ? [] : [{ name: `${type} extension`, position: value.position }];
   });
@@ -45,9 +45,11 @@ export function findUnevaluated(
   const checkAddresses = fields
     .flatMap(({ key, value }) => (key === "health_check_config" ? listEntries(value) : []))
     .filter(({ key, value }) => key === "address" && value.kind === "map");
-  // If no listener in the file names the cluster, its traffic comes from one of these.
+  // If no listener in the file refers to the cluster, a dynamic route may lead to it.
   const dynamic =
-    own.length > 0 ? [] : [...listeners.flat(), ...listEntries(nodeAt(root, "dynamic_resources"))];
+    listenerFields.length > 0
+      ? []
+      : [...listeners.flat(), ...listEntries(nodeAt(root, "dynamic_resources"))];
   const remedy = "check a copy with a static route to the cluster";
   return [
     ...scripts,

@@ -11,10 +11,7 @@ import { envoyListeners } from "./envoy-listeners.ts";
 import { envoyPools } from "./envoy-pools.ts";
 import { generateEnvoy } from "./generate-envoy.ts";
 
-/**
- * Envoy support, for bootstrap files with static resources and for xDS resource files, in YAML or
- * JSON.
- */
+/** The proxy format for Envoy's bootstrap files and xDS resource files, in YAML or JSON. */
 export const envoy = {
   name: "envoy",
   extensions: ["yaml", "json"],
@@ -31,23 +28,23 @@ export const envoy = {
   generate: generateEnvoy,
 } as const satisfies ProxyFormat;
 
-/**
- * Normalizes a document to a bootstrap file: converts camelCase keys, and wraps a list of
- * resources.
- */
+/** Converts keys to snake_case, and moves a list of xDS resources under `static_resources`. */
 function toBootstrap(node: YamlNode): YamlNode {
   const root = withKeys(node, (key) =>
     key.replace(/(?<=[a-z0-9])[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
   );
   const { position } = root;
-  const ofType = (key: string, type: string) => {
+  const collectResources = (key: string, type: string) => {
     const items = itemsAt(root, "resources").filter((item) =>
       textAt(item, "@type")?.endsWith(type),
     );
     const value = { kind: "list", items, position } as const;
     return items.length === 0 ? [] : [{ key, keyPosition: position, value }];
   };
-  const entries = [...ofType("clusters", ".Cluster"), ...ofType("listeners", ".Listener")];
+  const entries = [
+    ...collectResources("clusters", ".Cluster"),
+    ...collectResources("listeners", ".Listener"),
+  ];
   if (entries.length === 0) return root;
   const value = { kind: "map", entries, position } as const;
   const resources = { key: "static_resources", keyPosition: position, value };

@@ -5,10 +5,7 @@ import {
   getPeerPort,
 } from "../../generate/peer-port.ts";
 
-/**
- * Generates an Envoy configuration that health-checks the nodes directly. `receive` takes the
- * expected body in hexadecimal.
- */
+/** Generates an Envoy configuration that health-checks the nodes directly. */
 export function generateEnvoy(options: GenerateOptions): string {
   const { nodes, listen, contract } = options;
   const peerPort = choosePeerListenPort(options);
@@ -20,16 +17,16 @@ export function generateEnvoy(options: GenerateOptions): string {
       ? ""
       : "# Envoy matches a single text: a leader with a locked wallet gets no traffic here, whatever the contract says.\n";
   const routes = [
-    { name: "grpc", port: listen.grpcPort, portOf: (node: NamedNode) => node.grpcPort },
-    { name: "rest", port: listen.restPort, portOf: (node: NamedNode) => node.restPort },
-    ...(peerPort === undefined ? [] : [{ name: "peer", port: peerPort, portOf: getPeerPort }]),
+    { name: "grpc", port: listen.grpcPort, getPort: (node: NamedNode) => node.grpcPort },
+    { name: "rest", port: listen.restPort, getPort: (node: NamedNode) => node.restPort },
+    ...(peerPort === undefined ? [] : [{ name: "peer", port: peerPort, getPort: getPeerPort }]),
   ];
   return `# Envoy in front of a leader-elected lnd cluster: only the leader gets traffic.
 ${describeAnnouncement(nodes, peerPort)}
 ${note}static_resources:
   listeners:
 ${routes.map(({ name, port }) => listenerText(name, host, port)).join("")}  clusters:
-${routes.map(({ name, portOf }) => clusterText(name, nodes, { state, portOf })).join("")}`;
+${routes.map(({ name, getPort }) => clusterText(name, nodes, { state, getPort })).join("")}`;
 }
 
 function listenerText(name: string, host: string, port: number): string {
@@ -52,7 +49,7 @@ function listenerText(name: string, host: string, port: number): string {
 function clusterText(
   name: string,
   nodes: readonly NamedNode[],
-  { state, portOf }: { readonly state: string; portOf(node: NamedNode): number },
+  { state, getPort }: { readonly state: string; getPort(node: NamedNode): number },
 ): string {
   const hex = Buffer.from(`"state":"${state}"`).toString("hex");
   return `  - name: lnd_${name}
@@ -95,7 +92,7 @@ ${nodes
         lb_endpoints:
         - endpoint:
             address:
-              socket_address: { address: ${node.host}, port_value: ${portOf(node)} }
+              socket_address: { address: ${node.host}, port_value: ${getPort(node)} }
             health_check_config: { port_value: ${node.restPort} }`,
   )
   .join("\n")}

@@ -27,10 +27,7 @@ export interface CheckLines {
   readonly expects: readonly HaproxyLine[];
 }
 
-/**
- * Collects a section's health-check lines. Its own `http-check` or `tcp-check` rules replace those
- * in `defaults`.
- */
+/** Collects a section's health-check lines. Its own rules replace those in `defaults`. */
 export function readCheckLines(section: HaproxySection): CheckLines {
   let option: HaproxyLine | undefined;
   for (const line of linesWithDefaults(section)) {
@@ -66,12 +63,9 @@ export function readCheckRequest({ option, sends }: CheckLines): {
   const sent = sends.flatMap(({ words }) => words);
   const wordAfter = (name: RegExp) => sent[sent.findLastIndex(({ text }) => name.test(text)) + 1];
   const has = (name: RegExp) => sent.some(({ text }) => name.test(text));
+  const optionMethod = optionArgs.length === 2 ? optionArgs[0] : undefined;
   return {
-    method: has(/^meth$/)
-      ? wordAfter(/^meth$/)
-      : optionArgs.length === 2
-        ? optionArgs[0]
-        : undefined,
+    method: has(/^meth$/) ? wordAfter(/^meth$/) : optionMethod,
     path: has(/^uri(-lf)?$/) ? wordAfter(/^uri(-lf)?$/) : optionArgs.at(-1),
   };
 }
@@ -141,7 +135,7 @@ export function readHealthCheck(
     const reason = "sends custom data (tcp-check send)";
     return { kind: "unknown", position: locate(sent), reason };
   }
-  const port = getPort(connects, servers[0]);
+  const port = readCheckPort(connects, servers[0]);
   if (request === undefined || (kind === "tcp-check" && expects.length === 0)) {
     return { kind: "tcp", position, ...(port !== undefined && { port }) };
   }
@@ -163,7 +157,7 @@ export function readHealthCheck(
   };
 }
 
-function getPort(connects: readonly HaproxyLine[], server: HaproxyServer | undefined) {
+function readCheckPort(connects: readonly HaproxyLine[], server: HaproxyServer | undefined) {
   const words = connects.flatMap((line) => line.words.map(({ text }) => text));
   const text = words.includes("port")
     ? words[words.lastIndexOf("port") + 1]
@@ -172,10 +166,7 @@ function getPort(connects: readonly HaproxyLine[], server: HaproxyServer | undef
   return text === undefined || Number.isNaN(port) ? undefined : port;
 }
 
-/**
- * Determines a check's transport. It inherits the server's `ssl` option unless it has its own port
- * or address.
- */
+/** Returns a check's transport. It inherits the server's `ssl` unless it has its own port or address. */
 export function detectCheckTransport(
   connects: readonly HaproxyLine[],
   server: HaproxyServer | undefined,
@@ -192,12 +183,12 @@ export function detectCheckTransport(
   return skipsVerification || acceptsLndCertificate(server) ? "tls" : "public-tls";
 }
 
-/** Returns the transport that stands for a pool. Servers with another one are judged separately. */
+/** Picks one transport for a whole pool. Servers that use another one are judged separately. */
 export function pickTransport(all: readonly (Transport | undefined)[]): Transport | undefined {
   return all.includes("tls") ? "tls" : all[0];
 }
 
-/** Reports whether a server's TLS options accept lnd's self-signed certificate. */
+/** Returns whether a server's TLS options accept lnd's self-signed certificate. */
 export function acceptsLndCertificate(server: HaproxyServer | undefined): boolean {
   const { options } = server ?? {};
   return options?.get("verify")?.value === "none" || options?.has("ca-file") === true;

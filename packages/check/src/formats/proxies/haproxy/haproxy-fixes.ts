@@ -18,8 +18,7 @@ const expectServing = `http-check expect string '"state":"SERVER_ACTIVE"'`;
 /** Returns a backend's advice and edits, by rule. */
 export function buildFixes(pool: FixContext): ProxiedPool["fixes"] {
   const { file, checkLines } = pool;
-  const { method, path } = readCheckRequest(checkLines);
-  const option = checkLines.option?.words[1];
+  const { path } = readCheckRequest(checkLines);
   return {
     PROXY001: { edits: bodyEdits(pool) },
     PROXY002: { edits: timingEdits(pool) },
@@ -34,12 +33,7 @@ export function buildFixes(pool: FixContext): ProxiedPool["fixes"] {
     },
     PROXY005: {
       advice: "Use `option httpchk GET /v1/state`.",
-      edits:
-        method !== undefined
-          ? replaceAt(file, method, "GET")
-          : path !== undefined && checkLines.option?.words.length !== 2
-            ? replaceAt(file, { from: path.from, to: path.from }, "GET ")
-            : replaceAt(file, option && { from: option.to, to: option.to }, " GET /v1/state"),
+      edits: methodEdits(pool),
     },
     PROXY006: { edits: replaceAt(file, path, "/v1/state") },
     PROXY007: {
@@ -60,11 +54,20 @@ function insertAfter(file: HaproxyFile, { nextFrom: at, indent }: HaproxyLine, w
   );
 }
 
+function methodEdits({ checkLines, file }: FixContext): readonly Edit[] {
+  const { method, path } = readCheckRequest(checkLines);
+  if (method !== undefined) return replaceAt(file, method, "GET");
+  if (path !== undefined && checkLines.option?.words.length !== 2)
+    return replaceAt(file, { from: path.from, to: path.from }, "GET ");
+  const keyword = checkLines.option?.words[1];
+  return replaceAt(file, keyword && { from: keyword.to, to: keyword.to }, " GET /v1/state");
+}
+
 function bodyEdits({ checkLines, file }: FixContext): readonly Edit[] {
   const { kind, option, connects, sends, expects } = checkLines;
   if (kind !== "httpchk" || option === undefined || expects.length > 1) return [];
   const [expect] = expects;
-  // HAProxy runs the rules in order, and refuses a `send` after an `expect`.
+  // HAProxy runs the rules in order, and rejects a `send` after an `expect`.
   const last = [...connects, ...sends].reduce((a, b) => (b.from > a.from ? b : a), option);
   return expect === undefined
     ? insertAfter(file, last, expectServing)
@@ -86,10 +89,7 @@ function timingEdits({ haproxyServers, section, file }: FixContext): readonly Ed
   ];
 }
 
-/**
- * Adds all missing server options in one edit, because two edits at the same position would
- * conflict.
- */
+/** Adds all missing server options in one edit, since two edits at one position would conflict. */
 function optionEdits(pool: FixContext): readonly Edit[] {
   const { haproxyServers, section, file } = pool;
   const additions = haproxyServers.map((server) => ({

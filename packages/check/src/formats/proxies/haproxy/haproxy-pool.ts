@@ -2,7 +2,7 @@ import type { ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
 import type { HaproxyServer } from "./haproxy-server.ts";
 import type { HaproxySection } from "./read-haproxy.ts";
 
-/** A backend or listen section, and its properties. */
+/** The pool of a `backend` or `listen` section. */
 export interface HaproxyPool extends ProxiedPool {
   readonly section: HaproxySection;
   readonly mode: "tcp" | "http";

@@ -22,10 +22,7 @@ import { type HaproxyServer, readServers } from "./haproxy-server.ts";
 import { findUnevaluated } from "./haproxy-unevaluated.ts";
 import { type HaproxyFile, type HaproxySection, lastLine, startsWith } from "./read-haproxy.ts";
 
-/**
- * Returns a pool for each backend and listen section. A `server-template` counts as several
- * servers.
- */
+/** Returns a pool for each `backend` and `listen` section that has servers. */
 export function haproxyPools(file: HaproxyFile, notices: Notice[]): readonly HaproxyPool[] {
   for (const line of file.sections.flatMap(({ lines }) => lines)) {
     // Preprocessor directives such as `.if` start with a dot.
@@ -45,17 +42,17 @@ function findCheckOnlyBackends(file: HaproxyFile): ReadonlySet<HaproxySection> {
   const targets = new Set(file.sections.flatMap(listBackendNames));
   // A name that HAProxy computes from a request or a variable can select any backend.
   if ([...targets].some((name) => /[%$]/.test(name))) return new Set();
-  // If this file sends no traffic to the tracking section either, its frontends are in another file.
+  // Skip the sections that get no traffic here, since their frontends must be in another file.
   const tracked = file.sections
     .filter(({ kind, name = "" }) => kind === "listen" || targets.has(name))
-    .flatMap((section) => trackedSection(readServers(section), file) ?? []);
+    .flatMap((section) => findTrackedSection(readServers(section), file) ?? []);
   return new Set(tracked.filter(({ kind, name = "" }) => kind === "backend" && !targets.has(name)));
 }
 
 function readPool(section: HaproxySection, file: HaproxyFile, isCheckOnly: boolean): HaproxyPool {
   const { head } = section;
   const servers = readServers(section);
-  const checkedSection = trackedSection(servers, file) ?? section;
+  const checkedSection = findTrackedSection(servers, file) ?? section;
   const checkedServers = checkedSection === section ? servers : readServers(checkedSection);
   const checkLines = readCheckLines(checkedSection);
   const frontends = section.kind === "listen" ? [section] : findFrontends(section, file);
@@ -74,7 +71,7 @@ function readPool(section: HaproxySection, file: HaproxyFile, isCheckOnly: boole
   const port = checkedSection === section ? undefined : checkedServers[0]?.port;
   const check =
     port === undefined || sectionCheck.kind === "none" ? sectionCheck : { port, ...sectionCheck };
-  // The server that takes longest to be marked down stands for the pool.
+  // The pool's detection time is that of its slowest server.
   const [detection] = checkedServers
     .filter(({ options }) => options.has("check"))
     .map((server) => computeDetection(readSchedule(server, checkedSection, file)))
@@ -82,14 +79,15 @@ function readPool(section: HaproxySection, file: HaproxyFile, isCheckOnly: boole
   const route = { mode, frontends, skipsVerification } as const;
   const transport = pickTransport(servers.map((server) => detectTransport(server, route)));
   const pooled = servers.flatMap((server) => {
-    const own = detectTransport(server, route);
+    const serverTransport = detectTransport(server, route);
     const trackedName = server.options.get("track")?.value.split("/").at(-1);
     const checked = checkedServers.find(({ name }) => name === trackedName) ?? server;
     const checkTransport = detectCheckTransport(checkLines.connects, checked, skipsVerification);
     return Array.from({ length: server.count }, () => ({
       ...toPooledServer(server, checkLines, file),
       ...explainWrongTrack(server, checked, checkedServers),
-      ...(own !== undefined && own !== transport && { transport: own }),
+      ...(serverTransport !== undefined &&
+        serverTransport !== transport && { transport: serverTransport }),
       ...(check.kind === "http" && checkTransport !== check.transport && { checkTransport }),
     }));
   });
@@ -102,7 +100,7 @@ function readPool(section: HaproxySection, file: HaproxyFile, isCheckOnly: boole
     servers: pooled,
     check,
     ...(transport !== undefined && { transport }),
-    verifiesServers: verifiesAlike(servers, skipsVerification),
+    verifiesServers: verifiesAgainstOneFile(servers, skipsVerification),
     ...detection,
     cutsSessions: isCheckOnly || pooled.every(({ cutsSessions }) => cutsSessions),
     idleLimits: readIdleLimits({ section, servers, mode, frontends }, file),
@@ -153,14 +151,14 @@ function explainWrongTrack(
   tracked: HaproxyServer,
   checkedServers: readonly HaproxyServer[],
 ): Pick<PooledServer, "refusal"> {
-  const own = checkedServers.find((server) => server.host === host);
-  if (own === undefined || tracked.host === host) return {};
+  const sameHost = checkedServers.find((server) => server.host === host);
+  if (sameHost === undefined || tracked.host === host) return {};
   const message = `server ${name} tracks the health of ${tracked.host}, so it gets traffic while that node leads, and none while ${host} does`;
-  return { refusal: { message, advice: `Track ${own.name} instead of ${tracked.name}.` } };
+  return { refusal: { message, advice: `Track ${sameHost.name} instead of ${tracked.name}.` } };
 }
 
 /** Returns the section whose health checks these servers follow through `track section/server`. */
-function trackedSection(
+function findTrackedSection(
   servers: readonly HaproxyServer[],
   file: HaproxyFile,
 ): HaproxySection | undefined {
@@ -168,7 +166,7 @@ function trackedSection(
   return file.sections.find(({ name }) => name !== undefined && trackedNames.includes(name));
 }
 
-interface Route {
+interface TrafficPath {
   readonly mode: "tcp" | "http";
   readonly frontends: readonly HaproxySection[];
 }
@@ -176,7 +174,7 @@ interface Route {
 /** Determines the upstream transport. Returns undefined for TLS passthrough. */
 function detectTransport(
   server: HaproxyServer,
-  { mode, frontends, skipsVerification }: Route & { readonly skipsVerification: boolean },
+  { mode, frontends, skipsVerification }: TrafficPath & { readonly skipsVerification: boolean },
 ): Transport | undefined {
   if (server.options.has("ssl"))
     return skipsVerification || acceptsLndCertificate(server) ? "tls" : "public-tls";
@@ -186,8 +184,11 @@ function detectTransport(
   return mode === "http" || terminatesTls ? "plain" : undefined;
 }
 
-/** Returns whether all servers are verified against one `ca-file`. A server's own `verify` overrides `ssl-server-verify`. */
-function verifiesAlike(servers: readonly HaproxyServer[], skipsVerification: boolean): boolean {
+/** Returns whether all servers are verified against the same `ca-file`. */
+function verifiesAgainstOneFile(
+  servers: readonly HaproxyServer[],
+  skipsVerification: boolean,
+): boolean {
   const files = servers.map(({ options }) => {
     const verify = options.get("verify")?.value ?? (skipsVerification ? "none" : "required");
     return options.has("ssl") && verify !== "none" ? options.get("ca-file")?.value : undefined;
@@ -206,7 +207,7 @@ function readSchedule(
 ): CheckSchedule {
   const readDuration = (name: string) => parseProxyDuration(options.get(name)?.value ?? "", "ms");
   const intervalMs = readDuration("inter") ?? defaultInterMs;
-  const limit = parseProxyDuration(
+  const checkTimeoutMs = parseProxyDuration(
     lastLine(section, "timeout", "check")?.words[2]?.text ?? "",
     "ms",
   );
@@ -219,7 +220,7 @@ function readSchedule(
     intervalMs,
     fastIntervalMs: readDuration("fastinter") ?? intervalMs,
     // Without `timeout check` a check may take as long as the interval.
-    timeoutMs: limit ?? intervalMs,
+    timeoutMs: checkTimeoutMs ?? intervalMs,
     failures: Number(options.get("fall")?.value) || defaultFall,
     position: scheduleOption && file.at(scheduleOption.option.from, scheduleOption.word.to),
   };
@@ -235,7 +236,7 @@ function readIdleLimits(
     servers,
     mode,
     frontends,
-  }: Route & { readonly section: HaproxySection; readonly servers: readonly HaproxyServer[] },
+  }: TrafficPath & { readonly section: HaproxySection; readonly servers: readonly HaproxyServer[] },
   file: HaproxyFile,
 ): readonly IdleLimit[] {
   const isTcp = mode === "tcp";

@@ -6,10 +6,7 @@ import {
   linesWithDefaults,
 } from "./read-haproxy.ts";
 
-/**
- * A server's options by name. `value` is the following word, which is meaningful only for options
- * that take a value.
- */
+/** A server's options by name. `word` is the word after the option, and `value` is its text. */
 export type ServerOptions = ReadonlyMap<
   string,
   { readonly value: string; readonly option: HaproxyWord; readonly word: HaproxyWord }
@@ -50,22 +47,19 @@ export function readServers(section: HaproxySection): readonly HaproxyServer[] {
       ...parseHostAddress(address.text),
       options: withOptions(inherited, optionWords),
       ownOptions: withOptions(new Map(), optionWords),
-      count: isTemplate ? getCount(second?.text ?? "1") : 1,
+      count: isTemplate ? parseTemplateCount(second?.text ?? "1") : 1,
     });
   }
   return servers.filter(({ options }) => !options.has("disabled"));
 }
 
 /** Parses a `server-template` count, such as `3` or `1-3`. */
-function getCount(text: string): number {
+function parseTemplateCount(text: string): number {
   const [, first, last] = /^(\d+)-(\d+)$/.exec(text) ?? [];
   return last === undefined ? Number(text) || 1 : Number(last) - Number(first) + 1;
 }
 
-/**
- * Adds options to the inherited ones. A `no-` prefix, as in `no-check`, removes an inherited
- * option.
- */
+/** Adds options to the inherited ones. A `no-` prefix, as in `no-check`, removes an option. */
 function withOptions(inherited: ServerOptions, words: readonly HaproxyWord[]): ServerOptions {
   const all = new Map(inherited);
   for (const [index, option] of words.entries()) {

@@ -7,7 +7,7 @@ import { haproxyPools } from "./haproxy-pools.ts";
 import { readHaproxy } from "./read-haproxy.ts";
 import { haproxyEngine } from "./run-haproxy.ts";
 
-/** HAProxy support. */
+/** The proxy format for HAProxy. */
 export const haproxy = {
   name: "haproxy",
   fileNames: /(^|\/)haproxy[^/]*\.(cfg|conf)$/,

@@ -22,10 +22,7 @@ export interface HaproxySection {
   readonly name: string | undefined;
   readonly head: HaproxyLine;
   readonly lines: readonly HaproxyLine[];
-  /**
-   * The `defaults` section that applies: the section named by `from`, or else the closest preceding
-   * one.
-   */
+  /** The `defaults` section that applies: the one given by `from`, or else the last one before it. */
   readonly defaults: HaproxySection | undefined;
 }
 
@@ -38,7 +35,7 @@ export interface HaproxyFile extends ConfigText {
 const sectionKinds =
   /^(global|defaults|frontend|backend|listen|userlist|peers|resolvers|mailers|cache|program|http-errors|ring|log-forward|log-profile|fcgi-app|crt-store|traces|acme)$/;
 
-/** Reads sections, lines and words. Throws a SourceError for an unclosed quote and for lines before the first section. */
+/** Parses a configuration. Throws a SourceError for an unclosed quote or a line outside any section. */
 export function readHaproxy(source: SourceText): HaproxyFile {
   const file = configText(source);
   const sections: (HaproxySection & { lines: HaproxyLine[] })[] = [];
@@ -73,13 +70,13 @@ export function readHaproxy(source: SourceText): HaproxyFile {
   return { ...file, sections };
 }
 
-/** The lines of a section's defaults, followed by its own. */
+/** Returns the lines of a section's defaults, followed by its own. */
 export function linesWithDefaults(section: HaproxySection): readonly HaproxyLine[] {
   const { defaults, lines } = section;
   return [...(defaults === undefined ? [] : linesWithDefaults(defaults)), ...lines];
 }
 
-/** Whether a line begins with these words. */
+/** Returns whether a line begins with these words. */
 export function startsWith({ words }: HaproxyLine, ...first: readonly string[]): boolean {
   return first.every((text, index) => words[index]?.text === text);
 }
@@ -118,7 +115,7 @@ function* readLines(file: ConfigText): Iterable<HaproxyLine> {
 
 function readWord({ text, at }: ConfigText, from: number): HaproxyWord {
   let offset = from;
-  let read = "";
+  let value = "";
   let quote = "";
   for (;;) {
     const char = text[offset];
@@ -133,12 +130,12 @@ function readWord({ text, at }: ConfigText, from: number): HaproxyWord {
       const next = text[offset + 1];
       if (next === undefined || next === "\n") break;
       // Before any other character the backslash stays, as in `\s` of a regular expression.
-      read += escapes[next] ?? `${char}${next}`;
+      value += escapes[next] ?? `${char}${next}`;
       offset += 1;
-    } else read += char;
+    } else value += char;
     offset += 1;
   }
-  return { text: read, from, to: Math.max(offset, from + 1) };
+  return { text: value, from, to: Math.max(offset, from + 1) };
 }
 
 const escapes: { readonly [char: string]: string } = {

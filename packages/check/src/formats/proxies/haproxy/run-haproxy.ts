@@ -39,10 +39,10 @@ export const haproxyEngine: ProxyEngine = {
   fileName: "haproxy.cfg",
   runsPrograms: /^\s*(external-check\s+command|lua-load(-per-thread)?)\s/,
   needsSharedPorts: (source) => checksTwoPorts(readHaproxy(source)),
-  forLab(source, given) {
+  forLab(source, rewriteTargets) {
     const file = readHaproxy(source);
-    // Each node has its own ports, so the port of a `connect` rule moves to the servers if it can.
-    const targets = { ...given, movesRulePort: !checksTwoPorts(file) };
+    // Each simulated node has its own ports, so move `http-check connect port` to the server lines.
+    const targets = { ...rewriteTargets, movesCheckPort: !checksTwoPorts(file) };
     const pools = haproxyPools(file, []).map((pool) => {
       const traffic = detectProtocol(pool, file);
       const addresses = pool.haproxyServers.map((server) => ({
@@ -76,7 +76,7 @@ export const haproxyEngine: ProxyEngine = {
         ...frontends,
         ...withoutFrontend.map((pool) => createFrontend(pool, source.text.length)),
       ],
-      changes: file.sections.flatMap((section) => buildChanges(section, targets)),
+      changes: file.sections.flatMap((section) => rewriteSection(section, targets)),
       hint: "no frontend with a `bind` uses a backend that belongs to lnd",
     };
   },
@@ -85,12 +85,12 @@ export const haproxyEngine: ProxyEngine = {
 };
 
 interface HaproxyTargets extends RewriteTargets {
-  readonly movesRulePort: boolean;
+  readonly movesCheckPort: boolean;
 }
 
 const hasPort = ({ words }: HaproxyLine) => words.some(({ text }) => text === "port");
 
-/** Whether a check of lnd connects both to the server's port and to another. A server has only one check port. */
+/** Returns whether a health check connects to two ports, which a server's `port` cannot express. */
 function checksTwoPorts(file: HaproxyFile): boolean {
   const lndSections = lndPools(haproxyPools(file, [])).map(({ section }) => section);
   return file.sections
@@ -141,14 +141,14 @@ function redirectServer(
   if (backend === undefined) return [{ ...word, text: address }];
   const checksLeaderProxy = check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
   const adminPort = checksLeaderProxy ? backend.adminPort : undefined;
-  const hasRulePort = targets.movesRulePort && readCheckLines(section).connects.some(hasPort);
-  // A server without a `port` lets its checks inherit `ssl`, and one with a `port` does not.
+  const hasMovedPort = targets.movesCheckPort && readCheckLines(section).connects.some(hasPort);
+  // Adding `port` stops the check from inheriting the server's `ssl`, so it then needs `check-ssl`.
   const losesTls =
-    hasRulePort &&
+    hasMovedPort &&
     options.has("ssl") &&
     !["port", "addr", "no-check-ssl"].some((name) => options.has(name));
   const formatCheckPort = ({ restPort }: BackendTarget) =>
-    adminPort !== undefined || hasRulePort || options.has("port")
+    adminPort !== undefined || hasMovedPort || options.has("port")
       ? `${losesTls ? " check-ssl" : ""} port ${adminPort ?? restPort}`
       : "";
   if (count === 1) {
@@ -159,18 +159,18 @@ function redirectServer(
   }
   // Expand a `server-template` to one server per simulated node.
   const optionWords = line.words.slice(4).map(({ text }) => text);
-  const rest = optionWords.filter(
+  const keptOptions = optionWords.filter(
     (text, at) =>
       !hostSpecificOptions.test(text) && !hostSpecificOptions.test(optionWords[at - 1] ?? ""),
   );
   const servers = targets.nodes.map((node, index) => {
-    const at = `${node.host}:${traffic === "grpc" ? node.grpcPort : node.restPort}`;
-    return `${line.indent}server ${name}${index + 1} ${at} ${rest.join(" ")}${formatCheckPort(node)}`;
+    const nodeAddress = `${node.host}:${traffic === "grpc" ? node.grpcPort : node.restPort}`;
+    return `${line.indent}server ${name}${index + 1} ${nodeAddress} ${keptOptions.join(" ")}${formatCheckPort(node)}`;
   });
   return [{ from: line.from - line.indent.length, to: line.to, text: servers.join("\n") }];
 }
 
-function buildChanges(
+function rewriteSection(
   { kind, head, lines }: HaproxySection,
   targets: HaproxyTargets,
 ): readonly Replacement[] {
@@ -180,14 +180,14 @@ function buildChanges(
     const name = line.words[0]?.text ?? "";
     const isDropped =
       droppedSettings.test(name) || (kind === "global" && droppedGlobals.test(name));
-    return isDropped ? [removeLine(line)] : optionChanges(line, targets);
+    return isDropped ? [removeLine(line)] : rewriteOptions(line, targets);
   });
 }
 
 /** Substitutes the test certificates, and removes environment-specific options. */
-function optionChanges(
+function rewriteOptions(
   { words }: HaproxyLine,
-  { nodeCertificates, certificate, nodes, movesRulePort }: HaproxyTargets,
+  { nodeCertificates, certificate, nodes, movesCheckPort }: HaproxyTargets,
 ): readonly Replacement[] {
   const name = words[0]?.text ?? "";
   const isConnect = /^(http|tcp)-check$/.test(name) && words[1]?.text === "connect";
@@ -199,7 +199,7 @@ function optionChanges(
     const replaceOption = (text: string) => [{ from: word.from, to: value.to, text }];
     if (hostSpecificOptions.test(word.text)) return replaceOption("");
     if (word.text === "port" && isConnect)
-      return replaceOption(movesRulePort ? "" : `port ${nodes[0]?.restPort}`);
+      return replaceOption(movesCheckPort ? "" : `port ${nodes[0]?.restPort}`);
     if (word.text === "crt" || word.text === "crt-list")
       return replaceOption(`crt ${certificate.both}`);
     if (word.text === "ca-file") return replaceOption(isBind ? "" : `ca-file ${nodeCertificates}`);

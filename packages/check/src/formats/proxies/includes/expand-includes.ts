@@ -12,9 +12,9 @@ import { findFiles, type IncludableFiles, parentFolder } from "./find-files.ts";
 export interface IncludeSyntax {
   readonly directive: string;
   parse(file: ConfigText): readonly Directive[];
-  /** Returns the folder at which all relative paths start. Default: each starts at the file that has it. */
+  /** Returns the base folder for relative includes. Default: the folder of the including file. */
   findPrefix?(mainFolder: string, directives: readonly Directive[]): string;
-  /** Matches the includes that a test run needs although they are not among the checked files. */
+  /** Matches the includes of system modules, which a test run keeps although they are not checked. */
   readonly installedModules?: RegExp;
 }
 
@@ -67,7 +67,7 @@ class Expander {
   readonly #files: IncludableFiles;
   readonly #parsed = new Map<string, Fragment>();
   readonly #snippets = new Map<string, Fragment>();
-  #home = "";
+  #configRoot = "";
   #includeCount = 0;
   #size = 0;
 
@@ -80,7 +80,7 @@ class Expander {
   expand(path: string, text: ScriptText): void {
     const main = this.#parse(path, text);
     const folder = parentFolder(path);
-    this.#home = this.#syntax.findPrefix?.(folder, main.directives) ?? folder;
+    this.#configRoot = this.#syntax.findPrefix?.(folder, main.directives) ?? folder;
     this.#append(main, { stack: [main], args: [] });
   }
 
@@ -133,8 +133,11 @@ class Expander {
     const fail = (message: string) => new SourceError(message, fragment.text.position(range));
     const [target = "", ...args] = directive.args.flatMap((word) => this.#substitute(word, scope));
     const snippet = this.#snippets.get(target);
-    const folder = this.#syntax.findPrefix === undefined ? parentFolder(fragment.path) : this.#home;
-    const paths = snippet ? [target] : findFiles(target, { folder, home: this.#home }, this.#files);
+    const folder =
+      this.#syntax.findPrefix === undefined ? parentFolder(fragment.path) : this.#configRoot;
+    const paths = snippet
+      ? [target]
+      : findFiles(target, { folder, home: this.#configRoot }, this.#files);
     this.#includeCount += Math.max(1, paths.length);
     if (this.#includeCount > maxIncludes)
       throw fail(`there are more than ${maxIncludes} includes: check the part that is about lnd`);
@@ -171,7 +174,7 @@ class Expander {
     return this.#parse(path, text);
   }
 
-  /** Appends the block of the current import, or the one in it that `key` names. */
+  /** Expands Caddy's `{block}` to the block passed to the import, or `{blocks.KEY}` to a part of it. */
   #appendPassedBlock(key: string, { caller }: Scope): void {
     if (caller === undefined) return;
     const passed = key === "" ? caller.directive : findDirective(caller.directive.block, key);
@@ -181,15 +184,17 @@ class Expander {
 
   /** Fills in `{args[0]}`, its older form `{args.0}`, and slices such as `{args[1:]}`. */
   #substitute({ text }: Word, { args }: Scope): readonly string[] {
-    const count = (value: string) => {
+    const trackSize = (value: string) => {
       this.#addSize(value.length + 1);
       return value;
     };
     const [slice, start, end] = /^\{args\[(\d*):(\d*)\]\}$/.exec(text) ?? [];
     if (slice !== undefined)
-      return args.slice(Number(start), Number(end || args.length)).map(count);
+      return args.slice(Number(start), Number(end || args.length)).map(trackSize);
     return [
-      text.replace(/\{args[.[](\d+)\]?\}/g, (found, index) => count(args[Number(index)] ?? found)),
+      text.replace(/\{args[.[](\d+)\]?\}/g, (found, index) =>
+        trackSize(args[Number(index)] ?? found),
+      ),
     ];
   }
 

@@ -14,13 +14,13 @@ export function expandSource(
   { readFile, listFiles }: Pick<LintSettings, "readFile" | "listFiles">,
 ): ExpandedConfig {
   if (source.expanded !== undefined) return source.expanded;
-  const main = { path: cleanPath(source.file), text: toText(source) };
+  const main = { path: cleanPath(source.file), text: toScriptText(source) };
   return expandIncludes(syntax, main, {
     isUnmounted: true,
     read(file) {
       const path = toSiblingPath(source, file);
       const text = path === undefined ? undefined : readFile?.(path);
-      return text === undefined ? undefined : toText({ file, text });
+      return text === undefined ? undefined : toScriptText({ file, text });
     },
     list(folder) {
       const path = toSiblingPath(source, folder);
@@ -29,11 +29,11 @@ export function expandSource(
   });
 }
 
-const toText = (source: SourceText) => scriptFromFile(source, new SourcePositions(source));
+const toScriptText = (source: SourceText) => scriptFromFile(source, new SourcePositions(source));
 
 /** Makes a path relative to a file's folder. Returns undefined if it is outside the checked folder. */
 function toSiblingPath({ file, depth = 0, isEmbedded }: ProjectSource, path: string) {
-  // The files next to a manifest are not the ones that its ConfigMaps are mounted with.
+  // An embedded file, such as a ConfigMap's entry, cannot include the files next to its manifest.
   if (isEmbedded === true || file.startsWith("/") !== path.startsWith("/")) return undefined;
   const split = (text: string) => text.split("/").filter((part) => part !== "" && part !== ".");
   const [from, to] = [split(parentFolder(file)), split(path)];

@@ -14,14 +14,14 @@ export interface IncludableFiles {
 
 /** Matches the folders in which the proxies are usually configured. */
 const installedFolder = /^\/(?:etc|usr\/local|opt)\/(?:[\w-]+\/)*?(?:nginx|caddy)\/(?:conf\/)?/;
-/** Each further wildcard multiplies the time that a pattern can take. */
+/** Limits backtracking, which grows exponentially with the number of wildcards. */
 const maxWildcards = 4;
 
 /** Returns the folder that contains a path. */
 export const parentFolder = (path: string) => cleanPath(`${path}/..`) || ".";
 
 /**
- * Returns the paths that an include names, in the order in which the proxies read them. A relative
+ * Returns the paths that an include matches, in the order in which the proxies read them. A relative
  * pattern starts at `folder`, and `home` is the folder of the whole configuration.
  */
 export function findFiles(

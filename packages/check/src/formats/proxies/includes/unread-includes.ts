@@ -12,7 +12,7 @@ export function noticeUnread({ args, from, to }: Directive, file: ConfigText): N
   return { message, position: file.at(from, to) };
 }
 
-/** Describes an include whose file was not read, and can change one of the pools. */
+/** Describes an unread include that can affect a pool. */
 export function toUnevaluated(
   { name, args, from, to }: Directive,
   file: ConfigText,
@@ -21,7 +21,7 @@ export function toUnevaluated(
   return { name: name.text, position: file.at(from, to), remedy, isExternal: true };
 }
 
-/** Removes the includes that are left in an expanded text, which a real proxy would look up on this machine. */
+/** Removes unresolved includes, so that a test run of the proxy does not read local files. */
 export function removeUnreadIncludes(syntax: IncludeSyntax, source: SourceText): string {
   const unread = allDirectives(syntax.parse(configText(source)))
     .filter(({ name }) => name.text === syntax.directive)

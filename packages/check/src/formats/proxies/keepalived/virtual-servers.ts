@@ -11,6 +11,7 @@ import { allDirectives, type Directive, findDirective, readBlocks } from "../tex
 
 /** Returns a pool for each `virtual_server` block, which the kernel load-balances with IPVS. */
 export function virtualServers(source: SourceText): readonly ProxiedPool[] {
+  // keepalived also accepts `!` as a comment marker.
   const file = configText({ ...source, text: source.text.replace(/^([ \t]*)!/gm, "$1#") });
   try {
     return readBlocks(file, { end: "\n", quotes: `"'` })
@@ -52,7 +53,7 @@ function readPool({ words, block = [], from, to }: Directive, file: ConfigText):
 
 const isChecker = ({ name }: Directive) => /^[A-Z]+_(CHECK|GET)$/.test(name.text);
 
-/** Lists what the rules skip in a `virtual_server`. They evaluate only the first server's first checker. */
+/** Lists the parts of a `virtual_server` that are not evaluated. Only the first server's first checker is. */
 function findUnevaluated(block: readonly Directive[], file: ConfigText): UnevaluatedDirective[] {
   const locate = ({ name }: Directive) => ({
     name: name.text,
@@ -77,18 +78,18 @@ function findUnevaluated(block: readonly Directive[], file: ConfigText): Unevalu
 }
 
 function readCheck(server: Directive | undefined, file: ConfigText): PoolCheck | undefined {
-  const found = server?.block?.find(isChecker);
-  if (found === undefined) return undefined;
-  const { name, block } = found;
-  const position = file.at(found.from, name.to);
+  const checker = server?.block?.find(isChecker);
+  if (checker === undefined) return undefined;
+  const { name, block } = checker;
+  const position = file.at(checker.from, name.to);
   const port = Number(findDirective(block, "connect_port")?.args[0]?.text ?? 0);
   const location = { position, ...(port > 0 && { port }) };
   if (name.text === "TCP_CHECK") return { kind: "tcp", ...location };
   if (!name.text.endsWith("_GET")) {
     return { kind: "unknown", position, reason: `asks a program (${name.text})` };
   }
-  const url = allDirectives(block ?? []);
-  const getText = (key: string) => findDirective(url, key)?.args[0]?.text;
+  const settings = allDirectives(block ?? []);
+  const getText = (key: string) => findDirective(settings, key)?.args[0]?.text;
   const pattern = getText("regex");
   const bodies: readonly BodyMatch[] =
     pattern === undefined ? [] : [{ pattern, isRegex: true, isNegated: false }];

@@ -4,7 +4,8 @@ import { describeAnnouncement } from "../../generate/peer-port.ts";
 /** Generates an nginx configuration that forwards to `leaderlab proxy`. */
 export function generateNginx(options: GenerateOptions): string {
   const { listen, leaderProxy } = options;
-  const at = (port: number) => (listen.host === "" ? `${port}` : `${listen.host}:${port}`);
+  const formatAddress = (port: number) =>
+    listen.host === "" ? `${port}` : `${listen.host}:${port}`;
   return `# nginx in front of a leader-elected lnd cluster. It forwards to \`leaderlab proxy\`.
 # Open-source nginx cannot check the state of servers, and does not close streams to a server
 # that has failed. The following command finds the leader:
@@ -37,7 +38,7 @@ http {
     ssl_certificate_key /etc/nginx/lnd.key;
 
     server {
-        listen ${at(listen.grpcPort)} ssl http2;
+        listen ${formatAddress(listen.grpcPort)} ssl http2;
 
         location / {
             # The other end is lnd itself, with a self-signed certificate (grpc_ssl_verify is off).
@@ -53,7 +54,7 @@ http {
     }
 
     server {
-        listen ${at(listen.restPort)} ssl;
+        listen ${formatAddress(listen.restPort)} ssl;
 
         location / {
             proxy_pass https://leader_proxy_rest;

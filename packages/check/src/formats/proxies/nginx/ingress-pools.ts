@@ -4,6 +4,7 @@ import type {
   UnevaluatedDirective,
 } from "../../../model/deployment/proxied-pool.ts";
 import {
+  entriesAt,
   findEntry,
   itemsAt,
   nodeAt,
@@ -14,7 +15,7 @@ import {
 } from "../../../model/files/yaml-node.ts";
 import { timeoutOrDefault } from "../time-span.ts";
 
-const prefix = "nginx.ingress.kubernetes.io/";
+const annotationPrefix = "nginx.ingress.kubernetes.io/";
 /** nginx's default read timeout, which the ingress controller keeps. */
 const defaultMs = 60_000;
 
@@ -31,7 +32,8 @@ export function ingressPools(root: YamlNode): readonly ProxiedPool[] {
       itemsAt(rule, "http", "paths").map((path) => nodeAt(path, "backend")),
     ),
   ];
-  const annotation = (key: string) => textAt(root, "metadata", "annotations", `${prefix}${key}`);
+  const annotation = (key: string) =>
+    textAt(root, "metadata", "annotations", `${annotationPrefix}${key}`);
   const isPassthrough = parseBoolean(annotation("ssl-passthrough")) === true;
   const isTls = /^(HTTPS|GRPCS)$/i.test(annotation("backend-protocol") ?? "HTTP");
   return backends.flatMap((backend): readonly ProxiedPool[] => {
@@ -50,11 +52,13 @@ export function ingressPools(root: YamlNode): readonly ProxiedPool[] {
         choosesElsewhere: true,
         ...(!isPassthrough && { transport: isTls ? "tls" : "plain" }),
         cutsSessions: true,
-        idleLimits: isPassthrough ? [] : [idleLimit(root, service)],
+        idleLimits: isPassthrough ? [] : [readIdleLimit(root, service)],
         fixes: {
-          PROXY004: { advice: `Set the annotation ${prefix}proxy-read-timeout: "86400".` },
+          PROXY004: {
+            advice: `Set the annotation ${annotationPrefix}proxy-read-timeout: "86400".`,
+          },
           PROXY007: {
-            advice: `Set the annotation ${prefix}backend-protocol: HTTPS for REST, or GRPCS for gRPC.`,
+            advice: `Set the annotation ${annotationPrefix}backend-protocol: HTTPS for REST, or GRPCS for gRPC.`,
           },
         },
       },
@@ -62,10 +66,10 @@ export function ingressPools(root: YamlNode): readonly ProxiedPool[] {
   });
 }
 
-function idleLimit(root: YamlNode, backend: YamlNode): IdleLimit {
+function readIdleLimit(root: YamlNode, backend: YamlNode): IdleLimit {
   const timeoutEntry = findEntry(
     nodeAt(root, "metadata", "annotations"),
-    `${prefix}proxy-read-timeout`,
+    `${annotationPrefix}proxy-read-timeout`,
   );
   const value = timeoutEntry?.value.kind === "scalar" ? timeoutEntry.value.text : undefined;
   const position = timeoutEntry?.keyPosition ?? backend.position;
@@ -78,18 +82,18 @@ function idleLimit(root: YamlNode, backend: YamlNode): IdleLimit {
 
 function isNginx(root: YamlNode): boolean {
   const annotations = nodeAt(root, "metadata", "annotations");
-  const names = annotations?.kind === "map" ? annotations.entries.map(({ key }) => key) : [];
-  const kind =
+  const names = entriesAt(annotations).map(({ key }) => key);
+  const className =
     textAt(root, "spec", "ingressClassName") ??
     textAt(annotations, "kubernetes.io/ingress.class") ??
     "";
-  return kind.includes("nginx") || names.some((name) => name.startsWith(prefix));
+  return className.includes("nginx") || names.some((name) => name.startsWith(annotationPrefix));
 }
 
 /** Lists the annotations that add a script, another target or an include to nginx's configuration. */
 function findSnippets(root: YamlNode): readonly UnevaluatedDirective[] {
   return ["configuration-snippet", "server-snippet", "stream-snippet"].flatMap((name) => {
-    const entry = findEntry(nodeAt(root, "metadata", "annotations"), `${prefix}${name}`);
+    const entry = findEntry(nodeAt(root, "metadata", "annotations"), `${annotationPrefix}${name}`);
     const canRoute = /_by_lua|\b(?:proxy_pass|grpc_pass|include)\s/.test(
       textAt(entry?.value) ?? "",
     );

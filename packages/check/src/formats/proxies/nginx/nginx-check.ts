@@ -12,21 +12,18 @@ type NginxCheck = PoolCheck & {
   readonly detection?: ReturnType<typeof computeDetection>;
 };
 
-/**
- * Reads the `health_check` and `match` directives of NGINX Plus. Open-source nginx has only passive
- * checks.
- */
+/** Reads NGINX Plus's `health_check` and `match`. Open-source nginx has only passive checks. */
 export function readHealthCheck(
   passes: readonly NginxPass[],
   file: NginxFile,
   position: Position,
 ): NginxCheck {
   for (const { directive, kind, isTls } of passes) {
-    const found = findDirective(directive.parent?.block, "health_check");
-    if (found === undefined) continue;
-    const location = file.at(found.from, found.to);
+    const healthCheck = findDirective(directive.parent?.block, "health_check");
+    if (healthCheck === undefined) continue;
+    const location = file.at(healthCheck.from, healthCheck.to);
     const option = (name: string) =>
-      found.args.find(({ text }) => text.startsWith(`${name}=`))?.text.slice(name.length + 1);
+      healthCheck.args.find(({ text }) => text.startsWith(`${name}=`))?.text.slice(name.length + 1);
     const match = allDirectives(file.directives).find(
       ({ name, args, block }) =>
         name.text === "match" && block !== undefined && args[0]?.text === option("match"),

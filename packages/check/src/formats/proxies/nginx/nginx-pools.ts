@@ -21,10 +21,7 @@ import {
   type NginxFile,
 } from "./read-nginx.ts";
 
-/**
- * An upstream or a directly addressed server, with the `proxy_pass` and `grpc_pass` directives that
- * use it.
- */
+/** An upstream or a single server, with the `proxy_pass` and `grpc_pass` directives that use it. */
 export interface NginxPool extends ProxiedPool {
   readonly upstream: NginxDirective | undefined;
   readonly passes: readonly NginxPass[];
@@ -38,7 +35,7 @@ function findPasses(file: NginxFile): readonly NginxPass[] {
   const upstreams = all.filter(
     ({ name, block }) => name.text === "upstream" && block !== undefined,
   );
-  const values = findValues(all);
+  const values = collectVariableValues(all);
   return all.flatMap((directive): NginxPass[] => {
     const [url] = directive.args;
     const name = directive.name.text;
@@ -46,6 +43,7 @@ function findPasses(file: NginxFile): readonly NginxPass[] {
     const [first, ...others] = expandVariables(url.text, values).map(splitUrl);
     // A target with an unknown variable is only usable if it ends in a literal port.
     if (first === undefined || /^$|\$(?!.*:\d+$)/.test(first.target)) return [];
+    const quoteAndScheme = /^["']?(?:\w+:\/\/)?/.exec(file.text.slice(url.from, url.to))?.[0] ?? "";
     const isStream = findEnclosingBlock(directive, "stream") !== undefined;
     return [
       {
@@ -53,9 +51,7 @@ function findPasses(file: NginxFile): readonly NginxPass[] {
         kind: name === "grpc_pass" ? "grpc" : isStream ? "stream" : "http",
         isTls: isStream ? isOn(directive, "proxy_ssl") : first.scheme.endsWith("s://"),
         ...first,
-        targetFrom:
-          url.from +
-          (/^["']?(?:\w+:\/\/)?/.exec(file.text.slice(url.from, url.to))?.[0].length ?? 0),
+        targetFrom: url.from + quoteAndScheme.length,
         others: others.map(({ target }) => target),
         upstream: upstreams.find((item) => item.args[0]?.text === first.target),
       },
@@ -69,8 +65,10 @@ function splitUrl(url: string) {
   return { scheme, target, path };
 }
 
-/** The values that `set` and `map` give to variables. */
-function findValues(all: readonly NginxDirective[]): ReadonlyMap<string, readonly string[]> {
+/** Returns the values that `set` and `map` can assign to each variable. */
+function collectVariableValues(
+  all: readonly NginxDirective[],
+): ReadonlyMap<string, readonly string[]> {
   return new Map(
     all.flatMap(({ name, args: [first, second], block }) => {
       if (name.text === "set" && first !== undefined) return [[first.text, [second?.text ?? ""]]];
@@ -125,10 +123,7 @@ export function nginxPools(file: NginxFile, notices: Notice[]): readonly NginxPo
   return pools;
 }
 
-/**
- * Splits an address such as `10.0.0.1:10009` or `lnd-1` into host and port. A Unix socket has no
- * port.
- */
+/** Splits an address such as `10.0.0.1:10009` or `lnd-1` into its host and port, if any. */
 export const splitNginxAddress: (text: string) => { host: string; port?: number } =
   parseHostAddress;
 
@@ -153,7 +148,7 @@ function readPool(first: NginxPass, passes: readonly NginxPass[], file: NginxFil
         );
   const isGrpc = servers.some(({ port }) => isGrpcPort(port));
   const plainPasses = passes.filter((pass) => detectTransport(pass) === "plain");
-  const names = new Set(passes.map(({ kind }) => `\`${timeouts[kind].name} 24h;\``));
+  const timeoutLines = new Set(passes.map(({ kind }) => `\`${timeouts[kind].name} 24h;\``));
   const transport = plainPasses.length > 0 ? "plain" : detectTransport(first);
   const check = readHealthCheck(passes, file, position);
   const anchor = (plainPasses[0] ?? first).directive;
@@ -186,7 +181,7 @@ function readPool(first: NginxPass, passes: readonly NginxPass[], file: NginxFil
       PROXY001: { advice: forwardAdvice },
       PROXY003: { advice: forwardAdvice },
       PROXY004: {
-        advice: `Set ${[...names].join(" and ")}.`,
+        advice: `Set ${[...timeoutLines].join(" and ")}.`,
         edits: passes.flatMap((pass) => idleEdits(pass, file, "24h")),
       },
       PROXY007: {
@@ -211,8 +206,8 @@ function findContext(directive: NginxDirective): readonly NginxDirective[] {
 }
 
 /**
- * Determines the upstream transport, or undefined for TLS passthrough. nginx verifies certificates
- * only if a CA is set.
+ * Returns the upstream transport, or undefined for TLS passthrough. By default nginx accepts any
+ * certificate.
  */
 function detectTransport({ directive, kind, isTls }: NginxPass): Transport | undefined {
   if (isTls) return "tls";
@@ -228,8 +223,8 @@ function tlsEdits(pass: NginxPass, file: NginxFile): readonly Edit[] {
   const { directive, kind, scheme } = pass;
   if (kind === "stream") return [insertAfter(directive, "proxy_ssl on;", file)];
   const [url] = directive.args;
-  const quoted = /^["']/.test(file.text.slice(url?.from)) ? 1 : 0;
-  const from = (url?.from ?? 0) + quoted;
+  const quoteLength = /^["']/.test(file.text.slice(url?.from)) ? 1 : 0;
+  const from = (url?.from ?? 0) + quoteLength;
   // The scheme may come from a variable, which cannot be edited here.
   if (!file.text.startsWith(scheme, from)) return [];
   return replaceAt(
@@ -271,8 +266,8 @@ function idleEdits({ directive, kind }: NginxPass, file: NginxFile, duration: st
 /** Inserts a directive after another one, on a new line if the other is on its own line. */
 function insertAfter({ from, to }: NginxDirective, text: string, file: NginxFile): Edit {
   const before = file.text.slice(file.text.lastIndexOf("\n", from - 1) + 1, from);
-  const gap = /^[ \t]*$/.test(before) ? `\n${before}` : " ";
-  return { position: file.at(to, to), text: `${gap}${text}` };
+  const separator = /^[ \t]*$/.test(before) ? `\n${before}` : " ";
+  return { position: file.at(to, to), text: `${separator}${text}` };
 }
 
 function bufferNotices({ directive, kind }: NginxPass, file: NginxFile): readonly Notice[] {

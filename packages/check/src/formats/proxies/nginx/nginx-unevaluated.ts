@@ -5,7 +5,7 @@ import type { NginxPass } from "./nginx-pass.ts";
 import type { NginxDirective, NginxFile } from "./read-nginx.ts";
 
 /** Matches the directives that run Lua, Perl or JavaScript, except those that only log. */
-const scripts =
+const scriptDirective =
   /^(?:(?!log_)\w+_by_lua\w*|perl(?:_set)?|js_(?:access|content|filter|periodic|preread|set))$/;
 /** Matches the usual names of included files that only have MIME types, headers or TLS settings. */
 const harmlessFiles =
@@ -13,7 +13,10 @@ const harmlessFiles =
 /** Matches LNDg and LNDhub, which often share a proxy with lnd and must not be mistaken for it. */
 const companionApps = /lnd(?:g(?![a-z])|[-_]?hub)/gi;
 
-/** Lists the directives that can change where these passes lead, and that the rules do not evaluate. */
+/**
+ * Lists the directives that can reroute these `proxy_pass` or `grpc_pass` directives, but are not
+ * evaluated.
+ */
 export function findUnevaluated(
   passes: readonly NginxPass[],
   file: NginxFile,
@@ -39,14 +42,14 @@ export function findUnevaluated(
     );
   return [
     ...inScope
-      .filter(({ name }) => scripts.test(name.text))
+      .filter(({ name }) => scriptDirective.test(name.text))
       .map((item) => ({ ...locate(item), remedy: "check a copy without scripts" })),
     ...inScope.filter(isRelevantInclude).map((item) => toUnevaluated(item, file)),
     ...conditions.map(locate),
   ];
 }
 
-/** Returns whether a directive includes a file that may affect a pass. Readable files are already inlined. */
+/** Returns whether a directive includes an unread file that may affect routing. */
 function isRelevantInclude({ name, args, parent }: NginxDirective): boolean {
   if (name.text !== "include") return false;
   const block = parent?.name.text;
@@ -55,7 +58,7 @@ function isRelevantInclude({ name, args, parent }: NginxDirective): boolean {
   return block === "upstream" || !harmlessFiles.test(args[0]?.text ?? "");
 }
 
-/** Lists the passes that name lnd, and that belong to no pool because their target is an unknown variable. */
+/** Lists the `proxy_pass` and `grpc_pass` directives whose target mentions lnd but cannot be resolved. */
 export function findUnresolvedPasses(
   all: readonly NginxDirective[],
   resolved: readonly NginxPass[],

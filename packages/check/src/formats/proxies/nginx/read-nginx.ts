@@ -33,8 +33,8 @@ export const nginxIncludes: IncludeSyntax = {
 
 /** Returns the effective directive with this name, from the innermost enclosing block that has one. */
 export function findInherited(from: NginxDirective, name: string): NginxDirective | undefined {
-  for (let at = from.parent; at !== undefined; at = at.parent) {
-    const found = findDirective(at.block, name);
+  for (let ancestor = from.parent; ancestor !== undefined; ancestor = ancestor.parent) {
+    const found = findDirective(ancestor.block, name);
     if (found !== undefined) return found;
   }
   return undefined;
@@ -45,8 +45,8 @@ export function findEnclosingBlock(
   directive: NginxDirective,
   name: string,
 ): NginxDirective | undefined {
-  for (let at = directive.parent; at !== undefined; at = at.parent) {
-    if (at.name.text === name) return at;
+  for (let ancestor = directive.parent; ancestor !== undefined; ancestor = ancestor.parent) {
+    if (ancestor.name.text === name) return ancestor;
   }
   return undefined;
 }

@@ -7,7 +7,7 @@ import type { NginxPass } from "./nginx-pass.ts";
 import { type NginxPool, nginxPools } from "./nginx-pools.ts";
 import { findEnclosingBlock, type NginxDirective, readNginx } from "./read-nginx.ts";
 
-/** Directives that need privileges or other system paths, and do not affect requests. */
+/** Directives that a test run removes. They need privileges or system paths, and do not affect routing. */
 const droppedDirectives =
   /^(user|pid|daemon|master_process|error_log|access_log|lock_file|ssl_dhparam|ssl_stapling\w*|resolver|auth_basic\w*|\w+_temp_path|worker_cpu_affinity|worker_processes|worker_priority|worker_rlimit_\w+)$/;
 
@@ -45,7 +45,7 @@ export const nginxEngine: ProxyEngine = {
             address === undefined ? [] : [{ ...address, text: `127.0.0.1:${port}` }],
         };
       }),
-      changes: all.flatMap((directive) => buildChanges(directive, targets)),
+      changes: all.flatMap((directive) => rewriteDirective(directive, targets)),
       hint: "no server with a `listen` passes to what looks like lnd",
       finish: (text) => completeConfig(text, file.directives, targets),
     };
@@ -86,10 +86,7 @@ function listAddresses({ passes, upstream, serverLines, servers }: NginxPool) {
   });
 }
 
-/**
- * Returns the `location` prefix that clients must add to lnd's paths, if nginx strips it before
- * forwarding.
- */
+/** Returns the `location` prefix that clients must add to lnd's paths, if nginx strips it. */
 function findPathPrefix({ directive, path }: NginxPass): string | undefined {
   const location = findEnclosingBlock(directive, "location");
   const target = location?.args.at(-1)?.text;
@@ -98,7 +95,7 @@ function findPathPrefix({ directive, path }: NginxPass): string | undefined {
   return isReplaced ? target.replace(/\/$/, "") : undefined;
 }
 
-function buildChanges(
+function rewriteDirective(
   { name, args: [value], from, to }: NginxDirective,
   { certificate, nodeCertificates }: RewriteTargets,
 ): readonly Replacement[] {
@@ -122,11 +119,11 @@ function completeConfig(
   { folder }: RewriteTargets,
 ): string {
   const has = (name: string) => directives.some((item) => item.name.text === name);
-  const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
+  const tempPaths = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
     .map((name) => `${name}_temp_path ${folder}/${name};`)
     .join(" ");
   const head = `daemon off; pid ${folder}/nginx.pid; error_log stderr warn;${has("events") ? "" : " events {}"}`;
-  const http = `access_log off; ${temporary}`;
+  const http = `access_log off; ${tempPaths}`;
   return has("http") || has("stream")
     ? `${head}\n${text.replace(/(^|[\s;}])http\s*\{/, (found) => `${found} ${http}`)}`
     : `${head}\nhttp { ${http}\n${text}\n}\n`;

@@ -1,4 +1,4 @@
-/** An address as configurations write it. */
+/** A parsed server or listener address. */
 export interface HostAddress {
   /** Includes the `://`. Empty if there is no scheme. */
   readonly scheme: string;
@@ -6,7 +6,7 @@ export interface HostAddress {
   readonly port?: number;
 }
 
-/** Reads `https://10.0.0.1:8080/path`, `[::1]:80`, `ipv4@lnd:80` or `lnd-1`. A Unix socket has no port. */
+/** Parses an address such as `https://10.0.0.1:8080/path`, `[::1]:80`, `ipv4@lnd:80` or `lnd-1`. */
 export function parseHostAddress(text: string): HostAddress {
   if (/^(unix:|\/)/.test(text)) return { scheme: "", host: text };
   const [, scheme = "", host = text, port] =

@@ -30,7 +30,7 @@ export function replaceAt(
   return range === undefined ? [] : [{ position: at(range.from, range.to), text }];
 }
 
-/** Returns a range of the text together with the comment above it, which may reveal its purpose. */
+/** Returns a range of the text, preceded by the comment lines directly above it. */
 export function withComment({ text }: ConfigText, from: number, to: number): string {
   const above = text.slice(0, text.lastIndexOf("\n", from - 1) + 1).split("\n");
   above.pop();

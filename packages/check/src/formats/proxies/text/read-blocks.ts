@@ -65,7 +65,7 @@ class BlockReader {
         this.#fail("this block has no }", parent.from);
       }
       // In a line-based syntax, a brace closes the block only if it is a word of its own.
-      const closesBlock = char === "}" && (!this.#endsAtLine || /^\}(\s|$)/.test(this.#ahead(2)));
+      const closesBlock = char === "}" && (!this.#endsAtLine || /^\}(\s|$)/.test(this.#peek(2)));
       if (closesBlock) {
         if (parent === undefined) this.#fail("unexpected }", this.#offset);
         return directives;
@@ -90,14 +90,14 @@ class BlockReader {
     this.#offset += 1;
     const block: Directive[] = [];
     const directive = { ...head, block, blockFrom: this.#offset, to: this.#offset };
-    if (this.#syntax.foreignBlocks?.test(name.text) === true) this.#skipForeign(from);
+    if (this.#syntax.foreignBlocks?.test(name.text) === true) this.#skipForeignBlock(from);
     else block.push(...this.readBlock(directive, depth + 1));
     this.#offset += 1;
     directive.to = this.#offset;
     return directive;
   }
 
-  /** Whether a directive's words end here, before its block or its end. */
+  /** Skips whitespace, and returns whether a block or the directive's terminator comes next. */
   #isAtEnd(words: readonly Word[]): boolean {
     const last = words.at(-1);
     if (this.#endsAtLine) {
@@ -150,7 +150,7 @@ class BlockReader {
   }
 
   /** Skips a block in another language by counting braces. */
-  #skipForeign(from: number): void {
+  #skipForeignBlock(from: number): void {
     for (let depth = 1; ; this.#offset += 1) {
       const char = this.#text[this.#offset];
       if (char === undefined) this.#fail("this block has no }", from);
@@ -166,13 +166,13 @@ class BlockReader {
       const char = this.#text[this.#offset];
       if (char === "#") this.#offset += this.#restOfLine().length;
       else if (char !== undefined && blanks.test(char)) this.#offset += 1;
-      else if (this.#endsAtLine && /^\\\r?\n/.test(this.#ahead(3))) {
+      else if (this.#endsAtLine && /^\\\r?\n/.test(this.#peek(3))) {
         this.#offset += this.#restOfLine().length + 1;
       } else return;
     }
   }
 
-  #ahead(length: number): string {
+  #peek(length: number): string {
     return this.#text.slice(this.#offset, this.#offset + length);
   }
 

@@ -1,5 +1,7 @@
 import type { PooledServer, ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
 import {
+  entriesAt,
+  itemsAt,
   nodeAt,
   numberAt,
   parseBoolean,
@@ -22,13 +24,12 @@ interface Label {
 const serviceLabelPattern = /^traefik\.(http|tcp)\.services\.([^.]+)\.loadbalancer\.([^=]+)$/i;
 
 /**
- * Returns the Traefik services that a compose file's labels define. Containers that name the same
+ * Returns the Traefik services that a compose file's labels define. Containers that refer to the same
  * service are its servers. Traefik skips a container whose healthcheck fails, but keeps existing
  * connections to it open.
  */
 export function readLabelPools(services: YamlNode | undefined): readonly ProxiedPool[] {
-  const containers = services?.kind === "map" ? services.entries : [];
-  const labels = containers.flatMap(({ key, value }) => readLabels(key, value));
+  const labels = entriesAt(services).flatMap(({ key, value }) => readLabels(key, value));
   const subjects = new Set(labels.map(({ subject }) => subject));
   return [...subjects].flatMap((subject) =>
     readPool(
@@ -40,25 +41,18 @@ export function readLabelPools(services: YamlNode | undefined): readonly Proxied
 
 function readLabels(container: string, service: YamlNode): readonly Label[] {
   const labels = nodeAt(service, "labels") ?? nodeAt(service, "deploy", "labels");
-  const pairs =
-    labels?.kind === "map"
-      ? labels.entries.map(({ key, value }) => [key, value] as const)
-      : (labels?.kind === "list" ? labels.items : []).map((item) => {
-          const [, name = "", text = ""] =
-            (item.kind === "scalar" && /^([^=]*)=?(.*)$/s.exec(item.text)) || [];
-          return [name, { ...item, kind: "scalar", value: text, text } as YamlNode] as const;
-        });
-  return pairs.flatMap(([name, value]) => {
-    const [, protocol, service, option] = serviceLabelPattern.exec(name) ?? [];
-    if (service === undefined || option === undefined) return [];
-    const isTcp = protocol?.toLowerCase() === "tcp";
-    const subject = `${isTcp ? "tcp" : "http"} service ${service}`;
-    const labelKey = {
-      subject,
-      protocol: isTcp ? "tcp" : "http",
-      option: option.toLowerCase(),
-    } as const;
-    return [{ ...labelKey, value, container }];
+  // Labels are either a map, or a list of `name=value` strings.
+  const listed = itemsAt(labels).map((item) => {
+    const [, key = "", text = ""] =
+      (item.kind === "scalar" && /^([^=]*)=?(.*)$/s.exec(item.text)) || [];
+    return { key, value: { ...item, kind: "scalar", value: text, text } as YamlNode };
+  });
+  return [...entriesAt(labels), ...listed].flatMap(({ key, value }): Label[] => {
+    const [, prefix, name, option] = serviceLabelPattern.exec(key) ?? [];
+    if (name === undefined || option === undefined) return [];
+    const protocol = prefix?.toLowerCase() === "tcp" ? "tcp" : "http";
+    const subject = `${protocol} service ${name}`;
+    return [{ subject, protocol, option: option.toLowerCase(), value, container }];
   });
 }
 
@@ -116,6 +110,6 @@ function toBalancerNode(labels: readonly Label[], position: YamlNode["position"]
   }));
   const check: YamlNode = { kind: "map", entries, position };
   const keyPosition = checks[0]?.value.position ?? position;
-  const found = checks.length === 0 ? [] : [{ key: "healthCheck", keyPosition, value: check }];
-  return { kind: "map", entries: found, position };
+  const fields = checks.length === 0 ? [] : [{ key: "healthCheck", keyPosition, value: check }];
+  return { kind: "map", entries: fields, position };
 }

@@ -7,11 +7,13 @@ import type {
 } from "../../../model/deployment/proxied-pool.ts";
 import {
   booleanAt,
+  entriesAt,
   findEntry,
   itemsAt,
   nodeAt,
   numberAt,
   textAt,
+  type YamlEntry,
   type YamlNode,
 } from "../../../model/files/yaml-node.ts";
 import type { Position } from "../../../model/finding.ts";
@@ -31,8 +33,7 @@ export function traefikPools(root: YamlNode): readonly ProxiedPool[] {
       const transportName = textAt(balancer, "serversTransport")?.replace(/@.*/, "");
       const serversTransport = nodeAt(root, protocol, "serversTransports", transportName ?? "");
       const subject = `${protocol} service ${key}`;
-      const routers = nodeAt(root, protocol, "routers");
-      const serviceRouters = (routers?.kind === "map" ? routers.entries : []).filter(
+      const serviceRouters = entriesAt(root, protocol, "routers").filter(
         (router) => textAt(router.value, "service")?.replace(/@.*/, "") === key,
       );
       const ownText = serviceRouters.map(
@@ -48,7 +49,7 @@ export function traefikPools(root: YamlNode): readonly ProxiedPool[] {
         !booleanAt(tls, "insecureSkipVerify");
       const unevaluated = [
         ...serviceRouters.flatMap((router) => findPlugins(router.value, nodeAt(root, protocol))),
-        ...findForeignMembers(value, services),
+        ...findUnresolvedMembers(value, services),
       ];
       const pool = servicePool({ ...service, ownText: ownText.join(" ") });
       return [{ ...pool, verifiesServers, unevaluated }];
@@ -56,10 +57,7 @@ export function traefikPools(root: YamlNode): readonly ProxiedPool[] {
   });
 }
 
-/**
- * Returns a service's load balancer, or those of its members if it is a weighted or failover
- * service.
- */
+/** Returns a service's load balancer, or those of its members for a weighted or failover service. */
 function findBalancers(
   service: YamlNode,
   services: YamlNode,
@@ -84,7 +82,7 @@ function listMembers(service: YamlNode): readonly YamlNode[] {
 const toLocalName = (name: YamlNode) => textAt(name)?.replace(/@file$/, "") ?? "";
 
 /** Lists the members of a service whose servers are not in the file, or are nested more deeply. */
-function findForeignMembers(service: YamlNode, services: YamlNode): UnevaluatedDirective[] {
+function findUnresolvedMembers(service: YamlNode, services: YamlNode): UnevaluatedDirective[] {
   return listMembers(service)
     .filter((name) => nodeAt(services, toLocalName(name), "loadBalancer") === undefined)
     .map((name) => ({
@@ -94,7 +92,7 @@ function findForeignMembers(service: YamlNode, services: YamlNode): UnevaluatedD
     }));
 }
 
-/** Lists the plugins among a router's middlewares, including those in chains. They run a user's code. */
+/** Lists the plugins among a router's middlewares and their chains. A plugin can run arbitrary code. */
 function findPlugins(router: YamlNode, section: YamlNode | undefined): UnevaluatedDirective[] {
   const names = new Set(itemsAt(router, "middlewares").map(toLocalName));
   const plugins: UnevaluatedDirective[] = [];
@@ -189,16 +187,16 @@ function detectTransport(
   return trustsCertificate ? "tls" : "public-tls";
 }
 
-type Check = ReturnType<typeof findEntry>;
-
-function readCheck({ protocol, position, transport }: TraefikService, check: Check): PoolCheck {
+function readCheck(
+  { protocol, position, transport }: TraefikService,
+  check: YamlEntry | undefined,
+): PoolCheck {
   if (check === undefined) return { kind: "none", position };
   const location = check.keyPosition;
   if (protocol === "tcp") return { kind: "tcp", position: location };
   const { value } = check;
   if (textAt(value, "mode") === "grpc") return { kind: "grpc", position: location };
   const requestField = findEntry(value, "method") ?? findEntry(value, "path");
-  const headers = nodeAt(value, "headers");
   const port = numberAt(value, "port") ?? Number.NaN;
   const scheme = textAt(value, "scheme");
   const checkTransport = scheme === undefined ? transport : scheme === "https" ? "tls" : "plain";
@@ -211,16 +209,12 @@ function readCheck({ protocol, position, transport }: TraefikService, check: Che
     ...(port > 0 && { port }),
     ...(checkTransport !== undefined && { transport: checkTransport }),
     bodies: [],
-    hasMacaroon:
-      headers?.kind === "map" && headers.entries.some(({ key }) => /macaroon/i.test(key)),
+    hasMacaroon: entriesAt(value, "headers").some(({ key }) => /macaroon/i.test(key)),
   };
 }
 
-/**
- * Reads the schedule. By default Traefik checks every 30 s with a 5 s timeout, and one failure
- * marks a server down.
- */
-function readSchedule({ value, keyPosition }: NonNullable<Check>): CheckSchedule {
+/** Reads the check schedule, with Traefik's defaults. A single failure marks a server down. */
+function readSchedule({ value, keyPosition }: YamlEntry): CheckSchedule {
   return {
     intervalMs: parseProxyDuration(textAt(value, "interval") ?? "", "s") ?? 30_000,
     timeoutMs: parseProxyDuration(textAt(value, "timeout") ?? "", "s") ?? 5000,

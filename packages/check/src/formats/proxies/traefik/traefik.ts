@@ -8,10 +8,7 @@ import type { ProxyFormat } from "../proxy-format.ts";
 import { generateTraefik } from "./generate-traefik.ts";
 import { traefikPools } from "./traefik-pools.ts";
 
-/**
- * Traefik support, for its dynamic configuration in YAML or TOML. Container labels are read with
- * the compose file.
- */
+/** The proxy format for Traefik's dynamic configuration, in YAML or TOML. */
 export const traefik = {
   name: "traefik",
   extensions: ["yaml", "json", "toml"],
@@ -19,12 +16,12 @@ export const traefik = {
     isToml(source)
       ? hasLine(source.text, /^\s*\[+(http|tcp)\.(services|routers)[.\]]/)
       : /^(http|tcp):/m.test(source.text) &&
-        yamlRoots(source).some((root) => isDynamic(normalizeKeys(root))),
+        yamlRoots(source).some((root) => isDynamicConfig(normalizeKeys(root))),
   read(source) {
     const roots = isToml(source)
       ? [normalizeKeys(readToml(source))]
       : readYaml(source).map(({ root }) => normalizeKeys(root));
-    if (roots.some((root) => findEntry(root, "entryPoints")) && !roots.some(isDynamic)) {
+    if (roots.some((root) => findEntry(root, "entryPoints")) && !roots.some(isDynamicConfig)) {
       throw new SourceError(
         "this is Traefik's static configuration; services are in the dynamic one: check that",
       );
@@ -35,10 +32,9 @@ export const traefik = {
 } as const satisfies ProxyFormat;
 
 const canonicalKeys = new Map(
-  [
-    ...["loadBalancer", "healthCheck", "serversTransport", "serversTransports"],
-    ...["insecureSkipVerify", "rootCAs"],
-  ].map((name) => [name.toLowerCase(), name]),
+  "loadBalancer healthCheck serversTransport serversTransports insecureSkipVerify rootCAs"
+    .split(" ")
+    .map((name) => [name.toLowerCase(), name]),
 );
 
 /** Normalizes the case of field names, which Traefik ignores. */
@@ -49,7 +45,7 @@ function isToml({ file, text }: SourceText): boolean {
   return /\.toml$/.test(file) || hasLine(text, /^\s*\[+(http|tcp|udp|tls)\b[^:]*\]$/);
 }
 
-function isDynamic(root: YamlNode): boolean {
+function isDynamicConfig(root: YamlNode): boolean {
   return ["http", "tcp"].some(
     (protocol) => nodeAt(root, protocol, "services") ?? nodeAt(root, protocol, "routers"),
   );
