@@ -11,10 +11,7 @@ import type { ClusterResult } from "../model/cluster/cluster-result.ts";
 
 const maxCachedRuns = 100;
 
-/**
- * Caches simulation results by their input. Many files describe the same setup, and `fix` checks a
- * file twice.
- */
+/** Caches results by their input, since many files describe the same setup and `fix` checks twice. */
 function memoize<Plan extends readonly unknown[], Result>(
   simulate: (...plan: Plan) => Promise<Result>,
 ): (...plan: Plan) => Promise<Result> {
@@ -28,13 +25,12 @@ function memoize<Plan extends readonly unknown[], Result>(
   };
 }
 
-/** Runs a cluster through the Kubernetes scenarios. */
 export const simulateCluster = memoize(
   async (plan: ClusterPlan): Promise<ClusterResult> =>
     (await import("../harness/kubernetes/simulate-cluster.ts")).simulateCluster(plan),
 );
 
-/** Plays a failover with the wiring of a broken route. */
+/** Simulates a failover between misconfigured nodes. */
 export const simulateMisconfiguration = memoize(
   async (nodes: readonly MisconfiguredNode[]): Promise<MisconfigurationResult> =>
     (await import("../harness/simulate-misconfiguration.ts")).simulateMisconfiguration(nodes),

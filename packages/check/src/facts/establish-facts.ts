@@ -30,7 +30,6 @@ import { observeUnit, type UnitFacts } from "./starts/unit-facts.ts";
 
 /** Everything that is known about one file's deployment. Rules read it, and run nothing themselves. */
 export interface Facts {
-  /** The deployment, with the effective configuration of its nodes. */
   readonly deployment: Deployment;
   readonly subjects: SubjectTree;
   readonly settings: LintSettings;
@@ -52,7 +51,7 @@ export interface Facts {
   readonly partition: PartitionFacts | undefined;
   readonly compose: ComposeFacts | undefined;
   readonly unit: UnitFacts | undefined;
-  /** The file's own pools that point at lnd. Those of mounted proxies are on the routes. */
+  /** This file's pools that point at lnd. The pools of mounted proxies are in `routes`. */
   readonly pools: readonly PoolFacts[];
 }
 
@@ -76,7 +75,7 @@ export async function establishFacts(
     repeatedIds: [],
     leaderPorts: [],
     hostNode,
-    ...(together ?? (await evaluateWhole(deployment, probes, settings))),
+    ...(together ?? (await establishJointFacts(deployment, probes, settings))),
   };
   const nodes = lndNodes.map((node) => readNodeFacts(node, settings.etcdLatencyMs));
   // The flags of a node next to an embedded lnd.conf can override its timings.
@@ -86,8 +85,8 @@ export async function establishFacts(
       .flatMap(({ parts }) => parts.filter(({ isAboutLnd }) => isAboutLnd))
       .flatMap((part) => buildTruthTable(part) ?? []);
   const nodeFiles = new Set(lndNodes.map(({ launch }) => launch?.position.file));
-  // The file of a host is only given the route that it reports.
-  const isOwnNode = ({ launch }: DeclaredNode) =>
+  // On a plain host, `joint.routes` already contains only this file's route.
+  const isInThisFile = ({ launch }: DeclaredNode) =>
     hostNode !== undefined || nodeFiles.has(launch?.position.file);
   const workloadFiles = new Set<string | undefined>(
     kubernetes?.workloads.map(({ position }) => position.file),
@@ -101,8 +100,8 @@ export async function establishFacts(
     settings,
     outer,
     joint,
-    nodeRoutes: joint.routes.filter(({ group }) => group.nodes.some(isOwnNode)),
-    routes: joint.routes.filter(({ group }) => group.nodes.slice(0, 1).some(isOwnNode)),
+    nodeRoutes: joint.routes.filter(({ group }) => group.nodes.some(isInThisFile)),
+    routes: joint.routes.filter(({ group }) => group.nodes.slice(0, 1).some(isInThisFile)),
     clusters: joint.clusters.filter(({ cluster }) =>
       workloadFiles.has(cluster.workloads[0]?.position.file),
     ),
@@ -127,28 +126,28 @@ function withHostNode(deployment: Deployment, node: DeclaredNode | undefined): D
   const { unit, nodes = [], notices, unjudged = [] } = deployment;
   if (unit === undefined || node?.effective === undefined) return deployment;
   const { election, flags, unverified } = node.effective;
-  const closedGaps = (nodes[0]?.effective?.unverified ?? []).filter(
-    (gap) => !unverified.some(({ message }) => message === gap.message),
+  const resolved = (nodes[0]?.effective?.unverified ?? []).filter(
+    (part) => !unverified.some(({ message }) => message === part.message),
   );
-  const isOpen = (notice: Notice) => !closedGaps.some(({ message }) => message === notice.message);
+  const isUnresolved = (notice: Notice) =>
+    !resolved.some(({ message }) => message === notice.message);
   return {
     ...deployment,
-    // A host's own EnvironmentFile may give a flag a value that lnd refuses.
-    nodes: nodes.map((own) =>
-      own.effective?.configErrors.length === 0
-        ? { ...own, effective: { ...own.effective, configErrors: listFlagErrors(node) } }
-        : own,
+    // A host's EnvironmentFile may set a flag to a value that lnd rejects.
+    nodes: nodes.map((unitNode) =>
+      unitNode.effective?.configErrors.length === 0
+        ? { ...unitNode, effective: { ...unitNode.effective, configErrors: listFlagErrors(node) } }
+        : unitNode,
     ),
     unit: { ...unit, election, lndFlags: flags },
-    notices: notices.filter(isOpen),
-    unjudged: unjudged.filter(isOpen),
+    notices: notices.filter(isUnresolved),
+    unjudged: unjudged.filter(isUnresolved),
   };
 }
 
 /**
- * Simulates the clusters of several files as one deployment, because a cluster's Service,
- * disruption budget and configuration are often in separate files. The result is passed to each
- * file as `settings.together`.
+ * Simulates several files as one deployment, because a cluster is often spread over them. The
+ * result is passed to each file as `settings.together`.
  */
 export async function simulateJointDeployment(
   deployments: readonly Deployment[],
@@ -156,11 +155,11 @@ export async function simulateJointDeployment(
 ): Promise<JointFacts | undefined> {
   const deployment = await resolveDeployment(joinDeployments(deployments), settings);
   if (deployment.kubernetes === undefined) return undefined;
-  return evaluateWhole(deployment, await runProbes(deployment, settings), settings);
+  return establishJointFacts(deployment, await runProbes(deployment, settings), settings);
 }
 
 /** Establishes the facts that need every file of a deployment. */
-async function evaluateWhole(
+async function establishJointFacts(
   deployment: Deployment,
   probes: readonly EvaluatedProbe[],
   settings: LintSettings,

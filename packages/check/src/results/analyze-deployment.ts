@@ -52,7 +52,7 @@ export async function analyzeDeployment(
     notices: [
       ...notices,
       ...probes.notices,
-      ...notePostgres(nodes, settings.etcdLatencyMs),
+      ...listPostgresNotices(nodes, settings.etcdLatencyMs),
       ...pools.notices,
     ],
     unjudged: [
@@ -76,7 +76,7 @@ export async function analyzeDeployment(
 const withRule = (parts: readonly Unjudged[], rule: RuleId) =>
   parts.map((part) => ({ rule, ...part }));
 
-/** Returns whether enough is known about a node's options for the rules to say something. */
+/** Returns whether enough of a node's options are known for the rules to check it. */
 function isJudgedNode({ isFile, entries, effective }: DeclaredNode): boolean {
   return isFile === true
     ? entries.length > 0
@@ -84,10 +84,10 @@ function isJudgedNode({ isFile, entries, effective }: DeclaredNode): boolean {
 }
 
 /**
- * Returns one notice if a node keeps its data in Postgres and etcd is far away. Rollouts are
- * simulated with the data in etcd, which makes a takeover slower only then.
+ * Returns a notice if a node uses Postgres and etcd has latency. Rollouts are simulated with the
+ * data in etcd, so their times would be too long.
  */
-function notePostgres(nodes: readonly LndSettings[], etcdLatencyMs = 0): readonly Notice[] {
+function listPostgresNotices(nodes: readonly LndSettings[], etcdLatencyMs = 0): readonly Notice[] {
   if (etcdLatencyMs === 0) return [];
   const entry = nodes
     .filter(({ entries }) => enablesElection(entries))

@@ -47,7 +47,7 @@ const scenarios = {
     requirement: "another pod serves and is ready",
   },
 } as const;
-
+type ScenarioKey = keyof typeof scenarios;
 /** Returns the scenarios of the file's Kubernetes clusters, and what each would survive on a sound route. */
 export function describeClusters(
   { deployment, joint, clusters }: Facts,
@@ -76,7 +76,7 @@ export function describeClusters(
   };
 }
 
-/** Names this file's workloads that hold an election and could not be simulated. */
+/** Returns a notice for each workload with an election that is too large to simulate. */
 function findUnsimulatedClusters(
   { kubernetes }: Deployment,
   { clusters }: JointFacts,
@@ -96,24 +96,14 @@ function findUnsimulatedClusters(
     }));
 }
 
-/** Builds a verdict for each scenario, with a timeline lane for each pod. */
 export function buildVerdicts(
   cluster: PlannedCluster,
   result: ClusterResult,
   violations: readonly Violation[],
 ): readonly ScenarioVerdict[] {
-  const scenarioResults: readonly (readonly [
-    keyof typeof scenarios,
-    ScenarioResult | undefined,
-  ])[] = [
-    ["start", result.start],
-    ["update", result.update],
-    ["standbyDrain", result.standbyDrain],
-    ["leaderDrain", result.leaderDrain],
-    ["poolDrain", result.poolDrain],
-    ["failover", result.failover],
-  ];
-  return scenarioResults.flatMap(([key, scenarioResult]) => {
+  const keys = Object.keys(scenarios) as ScenarioKey[];
+  return keys.flatMap((key) => {
+    const scenarioResult = result[key];
     if (scenarioResult === undefined || (key === "update" && !hasUpdates(cluster))) return [];
     const problem = findProblem(key, result, violations);
     const { name, id, requirement } = scenarios[key];
@@ -141,7 +131,7 @@ export function summarizeSurvival(
   const summarize = (
     question: SurvivalAnswer["question"],
     scenarioResult: ScenarioResult | undefined,
-    ...keys: readonly (keyof typeof scenarios)[]
+    ...keys: readonly ScenarioKey[]
   ): SurvivalAnswer => {
     const problem = keys.flatMap((key) => findProblem(key, result, violations) ?? [])[0];
     if (problem !== undefined) return { question, holds: false, detail: problem.detail };
@@ -177,7 +167,7 @@ const describeCluster = ({ workloads }: PlannedCluster) =>
 
 /** Returns why a scenario failed, or undefined if it passed or only had warnings. */
 function findProblem(
-  key: keyof typeof scenarios,
+  key: ScenarioKey,
   { start, failover, poolDrain }: ClusterResult,
   violations: readonly Violation[],
 ): Pick<Requirement, "detail" | "rule"> | undefined {
@@ -192,7 +182,7 @@ function findProblem(
 }
 
 function findViolation(
-  key: keyof typeof scenarios,
+  key: ScenarioKey,
   severity: Severity,
   violations: readonly Violation[],
 ): Violation | undefined {
@@ -203,10 +193,7 @@ function findViolation(
   );
 }
 
-/**
- * Replaces the indexes in a lane's name with the pod's name: `0/2 gets traffic` becomes `lnd-2 gets
- * traffic`.
- */
+/** Puts the pod's name into a lane's name: `0/2 gets traffic` becomes `lnd-2 gets traffic`. */
 function withPodName(lane: Lane, { workloads }: PlannedCluster): Lane {
   const name = lane.name.replace(/^(\d+)\/(\d+)/, (_whole, owner, ordinal) => {
     const workload = workloads[Number(owner)]?.name ?? "";

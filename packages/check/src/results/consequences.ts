@@ -8,7 +8,6 @@ import { isError, type Violation } from "../rules/rule.ts";
 /** A link, with the violations that the rules found in it and in its proxies. */
 export type JudgedLink = ResolvedLink & { readonly violations: readonly Violation[] };
 
-/** A route whose links have been judged by the rules. */
 export interface JudgedRoute extends ResolvedRoute {
   readonly links: readonly JudgedLink[];
 }
@@ -34,19 +33,19 @@ export async function findConsequence({
   const nodes = listMembers(group.nodes, undefined).map(({ name, node }, index) => {
     return { name, timings: node.effective?.flags ?? [], ...link.misconfigurations?.[index] };
   });
-  const isMiswired = (node: (typeof nodes)[number]) =>
+  const isMisconfigured = (node: (typeof nodes)[number]) =>
     Boolean(node.isPartitioned || node.hasOwnDatabase || node.password) ||
     `${node.flags}` !== `${nodes[0]?.flags}`;
   // A healthy node leads first, so that the faulty one has to take over.
   const [leader, ...others] = nodes.toSorted(
-    (a, b) => Number(isMiswired(a)) - Number(isMiswired(b)),
+    (a, b) => Number(isMisconfigured(a)) - Number(isMisconfigured(b)),
   );
-  const standby = others.find(isMiswired);
+  const standby = others.find(isMisconfigured);
   if (leader === undefined || standby === undefined) return { detail: message };
   const { problem, lanes } = await simulateMisconfiguration([leader, standby]);
   if (problem === undefined) return { detail: message };
   if (error === undefined) return { detail: problem };
-  const demand: Requirement = {
+  const requirement: Requirement = {
     id: "one-node-serves",
     name: "one node serves, before and after",
     holds: false,
@@ -59,7 +58,7 @@ export async function findConsequence({
       scenario: "failover with this wiring",
       subject: group.subject,
       holds: false,
-      demands: [demand],
+      demands: [requirement],
       measures: [],
       lanes,
     },
@@ -69,8 +68,8 @@ export async function findConsequence({
 const findError = ({ violations }: JudgedLink) => violations.find(isError);
 
 /**
- * Withdraws the claims that a route does not support. The Kubernetes scenarios assume sound wiring, so
- * that they still find the problems of a rollout or a drain.
+ * Marks survival answers as failed if the route is broken, or as unknown if it is unverified. The
+ * Kubernetes scenarios cannot do this, because they assume a sound route.
  */
 export function limitSurvival(
   { subject, answers }: Survival,

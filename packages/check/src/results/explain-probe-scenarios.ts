@@ -25,19 +25,16 @@ export function explainProbeScenarios(
     };
     const found = matches.find((match) => isInScenario(match.name) && mayCause(match, observed));
     const cause = found ?? observed;
-    const settled = isContractRequired && !isError(cause) ? asBreach(cause) : cause;
+    const resolved = isContractRequired && !isError(cause) ? asBreach(cause) : cause;
     matches = found
-      ? matches.map((item) => (item === found ? settled : item))
-      : [...matches, settled];
-    return isError(settled);
+      ? matches.map((item) => (item === found ? resolved : item))
+      : [...matches, resolved];
+    return isError(resolved);
   });
   return { matches, scenarios: kept };
 }
 
-/**
- * Returns whether an existing match could explain the observed failure: it has the same rule, or
- * its rule affects the probe's timing or results.
- */
+/** Returns whether a match has the failure's rule, or one that affects the probe's timing or results. */
 function mayCause({ rule, impact }: NamedMatch, observed: NamedMatch): boolean {
   const changesResults = rule.explainsState !== undefined && getSeverity(impact) !== "note";
   return rule === observed.rule || rule.explainsTiming === true || changesResults;

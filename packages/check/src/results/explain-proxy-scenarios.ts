@@ -6,11 +6,10 @@ import type { RuleId } from "../model/rule-id.ts";
 import { isError, type NamedMatch } from "../rules/rule.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 
-/** The context for `explainProxyScenarios`. */
 interface ProxyRunContext {
   /** Where the proxy's health check is configured. */
   readonly position?: Position;
-  /** The session TTL of the user's nodes. Without it, the lab's limits are the contract. */
+  /** The session TTL of the user's nodes. Without it, every unmet requirement is an error. */
   readonly ttlSeconds?: number;
 }
 
@@ -62,17 +61,17 @@ function findCause({ id }: Requirement, hasRecovered: boolean): Cause {
  */
 export function explainProxyScenarios(
   known: readonly NamedMatch[],
-  all: readonly ScenarioVerdict[],
+  verdicts: readonly ScenarioVerdict[],
   { position, ttlSeconds }: ProxyRunContext,
 ) {
   const matches = [...known];
-  const explain = (demand: Requirement, verdict: ScenarioVerdict): NamedMatch => {
+  const explain = (requirement: Requirement, verdict: ScenarioVerdict): NamedMatch => {
     const hasRecovered = verdict.demands.some(({ id, holds }) => id === "recovers" && holds);
-    const { rule: id, ...cause } = findCause(demand, hasRecovered);
+    const { rule: id, ...cause } = findCause(requirement, hasRecovered);
     const rule = rulesById[id];
     const impact: Impact =
       ttlSeconds === undefined ? { consequence: "breach" } : (cause.impact ?? rule.impact);
-    const explaining = known.filter((match) => explainsRequirement(match, demand));
+    const explaining = known.filter((match) => explainsRequirement(match, requirement));
     const found =
       explaining.find(isError) ??
       explaining.find((match) => match.impact.consequence === "unavoidable") ??
@@ -80,7 +79,7 @@ export function explainProxyScenarios(
         (match) => match.rule.id === id && classifyImpact(match.impact) === classifyImpact(impact),
       );
     if (found !== undefined) return found;
-    const bound =
+    const recoveryNote =
       id === "PROXY002" && hasRecovered
         ? `. The proxy recovered by itself, and the nodes' session TTL is ${ttlSeconds} s`
         : "";
@@ -88,19 +87,19 @@ export function explainProxyScenarios(
       rule,
       impact,
       name: verdict.subject,
-      message: `the scenario "${verdict.scenario}" misses the requirement "${demand.name}": ${demand.detail}${bound}`,
+      message: `the scenario "${verdict.scenario}" misses the requirement "${requirement.name}": ${requirement.detail}${recoveryNote}`,
       advice: cause.advice,
       position,
     };
     matches.push(match);
     return match;
   };
-  const scenarios = all.map((verdict) => {
+  const scenarios = verdicts.map((verdict) => {
     if (verdict.holds) return verdict;
-    const demands = verdict.demands.flatMap((demand) => {
-      if (demand.holds) return [demand];
-      const match = explain(demand, verdict);
-      return isError(match) ? [{ ...demand, rule: match.rule.id }] : [];
+    const demands = verdict.demands.flatMap((requirement) => {
+      if (requirement.holds) return [requirement];
+      const match = explain(requirement, verdict);
+      return isError(match) ? [{ ...requirement, rule: match.rule.id }] : [];
     });
     // Drop exceeded limits, which would otherwise fail the scenario by themselves.
     const measures = verdict.measures.map(({ limit, ...measure }) =>

@@ -12,7 +12,6 @@ import type { SubjectTree } from "../model/subject.ts";
 import { explainsRun, isError, type NamedMatch } from "../rules/rule.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 
-/** The context for attributing a probe's failures to rules. */
 export interface ProbeRunContext {
   readonly probes: readonly Probe[];
   readonly subjects: SubjectTree;
@@ -31,8 +30,8 @@ export function acceptEither(
 }
 
 /**
- * Accepts wrong results whose causes are only warnings or notes. If the user requested a contract,
- * the only accepted one is a waiter that continues slightly early.
+ * Accepts wrong results that only warnings or notes explain. If the user requested a contract, this
+ * applies only to a waiter that continues early, and only if all its causes are notes.
  */
 export function acceptHarmless(
   table: TruthTable,
@@ -43,8 +42,8 @@ export function acceptHarmless(
     const causes = matches.filter((match) => explainsRow(match, row, table, subjects));
     if (causes.length === 0 || causes.some(isError)) return false;
     const isEarlyWait = table.role === "waiter" && row.expected === "no";
-    const isBounded = causes.every(({ impact }) => getSeverity(impact) === "note");
-    return !isContractRequired || (isEarlyWait && isBounded);
+    const hasOnlyNotes = causes.every(({ impact }) => getSeverity(impact) === "note");
+    return !isContractRequired || (isEarlyWait && hasOnlyNotes);
   });
 }
 
@@ -64,17 +63,17 @@ function explainsRow(
 /** Adds matches for unexplained wrong results, and decides which results fail the check. */
 export function explainStates(
   known: readonly NamedMatch[],
-  all: readonly TruthTable[],
+  allTables: readonly TruthTable[],
   context: ProbeRunContext,
 ) {
   const { subjects } = context;
   const isExplained = ({ probe }: TruthTable) =>
     known.some((match) => explainsRun(match) && subjects.contains(match.name, probe));
-  const observed = all
+  const observed = allTables
     .filter((table) => !isExplained(table))
-    .flatMap((table) => describeWrongStates(table, known, context, all));
+    .flatMap((table) => describeWrongStates(table, known, context, allTables));
   const matches = [...known, ...observed];
-  const tables = all.map((table) => acceptHarmless(table, matches, context));
+  const tables = allTables.map((table) => acceptHarmless(table, matches, context));
   const isBreach = (match: NamedMatch) =>
     !isError(match) &&
     tables.some(
@@ -103,13 +102,13 @@ function describeWrongStates(
   const position = probes.find(({ name }) => name === table.probe)?.position;
   const pickRule = createRulePicker(table);
   return [...new Set(rows.map(pickRule))].map((id) => {
-    const own = rows.filter((row) => pickRule(row) === id);
-    const verb = own[0]?.expected === "yes" ? "fails" : "passes";
-    const frequency = own.every(({ verdict }) => verdict === "mixed") ? "sometimes " : "";
+    const ruleRows = rows.filter((row) => pickRule(row) === id);
+    const verb = ruleRows[0]?.expected === "yes" ? "fails" : "passes";
+    const frequency = ruleRows.every(({ verdict }) => verdict === "mixed") ? "sometimes " : "";
     const rule = rulesById[id];
-    const message = `it ${frequency}${verb} in ${own.map(({ state }) => state).join(", ")}`;
+    const message = `it ${frequency}${verb} in ${ruleRows.map(({ state }) => state).join(", ")}`;
     const match = { rule, impact: rule.impact, name: table.probe, message, position };
-    const isOnlyHung = own.every(({ state }) => hungStates.includes(state));
+    const isOnlyHung = ruleRows.every(({ state }) => hungStates.includes(state));
     return id === "PROBE021" && isOnlyHung
       ? { ...match, ...describeHang(table, tables, subjects) }
       : match;
@@ -119,7 +118,7 @@ function describeWrongStates(
 /** The states in which lnd's ports are open, but it gives no usable answer. */
 const hungStates: readonly HeldState[] = ["hanging", "stopped-leader", "garbage"];
 
-/** A probe that passes on a hung node does harm only until a liveness probe restarts that node. */
+/** Describes a probe that passes on a hung node. It is only a delay if a liveness probe restarts the node. */
 function describeHang(table: TruthTable, tables: readonly TruthTable[], subjects: SubjectTree) {
   const isRestarted = tables.some(
     (other) =>
@@ -134,10 +133,8 @@ function describeHang(table: TruthTable, tables: readonly TruthTable[], subjects
         consequence: "standby-traffic",
         uncertainty: { condition: "a leader hangs, and nothing restarts it" },
       };
-  return {
-    impact,
-    message: isRestarted ? `${message}, until the liveness probe restarts it` : message,
-  };
+  const suffix = isRestarted ? ", until the liveness probe restarts it" : "";
+  return { impact, message: message + suffix };
 }
 
 /** Returns a function that maps a wrong result to the rule that reports it. */

@@ -4,7 +4,7 @@ import { isPeerPool, leadsToLeaderProxy } from "../model/deployment/lnd-pools.ts
 import type { ProxiedPool } from "../model/deployment/proxied-pool.ts";
 import type { Notice } from "../model/finding.ts";
 
-/** Says which of a file's pools were left out or could not be evaluated, and how many nodes they list. */
+/** Reports the pools that were skipped or could not be evaluated, and the size of the largest pool. */
 export function describePools({ deployment, pools }: Facts) {
   const checked = pools.map(({ pool }) => pool);
   const direct = checked.filter((pool) => !leadsToLeaderProxy(pool));
@@ -15,9 +15,9 @@ export function describePools({ deployment, pools }: Facts) {
     nodes,
     judged: pools.length,
     notices: [
-      ...skipped.map(noticeSkipped),
+      ...skipped.map(toSkippedNotice),
       ...pools.filter(({ isLoadBalanced }) => !isLoadBalanced).flatMap(listUnknownCheckNotices),
-      ...(nodes === 1 ? direct.slice(0, 1).map(noticeSingleNode) : []),
+      ...(nodes === 1 ? direct.slice(0, 1).map(toSingleNodeNotice) : []),
     ],
     // An unknown health check prevents a verdict only if the proxy relies on it to find the leader.
     unjudged: [
@@ -27,13 +27,13 @@ export function describePools({ deployment, pools }: Facts) {
   };
 }
 
-function noticeSkipped(pool: ProxiedPool): Notice {
+function toSkippedNotice(pool: ProxiedPool): Notice {
   const message = isPeerPool(pool)
     ? `${pool.subject} leads to the peer port, which simulated nodes do not have: leaderlab drill tests whether channels come back`
     : `${pool.subject} is not checked: it does not appear to point at lnd's gRPC or REST port`;
   return { message, position: pool.position };
 }
 
-function noticeSingleNode({ subject, position }: ProxiedPool): Notice {
+function toSingleNodeNotice({ subject, position }: ProxiedPool): Notice {
   return { message: `${subject} names one node: there is nothing to fail over to`, position };
 }

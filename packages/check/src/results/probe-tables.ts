@@ -9,10 +9,10 @@ import { isError, type Violation } from "../rules/rule.ts";
 import { acceptEither, acceptHarmless } from "./explain-states.ts";
 import { explainEarlyEnd, explainUnjudged } from "./unknown-results.ts";
 
-/** Builds the truth table of each probe, and says which probes have no verdict. */
+/** Builds the truth table of each probe, and lists the probes that have no verdict. */
 export function describeProbes(facts: Facts, violations: readonly Violation[]) {
   const judged = facts.probes.map((probe) => judgeProbe(probe, violations, facts));
-  const otherParts = facts.probes.flatMap(({ parts }) =>
+  const unrelatedParts = facts.probes.flatMap(({ parts }) =>
     parts.filter(({ isAboutLnd }) => !isAboutLnd),
   );
   return {
@@ -23,7 +23,7 @@ export function describeProbes(facts: Facts, violations: readonly Violation[]) {
     ),
     tables: judged.flatMap(({ table }) => table ?? []),
     unjudged: judged.flatMap(({ unjudged }) => unjudged),
-    notices: otherParts.flatMap(explainEarlyEnd),
+    notices: unrelatedParts.flatMap(explainEarlyEnd),
     judged: facts.probes.filter(({ parts }) => parts.some(({ isAboutLnd }) => isAboutLnd)).length,
   };
 }
@@ -47,13 +47,16 @@ function judgeProbe(
     (unjudged.length === 0 ? (parts.find(hasWarning) ?? parts.at(-1)) : undefined);
   const table = shown && buildTruthTable(shown);
   if (shown === undefined || table === undefined) return { unjudged };
-  const expected = acceptEither(table, (row) => isOpen(probe, row));
+  const expected = acceptEither(table, (row) => allowsEither(probe, row));
   const context = { subjects, isContractRequired: settings.isContractRequired === true };
   return { unjudged, table: acceptHarmless(expected, listViolations(shown), context) };
 }
 
-/** Returns whether the deployment allows either result in a state, whatever the probe's role asks for. */
-function isOpen({ standbys, startup }: ProbeFacts, { state, expected }: StateVerdict): boolean {
+/** Returns whether the deployment makes either result acceptable in a state, despite the probe's role. */
+function allowsEither(
+  { standbys, startup }: ProbeFacts,
+  { state, expected }: StateVerdict,
+): boolean {
   if (startup?.verdict(state) === "no") return true;
   if (state === "nothing-listening") return false;
   // A single node may be in any state on its way up.
@@ -67,17 +70,17 @@ function listContainers(
 ): readonly ProbedContainer[] {
   const listed = probes.filter(({ declared, last }) => declared.isHook !== true && isListed(last));
   return deployment.containers.flatMap((container) => {
-    const own = listed.filter((probe) => probe.container === container);
-    if (own.length === 0) return [];
+    const containerProbes = listed.filter((probe) => probe.container === container);
+    if (containerProbes.length === 0) return [];
     const { name, image, env } = container;
-    const lndFlags = own[0]?.node?.effective?.flags ?? [];
+    const lndFlags = containerProbes[0]?.node?.effective?.flags ?? [];
     const standbys = getStandbyMode(container, joint.routes);
     return {
       name,
       ...(image !== undefined && { image }),
       ...(env !== undefined && { env }),
       ...(lndFlags.length > 0 && { lndFlags }),
-      probes: own.map(({ declared }) => declared.probe),
+      probes: containerProbes.map(({ declared }) => declared.probe),
       ...(standbys !== undefined && { standbys }),
     };
   });

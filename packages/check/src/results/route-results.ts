@@ -16,20 +16,21 @@ import {
   limitSurvival,
 } from "./consequences.ts";
 
-type Claims = Required<Pick<Linted, "scenarios" | "survivals">>;
+type ScenarioResults = Required<Pick<Linted, "scenarios" | "survivals">>;
 
 /**
- * Describes the file's routes, and limits the claims of its scenarios to what they support. A route
- * limits the claims of every file that has one of its nodes, although only one file reports it.
+ * Describes the file's routes, and downgrades scenario results that a broken or unknown route
+ * undermines. Only one file reports a route, but it affects every file that defines one of its
+ * nodes.
  */
-export async function describeRoutes(facts: Facts, claims: Claims) {
+export async function describeRoutes(facts: Facts, results: ScenarioResults) {
   const reported: JudgedRoute[] = [];
-  let limited = claims;
+  let limited = results;
   for (const route of facts.nodeRoutes) {
     const judged = { ...route, links: route.links.map((link) => judgeLink(link, facts)) };
     const isReportedHere = facts.routes.includes(route);
     if (isReportedHere) reported.push(judged);
-    limited = await limitClaims(limited, judged, isReportedHere, facts.subjects);
+    limited = await applyRoute(limited, judged, isReportedHere, facts.subjects);
   }
   const unreadable = reported.flatMap(({ links }) =>
     links.filter((link) => link.kind === "entry" && link.isUnreadable),
@@ -49,10 +50,7 @@ export async function describeRoutes(facts: Facts, claims: Claims) {
   };
 }
 
-/**
- * Determines a link's status. It is sound only if its proxy has no error and nothing was assumed.
- * An unjudged defect makes it unknown.
- */
+/** Runs the rules on a link. An error breaks it, and an assumption or unread value makes it unknown. */
 function judgeLink(link: ResolvedLink, facts: Facts): JudgedLink {
   const { status, assumption } = link;
   const violations = runRules(facts, [listLinkInputs(link)]);
@@ -63,23 +61,18 @@ function judgeLink(link: ResolvedLink, facts: Facts): JudgedLink {
   const hasSharedIds = link.kind === "election" && link.sharedIds !== undefined;
   if (unread !== undefined && violations.every(isUnjudged) && !hasSharedIds)
     return { ...link, status: "unknown", advice: unread.advice, violations };
+  const isAssumed = link.kind !== "entry";
   if (status === "sound" && assumption !== undefined)
-    return {
-      ...link,
-      status: "unknown",
-      advice: assumption,
-      isAssumed: link.kind !== "entry",
-      violations,
-    };
+    return { ...link, status: "unknown", advice: assumption, isAssumed, violations };
   return { ...link, violations };
 }
 
-async function limitClaims(
-  { scenarios, survivals }: Claims,
+async function applyRoute(
+  { scenarios, survivals }: ScenarioResults,
   route: JudgedRoute,
   isReportedHere: boolean,
   subjects: SubjectTree,
-): Promise<Claims> {
+): Promise<ScenarioResults> {
   const { subject } = route.group;
   const consequence = await findConsequence(route);
   const isAboutRoute = (other: { readonly subject: string }) =>
@@ -89,7 +82,7 @@ async function limitClaims(
     isAboutRoute(item) ? limitSurvival(item, route, consequence) : item,
   );
   if (consequence === undefined) return { scenarios, survivals: limited };
-  // The scenarios cannot show this failure: on Kubernetes they treat each election as its own cluster, and Compose has no scenarios.
+  // The other scenarios assume a sound route, so replace their failover result with this failure.
   const [only, ...others] = limited.filter(isAboutRoute);
   const failover = { question: "failover", holds: false, detail: consequence.detail } as const;
   const answers = others.length === 0 ? (only?.answers.slice(1) ?? []) : [];
@@ -100,18 +93,14 @@ async function limitClaims(
       ...(isReportedHere ? [survival] : []),
     ],
     scenarios: [
-      ...scenarios.filter(
-        (item) =>
-          !(
-            isAboutRoute(item) &&
-            item.holds &&
-            item.demands.some(({ id }) => id === "pod-failover")
-          ),
-      ),
+      ...scenarios.filter((item) => !(isAboutRoute(item) && isPassedFailover(item))),
       ...(isReportedHere && consequence.scenario ? [consequence.scenario] : []),
     ],
   };
 }
+
+const isPassedFailover = ({ holds, demands }: ScenarioResults["scenarios"][number]) =>
+  holds && demands.some(({ id }) => id === "pod-failover");
 
 function toRouteLink({ kind, status, text, position, advice, isAssumed }: ResolvedLink): RouteLink {
   return {

@@ -29,17 +29,15 @@ export function explainUnjudged(
 function isUnknown(results: ProbeResults): boolean {
   const { parsed, role, script, settings } = results;
   if (script === undefined) return false;
-  if (
-    results.wait !== undefined &&
-    !lndStates.some((state) => proceedsInState(script, state) || proceedsInState(script, state, 1))
-  )
-    return true;
+  const proceedsIn = (state: (typeof lndStates)[number]) =>
+    proceedsInState(script, state) || proceedsInState(script, state, 1);
+  if (results.wait !== undefined && !lndStates.some(proceedsIn)) return true;
   if (results.startsLnd) return false;
   // A daemon that keeps unlocking the wallet never exits, so it has no result.
   if (results.unlocksWallet && script.isDaemon && script.unknown.size === 0) return false;
-  // Neither has a container that only records the state, such as a metrics exporter.
-  const mayDecide = /\b(?:if|case|grep|test|until|kubectl)\b|\[ |&&/.test(script.text);
-  if (role === "waiter" && parsed.env !== undefined && !mayDecide && results.isWatcher)
+  // A container that only records the state, such as a metrics exporter, has no result either.
+  const hasCondition = /\b(?:if|case|grep|test|until|kubectl)\b|\[ |&&/.test(script.text);
+  if (role === "waiter" && parsed.env !== undefined && !hasCondition && results.isWatcher)
     return false;
   // For a waiter or a hook, only the result on a standby matters.
   if (role === "waiter" || parsed.isHook === true)
@@ -65,12 +63,12 @@ function explainUnknown({ parsed, script, wait, callsUnknownProgram }: ProbeResu
     cause = `its result depends on ${findProgramPath(program, command)}, which is not known here`;
   else if (wait !== undefined)
     cause = `run by itself, this wait ${script?.queriedLnd ? "succeeds in none of lnd's states" : "does not reach lnd"}`;
-  // Only a probe is meant to run again and again, so only a probe is safe to run on this machine.
-  let step = "check the command that queries lnd with --command";
+  // Only probes are designed to run repeatedly, so only they are safe to run on the user's machine.
+  let advice = "check the command that queries lnd with --command";
   const isProbe = role !== "waiter" && parsed.isRoleGuessed !== true;
   if (callsUnknownProgram && isProbe && script?.abortReason === undefined)
-    step = "check --run-anything runs it on this machine";
-  const reason = `${cause}; ${step}`;
+    advice = "check --run-anything runs it on this machine";
+  const reason = `${cause}; ${advice}`;
   const position =
     (command && parsed.script?.text.position(command.range)) ?? parsed.probe.position;
   return { subject: name, message: `${name}: ${reason}`, ...(position && { position }) };
@@ -83,18 +81,12 @@ function findProgramPath(program: string, command: SimpleCommand | undefined): s
   return words.find((word) => word.endsWith(`/${program}`)) ?? program;
 }
 
-/** Names the line at which a script that calls lncli ended before it got there. */
+/** Returns a notice with the line at which a script fails before it reaches its lncli call. */
 export function explainEarlyEnd({ script, parsed }: ProbeResults): readonly Notice[] {
   const run = script?.getRun("SERVER_ACTIVE");
   const last = [...(run?.commands ?? [])].at(-1);
-  if (
-    script === undefined ||
-    script.queriedLnd ||
-    last === undefined ||
-    run?.exitCode === 0 ||
-    !/\blncli\b/.test(script.text)
-  )
-    return [];
+  if (script === undefined || script.queriedLnd || !/\blncli\b/.test(script.text)) return [];
+  if (last === undefined || run?.exitCode === 0) return [];
   const position = parsed.script?.text.position(last.range);
   return position === undefined
     ? []

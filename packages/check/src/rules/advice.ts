@@ -4,7 +4,7 @@ import type { ProbeInput } from "./rule-inputs.ts";
 /** What advice about a probe depends on. */
 export type AdviceContext = Pick<ProbeInput, "commands" | "picksLeader">;
 
-/** A readiness probe of a node with lnd's defaults, for which the documentation is written. */
+/** The context for the documentation: a readiness probe of a node with lnd's defaults. */
 export const defaultContext: AdviceContext = {
   commands: adviseCommands("serving"),
   picksLeader: true,
@@ -28,5 +28,5 @@ export const adviseResponds = ({ commands }: AdviceContext) =>
 export const adviseCheck = (probe: AdviceContext) =>
   probe.picksLeader ? adviseReady(probe) : adviseResponds(probe);
 
-/** Why a cluster whose standbys get traffic survives nothing. */
+/** The `survivalDetail` of the rules that find traffic going to standbys. */
 export const standbyTraffic = "clients also reach standbys, which cannot serve them";

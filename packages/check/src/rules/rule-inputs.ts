@@ -44,7 +44,7 @@ export type RuleInput<Kind extends keyof RuleInputs = keyof RuleInputs> = {
   [K in Kind]: RuleInputs[K] & { readonly kind: K; readonly name: string };
 }[Kind];
 
-/** Inputs that can share a mistake, which is then reported once: the waits of a script, or the pools on a link. */
+/** Inputs whose identical findings are reported once, such as a script's wait loops or a link's pools. */
 export type RuleInputGroup = readonly RuleInput[];
 
 /** Lists everything to check in a file, in the order of the report. */

@@ -20,7 +20,7 @@ export interface RuleMatch {
   readonly advice?: string | undefined;
   /** An edit is undefined if it cannot be expressed in the file's syntax. */
   readonly edits?: readonly (Edit | undefined)[] | undefined;
-  /** Whether its texts may quote a Secret, so that the report has the rule's own instead. */
+  /** Whether the message may quote a Secret. The report then shows the rule's generic text instead. */
   readonly isSecret?: boolean | undefined;
   /** The Kubernetes scenarios in which it was observed. */
   readonly scenarios?: readonly ScenarioName[];
@@ -69,15 +69,15 @@ export interface CheckRule extends Omit<Rule, "advice" | "severity"> {
   readonly isReportedOnce?: boolean;
   /** Whether the terminal shows only its title, in the summary, because nearly every cluster has it. */
   readonly isSummarized?: boolean;
-  /** Whether the simulations run as if the mistake were not there, so that it explains none of their results. */
+  /** Whether the simulations ignore this mistake, so that it cannot explain their failures. */
   readonly isUnsimulated?: boolean;
-  /** Why a cluster with this error survives nothing, if its scenarios do not show that. */
+  /** The reason to show when this error fails a cluster's survival, if no scenario supplies one. */
   readonly survivalDetail?: string;
   /** Whether it is about a probe's timing, which can fail a scenario although every state is right. */
   readonly explainsTiming?: boolean;
-  /** The requirements of a proxy's run that it can make fail. Silencing it excuses them. Default: all, for a proxy rule. */
+  /** The proxy requirements that it can fail. They are silenced with it. Default: all, for a proxy rule. */
   readonly explainsRequirements?: readonly RequirementId[];
-  /** Returns whether it accounts for a probe's wrong result in a state. Silencing it excuses that state. */
+  /** Returns whether it explains a probe's wrong result in a state, which is then silenced with it. */
   explainsState?(row: StateVerdict, table: TruthTable, severity: Severity): boolean;
 }
 
@@ -92,7 +92,7 @@ export function getAdvice({ advice }: CheckRule, probe = defaultContext): string
   return typeof advice === "string" ? advice : advice(probe);
 }
 
-/** Points a match at an option of lnd, which may come from a Secret. */
+/** Returns the fields that report a match at an lnd option, which may come from a Secret. */
 export const atOption = ({ position, isSecret }: Pick<ConfEntry, "position" | "isSecret">) => ({
   position,
   isSecret,

@@ -35,13 +35,13 @@ function checkInput(
 function toViolation(rule: CheckRule, input: RuleInput, match: RuleMatch, facts: Facts): Violation {
   const { about = input } = match;
   const impact = adjustForWaiter(match.impact ?? rule.impact, input);
-  // Only the reader of a proxy's format knows how to write a fix in it.
+  // The fix for a pool comes from the proxy's parser, which knows the syntax.
   const fix = input.kind === "pool" ? input.pool.fixes[rule.id] : undefined;
   const advice =
     fix?.advice ?? match.advice ?? getAdvice(rule, "commands" in input ? input : undefined);
   const changesReadiness =
     input.kind === "probe" && input.probe.role === "readiness" && input.standbys !== "ready";
-  const changes =
+  const dependentChanges =
     changesReadiness && classifyImpact(impact) !== "note"
       ? describeDependentChanges(
           input.container.owner ?? input.container.name,
@@ -56,14 +56,11 @@ function toViolation(rule: CheckRule, input: RuleInput, match: RuleMatch, facts:
     input,
     impact,
     name: about.name,
-    advice: advice + changes,
+    advice: advice + dependentChanges,
   };
 }
 
-/**
- * Makes the harm conditional for a waiter: it routes no traffic, so ending early matters only if
- * the next step does not retry.
- */
+/** A waiter routes no traffic, so passing on a standby matters only if the next step does not retry. */
 function adjustForWaiter(impact: Impact, input: RuleInput): Impact {
   const isWaiter = input.kind === "probe" && input.probe.role === "waiter";
   if (!isWaiter || impact.consequence !== "standby-traffic") return impact;

@@ -16,9 +16,9 @@ import { searchPartition } from "../cached-simulations.ts";
 
 /** The settings of a node's election. */
 export interface ElectionFacts {
-  /** The option that turns it on. */
+  /** The `cluster.enable-leader-election` option. */
   readonly enabled: ConfEntry;
-  /** Whether the node's version of lnd checks that it still leads. */
+  /** Whether this version of lnd has the leader health check. */
   readonly hasLeaderCheck: boolean;
   /** The options that set its timings. */
   readonly options: readonly ConfEntry[];
@@ -27,7 +27,6 @@ export interface ElectionFacts {
   readonly invalidOption: ConfEntry | undefined;
 }
 
-/** A node with its effective configuration. */
 export interface NodeFacts {
   readonly node: DeclaredNode;
   /** Undefined for a node without an election. */
@@ -38,7 +37,7 @@ export interface NodeFacts {
 export interface SoundTimings {
   readonly node: DeclaredNode;
   readonly timings: TimingSettings;
-  /** The option that a note about them points at. */
+  /** The option at which findings about these timings are reported. */
   readonly option: ConfEntry;
 }
 
@@ -47,7 +46,6 @@ export interface PartitionFacts extends SoundTimings {
   readonly overlapMs: number;
 }
 
-/** Reads the election settings of a node. */
 export function readNodeFacts(node: DeclaredNode, etcdLatencyMs?: number): NodeFacts {
   const { entries, effective } = node;
   const enabled = findLastEntry(entries, "cluster.enable-leader-election");
@@ -90,7 +88,7 @@ export function listSoundTimings(nodes: readonly NodeFacts[]): readonly SoundTim
     if (election?.timings === undefined || !election.hasLeaderCheck) return [];
     const { timings, enabled } = election;
     const ttl = findLastEntry(node.entries, "cluster.leader-session-ttl");
-    // Otherwise the TTL may be set in a part of the configuration that could not be read.
+    // A missing TTL means the default only if the whole configuration was read.
     const isKnown = ttl !== undefined || node.effective?.unverified.length === 0;
     const isSound = explainTimingProblem(timings) === undefined;
     return isKnown && isSound ? [{ node, timings, option: ttl ?? enabled }] : [];
@@ -111,7 +109,7 @@ export async function findPartitionOverlap(
   return undefined;
 }
 
-/** Returns whether the bounds allow split brain in a partition. */
+/** Returns whether the computed worst case of a partition includes split brain. */
 export function canOverlap(settings: TimingSettings): boolean {
   return timingOf(computeTimings(settings), "overlapCut").maxMs > 0;
 }

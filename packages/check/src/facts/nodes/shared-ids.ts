@@ -8,7 +8,7 @@ function findFixedId({ entries }: LndSettings): ConfEntry | undefined {
   return enablesElection(entries) && id?.isPerNode !== true ? id : undefined;
 }
 
-/** Finds an id that all replicas of a node have. */
+/** Finds a `cluster.id` that all replicas of a node share. */
 export function findReplicatedId(node: LndSettings): SharedId | undefined {
   const id = findFixedId(node);
   return id !== undefined && (node.nodes ?? 1) > 1 ? { node, id } : undefined;

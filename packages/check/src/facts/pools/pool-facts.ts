@@ -22,13 +22,13 @@ async function observePool(pool: ProxiedPool, nodes: NodePool): Promise<PoolFact
   const { check, servers } = pool;
   const isLoadBalanced = servers.length > 1 && !leadsToLeaderProxy(pool);
   const httpCheck = findLndCheck(pool);
-  const tried =
+  const checkResult =
     httpCheck && (await tryHealthCheck(httpCheck, httpCheck.port ?? servers[0]?.port, nodes));
-  // If neither traffic nor health checks use TLS, that is one mistake.
-  const failures = [(await tryTraffic(pool, nodes)) ?? tried?.transportFailure];
-  // The servers of one template share a name.
+  // If both traffic and health checks lack TLS, only the traffic is reported.
+  const failures = [(await tryTraffic(pool, nodes)) ?? checkResult?.transportFailure];
+  // The servers of an HAProxy `server-template` share a name, so only one of them is tried.
   for (const server of new Map(servers.map((item) => [item.name, item])).values()) {
-    const failure = await tryOwnOptions(server, pool, nodes);
+    const failure = await tryServerOverrides(server, pool, nodes);
     if (failure !== undefined) failures.push({ ...failure, server, position: server.position });
   }
   const checksPeerPort = check.kind === "tcp" && check.port === peerPort;
@@ -36,10 +36,10 @@ async function observePool(pool: ProxiedPool, nodes: NodePool): Promise<PoolFact
     pool,
     isLoadBalanced,
     transportFailures: failures.filter((failure) => failure !== undefined),
-    rejections: tried?.rejections ?? [],
+    rejections: checkResult?.rejections ?? [],
     passingStates:
-      isLoadBalanced && httpCheck && tried
-        ? await listPassingStates(httpCheck, tried.accepted, nodes)
+      isLoadBalanced && httpCheck && checkResult
+        ? await listPassingStates(httpCheck, checkResult.accepted, nodes)
         : undefined,
     isRefusedByStandby:
       checksPeerPort && !(await nodes.node("WAITING_TO_START")).connects(peerPort),
@@ -59,21 +59,16 @@ async function tryTraffic(
   const { port } = server;
   const targetsGrpcPort = isGrpcPort(port);
   if (!targetsGrpcPort && !isRestPort(port)) return undefined;
-  const request = {
-    transport,
-    targetsGrpcPort,
-    method: "GET",
-    path: "/v1/state",
-    hasMacaroon: false,
-  };
-  const response = await sendCheck(request, await nodes.node("SERVER_ACTIVE"));
+  const request = { transport, targetsGrpcPort, method: "GET", path: "/v1/state" };
+  const node = await nodes.node("SERVER_ACTIVE");
+  const response = await sendCheck({ ...request, hasMacaroon: false }, node);
   if (isSuccessReply(response)) return undefined;
   const position = transportPosition ?? server.position;
   return { purpose: "traffic", transport, port, reply: summarizeReply(response), position };
 }
 
 /** Tries a server whose TLS options or check port differ from those of its pool. */
-async function tryOwnOptions(
+async function tryServerOverrides(
   server: PooledServer,
   pool: ProxiedPool,
   nodes: NodePool,
@@ -82,11 +77,11 @@ async function tryOwnOptions(
   const failure = transport && (await tryTraffic({ ...pool, servers: [server], transport }, nodes));
   const check = findLndCheck(pool);
   if (failure !== undefined || check === undefined) return failure;
-  const usualPort = check.port ?? pool.servers[0]?.port;
-  const port = isGrpcPort(checkPort) && !isGrpcPort(usualPort) ? checkPort : usualPort;
-  if (checkTransport === undefined && port === usualPort) return undefined;
-  const own = { ...check, ...(checkTransport && { transport: checkTransport }) };
-  return (await tryHealthCheck(own, port ?? server.port, nodes)).transportFailure;
+  const poolPort = check.port ?? pool.servers[0]?.port;
+  const port = isGrpcPort(checkPort) && !isGrpcPort(poolPort) ? checkPort : poolPort;
+  if (checkTransport === undefined && port === poolPort) return undefined;
+  const serverCheck = { ...check, ...(checkTransport && { transport: checkTransport }) };
+  return (await tryHealthCheck(serverCheck, port ?? server.port, nodes)).transportFailure;
 }
 
 /** Lists the patterns that a pool's health check looks for in the body. */

@@ -10,7 +10,7 @@ import {
 import { type HttpCheck, isGrpcPort } from "../../model/deployment/proxied-pool.ts";
 import type { Rejection, TransportFailure } from "../../model/route/pool-facts.ts";
 
-/** Each possible reason why lnd rejects a health check, with its correction, in the order in which lnd runs into them. */
+/** Why lnd may reject a health check, and the fix for each, in the order that lnd checks them. */
 const corrections: readonly (readonly [
   Rejection["cause"] | "transport",
   (request: CheckRequest) => Partial<CheckRequest>,
@@ -34,13 +34,8 @@ export async function tryHealthCheck(check: HttpCheck, port: number | undefined,
   const node = await nodes.node("SERVER_ACTIVE");
   const { transport = "tls", path, hasMacaroon, requestPosition: position } = check;
   const method = check.method.toUpperCase();
-  let request: CheckRequest = {
-    transport,
-    method,
-    path,
-    hasMacaroon,
-    targetsGrpcPort: isGrpcPort(port),
-  };
+  const targetsGrpcPort = isGrpcPort(port);
+  let request: CheckRequest = { transport, method, path, hasMacaroon, targetsGrpcPort };
   let response = await sendCheck(request, node);
   let transportFailure: TransportFailure | undefined;
   const rejections: Rejection[] = [];

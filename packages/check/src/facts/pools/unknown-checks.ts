@@ -31,10 +31,7 @@ export function listUnevaluated(pools: readonly ProxiedPool[]): readonly Unjudge
   }));
 }
 
-/**
- * Returns a notice if the health check cannot be evaluated, for example because another program
- * answers it.
- */
+/** Returns a notice if a health check cannot be evaluated, as when another program answers it. */
 export function listUnknownCheckNotices({ pool }: PoolFacts): readonly Notice[] {
   const { check, subject } = pool;
   const { position } = check;

@@ -9,7 +9,7 @@ import { buildQuery, chooseCondition, findExtraField } from "./correct-check.ts"
 import { type LncliVerb, listLncliFlags } from "./lncli-flags.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
-/** The commands that advice recommends. They reach the node, meet the contract and leave no zombie when lnd responds. */
+/** The commands that findings recommend, with the flags and timeout that the node needs. */
 export interface AdvisedCommands {
   readonly getinfo: string;
   /** Passes on the nodes that should get traffic. */
@@ -18,7 +18,7 @@ export interface AdvisedCommands {
   readonly responds: string;
 }
 
-/** Builds the commands for a node, in the style of the probe that they would replace. Without a node, they suit lnd's defaults. */
+/** Builds the commands in the style of `probe`. Without `node`, they assume lnd's defaults. */
 export function adviseCommands(
   contract: CheckContract,
   node?: DeclaredNode,
@@ -28,15 +28,12 @@ export function adviseCommands(
   const getinfo = buildAdvisedQuery(probe, node, "getinfo");
   const { verb, filter } = chooseCondition(contract, probe);
   const field = findExtraField(probe?.script?.text);
-  const kept = field === undefined ? "" : ` && <your test of ${field}>`;
-  return {
-    getinfo,
-    ready: `${verb === "state" ? state : getinfo}${filter}${kept}`,
-    responds: `${state} >/dev/null`,
-  };
+  const extraTest = field === undefined ? "" : ` && <your test of ${field}>`;
+  const ready = `${verb === "state" ? state : getinfo}${filter}${extraTest}`;
+  return { getinfo, ready, responds: `${state} >/dev/null` };
 }
 
-/** Returns the node whose options a container's probes have to match. Helm values have only some options. */
+/** Returns the node that a container's probes query, even if Helm values only partly define it. */
 export function findQueriedNode(
   container: Pick<ParsedContainer, "name" | "owner">,
   { nodes = [] }: Deployment,
@@ -52,9 +49,12 @@ function buildAdvisedQuery(
   node: DeclaredNode | undefined,
   verb: LncliVerb,
 ): string {
-  // A client that the image lacks cannot be recommended again.
-  const own = probe?.missingPrograms.length === 0 ? buildQuery(probe, node, verb) : undefined;
+  // Reuse the probe's client, unless the image lacks it.
+  const probeQuery =
+    probe?.missingPrograms.length === 0 ? buildQuery(probe, node, verb) : undefined;
   const isLocal = probe?.hosts.every(isLocalHost) ?? true;
-  const query = own ?? ["lncli", ...(isLocal ? listLncliFlags(node, verb) : []), verb].join(" ");
-  return fitTimeout(query.replace(/\s*\\\r?\n\s*/g, " "), node, probe);
+  const query =
+    probeQuery ?? ["lncli", ...(isLocal ? listLncliFlags(node, verb) : []), verb].join(" ");
+  const lineContinuation = /\s*\\\r?\n\s*/g;
+  return fitTimeout(query.replace(lineContinuation, " "), node, probe);
 }

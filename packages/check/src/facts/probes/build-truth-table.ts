@@ -4,7 +4,7 @@ import { getExpectedResults } from "../../model/deployment/expectations.ts";
 import { combineRuns } from "../../model/format.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
-const maxOutput = 1000;
+const maxOutputLength = 1000;
 
 /** Builds a probe's truth table. Returns undefined if a result is unknown or the script never exits. */
 export function buildTruthTable(probe: ProbeResults): TruthTable | undefined {
@@ -39,7 +39,13 @@ function toProbeRun(probe: ProbeResults, state: HeldState, spaces: 1 | 2): Probe
   if (detail !== undefined) {
     if (spaces === 1) return undefined;
     const outcome = isPass ? "success" : "failure";
-    return { variant, outcome, exitCode: null, durationMs: 0, output: detail.slice(0, maxOutput) };
+    return {
+      variant,
+      outcome,
+      exitCode: null,
+      durationMs: 0,
+      output: detail.slice(0, maxOutputLength),
+    };
   }
   const run = probe.script?.getRun(state, spaces);
   if (run === undefined) return undefined;
@@ -50,6 +56,6 @@ function toProbeRun(probe: ProbeResults, state: HeldState, spaces: 1 | 2): Probe
     outcome: isPass ? "success" : hasTimedOut ? "timeout" : "failure",
     exitCode: hasTimedOut ? null : run.exitCode,
     durationMs: Math.min(run.durationMs, limitMs, Number.MAX_SAFE_INTEGER),
-    output: `${run.stdout}${run.stderr}`.trim().slice(0, maxOutput),
+    output: `${run.stdout}${run.stderr}`.trim().slice(0, maxOutputLength),
   };
 }

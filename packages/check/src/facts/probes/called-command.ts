@@ -42,12 +42,12 @@ export function listCalledCommands(
   evaluation: ScriptEvaluation,
 ): readonly CalledCommand[] {
   const { action } = probe;
-  if (script === undefined) return action.kind === "exec" ? calledDirectly(action.command) : [];
+  if (script === undefined) return action.kind === "exec" ? parseDirectCall(action.command) : [];
   const executed = new Set(evaluation.runs.flatMap(({ commands }) => [...commands]));
   const collector = new CommandCollector(script.text, script.shell, evaluation.inner, executed);
   collector.block(evaluation.block);
   const found = collector.found.map((called) => resolveArguments(called, evaluation));
-  return [...found, ...calledThroughVariables(evaluation, found, script)];
+  return [...found, ...findIndirectCalls(evaluation, found, script)];
 }
 
 /** Fills in arguments that come from variables, using the values seen when the script ran. */
@@ -63,7 +63,7 @@ function resolveArguments(called: CalledCommand, { runs }: ScriptEvaluation): Ca
 }
 
 /** Finds programs that are called indirectly, as in `$LNCLI state` or `retry lncli state`. */
-function calledThroughVariables(
+function findIndirectCalls(
   { runs }: ScriptEvaluation,
   found: readonly CalledCommand[],
   { text, shell }: NonNullable<ParsedProbe["script"]>,
@@ -79,21 +79,18 @@ function calledThroughVariables(
   return [...indirectCalls.values()];
 }
 
-/** Describes a command that runs without a shell. */
-function calledDirectly(argv: readonly string[]): readonly CalledCommand[] {
+function parseDirectCall(argv: readonly string[]): readonly CalledCommand[] {
   const range: Range = [0, 0];
   const [program = "", ...rest] = argv;
   const name = baseName(program);
   const inner = innerCommand(name, rest);
-  if (inner !== undefined && inner.length > 0) return calledDirectly(inner.map((arg) => arg ?? ""));
+  if (inner !== undefined && inner.length > 0)
+    return parseDirectCall(inner.map((arg) => arg ?? ""));
   const ranges = { range, innerRange: range, pipeline: range };
   return [{ name, args: rest, words: [], text: undefined, shell: "sh", ...ranges }];
 }
 
-/**
- * Reports whether a command queries lnd's state (`state`), or something that needs an unlocked
- * wallet (`info`).
- */
+/** Returns whether a command queries lnd's state, or (`info`) data that needs an unlocked wallet. */
 export function isLndQuery({ name, args }: CalledCommand, queryKind: "state" | "info"): boolean {
   if (name === "lncli") {
     const { verb } = parseLncli(args);
@@ -211,10 +208,7 @@ class CommandCollector {
   }
 }
 
-/**
- * Maps part of a word's value to its range in the script. Returns undefined if the word contains
- * escapes or expansions.
- */
+/** Maps part of a word to its range in the script, unless the word has escapes or expansions. */
 export function rangeInWord(word: Word, start: number, length: number): Range | undefined {
   let partOffset = 0;
   for (const part of word.parts) {

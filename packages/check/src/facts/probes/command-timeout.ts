@@ -4,29 +4,27 @@ import type { ProbeResults } from "./probe-results.ts";
 
 /** The timeout of an advised command in seconds, if the probe's own timeout leaves room for it. */
 const defaultSeconds = 4;
+const binFolderOrTimeout = /^(?:\/usr(?:\/local)?)?\/s?bin(?:\/timeout)?\/?$/;
 
-/**
- * Returns the `timeout` wrapper for a probe that may take `limitMs`. It expires before the probe
- * does, or together with it if the probe has at most a second.
- */
+/** Returns a wrapper such as `timeout 4` that expires before `limitMs`, or at it if that is 1 s or less. */
 export function buildTimeout(limitMs = Number.POSITIVE_INFINITY): string {
   const limit = limitMs / 1000;
   return `timeout ${limit <= 1 ? limit : Math.min(defaultSeconds, Math.ceil(limit) - 1)}`;
 }
 
-/** Finds a `timeout` wrapper, with its path, flags and duration. */
+/** Matches a wrapper such as `timeout 4 ` or `/usr/bin/timeout -s KILL 4 `. */
 export const matchTimeout = (command: string) =>
   /(?<=^|\s)(?:[\w./]*\/|busybox )?timeout +(?:-[sk] +\S+ +|-\S+ +)*\S+ +/.exec(command);
 
-/** Returns whether a node's container has BusyBox's `timeout`, and nothing that reaps its timers. */
+/** Returns whether BusyBox's `timeout` leaves zombies in a node's container, because PID 1 never reaps. */
 export function leaksTimers({ launch, effective }: DeclaredNode): boolean {
   if (effective?.hasReaper !== false || !launch || !isOfficialImage(launch.image)) return false;
   const { argv, volumes } = launch.processes(0).main;
   const files = Object.values(effective.replicas[0]?.files ?? {});
-  const mayBeReplaced =
+  const mayHaveOtherTimeout =
     [launch.dockerfile, ...argv, ...files].some((text) => text?.includes("coreutils")) ||
-    volumes.some(({ path }) => /^(?:\/usr(?:\/local)?)?\/s?bin(?:\/timeout)?\/?$/.test(path));
-  return !mayBeReplaced;
+    volumes.some(({ path }) => binFolderOrTimeout.test(path));
+  return !mayHaveOtherTimeout;
 }
 
 /** Returns whether the container in which a probe runs is known to reap orphans. */
@@ -50,13 +48,13 @@ export function fitTimeout(
   const wrapper = matchTimeout(query)?.[0];
   if (wrapper === undefined) {
     // A query behind a wrapper or an assignment stays as the user wrote it.
-    const isPlain = /^(?:[\w./]*\/)?(?:lncli|curl|wget) /.test(query);
-    const isNeeded = isPlain && probe?.role !== "waiter" && reapsOrphans(node, probe);
+    const startsWithClient = /^(?:[\w./]*\/)?(?:lncli|curl|wget) /.test(query);
+    const isNeeded = startsWithClient && probe?.role !== "waiter" && reapsOrphans(node, probe);
     return isNeeded ? `${buildTimeout(limitMs)} ${query}` : query;
   }
   if (node && probe && runsInNodeContainer(node, probe) && leaksTimers(node))
     return query.replace(wrapper, "");
-  return query.replace(/(?<=^|[\s/])timeout ([\d.]+)s?(?= )/, (own, seconds) =>
-    limitMs !== undefined && Number(seconds) * 1000 > limitMs ? buildTimeout(limitMs) : own,
+  return query.replace(/(?<=^|[\s/])timeout ([\d.]+)s?(?= )/, (original, seconds) =>
+    limitMs !== undefined && Number(seconds) * 1000 > limitMs ? buildTimeout(limitMs) : original,
   );
 }

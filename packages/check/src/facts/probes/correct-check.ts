@@ -6,23 +6,24 @@ import { isLocalHost } from "../../harness/scripts/target-host.ts";
 import type { CheckContract } from "../../model/check-report.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { literalText } from "../../model/scripts/syntax.ts";
+import { isEnabled } from "../route/members.ts";
 import { type CalledCommand, isLndQuery } from "./called-command.ts";
 import { fitTimeout } from "./command-timeout.ts";
-import { isOptionOn, type LncliVerb, listLncliFlags, needsUserValue } from "./lncli-flags.ts";
+import { type LncliVerb, listLncliFlags, needsUserValue } from "./lncli-flags.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
 const leaderStates = statesWithTraffic("leader");
-const acceptStates = (states: readonly string[]) => ` | grep -qw -e ${states.join(" -e ")}`;
+const grepForStates = (states: readonly string[]) => ` | grep -qw -e ${states.join(" -e ")}`;
 
-/** What to ask lnd, and the rest of the pipeline, which tests the answer. */
+/** An lncli subcommand, and the rest of the pipeline that tests its output. */
 interface Condition {
   readonly verb: LncliVerb;
   readonly filter: string;
 }
 
-/** The conditions that hold on the nodes that each contract sends traffic to. */
+/** For each contract, the condition that passes only on the nodes that should get traffic. */
 const contractConditions: { readonly [Contract in CheckContract]: Condition } = {
-  leader: { verb: "state", filter: acceptStates(leaderStates) },
+  leader: { verb: "state", filter: grepForStates(leaderStates) },
   serving: { verb: "state", filter: " | grep -q SERVER_ACTIVE" },
   // The pattern needs no quotes: the value is a bare `true`, and no other field contains this name.
   synced: { verb: "getinfo", filter: " | grep -q synced_to_chain.*true" },
@@ -34,7 +35,7 @@ const extraField =
 /** Returns a field that a script reads, and that neither lnd's state nor `synced_to_chain` can replace. */
 export const findExtraField = (script = "") => extraField.exec(script)?.[0];
 
-/** Returns the condition that should replace a wait or a readiness probe. It keeps waiting wherever the original rightly did. */
+/** Returns the condition to recommend for a wait or readiness probe, without weakening the original. */
 export function chooseCondition(contract: CheckContract, probe?: ProbeResults): Condition {
   if (probe === undefined) return contractConditions[contract];
   const accepted = leaderStates.filter(
@@ -42,10 +43,10 @@ export function chooseCondition(contract: CheckContract, probe?: ProbeResults): 
   );
   // Waiting for a wallet that the script has yet to open would never end.
   if (probe.precedesUnlock && (accepted.includes("LOCKED") || accepted.includes("NON_EXISTING")))
-    return { verb: "state", filter: acceptStates(accepted) };
+    return { verb: "state", filter: grepForStates(accepted) };
   if (probe.script?.text.includes("synced_to_chain") && probe.verdict("syncing") !== "yes")
     return contractConditions.synced;
-  // The contract is about traffic. A script that starts lnd waits in order to use it.
+  // A script that starts lnd uses it next, so it needs a serving node under any contract.
   return contractConditions[probe.startsLnd && contract === "leader" ? "serving" : contract];
 }
 
@@ -61,25 +62,25 @@ export function buildCorrectCheck(
   const { verb, filter }: Condition = probe.isGate
     ? chooseCondition(probe.settings.contract, probe)
     : { verb: "state", filter: " >/dev/null" };
-  const bare = buildQuery(probe, node, verb);
-  if (bare === undefined || needsUserValue(bare)) return undefined;
-  return `${fitTimeout(bare, node, probe)}${filter}`;
+  const query = buildQuery(probe, node, verb);
+  if (query === undefined || needsUserValue(query)) return undefined;
+  return `${fitTimeout(query, node, probe)}${filter}`;
 }
 
-/** Builds a command that asks a probe's node for its state or info. Returns undefined if the target is unclear. */
+/** Builds a command that queries a probe's node. Returns undefined if the target is unclear. */
 export function buildQuery(
   probe: ProbeResults,
   node: DeclaredNode | undefined,
   verb: LncliVerb,
 ): string | undefined {
-  // Plain lncli asks localhost. Another host needs that node's certificate, which only the user can supply.
+  // A remote node needs its own certificate, which only the user can supply.
   const isRemote = !probe.hosts.every(isLocalHost) || probe.commands.some(hasVariableHost);
   const flags = listLncliFlags(node, verb);
   const lncli = probe.commands.find(
     (command) =>
       command.name === "lncli" && (isLndQuery(command, "state") || isLndQuery(command, "info")),
   );
-  // A script that waits may run elsewhere, with the node's files at paths of its own.
+  // A waiter may run in another container, where the node's paths do not apply.
   if (lncli?.text !== undefined)
     return rebuildLncli(lncli, probe, isRemote || probe.role === "waiter" ? [] : flags, verb);
   const isInContainer = probe.parsed.fields.size > 0 || probe.parsed.image !== undefined;
@@ -109,24 +110,26 @@ function rebuildLncli(
   const { globals } = parseLncli(args);
   const [first, oldVerb] = [words[0], words[globals.length]];
   if (text === undefined || first === undefined || oldVerb === undefined) return undefined;
-  const starts = globals.flatMap((arg, index) => (arg?.startsWith("-") ? [index] : []));
-  const given = starts.map((index, at) => ({
+  const flagIndexes = globals.flatMap((arg, index) => (arg?.startsWith("-") ? [index] : []));
+  const originalFlags = flagIndexes.map((index, at) => ({
     name: getFlagName(globals[index] ?? ""),
     source: text.text.slice(
       words[index]?.range[0],
-      (words[starts[at + 1] ?? -1] ?? oldVerb).range[0],
+      (words[flagIndexes[at + 1] ?? -1] ?? oldVerb).range[0],
     ),
   }));
   const calls = script?.getRun("SERVER_ACTIVE")?.programs.filter(({ name }) => name === "lncli");
   const hasFailed = calls?.some(({ exitCode }) => exitCode !== 0) === true;
   const isMissing = (name: string) =>
-    /network|macaroon/.test(name) && !given.some((flag) => flag.name === name);
+    /network|macaroon/.test(name) && !originalFlags.some((flag) => flag.name === name);
   const added = flags.filter((flag) => hasFailed || isMissing(getFlagName(flag)));
   const replaced = added.map(getFlagName);
   // lncli ignores --tlscertpath if it gets another --lnddir.
   if (replaced.includes("tlscertpath")) replaced.push("lnddir");
   if (missedPort !== undefined) replaced.push("rpcserver");
-  const kept = given.filter(({ name }) => !replaced.includes(name)).map(({ source }) => source);
+  const kept = originalFlags
+    .filter(({ name }) => !replaced.includes(name))
+    .map(({ source }) => source);
   return `${text.text.slice(range[0], first.range[0])}${kept.join("")}${[...added, verb].join(" ")}`;
 }
 
@@ -136,11 +139,11 @@ function buildHttpQuery(
   probe: ProbeResults,
   node: DeclaredNode | undefined,
 ): string | undefined {
-  const given = findUrl(args)?.href;
-  if (given === undefined || !/^[\w:/.-]+$/.test(given)) return undefined;
-  const url = new URL(given.replace(/\/$/, ""));
+  const href = findUrl(args)?.href;
+  if (href === undefined || !/^[\w:/.-]+$/.test(href)) return undefined;
+  const url = new URL(href.replace(/\/$/, ""));
   if (probe.verdict("SERVER_ACTIVE") === "no") {
-    url.protocol = node !== undefined && isOptionOn(node, "no-rest-tls") ? "http" : "https";
+    url.protocol = node !== undefined && isEnabled(node, "no-rest-tls") ? "http" : "https";
     if (probe.missedPort !== undefined)
       url.port = `${probe.parsed.listening?.REST?.[0] ?? url.port}`;
   }
@@ -155,10 +158,9 @@ function buildHttpQuery(
 function hasVariableHost({ name, words, text, innerRange }: CalledCommand): boolean {
   if (text === undefined || name === "lncli") return false;
   const source = text.text.slice(...innerRange);
-  if (lndClients.get(name)?.isHttp)
-    return /:\/\/[^/\s]*\$|\s"?\$\{?\w+\}?(?:[/:"\s]|$)/.test(source);
-  return (
-    /^(?:nc|ncat|netcat|telnet|wait-.*|dockerize|grpc.*)$/.test(name) &&
-    words.some((word) => literalText(word) === undefined)
-  );
+  // Matches `https://$HOST/` and a whole argument such as `"$URL"`.
+  const variableUrl = /:\/\/[^/\s]*\$|\s"?\$\{?\w+\}?(?:[/:"\s]|$)/;
+  if (lndClients.get(name)?.isHttp) return variableUrl.test(source);
+  const isPortChecker = /^(?:nc|ncat|netcat|telnet|wait-.*|dockerize|grpc.*)$/.test(name);
+  return isPortChecker && words.some((word) => literalText(word) === undefined);
 }

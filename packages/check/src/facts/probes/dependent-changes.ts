@@ -3,9 +3,9 @@ import type { DisruptionBudget, Workload } from "../../model/deployment/workload
 import { type ComposeFacts, listHealthDependents } from "../starts/compose-facts.ts";
 
 /**
- * A correct readiness probe passes only on the leader, which blocks whatever waits for every node.
- * Returns a sentence with the changes that a container then needs and that no run has shown yet,
- * with a leading space. It is empty if there are none.
+ * A correct readiness probe passes only on the leader, which blocks anything that waits for all
+ * nodes. Returns a sentence to append to the advice, with the changes that this requires. It leaves
+ * out those that another finding already reports, and may be empty.
  */
 export function describeDependentChanges(
   owner: string,
@@ -16,9 +16,8 @@ export function describeDependentChanges(
     ...clusters.flatMap((cluster) => listKubernetesSteps(owner, cluster)),
     ...(compose === undefined ? [] : listComposeSteps(owner, compose)),
   ];
-  return steps.length === 0
-    ? ""
-    : ` Then only the leader is ready, so also ${steps.join(", and ")}.`;
+  if (steps.length === 0) return "";
+  return ` Then only the leader is ready, so also ${steps.join(", and ")}.`;
 }
 
 function listKubernetesSteps(

@@ -7,7 +7,7 @@ export const startingStates: readonly HeldState[] = statesWithTraffic("leader").
   (state) => !getsTraffic(state, "serving"),
 );
 
-/** Lists the states before SERVER_ACTIVE that a probe accepts, if it is meant to find a serving leader and otherwise does. */
+/** Lists the states before SERVER_ACTIVE in which an otherwise correct leader check passes. */
 export function listEarlyStates(probe: ProbeResults): readonly HeldState[] {
   const needsServing =
     probe.gatesOnLeader && probe.settings.contract !== "leader" && !probe.unlocksWallet;

@@ -15,14 +15,14 @@ import {
 /** Matches the images that run nothing but their command. */
 const toolImages =
   /(?:^|\/)(?:lnd|lndinit|busybox|alpine|debian|ubuntu|bash|curl|kubectl)(?:[:@]|$)/;
-/** Matches the commands that may accept connections. */
-const servers =
+/** Matches a server program such as `socat`, but not a file such as `nginx.conf`. Also matches `nc -l`. */
+const serverCommand =
   /\b(?:socat|httpd|nginx|haproxy|envoy|caddy|stunnel|ssh|iptables|nft|python3?|node|litd|supervisord|leaderlab|port-forward)\b(?<![.=-]\w+)(?![.=-])|\b(?:nc|ncat|netcat)\b[^\n|;&]* --?\w*l/;
-const runsLnd = /(?:^|[\s/])lnd(?: +-|\s*$)/m;
+const lndCommand = /(?:^|[\s/])lnd(?: +-|\s*$)/m;
 /** The default ports of lnd's Prometheus exporter and watchtower, and of a Tor in its container. */
-const otherDefaults = [8989, 9911, 9050, 9051];
+const otherDefaultPorts = [8989, 9911, 9050, 9051];
 
-/** Limits a probe to the open ports. Waiters and hooks may use any port. */
+/** Records which ports a probe can connect to. Waiters and hooks may use any port. */
 export function withListeningPorts(
   parsed: ParsedProbe,
   listening: ListeningPorts | undefined,
@@ -40,19 +40,20 @@ export function findListeningPorts(
   { infrastructure, hosts = [] }: Pick<Deployment, "infrastructure" | "hosts">,
 ): ListeningPorts | undefined {
   const programs = infrastructure?.programs ?? [];
-  const own = programs.find(({ subject }) => subject === node?.subject);
-  if (own === undefined || node?.launch?.isPartial !== false || own.sharedNetwork) return undefined;
+  const lndProgram = programs.find(({ subject }) => subject === node?.subject);
+  if (lndProgram === undefined || node?.launch?.isPartial !== false || lndProgram.sharedNetwork)
+    return undefined;
   const neighbors = programs.filter(
     ({ owner, sharedNetwork, runs }) =>
-      runs !== "init" && [owner, sharedNetwork].includes(own.owner),
+      runs !== "init" && [owner, sharedNetwork].includes(lndProgram.owner),
   );
   const mayListen = ({ subject, image, text, isPartial, runs }: DeployedProgram) => {
-    if (servers.test(text)) return true;
-    if (subject === own.subject || runs === "hook") return false;
+    if (serverCommand.test(text)) return true;
+    if (subject === lndProgram.subject || runs === "hook") return false;
     // With no command, or only flags, the image's entrypoint decides what runs.
     const usesEntrypoint = /^(?:-|$)/.test(text);
     const isUnknownProgram = isPartial || !toolImages.test(image) || usesEntrypoint;
-    return isUnknownProgram || runsLnd.test(text);
+    return isUnknownProgram || lndCommand.test(text);
   };
   if (!neighbors.some(({ subject }) => subject === container) || neighbors.some(mayListen))
     return undefined;
@@ -63,9 +64,9 @@ export function findListeningPorts(
   const grpc = ifKnown("rpclisten", listApi("gRPC"));
   const rest = ifKnown("restlisten", listApi("REST"));
   const peers = ifKnown("listen", listPeerAddresses(node));
-  const unreadOptions = node.entries.filter(({ name }) => /\.listen$|profile$/.test(name));
+  const otherListenOptions = node.entries.filter(({ name }) => /\.listen$|profile$/.test(name));
   const sidecarPorts = hosts
-    .flatMap(({ name, pod }) => (name === own.owner ? (pod?.ports ?? []) : []))
+    .flatMap(({ name, pod }) => (name === lndProgram.owner ? (pod?.ports ?? []) : []))
     .filter(({ isLnd }) => !isLnd);
   return {
     gRPC: grpc && listPorts(grpc),
@@ -73,9 +74,9 @@ export function findListeningPorts(
     peers: peers && listPorts(peers),
     closedOnLoopback: listClosedOnLoopback([grpc, rest, peers].flatMap((known) => known ?? [])),
     others: [
-      ...otherDefaults,
+      ...otherDefaultPorts,
       ...sidecarPorts.map(({ port }) => port),
-      ...unreadOptions.flatMap(({ value }) => value.match(/\d+$/g) ?? []).map(Number),
+      ...otherListenOptions.flatMap(({ value }) => value.match(/\d+$/g) ?? []).map(Number),
     ],
   };
 }

@@ -6,6 +6,7 @@ import {
   type StartedReplica,
 } from "../../model/deployment/lnd-settings.ts";
 import { apis, listSockets } from "../route/entry/sockets.ts";
+import { isEnabled } from "../route/members.ts";
 
 /** The lncli commands that advice and fixes use. Only `getinfo` needs a macaroon. */
 export type LncliVerb = "state" | "getinfo";
@@ -32,26 +33,26 @@ export function listLncliFlags(node: DeclaredNode | undefined, verb: LncliVerb):
 /** Returns whether a command has a value that the user has to fill in. */
 export const needsUserValue = (command: string) => /=<\w+>/.test(command);
 
-/** Returns whether one of a node's boolean options is set. */
-export function isOptionOn({ entries }: DeclaredNode, name: string): boolean {
-  return /^(?:|1|t|true)$/i.test(findLastEntry(entries, name)?.value ?? "false");
-}
-
 function getPath(node: DeclaredNode, name: string): string | undefined {
   const entry = findLastEntry(node.entries, name);
-  return entry === undefined || entry.value === "" ? undefined : toWord(entry, node);
+  return entry === undefined || entry.value === "" ? undefined : toArgument(entry, node);
 }
 
-function toWord(entry: ConfEntry, node: DeclaredNode): string {
+function toArgument(entry: ConfEntry, node: DeclaredNode): string {
   const { name, value, isSecret } = entry;
-  return isShared(entry, node) && !isSecret && /^[\w./~:@+-]+$/.test(value) ? value : `<${name}>`;
+  return isSameOnAllReplicas(entry, node) && !isSecret && /^[\w./~:@+-]+$/.test(value)
+    ? value
+    : `<${name}>`;
 }
 
-/** Returns whether an option's value is known, and the same on all of a node's replicas. */
-function isShared({ name, value, isPerNode }: ConfEntry, { effective }: DeclaredNode): boolean {
-  const hasIt = ({ entries }: StartedReplica) =>
+/** Returns whether an option has the same known value on every replica. */
+function isSameOnAllReplicas(
+  { name, value, isPerNode }: ConfEntry,
+  { effective }: DeclaredNode,
+): boolean {
+  const hasSameValue = ({ entries }: StartedReplica) =>
     entries.some((other) => other.name === name && other.value === value);
-  return !isPerNode && !hasPlaceholder(value) && (effective?.replicas ?? []).every(hasIt);
+  return !isPerNode && !hasPlaceholder(value) && (effective?.replicas ?? []).every(hasSameValue);
 }
 
 /** Returns the address to dial, or undefined if lncli's default reaches the node. */
@@ -59,23 +60,23 @@ function findServer(node: DeclaredNode): string | undefined {
   const sockets = listSockets(node).filter(({ api }) => api === "gRPC");
   const onLocalhost = sockets.filter(({ scope }) => scope !== "address");
   const ports = onLocalhost
-    .filter(({ entry }) => !entry || isShared(entry, node))
+    .filter(({ entry }) => !entry || isSameOnAllReplicas(entry, node))
     .map(({ port }) => port);
   if (ports.includes(apis.gRPC.port)) return undefined;
   if (ports[0] !== undefined) return `localhost:${ports[0]}`;
   const entry = sockets[0]?.entry ?? findLastEntry(node.entries, "rpclisten");
-  return entry && toWord(entry, node);
+  return entry && toArgument(entry, node);
 }
 
 function listMacaroonFlags(node: DeclaredNode): readonly string[] {
-  if (isOptionOn(node, "no-macaroons")) return ["--no-macaroons"];
-  const network = networks.find((name) => isOptionOn(node, `bitcoin.${name}`));
+  if (isEnabled(node, "no-macaroons")) return ["--no-macaroons"];
+  const network = networks.find((name) => isEnabled(node, `bitcoin.${name}`));
   // lnd ignores datadir unless lnddir is the default.
   const isDefaultFolder = /^(?:~|\/root)\/\.lnd\/?$/.test(getPath(node, "lnddir") ?? "~/.lnd");
-  const data = isDefaultFolder ? getPath(node, "datadir") : undefined;
+  const dataDir = isDefaultFolder ? getPath(node, "datadir") : undefined;
   const path =
     getPath(node, "adminmacaroonpath") ??
-    (data && `${data}/chain/bitcoin/${network ?? "mainnet"}/admin.macaroon`);
+    (dataDir && `${dataDir}/chain/bitcoin/${network ?? "mainnet"}/admin.macaroon`);
   return [
     ...(network === undefined ? [] : [`--network=${network}`]),
     ...(path === undefined ? [] : [`--macaroonpath=${path}`]),

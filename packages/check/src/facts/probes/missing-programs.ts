@@ -16,7 +16,7 @@ export interface MissingProgram {
   readonly effect: string;
 }
 
-/** Programs that nobody would add to a container without naming them. */
+/** If one of these programs were added to the image, the checked files would mention it. */
 const wellKnownPrograms = new Set(
   "curl jq grpc_health_probe grpcurl python python3 perl node ncat http httpie yq websocat".split(
     " ",
@@ -41,46 +41,48 @@ export async function findMissingPrograms(
   for (const name of script.text.match(/\b[jy]q\b/g) ?? []) called.add(name);
   const missing = [...called].flatMap((name) => {
     const absence = describeMissingProgram(image, name);
-    return absence === undefined || mayBeAdded(name, parsed, script.text)
-      ? []
-      : [{ name, absence }];
+    if (absence === undefined || mayBeInstalled(name, parsed, script.text)) return [];
+    return [{ name, absence }];
   });
   if (missing.length === 0 || probe.action.kind !== "exec") return [];
   const text = script.text.replace(/[\w./+-]+/g, (word) =>
     missing.some(({ name }) => name === baseName(word)) ? absentProgram : word,
   );
   const command = options.text === undefined ? ["sh"] : probe.action.command;
-  const without = await ScriptEvaluation.read(command, { ...options, text });
-  await without.runInStates(["SERVER_ACTIVE", "nothing-listening"]);
-  const effect = describeEffect(script, without);
+  const runWithout = await ScriptEvaluation.read(command, { ...options, text });
+  await runWithout.runInStates(["SERVER_ACTIVE", "nothing-listening"]);
+  const effect = describeEffect(script, runWithout);
   return effect === undefined ? [] : missing.map((item) => ({ ...item, effect }));
 }
 
-function describeEffect(script: ScriptEvaluation, without: ScriptEvaluation): string | undefined {
-  if (without.judgement("SERVER_ACTIVE") === "no") return "fails even when lnd serves";
+function describeEffect(
+  script: ScriptEvaluation,
+  runWithout: ScriptEvaluation,
+): string | undefined {
+  if (runWithout.judgement("SERVER_ACTIVE") === "no") return "fails even when lnd serves";
   const passesWithoutLnd = (run: ScriptEvaluation) => run.judgement("nothing-listening") === "yes";
-  return passesWithoutLnd(without) && !passesWithoutLnd(script)
+  return passesWithoutLnd(runWithout) && !passesWithoutLnd(script)
     ? "passes even when lnd is down"
     : undefined;
 }
 
 /** Returns whether a container may have a program although its image does not. */
-function mayBeAdded(name: string, parsed: ParsedProbe, script: string): boolean {
+function mayBeInstalled(name: string, parsed: ParsedProbe, script: string): boolean {
   const { runInstructions = "", extraPaths, env, image } = parsed;
   if (Object.values<string>(internalPrograms).includes(name)) return true;
   if (runInstructions.split(/\W+/).includes(name) || /\b(?:apk|chmod)\s/.test(script)) return true;
   // The debug image is built from another Dockerfile.
   if (!wellKnownPrograms.has(name) && (extraPaths === undefined || image?.includes("-debug")))
     return true;
-  const written = (script.match(/[\w./+${}~-]+/g) ?? []).filter((word) => baseName(word) === name);
-  const hasOwnPath = env?.has("PATH") === true || /\bPATH=/.test(script);
+  const mentions = (script.match(/[\w./+${}~-]+/g) ?? []).filter((word) => baseName(word) === name);
+  const setsPath = env?.has("PATH") === true || /\bPATH=/.test(script);
   const isMounted = (path: string) =>
     (extraPaths ?? []).some((extra) => `${path}/`.startsWith(extra.replace(/\/*$/, "/")));
-  const isFound = (word: string) => {
+  const mayExist = (word: string) => {
     if (word === name)
-      return hasOwnPath || searchPath.some((folder) => isMounted(`${folder}/${name}`));
+      return setsPath || searchPath.some((folder) => isMounted(`${folder}/${name}`));
     return !/^\/[\w./+-]+$/.test(word) || isMounted(word);
   };
-  // A name that the script does not spell out may come from anywhere.
-  return written.length === 0 || written.some(isFound);
+  // If the script never mentions the name, the call came from a variable and its path is unknown.
+  return mentions.length === 0 || mentions.some(mayExist);
 }

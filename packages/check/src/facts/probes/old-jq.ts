@@ -4,7 +4,7 @@ import { describeMissingProgram, officialVersion } from "../../model/deployment/
 import type { ParsedProbe } from "../../model/deployment/parsed-probe.ts";
 
 /** lnd's images use the latest Alpine, which got jq 1.7 during lnd's 0.17 releases. */
-const firstVersionWithNewJq = 18;
+const firstMinorWithNewJq = 18;
 
 /** States in which a query can fail without any output. */
 const unansweredStates: readonly HeldState[] = [
@@ -14,13 +14,13 @@ const unansweredStates: readonly HeldState[] = [
   "LOCKED",
 ];
 
-/** Lists the states in which a script fails with jq 1.7, but passes with jq 1.6 if it may have that. */
+/** Lists the states in which a script fails with jq 1.7 but passes with 1.6, if its image may have 1.6. */
 export async function findOldJqStates(
   { image = "" }: ParsedProbe,
   script: ScriptEvaluation,
 ): Promise<readonly HeldState[]> {
   const mayHaveOldJq =
-    (officialVersion(image) ?? 0) < firstVersionWithNewJq &&
+    (officialVersion(image) ?? 0) < firstMinorWithNewJq &&
     describeMissingProgram(image, "jq") === undefined;
   if (!mayHaveOldJq || !/\bjq\b/.test(script.text)) return [];
   const withOldJq = await script.withOldJq();

@@ -9,15 +9,16 @@ import type { EvaluatedProbe } from "./run-probes.ts";
 /** A probe, and what its deployment expects of it. */
 export interface ProbeFacts extends EvaluatedProbe {
   /**
-   * `none`: its node has no election. `ready`: it is a readiness probe, but something else finds the
-   * leader, so it may pass on standbys. `waiting`: it has to treat standbys as its role says.
+   * How the probe has to treat standbys. `none`: the node has no election. `ready`: a proxy or
+   * label finds the leader, so this readiness probe may pass on standbys. `waiting`: the probe's
+   * role decides.
    */
   readonly standbys: "none" | "ready" | "waiting";
   /** For a liveness probe, the startup probe that has to pass before Kubernetes runs it. */
   readonly startup: ProbeResults | undefined;
 }
 
-/** Works out what depends on each probe. */
+/** Adds the standby mode and the startup probe to each evaluated probe. */
 export function toProbeFacts(
   probes: readonly EvaluatedProbe[],
   routes: readonly ResolvedRoute[],
@@ -28,10 +29,8 @@ export function toProbeFacts(
       .map(({ container, last }) => [container, last]),
   );
   return probes.map((probe) => {
-    const {
-      container,
-      last: { role },
-    } = probe;
+    const { container } = probe;
+    const { role } = probe.last;
     const standbys = getStandbyMode(container, routes) ?? "waiting";
     return {
       ...probe,
@@ -41,12 +40,13 @@ export function toProbeFacts(
   });
 }
 
-/** Returns whether a container's node has no standbys, or standbys that are meant to be ready. */
+/** Returns `none` if a container's node has no standbys, and `ready` if they are meant to be ready. */
 export function getStandbyMode(
   container: ParsedContainer,
   routes: readonly ResolvedRoute[],
 ): ProbedContainer["standbys"] {
-  const isNeighbor = (node: DeclaredNode) => getOwner(node) === (container.owner ?? container.name);
-  const route = routes.find(({ group }) => group.nodes.some(isNeighbor));
+  const hasSameOwner = (node: DeclaredNode) =>
+    getOwner(node) === (container.owner ?? container.name);
+  const route = routes.find(({ group }) => group.nodes.some(hasSameOwner));
   return container.standbys ?? (route?.findsLeader === true ? "ready" : undefined);
 }

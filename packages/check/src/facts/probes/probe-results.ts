@@ -23,7 +23,7 @@ import { type CalledCommand, isLndQuery, listCalledCommands } from "./called-com
 import { findMissingPrograms, type MissingProgram } from "./missing-programs.ts";
 import { findOldJqStates } from "./old-jq.ts";
 
-/** Returns a probe's variables. If anything may configure its clients' trust, they get a CA directory. */
+/** Returns a probe's environment. If it may configure CA certificates, `SSL_CERT_DIR` is added. */
 function getScriptEnv({ env, mayHaveTlsConfig, script, runInstructions = "" }: ParsedProbe) {
   return mayHaveTlsConfig === true ||
     mayConfigureTls(`${script?.text.text ?? ""}\n${runInstructions}`)
@@ -40,17 +40,15 @@ export class ProbeResults {
   readonly settings: LintSettings;
   /** Whether the probed node has no election, and so no standbys. */
   readonly isSingleNode: boolean;
-  /** The programs that the probe called in any state. */
   readonly commands: readonly CalledCommand[];
   /** The script of an exec probe. Undefined for other probe types. */
   readonly script: ScriptEvaluation | undefined;
-  /** The syntax error in the probe's script, if any. */
   readonly syntaxError: { readonly message: string; readonly position: Position } | undefined;
   /** The wait that these results are about. Undefined if they are about the whole probe. */
   readonly wait: EvaluatedWait | undefined;
   /** The programs that the probe needs and its image lacks. */
   missingPrograms: readonly MissingProgram[] = [];
-  /** The states without an answer in which the probe passes only with jq 1.6. */
+  /** The states in which lnd prints nothing, and the probe passes only with jq 1.6. */
   oldJqStates: readonly HeldState[] = [];
   /** Whether it is a wait after which the script unlocks or creates the wallet. */
   readonly precedesUnlock: boolean;
@@ -66,14 +64,11 @@ export class ProbeResults {
     wait?: EvaluatedWait,
   ) {
     const { probe, script } = declared;
-    const parsed =
-      wait === undefined || script === undefined
-        ? declared
-        : {
-            ...declared,
-            probe: { ...probe, position: script.text.position(wait.range) },
-            script: { ...script, text: wait.text },
-          };
+    let parsed = declared;
+    if (wait !== undefined && script !== undefined) {
+      const waitProbe = { ...probe, position: script.text.position(wait.range) };
+      parsed = { ...declared, probe: waitProbe, script: { ...script, text: wait.text } };
+    }
     const command = probe.action.kind === "exec" ? probe.action.command.join(" ") : "";
     this.#source = stripComments(script?.text.text ?? command);
     this.precedesUnlock = wait !== undefined && precedesUnlock(script?.text.text ?? "", wait.range);
@@ -96,10 +91,7 @@ export class ProbeResults {
     if (position !== undefined) this.syntaxError = { message, position };
   }
 
-  /**
-   * Runs a probe against a node in every state. `lnd` holds the node's options, as far as they are
-   * known.
-   */
+  /** Runs a probe against a node in every state. `lnd` has the node's known options. */
   static async collect(
     declared: ParsedProbe,
     settings: LintSettings,
@@ -114,23 +106,23 @@ export class ProbeResults {
       const outcomes =
         explainUnreachable(parsed) || findPortMissedByKubelet(parsed)
           ? unreachableOutcomes
-          : await runNetworkProbeInAllStates(action, getNodes(lnd));
+          : await runNetworkProbeInAllStates(action, getNodePool(lnd));
       return new ProbeResults(parsed, settings, outcomes, isSingleNode);
     }
     const options = {
-      nodes: getNodes(lnd, parsed),
+      nodes: getNodePool(lnd, parsed),
       text: parsed.script?.text.text,
       isWaiter: role === "waiter",
       env: getScriptEnv(parsed),
     };
-    let script = await ScriptEvaluation.read(action.command, {
-      ...options,
-      listening: parsed.listening,
-    });
+    const { listening } = parsed;
+    let script = await ScriptEvaluation.read(action.command, { ...options, listening });
     await script.runInStates(heldStates);
-    if (
-      script.runs.some(({ missedPort }) => missedPort && isGuessed(missedPort, script.text, parsed))
-    ) {
+    const hasGuessedAddress = script.runs.some(
+      ({ missedPort }) => missedPort && isAddressGuessed(missedPort, script.text, parsed),
+    );
+    if (hasGuessedAddress) {
+      // The real address is unknown, so run again with every port open.
       script = await ScriptEvaluation.read(action.command, options);
       await script.runInStates(heldStates);
     }
@@ -140,7 +132,7 @@ export class ProbeResults {
     return results;
   }
 
-  /** Runs the parts of a probe that its `scope` selects: each of its waits for lnd, or all of it. */
+  /** Runs each wait loop of a waiter separately, unless its `scope` is `whole`. Runs other probes once. */
   static async collectParts(
     parsed: ParsedProbe,
     settings: LintSettings,
@@ -151,21 +143,23 @@ export class ProbeResults {
     const { action, role } = probe;
     const isJudgedPerWait = role === "waiter" && scope !== "whole" && !isHook;
     if (isJudgedPerWait && script && action.kind === "exec") {
-      const options = { nodes: getNodes(lnd, parsed), isWaiter: false, env: getScriptEnv(parsed) };
+      const options = {
+        nodes: getNodePool(lnd, parsed),
+        isWaiter: false,
+        env: getScriptEnv(parsed),
+      };
       const read = (text: string) => ScriptEvaluation.read(action.command, { ...options, text });
       const whole = await read(script.text.text);
       const waits = await evaluateWaits(script.text, whole, read);
       const parts = waits
         .map((wait) => new ProbeResults(parsed, settings, wait.script, isSingleNode, wait))
-        // A script that starts lnd waits for its files in order to share them.
+        // A script that starts lnd waits for its files to copy them, not to test readiness.
         .filter(({ wait, startsLnd }) => !(wait?.waitsForFiles && startsLnd));
       for (const part of parts) {
-        const own = part.script ?? whole;
-        part.missingPrograms = await findMissingPrograms(part.parsed, own, {
-          ...options,
-          text: own.text,
-        });
-        part.oldJqStates = await findOldJqStates(parsed, own);
+        const evaluation = part.script ?? whole;
+        const waitOptions = { ...options, text: evaluation.text };
+        part.missingPrograms = await findMissingPrograms(part.parsed, evaluation, waitOptions);
+        part.oldJqStates = await findOldJqStates(parsed, evaluation);
       }
       if (parts.length > 0 || (scope === "waits" && whole.syntaxError === undefined)) return parts;
     }
@@ -184,12 +178,11 @@ export class ProbeResults {
     return this.#outcomes.get(state)?.detail;
   }
 
-  /** The connection that misses a serving lnd, because it listens on another port. */
+  /** The probe's connection to a port on which a serving lnd does not listen, if any. */
   get missedPort(): PortMismatch | undefined {
     return this.script?.getRun("SERVER_ACTIVE")?.missedPort ?? findPortMissedByKubelet(this.parsed);
   }
 
-  /** Returns the states in which the probe passes. */
   passingStates(): readonly HeldState[] {
     return evaluatedStates.filter((state) => this.verdict(state) === "yes");
   }
@@ -209,7 +202,7 @@ export class ProbeResults {
     return hasNotRun && scriptMentionsLnd(script.text);
   }
 
-  /** Whether it is a wait that never got to lnd when it ran by itself, so that its results mean nothing. */
+  /** Whether this is a wait that never queried lnd when run in isolation. Its results are meaningless. */
   get isUnreachedWait(): boolean {
     return this.wait !== undefined && !this.wait.waitsForFiles && !this.wait.script.queriedLnd;
   }
@@ -223,15 +216,13 @@ export class ProbeResults {
 
   /** Whether the probe retries for a while on a standby, and then passes anyway. */
   get continuesAfterRetries(): boolean {
-    const [waiting, serving] = (["WAITING_TO_START", "SERVER_ACTIVE"] as const).map(
-      (state) => this.script?.getRun(state)?.durationMs ?? 0,
-    );
-    return (
-      this.verdict("WAITING_TO_START") === "yes" && waiting !== serving && Number.isFinite(waiting)
-    );
+    const waitingMs = this.script?.getRun("WAITING_TO_START")?.durationMs ?? 0;
+    const servingMs = this.script?.getRun("SERVER_ACTIVE")?.durationMs ?? 0;
+    const hasRetried = waitingMs !== servingMs && Number.isFinite(waitingMs);
+    return hasRetried && this.verdict("WAITING_TO_START") === "yes";
   }
 
-  /** Whether the script starts lnd itself, and so has to go on while nothing listens. */
+  /** Whether the script starts lnd itself, and so has to continue while nothing listens. */
   get startsLnd(): boolean {
     return lndDaemon.test(this.#source);
   }
@@ -277,7 +268,7 @@ export class ProbeResults {
     return this.role === "readiness" || this.role === "waiter";
   }
 
-  /** Whether a pass is taken to mean that the node leads. A script that starts lnd may go on without that. */
+  /** Whether a pass is meant to imply that the node leads. */
   get gatesOnLeader(): boolean {
     return this.isGate && !this.startsLnd;
   }
@@ -308,9 +299,10 @@ export class ProbeResults {
   }
 }
 
-/** Matches a command that runs lnd, also behind a wrapper such as `sudo`. */
+/** Matches a command that starts lnd, such as `lnd --flag` or `exec gosu lnd lnd`, but not `lnd --help`. */
 const lndDaemon =
   /(?:^|[;&|(]|\bthen )[ \t]*(?:(?:exec|nohup|sudo|gosu|su-exec)(?: +[-\w:$"]+){0,2} +)?(?:[\w./-]*\/)?lnd(?: +(?!--version|-V|--help|-h\b)[-&"$>\\]|[ \t]*$)/m;
+/** Matches `lncli unlock`, `$CLI create`, `lndinit init-wallet`, `/v1/unlockwallet` and the like. */
 const walletCommand =
   /(?:cli\S*|\$\S+) +(?:[^\n|;&]{0,200} )?(?:unlock|create|createwatchonly|changepassword)(?![\w-])(?<!echo [^\n|;]*)|\binit-wallet\b|\b(?:unlock|init)wallet\b/i;
 
@@ -322,38 +314,37 @@ export function precedesUnlock(script: string, [, end]: Range): boolean {
   return !unlocks(script.slice(0, end)) && unlocks(script.slice(end));
 }
 
-function findPortMissedByKubelet({
-  probe: { action },
-  listening,
-}: ParsedProbe): PortMismatch | undefined {
+function findPortMissedByKubelet({ probe, listening }: ParsedProbe): PortMismatch | undefined {
+  const { action } = probe;
   if (listening === undefined || action.kind === "exec") return undefined;
   if (action.kind === "http" && action.host !== undefined) return undefined;
-  const connection: PortMismatch = {
-    port: action.port,
-    listener: action.kind === "http" ? "REST" : undefined,
-  };
+  const listener = action.kind === "http" ? "REST" : undefined;
+  const connection: PortMismatch = { port: action.port, listener };
   return isWrongPort(listening, connection) ? connection : undefined;
 }
 
 /** Returns whether an address comes from a variable whose value is not in the checked files. */
-function isGuessed({ host, port }: PortMismatch, script: string, { env }: ParsedProbe): boolean {
+function isAddressGuessed(
+  { host, port }: PortMismatch,
+  script: string,
+  { env }: ParsedProbe,
+): boolean {
   if (host === undefined || !script.includes("$")) return false;
   // A variable's default applies only if nothing outside the files sets it.
-  const written = [script.replace(/\$\{\w+:?[-=][^}]*\}/g, ""), ...(env?.values() ?? [])].join(
-    "\n",
-  );
-  return !written.includes(host) || !new RegExp(`\\b${port}\\b`).test(written);
+  const withoutDefaults = script.replace(/\$\{\w+:?[-=][^}]*\}/g, "");
+  const literalText = [withoutDefaults, ...(env?.values() ?? [])].join("\n");
+  return !literalText.includes(host) || !new RegExp(`\\b${port}\\b`).test(literalText);
 }
 
-function getNodes(lnd: LndSettings | undefined, parsed?: ParsedProbe) {
+function getNodePool(lnd: LndSettings | undefined, parsed?: ParsedProbe) {
   const flags = lnd?.effective?.flags ?? [];
   const versionFlags = flags.filter((flag) => flag.startsWith("--sim.version="));
-  // A script in another container may have lnd's files mounted at paths of its own.
+  // A waiter in another container may mount lnd's files at different paths.
   const settings = [parsed?.script?.text.text, ...(parsed?.env?.keys() ?? [])].join(" ");
-  const hasOwnPaths =
+  const overridesPaths =
     parsed?.probe.role === "waiter" && !parsed.isHook && /tlscertpath/i.test(settings);
   const entries = (lnd?.entries ?? []).filter(
-    ({ name }) => !(hasOwnPaths && /(?:dir|path)$/.test(name)),
+    ({ name }) => !(overridesPaths && /(?:dir|path)$/.test(name)),
   );
   return getSharedNodePool([...toNodeFlags(entries), ...versionFlags]);
 }
@@ -363,5 +354,5 @@ const unreachableOutcomes: ReadonlyMap<HeldState, NetworkOutcome> = new Map(
   heldStates.map((state) => [state, { isSuccess: false, detail: "connection refused" }]),
 );
 
-/** The results of each probe. For a script with several waits, they are those of the last one. */
+/** The results of each probe, or of the last wait if its script has several. */
 export type ResultsByProbe = ReadonlyMap<ParsedProbe, ProbeResults>;

@@ -19,7 +19,7 @@ export interface EvaluatedProbe {
   readonly last: ProbeResults;
 }
 
-/** Runs a deployment's probes against simulated nodes. It leaves out scripts that turn out to be no probes. */
+/** Runs a deployment's probes against simulated nodes. Skips scripts that turn out not to be probes. */
 export async function runProbes(
   deployment: Deployment,
   settings: LintSettings,
@@ -34,7 +34,7 @@ export async function runProbes(
       const located = { ...withListeningPorts(declared, listening), parent: name };
       const parts = await ProbeResults.collectParts(located, settings, node, standbys === "none");
       const last = parts.at(-1);
-      if (last !== undefined && !isOnlyUsingLnd(last))
+      if (last !== undefined && !isOrdinaryScript(last))
         evaluated.push({ declared, container, node, parts, last });
     }
   }
@@ -42,10 +42,10 @@ export async function runProbes(
 }
 
 /**
- * Returns whether a script that was only presumed to be a readiness probe has turned out not to be
- * one: it asks lnd for more than its state or getinfo, starts it, or never fails.
+ * Returns whether a script that was assumed to be a readiness probe is not one, because it never
+ * fails, starts lnd, or calls anything other than `state` and `getinfo`.
  */
-function isOnlyUsingLnd(results: ProbeResults): boolean {
+function isOrdinaryScript(results: ProbeResults): boolean {
   const { parsed, role, commands } = results;
   if (parsed.isRoleGuessed !== true || role === "waiter" || !results.script?.queriedLnd)
     return false;

@@ -21,20 +21,14 @@ import type {
 import type { LintSettings } from "../../model/file-kind.ts";
 import { evaluatedStates, type ResultsByProbe } from "../probes/probe-results.ts";
 
-/**
- * Reports whether a Service is the headless Service that gives a StatefulSet's pods their DNS
- * names.
- */
+/** Returns whether this is the headless Service that gives a StatefulSet's pods their DNS names. */
 const isGoverningService = ({ name, isHeadless }: Service, { serviceName }: Workload) =>
   isHeadless && name === `Service ${serviceName}`;
 
 /** Larger clusters are not simulated. */
 export const maxClusterNodes = 12;
 
-/**
- * Groups workloads into clusters. Workloads belong to one cluster if they use the same etcd and
- * election prefix.
- */
+/** Groups workloads that use the same etcd and election prefix into clusters. */
 export function planClusters(
   objects: KubernetesObjects,
   probeResults: ResultsByProbe,
@@ -47,6 +41,8 @@ export function planClusters(
     if (election === "no" || (election === "unknown" && !mayElect)) continue;
     let key =
       election === "yes" ? (workload.lndNodes[0]?.effective?.electionKey ?? "") : workload.name;
+    // A second definition of the same workload belongs to another environment, so it gets a new
+    // key.
     while (groups.get(key)?.some((item) => isSameObject(item, workload))) key += "'";
     groups.set(key, [...(groups.get(key) ?? []), workload]);
   }
@@ -78,33 +74,32 @@ function planCluster(
     (service) =>
       clientFacing.has(service) || workloads.some((item) => isGoverningService(service, item)),
   );
-  const selectedWorkloads = (selectorOwner: Service | DisruptionBudget) =>
+  const listSelectedIndexes = (selectorOwner: Service | DisruptionBudget) =>
     workloads.flatMap((workload, index) =>
       selectsWorkload(selectorOwner, workload) ? [index] : [],
     );
   // Two files may define the same object for different environments.
   const budgets = objects.budgets.filter(
     (budget, index, all) =>
-      selectedWorkloads(budget).length > 0 &&
+      listSelectedIndexes(budget).length > 0 &&
       all.findIndex((item) => isSameObject(item, budget)) === index,
   );
   const planned = workloads.flatMap(
     ({ replicas, control, minReadyMs, graceMs, containers, lndNodes }) => {
-      const probes = containers.map((container) => plannedProbes(container, probeResults));
-      const evaluatedProbes = probes.flatMap((item) => (item === undefined ? [] : [item]));
+      const probes = containers.map((container) => planProbes(container, probeResults));
+      const evaluatedProbes = probes.filter((item) => item !== undefined);
       if (evaluatedProbes.length < probes.length) return [];
       const { flags = [], shutdown } = lndNodes[0]?.effective ?? {};
-      return [
-        {
-          replicas,
-          control,
-          minReadyMs,
-          graceMs,
-          containers: evaluatedProbes,
-          flags,
-          stopDelayMs: shutdown?.delayMs ?? 0,
-        },
-      ];
+      const stopDelayMs = shutdown?.delayMs ?? 0;
+      return {
+        replicas,
+        control,
+        minReadyMs,
+        graceMs,
+        containers: evaluatedProbes,
+        flags,
+        stopDelayMs,
+      };
     },
   );
   if (planned.length < workloads.length) return undefined;
@@ -118,13 +113,13 @@ function planCluster(
       contract,
       workloads: planned,
       budgets: budgets.map((budget) => ({
-        workloads: selectedWorkloads(budget),
+        workloads: listSelectedIndexes(budget),
         ...(budget.minAvailable !== undefined && { minAvailable: budget.minAvailable }),
         ...(budget.maxUnavailable !== undefined && { maxUnavailable: budget.maxUnavailable }),
         evictsUnready: budget.evictsUnready,
       })),
       services: services.map((service) => ({
-        workloads: selectedWorkloads(service),
+        workloads: listSelectedIndexes(service),
         publishesNotReady: service.publishesNotReady,
       })),
     },
@@ -135,23 +130,18 @@ function planCluster(
  * Returns a container's probes with the states in which they pass, or undefined if its readiness is
  * unknown. Other probes that cannot be evaluated are left out.
  */
-function plannedProbes(
+function planProbes(
   { probes, proxied }: PodContainer,
   probeResults: ResultsByProbe,
 ): readonly PlannedProbe[] | undefined {
-  const planned = proxied.map(
-    ({ role, timings, reachesAllNodes }): PlannedProbe => ({
-      role,
-      timings,
-      passes: reachesAllNodes ? "any leader" : ["SERVER_ACTIVE"],
-    }),
-  );
+  const planned = proxied.map(({ role, timings, reachesAllNodes }): PlannedProbe => {
+    return { role, timings, passes: reachesAllNodes ? "any leader" : ["SERVER_ACTIVE"] };
+  });
   for (const parsed of probes) {
     const { role, timings } = parsed.probe;
     const getVerdict = (state: HeldState) => probeResults.get(parsed)?.verdict(state) ?? "unknown";
-    const isKnown = [getVerdict("WAITING_TO_START"), getVerdict("SERVER_ACTIVE")].every(
-      (verdict) => verdict !== "unknown",
-    );
+    const isKnown =
+      getVerdict("WAITING_TO_START") !== "unknown" && getVerdict("SERVER_ACTIVE") !== "unknown";
     if (!isKnown && role === "readiness") return undefined;
     if (!isKnown || role === "waiter") continue;
     const passes = evaluatedStates.filter((state) => getVerdict(state) === "yes");

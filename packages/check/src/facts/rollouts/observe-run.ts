@@ -7,15 +7,15 @@ import type {
 import { clientServices } from "../../model/deployment/election.ts";
 import type { KubernetesObjects, Workload } from "../../model/deployment/workload.ts";
 
-/** Reduces a cluster's run to what happened to each workload, drain and Service. */
+/** Summarizes what a simulation did to each workload, drain and Service. */
 export function observeRun(
   cluster: PlannedCluster,
   run: ClusterResult,
   objects: KubernetesObjects,
 ): EvaluatedCluster {
-  const nothing = { cluster, run, rollouts: [], hangingDrains: [], traffic: [] };
+  const emptyResult = { cluster, run, rollouts: [], hangingDrains: [], traffic: [] };
   // Without a ready pod, the run shows only that a probe is wrong.
-  if (run.start.ready === 0) return nothing;
+  if (run.start.ready === 0) return emptyResult;
   const traffic = cluster.services.map((service, index) => {
     const { standbys = 0, reached = 0 } = run.start.services[index] ?? {};
     const hasReadyStandbys = reached > 0 && !service.publishesNotReady;
@@ -26,7 +26,7 @@ export function observeRun(
   });
   // Adding a missing readiness probe changes how pods are replaced, so this rollout would mislead.
   const lacksProbe = traffic.some(({ unprobed }) => unprobed.length > 0);
-  if (cluster.election !== "yes" || lacksProbe) return { ...nothing, traffic };
+  if (cluster.election !== "yes" || lacksProbe) return { ...emptyResult, traffic };
   const drains = ["standbyDrain", "leaderDrain"] as const;
   return {
     cluster,

@@ -7,11 +7,11 @@ export interface Address {
   readonly port: number | undefined;
 }
 
-/** Returns whether a host is the node's own machine: a loopback address or a Unix socket. */
+/** Returns whether a host is a loopback address, a Unix socket or empty. */
 export const isLocalHost = (host: string) =>
   /^(?:localhost$|127\.|0\.0\.0\.0$|\[?::1?\]?$|\/|$)/.test(host);
 
-/** Parses `db.etcd.host`. gRPC dials port 443 if it names none. */
+/** Parses `db.etcd.host`, which is `[SCHEME://]HOST[:PORT]`. gRPC defaults to port 443. */
 export function parseEtcdHost(text: string): Address & { readonly scheme: string | undefined } {
   const [, scheme, host = text, port] = /^(?:(\w+):\/\/\/?)?(.*?)(?::(\d+))?\/?$/s.exec(text) ?? [];
   const isKnown = port !== undefined || !hasPlaceholder(host);
@@ -31,24 +31,27 @@ export interface PostgresTarget extends Address {
  * Returns the index of the `?` that starts a URL's parameters, or else the length of the DSN. It must
  * follow a valid host and port: otherwise it is part of an unescaped password.
  */
-function findQuery(dsn: string): number {
+function findQueryIndex(dsn: string): number {
   // Placeholders and IPv6 addresses can contain a URL's delimiters.
   const masked = dsn.replace(/\$\{[^}]*\}|\[[\w:]*\]/g, (text) => "0".repeat(text.length));
   const beforeQuery = /^\w+:\/\/(?:[^?]*@)?(?:[^:/?@]|:(?=\d+[,/?]|\$))*(?:\/[^?]*)?(?=\?\w+=)/;
   return (beforeQuery.exec(masked)?.[0] ?? dsn).length;
 }
 
+/**
+ * Matches `postgres://USER:PASSWORD@HOST:PORT/DATABASE?QUERY`, and captures all but the password.
+ * A user name can contain an @, as on Azure or in the placeholder `@INDEX@`.
+ */
+const dsnUrl =
+  /^postgres(?:ql)?:\/\/(?:((?:@[A-Z\d_]+@(?=[^/]*@)|[^:@])*(?:@[^:@/]*(?=:[^/]*@|@))?)(?::.*)?@)?((?:\$\{[^}]*\}|[^/?])*)(?:\/((?:\$\{[^}]*\}|[^?])*))?(?:\?(.*))?$/s;
+
 /** Parses a DSN that is a URL or has `name=value` pairs. Returns undefined for anything else, such as a placeholder. */
 export function parseDsn(
   dsn: string,
   env: ReadonlyMap<string, string>,
 ): PostgresTarget | undefined {
-  const queryIndex = findQuery(dsn);
-  // A user name can contain an @, as on Azure or in the placeholder `@INDEX@`.
-  const url =
-    /^postgres(?:ql)?:\/\/(?:((?:@[A-Z\d_]+@(?=[^/]*@)|[^:@])*(?:@[^:@/]*(?=:[^/]*@|@))?)(?::.*)?@)?((?:\$\{[^}]*\}|[^/?])*)(?:\/((?:\$\{[^}]*\}|[^?])*))?(?:\?(.*))?$/s.exec(
-      dsn.slice(0, queryIndex),
-    );
+  const queryIndex = findQueryIndex(dsn);
+  const url = dsnUrl.exec(dsn.slice(0, queryIndex));
   if (url === null && !/(?:^|\s)(?:host|dbname)\s*=/.test(dsn)) return undefined;
   const [, user, authority = "", path, query = dsn.slice(queryIndex + 1)] = url ?? [];
   const pairs = url === null ? dsn.replace(/password\s*=\s*(?:'[^']*'|\S*)/, "") : query;

@@ -15,7 +15,6 @@ import {
   type Member,
 } from "./members.ts";
 
-/** A member's certificate and key. */
 interface KeyPair {
   readonly member: Member;
   readonly certPath: string;
@@ -26,49 +25,38 @@ interface KeyPair {
   readonly ignoresPaths: boolean;
 }
 
-const clientsVerify = { condition: "clients verify the certificate" };
+const ifClientsVerify = { condition: "clients verify the certificate" };
 
-/** Returns the option that names a member's certificate or key, or else its container, where they are mounted. */
-function locateFiles(member: Member, option = "tlscertpath"): Position | undefined {
+/** Returns the position of a member's TLS path option, or else of its container. */
+function locateTlsOption(member: Member, option = "tlscertpath"): Position | undefined {
   const entry = [option, "tlscertpath", "tlskeypath"].map((name) => getEntry(member, name));
   return entry.find(Boolean)?.position ?? member.node.launch?.position ?? locateOption(member);
 }
 
-/** lnd replaces both paths if lnddir is not its default, even if they are set. */
+/** Finds the files that lnd uses. With a custom lnddir, it ignores tlscertpath and tlskeypath. */
 function findKeyPair(member: Member, infrastructure: Infrastructure | undefined): KeyPair {
   const home = expandPath(member, "~/.lnd");
   const folder = expandPath(member, getValue(member, "lnddir") ?? home);
-  // Another image may have another user, whose default folder this is.
-  const isDefault =
-    folder === home ||
-    (/^\/home\/[^/]+\/\.lnd$/.test(folder) &&
-      !/lightninglabs\//.test(member.node.launch?.image ?? ""));
+  // A custom image may run lnd as another user, whose default folder is /home/USER/.lnd.
+  const isCustomImage = !/lightninglabs\//.test(member.node.launch?.image ?? "");
+  const isDefault = folder === home || (isCustomImage && /^\/home\/[^/]+\/\.lnd$/.test(folder));
   const getPaths = (option: string, name: string) => {
-    const given = expandPath(member, getValue(member, option) ?? `${folder}/${name}`);
-    return { given, used: isDefault ? given : `${folder}/${name}` };
+    const configured = expandPath(member, getValue(member, option) ?? `${folder}/${name}`);
+    return { configured, used: isDefault ? configured : `${folder}/${name}` };
   };
   const [cert, key] = [getPaths("tlscertpath", "tls.cert"), getPaths("tlskeypath", "tls.key")];
   const findOrigin = (path: string) => {
     const mounted = member.program?.mountPaths.find((item) => /^\/home\/[^/]+\/\.lnd\b/.test(item));
-    const isGuess =
-      path.startsWith(home) &&
-      mounted !== undefined &&
-      !member.env.has("HOME") &&
-      !/lightninglabs\//.test(member.node.launch?.image ?? "");
-    return findFileOrigin(
-      member,
-      isGuess ? path.replace(home, mounted.replace(/(\.lnd).*/, "$1")) : path,
-      infrastructure,
-    );
+    const hasOtherHome = isCustomImage && mounted !== undefined && !member.env.has("HOME");
+    const likelyPath =
+      hasOtherHome && path.startsWith(home)
+        ? path.replace(home, mounted.replace(/(\.lnd).*/, "$1"))
+        : path;
+    return findFileOrigin(member, likelyPath, infrastructure);
   };
-  return {
-    member,
-    certPath: cert.used,
-    keyPath: key.used,
-    cert: findOrigin(cert.used),
-    key: findOrigin(key.used),
-    ignoresPaths: cert.given !== cert.used || key.given !== key.used,
-  };
+  const ignoresPaths = cert.configured !== cert.used || key.configured !== key.used;
+  const origins = { cert: findOrigin(cert.used), key: findOrigin(key.used) };
+  return { member, certPath: cert.used, keyPath: key.used, ...origins, ignoresPaths };
 }
 
 /** Checks that clients which trust one leader's certificate also accept the next one's. */
@@ -78,20 +66,20 @@ export function resolveCertificateLink(
   access: ClientAccess | undefined,
 ): ResolvedLink {
   const [first] = members;
-  const position = locateFiles(first);
+  const position = locateTlsOption(first);
   const pairs = members.map((member) => findKeyPair(member, infrastructure));
-  const visible = pairs.filter(({ member }) => member.unreadOptions !== "possible");
-  const failure = visible.map((pair) => checkFiles(pair) ?? checkRefresh(pair)).find(Boolean);
-  const isHidden = access?.terminatesTls === true && access.verifiesNodes !== true;
-  if (failure !== undefined && !(isHidden && failure.uncertainty))
+  const fullyRead = pairs.filter(({ member }) => member.unreadOptions !== "possible");
+  const failure = fullyRead.map((pair) => checkFiles(pair) ?? checkRefresh(pair)).find(Boolean);
+  const isBehindTlsProxy = access?.terminatesTls === true && access.verifiesNodes !== true;
+  if (failure !== undefined && !(isBehindTlsProxy && failure.uncertainty))
     return brokenLink("certificate", failure);
-  if (isHidden) return soundLink("certificate", "the proxy's certificate", position);
+  if (isBehindTlsProxy) return soundLink("certificate", "the proxy's certificate", position);
   if (members.every((member) => getValue(member, "letsencryptdomain")))
     return soundLink("certificate", "a certificate from Let's Encrypt", position);
-  const identities = new Map(pairs.map((pair) => [pair.member, identify(pair)]));
+  const identities = new Map(pairs.map((pair) => [pair.member, identifyCertificate(pair)]));
   const isKnown = (pair: KeyPair) =>
     identities.get(pair.member) !== undefined &&
-    (visible.includes(pair) || pair.cert.kind === "provided");
+    (fullyRead.includes(pair) || pair.cert.kind === "provided");
   const isAlone = members.length === 1 && pairs[0]?.cert.kind !== "provided";
   if (isAlone || !pairs.every(isKnown)) {
     // A file on a host counts as shared, like a Secret that is not in the checked files.
@@ -102,30 +90,29 @@ export function resolveCertificateLink(
     const advice = "Mount one tls.cert and tls.key on every node, and check the files that do so.";
     return unknownLink("certificate", "certificate", advice, position);
   }
-  const { odd, usual } = findOutlier(members, (member) => identities.get(member)) ?? {};
-  const [oddPair, usualPair] = [odd, usual].map((item) =>
+  const { outlier, majority } = findOutlier(members, (member) => identities.get(member)) ?? {};
+  const [outlierPair, majorityPair] = [outlier, majority].map((item) =>
     pairs.find(({ member }) => member === item),
   );
   const assumption = pairs
     .flatMap(({ cert, key }) => [cert, key])
     .map(describeAssumedWrite)
     .find(Boolean);
-  if (oddPair && usualPair && [oddPair, usualPair].every(isSignedByCa))
+  if (outlierPair && majorityPair && [outlierPair, majorityPair].every(isSignedByCa))
     return { ...soundLink("certificate", "certificates from a CA", position), assumption };
   const isAllDifferent = new Set(identities.values()).size === members.length;
   // Certificates that were issued for each node are normally covered by the proxy's CA file.
-  if (oddPair && isAllDifferent && access?.terminatesTls && pairs.every(mayBeIssued))
-    return unknownLink(
-      "certificate",
-      "the proxy's certificate",
-      "The files do not show that the proxy trusts the certificate of every node.",
-      position,
-    );
+  if (outlierPair && isAllDifferent && access?.terminatesTls && pairs.every(mayBeIssued)) {
+    const advice = "The files do not show that the proxy trusts the certificate of every node.";
+    return unknownLink("certificate", "the proxy's certificate", advice, position);
+  }
   const defect =
-    oddPair && usualPair
-      ? explainSeparate(oddPair, usualPair, isAllDifferent, access)
+    outlierPair && majorityPair
+      ? explainDifferentCertificates(outlierPair, majorityPair, isAllDifferent, access)
       : pairs
-          .map((pair) => checkClients(pair, access, infrastructure) ?? checkNames(pair, access))
+          .map(
+            (pair) => checkClients(pair, access, infrastructure) ?? checkEntryNames(pair, access),
+          )
           .find(Boolean);
   return defect === undefined
     ? { ...soundLink("certificate", "one certificate", position), assumption }
@@ -137,51 +124,42 @@ const getWriterText = (origin: FileOrigin) => (origin.kind === "written" ? origi
 const generatesCertificate = (origin: FileOrigin) =>
   /\bopenssl +(?:req|x509)\b/.test(getWriterText(origin));
 
-/** Returns whether a node is given its certificate, or may be: `tlscertpath` names a file that we cannot see. */
+/** Returns whether a node's certificate is supplied to it, or may be because `tlscertpath` is unread. */
 function mayBeIssued({ member, cert }: KeyPair): boolean {
   if (cert.kind === "unknown") return getValue(member, "tlscertpath") !== undefined;
   return isSupplied(cert) && !generatesCertificate(cert);
 }
 
-function isSignedByCa({ cert }: KeyPair): boolean {
-  return (
-    (cert.kind === "provided" && cert.dnsNames !== undefined) || /\s-CA\s/.test(getWriterText(cert))
-  );
-}
+const isSignedByCa = ({ cert }: KeyPair) =>
+  (cert.kind === "provided" && cert.dnsNames !== undefined) || /\s-CA\s/.test(getWriterText(cert));
 
 /** Returns a key that is equal for members with the same certificate, or undefined if that is not known. */
-function identify({ member, cert, key }: KeyPair): string | undefined {
+function identifyCertificate({ member, cert, key }: KeyPair): string | undefined {
   const { mount } = cert;
-  const own = `generated by ${member.name}`;
+  const perNodeKey = `generated by ${member.name}`;
   if (cert.kind === "provided" && key.kind !== "missing")
     return cert.mount.text?.trim() || cert.mount.id;
   if (cert.kind === "written" && isSupplied(key)) {
-    const isOwnWork = member.pod.includes(cert.writer) && generatesCertificate(cert);
-    if (!isOwnWork) return `copied by ${cert.writer.container ?? "a service"}`;
+    const isGeneratedInPod = member.pod.includes(cert.writer) && generatesCertificate(cert);
+    if (!isGeneratedInPod) return `copied by ${cert.writer.container ?? "a service"}`;
   }
   if (mount?.kind === "volume" && mount.isShared) {
     const isKeyShared = key.mount?.kind === "volume" && key.mount.isShared;
-    return isSupplied(key) ? mount.id : isKeyShared ? `${mount.id} ${key.mount?.id}` : own;
+    return isSupplied(key) ? mount.id : isKeyShared ? `${mount.id} ${key.mount?.id}` : perNodeKey;
   }
-  return cert.kind === "unknown" && mount?.kind !== "volume" ? undefined : own;
+  return cert.kind === "unknown" && mount?.kind !== "volume" ? undefined : perNodeKey;
 }
 
 /** lnd generates a new pair unless it finds both files, and exits if it cannot write them. */
-function checkFiles({
-  member,
-  cert,
-  key,
-  certPath,
-  keyPath,
-  ignoresPaths,
-}: KeyPair): Defect | undefined {
+function checkFiles(pair: KeyPair): Defect | undefined {
+  const { member, cert, key, certPath, keyPath, ignoresPaths } = pair;
   const missing = cert.kind === "missing" ? cert : key.kind === "missing" ? key : undefined;
   if (missing === undefined) return undefined;
   const isReadOnly = [cert, key].some(({ mount }) => mount?.kind !== "volume" && mount?.isReadOnly);
   // lnd generates a missing pair, which is no mistake unless the user meant to supply one.
   const canGenerate = !isReadOnly && missing.mount?.kind !== "absent";
-  const expectsOwnPair = isSupplied(cert) || isSupplied(key) || ignoresPaths;
-  if (canGenerate && !expectsOwnPair) return undefined;
+  const expectsSuppliedPair = isSupplied(cert) || isSupplied(key) || ignoresPaths;
+  if (canGenerate && !expectsSuppliedPair) return undefined;
   const [noun, path, option] =
     missing === cert ? ["certificate", certPath, "tlscertpath"] : ["key", keyPath, "tlskeypath"];
   if (ignoresPaths && !isReadOnly) {
@@ -190,10 +168,11 @@ function checkFiles({
       member,
       message: `lnd ignores tlscertpath and tlskeypath when lnddir is set, and generates its own certificate at ${certPath}, which clients reject`,
       advice: `Mount the certificate and its key at ${certPath} and ${keyPath}.`,
-      position: locateFiles(member, option),
-      uncertainty: clientsVerify,
+      position: locateTlsOption(member, option),
+      uncertainty: ifClientsVerify,
     };
   }
+  const mountUncertainty = missing.mount?.kind === "volume" ? undefined : missing.uncertainty;
   const outcome = isReadOnly
     ? "exits because it cannot write a new pair to a read-only mount"
     : "generates a new pair, which clients reject";
@@ -202,12 +181,8 @@ function checkFiles({
     member,
     message: `lnd finds no TLS ${noun} at ${path} (${missing.reason}), and ${outcome}`,
     advice: `Mount the shared ${noun} at ${path}${getValue(member, "lnddir") ? "" : `, or set ${option} to where it is mounted`}.`,
-    position: locateFiles(member, option),
-    uncertainty: isReadOnly
-      ? missing.mount?.kind === "volume"
-        ? undefined
-        : missing.uncertainty
-      : clientsVerify,
+    position: locateTlsOption(member, option),
+    uncertainty: isReadOnly ? mountUncertainty : ifClientsVerify,
   };
 }
 
@@ -217,6 +192,7 @@ function checkRefresh({ member, cert }: KeyPair): Defect | undefined {
     isSupplied(cert) ||
     (cert.mount?.kind === "volume" && cert.mount.isShared && cert.mount.lifetime !== "host");
   if (!isEnabled(member, "tlsautorefresh") || !isShared) return undefined;
+  // Certificates that lnd generates always include the name `bufconn`.
   const isFromLnd =
     cert.kind !== "provided" ||
     (cert.dnsNames ?? readDnsNames(cert.mount.text) ?? ["bufconn"]).includes("bufconn");
@@ -228,13 +204,13 @@ function checkRefresh({ member, cert }: KeyPair): Defect | undefined {
     message: `with tlsautorefresh, each node finds the shared certificate outdated, since it does not have exactly that node's names and addresses, and ${isReadOnly ? "exits because it cannot delete the file" : "replaces it with one that clients reject"}`,
     advice: "Remove tlsautorefresh.",
     position: locateOption(member, "tlsautorefresh"),
-    uncertainty: isReadOnly ? undefined : clientsVerify,
+    uncertainty: isReadOnly ? undefined : ifClientsVerify,
   };
 }
 
-function explainSeparate(
-  odd: KeyPair,
-  usual: KeyPair,
+function explainDifferentCertificates(
+  outlier: KeyPair,
+  majority: KeyPair,
   isAllDifferent: boolean,
   access: ClientAccess | undefined,
 ): Defect {
@@ -243,29 +219,28 @@ function explainSeparate(
       ? `generates its own certificate at ${certPath}`
       : `has its certificate ${mount.kind === "provided" ? "from" : "in"} ${mount.source}`;
   const isEverywhere =
-    isAllDifferent && odd.cert.kind !== "provided" && usual.cert.kind !== "provided";
+    isAllDifferent && outlier.cert.kind !== "provided" && majority.cert.kind !== "provided";
   const cause = isEverywhere
-    ? `each node generates its own TLS certificate, since they share none at ${odd.certPath}`
-    : `${odd.member.name} ${describe(odd)} and ${usual.member.name} ${describe(usual)}`;
-  // A mix of supplied and generated certificates is conclusive: clients trust only the supplied
-  // one.
-  const lacksSharedPair = (odd.cert.kind === "missing") !== (usual.cert.kind === "missing");
+    ? `each node generates its own TLS certificate, since they share none at ${outlier.certPath}`
+    : `${outlier.member.name} ${describe(outlier)} and ${majority.member.name} ${describe(majority)}`;
+  // If only some nodes are supplied a certificate, clients are certain to reject the others.
+  const lacksSharedPair = (outlier.cert.kind === "missing") !== (majority.cert.kind === "missing");
   const outcome = access?.terminatesTls
     ? "the proxy rejects a new leader unless it trusts every node's certificate"
     : "clients that trust one leader reject the next";
   return {
     text: isEverywhere ? "a certificate for each node" : "different certificates",
-    member: odd.member,
+    member: outlier.member,
     message: `${cause}, so ${outcome}`,
-    advice: `Mount the same certificate and key on every node, at ${odd.certPath} and ${odd.keyPath}.`,
-    position: locateFiles(odd.member),
+    advice: `Mount the same certificate and key on every node, at ${outlier.certPath} and ${outlier.keyPath}.`,
+    position: locateTlsOption(outlier.member),
     uncertainty: lacksSharedPair
       ? undefined
       : { condition: "clients verify the certificate, and are not given that of every node" },
   };
 }
 
-/** Returns the DNS names in a member's certificate, or undefined if the files do not say. */
+/** Returns the DNS names in a member's certificate, or undefined if they are unknown. */
 function listNames({ member, cert }: KeyPair): readonly string[] | undefined {
   if (cert.kind === "provided") return cert.dnsNames ?? readDnsNames(cert.mount.text);
   if (cert.kind === "written") {
@@ -273,10 +248,8 @@ function listNames({ member, cert }: KeyPair): readonly string[] | undefined {
     return names.length === 0 ? undefined : names.map(([, name = ""]) => name);
   }
   if (cert.kind === "unknown") return undefined;
-  return [
-    "localhost",
-    ...member.entries.filter(({ name }) => name === "tlsextradomain").map(({ value }) => value),
-  ];
+  const extraDomains = member.entries.filter(({ name }) => name === "tlsextradomain");
+  return ["localhost", ...extraDomains.map(({ value }) => value)];
 }
 
 /** Checks that the certificate is valid for the host names that the clients in the checked files dial. */
@@ -300,7 +273,7 @@ function checkClients(
   );
   if (client === undefined) return undefined;
   const { subject, host, isVerified } = client;
-  // The name may have Helm's stand-in for a namespace that is chosen at installation.
+  // Helm renders the namespace as `default` until one is chosen at installation.
   const mayBeRenamed =
     /\.default\b/.test([host, ...names].join()) && access?.namespace === undefined;
   return {
@@ -308,7 +281,7 @@ function checkClients(
     member,
     message: `${subject} dials ${host}, but the TLS certificate is only valid for ${names.slice(0, 6).join(", ")}`,
     advice: `Issue the certificate for ${host} too.`,
-    position: locateFiles(member),
+    position: locateTlsOption(member),
     uncertainty:
       !isVerified || mayBeRenamed
         ? { condition: `that client verifies the name ${host}` }
@@ -316,10 +289,12 @@ function checkClients(
   };
 }
 
-function checkNames(pair: KeyPair, access: ClientAccess | undefined): Defect | undefined {
+function checkEntryNames(pair: KeyPair, access: ClientAccess | undefined): Defect | undefined {
   const names = listNames(pair);
-  const isAstray = (name: string) => isInOtherNamespace(name, access?.namespace);
-  const dialed = access?.names.find((host) => !names?.some(isAstray) || host.endsWith(".svc"));
+  const isForeignService = (name: string) => isInOtherNamespace(name, access?.namespace);
+  const dialed = access?.names.find(
+    (host) => !names?.some(isForeignService) || host.endsWith(".svc"),
+  );
   if (names === undefined || dialed === undefined || access?.terminatesTls) return undefined;
   // A public name may point to the entry through DNS records that are not in the files.
   const isPublic = (name: string) =>
@@ -327,7 +302,7 @@ function checkNames(pair: KeyPair, access: ClientAccess | undefined): Defect | u
     !/\.svc\b/.test(name) &&
     /\..+\.|\.(?:com|net|org|io|internal|local|test|example)$/.test(name);
   const coversEntry = (name: string) =>
-    !isAstray(name) && access?.names.some((host) => coversHost(name, host));
+    !isForeignService(name) && access?.names.some((host) => coversHost(name, host));
   const mayBeDialed = (name: string) => hasPlaceholder(name) || isPublic(name) || coversEntry(name);
   if (names.some(mayBeDialed)) return undefined;
   const { member, cert } = pair;
@@ -338,7 +313,7 @@ function checkNames(pair: KeyPair, access: ClientAccess | undefined): Defect | u
     advice: isSupplied(cert)
       ? `Issue the certificate for ${dialed} too.`
       : `Set tlsextradomain=${dialed} on every node, and delete the old certificate.`,
-    position: locateFiles(member, isSupplied(cert) ? undefined : "tlsextradomain"),
+    position: locateTlsOption(member, isSupplied(cert) ? undefined : "tlsextradomain"),
     uncertainty: { condition: `clients verify the name ${dialed}` },
   };
 }

@@ -1,6 +1,7 @@
 /** The DER encoding of the object identifier of subjectAltName, 2.5.29.17. */
 const subjectAltName = "\x06\x03\x55\x1d\x11";
 const dnsNameTag = 0x82;
+const booleanTag = 0x01;
 
 /** Returns the DNS names of the first certificate in a PEM file, or undefined if it cannot be parsed. */
 export function readDnsNames(pem: string | undefined): readonly string[] | undefined {
@@ -9,19 +10,19 @@ export function readDnsNames(pem: string | undefined): readonly string[] | undef
   const start = der.indexOf(subjectAltName);
   if (start < 0) return undefined;
   const readElement = (at: number) => {
-    const first = der.charCodeAt(at + 1);
-    const from = at + 2 + (first < 0x80 ? 0 : first - 0x80);
-    const bytes =
-      first < 0x80 ? [first] : [...der.slice(at + 2, from)].map((byte) => byte.charCodeAt(0));
-    return {
-      tag: der.charCodeAt(at),
-      from,
-      to: from + bytes.reduce((sum, byte) => sum * 256 + byte, 0),
-    };
+    // A length byte below 0x80 is the length. Otherwise it counts the bytes that encode the length.
+    const lengthByte = der.charCodeAt(at + 1);
+    const isShort = lengthByte < 0x80;
+    const from = at + 2 + (isShort ? 0 : lengthByte - 0x80);
+    const bytes = isShort
+      ? [lengthByte]
+      : [...der.slice(at + 2, from)].map((byte) => byte.charCodeAt(0));
+    const length = bytes.reduce((sum, byte) => sum * 256 + byte, 0);
+    return { tag: der.charCodeAt(at), from, to: from + length };
   };
   const next = readElement(start + subjectAltName.length);
   // An optional boolean, `critical`, comes before the octet string that wraps the list.
-  const list = readElement((next.tag === 0x01 ? readElement(next.to) : next).from);
+  const list = readElement((next.tag === booleanTag ? readElement(next.to) : next).from);
   const names: string[] = [];
   for (let at = list.from; at < Math.min(list.to, der.length); at = readElement(at).to) {
     const { tag, from, to } = readElement(at);
@@ -38,13 +39,14 @@ export function matchesHost(name: string, host: string): boolean {
 
 /** Returns whether a name in a certificate is that of a Service outside `namespace`. */
 export function isInOtherNamespace(name: string, namespace: string | undefined): boolean {
-  const named = /\.([a-z\d-]+)\.svc(?:\.|$)/.exec(name)?.[1];
-  return named !== undefined && namespace !== undefined && named !== namespace;
+  const serviceNamespace = /\.([a-z\d-]+)\.svc(?:\.|$)/.exec(name)?.[1];
+  return (
+    serviceNamespace !== undefined && namespace !== undefined && serviceNamespace !== namespace
+  );
 }
 
-/** Returns whether a name in a certificate is valid for a host, or for a longer name that the host may have. */
+/** Like `matchesHost`, but a short host such as `lnd` also matches `lnd.NAMESPACE.svc` or a wildcard. */
 export function coversHost(name: string, host: string): boolean {
-  // Without a namespace in the files, a Service's longer names are not known.
   const [pattern, wanted] = [name.toLowerCase(), host.toLowerCase()];
   const mayBeLonger = pattern.startsWith(`${wanted}.`) || pattern.startsWith("*.");
   return matchesHost(name, host) || (!wanted.includes(".") && mayBeLonger);

@@ -10,7 +10,7 @@ import type { Member } from "./members.ts";
 
 /** Why a link is broken. */
 export interface Defect {
-  /** How the route prints the link. */
+  /** The link's label in the printed route. */
   readonly text: string;
   readonly member: Member;
   readonly message: string;
@@ -21,21 +21,13 @@ export interface Defect {
   readonly misconfigurations?: readonly NodeMisconfiguration[] | undefined;
 }
 
-/** Creates a broken link with its defect. */
 export function brokenLink<Kind extends LinkKind>(kind: Kind, defect: Defect): BaseLink<Kind> {
   const { text, member, message, advice, position, uncertainty, misconfigurations } = defect;
   const defects = [{ subject: member.node.subject, message, advice, position, uncertainty }];
-  return {
-    kind,
-    status: "broken",
-    text,
-    defects,
-    misconfigurations,
-    ...(position && { position }),
-  };
+  const link = { kind, status: "broken", text, defects, misconfigurations } as const;
+  return { ...link, ...(position && { position }) };
 }
 
-/** Creates a sound link. */
 export function soundLink<Kind extends LinkKind>(
   kind: Kind,
   text: string,
@@ -63,7 +55,7 @@ export function breakLink(
   { position: _position, advice, ...link }: ResolvedLink,
   position: Position | undefined,
 ): ResolvedLink {
-  // A warning does not fail the check, so what was not understood must still keep it from passing.
+  // An unreadable link keeps its advice, because it is still reported as unverified.
   const keepsAdvice = link.kind === "entry" && link.isUnreadable === true && advice !== undefined;
   return {
     ...link,

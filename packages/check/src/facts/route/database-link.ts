@@ -21,14 +21,15 @@ import {
 import { isFullyVisible } from "./servers.ts";
 
 const dsnOption = "db.postgres.dsn";
+/** The start of the placeholder for a value that a script computes at startup. */
+const computedValue = "${!";
 /** The options that choose a Bitcoin network. */
 export const networks = ["mainnet", "testnet", "testnet4", "signet", "regtest", "simnet"].map(
   (name) => `bitcoin.${name}`,
 );
 
-/** The remote database of a member. */
 interface Database {
-  /** The lnd option that selects this database, where a defect about it points. */
+  /** The lnd option that selects this database. Defects are reported at its position. */
   readonly option: string;
   /** The name of the Postgres database, or the etcd namespace. */
   readonly name: string;
@@ -37,11 +38,8 @@ interface Database {
   readonly dialed: Dialed | undefined;
 }
 
-function getBackend(member: Member): string | undefined {
-  return (
-    getValue(member, "db.backend") ?? (member.unreadOptions === "possible" ? undefined : "bolt")
-  );
-}
+const getBackend = (member: Member) =>
+  getValue(member, "db.backend") ?? (member.unreadOptions === "possible" ? undefined : "bolt");
 
 /** Returns a member's database, or undefined if it is local or unknown. */
 export function findDatabase(
@@ -63,12 +61,8 @@ export function findDatabase(
   const { host, database, schema } = target;
   const name = schema === "public" ? database : `${database}.${schema}`;
   const label = `the database ${quoteValue(entry, `${name} at ${host}`)}`;
-  return {
-    option: dsnOption,
-    name,
-    label,
-    dialed: dialServer(member, "Postgres", target, infrastructure),
-  };
+  const dialed = dialServer(member, "Postgres", target, infrastructure);
+  return { option: dsnOption, name, label, dialed };
 }
 
 /** Checks that a new leader finds the wallet and the channels of the old one. */
@@ -91,19 +85,18 @@ export function resolveDatabaseLink(
   const isPostgres = getBackend(first) === "postgres";
   const position = locateOption(first, "db.backend");
   if ([...databases.values()].some((item) => item?.dialed === undefined)) {
-    const option = isPostgres
-      ? dsnOption
-      : getBackend(first) === "etcd"
-        ? "db.etcd.host"
-        : "db.backend";
+    const otherOption = getBackend(first) === "etcd" ? "db.etcd.host" : "db.backend";
+    const option = isPostgres ? dsnOption : otherOption;
     return unknownLink("database", "database", supplyOption(option), position);
   }
   const name = isPostgres ? "Postgres" : "etcd database";
-  const hasComputedName = [...databases.values()].some((item) => item?.name.includes("${!"));
-  // The fence needs a DSN for each node, and those are secrets, which the files rarely hold.
-  const hasOwnSecrets =
+  const hasComputedName = [...databases.values()].some((item) =>
+    item?.name.includes(computedValue),
+  );
+  // Fencing needs one DSN per node. DSNs are secrets, so they are rarely in the checked files.
+  const hasOnlyUnreadDsns =
     isPostgres && !hasComputedName && [...databases.values()].every(isUnreadDsn);
-  if (hasOwnSecrets && findSharedLogin(members).length === 0)
+  if (hasOnlyUnreadDsns && findSharedLogin(members).length === 0)
     return {
       ...soundLink("database", name, position),
       assumption: "The nodes' DSNs were not read, and must all name one database.",
@@ -113,18 +106,15 @@ export function resolveDatabaseLink(
     findOutlier(members, (member) => identifyDatabase(databases.get(member))) !== undefined ||
     [...databases.values()].some((item) => item?.dialed?.isLocal);
   const advice = `The files do not show that the nodes' addresses lead to one ${name}.`;
-  return isAmbiguous
-    ? {
-        ...unknownLink("database", name, advice, position),
-        needsEtcdCluster: !isPostgres && !hasComputedName,
-      }
-    : soundLink("database", `shared ${name}`, position);
+  if (!isAmbiguous) return soundLink("database", `shared ${name}`, position);
+  const needsEtcdCluster = !isPostgres && !hasComputedName;
+  return { ...unknownLink("database", name, advice, position), needsEtcdCluster };
 }
 
 const isUnreadDsn = (database: Database | undefined) =>
   database?.dialed?.key === "" && hasPlaceholder(database.name);
 
-/** Picks the defect to report, preferring an error to one that something outside the files could repair. */
+/** Picks the defect to report, preferring a certain one to an uncertain one. */
 function pickDefect(first: Defect | undefined, second: Defect | undefined): Defect | undefined {
   if (first === undefined || second === undefined) return first ?? second;
   const isSecondWorse = first.uncertainty && !second.uncertainty;
@@ -176,14 +166,14 @@ function checkAgreement(members: readonly Member[]): Defect | undefined {
     { describe: getSqlMode, options: ["db.use-native-sql", "db.backend"], noun: "schemas" },
   ];
   for (const { describe, options, noun } of checks) {
-    const { odd, usual } = findOutlier(members, describe) ?? {};
-    if (odd === undefined || usual === undefined) continue;
+    const { outlier, majority } = findOutlier(members, describe) ?? {};
+    if (outlier === undefined || majority === undefined) continue;
     return {
       text: `databases with different ${noun}`,
-      member: odd,
-      message: `${odd.name} has ${describe(odd)} and ${usual.name} has ${describe(usual)}, so neither can take over the other's data`,
-      advice: `Use ${describe(usual)} on every node.`,
-      position: locateOption(odd, ...options),
+      member: outlier,
+      message: `${outlier.name} has ${describe(outlier)} and ${majority.name} has ${describe(majority)}, so neither can take over the other's data`,
+      advice: `Use ${describe(majority)} on every node.`,
+      position: locateOption(outlier, ...options),
     };
   }
   return undefined;
@@ -191,7 +181,7 @@ function checkAgreement(members: readonly Member[]): Defect | undefined {
 
 function checkPostgres(member: Member, database: Database | undefined): Defect | undefined {
   if (database?.option !== dsnOption) return undefined;
-  const { server, problem = server && checkLogin(member, server) } = database.dialed ?? {};
+  const { server, problem = server && checkPostgresSetup(member, server) } = database.dialed ?? {};
   const base = { text: "Postgres", member, position: locateOption(member, dsnOption) };
   const undefinedVariable = explainUndefinedVariable(member, dsnOption);
   if (undefinedVariable !== undefined) return { ...base, ...undefinedVariable };
@@ -202,21 +192,21 @@ function checkPostgres(member: Member, database: Database | undefined): Defect |
     : { ...base, ...problem, message: `${message}: ${problem.message}` };
 }
 
-/** Postgres's image creates one database and one user, without TLS, unless it is given scripts. lnd creates none. */
-function checkLogin(member: Member, server: DeployedProgram): Dialed["problem"] {
+/** Compares a DSN with the defaults of the Postgres image: one database, and no TLS. */
+function checkPostgresSetup(member: Member, server: DeployedProgram): Dialed["problem"] {
   const { owner, env, mountPaths, text } = server;
   const target = parseDsn(getValue(member, dsnOption) ?? "", member.env);
   const hasScripts = mountPaths.some((path) => /initdb|\.conf$/.test(path));
   if (target === undefined || hasScripts || !isFullyVisible(server)) return undefined;
-  const differs = (given: string | undefined, name: string) =>
-    Boolean(given) &&
+  const differsFromEnv = (value: string | undefined, name: string) =>
+    Boolean(value) &&
     env.has(name) &&
-    given !== env.get(name) &&
-    !hasPlaceholder(`${given} ${env.get(name)}`);
+    value !== env.get(name) &&
+    !hasPlaceholder(`${value} ${env.get(name)}`);
   const uncertainty = { condition: "Postgres has not been set up by other means" };
   const warn = (message: string, advice: string) => ({ message, advice, uncertainty });
   const created = env.get("POSTGRES_DB");
-  if (target.database !== "postgres" && differs(target.database, "POSTGRES_DB"))
+  if (target.database !== "postgres" && differsFromEnv(target.database, "POSTGRES_DB"))
     return warn(
       `${owner} creates the database ${created}, not ${target.database}`,
       `Use the database ${created}.`,
@@ -234,33 +224,33 @@ function checkSameDatabase(
   databases: ReadonlyMap<Member, Database | undefined>,
 ): Defect | undefined {
   const getKey = (member: Member) => identifyDatabase(databases.get(member));
-  const { odd, usual } = findOutlier(members, getKey) ?? {};
-  const [a, b] = [odd && databases.get(odd), usual && databases.get(usual)];
-  if (odd === undefined || usual === undefined || a === undefined || b === undefined)
+  const { outlier, majority } = findOutlier(members, getKey) ?? {};
+  const [a, b] = [outlier && databases.get(outlier), majority && databases.get(majority)];
+  if (outlier === undefined || majority === undefined || a === undefined || b === undefined)
     return undefined;
-  const isOneWorkload = odd.node === usual.node;
+  const isOneWorkload = outlier.node === majority.node;
   // Values that the files do not show may turn out to name the same database.
-  const hasUnknownPart = hasPlaceholder(`${getKey(odd)} ${getKey(usual)}`);
+  const hasUnknownPart = hasPlaceholder(`${getKey(outlier)} ${getKey(majority)}`);
   const mayShareName = a.name === b.name || hasPlaceholder(a.name + b.name);
   const withoutUnknowns = (member: Member) => getKey(member)?.replace(/\$\{[^}]*\}/g, "");
-  if (withoutUnknowns(odd) === withoutUnknowns(usual)) return undefined;
+  if (withoutUnknowns(outlier) === withoutUnknowns(majority)) return undefined;
   if (!isOneWorkload && hasUnknownPart && mayShareName) return undefined;
   // The election link compares the etcd servers.
   if (a.name === b.name && a.option !== dsnOption) return undefined;
   const isOtherServer = a.dialed?.server !== undefined && b.dialed?.server !== undefined;
   return {
     text: isOneWorkload ? "a database for each node" : "separate databases",
-    member: odd,
-    message: `${odd.name} uses ${a.label} and ${usual.name} uses ${b.label}, so a new leader does not have the old one's wallet and channels`,
+    member: outlier,
+    message: `${outlier.name} uses ${a.label} and ${majority.name} uses ${b.label}, so a new leader does not have the old one's wallet and channels`,
     advice: `Use the same ${a.option} on every node.`,
-    position: locateOption(odd, a.option, "db.backend"),
+    position: locateOption(outlier, a.option, "db.backend"),
     // Two host names may lead to one server.
     uncertainty:
       a.name === b.name && !isOtherServer
         ? { condition: "the two names lead to different servers" }
         : undefined,
     misconfigurations: members.map((member) => ({
-      hasOwnDatabase: getKey(member) !== getKey(usual),
+      hasOwnDatabase: getKey(member) !== getKey(majority),
     })),
   };
 }

@@ -24,7 +24,7 @@ export function identifyLogin(member: Member): string | undefined {
   const { program, node } = member;
   // Any other placeholder may be filled in with a different value on each node.
   if (hasPlaceholder(program ? login.replace(unreadValue, "") : login)) return undefined;
-  // An unread value is identified by its source. Without one, it is known to be equal only within a workload.
+  // Unread values are equal if they come from the same Secret key, shared file or workload.
   return login.replace(unreadValue, (whole, name = whole) => {
     const mount = name.startsWith("/") ? locateFile(member, name) : undefined;
     const isShared = mount?.kind === "provided" || (mount?.kind === "volume" && mount.isShared);

@@ -6,6 +6,7 @@ import type {
   NamedService,
 } from "../../model/route/infrastructure.ts";
 import { type Address, isLocalHost } from "./addresses.ts";
+import { mayShareNamespace } from "./entry/select-pods.ts";
 import type { Member } from "./members.ts";
 import type { ServerKind } from "./servers.ts";
 import {
@@ -15,17 +16,19 @@ import {
   listClientPorts,
 } from "./servers.ts";
 
-/** Where a member ends up when it dials etcd or Postgres. */
+/** The result of resolving a member's etcd or Postgres address. */
 export interface Dialed {
   /** Identifies the server: two addresses that lead to the same data have the same key. */
   readonly key: string;
   /** The server, if it is in the checked files. */
   readonly server?: DeployedProgram | undefined;
-  /** Whether the address is on the node's own machine, where a proxy or a cluster member may listen. */
+  /** Whether the address is local to the node, where a proxy or an etcd member may listen. */
   readonly isLocal?: boolean;
   /** Why the connection fails, or does not lead to shared data. */
   readonly problem?: Problem | undefined;
 }
+
+const etcdPeerPort = 2380;
 
 interface Problem {
   readonly message: string;
@@ -35,7 +38,7 @@ interface Problem {
   readonly uncertainty?: Uncertainty | undefined;
 }
 
-interface Dial extends Address {
+interface DialRequest extends Address {
   readonly member: Member;
   readonly kind: ServerKind;
   readonly infrastructure: Infrastructure;
@@ -59,38 +62,38 @@ export function dialServer(
   return { ...found, key: found.server === undefined ? key : identifyServer(found.server) };
 }
 
-type Result = Omit<Dialed, "key">;
+type DialResult = Omit<Dialed, "key">;
 
-function dialLocalhost({ member, kind, host, infrastructure }: Dial): Result {
+function dialLocalhost({ member, kind, host, infrastructure }: DialRequest): DialResult {
   const { program, pod } = member;
-  const neighbours = [
+  const neighbors = [
     ...pod,
     ...infrastructure.programs.filter(({ sharedNetwork }) => sharedNetwork === program?.owner),
   ].filter((other) => other !== program && other.runs !== "init" && other.runs !== "hook");
-  const own = neighbours.find((other) => detectServer(other) === kind);
+  const localServer = neighbors.find((other) => detectServer(other) === kind);
   const advice = `Use the address of one ${kind} that all nodes share.`;
-  if (own !== undefined && hasIndependentReplicas(own))
-    return {
-      problem: { message: `each pod dials the ${kind} in its own pod`, advice, isUnshared: true },
-    };
-  const forwards = ({ image, text }: DeployedProgram) =>
+  if (localServer !== undefined && hasIndependentReplicas(localServer)) {
+    const message = `each pod dials the ${kind} in its own pod`;
+    return { problem: { message, advice, isUnshared: true } };
+  }
+  const isServerProxy = ({ image, text }: DeployedProgram) =>
     kind === "etcd"
       ? /etcd|2379/.test(image + text)
       : /sql|pgbouncer|pgcat|pgpool|odyssey|alloydb|5432/.test(image + text) &&
         !/\blncli\b/.test(text);
-  if (own === undefined && neighbours.some(forwards)) return {};
-  const mayBeForwarded = neighbours.some(({ image }) =>
+  if (localServer === undefined && neighbors.some(isServerProxy)) return {};
+  const mayBeForwarded = neighbors.some(({ image }) =>
     /haproxy|envoy|nginx|socat|tunnel/.test(image),
   );
   const isSocket = host === "" || host.startsWith("/");
-  if (own || mayBeForwarded || isSocket || program?.sharedNetwork !== undefined)
+  if (localServer || mayBeForwarded || isSocket || program?.sharedNetwork !== undefined)
     return { isLocal: true };
   const message = `${host} is the node's own ${program?.names ? "container" : "pod"}, in which no ${kind} runs`;
   return { problem: { message, advice } };
 }
 
-/** Follows a compose service's name. */
-function dialContainer(dial: Dial): Result {
+/** Resolves the name of a Compose service. */
+function dialContainer(dial: DialRequest): DialResult {
   const { member, host, port, infrastructure } = dial;
   const { networks } = member.program ?? {};
   const target = infrastructure.programs.find(({ names = [] }) =>
@@ -103,22 +106,24 @@ function dialContainer(dial: Dial): Result {
   }
   if (networks && target.networks?.every((network) => !networks.includes(network))) {
     const message = `${target.owner} is on none of the networks of ${member.name}, so its name does not resolve`;
-    return {
-      problem: { message, advice: `Add ${member.name} to the network ${target.networks[0]}.` },
-    };
+    const advice = `Add ${member.name} to the network ${target.networks[0]}.`;
+    return { problem: { message, advice } };
   }
-  return connect(dial, [target], port, target.owner);
+  return checkServer(dial, [target], port, target.owner);
 }
 
-/** Follows the DNS name of a Service, or of a pod behind a headless one. */
-function dialService(dial: Dial): Result {
+/** Resolves the DNS name of a Service, or of a pod behind a headless Service. */
+function dialService(dial: DialRequest): DialResult {
   const { member, kind, host, port, infrastructure } = dial;
   const labels = host.replace(/\.svc\b.*/, "").split(".");
-  const own = member.program?.namespace;
-  const findService = ([name, namespace = own, ...rest]: readonly (string | undefined)[]) => {
+  const podNamespace = member.program?.namespace;
+  const findService = ([name, namespace = podNamespace, ...rest]: readonly (
+    | string
+    | undefined
+  )[]) => {
     if (rest.length > 0) return undefined;
     const mayBeInNamespace = (actual: string | undefined) =>
-      hasPlaceholder(namespace ?? "") || isSameNamespace(actual ?? own, namespace);
+      hasPlaceholder(namespace ?? "") || mayShareNamespace(actual ?? podNamespace, namespace);
     return infrastructure.services.find(
       (item) => item.name === name && mayBeInNamespace(item.namespace),
     );
@@ -126,21 +131,20 @@ function dialService(dial: Dial): Result {
   const governing = /-\d+$/.test(labels[0] ?? "") ? findService(labels.slice(1)) : undefined;
   const service = governing ?? findService(labels);
   if (service === undefined) {
-    const namesake = infrastructure.services.find(({ name }) => name === labels[0]);
+    const sameName = infrastructure.services.find(({ name }) => name === labels[0]);
     const isOutside =
-      labels.length > 1 && (labels.length > 2 || !namesake) && !/\.svc\b/.test(host);
+      labels.length > 1 && (labels.length > 2 || !sameName) && !/\.svc\b/.test(host);
     if (isOutside) return {};
-    const reason = namesake
-      ? `Service ${namesake.name} is in the namespace ${namesake.namespace ?? own}, so ${host} does not lead to it`
+    const reason = sameName
+      ? `Service ${sameName.name} is in the namespace ${sameName.namespace ?? podNamespace}, so ${host} does not lead to it`
       : `no Service has the name ${host}`;
     return { problem: explainWrongName(dial, reason) };
   }
   const name = `Service ${service.name}`;
   if (service.primaryService !== undefined) {
     const message = `${name} sends connections to read-only replicas, where a leader cannot write`;
-    return {
-      problem: { message, advice: `Use the primary's Service, ${service.primaryService}.` },
-    };
+    const advice = `Use the primary's Service, ${service.primaryService}.`;
+    return { problem: { message, advice } };
   }
   const isDirect = service.isHeadless || governing !== undefined;
   const target = isDirect || port === undefined ? undefined : service.ports.get(port);
@@ -156,33 +160,30 @@ function dialService(dial: Dial): Result {
     return { problem: { message: `${name} selects no pod, so it leads to no ${kind}`, advice } };
   }
   if (target === undefined || /^\d+$/.test(target))
-    return connect(dial, pods, target ? Number(target) : port, name);
-  const named = pods.flatMap(({ namedPorts }) => namedPorts?.get(target) ?? [])[0];
-  if (named !== undefined || pods.length === 0) return connect(dial, pods, named, name);
+    return checkServer(dial, pods, target ? Number(target) : port, name);
+  const namedPort = pods.flatMap(({ namedPorts }) => namedPorts?.get(target) ?? [])[0];
+  if (namedPort !== undefined || pods.length === 0) return checkServer(dial, pods, namedPort, name);
   const message = `${name} sends port ${port} to the port named ${target}, which its pods do not have`;
   return { problem: { message, advice: `Set the targetPort to ${kind}'s client port.` } };
 }
 
-const isSameNamespace = (a: string | undefined, b: string | undefined) =>
-  a === undefined || b === undefined || a === b;
-
 function isSelected({ selector, namespace }: NamedService, program: DeployedProgram): boolean {
   return (
     selector.size > 0 &&
-    isSameNamespace(namespace, program.namespace) &&
+    mayShareNamespace(namespace, program.namespace) &&
     [...selector].every(([key, value]) => program.labels?.get(key) === value)
   );
 }
 
-/** A name that the files do not define is only suspicious if they deploy such a server under another name. */
+/** Reports an undefined host name, but only if the files deploy this kind of server under another name. */
 function explainWrongName(
-  { member, kind, infrastructure }: Dial,
+  { member, kind, infrastructure }: DialRequest,
   reason: string,
 ): Problem | undefined {
   const { programs, services } = infrastructure;
   const server = programs.find((program) => detectServer(program) === kind);
   const service = services.find((item) => server !== undefined && isSelected(item, server));
-  const isElsewhere = !isSameNamespace(service?.namespace, member.program?.namespace);
+  const isElsewhere = !mayShareNamespace(service?.namespace, member.program?.namespace);
   const name =
     server?.names?.[0] ?? (service && service.name + (isElsewhere ? `.${service.namespace}` : ""));
   if (name === undefined) return undefined;
@@ -194,12 +195,12 @@ function explainWrongName(
 }
 
 /** Checks that the containers behind a name run the server, and that it listens on the port. */
-function connect(
-  { kind }: Dial,
+function checkServer(
+  { kind }: DialRequest,
   programs: readonly DeployedProgram[],
   port: number | undefined,
   name: string,
-): Result {
+): DialResult {
   const server = programs.find((program) => detectServer(program) === kind);
   if (server === undefined) {
     const other = programs.flatMap((program) => detectServer(program) ?? [])[0];
@@ -211,7 +212,7 @@ function connect(
     const message = `the ${kind} in ${name} serves clients on port ${ports[0]}, not ${port}`;
     // Some versions of etcd also answer clients on their peer port.
     const uncertainty =
-      kind === "etcd" && port === 2380
+      kind === "etcd" && port === etcdPeerPort
         ? { condition: "that etcd serves no clients on its peer port" }
         : undefined;
     return { server, problem: { message, advice: `Use port ${ports[0]}.`, uncertainty } };
@@ -222,8 +223,8 @@ function connect(
   // Another image, a variable or an init container may still join the replicas.
   const isPlainEtcd =
     /(?:coreos|etcd-development|k8s\.io)\/etcd\b/.test(server.image) && !server.text.includes("$");
-  const mayBeJoined = !isPlainEtcd || programs.some(({ runs }) => runs === "init");
-  const uncertainty = mayBeJoined
+  const mayBeClustered = !isPlainEtcd || programs.some(({ runs }) => runs === "init");
+  const uncertainty = mayBeClustered
     ? { condition: "neither the image nor an init container joins them" }
     : undefined;
   return { server, problem: { message, advice, uncertainty, isUnshared: true } };

@@ -34,7 +34,7 @@ const getPrefix = (member: Member) => getValue(member, prefixOption) ?? "/leader
 export const getElectionPrefix = (member: Member) =>
   (getValue(member, namespaceOption) ?? "") + getPrefix(member);
 
-/** Returns the etcd that a member uses, or undefined if it names none. */
+/** Resolves the first address in `db.etcd.host`. Returns undefined if the option is not set. */
 export function dialEtcd(member: Member, infrastructure: Infrastructure | undefined) {
   const host = getValue(member, hostOption)?.split(",")[0];
   return host === undefined
@@ -42,7 +42,7 @@ export function dialEtcd(member: Member, infrastructure: Infrastructure | undefi
     : dialServer(member, "etcd", parseEtcdHost(host), infrastructure);
 }
 
-/** Checks that all members campaign in one election, at an etcd that they can reach, under their own ids. */
+/** Checks that all members can reach etcd, and campaign in one election with distinct ids. */
 export function resolveElectionLink(
   members: readonly [Member, ...Member[]],
   infrastructure: Infrastructure | undefined,
@@ -54,7 +54,7 @@ export function resolveElectionLink(
     checkConnection(member, members, dialed.get(member), infrastructure),
   );
   const failure = failures.find(Boolean);
-  const split = findOutlier(members, getEtcdKey);
+  const etcdSplit = findOutlier(members, getEtcdKey);
   const defect =
     checkEnabled(members) ??
     (failure && {
@@ -62,8 +62,8 @@ export function resolveElectionLink(
       misconfigurations: failures.map((item) => ({ isPartitioned: item?.isPartitioned })),
     }) ??
     checkPrefixes(members) ??
-    (split && dialed.get(split.odd)?.server && dialed.get(split.usual)?.server
-      ? explainSeparateEtcds(members, split, getEtcdKey)
+    (etcdSplit && dialed.get(etcdSplit.outlier)?.server && dialed.get(etcdSplit.majority)?.server
+      ? explainSeparateEtcds(members, etcdSplit, getEtcdKey)
       : undefined);
   if (defect !== undefined) return brokenLink("election", defect);
   const text = describeElection(first);
@@ -79,35 +79,33 @@ export function resolveElectionLink(
       status: "broken",
       sharedIds,
     };
-  const unguarded = findInMembers(members, (member) =>
+  const watchdogDefect = findInMembers(members, (member) =>
     checkWatchdog(member, getElectionPrefix(member), infrastructure),
   );
   const unread =
-    unguarded?.uncertainty && "unread" in unguarded.uncertainty
-      ? unguarded.uncertainty.unread
+    watchdogDefect?.uncertainty && "unread" in watchdogDefect.uncertainty
+      ? watchdogDefect.uncertainty.unread
       : undefined;
-  if (unguarded !== undefined)
+  if (watchdogDefect !== undefined)
     return unread === undefined
-      ? brokenLink("election", unguarded)
+      ? brokenLink("election", watchdogDefect)
       : unknownLink("election", text, `To compare the watchdog with lnd, ${unread}.`, position);
   const advice = explainUnknown(members, [...dialed.values()]);
   const unknown = (reason: string) => unknownLink("election", text, reason, position);
   if (advice !== undefined) return unknown(advice);
-  if (
-    (split !== undefined && !areListedTogether(members)) ||
-    [...dialed.values()].some((item) => item?.isLocal)
-  ) {
+  const mayBeSeparate = etcdSplit !== undefined && !watchdogListsAllEtcds(members);
+  if (mayBeSeparate || [...dialed.values()].some((item) => item?.isLocal)) {
     const reason = "The files do not show that the nodes' etcd addresses lead to one etcd cluster.";
     return { ...unknown(reason), needsEtcdCluster: true };
   }
-  // One lnd.conf may be for any number of hosts, but containers are counted.
+  // One lnd.conf may be deployed to many hosts, but a single container has no standby.
   return members.length === 1 && first.program !== undefined
     ? unknown("The files define no second node that could take over.")
     : soundLink("election", text, position);
 }
 
-/** Returns whether a watchdog names the etcd addresses of all nodes as the members of one cluster. */
-function areListedTogether(members: readonly Member[]): boolean {
+/** Returns whether the watchdog's ETCDCTL_ENDPOINTS lists the etcd address of every node. */
+function watchdogListsAllEtcds(members: readonly Member[]): boolean {
   const listed = members[0]?.watchdog?.env
     .get("ETCDCTL_ENDPOINTS")
     ?.split(",")
@@ -142,8 +140,11 @@ function explainUnknown(
   return undefined;
 }
 
-/** Returns the flags that put members with different keys into different elections in the lab. */
-function wireElections(members: readonly Member[], getKey: (member: Member) => string | undefined) {
+/** Returns the flags that simulate a separate election for each distinct key. */
+function toElectionFlags(
+  members: readonly Member[],
+  getKey: (member: Member) => string | undefined,
+) {
   const keys = members.map(getKey);
   return keys.map((key) => ({ flags: [`--${prefixOption}=/election-${keys.indexOf(key)}/`] }));
 }
@@ -166,7 +167,7 @@ function checkEnabled(members: readonly Member[]): Defect | undefined {
     advice: `Set ${option} on every node.`,
     position: locateOption(member, option, "cluster.id", prefixOption, "db.backend"),
     uncertainty: getMissingOptionUncertainty(member, members, option),
-    misconfigurations: wireElections(members, (item) => (isOff(item) ? item.name : "")),
+    misconfigurations: toElectionFlags(members, (item) => (isOff(item) ? item.name : "")),
   };
 }
 
@@ -175,45 +176,41 @@ function checkPrefixes(members: readonly Member[]): Defect | undefined {
     const isKnown = member.unreadOptions !== "possible" || getEntry(member, prefixOption);
     return isKnown ? getElectionPrefix(member) : undefined;
   };
-  const outlier = findOutlier(members, getKey);
-  if (outlier === undefined) return undefined;
-  const { odd, usual } = outlier;
+  const { outlier, majority } = findOutlier(members, getKey) ?? {};
+  if (outlier === undefined || majority === undefined) return undefined;
   // Two variables may have the same value.
-  if (
-    odd.node !== usual.node &&
-    [odd, usual].some((item) => hasPlaceholder(getElectionPrefix(item)))
-  )
-    return undefined;
-  const name = getPrefix(odd) === getPrefix(usual) ? namespaceOption : prefixOption;
+  const isUnread = [outlier, majority].some((item) => hasPlaceholder(getElectionPrefix(item)));
+  if (outlier.node !== majority.node && isUnread) return undefined;
+  const name = getPrefix(outlier) === getPrefix(majority) ? namespaceOption : prefixOption;
   const quote = (member: Member) =>
     `"${quoteValue(getEntry(member, name), name === prefixOption ? getPrefix(member) : undefined)}"`;
   return {
-    text: odd.node === usual.node ? "an election for each node" : "separate elections",
-    member: odd,
-    message: `${name} is ${quote(odd)} on ${odd.name} and ${quote(usual)} on ${usual.name}, so each wins its own election and both lead`,
+    text: outlier.node === majority.node ? "an election for each node" : "separate elections",
+    member: outlier,
+    message: `${name} is ${quote(outlier)} on ${outlier.name} and ${quote(majority)} on ${majority.name}, so each wins its own election and both lead`,
     advice: `Use the same ${name} on every node. Only cluster.id must differ.`,
-    position: locateOption(odd, name),
-    misconfigurations: wireElections(members, getElectionPrefix),
+    position: locateOption(outlier, name),
+    misconfigurations: toElectionFlags(members, getElectionPrefix),
   };
 }
 
 function explainSeparateEtcds(
   members: readonly Member[],
-  { odd, usual }: { readonly odd: Member; readonly usual: Member },
+  { outlier, majority }: { readonly outlier: Member; readonly majority: Member },
   getKey: (member: Member) => string | undefined,
 ): Defect {
   const quote = (member: Member) => quoteValue(getEntry(member, hostOption));
   return {
     text: "elections at separate etcds",
-    member: odd,
-    message: `${odd.name} campaigns at ${quote(odd)} and ${usual.name} at ${quote(usual)}, which are not members of one etcd cluster, so both lead`,
+    member: outlier,
+    message: `${outlier.name} campaigns at ${quote(outlier)} and ${majority.name} at ${quote(majority)}, which are not members of one etcd cluster, so both lead`,
     advice: `Use the same ${hostOption} on every node, or give the etcd members the same initial-cluster.`,
-    position: locateOption(odd, hostOption),
-    misconfigurations: wireElections(members, getKey),
+    position: locateOption(outlier, hostOption),
+    misconfigurations: toElectionFlags(members, getKey),
   };
 }
 
-type Failure = Defect & { readonly isPartitioned: boolean };
+type ConnectionFailure = Defect & { readonly isPartitioned: boolean };
 
 /** Explains why a member cannot campaign at the shared etcd. */
 function checkConnection(
@@ -221,7 +218,7 @@ function checkConnection(
   members: readonly Member[],
   dialed: Dialed | undefined,
   infrastructure: Infrastructure | undefined,
-): Failure | undefined {
+): ConnectionFailure | undefined {
   const entry = getEntry(member, hostOption);
   const isEmbedded = isEnabled(member, "db.etcd.embedded");
   const fail = (
@@ -229,7 +226,7 @@ function checkConnection(
     advice: string,
     option = hostOption,
     uncertainty?: Uncertainty,
-  ): Failure => ({
+  ): ConnectionFailure => ({
     text: entry?.value ? `election at ${describeHost(entry)}` : "election without a shared etcd",
     member,
     message,
@@ -238,20 +235,18 @@ function checkConnection(
     uncertainty,
     isPartitioned: !isEmbedded && dialed?.problem?.isUnshared !== true,
   });
-  const shareEtcd = `Set ${hostOption} to one etcd that all nodes share.`;
-  if (isEmbedded)
-    return fail(
-      "with db.etcd.embedded, each node has an etcd of its own",
-      shareEtcd,
-      "db.etcd.embedded",
-    );
+  const sharedEtcdAdvice = `Set ${hostOption} to one etcd that all nodes share.`;
+  if (isEmbedded) {
+    const message = "with db.etcd.embedded, each node has an etcd of its own";
+    return fail(message, sharedEtcdAdvice, "db.etcd.embedded");
+  }
   if (entry === undefined || dialed === undefined) {
-    // With its data in etcd, lnd refuses to start without a host, which START006 reports.
-    const isRefused = getValue(member, "db.backend") === "etcd";
-    if (isRefused || member.unreadOptions === "possible") return undefined;
+    // With `db.backend=etcd`, lnd rejects a missing host, which START006 reports.
+    const isRejected = getValue(member, "db.backend") === "etcd";
+    if (isRejected || member.unreadOptions === "possible") return undefined;
     const message = `${hostOption} is not set, so ${member.name} has no etcd to campaign at, and waits forever`;
     const uncertainty = getMissingOptionUncertainty(member, members, hostOption);
-    return fail(message, shareEtcd, hostOption, uncertainty);
+    return fail(message, sharedEtcdAdvice, hostOption, uncertainty);
   }
   if (entry.value.includes(",")) {
     const message = `the leader elector dials the whole list in ${hostOption} as one address, and waits forever; only the database splits it`;
@@ -261,28 +256,25 @@ function checkConnection(
   if (variable !== undefined) return fail(variable.message, variable.advice);
   if (dialed.problem !== undefined) {
     const { message, advice, uncertainty } = dialed.problem;
-    if (entry.isSecret)
-      return fail(
-        `${hostOption} does not lead to a shared etcd`,
-        shareEtcd,
-        hostOption,
-        uncertainty,
-      );
+    const redacted = `${hostOption} does not lead to a shared etcd`;
+    if (entry.isSecret) return fail(redacted, sharedEtcdAdvice, hostOption, uncertainty);
     const problem = `${hostOption} is ${quoteValue(entry)}, but ${message}`;
     return fail(problem, advice, hostOption, uncertainty);
   }
   const mismatch = dialed.server && checkListener(member, dialed.server);
   if (mismatch !== undefined) {
-    const { message, advice, option, lacks } = mismatch;
-    const uncertainty = lacks ? getMissingOptionUncertainty(member, members, lacks) : undefined;
+    const { message, advice, option, missingOption } = mismatch;
+    const uncertainty = missingOption
+      ? getMissingOptionUncertainty(member, members, missingOption)
+      : undefined;
     return fail(message, advice, option, uncertainty);
   }
   const wrongName = dialed.server && checkServerName(member, dialed.server, infrastructure);
   if (wrongName !== undefined)
     return fail(wrongName.message, wrongName.advice, hostOption, wrongName.uncertainty);
   const missing = usesTls(member) ? checkClientCertificate(member, infrastructure) : undefined;
-  const mountFiles = "Mount etcd's client certificate and key at these paths.";
-  return missing && fail(missing.message, mountFiles, missing.option, missing.uncertainty);
+  const mountAdvice = "Mount etcd's client certificate and key at these paths.";
+  return missing && fail(missing.message, mountAdvice, missing.option, missing.uncertainty);
 }
 
 /** Compares the name that a member dials with the names in etcd's certificate. */
@@ -304,7 +296,7 @@ function checkServerName(
   return {
     message: `${member.name} dials ${dialed}, but the certificate of ${etcd.owner} is only valid for ${names.slice(0, 6).join(", ")}, so the node never joins the election`,
     advice: `Dial one of those names, or issue etcd's certificate for ${dialed} too.`,
-    // Only one side may have Helm's stand-in for a namespace that is chosen at installation.
+    // Helm renders an unset namespace as `default`, so the names may match once it is installed.
     uncertainty:
       /\.default\b/.test(host) === /\.default\b/.test(names.join())
         ? undefined
@@ -315,12 +307,9 @@ function checkServerName(
 function checkClientCertificate(member: Member, infrastructure: Infrastructure | undefined) {
   for (const option of ["db.etcd.cert_file", "db.etcd.key_file"]) {
     const missing = explainMissingFile(member, getValue(member, option), infrastructure);
-    if (missing !== undefined)
-      return {
-        ...missing,
-        option,
-        message: `lnd exits because its ${option} does not exist: ${missing.reason}`,
-      };
+    if (missing === undefined) continue;
+    const message = `lnd exits because its ${option} does not exist: ${missing.reason}`;
+    return { ...missing, option, message };
   }
   return undefined;
 }
@@ -334,25 +323,21 @@ function usesTls(member: Member): boolean {
 interface Mismatch {
   readonly message: string;
   readonly advice: string;
-  /** The option to point at. Default: `db.etcd.host`. */
+  /** The option at which it is reported. Default: `db.etcd.host`. */
   readonly option?: string;
   /** The missing option, if adding it is all that it takes to fix the mismatch. */
-  readonly lacks?: string;
+  readonly missingOption?: string;
 }
 
 /** Compares how a member connects with how etcd listens. */
 function checkListener(member: Member, etcd: DeployedProgram): Mismatch | undefined {
-  const all = listClientUrls(etcd);
-  const urls = all?.filter(
+  const urls = listClientUrls(etcd)?.filter(
     (url) => !isLocalHost(parseEtcdHost(url).host) || /0\.0\.0\.0|\[::\]/.test(url),
   );
   const option = "db.etcd.disabletls";
   if (urls?.length === 0) {
     const message = `${etcd.owner} listens for clients on localhost only, so no node reaches the election`;
-    return {
-      message,
-      advice: "Give etcd --listen-client-urls with the address 0.0.0.0.",
-    };
+    return { message, advice: "Give etcd --listen-client-urls with the address 0.0.0.0." };
   }
   if (urls === undefined || member.unreadOptions === "possible") return undefined;
   const hasTls = usesTls(member);
@@ -361,7 +346,7 @@ function checkListener(member: Member, etcd: DeployedProgram): Mismatch | undefi
       ? {
           message: `${member.name} speaks TLS to etcd, but ${etcd.owner} serves plain HTTP, so the node never joins the election`,
           advice: `Set ${option}, and leave https:// out of ${hostOption}.`,
-          ...(!/^https:/.test(getValue(member, hostOption) ?? "") && { lacks: option }),
+          ...(!/^https:/.test(getValue(member, hostOption) ?? "") && { missingOption: option }),
         }
       : {
           message: `${member.name} connects to etcd without TLS, but ${etcd.owner} requires it, so the node never joins the election`,
@@ -372,16 +357,13 @@ function checkListener(member: Member, etcd: DeployedProgram): Mismatch | undefi
   const isSet = (name: string) => /^(?:true|1)$/i.test(getEtcdOption(etcd, name) ?? "");
   if (hasTls && isSet("client-cert-auth") && getValue(member, "db.etcd.cert_file") === undefined) {
     const message = `${etcd.owner} requires a client certificate, and ${member.name} has none, so it never joins the election`;
-    return {
-      message,
-      advice: "Set db.etcd.cert_file and db.etcd.key_file.",
-      lacks: "db.etcd.cert_file",
-    };
+    const advice = "Set db.etcd.cert_file and db.etcd.key_file.";
+    return { message, advice, missingOption: "db.etcd.cert_file" };
   }
   if (hasTls && isSet("auto-tls") && !isEnabled(member, "db.etcd.insecure_skip_verify")) {
     const message = `${member.name} rejects the self-signed certificate of etcd's auto-tls, so it never joins the election`;
-    const lacks = "db.etcd.insecure_skip_verify";
-    return { message, advice: `Set ${lacks}.`, lacks };
+    const missingOption = "db.etcd.insecure_skip_verify";
+    return { message, advice: `Set ${missingOption}.`, missingOption };
   }
   return undefined;
 }

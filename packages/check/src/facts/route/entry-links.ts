@@ -42,11 +42,8 @@ export async function resolveEntryLinks(
       ),
   };
   const { infrastructure } = deployment;
-  const traced = applyReferences(
-    applyLabelers(traceEntry(context), context, infrastructure),
-    context,
-    infrastructure,
-  );
+  const withLabelers = applyLabelers(traceEntry(context), context, infrastructure);
+  const traced = applyReferences(withLabelers, context, infrastructure);
   const entry = applyEntryPolicies(applyClients(traced, context, infrastructure), infrastructure);
   const front = resolveFrontLink(entry, context);
   const proxy =
@@ -55,12 +52,12 @@ export async function resolveEntryLinks(
       ? resolveUnreadProxy(context)
       : undefined);
   const resolved = [front, proxy].filter((link) => link !== undefined);
-  const [first = resolveOtherEntry(deployment, entry), ...others] = resolved;
+  const [first = resolveFallbackEntry(deployment, entry), ...others] = resolved;
   const listen = resolveListenLink(entry.receptions, context);
   const isLabeled =
     entry.lacksLeaderLabel === true ||
     entry.fronts.some(({ leaderLabel }) => leaderLabel !== undefined);
-  const keptServices = [
+  const clientFacing = [
     ...entry.readinessServices,
     ...entry.discoveryServices.filter(({ isHeadless }) => isHeadless),
   ];
@@ -78,7 +75,7 @@ export async function resolveEntryLinks(
       (service) =>
         resolved.length > 0 &&
         group.workloads.some((workload) => selectsWorkload(service, workload)) &&
-        !keptServices.some(({ name }) => name === service.name),
+        !clientFacing.some(({ name }) => name === service.name),
     ),
   };
 }
@@ -95,7 +92,7 @@ function isReadyAsStandby({ containers }: Workload, results: ResultsByProbe): bo
   );
 }
 
-/** Returns whether nothing acts on the nodes' Compose healthchecks. Only Traefik and a `depends_on` for one node do. */
+/** Returns whether no proxy pool or `depends_on` uses the Compose healthchecks to pick one node. */
 function isHealthUnused({ nodes }: NodeGroup, { project, pools = [] }: Deployment): boolean {
   if (project === undefined || nodes.length < 2 || lndPools(pools).length > 0) return false;
   const isNode = (name: string) => nodes.some(({ subject }) => subject === `service ${name}`);
@@ -106,15 +103,17 @@ function isHealthUnused({ nodes }: NodeGroup, { project, pools = [] }: Deploymen
   );
 }
 
-/** Creates an entry link, which any defect breaks. */
-function createLink(
+/** Creates an entry link. It is broken if there are any defects. */
+function createEntryLink(
   link: Omit<EntryLink, "kind" | "defects">,
-  all: readonly LinkDefect[],
+  allDefects: readonly LinkDefect[],
 ): ResolvedLink {
   // The servers of a pool, and the pools of a proxy, often share a mistake.
   const isSame = (a: LinkDefect, b: LinkDefect) =>
     a.message === b.message && (a.subject === b.subject || isSamePosition(a.position, b.position));
-  const defects = all.filter((defect) => defect === all.find((other) => isSame(defect, other)));
+  const defects = allDefects.filter(
+    (defect) => defect === allDefects.find((other) => isSame(defect, other)),
+  );
   const entry = { ...link, kind: "entry", defects } as const;
   return defects[0] === undefined ? entry : breakLink(entry, defects[0].position);
 }
@@ -130,10 +129,8 @@ function resolveFrontLink(entry: Entry, { nodes }: EntryContext): ResolvedLink |
     )?.leaderLabel;
     const text = formatList(fronts.map(({ service }) => service.name));
     const advice = `Add the controller that gives the leader's pod the label ${label?.text}.`;
-    const status = label
-      ? ({ status: "unknown", advice } as const)
-      : ({ status: "sound" } as const);
-    return createLink({ ...status, text, position }, defects);
+    if (label) return createEntryLink({ status: "unknown", advice, text, position }, defects);
+    return createEntryLink({ status: "sound", text, position }, defects);
   }
   const [outermost] = pools.keys();
   if (outermost === undefined) return undefined;
@@ -143,13 +140,15 @@ function resolveFrontLink(entry: Entry, { nodes }: EntryContext): ResolvedLink |
       receptions.some(({ arrival }) => arrival.position === item.position),
     );
     const text = `port ${formatList(ports.map(({ published, port }) => published ?? port))}`;
-    return ports[0] && createLink({ status: "sound", text, position: ports[0].position }, defects);
+    return (
+      ports[0] && createEntryLink({ status: "sound", text, position: ports[0].position }, defects)
+    );
   }
-  // A proxy on loopback is the sidecar of a client.
+  // A proxy that listens only on loopback is a client's sidecar, and needs no Service.
   const isLocal = outermost.proxy.listeners?.every(({ host }) => /^(?:127\.|localhost)/.test(host));
   if (pod?.hasHostPort || (isLocal && !nodes.has(outermost.host))) return undefined;
   const advice = `Add the Service that selects the pods of ${name}.`;
-  return createLink({ status: "unknown", text: "no Service", advice, position }, defects);
+  return createEntryLink({ status: "unknown", text: "no Service", advice, position }, defects);
 }
 
 const proxyNames: { readonly [kind: string]: string } = {
@@ -181,34 +180,35 @@ async function resolveProxyLink(
   const [skipped] = listUnevaluated(traced.map(({ pool }) => pool));
   if (skipped !== undefined) {
     const unknown = { ...link, position: skipped.position ?? position, isUnreadable: true };
-    return createLink(
-      { ...unknown, status: "unknown", advice: `Its ${skipped.message}.` },
-      backendDefects,
-    );
+    const advice = `Its ${skipped.message}.`;
+    return createEntryLink({ ...unknown, status: "unknown", advice }, backendDefects);
   }
   const [unverified] = link.pools
     .filter(({ isLoadBalanced }) => isLoadBalanced)
     .flatMap(listUnknownCheckNotices);
   if (unverified !== undefined) {
     const advice = `Let it check /v1/state on lnd's REST port: ${unverified.message}.`;
-    return createLink({ ...link, status: "unknown", advice, isUnreadable: true }, backendDefects);
+    return createEntryLink(
+      { ...link, status: "unknown", advice, isUnreadable: true },
+      backendDefects,
+    );
   }
   const servers = traced.flatMap((item) => item.servers);
   const unresolved = servers.filter(({ endpoints, mistake }) => !endpoints.length && !mistake);
   const missing = unresolved.flatMap(({ missingService }) => missingService ?? []);
-  if (unresolved.length === 0) return createLink({ ...link, status: "sound" }, backendDefects);
+  if (unresolved.length === 0) return createEntryLink({ ...link, status: "sound" }, backendDefects);
   const advice =
     missing.length > 0
       ? `Add Service ${formatList(missing)} to the checked files.`
       : `The files do not say what ${formatList(unresolved.map(({ server }) => server.host))} stands for: name the nodes as the files do.`;
-  return createLink({ ...link, status: "unknown", advice }, backendDefects);
+  return createEntryLink({ ...link, status: "unknown", advice }, backendDefects);
 }
 
 /** Returns the link for a proxy whose configuration is missing or invalid. */
 function resolveUnreadProxy({ hosts }: EntryContext): ResolvedLink | undefined {
   const findUnread = ({ proxies }: Host) => proxies.filter(({ unread }) => unread !== undefined);
   const host = hosts.find((item) => findUnread(item).length > 0);
-  const [{ kind = "", unread = undefined } = {}] = host === undefined ? [] : findUnread(host);
+  const { kind = "", unread } = (host && findUnread(host)[0]) ?? {};
   if (host === undefined || unread === undefined) return undefined;
   return {
     kind: "entry",
@@ -223,20 +223,17 @@ function resolveUnreadProxy({ hosts }: EntryContext): ResolvedLink | undefined {
 }
 
 /** Returns the link for a deployment without a Service or a mounted proxy. */
-function resolveOtherEntry({ pools = [], kubernetes }: Deployment, entry: Entry): ResolvedLink {
-  const [labeled] = kubernetes === undefined ? lndPools(pools) : [];
-  if (labeled !== undefined)
-    return {
-      kind: "entry",
-      status: "sound",
-      text: "Traefik",
-      position: labeled.position,
-      assumption:
-        "Its labels were checked, but its ports and networks were not followed to the nodes.",
-    };
+function resolveFallbackEntry({ pools = [], kubernetes }: Deployment, entry: Entry): ResolvedLink {
+  const [labelPool] = kubernetes === undefined ? lndPools(pools) : [];
+  if (labelPool !== undefined) {
+    const { position } = labelPool;
+    const assumption =
+      "Its labels were checked, but its ports and networks were not followed to the nodes.";
+    return { kind: "entry", status: "sound", text: "Traefik", position, assumption };
+  }
   const [text, advice] =
     kubernetes === undefined
       ? ["no proxy", "Add the proxy that sends clients to the leader, with its configuration."]
       : ["no Service", "Add the Service or proxy that sends clients to the leader."];
-  return createLink({ status: "unknown", text, advice }, entry.backendDefects);
+  return createEntryLink({ status: "unknown", text, advice }, entry.backendDefects);
 }

@@ -7,7 +7,7 @@ import type { DeployedProgram, Infrastructure } from "../../model/route/infrastr
 import { readDnsNames } from "./certificate-names.ts";
 import { expandPath, locateFile, type Member } from "./members.ts";
 
-/** How a file that lnd needs gets to its path. */
+/** Where a file that lnd needs comes from: a mount (`provided`), or a script (`written`). */
 export type FileOrigin =
   | {
       readonly kind: "provided";
@@ -18,7 +18,7 @@ export type FileOrigin =
       readonly kind: "written";
       readonly mount: FileMount | undefined;
       readonly writer: DeployedProgram;
-      /** Whether the file existed after a run of the scripts, rather than only being named in them. */
+      /** Whether a simulated run created the file. Otherwise a command only mentions it. */
       readonly isObserved: boolean;
     }
   | { readonly kind: "unknown"; readonly mount: FileMount | undefined }
@@ -32,7 +32,7 @@ export interface MissingFile {
   readonly uncertainty: Uncertainty | undefined;
 }
 
-const doubtIf = (mayBeSupplied: boolean) =>
+const uncertainIf = (mayBeSupplied: boolean) =>
   mayBeSupplied ? { condition: "nothing outside these files supplies that file" } : undefined;
 
 /** Finds out what supplies an absolute path in a member's container. */
@@ -47,24 +47,27 @@ export function findFileOrigin(
     return { kind: "unknown", mount: undefined };
   if (mount?.kind === "provided") return checkSecret(mount, infrastructure);
   if (mount?.kind === "absent")
-    return { kind: "missing", mount, reason: mount.reason, uncertainty: doubtIf(!mount.isCertain) };
+    return {
+      kind: "missing",
+      mount,
+      reason: mount.reason,
+      uncertainty: uncertainIf(!mount.isCertain),
+    };
   const writer = findWriter(member, path, mount, infrastructure);
   if (writer !== undefined)
     return { kind: "written", mount, writer, isObserved: member.files[path] !== undefined };
-  if (mount?.lifetime === "host" || listNeighbours(member, mount, infrastructure).some(isOpaque))
+  if (
+    mount?.lifetime === "host" ||
+    listVolumeUsers(member, mount, infrastructure).some(runsUnreadCode)
+  )
     return { kind: "unknown", mount };
-  return {
-    kind: "missing",
-    mount,
-    reason: mount
-      ? `nothing puts ${baseName(path)} into ${mount.source}`
-      : `nothing is mounted at ${path}`,
-    uncertainty: doubtIf(
-      mount
-        ? mount.lifetime === "persistent"
-        : !/lightninglabs\//.test(program.image) || mayBeInjected(path, infrastructure),
-    ),
-  };
+  const reason = mount
+    ? `nothing puts ${baseName(path)} into ${mount.source}`
+    : `nothing is mounted at ${path}`;
+  const mayBeSupplied = mount
+    ? mount.lifetime === "persistent"
+    : !/lightninglabs\//.test(program.image) || mayBeInjected(path, infrastructure);
+  return { kind: "missing", mount, reason, uncertainty: uncertainIf(mayBeSupplied) };
 }
 
 /**
@@ -78,27 +81,23 @@ function mayBeInjected(path: string, infrastructure: Infrastructure | undefined)
 }
 
 /** Returns whether a container runs code that we cannot read: its image's entrypoint, or a script outside the checked files. */
-function isOpaque({ text, image, isPartial }: DeployedProgram): boolean {
+function runsUnreadCode({ text, image, isPartial }: DeployedProgram): boolean {
   return text.trim() === ""
     ? !/\blnd\b|haproxy|envoy|nginx/.test(image)
     : isPartial && text.includes(".sh");
 }
 
 /** Lists the containers that see the volume in which a member has a file, including its own. */
-function listNeighbours(
+function listVolumeUsers(
   { program, pod }: Member,
   mount: VolumeFile | undefined,
   infrastructure: Infrastructure | undefined,
 ): readonly DeployedProgram[] {
   if (mount === undefined) return program ? [program] : [];
+  const containsFile = (root: FileMount | undefined) =>
+    root?.kind === "volume" && `${mount.id}/`.startsWith(root.id.replace(/\/?$/, "/"));
   const seesVolume = ({ mountPaths, locate, runs }: DeployedProgram) =>
-    runs !== "hook" &&
-    mountPaths
-      .map(locate)
-      .some(
-        (root) =>
-          root?.kind === "volume" && `${mount.id}/`.startsWith(root.id.replace(/\/?$/, "/")),
-      );
+    runs !== "hook" && mountPaths.map(locate).some(containsFile);
   return (mount.isShared ? (infrastructure?.programs ?? []) : pod).filter(seesVolume);
 }
 
@@ -121,13 +120,13 @@ function findWriter(
     if (listFilledFolders(program, name).some((folder) => isFile(`${folder}/${name}`))) return true;
     // A plain word such as `password` may occur in a command without being a file's name.
     const isDistinctive = /[.-]/.test(name);
-    const namesFile = (command: string) => command.split(/[\s>="']|\.\//).includes(name);
-    return mount !== undefined && isDistinctive && listWritingCommands(program).some(namesFile);
+    const mentionsFile = (command: string) => command.split(/[\s>="']|\.\//).includes(name);
+    return mount !== undefined && isDistinctive && listWritingCommands(program).some(mentionsFile);
   };
   const isPresent =
     path.startsWith("/dev/") || (member.files[path] !== undefined && mount?.lifetime !== "host");
   return (
-    listNeighbours(member, mount, infrastructure).find(writes) ??
+    listVolumeUsers(member, mount, infrastructure).find(writes) ??
     (isPresent ? member.program : undefined)
   );
 }
@@ -164,7 +163,7 @@ function checkSecret(mount: ProvidedFile, infrastructure: Infrastructure | undef
   const name = source.slice("Secret ".length);
   const declared = secrets.find((secret) => secret.name === name);
   const missing = (reason: string, mayBeSupplied: boolean): FileOrigin => {
-    return { kind: "missing", mount, reason, uncertainty: doubtIf(mayBeSupplied) };
+    return { kind: "missing", mount, reason, uncertainty: uncertainIf(mayBeSupplied) };
   };
   if (declared !== undefined) {
     return declared.keys.length === 0 || declared.keys.includes(key)
@@ -174,16 +173,16 @@ function checkSecret(mount: ProvidedFile, infrastructure: Infrastructure | undef
   const unused = secrets
     .filter((secret) => secret.keys.includes(key) && !usedSecrets.includes(secret.name))
     .map((secret) => secret.name);
-  const meant =
+  const intended =
     nearest(name, unused) ??
     unused.find((other) =>
       key.startsWith("tls.")
         ? /lnd/.test(other) && !/ca|etcd|ingress/.test(other)
         : /wallet|unlock/.test(other + key),
     );
-  return meant === undefined
+  return intended === undefined
     ? { kind: "provided", mount }
-    : missing(`these files define no ${source}, and nothing uses their Secret ${meant}`, true);
+    : missing(`these files define no ${source}, and nothing uses their Secret ${intended}`, true);
 }
 
 const pathPattern = /(?:\/[\w.-]+)+/g;
@@ -199,14 +198,14 @@ function listWritingCommands(program: DeployedProgram): readonly string[] {
 
 /** Lists the paths that a program may create. Those that it only passes to lnd or reads do not count. */
 function listWrittenPaths(program: DeployedProgram): readonly string[] {
-  const reads =
+  const readOnlyUses =
     /(?:wallet-unlock-password-file|tls(?:cert|key)path)[= ]\S+|(?:<|\bcat) *["']?\/[\w./-]+/g;
-  const commands = listWritingCommands(program).map((command) => command.replace(reads, ""));
-  const texts = isOpaque(program) ? [...commands, ...program.env.values()] : commands;
+  const commands = listWritingCommands(program).map((command) => command.replace(readOnlyUses, ""));
+  const texts = runsUnreadCode(program) ? [...commands, ...program.env.values()] : commands;
   return texts.flatMap((text) => text.match(pathPattern) ?? []);
 }
 
-/** Lists the folders into which a program may put a file with this name without spelling out its path. */
+/** Lists the folders in commands such as `cp -r` or `tar`, which can create a file without naming its path. */
 function listFilledFolders(program: DeployedProgram, name: string): readonly string[] {
   const copiesMany = /\b(?:tar|rsync|sync)\s|\b(?:cp|mv|ln)\s.*(?:\*|-\w*[rRa]\b|-[rRa]|\/["']?\$)/;
   const copiesFile = (command: string) =>
@@ -220,7 +219,7 @@ function listFilledFolders(program: DeployedProgram, name: string): readonly str
     .flatMap((command) => command.match(pathPattern) ?? []);
 }
 
-/** Says that a file is only assumed to be written. Returns undefined for any other origin. */
+/** Returns the assumption for a file that a command seems to write, but that no run has created. */
 export function describeAssumedWrite(origin: FileOrigin): string | undefined {
   if (origin.kind !== "written" || origin.isObserved) return undefined;
   return `A command in ${origin.writer.subject} seems to write the file, but no run has shown that.`;

@@ -16,7 +16,7 @@ export interface HostGroup {
 }
 
 /** The options in which the nodes of one cluster have to agree. */
-function describeWiring(member: Member) {
+function getClusterOptions(member: Member) {
   const dsn = getValue(member, "db.postgres.dsn");
   const { database } = parseDsn(dsn ?? "", member.env) ?? {};
   return {
@@ -30,26 +30,23 @@ function describeWiring(member: Member) {
 }
 
 /**
- * Groups nodes into the clusters that they are meant to form. Those of one folder with the same
- * wiring belong together. A node that would be alone joins those from which it differs in one option.
+ * Groups nodes into their intended clusters. Nodes in one folder with the same cluster options
+ * belong together. A remaining single node may join a group from which it differs in one option.
  */
 export function groupHosts(folders: ReadonlyMap<DeclaredNode, string>): readonly HostGroup[] {
-  const alike = new Map<string, Member[]>();
+  const membersByKey = new Map<string, Member[]>();
   for (const member of listMembers([...folders.keys()], undefined)) {
-    const key = JSON.stringify([
-      folders.get(member.node),
-      describeWiring(member),
-      getPostgres(member)?.key,
-    ]);
-    alike.set(key, [...(alike.get(key) ?? []), member]);
+    const folder = folders.get(member.node);
+    const key = JSON.stringify([folder, getClusterOptions(member), getPostgres(member)?.key]);
+    membersByKey.set(key, [...(membersByKey.get(key) ?? []), member]);
   }
   const groups: HostGroup[] = [];
   // The largest groups come first, so that they exist when a single node looks for one to join.
-  for (const members of [...alike.values()].toSorted((a, b) => b.length - a.length)) {
-    const loner = members.length === 1 ? members[0] : undefined;
+  for (const members of [...membersByKey.values()].toSorted((a, b) => b.length - a.length)) {
+    const single = members.length === 1 ? members[0] : undefined;
     const findGroup = (membership: Membership) =>
-      loner &&
-      groups.find((group) => judgeMembership(loner, group.members, folders) === membership);
+      single &&
+      groups.find((group) => judgeMembership(single, group.members, folders) === membership);
     const proven = findGroup("proven");
     const target = proven ?? findGroup("guessed");
     if (target === undefined)
@@ -71,37 +68,37 @@ function judgeMembership(
   group: readonly Member[],
   folders: ReadonlyMap<DeclaredNode, string>,
 ): Membership {
-  const [usual = member] = group;
-  const [own, wanted] = [describeWiring(member), describeWiring(usual)];
-  const options = Object.keys(own) as (keyof typeof own)[];
-  const [difference, ...more] = options.filter((name) => own[name] !== wanted[name]);
+  const [reference = member] = group;
+  const [actual, expected] = [getClusterOptions(member), getClusterOptions(reference)];
+  const options = Object.keys(actual) as (keyof typeof actual)[];
+  const [difference, ...more] = options.filter((name) => actual[name] !== expected[name]);
   if (more.length > 0) return "none";
   const etcd = dialEtcd(member, undefined);
   const postgres = getPostgres(member);
   const hasSameEtcd = group.some((other) => dialEtcd(other, undefined)?.key === etcd?.key);
-  const hasSamePostgres = postgres?.key === getPostgres(usual)?.key;
+  const hasSamePostgres = postgres?.key === getPostgres(reference)?.key;
   const sharesEtcd = hasSameEtcd && etcd?.isLocal === false;
   const sharesPostgres =
     hasSamePostgres && postgres?.isLocal === false && difference !== "database";
   // A namespace separates both the election and the data in etcd, which may be intended.
   const mayBeIntended = difference === "namespace";
   if (sharesPostgres || (sharesEtcd && !mayBeIntended)) return "proven";
-  const isNeighbor = folders.get(member.node) === folders.get(usual.node);
-  // A file without an id of its own may be for all hosts of another cluster.
+  const isNeighbor = folders.get(member.node) === folders.get(reference.node);
+  // A file without a `cluster.id` may be shared by all hosts of another cluster.
   const id = getEntry(member, "cluster.id");
-  const hasOwnId = id !== undefined && id.isFlag !== true;
-  const isOneHost = group.length > 1 || hasOwnId;
+  const hasIdInFile = id !== undefined && id.isFlag !== true;
+  const isOneHost = group.length > 1 || hasIdInFile;
   const looksLikeSameEnvironment = isNeighbor && hasSamePostgres && difference !== "network";
   if (!looksLikeSameEnvironment || !isOneHost) return "none";
-  // If every host dials its own member of etcd, one more address does not suggest another cluster.
-  const dialsOwnMember =
-    hasOwnId && etcd?.isLocal === false && describeEtcdUse(group) === "one each";
-  const dialsAlike = hasSameEtcd || dialsOwnMember;
-  const isOutvoted = group.length > 1 && dialsAlike && !mayBeIntended;
-  return isOutvoted ? "proven" : "guessed";
+  // If each host dials a different etcd member, one more address does not suggest another cluster.
+  const hasDedicatedEtcdMember =
+    hasIdInFile && etcd?.isLocal === false && describeEtcdUse(group) === "one each";
+  const usesEtcdLikeGroup = hasSameEtcd || hasDedicatedEtcdMember;
+  const differsFromMajority = group.length > 1 && usesEtcdLikeGroup && !mayBeIntended;
+  return differsFromMajority ? "proven" : "guessed";
 }
 
-/** Nodes that share some etcd addresses but not others may be several environments. */
+/** Classifies how nodes address etcd. `mixed` suggests that they belong to several environments. */
 function describeEtcdUse(members: readonly Member[]): "shared" | "one each" | "mixed" {
   const { size } = new Set(members.flatMap((member) => dialEtcd(member, undefined)?.key ?? []));
   if (size <= 1) return "shared";
@@ -130,19 +127,22 @@ export function findRepeatedHostIds(nodes: readonly DeclaredNode[]): readonly Sh
   );
   const repeats = findRepeatedIds(nodes, (node) => {
     const member = members.get(node);
-    return member && `${getElectionPrefix(member)} ${describeWiring(member).network}`;
+    return member && `${getElectionPrefix(member)} ${getClusterOptions(member).network}`;
   });
   return repeats.map((repeat, index) => {
-    // Each repeat names the first node with its id, but a later one may be in its own environment.
+    // `other` is the first node with this id, and may be in another environment. Try the later ones
+    // too.
     const earlierRepeats = repeats.slice(0, index).filter(({ other }) => other === repeat.other);
-    const rival = [repeat.other, ...earlierRepeats.map(({ node }) => node)].find(
+    const duplicate = [repeat.other, ...earlierRepeats.map(({ node }) => node)].find(
       (node) => node && !haveSeparateServers(members.get(node), members.get(repeat.node)),
     );
-    return rival === undefined ? { ...repeat, isUncertain: true } : { ...repeat, other: rival };
+    return duplicate === undefined
+      ? { ...repeat, isUncertain: true }
+      : { ...repeat, other: duplicate };
   });
 }
 
-/** Returns whether two nodes dial both another etcd and another Postgres, as two environments do. */
+/** Returns whether two nodes differ in both their etcd and their Postgres, as separate environments do. */
 function haveSeparateServers(a: Member | undefined, b: Member | undefined): boolean {
   if (a === undefined || b === undefined) return false;
   const differ = (first?: Dialed, second?: Dialed) =>

@@ -24,19 +24,18 @@ export function getReplicaName(node: DeclaredNode, ordinal: number): string {
   return `${name}-${kind === "service" ? ordinal + 1 : ordinal}`;
 }
 
-/** Lists the replicas of some nodes. */
 export function listMembers(
   nodes: readonly DeclaredNode[],
   infrastructure: Infrastructure | undefined,
 ): readonly Member[] {
   return nodes.flatMap((node) => {
     const { file } = node.launch?.position ?? {};
-    const namesakes = (infrastructure?.programs ?? []).filter(
+    const sameOwner = (infrastructure?.programs ?? []).filter(
       ({ owner, namespace }) => owner === getOwner(node) && namespace === node.launch?.scope,
     );
     // Several files may define the same workload for different environments.
-    const inFile = namesakes.filter(({ position }) => position.file === file);
-    const pod = inFile.length > 0 ? inFile : namesakes;
+    const inFile = sameOwner.filter(({ position }) => position.file === file);
+    const pod = inFile.length > 0 ? inFile : sameOwner;
     const program = pod.find(({ subject }) => subject === node.subject);
     return (node.effective?.replicas ?? []).map((replica, ordinal) => {
       return { ...replica, name: getReplicaName(node, ordinal), node, program, pod };
@@ -51,10 +50,7 @@ export const getEntry = ({ entries }: Member, name: string) => findLastEntry(ent
 export const getValue = (member: Member, name: string) =>
   getEntry(member, name)?.value || undefined;
 
-/**
- * Returns a doubt if an option that a member lacks may be in an lnd.conf outside the checked files.
- * If its peers have the option in the files, it was left out.
- */
+/** Returns an uncertainty if no member has an option, and an unread lnd.conf may set it. */
 export function getMissingOptionUncertainty(
   member: Member,
   members: readonly Member[],
@@ -67,9 +63,9 @@ export function getMissingOptionUncertainty(
     : undefined;
 }
 
-/** Returns whether a boolean option is set. */
-export function isEnabled(member: Member, name: string): boolean {
-  return /^(?:1|t|true|)$/i.test(getEntry(member, name)?.value ?? "false");
+/** Returns whether a boolean option is on. An option without a value counts as on. */
+export function isEnabled({ entries }: Pick<Member, "entries">, name: string): boolean {
+  return /^(?:1|t|true|)$/i.test(findLastEntry(entries, name)?.value ?? "false");
 }
 
 /** Returns the position of the first of these options that a member has, or else of its election. */
@@ -80,7 +76,7 @@ export function locateOption(member: Member, ...names: readonly string[]): Posit
   return entries.find(Boolean)?.position ?? member.node.launch?.position;
 }
 
-/** Formats a value for a report. Placeholders are shown as variables, and values from Secrets are hidden. */
+/** Formats a value for a report. The placeholder `${?NAME}` becomes `$NAME`, and secrets become `***`. */
 export function quoteValue(entry: ConfEntry | undefined, text = entry?.value ?? ""): string {
   return entry?.isSecret === true ? "***" : text.replace(/\$\{[?!]([^}]*)\}/g, "$$$1");
 }
@@ -106,32 +102,27 @@ export function explainUndefinedVariable(member: Member, option: string) {
 
 /** Expands `~` and variables in a path, as lnd does. */
 export function expandPath({ env }: Member, path: string): string {
-  return cleanPath(
-    path
-      .replace(/^~(?=\/|$)/, env.get("HOME") ?? "/root")
-      .replace(
-        /\$\{?(\w+)\}?/g,
-        (whole, name) => env.get(name) ?? (name === "HOME" ? "/root" : whole),
-      ),
-  );
+  const expandVariable = (whole: string, name: string) =>
+    env.get(name) ?? (name === "HOME" ? "/root" : whole);
+  const withHome = path.replace(/^~(?=\/|$)/, env.get("HOME") ?? "/root");
+  return cleanPath(withHome.replace(/\$\{?(\w+)\}?/g, expandVariable));
 }
 
-/** Looks up a path in a member's mounts. */
 export function locateFile({ program }: Member, path: string): FileMount | undefined {
   return program?.locate(path);
 }
 
-/** Finds a member whose key differs from the most common one (`odd`), and a member with the common key (`usual`). */
+/** Finds a member with the most common key, and one whose key differs from it. */
 export function findOutlier(
   members: readonly Member[],
   getKey: (member: Member) => string | undefined,
-): { readonly odd: Member; readonly usual: Member } | undefined {
+): { readonly outlier: Member; readonly majority: Member } | undefined {
   const known = members.filter((member) => getKey(member) !== undefined);
-  const countAlike = (member: Member) =>
+  const countSameKey = (member: Member) =>
     known.filter((other) => getKey(other) === getKey(member)).length;
-  const [usual] = known.toSorted((a, b) => countAlike(b) - countAlike(a));
-  const odd = usual && known.find((member) => getKey(member) !== getKey(usual));
-  return odd && usual && { odd, usual };
+  const [majority] = known.toSorted((a, b) => countSameKey(b) - countSameKey(a));
+  const outlier = majority && known.find((member) => getKey(member) !== getKey(majority));
+  return outlier && majority && { outlier, majority };
 }
 
 /** Returns the first result that `check` gives for any member. */

@@ -6,10 +6,7 @@ import { createTopology } from "./entry/topology.ts";
 import { checksPeerPorts, tracePools } from "./entry/trace-pools.ts";
 import { groupNodes } from "./node-groups.ts";
 
-/**
- * Returns positions inside the files that are judged as part of a resolved deployment: its nodes'
- * options and entrypoints, its probes' scripts, and the proxies on its routes.
- */
+/** Returns a position in each file that a deployment uses for options, entrypoints, probes or proxies. */
 export function locateMountedFiles(deployment: Deployment): readonly Position[] {
   const { nodes = [], containers } = deployment;
   const proxies = listRoutedPools(deployment).map(({ proxy }) => proxy);

@@ -29,19 +29,19 @@ interface Candidate {
  */
 export function groupNodes(deployment: Deployment): readonly NodeGroup[] {
   const candidates = (deployment.nodes ?? []).flatMap(
-    (node) => describeNode(node, deployment) ?? [],
+    (node) => toCandidate(node, deployment) ?? [],
   );
-  const shares = (a: Candidate, b: Candidate) => sharesElection(a, b) || sharesDatabase(a, b);
+  const sharesState = (a: Candidate, b: Candidate) => sharesElection(a, b) || sharesDatabase(a, b);
   const inFolders = mergeGroups(
     candidates.map((item) => [item]),
-    (a, b) => a.folder === b.folder && shares(a, b),
+    (a, b) => a.folder === b.folder && sharesState(a, b),
   );
   const isAlone = (item: Candidate) =>
     item.replicas === 1 && inFolders.some((group) => group.length === 1 && group[0] === item);
   const groups = mergeGroups(inFolders, (a, b) =>
     a.folder === b.folder
       ? (isAlone(a) || isAlone(b)) && isSibling(a, b)
-      : isAlone(a) && isAlone(b) && shares(a, b),
+      : isAlone(a) && isAlone(b) && sharesState(a, b),
   );
   return groups.filter(isCluster).map((group) => {
     const nodes = group.map(({ node }) => node);
@@ -52,7 +52,9 @@ export function groupNodes(deployment: Deployment): readonly NodeGroup[] {
   });
 }
 
-function describeNode(node: DeclaredNode, { infrastructure }: Deployment): Candidate | undefined {
+const nodeSuffix = /(?:[-_]?\d+|[-_](?:[a-z]|primary|secondary|standby|backup|blue|green))$/;
+
+function toCandidate(node: DeclaredNode, { infrastructure }: Deployment): Candidate | undefined {
   const members = listMembers([node], infrastructure);
   const [member] = members;
   if (member === undefined || node.nodes === 0) return undefined;
@@ -64,10 +66,7 @@ function describeNode(node: DeclaredNode, { infrastructure }: Deployment): Candi
     node,
     replicas: node.nodes ?? 1,
     folder: (node.launch?.position.file ?? "").replace(/[^/]*$/, ""),
-    stem: getOwner(node).replace(
-      /(?:[-_]?\d+|[-_](?:[a-z]|primary|secondary|standby|backup|blue|green))$/,
-      "",
-    ),
+    stem: getOwner(node).replace(nodeSuffix, ""),
     isClustered: member.entries.some(({ name }) => name.startsWith("cluster.")),
     etcd: dialEtcd(member, infrastructure)?.key,
     prefix: getElectionPrefix(member),
@@ -75,20 +74,21 @@ function describeNode(node: DeclaredNode, { infrastructure }: Deployment): Candi
   };
 }
 
-const elects = ({ node }: Candidate) => node.effective?.election === "yes";
+const hasElection = ({ node }: Candidate) => node.effective?.election === "yes";
 
 const sharesElection = (a: Candidate, b: Candidate) =>
-  elects(a) && elects(b) && a.etcd === b.etcd && a.prefix === b.prefix;
+  hasElection(a) && hasElection(b) && a.etcd === b.etcd && a.prefix === b.prefix;
 
-/** Variables with the same name may come from different Secrets. */
+/** Databases with placeholders never match, since one variable name may refer to different Secrets. */
 const sharesDatabase = (a: Candidate, b: Candidate) =>
   a.database !== undefined && a.database === b.database && !hasPlaceholder(a.database);
 
-/** Separate clusters usually differ in both their prefix and their database. */
+/** Returns whether two nodes look like one cluster. Separate ones usually differ in prefix and database. */
 function isSibling(a: Candidate, b: Candidate): boolean {
-  // On Kubernetes, a single pod may hold an election of its own so that it can be replaced safely.
+  // Any two Compose services may be siblings. On Kubernetes the names must match, since a single
+  // pod may have its own election.
   const hasSimilarName = a.stem === b.stem || a.stem.startsWith("service ");
-  const mayShareElection = a.isClustered && b.isClustered && (elects(a) || elects(b));
+  const mayShareElection = a.isClustered && b.isClustered && (hasElection(a) || hasElection(b));
   if (!hasSimilarName || !mayShareElection) return false;
   const inEtcd = [a, b].every(({ database }) => database?.startsWith("db.etcd"));
   return a.prefix === b.prefix || a.database === b.database || (inEtcd && a.etcd === b.etcd);
@@ -96,7 +96,7 @@ function isSibling(a: Candidate, b: Candidate): boolean {
 
 /** Without an election, several nodes are only a cluster if they share a database or have a cluster's options. */
 function isCluster(group: readonly Candidate[]): boolean {
-  if (group.some(elects)) return true;
+  if (group.some(hasElection)) return true;
   const isVisible = ({ node }: Candidate) =>
     node.effective?.replicas.every(({ unreadOptions }) => unreadOptions !== "possible") === true;
   return (

@@ -7,7 +7,7 @@ import { listMembers } from "./members.ts";
 import { applyNodePolicies } from "./policies/node-policies.ts";
 import { resolveUnlockLink } from "./unlock-link.ts";
 
-/** Completes a route's entry links with those from the election to the certificate. */
+/** Appends the election, database, unlock and certificate links to a route's entry links. */
 export function addNodeLinks(
   entryLinks: readonly ResolvedLink[],
   { nodes }: NodeGroup,

@@ -30,13 +30,13 @@ export async function resolveRoutes(
 /** The other files in the check, for nodes that run on plain hosts. */
 export interface HostSetting {
   readonly proxies: readonly Deployment[];
-  /** The nodes that the units of `leaderlab proxy` list. */
+  /** The pools of the systemd units that run `leaderlab proxy`. */
   readonly leaderPools?: readonly ProxiedPool[];
   /** Whether the files join several etcd addresses into one cluster. */
   readonly hasEtcdCluster: boolean;
 }
 
-/** Resolves the links between nodes on plain hosts. Their files do not say which address is which host. */
+/** Resolves the route of nodes on plain hosts. It is partial, because their addresses are unknown. */
 export function resolveHostRoute(
   group: NodeGroup,
   anchor = group.nodes[0]?.launch?.position,
@@ -45,16 +45,14 @@ export function resolveHostRoute(
     hasEtcdCluster: false,
   },
 ): ResolvedRoute {
-  const links = addNodeLinks(resolveHostEntry(group.nodes, proxies, leaderPools), group, {}).map(
-    (link) => {
-      const dialsEtcd = link.kind === "election" || link.kind === "database";
-      if (!hasEtcdCluster || !dialsEtcd || link.needsEtcdCluster !== true) return link;
-      const { advice: _advice, ...rest } = link;
-      const assumption =
-        "The files set up an etcd cluster, but do not show that the nodes dial it.";
-      return { ...rest, status: "sound" as const, assumption };
-    },
-  );
+  const entryLinks = resolveHostEntry(group.nodes, proxies, leaderPools);
+  const links = addNodeLinks(entryLinks, group, {}).map((link) => {
+    const dialsEtcd = link.kind === "election" || link.kind === "database";
+    if (!hasEtcdCluster || !dialsEtcd || link.needsEtcdCluster !== true) return link;
+    const { advice: _advice, ...rest } = link;
+    const assumption = "The files set up an etcd cluster, but do not show that the nodes dial it.";
+    return { ...rest, status: "sound" as const, assumption };
+  });
   return { group, links: anchorLinks(links, anchor), isPartial: true };
 }
 

@@ -5,18 +5,11 @@ import type { DeployedProgram } from "../../model/route/infrastructure.ts";
 export type ServerKind = "etcd" | "Postgres";
 
 /** Returns which server a container runs, or undefined for proxies, clients and exporters. */
-export function detectServer({
-  image,
-  text,
-  runs,
-  isJob,
-}: DeployedProgram): ServerKind | undefined {
+export function detectServer(program: DeployedProgram): ServerKind | undefined {
+  const { image, text, runs, isJob } = program;
   if (runs === "init" || runs === "hook" || isJob) return undefined;
-  const name =
-    image
-      .replace(/[:@][^/]*$/, "")
-      .split("/")
-      .at(-1) ?? "";
+  const repository = image.replace(/[:@][^/]*$/, "");
+  const name = repository.split("/").at(-1) ?? "";
   const startsEtcd = /(?:^|[\s/])etcd\s+(?:\\\s+)?--/.test(text);
   if (/\b(?:grpc-proxy|gateway) start\b/.test(text)) return undefined;
   if (startsEtcd || (name === "etcd" && !/\betcd[cu]tl\b/.test(text))) return "etcd";
@@ -26,6 +19,7 @@ export function detectServer({
 
 /** Returns an option of etcd from its flags or its environment. A flag without a value gives `true`. */
 export function getEtcdOption({ text, env }: DeployedProgram, name: string): string | undefined {
+  // Matches `--NAME=VALUE`, `--NAME VALUE` and a bare `--NAME`.
   const flag = new RegExp(
     `--${name}(?:(?:=|[ \\t]+)["']?([^\\s"'\\\\-][^\\s"']*)|(?![\\w-]))`,
   ).exec(text);
@@ -42,7 +36,7 @@ export function isFullyVisible(program: DeployedProgram): boolean {
   );
 }
 
-/** Returns the URLs on which etcd serves clients, or undefined if the files do not say. */
+/** Returns the URLs on which etcd serves clients, or undefined if they are unknown. */
 export function listClientUrls(etcd: DeployedProgram): readonly string[] | undefined {
   const urls = getEtcdOption(etcd, "listen-client-urls")?.split(",");
   if (urls !== undefined)
@@ -51,7 +45,7 @@ export function listClientUrls(etcd: DeployedProgram): readonly string[] | undef
   return isDefault ? ["http://localhost:2379"] : undefined;
 }
 
-/** Returns the ports on which a server accepts clients, or undefined if the files do not say. */
+/** Returns the ports on which a server accepts clients, or undefined if they are unknown. */
 export function listClientPorts(server: DeployedProgram): readonly number[] | undefined {
   const { text, env, isPartial } = server;
   if (detectServer(server) === "etcd") {
@@ -59,6 +53,7 @@ export function listClientPorts(server: DeployedProgram): readonly number[] | un
     if (urls !== undefined) return urls.map((url) => Number(/\d+$/.exec(url)?.[0]));
     return isPartial || /listen-client-urls|config-file/.test(text) ? undefined : [2379];
   }
+  // The regex matches `postgres -p 5433` and `-c port=5433`.
   const port =
     /(?:(?:^|\bpostgres\s[^\n;&]*)-p ?|\bport=)([\d$]\S*)/.exec(text)?.[1] ??
     env.get("PGPORT") ??
@@ -69,12 +64,12 @@ export function listClientPorts(server: DeployedProgram): readonly number[] | un
 
 /** Returns a key that is equal for the members of one etcd cluster, and for one Postgres. */
 export function identifyServer(server: DeployedProgram): string {
-  const own = `${server.namespace} ${server.owner}`;
-  if (detectServer(server) !== "etcd") return own;
+  const workloadKey = `${server.namespace} ${server.owner}`;
+  if (detectServer(server) !== "etcd") return workloadKey;
   const peers = getEtcdOption(server, "initial-cluster") ?? "";
   if (peers.includes(",")) return peers.split(",").toSorted().join();
   // Its peers may be set in a way that is not visible here.
-  return isStandalone(server) ? own : `${server.namespace} etcd`;
+  return isStandalone(server) ? workloadKey : `${server.namespace} etcd`;
 }
 
 function isStandalone(etcd: DeployedProgram): boolean {

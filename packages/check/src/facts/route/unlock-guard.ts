@@ -1,40 +1,42 @@
 import { lndStates } from "../../model/check-report.ts";
 
-/** A query for the state, which may only be followed by a plain jq filter. */
+/** Matches `lncli state` or a request for /v1/state, optionally piped to `jq .state`. */
 const stateQuery = String.raw`(?:\S*lncli\b[^\n;|&()]* state\b|(?:curl|wget)\b[^\n;|&()]*/v1/state\b)(?:[^\n;|&()]|>&)*(?:\| *jq (?:-\w+ )*["']?\.state["']? *)?`;
-const subject = String.raw`"?(?:\$\{?(?<variable>\w+)\}?|\$\( *${stateQuery}\))"?`;
-const word = String.raw`["']?(?<name>\w+)["']?`;
-const start = String.raw`(?:^|[\n;]|\b(?:if|elif|do|then)\s)\s*`;
+const stateValue = String.raw`"?(?:\$\{?(?<variable>\w+)\}?|\$\( *${stateQuery}\))"?`;
+const stateName = String.raw`["']?(?<name>\w+)["']?`;
+const commandStart = String.raw`(?:^|[\n;]|\b(?:if|elif|do|then)\s)\s*`;
 /** The rest of the branch that a test guards, up to the end of the text. */
-const branch = String.raw`(?:[;\s]+then\b(?:(?!\b(?:fi|else|elif)\b)[^])*| *&&[^\n;|]*(?:\|[^\n;|]+)*)$`;
-const comparison = new RegExp(String.raw`${start}\[+ ${subject} ==? ${word} \]+${branch}`);
-const search = new RegExp(
-  String.raw`${start}${stateQuery}\| *grep (?:-[qiwEF]+ )*${word}${branch}`,
+const guardedBranch = String.raw`(?:[;\s]+then\b(?:(?!\b(?:fi|else|elif)\b)[^])*| *&&[^\n;|]*(?:\|[^\n;|]+)*)$`;
+/** Matches `if [ "$state" = LOCKED ]; then …`. */
+const comparison = new RegExp(
+  String.raw`${commandStart}\[+ ${stateValue} ==? ${stateName} \]+${guardedBranch}`,
 );
+/** Matches `lncli state | grep -q LOCKED && …`. */
+const grepTest = new RegExp(
+  String.raw`${commandStart}${stateQuery}\| *grep (?:-[qiwEF]+ )*${stateName}${guardedBranch}`,
+);
+/** Matches `case $state in LOCKED) …`. */
 const caseClause = new RegExp(
-  String.raw`\bcase ${subject} in\s(?:(?:(?!\besac\b)[^])*;;)?\s*${word}\)(?:(?!;;|;&|\besac\b)[^])*$`,
+  String.raw`\bcase ${stateValue} in\s(?:(?:(?!\besac\b)[^])*;;)?\s*${stateName}\)(?:(?!;;|;&|\besac\b)[^])*$`,
 );
-/** The most text before a call that is searched for its guard. */
+/** How many characters before a call are searched for its guard. */
 const maxGuardLength = 2000;
 
-/**
- * Returns the name that guards the call at `index` in a script, if the script compares lnd's state with it
- * and no state can match.
- */
+/** Returns the state name that guards the call at `index` if lnd has no such state, such as `LOCKD`. */
 export function findImpossibleState(text: string, index: number): string | undefined {
   const before = text.slice(Math.max(0, index - maxGuardLength), index);
-  const pattern = search.exec(before)?.groups?.["name"];
+  const pattern = grepTest.exec(before)?.groups?.["name"];
   if (pattern !== undefined && !["STATE", ...lndStates].join().includes(pattern.toUpperCase()))
     return pattern;
   const { name, variable } = (comparison.exec(before) ?? caseClause.exec(before))?.groups ?? {};
   if (name === undefined || lndStates.some((state) => state === name)) return undefined;
   // jq prints null for an error response.
   if (name === "null") return undefined;
-  return variable === undefined || holdsState(text, variable) ? name : undefined;
+  return variable === undefined || isStateVariable(text, variable) ? name : undefined;
 }
 
 /** Returns whether a variable is only ever set to lnd's state, unchanged. */
-function holdsState(text: string, variable: string): boolean {
+function isStateVariable(text: string, variable: string): boolean {
   const count = (pattern: string) => text.match(new RegExp(pattern, "g"))?.length ?? 0;
   const queries = count(String.raw`\b${variable}="?\$\( *${stateQuery}\)`);
   return queries > 0 && queries === count(`\\b${variable}=`);

@@ -32,13 +32,10 @@ export function resolveUnlockLink(
 ): ResolvedLink {
   const links = members.map((member) => resolveMember(member, members, infrastructure));
   const broken = links.find(({ status }) => status === "broken");
-  if (broken !== undefined)
-    return {
-      ...broken,
-      misconfigurations:
-        broken.misconfigurations &&
-        links.map(({ misconfigurations }) => misconfigurations?.[0] ?? {}),
-    };
+  if (broken !== undefined) {
+    const perMember = links.map(({ misconfigurations }) => misconfigurations?.[0] ?? {});
+    return { ...broken, misconfigurations: broken.misconfigurations && perMember };
+  }
   const mismatch = checkSamePassword(members);
   if (mismatch !== undefined) return brokenLink("unlock", mismatch);
   const weakest =
@@ -56,14 +53,14 @@ function resolveMember(
     return soundLink("unlock", "unlocked by noseedbackup", locateOption(member, "noseedbackup"));
   const path = getValue(member, fileOption);
   if (path !== undefined) return resolvePasswordFile(member, path, infrastructure);
-  const isOwn = (program: DeployedProgram) =>
+  const isNextToMember = (program: DeployedProgram) =>
     member.pod.includes(program) || program.sharedNetwork === member.program?.owner;
-  const isOfOtherNode = (program: DeployedProgram) =>
+  const isNextToAnyMember = (program: DeployedProgram) =>
     members.some(
       ({ pod, program: lnd }) => pod.includes(program) || program.sharedNetwork === lnd?.owner,
     );
   const programs = (infrastructure?.programs ?? []).filter(
-    (item) => isOwn(item) || !isOfOtherNode(item),
+    (item) => isNextToMember(item) || !isNextToAnyMember(item),
   );
   const links = programs
     .filter(callsUnlock)
@@ -71,23 +68,23 @@ function resolveMember(
   const link = links.find(({ status }) => status === "sound") ?? links[0];
   if (link !== undefined) return link;
   const position = locateOption(member);
-  const hidden = programs.find(looksLikeUnlocker);
-  if (hidden !== undefined) {
-    const advice = `Add the script that ${hidden.subject} runs, or set ${fileOption}.`;
-    return unknownLink("unlock", "an unlocker", advice, hidden.position);
+  const unreadUnlocker = programs.find(looksLikeUnlocker);
+  if (unreadUnlocker !== undefined) {
+    const advice = `Add the script that ${unreadUnlocker.subject} runs, or set ${fileOption}.`;
+    return unknownLink("unlock", "an unlocker", advice, unreadUnlocker.position);
   }
 
-  const isEverywhere = members.every(
+  const lacksPasswordEverywhere = members.every(
     (item) => getValue(item, fileOption) === undefined && !isEnabled(item, "noseedbackup"),
   );
   // On a plain host, any other service may unlock the wallet.
-  const mayHaveUnlocker = member.program === undefined && isEverywhere;
+  const mayHaveUnlocker = member.program === undefined && lacksPasswordEverywhere;
   if (member.unreadOptions === "possible" || mayHaveUnlocker)
     return unknownLink("unlock", "unlocking", supplyOption(fileOption), position);
   return brokenLink("unlock", {
-    text: isEverywhere ? "nothing unlocks the wallet" : `nothing unlocks ${member.name}`,
+    text: lacksPasswordEverywhere ? "nothing unlocks the wallet" : `nothing unlocks ${member.name}`,
     member,
-    message: `nothing unlocks the wallet of ${isEverywhere ? "a new leader" : member.name}: without ${fileOption} or an unlocker, it wins the election and stays LOCKED`,
+    message: `nothing unlocks the wallet of ${lacksPasswordEverywhere ? "a new leader" : member.name}: without ${fileOption} or an unlocker, it wins the election and stays LOCKED`,
     position,
     uncertainty: getMissingOptionUncertainty(member, members, fileOption),
     misconfigurations: [{ password: "none" }],
@@ -114,20 +111,15 @@ function resolvePasswordFile(
     });
   }
   // A file on the host is assumed to exist, like a Secret that is not in the checked files.
-  const hasHostPort =
+  const isOnHost =
     member.program === undefined ||
     (origin.mount?.kind === "volume" && origin.mount.lifetime === "host");
-  return origin.kind === "unknown" && !hasHostPort
-    ? unknownLink(
-        "unlock",
-        "a password file",
-        `Add the script or variable that supplies ${quoteValue(entry)}.`,
-        position,
-      )
-    : {
-        ...soundLink("unlock", "unlocked by a password file", position),
-        assumption: describeAssumedWrite(origin),
-      };
+  if (origin.kind === "unknown" && !isOnHost) {
+    const advice = `Add the script or variable that supplies ${quoteValue(entry)}.`;
+    return unknownLink("unlock", "a password file", advice, position);
+  }
+  const assumption = describeAssumedWrite(origin);
+  return { ...soundLink("unlock", "unlocked by a password file", position), assumption };
 }
 
 function resolveUnlocker(
@@ -138,8 +130,8 @@ function resolveUnlocker(
 ): ResolvedLink {
   const { subject, position } = unlocker;
   const isInNode = (unlocker.parent ?? subject) === member.node.subject;
-  const named = listMissedReplicas(unlocker, members);
-  const missed = named ?? [];
+  const missedIfKnown = listMissedReplicas(unlocker, members);
+  const missed = missedIfKnown ?? [];
   const isMissed =
     missed.length > 0 && ((member.node.nodes ?? 1) > 1 || missed.includes(member.name));
   const pod = (infrastructure?.programs ?? []).filter(({ owner }) => owner === unlocker.owner);
@@ -158,7 +150,7 @@ function resolveUnlocker(
   const nameOutside = member.pod.includes(unlocker) ? "a sidecar" : unlocker.owner;
   const name = isInNode ? nameInNode : nameOutside;
   const isLocal = member.pod.includes(unlocker) || unlocker.sharedNetwork !== undefined;
-  if (problem === undefined && named === undefined && !isLocal) {
+  if (problem === undefined && missedIfKnown === undefined && !isLocal) {
     const advice = `Name each node in ${subject}, or set ${fileOption}.`;
     return unknownLink("unlock", `unlocked by ${name}`, advice, position);
   }
@@ -187,16 +179,16 @@ function checkSamePassword(members: readonly Member[]): Defect | undefined {
     const mount = locateFile(member, expandPath(member, getValue(member, fileOption) ?? ""));
     return mount?.kind === "provided" ? mount.text?.replace(/[\r\n]+$/, "") : undefined;
   };
-  const { odd, usual } = findOutlier(members, getPassword) ?? {};
-  if (odd === undefined || usual === undefined) return undefined;
+  const { outlier, majority } = findOutlier(members, getPassword) ?? {};
+  if (outlier === undefined || majority === undefined) return undefined;
   return {
     text: "different wallet passwords",
-    member: odd,
-    message: `${odd.name} and ${usual.name} have different passwords for the one wallet that they share, so one of them exits when it wins the election`,
+    member: outlier,
+    message: `${outlier.name} and ${majority.name} have different passwords for the one wallet that they share, so one of them exits when it wins the election`,
     advice: "Give every node the same password file.",
-    position: locateOption(odd, fileOption, "noseedbackup"),
+    position: locateOption(outlier, fileOption, "noseedbackup"),
     misconfigurations: members.map((member) =>
-      getPassword(member) === getPassword(odd) ? { password: "wrong" } : {},
+      getPassword(member) === getPassword(outlier) ? { password: "wrong" } : {},
     ),
   };
 }

@@ -2,22 +2,22 @@ import type { DeployedProgram } from "../../model/route/infrastructure.ts";
 import { getReplicaName, type Member } from "./members.ts";
 import { findImpossibleState } from "./unlock-guard.ts";
 
+/** Matches `lncli … unlock`, `$LNCLI unlock`, and the REST and gRPC calls that unlock the wallet. */
 const unlockCall =
   /\blncli\b(?:\\\n|[^\n;|&])*\sunlock\b|\$\{?\w*(?:cli|CLI)\w*\}?[^\n;|&]*\sunlock\b|\/v1\/unlockwallet\b|\bUnlockWallet\b|\bunlock --stdin\b/;
+
+// These limits bound the work for a huge script.
+const maxCalls = 20;
+const maxExpansion = 100;
 
 /** Returns whether a program sends the wallet password to a node. */
 export const callsUnlock = ({ text }: DeployedProgram) => unlockCall.test(text);
 
 /** Returns whether a program is named like an unlocker, although what it runs is not in the checked files. */
-export function looksLikeUnlocker({
-  subject,
-  image,
-  text,
-  env,
-  isPartial,
-}: DeployedProgram): boolean {
-  const isHidden = isPartial || text.trim() === "" || !/\b(?:ba)?sh\b|\blnd\b|^--/.test(text);
-  return isHidden && /unlock/i.test([subject, image, text, ...env.keys()].join(" "));
+export function looksLikeUnlocker(program: DeployedProgram): boolean {
+  const { subject, image, text, env, isPartial } = program;
+  const isUnread = isPartial || text.trim() === "" || !/\b(?:ba)?sh\b|\blnd\b|^--/.test(text);
+  return isUnread && /unlock/i.test([subject, image, text, ...env.keys()].join(" "));
 }
 
 /**
@@ -31,26 +31,24 @@ export function explainEarlyEnd(
   if (runs === "init") return "runs before lnd starts";
   const index = text.search(unlockCall);
   const [before, after] = [text.slice(0, index), text.slice(index)];
-  const isEndless =
-    /\bwhile\s+(?:true|:|sleep\b|\[ 1 \])|\bfor *\(\( *; *; *\)\)/.test(text) &&
-    !/^[^\n]*(?:\n[^\n]*)?\b(?:break|exit 0|exit *(?:;|$))/m.test(
-      after.split(/\b(?:done|fi|esac)\b/)[0] ?? "",
-    );
-  if (isEndless) return undefined;
+  const hasEndlessLoop = /\bwhile\s+(?:true|:|sleep\b|\[ 1 \])|\bfor *\(\( *; *; *\)\)/.test(text);
+  const restOfBlock = after.split(/\b(?:done|fi|esac)\b/)[0] ?? "";
+  const leavesLoop = /^[^\n]*(?:\n[^\n]*)?\b(?:break|exit 0|exit *(?:;|$))/m.test(restOfBlock);
+  if (hasEndlessLoop && !leavesLoop) return undefined;
   // A hook or an entrypoint runs again whenever lnd does, so it only has to wait for one election.
   if (isInNode)
     return /\b(?:while|until)\b/.test(before) || /\bwait-ready\b/.test(before)
       ? undefined
       : "runs once at startup, when a standby is still waiting for the election";
-  const idles = /\bsleep +(?:inf\w*|\d{5,}|\d+[hd])\b|\btail +-f\b/.test(after);
-  return runs === "restarted" && !idles
+  const sleepsForever = /\bsleep +(?:inf\w*|\d{5,}|\d+[hd])\b|\btail +-f\b/.test(after);
+  return runs === "restarted" && !sleepsForever
     ? undefined
     : "unlocks only once, and not after later failovers";
 }
 
 /** Explains why an unlocker never sends the password, if each of its calls waits for a state that lnd lacks. */
 export function explainWrongState({ text }: DeployedProgram): string | undefined {
-  const calls = [...text.matchAll(new RegExp(unlockCall, "g"))].slice(0, 20);
+  const calls = [...text.matchAll(new RegExp(unlockCall, "g"))].slice(0, maxCalls);
   const names = calls.map(({ index }) => findImpossibleState(text, index));
   return names.length === 0 || names.includes(undefined)
     ? undefined
@@ -65,15 +63,14 @@ export function listMissedReplicas(
   const script = expandLoops([text, ...env.values()].join("\n"));
   const replicas = [...new Map(members.map((member) => [member.node, member])).values()].flatMap(
     ({ node, program }) =>
-      Array.from({ length: Math.min(node.nodes ?? 1, 100) }, (_value, ordinal) => {
+      Array.from({ length: Math.min(node.nodes ?? 1, maxExpansion) }, (_value, ordinal) => {
         const name = getReplicaName(node, ordinal);
-        return {
-          name,
-          aliases: [name, ...((node.nodes ?? 1) === 1 ? (program?.names ?? []) : [])],
-        };
+        const serviceNames = (node.nodes ?? 1) === 1 ? (program?.names ?? []) : [];
+        return { name, aliases: [name, ...serviceNames] };
       }),
   );
   const words = new Set(script.match(/[\w-]+/g));
+  // Matches a test for one replica, such as `[ "${HOSTNAME##*-}" = 0 ]`.
   const ordinal = /(?:HOSTNAME|POD_NAME)##\*-\}"? *(?:==?|-eq) *"?(\d+)/.exec(script)?.[1];
   const isNamed = ({ name, aliases }: (typeof replicas)[number]) =>
     name.endsWith(`-${ordinal}`) ||
@@ -87,29 +84,22 @@ export function listMissedReplicas(
   return missed.length < replicas.length ? missed : undefined;
 }
 
-/** Repeats each word that uses the variable of a `for` loop over a literal list, once for each value. */
+/** Expands loop variables: after `for i in 0 1`, the word `lnd-$i` becomes `lnd-0 lnd-1`. */
 function expandLoops(text: string): string {
   let result = text;
   for (const [, name, list = ""] of text.matchAll(/\bfor (\w+) in ([^;\n]+)/g)) {
+    // Matches the ranges `$(seq 0 2)` and `{0..2}`.
     const [, from, to] =
       /^(?:\$\(seq (\d+) |\{(\d+)\.\.)(\d+)[)}]\s*$/.exec(list)?.filter(Boolean) ?? [];
+    const length = Math.min(maxExpansion, Number(to) - Number(from) + 1);
     const values =
       to === undefined
-        ? list.trim().split(/\s+/)
-        : Array.from(
-            { length: Math.min(100, Number(to) - Number(from) + 1) },
-            (_value, step) => Number(from) + step,
-          );
+        ? list.trim().split(/\s+/).slice(0, maxExpansion)
+        : Array.from({ length }, (_value, step) => Number(from) + step);
     if (to === undefined && /[$`{*]/.test(list)) continue;
-    result = result.replace(
-      new RegExp(`([\\w-]{0,63})\\$(?:\\{${name}\\}|${name}\\b)`, "g"),
-      (_whole, stem) =>
-        values
-          .slice(0, 100)
-          .map((value) => stem + value)
-          .join(" "),
-    );
-    if (result.length > 100 * text.length) return text;
+    const usage = new RegExp(`([\\w-]{0,63})\\$(?:\\{${name}\\}|${name}\\b)`, "g");
+    result = result.replace(usage, (_whole, stem) => values.map((value) => stem + value).join(" "));
+    if (result.length > maxExpansion * text.length) return text;
   }
   return result;
 }

@@ -63,14 +63,12 @@ export function checkWatchdog(
     .split(",")
     .map((url) => dialServer(member, "etcd", parseEtcdHost(url), infrastructure).problem);
   const [problem] = problems.every(Boolean) ? problems : [];
-  return (
-    problem &&
-    createDefect(
-      member,
-      `cannot reach etcd, so lnd is never started: ${problem.message}`,
-      "Set ETCDCTL_ENDPOINTS to the members of lnd's etcd.",
-      problem.uncertainty ?? doubtDefault(watchdog, "ETCDCTL_ENDPOINTS"),
-    )
+  if (problem === undefined) return undefined;
+  return createDefect(
+    member,
+    `cannot reach etcd, so lnd is never started: ${problem.message}`,
+    "Set ETCDCTL_ENDPOINTS to the members of lnd's etcd.",
+    problem.uncertainty ?? getUnsetUncertainty(watchdog, "ETCDCTL_ENDPOINTS"),
   );
 }
 
@@ -88,15 +86,15 @@ const createDefect = (
   uncertainty,
 });
 
-/** Returns the seconds that lnd has to create its key, or undefined if the files do not tell. */
+/** Returns how many seconds lnd has to create its election key, or undefined if that is unknown. */
 function readStartTimeout({ env, hasUnknownEnv }: WatchdogLaunch): string | undefined {
   const value = env.get("WATCHDOG_START_TIMEOUT");
   if (value === undefined ? hasUnknownEnv : hasPlaceholder(value)) return undefined;
   return value || defaultStartTimeout;
 }
 
-/** Says how a variable that the files do not set could still have a value. */
-function doubtDefault(
+/** Returns an uncertainty if one of these variables is unset here, but may be set elsewhere. */
+function getUnsetUncertainty(
   { env, hasUnknownEnv, mayInheritEnv }: WatchdogLaunch,
   ...names: readonly string[]
 ): Uncertainty | undefined {
@@ -112,37 +110,31 @@ function checkKey(member: Member, watchdog: WatchdogLaunch, prefix: string): Def
   const { program } = member;
   // On a plain host the name is not known, and systemd calls it %H.
   const hostname = program && !program.sharedNetwork ? member.env.get("HOSTNAME") : "%H";
+  const hasNamespace = getValue(member, "db.etcd.namespace") || env.get("WATCHDOG_NAMESPACE");
   const settings = [
     {
       option: "cluster.id",
       names: ["WATCHDOG_ID"],
-      own: env.get("WATCHDOG_ID") || hostname,
-      lnd: getValue(member, "cluster.id") ?? hostname,
+      watchdogValue: env.get("WATCHDOG_ID") || hostname,
+      lndValue: getValue(member, "cluster.id") ?? hostname,
     },
     {
       option: "election prefix",
-      names: [
-        "WATCHDOG_PREFIX",
-        ...(getValue(member, "db.etcd.namespace") || env.get("WATCHDOG_NAMESPACE")
-          ? ["WATCHDOG_NAMESPACE"]
-          : []),
-      ],
-      own: (env.get("WATCHDOG_NAMESPACE") ?? "") + (env.get("WATCHDOG_PREFIX") || "/leader/"),
-      lnd: prefix,
+      names: ["WATCHDOG_PREFIX", ...(hasNamespace ? ["WATCHDOG_NAMESPACE"] : [])],
+      watchdogValue:
+        (env.get("WATCHDOG_NAMESPACE") ?? "") + (env.get("WATCHDOG_PREFIX") || "/leader/"),
+      lndValue: prefix,
     },
   ];
-  for (const { option, names, own, lnd } of settings) {
+  for (const { option, names, watchdogValue, lndValue } of settings) {
     // The watchdog lists every key below its prefix and a slash.
-    if (
-      own === lnd ||
-      (lnd === prefix && lnd.startsWith(`${own}/`)) ||
-      lnd?.includes(`${names[0]}}`)
-    )
-      continue;
+    const coversPrefix = lndValue === prefix && lndValue.startsWith(`${watchdogValue}/`);
+    const usesSameVariable = lndValue?.includes(`${names[0]}}`);
+    if (watchdogValue === lndValue || coversPrefix || usesSameVariable) continue;
     const isUnknown =
-      hasPlaceholder(`${own} ${lnd}`) ||
+      hasPlaceholder(`${watchdogValue} ${lndValue}`) ||
       (member.node.effective?.unreadOptionSources?.length ?? 0) > 0;
-    const mayBeShellSyntax = own?.includes("#") || !names.some((name) => env.has(name));
+    const mayBeShellSyntax = watchdogValue?.includes("#") || !names.some((name) => env.has(name));
     const hint =
       member.node.isUnit && mayBeShellSyntax
         ? " In an EnvironmentFile, systemd ignores a line with `export`, and keeps a comment that follows a value."
@@ -151,7 +143,7 @@ function checkKey(member: Member, watchdog: WatchdogLaunch, prefix: string): Def
     const seconds = readStartTimeout(watchdog);
     const uncertainty = isUnknown
       ? { unread: `write out ${names[0]} and lnd's ${option}` }
-      : doubtDefault(watchdog, ...names);
+      : getUnsetUncertainty(watchdog, ...names);
     return createDefect(
       member,
       `does not use lnd's ${option}, so it kills lnd ${seconds ? `${seconds} s ` : ""}after each start`,

@@ -28,7 +28,7 @@ export async function observeCompose(
   { services }: ComposeProject,
   tables: readonly TruthTable[],
 ): Promise<ComposeFacts> {
-  const abandoned = await findAbandoned(services);
+  const abandoned = await findUnrestartedNode(services);
   const isAwaitedNode = (service: ComposeService) =>
     service.election !== undefined && listHealthDependents(service, services).length > 0;
   if (!services.some(isAwaitedNode)) return { services, abandoned, run: undefined, stalled: [] };
@@ -37,7 +37,7 @@ export async function observeCompose(
   const missed = runs.flatMap((run) => run.missed);
   const stalled = services.flatMap((service) => {
     const [first, second] = missed.filter((item) => item.service === service.name);
-    // A dependency that has not started is listed itself.
+    // A service that is stalled only by another stalled service is not reported again.
     if (first === undefined || first.reason === "not started") return [];
     const { position } =
       service.dependsOn.find((item) => first.awaited.includes(item.service)) ?? service;
@@ -56,7 +56,7 @@ export function listHealthDependents(
   );
 }
 
-async function findAbandoned(services: readonly ComposeService[]) {
+async function findUnrestartedNode(services: readonly ComposeService[]) {
   for (const service of services.filter(({ election }) => election === "yes")) {
     const { lndFlags, restart } = service;
     const plan = { ...dockerPlan, lndFlags, restart: toSystemdRestart(restart) };
@@ -76,9 +76,7 @@ const dockerPlan = {
 } as const;
 
 /** Maps a Docker restart policy to systemd's `Restart=` value. */
-const toSystemdRestart = (policy: string) =>
-  /^(always|unless-stopped|any)$/.test(policy)
-    ? "always"
-    : policy.startsWith("on-failure")
-      ? "on-failure"
-      : "no";
+function toSystemdRestart(policy: string) {
+  if (/^(always|unless-stopped|any)$/.test(policy)) return "always";
+  return policy.startsWith("on-failure") ? "on-failure" : "no";
+}

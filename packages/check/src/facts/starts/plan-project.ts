@@ -23,14 +23,14 @@ export function findClusterServices(
     return elected
       .filter(({ electionKey }) => electionKey === largest.electionKey)
       .slice(0, maxNodes);
-  const undecided = services.filter(
+  const candidates = services.filter(
     ({ election, hasOtherSettings }) => election === "unknown" && !hasOtherSettings,
   );
   const nameWithoutDigits = ({ name, image }: ComposeService) =>
     `${name.replace(/\d+/g, "")} ${image}`;
-  const hasReplicas = (item: ComposeService) =>
-    undecided.filter((other) => nameWithoutDigits(other) === nameWithoutDigits(item)).length > 1;
-  return undecided.filter(hasReplicas).slice(0, maxNodes);
+  const hasSiblings = (item: ComposeService) =>
+    candidates.filter((other) => nameWithoutDigits(other) === nameWithoutDigits(item)).length > 1;
+  return candidates.filter(hasSiblings).slice(0, maxNodes);
 }
 
 /** Builds the simulation plan from the services and their healthchecks' truth tables. */
@@ -66,7 +66,6 @@ export function planProject(
     },
   );
   const isOnlyLocalNode = cluster.length === 1 && cluster[0]?.election === "yes";
-  return isOnlyLocalNode
-    ? [...planned, { name: remoteNodeName, isNode: true, dependsOn: [] }]
-    : planned;
+  if (!isOnlyLocalNode) return planned;
+  return [...planned, { name: remoteNodeName, isNode: true, dependsOn: [] }];
 }

@@ -14,17 +14,14 @@ function lacksMacaroon(probe: ProbeResults): boolean {
   return (probe.script.getRun("SERVER_ACTIVE")?.programs ?? []).some(
     ({ name, args, exitCode }) =>
       lndClients.get(name)?.isHttp &&
-      // Any other exit code means that the request never reached lnd.
+      // wget exits with 8 and `curl -f` with 22 on an HTTP error. Other failures never reached lnd.
       [0, 8, 22].includes(exitCode) &&
       args.some((arg) => /\/v1\/(?!state)/.test(arg)) &&
       !args.some((arg) => /macaroon|^@/i.test(arg)),
   );
 }
 
-/**
- * PROBE010: getinfo needs a macaroon and an unlocked wallet, and it can succeed before
- * SERVER_ACTIVE.
- */
+/** PROBE010: getinfo needs a macaroon and an unlocked wallet, and can succeed before SERVER_ACTIVE. */
 export const getinfo: CheckRule = {
   id: "PROBE010",
   family: "probe",
@@ -55,16 +52,14 @@ export const getinfo: CheckRule = {
       // Any other reason for which it fails on a serving node is left to PROBE020.
       const alwaysFails =
         activeVerdicts.every((verdict) => verdict === "no") && lacksMacaroon(probe);
-      // It needs this request, for a condition that a simulated node may never meet.
+      // The script tests a field such as `num_peers`, which the state cannot replace.
       const needsRequest = probe.isGate && findExtraField(probe.script?.text) !== undefined;
       if (needsRequest && probe.verdict("RPC_ACTIVE") === "no" && !alwaysFails) return;
       // Without an election, getinfo is a reasonable probe.
       if (standbys === "none" && !alwaysFails) return;
-      const request = isHttp
-        ? action.path
-        : command?.name === "lncli"
-          ? `lncli ${parseLncli(command.args).verb}`
-          : "this request";
+      const call =
+        command?.name === "lncli" ? `lncli ${parseLncli(command.args).verb}` : "this request";
+      const request = isHttp ? action.path : call;
       yield {
         message: alwaysFails
           ? `${request} is sent without a macaroon, so lnd refuses it in every state`

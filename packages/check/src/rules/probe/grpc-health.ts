@@ -39,10 +39,10 @@ export const grpcHealth: CheckRule = {
         return;
       }
       // The call may go to another server, such as `leaderlab proxy`, which does have the service.
-      const refused = probe.script
+      const unimplementedCall = probe.script
         ?.getRun("SERVER_ACTIVE")
         ?.programs.find(({ name, exitCode }) => unimplementedExitCodes.get(name) === exitCode);
-      const command = probe.commands.find(({ name }) => name === refused?.name);
+      const command = probe.commands.find(({ name }) => name === unimplementedCall?.name);
       if (command === undefined) return;
       yield {
         message: `${command.name} calls grpc.health.v1.Health, which lnd does not serve: it fails in every state`,

@@ -43,17 +43,12 @@ export const keyCase: CheckRule = {
 
 function* checkCommandKeys(probe: ProbeResults, command: CalledCommand): Iterable<RuleMatch> {
   const { name, args, words } = command;
-  const wrongKey =
-    name === "jq"
-      ? findKeyInFilter(args)
-      : /grep$/.test(name)
-        ? findKeyInPattern(name, args)
-        : undefined;
+  if (name !== "jq" && !/grep$/.test(name)) return;
+  const wrongKey = name === "jq" ? findKeyInFilter(args) : findKeyInPattern(name, args);
   if (wrongKey === undefined) return;
-  const index = args.indexOf(wrongKey.text);
-  const word = words[index];
+  const word = words[args.indexOf(wrongKey.text)];
   const range =
-    word === undefined ? undefined : rangeInWord(word, wrongKey.at, wrongKey.key.length);
+    word === undefined ? undefined : rangeInWord(word, wrongKey.offset, wrongKey.key.length);
   yield {
     message: `the key is written as ${JSON.stringify(wrongKey.key)}, but lnd's key is "state", so nothing is ever found`,
     position: probe.positionOf(command, range ?? word?.range),
@@ -65,7 +60,7 @@ function* checkCommandKeys(probe: ProbeResults, command: CalledCommand): Iterabl
 
 interface WrongKey {
   readonly text: string;
-  readonly at: number;
+  readonly offset: number;
   readonly key: string;
 }
 
@@ -75,7 +70,7 @@ function findKeyInFilter(args: readonly (string | undefined)[]): WrongKey | unde
     const found = /(\.\s*(?:\[\s*)?["']?)(state)\b/i.exec(text ?? "");
     const [, before = "", key = "state"] = found ?? [];
     if (text !== undefined && found !== null && key !== "state") {
-      return { text, at: found.index + before.length, key };
+      return { text, offset: found.index + before.length, key };
     }
   }
   return undefined;
@@ -90,5 +85,5 @@ function findKeyInPattern(
   const found = /"(State|STATE)"/.exec(call.pattern);
   return found?.[1] === undefined
     ? undefined
-    : { text: call.pattern, at: found.index + 1, key: found[1] };
+    : { text: call.pattern, offset: found.index + 1, key: found[1] };
 }

@@ -31,7 +31,7 @@ export const leakingTimeout: CheckRule = {
         const leaking = probes
           .filter(({ container }) => container.name === node.subject)
           .map(({ last }) => last)
-          .filter(leaksTimer);
+          .filter(callsImageTimeout);
         const [first] = leaking;
         if (first === undefined) continue;
         const perDay = leaking.reduce(
@@ -42,8 +42,8 @@ export const leakingTimeout: CheckRule = {
           about: { name: node.subject },
           message: `BusyBox's timeout leaves a zombie after every probe, about ${Math.round(perDay)} a day, because lnd is PID 1 and reaps none`,
           advice: `Set ${init.setting}, so that orphans are reaped. Or remove \`timeout\`.`,
-          position: listWrappers(first)[0]?.position ?? first.position,
-          edits: init.edits ?? leaking.flatMap(listWrappers),
+          position: listTimeoutRemovals(first)[0]?.position ?? first.position,
+          edits: init.edits ?? leaking.flatMap(listTimeoutRemovals),
         };
       }
     },
@@ -51,16 +51,18 @@ export const leakingTimeout: CheckRule = {
 };
 
 /** Returns whether a probe that runs for the container's whole life calls the image's `timeout`. */
-function leaksTimer({ role, script }: ProbeResults): boolean {
+function callsImageTimeout({ role, script }: ProbeResults): boolean {
   if (script === undefined || (role !== "readiness" && role !== "liveness")) return false;
   const isCalled = script.runs.some(({ programs }) =>
     programs.some(({ name }) => name === "timeout"),
   );
-  return isCalled && !/(?<!(?:^|[\s'"(;|&])(?:\/usr)?\/bin)\/timeout\b/.test(script.text);
+  // A `timeout` outside /bin and /usr/bin is not the image's BusyBox.
+  const customTimeout = /(?<!(?:^|[\s'"(;|&])(?:\/usr)?\/bin)\/timeout\b/;
+  return isCalled && !customTimeout.test(script.text);
 }
 
 /** Returns an edit that removes each `timeout` wrapper of a probe. */
-function listWrappers({ commands }: ProbeResults) {
+function listTimeoutRemovals({ commands }: ProbeResults) {
   return commands.flatMap(({ text, range: [start], innerRange: [end] }) => {
     const match = matchTimeout(text?.text.slice(start, end) ?? "");
     if (match === null) return [];

@@ -17,7 +17,7 @@ export const missingProgram: CheckRule = {
     wrong: `curl -s -k ${stateUrl} | grep -q SERVER_ACTIVE`,
     right: "lncli state | grep -q SERVER_ACTIVE",
   },
-  // The virtual shell has curl and jq.
+  // The virtual shell always has curl and jq, so the scenarios do not show this mistake.
   isUnsimulated: true,
   survivalDetail: "a script of its pods calls a program that the image lacks",
   check: {

@@ -7,7 +7,7 @@ import {
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import type { CheckRule } from "../rule.ts";
 
-const anySetting =
+const genericInitSetting =
   "`shareProcessNamespace: true` in the pod's spec, or `init: true` in the Compose service";
 
 /** Builds the advice. Pass `setting` if the container needs an init process first (PROBE025). */
@@ -26,7 +26,7 @@ export const missingTimeout: CheckRule = {
   title: "a command without its own timeout",
   reason:
     "When a probe times out, the container runtime kills the shell but not its child processes. While lnd hangs, every probe leaves an lncli behind, which becomes a zombie when it ends if lnd is PID 1. BusyBox's `timeout` prevents that, but leaks on every run unless the container's PID 1 reaps orphans (PROBE025).",
-  advice: advise("the command", anySetting),
+  advice: advise("the command", genericInitSetting),
   example: {
     wrong: "lncli state | grep -q SERVER_ACTIVE",
     right: "# With shareProcessNamespace or init:\ntimeout 4 lncli state | grep -q SERVER_ACTIVE",
@@ -35,20 +35,17 @@ export const missingTimeout: CheckRule = {
   check: {
     *probe({ probe, container }, { facts }) {
       const node = findQueriedNode(container, facts.deployment);
-      if (
-        probe.role === "waiter" ||
-        !(probe.parsed.isContainer || runsInNodeContainer(node, probe))
-      )
-        return;
+      const isInContainer = probe.parsed.isContainer || runsInNodeContainer(node, probe);
+      if (probe.role === "waiter" || !isInContainer) return;
       const hangingCommand = probe.commands.find(
         ({ name, args, range, innerRange }) =>
           mayHang(name, args) &&
-          !hasTimeoutWrapper(probe.parsed.script?.text.text.slice(range[0], innerRange[0]) ?? ""),
+          !/\btimeout\b/.test(probe.parsed.script?.text.text.slice(range[0], innerRange[0]) ?? ""),
       );
       if (hangingCommand?.text === undefined) return;
       const setting = reapsOrphans(node, probe)
         ? undefined
-        : (node?.launch?.init?.setting ?? anySetting);
+        : (node?.launch?.init?.setting ?? genericInitSetting);
       yield {
         message: `${hangingCommand.name} keeps running if it hangs: only its shell is killed, and the next probe starts another one`,
         advice: advise(hangingCommand.name, setting, probe.limitMs),
@@ -61,8 +58,4 @@ export const missingTimeout: CheckRule = {
 function mayHang(name: string, args: readonly (string | undefined)[]): boolean {
   const hangs = lndClients.get(name)?.hangs;
   return hangs !== undefined && !args.some((arg) => arg === undefined || hangs.unless?.test(arg));
-}
-
-function hasTimeoutWrapper(before: string): boolean {
-  return /\btimeout\b/.test(before);
 }

@@ -23,14 +23,12 @@ function findError({ script }: ProbeResults): string | undefined {
   return client?.error ?? /\S.{0,999}/.exec(run?.stderr ?? "")?.[0];
 }
 
-/** Recognises a loop that gets lnd's state, and treats every state alike. */
+/** Recognizes a loop that queries lnd's state successfully, but whose condition no state meets. */
 function explainEndlessWait(probe: ProbeResults): string | undefined {
   const { script, commands, wait } = probe;
-  if (
-    script === undefined ||
-    (wait === undefined && !/^(?:#.*\n)*\s*(?:until|while) (?!true|:)/.test(script.text))
-  )
-    return undefined;
+  if (script === undefined) return undefined;
+  const startsWithWaitLoop = /^(?:#.*\n)*\s*(?:until|while) (?!true|:)/;
+  if (wait === undefined && !startsWithWaitLoop.test(script.text)) return undefined;
   if (script.runs.some((run) => run.unknown.size > 0 || run.usesUnknownOutput)) return undefined;
   const durations = new Set(lndStates.map((state) => script.getRun(state)?.durationMs));
   const query = probe.stateCommand();
@@ -57,11 +55,11 @@ export const neverPasses: CheckRule = {
   },
   explainsState: shouldPass,
   check: {
-    *probe(subject, { earlier }) {
-      // This rule only says that a probe never passes, which adds nothing if another says why.
+    *probe(input, { earlier }) {
+      // An earlier error already explains why the probe never passes.
       if (earlier.some(explainsRun)) return;
-      const { probe } = subject;
-      if (probe.role === "waiter") return yield* checkWaiter(subject);
+      const { probe } = input;
+      if (probe.role === "waiter") return yield* checkWaiter(input);
       // lncli prints one or two spaces after a colon, depending on its build.
       const failsWith = (spaces: 1 | 2) =>
         probe.verdict("SERVER_ACTIVE", spaces) === "no" &&
@@ -77,7 +75,7 @@ export const neverPasses: CheckRule = {
             ? `it fails in SERVER_ACTIVE${reason}: the leader is restarted in a loop`
             : `it fails in SERVER_ACTIVE${reason}: no node ever gets traffic`,
         position: probe.positionOf(command, command?.pipeline),
-        ...(hasAdvisedCommand(subject) && {
+        ...(hasAdvisedCommand(input) && {
           advice: "It checks for the right state, so correct what makes its request fail.",
         }),
       };
@@ -85,9 +83,9 @@ export const neverPasses: CheckRule = {
   },
 };
 
-function* checkWaiter(subject: ProbeInput): Iterable<RuleMatch> {
-  const { probe } = subject;
-  const advice = adviseReady(subject);
+function* checkWaiter(input: ProbeInput): Iterable<RuleMatch> {
+  const { probe } = input;
+  const advice = adviseReady(input);
   if (probe.isWatcher) {
     // Its other requests, such as one to unlock the wallet, may fail on a serving node by design.
     const failure = explainRequestFailure(probe, /\/v1\/state\b/);
@@ -107,7 +105,7 @@ function* checkWaiter(subject: ProbeInput): Iterable<RuleMatch> {
 }
 
 /** Returns whether a probe already runs the command that the advice would recommend. */
-function hasAdvisedCommand(subject: ProbeInput): boolean {
+function hasAdvisedCommand(input: ProbeInput): boolean {
   const normalize = (command = "") => command.replace(/\btimeout \S+|\s/g, "");
-  return normalize(subject.probe.parsed.script?.text.text) === normalize(pickCommand(subject));
+  return normalize(input.probe.parsed.script?.text.text) === normalize(pickCommand(input));
 }

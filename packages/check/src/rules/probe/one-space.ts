@@ -30,7 +30,9 @@ export const oneSpace: CheckRule = {
       const differingStates = evaluatedStates.filter(
         (state) => probe.verdict(state, 1) !== probe.verdict(state, 2),
       );
-      const location = locate(probe, differingStates.length > 0 ? /: +(?![*+?{ ])/ : /":(?=")/);
+      const fixedSpaces = /: +(?![*+?{ ])/;
+      const noSpace = /":(?=")/;
+      const location = locate(probe, differingStates.length > 0 ? fixedSpaces : noSpace);
       if (differingStates.length > 0) {
         yield {
           message: `whether ${differingStates.join(" and ")} is found depends on the build of lncli: after the colon it prints one space, or two`,
@@ -56,10 +58,7 @@ function queriesOnlyWithLncli({ commands }: ProbeResults): boolean {
   return stateQueries.length > 0 && stateQueries.every(({ name }) => name === "lncli");
 }
 
-/**
- * Locates the part of a grep pattern that matches `target`, with an edit to fix it. Falls back to
- * the whole pattern.
- */
+/** Locates the part of a grep pattern that matches `target` and its fix, or else the whole pattern. */
 function locate(probe: ProbeResults, target: RegExp): Pick<RuleMatch, "position" | "edits"> {
   const grepCommands = probe.commands.filter(({ name }) => /grep$/.test(name));
   const command =
@@ -77,6 +76,4 @@ function locate(probe: ProbeResults, target: RegExp): Pick<RuleMatch, "position"
   return { position: probe.positionOf(command, range), edits: [edit] };
 }
 
-function parsePattern({ name, args }: CalledCommand) {
-  return parseGrep(name, args);
-}
+const parsePattern = ({ name, args }: CalledCommand) => parseGrep(name, args);

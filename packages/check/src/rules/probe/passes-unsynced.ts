@@ -1,9 +1,6 @@
 import type { CheckRule } from "../rule.ts";
 
-/**
- * PROBE019: under the `synced` contract, a node that is not synced to the chain must get no
- * traffic.
- */
+/** PROBE019: under the `synced` contract, a node that is still syncing must get no traffic. */
 export const passesUnsynced: CheckRule = {
   id: "PROBE019",
   family: "probe",

@@ -30,10 +30,11 @@ export const passesWhileLocked: CheckRule = {
         yield { message, position: probe.position };
         return;
       }
-      // A script that starts lnd may give up waiting for it, but should not take an open port for a usable node.
-      const waitsForOwnNode =
+      // A script that starts lnd may give up waiting, but must not mistake an open port for a
+      // usable node.
+      const waitsForStartedNode =
         probe.startsLnd && probe.role === "waiter" && !probe.continuesAfterRetries;
-      const needsUsableNode = waitsForOwnNode || (probe.isSingleNode && probe.gatesOnLeader);
+      const needsUsableNode = waitsForStartedNode || (probe.isSingleNode && probe.gatesOnLeader);
       if (!needsUsableNode || probe.settings.contract === "leader") return;
       if (probe.unlocksWallet) return;
       // PROBE012 reports a probe that tells the states apart, and accepts too many.
@@ -46,11 +47,12 @@ export const passesWhileLocked: CheckRule = {
           ({ name }) => lndClients.has(name) || name === internalPrograms.connect,
         );
       const verb = probe.role === "waiter" ? "continues" : "passes";
-      const message = probe.continuesAfterRetries
-        ? "it gives up after a few attempts, and then continues although lnd does not serve"
-        : request !== undefined && command === request
-          ? `it ${verb} on lnd's error reply, as when the wallet is locked`
-          : `it ${verb} while the wallet is locked, before lnd serves`;
+      let message = `it ${verb} while the wallet is locked, before lnd serves`;
+      if (probe.continuesAfterRetries)
+        message =
+          "it gives up after a few attempts, and then continues although lnd does not serve";
+      else if (request !== undefined && command === request)
+        message = `it ${verb} on lnd's error reply, as when the wallet is locked`;
       yield { message, position: probe.positionOf(command) };
     },
   },

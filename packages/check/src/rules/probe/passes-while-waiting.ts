@@ -41,6 +41,7 @@ export const passesWhileWaiting: CheckRule = {
       }
       const isStatusOnly =
         stateQuery !== undefined || (action.kind === "http" && action.path.startsWith("/v1/state"));
+      // PROBE002 reports a state query whose output is ignored.
       if (isStatusOnly && passesInAllStates(probe)) return;
       const command =
         stateQuery ??

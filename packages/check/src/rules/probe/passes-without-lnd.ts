@@ -8,10 +8,7 @@ import { shouldPass } from "./wrong-states.ts";
 /** The states in which lnd answers a query for its state. */
 const responsiveStates: readonly HeldState[] = [...lndStates, "migrating", "syncing"];
 
-/**
- * PROBE021: a script continues although lnd has not answered. Its test only excludes one
- * state, relies on `jq -e`, or runs in the background.
- */
+/** PROBE021: a script continues although lnd has not answered. */
 export const passesWithoutLnd: CheckRule = {
   id: "PROBE021",
   family: "probe",
@@ -27,8 +24,8 @@ export const passesWithoutLnd: CheckRule = {
   },
   explainsState: (row) => !shouldPass(row) && !responsiveStates.includes(row.state),
   check: {
-    *probe(subject) {
-      const { probe, commands } = subject;
+    *probe(input) {
+      const { probe, commands } = input;
       // A wait in the background delays nothing, so the script continues whether or not lnd answers.
       if (probe.wait?.isDetached) {
         yield {
@@ -38,15 +35,12 @@ export const passesWithoutLnd: CheckRule = {
         };
         return;
       }
-      if (
-        probe.isGate &&
-        probe.oldJqStates.length > 0 &&
-        probe.verdict("SERVER_ACTIVE") === "yes"
-      ) {
+      const dependsOnJqVersion = probe.isGate && probe.oldJqStates.length > 0;
+      if (dependsOnJqVersion && probe.verdict("SERVER_ACTIVE") === "yes") {
         const acceptsStandbys = probe.verdict("WAITING_TO_START") === "yes";
         yield {
           message: `jq 1.6 (Debian 12's) exits with 0 on empty input despite -e, so with it this also passes in ${formatList(probe.oldJqStates)}`,
-          advice: `Use jq 1.7 or later, or do without it: ${acceptsStandbys ? pickCommand(subject) : commands.ready}.`,
+          advice: `Use jq 1.7 or later, or do without it: ${acceptsStandbys ? pickCommand(input) : commands.ready}.`,
           impact: {
             consequence: "standby-traffic",
             uncertainty: { condition: "it runs with jq 1.6" },
@@ -54,9 +48,7 @@ export const passesWithoutLnd: CheckRule = {
           position: probe.positionOf(probe.commands.findLast(({ name }) => name === "jq")),
         };
       }
-      const passesWithoutAnswer =
-        probe.gatesOnLeader && probe.verdict("nothing-listening") === "yes";
-      if (!passesWithoutAnswer) return;
+      if (!probe.gatesOnLeader || probe.verdict("nothing-listening") !== "yes") return;
       // A probe that passes on a standby is reported by a more important rule.
       if (probe.verdict("WAITING_TO_START") === "yes" || probe.stateCommand() === undefined) return;
       const command = probe.stateCommand();

@@ -18,7 +18,7 @@ export const pipefail: CheckRule = {
     wrong: "set -e; set -o pipefail; lncli state | grep -q SERVER_ACTIVE",
     right: "lncli state | grep -q SERVER_ACTIVE",
   },
-  // The virtual shell has pipefail.
+  // The virtual shell supports pipefail, so the scenarios do not show this mistake.
   isUnsimulated: true,
   survivalDetail: "a script of its pods can end before it asks lnd",
   check: {
@@ -60,8 +60,8 @@ function withoutPipefail({ text, range, args }: CalledCommand): Edit | undefined
   if (text === undefined) return undefined;
   const [start, end] = range;
   const original = text.text.slice(start, end);
-  const kept = /^(set\s+-[a-z]*)o\s+pipefail$/.exec(original)?.[1];
-  if (kept !== undefined && !/-$/.test(kept)) return text.edit(range, kept);
+  const otherFlags = /^(set\s+-[a-z]*)o\s+pipefail$/.exec(original)?.[1];
+  if (otherFlags !== undefined && !/-$/.test(otherFlags)) return text.edit(range, otherFlags);
   if (args.length !== 2) return undefined;
   const separator = /^[ \t]*(?:;[ \t]*|&&[ \t]*)?\n?/.exec(text.text.slice(end))?.[0] ?? "";
   return text.edit([start, end + separator.length], "");

@@ -25,12 +25,8 @@ export const restartsLockedNode: CheckRule = {
     *probe({ probe, startup }) {
       // Kubernetes runs it only after the startup probe has passed.
       if (startup?.verdict("WAITING_TO_START") === "no") return;
-      if (
-        !probe.isSingleNode ||
-        probe.role !== "liveness" ||
-        probe.verdict("SERVER_ACTIVE") !== "yes"
-      )
-        return;
+      if (!probe.isSingleNode || probe.role !== "liveness") return;
+      if (probe.verdict("SERVER_ACTIVE") !== "yes") return;
       if (probe.verdict("LOCKED") !== "no" && probe.verdict("migrating") !== "no") return;
       const { failureThreshold, periodMs, initialDelayMs } = probe.parsed.probe.timings;
       const activity =

@@ -2,6 +2,7 @@ import type { CheckRule } from "../rule.ts";
 
 /** Restarting a standby at most once a day costs only its position in the queue and one TTL. */
 const generousBudgetMinutes = 24 * 60;
+const minutesPerYear = 525_600;
 
 /** PROBE007: a standby can wait indefinitely, so it outlasts any startup budget. */
 export const shortStartup: CheckRule = {
@@ -27,7 +28,7 @@ export const shortStartup: CheckRule = {
         return;
       const { failureThreshold, periodMs, initialDelayMs } = probe.parsed.probe.timings;
       const minutes = (initialDelayMs + failureThreshold * periodMs) / 60_000;
-      if (minutes > 525_600) return;
+      if (minutes > minutesPerYear) return;
       yield {
         message: `it fails on a standby, which is therefore killed after ${formatMinutes(minutes)}, although it is healthy`,
         impact: minutes >= generousBudgetMinutes ? { consequence: "delay" } : undefined,

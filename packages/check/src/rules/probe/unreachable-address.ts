@@ -11,22 +11,22 @@ import { pickCommand } from "../advice.ts";
 import type { CheckRule } from "../rule.ts";
 import { shouldPass } from "./wrong-states.ts";
 
-/** Names the ports that a probe was probably meant for. */
+/** Explains a connection to the wrong port, and suggests the one that was probably intended. */
 function explainMissedPort(
   { port, listener }: PortMismatch,
   ports: ListeningPorts,
   lncliCheck: string | undefined,
 ) {
-  const meant =
+  const intended =
     listener ?? (port === lndPorts.rest ? "REST" : port === lndPorts.peers ? "peers" : "gRPC");
-  const [right] = ports[meant] ?? [];
-  const remedy =
+  const [correctPort] = ports[intended] ?? [];
+  const portAdvice =
     lncliCheck !== undefined && listener === "gRPC"
-      ? `Pass --rpcserver=localhost:${right} to lncli: ${lncliCheck}.`
-      : `Use port ${right}.`;
+      ? `Pass --rpcserver=localhost:${correctPort} to lncli: ${lncliCheck}.`
+      : `Use port ${correctPort}.`;
   return {
-    message: `it connects to port ${port}, but ${describeListener(meant, ports[meant] ?? [])}: it always fails`,
-    advice: right === undefined ? `Let lnd listen on port ${port}.` : remedy,
+    message: `it connects to port ${port}, but ${describeListener(intended, ports[intended] ?? [])}: it always fails`,
+    advice: correctPort === undefined ? `Let lnd listen on port ${port}.` : portAdvice,
   };
 }
 
@@ -57,8 +57,8 @@ export const unreachableAddress: CheckRule = {
   },
   explainsState: shouldPass,
   check: {
-    *probe(subject) {
-      const { probe } = subject;
+    *probe(input) {
+      const { probe } = input;
       const { action } = probe.parsed.probe;
       const cause = explainUnreachable(probe.parsed);
       if (cause === "machine") {
@@ -69,17 +69,13 @@ export const unreachableAddress: CheckRule = {
       }
       const { missedPort, parsed, commands } = probe;
       if (missedPort && parsed.listening && probe.verdict("SERVER_ACTIVE") === "no") {
-        const usesLncli = commands.some(({ name }) => name === "lncli");
-        yield {
-          ...(isWrongPort(parsed.listening, missedPort)
-            ? explainMissedPort(
-                missedPort,
-                parsed.listening,
-                usesLncli ? pickCommand(subject) : undefined,
-              )
-            : explainMissedAddress(missedPort, parsed.listening)),
-          position: probe.position,
-        };
+        const lncliCheck = commands.some(({ name }) => name === "lncli")
+          ? pickCommand(input)
+          : undefined;
+        const explanation = isWrongPort(parsed.listening, missedPort)
+          ? explainMissedPort(missedPort, parsed.listening, lncliCheck)
+          : explainMissedAddress(missedPort, parsed.listening);
+        yield { ...explanation, position: probe.position };
         return;
       }
       if (cause === undefined || action.kind === "exec") return;

@@ -21,9 +21,8 @@ export const idleTimeout: CheckRule = {
   explainsRequirements: ["idle-streams"],
   check: {
     *pool({ pool }) {
-      for (const { name, ms, position, passesPings } of pool.idleLimits.filter(
-        isIdleTimeoutTooShort,
-      )) {
+      const tooShort = pool.idleLimits.filter(isIdleTimeoutTooShort);
+      for (const { name, ms, position, passesPings } of tooShort) {
         if (position === undefined) continue;
         const reason = passesPings
           ? ", and lnd pings only once a minute"

@@ -27,15 +27,11 @@ export const wrongTransport: CheckRule = {
             : `${explainCheck(failure)}: ${server ? "this" : "every"} server is down`;
         const isLocal = (server ? [server] : pool.servers).every(({ host }) => isLoopback(host));
         const mayHaveNoRestTls = isLocal && transport === "plain" && !isGrpcPort(port);
+        const uncertainty = { condition: "lnd runs without no-rest-tls" };
         yield {
           message: server ? `server ${server.name}: ${problem}` : problem,
           position,
-          impact: mayHaveNoRestTls
-            ? {
-                consequence: "no-recovery",
-                uncertainty: { condition: "lnd runs without no-rest-tls" },
-              }
-            : undefined,
+          impact: mayHaveNoRestTls ? { consequence: "no-recovery", uncertainty } : undefined,
         };
       }
     },

@@ -1,6 +1,6 @@
 import type { FieldValues, KubernetesObject, Workload } from "../../model/deployment/workload.ts";
 
-/** Points a match at a Kubernetes object. */
+/** Returns the fields that report a match at a Kubernetes object. */
 export const atObject = (about: KubernetesObject) => ({ about, position: about.position });
 
 /** Returns the fields that stop a StatefulSet's pods from waiting for each other. */

@@ -1,7 +1,7 @@
 import type { CheckRule } from "../rule.ts";
 import { atObject } from "./objects.ts";
 
-/** ROLLOUT007: a headless Service names only ready pods. */
+/** ROLLOUT007: a headless Service has DNS records only for ready pods. */
 export const unnamedStandbys: CheckRule = {
   id: "ROLLOUT007",
   family: "rollout",

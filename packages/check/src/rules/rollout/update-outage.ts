@@ -4,7 +4,7 @@ import type { CheckRule } from "../rule.ts";
 import { atObject, parallelFields } from "./objects.ts";
 
 /** A graceful failover takes seconds. An outage longer than this means that a lease had to expire. */
-const outageMs = 45_000;
+const maxGracefulOutageMs = 45_000;
 
 /** ROLLOUT004: new pods queue behind the old pods' election keys. */
 export const updateOutage: CheckRule = {
@@ -22,17 +22,17 @@ export const updateOutage: CheckRule = {
   },
   check: {
     *cluster({ cluster, run, rollouts }) {
-      if (run.update.outageMs <= outageMs) return;
+      if (run.update.outageMs <= maxGracefulOutageMs) return;
       for (const { workload, update } of rollouts) {
         const { control, replicas } = workload;
         if (update !== "finished" || replicas === 1 || control.kind === "plain") continue;
-        const where = { ...atObject(workload), scenarios: ["update"] } as const;
+        const location = { ...atObject(workload), scenarios: ["update"] } as const;
         const outage = formatDuration(run.update.outageMs);
         if (run.update.replacedAllAtOnce) {
           // Recreate is expected to cause an outage, but a rolling update is not.
           const isRolling = control.kind === "StatefulSet" && control.update === "RollingUpdate";
           yield {
-            ...where,
+            ...location,
             message: `an update replaces all pods at once, and no node serves for ${outage}`,
             ...(isRolling && { edits: workload.write(parallelFields(workload)) }),
           };
@@ -40,7 +40,7 @@ export const updateOutage: CheckRule = {
           // With OnDelete the operator sets the pace, so an outage there has another cause.
           const minReadySeconds = getStaleKeySeconds(cluster.plan);
           yield {
-            ...where,
+            ...location,
             message: `during an update no node serves for ${outage}: the pods are replaced faster than the sessions of stopped standbys expire`,
             edits:
               workload.minReadyMs < minReadySeconds * 1000

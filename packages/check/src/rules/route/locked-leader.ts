@@ -15,14 +15,14 @@ export const lockedLeader: CheckRule = {
     right: "--wallet-unlock-password-file=/wallet/password",
   },
   check: {
-    *link(subject, { facts }) {
+    *link(input, { facts }) {
       // The `leader` contract implies that an operator connects to a locked leader to unlock it.
-      const lacksUnlocker = subject.link.misconfigurations?.some(
+      const lacksUnlocker = input.link.misconfigurations?.some(
         ({ password }) => password === "none",
       );
       const mayBeManual = lacksUnlocker === true && facts.settings.contract === "leader";
       const uncertainty = { condition: "nobody unlocks each new leader by hand" };
-      for (const match of checkLink("unlock")(subject))
+      for (const match of checkLink("unlock")(input))
         yield mayBeManual
           ? { ...match, impact: { consequence: "no-recovery", uncertainty } }
           : match;

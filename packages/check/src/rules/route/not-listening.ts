@@ -12,7 +12,7 @@ export const notListening: CheckRule = {
     "By default, lnd listens for gRPC and REST on localhost only. Traffic and health checks from another container or machine are refused.",
   advice: "Set rpclisten and restlisten to the address and port at which traffic arrives.",
   example: { wrong: "rpclisten=localhost:10009", right: "rpclisten=0.0.0.0:10009" },
-  // A probe from outside the pod misses the node in the same way.
+  // The same mistake makes the kubelet's probes fail.
   explainsState: shouldPass,
   check: {
     link: checkLink("listen"),

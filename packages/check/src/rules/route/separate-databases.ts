@@ -19,28 +19,25 @@ export const separateDatabases: CheckRule = {
   survivalDetail: "a new leader does not have the old one's wallet and channels",
   check: {
     link: checkLink("database"),
-    // A cluster that is only assumed has no route, so its database is checked on the node.
+    // With `asCluster`, a node is checked as if it had an election. It has no route, so check it
+    // here.
     *node({ node, election }, { facts: { settings, outer } }) {
       const { entries, effective, launch, isFile } = node;
-      const isAssumed = isFile ? election === undefined : effective?.replicas.length === 0;
+      const hasNoRoute = isFile ? election === undefined : effective?.replicas.length === 0;
       // A node next to an embedded lnd.conf has that file's options too.
-      if (settings.asCluster === undefined || !isAssumed || outer?.nodes?.length) return;
+      if (settings.asCluster === undefined || !hasNoRoute || outer?.nodes?.length) return;
       const backend = findLastEntry(entries, "db.backend");
       const isLocal =
         backend === undefined
           ? !effective?.unreadOptionSources.length
           : isLocalBackend(backend.value);
       if (!isLocal) return;
+      const uncertainty = { condition: "nothing else sets db.backend" };
       yield {
         message: `db.backend ${backend ? `is ${backend.value}` : "is not set here and defaults to bolt"}, a local file that a cluster's nodes cannot share`,
         advice:
           "Migrate the data to a shared database first, from bolt with lndinit migrate-db. Then set db.backend on every node: by itself, that starts an empty database.",
-        impact: backend
-          ? undefined
-          : {
-              consequence: "no-recovery",
-              uncertainty: { condition: "nothing else sets db.backend" },
-            },
+        impact: backend ? undefined : { consequence: "no-recovery", uncertainty },
         position: backend?.position ?? launch?.position,
       };
     },

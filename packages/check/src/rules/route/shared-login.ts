@@ -32,12 +32,8 @@ export const sharedLogin: CheckRule = {
         const members = listMembers(group.nodes, deployment.infrastructure);
         for (const member of members) {
           const match = fence && checkFencedLogin(member, fence, deployment.infrastructure);
-          if (match)
-            yield {
-              ...match,
-              about: { name: group.subject },
-              position: getEntry(member, "db.postgres.dsn")?.position,
-            };
+          const position = getEntry(member, "db.postgres.dsn")?.position;
+          if (match) yield { ...match, about: { name: group.subject }, position };
         }
         const [one, other] = findSharedLogin(members);
         if (one === undefined || other === undefined) continue;

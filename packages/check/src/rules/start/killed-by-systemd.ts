@@ -39,7 +39,7 @@ export const killedBySystemd: CheckRule = {
   },
 };
 
-/** The advice where the rule's own, which is about Type, would not help. */
+/** Replaces the rule's default advice, which is about `Type`, for the other settings. */
 const adviceBySetting: { readonly [setting: string]: string } = {
   WatchdogSec: "Remove WatchdogSec.",
   ExecStartPost: "Remove the ExecStartPost that needs a leader, and let clients wait for one.",
@@ -55,12 +55,11 @@ function findResponsibleSetting(
 }
 
 const reasons: { readonly [Reason in ExitReason]: (unit: ServiceUnit) => string } = {
-  "start timeout": ({ supervision: { startedWhen } }) =>
-    startedWhen === "exited"
-      ? "it waits for lnd to fork, which lnd does not do"
-      : startedWhen === "notified"
-        ? "lnd reports that it is ready only after its election"
-        : "ExecStartPost waits for a leader",
+  "start timeout": ({ supervision: { startedWhen } }) => {
+    if (startedWhen === "exited") return "it waits for lnd to fork, which lnd does not do";
+    if (startedWhen === "notified") return "lnd reports that it is ready only after its election";
+    return "ExecStartPost waits for a leader";
+  },
   "failed command": () => "ExecStartPost fails there",
   watchdog: () => "lnd does not report to the watchdog",
   clean: () => "it has ended",

@@ -34,28 +34,28 @@ export const refusedOption: CheckRule = {
       const timings = entries.filter(({ name }) =>
         /leader-session-ttl|^healthcheck\.leader/.test(name),
       );
-      for (const refusal of effective.configErrors) {
+      for (const error of effective.configErrors) {
         const isBadTiming =
-          refusal.unknownOption === undefined &&
-          timings.some(({ position }) => isSamePosition(position, refusal.position));
-        // TIME001 says more about the timings of an election.
+          error.unknownOption === undefined &&
+          timings.some(({ position }) => isSamePosition(position, error.position));
+        // TIME001 reports invalid election timings in more detail.
         if (isBadTiming && election !== undefined) continue;
-        yield { ...explainRefusal(refusal, effective), ...atOption(refusal) };
+        yield { ...explainConfigError(error, effective), ...atOption(error) };
       }
     },
   },
 };
 
-const refusedIf = (condition: string) =>
+const rejectedIf = (condition: string) =>
   ({ impact: { consequence: "no-recovery", uncertainty: { condition } } }) as const;
 
-const byVersion = refusedIf("the node's version lacks the option");
+const ifVersionLacksOption = rejectedIf("the node's version lacks the option");
 
 /**
  * Explains why lnd rejects an option. If the node's version is uncertain, an option that another
  * version may accept is only a warning. A likely typo is always an error.
  */
-function explainRefusal(
+function explainConfigError(
   { message, unknownOption, unknownSection, mayBeSetElsewhere }: ConfigError,
   { version, release }: EffectiveConfig,
 ): Omit<RuleMatch, "position"> {
@@ -67,16 +67,16 @@ function explainRefusal(
     const mayBeOlderVersion = /^(?:litecoin|ltcd)/i.test(unknownSection ?? "") && !isCertain;
     return {
       message: `${lnd} refuses to start: ${message}`,
-      ...(mayBeOlderVersion && refusedIf("the node runs lnd 0.18 or later")),
+      ...(mayBeOlderVersion && rejectedIf("the node runs lnd 0.18 or later")),
       ...(mayBeSetElsewhere === true &&
-        refusedIf("no flag or other file supplies what is missing")),
+        rejectedIf("no flag or other file supplies what is missing")),
     };
   }
   const { name, namePosition } = unknownOption;
   if (testOptions.test(name))
     return {
       message: `only builds for lnd's own tests have ${name}`,
-      ...refusedIf("the node runs a release build"),
+      ...rejectedIf("the node runs a release build"),
     };
   const simulated = release ?? (parseLndRelease("master") as LndRelease);
   if (getReleaseFlags(simulated).rows.some((row) => row.name === name)) {
@@ -88,21 +88,24 @@ function explainRefusal(
   if (history !== undefined && isCertain)
     return { message: `${lnd} refuses to start: ${name} ${history}` };
   if (history !== undefined)
-    return { message: `${name} ${history}: check which version reads this`, ...byVersion };
+    return {
+      message: `${name} ${history}: check which version reads this`,
+      ...ifVersionLacksOption,
+    };
   const suggestion =
     [...knownOptions].find((full) => full.endsWith(`.${name}`)) ?? nearest(name, knownOptions);
   if (suggestion === undefined) {
     return {
       message: `${version === undefined ? "lnd 0.21" : lnd} has no ${name}`,
-      ...(!isCertain && byVersion),
+      ...(!isCertain && ifVersionLacksOption),
     };
   }
   // The name can be replaced only if its position covers exactly `name` or `--name`.
   const width = namePosition.endColumn - namePosition.column;
-  const isWrittenThere = width === name.length;
+  const isBareName = width === name.length;
   const isFlag = message.startsWith("unknown flag") && width === `--${name}`.length;
   const edits =
-    isWrittenThere || isFlag
+    isBareName || isFlag
       ? [{ position: namePosition, text: `${isFlag ? "--" : ""}${suggestion}` }]
       : [];
   return { message: `lnd has no ${name} (did you mean ${suggestion}?)`, edits };

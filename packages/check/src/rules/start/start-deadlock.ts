@@ -5,7 +5,7 @@ import { selectsWorkload } from "../../model/deployment/election.ts";
 import type { Service } from "../../model/deployment/workload.ts";
 import type { CheckRule } from "../rule.ts";
 
-/** START007: an init container or a native sidecar waits for the lnd that it keeps from starting. */
+/** START007: an init container or native sidecar waits for lnd, which cannot start before it is done. */
 export const startDeadlock: CheckRule = {
   id: "START007",
   family: "start",
@@ -27,7 +27,10 @@ export const startDeadlock: CheckRule = {
           selectsWorkload(service, workload),
         );
         for (const { declared, last } of probes) {
-          if (!workload.startupBlockers?.includes(declared) || !waitsForOwnNode(last, services))
+          if (
+            !workload.startupBlockers?.includes(declared) ||
+            !waitsForSameWorkload(last, services)
+          )
             continue;
           yield {
             about: declared.probe,
@@ -40,14 +43,14 @@ export const startDeadlock: CheckRule = {
   },
 };
 
-function waitsForOwnNode(probe: ProbeResults, services: readonly Service[]): boolean {
+function waitsForSameWorkload(probe: ProbeResults, services: readonly Service[]): boolean {
   const names = services.map(stripKind);
   // The Service is the first label of a host name, or the second after a pod's name.
-  const isOwn = (host: string) =>
+  const isThisWorkload = (host: string) =>
     isLocalHost(host) || host.split(".", 2).some((label) => names.includes(label));
   const needsLnd =
     !probe.startsLnd &&
     probe.verdict("nothing-listening") === "no" &&
     probe.passingStates().length > 0;
-  return needsLnd && probe.hosts.length > 0 && probe.hosts.every(isOwn);
+  return needsLnd && probe.hosts.length > 0 && probe.hosts.every(isThisWorkload);
 }

@@ -23,15 +23,11 @@ export const waitsForStandby: CheckRule = {
       for (const { service, awaited, reason, position, atMs, dependsOnLeader } of stalled) {
         if (reason === "no healthcheck") continue;
         const names = awaited.join(" and ");
+        const uncertainty = { condition: "another node leads when compose starts it" };
         yield {
           about: { name: `service ${service.name}` },
           position,
-          impact: dependsOnLeader
-            ? {
-                consequence: "no-recovery",
-                uncertainty: { condition: "another node leads when compose starts it" },
-              }
-            : undefined,
+          impact: dependsOnLeader ? { consequence: "no-recovery", uncertainty } : undefined,
           message: dependsOnLeader
             ? `it only starts if ${names} leads at that moment: a standby is unhealthy, and compose gives up`
             : `it never starts: ${explainUnhealthy(service, names, services)}, and compose gives up after ${formatDuration(atMs)}`,

@@ -61,23 +61,23 @@ function* checkTimings(
   timings: TimingSettings,
 ): Iterable<RuleMatch> {
   const checks = options.filter(({ name }) => name.startsWith("healthcheck."));
-  const suspect =
+  const likelyCause =
     timings.leaderCheck.attempts <= 0
       ? "healthcheck.leader.attempts"
       : "cluster.leader-session-ttl";
-  const anchor = findLastEntry(options, suspect) ?? checks.at(-1) ?? enabled;
+  const anchor = findLastEntry(options, likelyCause) ?? checks.at(-1) ?? enabled;
   const message = explainTimingProblem(timings);
   if (message === undefined) return;
   const badCheck = findBadCheck(timings);
   if (badCheck !== undefined) {
-    const culprit = checks.find(({ name }) => name === badCheck.option) ?? anchor;
+    const badOption = checks.find(({ name }) => name === badCheck.option) ?? anchor;
     // This message quotes no value, so it can be shown for a Secret too.
-    yield { message, position: culprit.position };
+    yield { message, position: badOption.position };
   } else yield { message, ...atOption(anchor), ...suggestFix(timings, node, anchor) };
 }
 
 /**
- * Returns edits that apply what `leaderlab timing` suggests, and advice that names their costs. If
+ * Returns edits that apply what `leaderlab timing` suggests, and advice that lists their costs. If
  * the TTL cannot be edited, only the health check is changed.
  */
 function suggestFix(
@@ -95,7 +95,8 @@ function suggestFix(
     const edits = changed.flatMap(([name, text]) => {
       const entry = findLastEntry(entries, name);
       if (entry !== undefined) {
-        // A value that comes from a variable is not written at its position.
+        // Only a literal value can be replaced. Its source is as long as the value, plus two quotes
+        // at most.
         const { column, endColumn } = entry.valuePosition;
         return endColumn - column - entry.value.length <= 2
           ? [{ position: entry.valuePosition, text }]

@@ -33,7 +33,7 @@ export const partitionOverlap: CheckRule = {
   },
 };
 
-/** Names the shortest TTL that rules the split brain out, and its costs. */
+/** Recommends the shortest TTL that rules out split brain in a partition, and lists its costs. */
 function adviseTtl(current: TimingSettings): string | undefined {
   for (let ttlSeconds = current.ttlSeconds + 1; ttlSeconds <= maxTtlSeconds; ttlSeconds++) {
     const changed = { ...current, ttlSeconds };

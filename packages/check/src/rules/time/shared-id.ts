@@ -43,7 +43,8 @@ export const sharedId: CheckRule = {
       for (const shared of [...findRepeatedInFile(facts), ...onThisHost])
         yield describeSharedId(shared);
     },
-    // A route also compares nodes that are in different files, or that name one etcd differently.
+    // A route also finds duplicates across files, and among nodes that address one etcd
+    // differently.
     *link({ link }, { facts }) {
       if (link.kind !== "election") return;
       const known = [
@@ -72,13 +73,6 @@ export function describeSharedId(
       ? `each of the ${node.nodes} nodes has the cluster.id ${id.value}: all of them would believe that they lead`
       : `${name} has the cluster.id ${id.value} of ${other.subject}: both would believe that they lead`;
   const match = { message, about: { name: node.subject }, ...atOption(id) };
-  return isUncertain
-    ? {
-        ...match,
-        impact: {
-          consequence: "split-brain",
-          uncertainty: { condition: "they use the same etcd" },
-        },
-      }
-    : match;
+  const uncertainty = { condition: "they use the same etcd" };
+  return isUncertain ? { ...match, impact: { consequence: "split-brain", uncertainty } } : match;
 }

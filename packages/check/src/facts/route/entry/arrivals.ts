@@ -18,7 +18,6 @@ export interface Arrival extends Endpoint {
   readonly api: Api | undefined;
 }
 
-/** The result of checking whether something listens at an arrival's endpoint. */
 export interface Reception {
   readonly arrival: Arrival;
   /** Set if the sender has the wrong port. */
@@ -50,12 +49,7 @@ export function receive(
 function describeWrongPort(arrival: Arrival, problem: string, advice: string): LinkDefect {
   const { subject, purpose, port, portPosition, position } = arrival;
   const message = `${subject} sends ${purpose} to port ${port}, ${problem}`;
-  return {
-    subject,
-    message,
-    advice,
-    position: portPosition ?? position,
-  };
+  return { subject, message, advice, position: portPosition ?? position };
 }
 
 function receiveAtNode(arrival: Arrival, node: DeclaredNode): Omit<Reception, "arrival"> {
@@ -66,34 +60,34 @@ function receiveAtNode(arrival: Arrival, node: DeclaredNode): Omit<Reception, "a
   const open = atPort.find(({ scope }) => scope !== (arrival.isLoopback ? "address" : "loopback"));
   const api = arrival.api ?? atPort[0]?.api ?? (port === apis.REST.port ? "REST" : "gRPC");
   const { option } = apis[api];
-  const own = sockets.filter((socket) => socket.api === api);
-  const ports = formatList(own.flatMap((socket) => socket.port ?? []));
+  const apiSockets = sockets.filter((socket) => socket.api === api);
+  const ports = formatList(apiSockets.flatMap((socket) => socket.port ?? []));
   // The proxy rules report a health check of the gRPC port.
   if (open !== undefined && (open.api === api || purpose !== "traffic")) return {};
   const noRest = api === "REST" ? findNoRest(node) : undefined;
-  const [socket] = [...own.filter((item) => item.port === port), ...own];
+  const [socket] = [...apiSockets.filter((item) => item.port === port), ...apiSockets];
   const entry = noRest ?? socket?.entry;
-  const certainty = entry === undefined ? judgeDefault(node, api) : "certain";
-  if (certainty === "unknown" || own.some((item) => item.port === undefined))
+  const certainty = entry === undefined ? rateDefaultAddress(node, api) : "certain";
+  if (certainty === "unknown" || apiSockets.some((item) => item.port === undefined))
     return { unknownOption: option };
-  // If the container declares lnd's actual port and not the dialed one, the port was changed on purpose and the caller is wrong.
+  // If the container declares lnd's port but not the dialed one, it is the caller that is wrong.
   const declared = arrival.host.pod?.ports.map((item) => item.port) ?? [];
   const hasMoved = declared.includes(socket?.port ?? 0) && !declared.includes(port);
   const isNodeAtFault =
     socket?.port === port || socket?.entry === undefined || (port === apis[api].port && !hasMoved);
-  if (own.length > 0 && (open !== undefined || !isNodeAtFault)) {
+  if (apiSockets.length > 0 && (open !== undefined || !isNodeAtFault)) {
     const problem =
       open === undefined
         ? `but lnd serves ${api} on port ${ports}`
         : `which is lnd's ${open.api} port, but it is meant for ${api} on port ${ports}`;
-    return { defect: describeWrongPort(arrival, problem, `Use port ${own[0]?.port}.`) };
+    return { defect: describeWrongPort(arrival, problem, `Use port ${apiSockets[0]?.port}.`) };
   }
   const address = `${option}=0.0.0.0:${port}`;
   const listenDefect = {
     subject: node.subject,
     message: `${subject} sends ${purpose} to port ${port}, but ${describeListener(api, socket, noRest !== undefined, port)}`,
     advice: noRest ? `Remove norest, and set ${address}.` : `Set ${address}.`,
-    position: (entry ?? findSibling(node) ?? node.launch)?.position,
+    position: (entry ?? findOtherListenOption(node) ?? node.launch)?.position,
     uncertainty:
       certainty === "certain"
         ? undefined
@@ -115,33 +109,33 @@ function describeListener(api: Api, socket: Socket | undefined, isOff: boolean, 
 }
 
 /** Returns an existing listen option, whose line is used to report a missing one. */
-function findSibling({ entries }: DeclaredNode) {
+function findOtherListenOption({ entries }: DeclaredNode) {
   return entries.find(({ name }) => /^(?:rpc|rest|)listen$/.test(name));
 }
 
 /**
- * Rates whether a node without a listen option really uses lnd's default address: `certain`, `likely` or
- * `unknown`. The option could be set outside the checked files, for example by a custom image.
+ * Rates how certain it is that a node without a listen option uses lnd's default address. The
+ * option could be set outside the checked files, for example by a custom image.
  */
-function judgeDefault({ effective, launch }: DeclaredNode, api: Api) {
+function rateDefaultAddress({ effective, launch }: DeclaredNode, api: Api) {
   if (effective?.loopbackPorts?.includes(apis[api].port) === true) return "certain";
   if (effective?.replicas[0]?.unreadOptions === "none") return "certain";
   const isVisible = effective?.unverified.length === 0 && launch?.isPartial === false;
   return isVisible && isOfficialImage(launch.image) ? "likely" : "unknown";
 }
 
-function receiveAtProxy(arrival: Arrival, all: readonly TracedPool[]): LinkDefect | undefined {
+function receiveAtProxy(arrival: Arrival, allPools: readonly TracedPool[]): LinkDefect | undefined {
   const { host, port, api, subject } = arrival;
-  const pools = all.filter((item) => item.host === host);
+  const pools = allPools.filter((item) => item.host === host);
   const [first] = pools;
   if (port === undefined || first === undefined) return undefined;
-  const listenersOf = (items: readonly TracedPool[]) =>
+  const listListeners = (items: readonly TracedPool[]) =>
     items.flatMap(({ proxy, pool }) =>
       (proxy.listeners ?? []).filter((listener) => listener.pools.includes(pool.subject)),
     );
   const reached = findPoolsAt(arrival, pools);
-  const fitting = listenersOf(pools.filter((item) => item.api === (api ?? item.api)));
-  const ports = (fitting.length > 0 ? fitting : listenersOf(pools)).flatMap(
+  const apiListeners = listListeners(pools.filter((item) => item.api === (api ?? item.api)));
+  const ports = (apiListeners.length > 0 ? apiListeners : listListeners(pools)).flatMap(
     (item) => item.port ?? [],
   );
   const listeners = (first.proxy.listeners ?? []).filter((item) => item.port === port);
@@ -151,21 +145,17 @@ function receiveAtProxy(arrival: Arrival, all: readonly TracedPool[]): LinkDefec
     const advice = `Use port ${ports[0]}, or let the proxy listen on ${port}.`;
     return ports.length === 0 ? undefined : describeWrongPort(arrival, problem, advice);
   }
-  // A proxy that reads the requests may translate REST to gRPC, but never the other way.
+  // An HTTP proxy may translate REST to gRPC, but never gRPC to REST.
   const isOtherApi = ({ api: served, pool }: TracedPool) =>
     api === "gRPC" ? served === "REST" : api === "REST" && served === "gRPC" && !pool.transport;
   if (reached.every(isOtherApi)) {
     const problem = `where ${host.name} forwards to ${reached[0]?.pool.subject}, which does not serve ${api}`;
     return describeWrongPort(arrival, problem, `Lead this port to a backend for ${api}.`);
   }
-  const atPort = listenersOf(reached).filter((item) => item.port === port);
+  const atPort = listListeners(reached).filter((item) => item.port === port);
   const [listener] = atPort;
-  if (
-    listener === undefined ||
-    arrival.isLoopback ||
-    !atPort.every((item) => isLoopback(item.host))
-  )
-    return undefined;
+  const isLoopbackOnly = atPort.every((item) => isLoopback(item.host));
+  if (listener === undefined || arrival.isLoopback || !isLoopbackOnly) return undefined;
   return {
     subject: host.name,
     message: `${subject} sends traffic to port ${port}, but the proxy listens there on localhost only`,

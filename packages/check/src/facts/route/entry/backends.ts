@@ -9,22 +9,23 @@ import type { Endpoint, Lookup, Mistake, Replica, Topology } from "./topology.ts
 import { formatReplica, isSameReplica, listReplicas } from "./topology.ts";
 import { listEndpoints, type TracedPool, type TracedServer } from "./trace-pools.ts";
 
-/** A topology, with what the nodes' readiness probes do. */
+/** A topology, with the results of the nodes' readiness probes. */
 export interface EntryContext extends Topology {
   /** Returns whether a Service's endpoints include standbys. */
   includesStandbys(service: Service): boolean;
 }
 
 /**
- * What decides which node gets a pool's traffic: the pool's own health check, the readiness or
- * label behind a Service, the next proxy, or nothing, because the pool stands for a single node.
+ * What picks the node that gets a pool's traffic: its own health check (`pool`), a Service's
+ * readiness or label (`service`), or the next proxy (`proxy`). A pool for one fixed node has
+ * `none`.
  */
 export type Chooser = "pool" | "service" | "proxy" | "none";
 
 /** Determines which mechanism picks the node that gets a pool's traffic. */
 export function findChooser(
   traced: TracedPool,
-  all: readonly TracedPool[],
+  allPools: readonly TracedPool[],
   context: EntryContext,
 ): Chooser {
   const { servers, pool, proxy } = traced;
@@ -34,22 +35,22 @@ export function findChooser(
   if (endpoints.every(({ host }) => !context.nodes.has(host))) return "proxy";
   if (endpoints.every(({ isLoopback }) => isLoopback)) return "none";
   const checksState = pool.check.kind === "http" || proxy.kind === "leaderlab proxy";
-  const leavesChoice = ({ service, isBalanced, endpoints: own }: TracedServer) =>
-    service !== undefined &&
-    own.length > 1 &&
-    (selectPods(service, context).leaderLabel !== undefined ||
-      (isBalanced
-        ? !checksState || !context.includesStandbys(service)
-        : !checksState && !context.includesStandbys(service)));
-  if (servers.every(leavesChoice)) return "service";
-  // Ports that each lead to one particular node are for operators, if every node has one.
-  const isOwnPool = (node: Replica) => (item: TracedPool) =>
+  const delegatesToService = ({ service, isBalanced, endpoints: pods }: TracedServer) => {
+    if (service === undefined || pods.length <= 1) return false;
+    if (selectPods(service, context).leaderLabel !== undefined) return true;
+    const excludesStandbys = !context.includesStandbys(service);
+    return isBalanced ? !checksState || excludesStandbys : !checksState && excludesStandbys;
+  };
+  if (servers.every(delegatesToService)) return "service";
+  // If every node has a dedicated pool, those pools are for operators and not for failover.
+  const isDedicatedTo = (node: Replica) => (item: TracedPool) =>
     item.servers.length === 1 &&
     listEndpoints(item).length === 1 &&
     listEndpoints(item).every((endpoint) => isSameReplica(endpoint, node));
   const nodes = [...context.nodes.keys()].flatMap(listReplicas);
-  const isOneOfMany = nodes.length > 1 && nodes.every((node) => all.some(isOwnPool(node)));
-  return isOneOfMany && isOwnPool(first)(traced) ? "none" : "pool";
+  const hasPoolPerNode =
+    nodes.length > 1 && nodes.every((node) => allPools.some(isDedicatedTo(node)));
+  return hasPoolPerNode && isDedicatedTo(first)(traced) ? "none" : "pool";
 }
 
 /** Returns the connections that a pool makes. */
@@ -70,7 +71,7 @@ export function listPoolArrivals({ pool, servers, api }: TracedPool): readonly A
   ]);
 }
 
-/** Finds the backends of a pool that name no node, and the nodes that no backend names. */
+/** Finds a pool's backends that resolve to no node, and the nodes that it has no backend for. */
 export function findBackendDefects(
   traced: TracedPool,
   chooser: Chooser,
@@ -83,17 +84,12 @@ export function findBackendDefects(
   const mistakes = servers.flatMap((item): readonly Mistake[] => {
     const mistake = findMistake(item, traced, chooser, context);
     if (mistake === undefined) return [];
-    // A name that never resolves is a server that stays down, unless the proxy needs it to start.
+    // An unresolved name is only a server that stays down, unless the proxy resolves it at startup.
     const isSpare =
       missed.length === 0 && item.endpoints.length === 0 && !item.server.isResolvedOnce;
     const position = mistake.position ?? item.server.position;
-    return [
-      {
-        ...mistake,
-        position,
-        ...(isSpare && { uncertainty: { condition: "that server is meant to be a node" } }),
-      },
-    ];
+    const uncertainty = { condition: "that server is meant to be a node" };
+    return [{ ...mistake, position, ...(isSpare && { uncertainty }) }];
   });
   const isResolved = servers.every(({ endpoints }) => endpoints.length > 0);
   const isIncomplete = chooser === "pool" && isResolved && missed.length > 0;
@@ -103,13 +99,11 @@ export function findBackendDefects(
     return undefinedPool === undefined ? [] : [{ message, advice, position }];
   });
   const report = (subject: string) => (mistake: Mistake) => ({ subject, ...mistake });
-  return [
-    ...(mistakes.length === 0 && isIncomplete
+  const poolMistakes =
+    mistakes.length === 0 && isIncomplete
       ? [explainMissed(traced, missed, nodes.length)]
-      : mistakes
-    ).map(report(pool.subject)),
-    ...dangling.map(report(traced.host.name)),
-  ];
+      : mistakes;
+  return [...poolMistakes.map(report(pool.subject)), ...dangling.map(report(traced.host.name))];
 }
 
 /** Returns the distinct replicas that a pool's servers resolve to. */
@@ -134,14 +128,13 @@ function findMistake(
   const { server, endpoints, service, isBalanced, check, peerCheck } = traced;
   const mistake = server.refusal ?? traced.mistake;
   if (mistake !== undefined) return mistake;
-  const stranger = endpoints.find((item) => !nodes.has(item.host));
-  const isOnlyStrangers = endpoints.every((item) => !nodes.has(item.host));
-  const isProxy =
-    stranger !== undefined && stranger.host !== host && stranger.host.proxies.length > 0;
+  const nonNode = endpoints.find((item) => !nodes.has(item.host));
+  const reachesNoNode = endpoints.every((item) => !nodes.has(item.host));
+  const isProxy = nonNode !== undefined && nonNode.host !== host && nonNode.host.proxies.length > 0;
   const delegatesToProxy = isProxy && chooser === "proxy";
-  if (stranger !== undefined && isOnlyStrangers && !delegatesToProxy) {
+  if (nonNode !== undefined && reachesNoNode && !delegatesToProxy) {
     return {
-      message: `${server.host} is ${stranger.host === host ? "the proxy itself" : stranger.host.name}, which is not one of the cluster's nodes`,
+      message: `${server.host} is ${nonNode.host === host ? "the proxy itself" : nonNode.host.name}, which is not one of the cluster's nodes`,
       advice: `Name the nodes: ${formatList([...nodes.keys()].flatMap(listReplicas).map(formatReplica))}.`,
     };
   }
@@ -152,7 +145,7 @@ function findMistake(
         "Name a Service with clusterIP: None, and let the proxy use every address of that name.",
     };
   }
-  if (isStale(traced)) {
+  if (keepsStaleAddresses(traced)) {
     return {
       message:
         "without resolvers, HAProxy resolves the pods' names only when it starts, and a pod gets a new address whenever it is replaced",
@@ -164,7 +157,7 @@ function findMistake(
   return closed?.find(Boolean) ?? explainCheckMistake(check);
 }
 
-const isStale = ({ server, service, isBalanced, endpoints }: TracedServer) =>
+const keepsStaleAddresses = ({ server, service, isBalanced, endpoints }: TracedServer) =>
   server.isResolvedOnce === true &&
   service !== undefined &&
   isBalanced !== true &&

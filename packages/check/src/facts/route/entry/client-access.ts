@@ -2,7 +2,7 @@ import type { ClientAccess } from "../../../model/route/resolved-route.ts";
 import { stripKind, type Topology } from "./topology.ts";
 import type { Entry } from "./trace-entry.ts";
 
-/** Describes the names that clients dial, and whether they see lnd's certificate. `names` is empty if the files do not give them. */
+/** Lists the names that clients dial, if known, and determines whether they see lnd's certificate. */
 export function describeAccess(
   { fronts, pools, clients }: Entry,
   { nodes }: Topology,
@@ -18,11 +18,11 @@ export function describeAccess(
   });
   const outermost = traced.filter(({ proxy }) => proxy === traced[0]?.proxy);
   const innermost = traced.findLast(({ pool }) => pool.transport !== undefined);
-  const [stated, ...others] = new Set(fronts.map(({ service }) => service.namespace));
+  const [frontNamespace, ...others] = new Set(fronts.map(({ service }) => service.namespace));
   return {
     clients,
     // Helm renders `default` for a release whose namespace is not given.
-    namespace: stated === "default" || others.length > 0 ? undefined : stated,
+    namespace: frontNamespace === "default" || others.length > 0 ? undefined : frontNamespace,
     names: isExternal ? [] : [...serviceNames, ...[...(compose?.networks.values() ?? [])].flat()],
     terminatesTls:
       outermost.length > 0 && outermost.every(({ pool }) => pool.transport !== undefined),

@@ -11,7 +11,7 @@ import type { Entry } from "./trace-entry.ts";
 import { findApi, findPoolsAt } from "./trace-pools.ts";
 
 /** An address in a container's variable or flag. */
-interface Dial {
+interface ClientAddress {
   readonly program: DeployedProgram;
   /** The variable or flag. */
   readonly setting: string;
@@ -20,13 +20,14 @@ interface Dial {
   readonly position: Position;
 }
 
-/** Unlockers, monitors and clients that find the leader themselves mean to reach standbys. */
-const visitsNodes =
+/** Matches unlockers, monitors and clients that find the leader themselves. They may dial standbys. */
+const standbyAwareClient =
   /unlock|initwallet|\bstate\b|WAITING_TO_START|getent|nslookup|\bdig\b|exporter|monitor|lndmon|prometheus|discover|leaderlab/i;
+/** Matches settings that skip or change host name verification, such as `--insecure` or `curl -k`. */
 const overridesVerification =
   /insecure|(?:skip|no|disable)\w{0,6}.?(?:verif|tls|ssl)|verify\w*[= ](?:false|0|no)|unauthorized|server.?name|target.?name|override|authority|\bsni\b|_sni\b|\s-[a-z]*k[a-z]*\s/i;
 
-const describe = ({ subject, image, text, env }: DeployedProgram) =>
+const toSearchText = ({ subject, image, text, env }: DeployedProgram) =>
   [subject, image, text, ...[...env].map((pair) => pair.join("="))].join("\n");
 
 /** Follows the addresses that the containers in the files dial, and reports those that lead to standbys. */
@@ -36,8 +37,8 @@ export function applyClients(
   infrastructure: Infrastructure | undefined,
 ): Entry {
   const dials = (infrastructure?.programs ?? [])
-    .filter((program) => program.runs !== "hook" && !visitsNodes.test(describe(program)))
-    .flatMap(listDials)
+    .filter((program) => program.runs !== "hook" && !standbyAwareClient.test(toSearchText(program)))
+    .flatMap(listAddresses)
     .map((dial) => ({ ...dial, ...lookUp(dial, context) }))
     .filter(({ endpoints }) => endpoints.length > 0);
   const pools = [...entry.pools.keys()];
@@ -46,11 +47,11 @@ export function applyClients(
   const passesTls = (item: Endpoint) =>
     findPoolsAt(item, pools).length > 0 &&
     pools.every(({ pool }) => [pool, ...pool.servers].every(({ transport }) => !transport));
-  const astray = dials.filter(({ service, endpoints }) => {
+  const standbyDials = dials.filter(({ service, endpoints }) => {
     const balancesOverNodes =
       service !== undefined && endpoints.length > 1 && endpoints.every(isNode);
     if (!balancesOverNodes) return false;
-    // Where readiness is meant to find the leader, the probe or the Service has the defect.
+    // If readiness is meant to find the leader, the probe or the Service gets the finding instead.
     const isJudgedElsewhere =
       entry.readinessServices.includes(service) ||
       entry.frontDefects.some(({ subject }) => subject === service.name);
@@ -58,7 +59,7 @@ export function applyClients(
     const selectsLeader = selectPods(service, context).leaderLabel !== undefined;
     return !selectsLeader && context.includesStandbys(service);
   });
-  const defects = astray.map(({ program: { subject }, setting, host, position, service }) => {
+  const defects = standbyDials.map(({ program: { subject }, setting, host, position, service }) => {
     const front = entry.fronts.find((item) => item.service !== service)?.service;
     return {
       subject,
@@ -70,7 +71,9 @@ export function applyClients(
   });
   const clients = dials
     .filter(
-      (dial) => !astray.includes(dial) && dial.endpoints.every((e) => isNode(e) || passesTls(e)),
+      (dial) =>
+        !standbyDials.includes(dial) &&
+        dial.endpoints.every((endpoint) => isNode(endpoint) || passesTls(endpoint)),
     )
     .flatMap((dial) => toVerifyingClient(dial) ?? []);
   return entry.fronts.length > 0
@@ -78,22 +81,22 @@ export function applyClients(
     : { ...entry, clients, backendDefects: [...entry.backendDefects, ...defects] };
 }
 
-/** Lists the variables and flags whose value is a host with a port, which may be in a setting of its own. */
-function listDials(program: DeployedProgram): readonly Dial[] {
+/** Lists the addresses in variables and flags, such as `LND=lnd:10009` or `LND_HOST` with `LND_PORT`. */
+function listAddresses(program: DeployedProgram): readonly ClientAddress[] {
   const { env, text, envPositions } = program;
   const flags = [...text.matchAll(/(?:^|\s)(--?\w[\w.-]*)[= ]["']?([^\s"'-][^\s"']*)/g)];
   const settings = new Map([
     ...env,
     ...flags.map(([, name = "", value = ""]) => [name, value] as const),
   ]);
-  const dials = [...settings].flatMap(([setting, value]): readonly Dial[] => {
-    const [, host, given] =
+  const dials = [...settings].flatMap(([setting, value]): readonly ClientAddress[] => {
+    const [, host, explicitPort] =
       /^(?:(?:https|grpcs?):\/\/)?([a-z][\w.-]*?)\.?(?::(\d+))?(?:\/\S*)?$/i.exec(value) ?? [];
     const portSetting = setting.replace(/(?:host(?:name)?|addr(?:ess)?|server)$/i, (word) =>
       word === word.toUpperCase() ? "PORT" : "port",
     );
-    const port = Number(given ?? settings.get(portSetting));
-    // A name that follows a dot is the domain of the pods' names.
+    const port = Number(explicitPort ?? settings.get(portSetting));
+    // In `lnd-$i.lnd`, the name `lnd` is only the domain of the pods' names.
     if (host === undefined || !port || text.includes(`.${host}`)) return [];
     const position = envPositions?.get(setting) ?? program.position;
     return [{ program, setting, host, port, position }];
@@ -102,22 +105,23 @@ function listDials(program: DeployedProgram): readonly Dial[] {
 }
 
 /** Resolves an address, unless the container belongs to a node or a proxy, or dials one particular pod. */
-function lookUp({ program, host, port }: Dial, context: EntryContext): Lookup {
-  const none = { endpoints: [] };
-  const own = context.hosts.find(({ name }) => name === program.owner);
-  if (own !== undefined && (context.nodes.has(own) || own.proxies.length > 0)) return none;
-  if (own?.compose !== undefined) return lookUpInCompose(host, port, own, context);
+function lookUp({ program, host, port }: ClientAddress, context: EntryContext): Lookup {
+  const unresolved = { endpoints: [] };
+  const clientHost = context.hosts.find(({ name }) => name === program.owner);
+  if (clientHost !== undefined && (context.nodes.has(clientHost) || clientHost.proxies.length > 0))
+    return unresolved;
+  if (clientHost?.compose !== undefined) return lookUpInCompose(host, port, clientHost, context);
   const [node] = context.nodes.keys();
-  if (node?.pod === undefined) return none;
+  if (node?.pod === undefined) return unresolved;
   // A job has no host, and only the namespace matters for a Service's name.
   const from: Host = { ...node, pod: { ...node.pod, namespace: program.namespace } };
   const found = lookUpInKubernetes(host, port, from, context);
-  return found.service && stripKind(found.service) === host.split(".")[0] ? found : none;
+  return found.service && stripKind(found.service) === host.split(".")[0] ? found : unresolved;
 }
 
-/** Returns a client that is given a certificate and shows no sign of ignoring the names in it. */
-function toVerifyingClient({ program, setting, host }: Dial): VerifyingClient | undefined {
-  const text = [describe(program), ...program.mountPaths].join("\n");
+/** Returns the client if it uses TLS and nothing suggests that it skips host name verification. */
+function toVerifyingClient({ program, setting, host }: ClientAddress): VerifyingClient | undefined {
+  const text = [toSearchText(program), ...program.mountPaths].join("\n");
   const isVerified = setting === "LNCLI_RPCSERVER" && /\blncli\b/.test(program.text);
   if (overridesVerification.test(text) || !(isVerified || /cert|\.crt\b|tls/i.test(text)))
     return undefined;

@@ -10,35 +10,37 @@ export function lookUpInCompose(
   from: Host,
   topology: Topology,
 ): Lookup {
-  const written = address.toLowerCase().replace(/\.$/, "");
-  const name = from.compose?.hostAliases.get(written) ?? written;
-  const hasHostPort = from.compose?.networkMode === "host";
-  if (/^host(?:-gateway|\.docker\.internal)$/.test(name) || (hasHostPort && isLoopback(name)))
-    return lookUpHostPort(port, hasHostPort, topology);
+  const normalized = address.toLowerCase().replace(/\.$/, "");
+  const name = from.compose?.hostAliases.get(normalized) ?? normalized;
+  const usesHostNetwork = from.compose?.networkMode === "host";
+  if (/^host(?:-gateway|\.docker\.internal)$/.test(name) || (usesHostNetwork && isLoopback(name)))
+    return lookUpHostPort(port, usesHostNetwork, topology);
   if (isLoopback(name)) return { endpoints: [{ host: from, ordinal: 0, port, isLoopback: true }] };
-  const ownNetworks = hasHostPort ? [] : [...(from.compose?.networks.keys() ?? [])];
+  const sourceNetworks = usesHostNetwork ? [] : [...(from.compose?.networks.keys() ?? [])];
   const findReplicas = (host: Host, networks: Iterable<string>) =>
     listReplicas(host).filter(({ ordinal }) =>
       [...networks].some((network) => hasName(host, ordinal, network, name)),
     );
-  const replicas = topology.hosts.flatMap((host) => findReplicas(host, ownNetworks));
+  const replicas = topology.hosts.flatMap((host) => findReplicas(host, sourceNetworks));
   if (replicas.length > 0) return { endpoints: replicas.map((replica) => ({ ...replica, port })) };
   const unreachable = topology.hosts.find(
     (host) => findReplicas(host, host.compose?.networks.keys() ?? []).length > 0,
   );
   if (unreachable !== undefined) {
-    const [network] = ownNetworks;
-    const [own] = unreachable.compose?.networks.keys() ?? [];
-    const isProxyApart = [...topology.nodes.keys()].every(
-      ({ compose }) => !ownNetworks.some((item) => compose?.networks.has(item)),
+    const [network] = sourceNetworks;
+    const [targetNetwork] = unreachable.compose?.networks.keys() ?? [];
+    const isProxyIsolated = [...topology.nodes.keys()].every(
+      ({ compose }) => !sourceNetworks.some((item) => compose?.networks.has(item)),
     );
-    const [apart, missing] = isProxyApart ? [from, own] : [unreachable, network];
+    const [isolated, missingNetwork] = isProxyIsolated
+      ? [from, targetNetwork]
+      : [unreachable, network];
     const mistake = {
-      message: `${from.name} shares no network with ${isProxyApart ? "the nodes" : unreachable.name}, so it cannot resolve ${isProxyApart ? "their names" : address}`,
-      advice: hasHostPort
+      message: `${from.name} shares no network with ${isProxyIsolated ? "the nodes" : unreachable.name}, so it cannot resolve ${isProxyIsolated ? "their names" : address}`,
+      advice: usesHostNetwork
         ? `Remove network_mode from ${from.name}.`
-        : `Add ${missing} to the networks of ${apart.name}.`,
-      position: apart.position,
+        : `Add ${missingNetwork} to the networks of ${isolated.name}.`,
+      position: isolated.position,
     };
     return { endpoints: [], mistake };
   }
@@ -50,7 +52,7 @@ export function lookUpInCompose(
   return { endpoints: [], mistake };
 }
 
-/** Containers are also called `PROJECT-SERVICE-N`, and every name may be followed by that of the network. */
+/** Returns whether a replica answers to a name: an alias or `PROJECT-SERVICE-N`, optionally with `.NETWORK`. */
 function hasName({ compose }: Host, ordinal: number, network: string, name: string): boolean {
   const names = compose?.networks.get(network);
   if (compose === undefined || names === undefined) return false;
@@ -60,7 +62,9 @@ function hasName({ compose }: Host, ordinal: number, network: string, name: stri
   const service = compose.service.toLowerCase();
   return (
     names.includes(first) ||
-    ["-", "_"].some((mark) => first.endsWith(`${mark}${service}${mark}${ordinal + 1}`))
+    ["-", "_"].some((separator) =>
+      first.endsWith(`${separator}${service}${separator}${ordinal + 1}`),
+    )
   );
 }
 

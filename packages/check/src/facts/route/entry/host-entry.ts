@@ -13,7 +13,7 @@ import type { LinkDefect, ResolvedLink } from "../../../model/route/resolved-rou
 import { breakLink, soundLink, unknownLink } from "../create-link.ts";
 import { apis, isListenerKnown, listPeerAddresses, listSockets } from "./sockets.ts";
 
-const text = "how clients reach them";
+const entryLabel = "how clients reach them";
 
 const isLocal = ({ host }: PooledServer) => isLoopback(host);
 
@@ -29,7 +29,7 @@ export function resolveHostEntry(
   const nodes = declared.flatMap((node) =>
     (node.effective?.replicas ?? [node]).map(({ entries }) => ({ ...node, entries })),
   );
-  const unknown = (advice: string) => [unknownLink("entry", text, advice, undefined)];
+  const unknown = (advice: string) => [unknownLink("entry", entryLabel, advice, undefined)];
   if (proxies.length + leaderPools.length === 0)
     return unknown("Check one cluster at a time, together with the configuration of its proxy.");
 
@@ -37,12 +37,12 @@ export function resolveHostEntry(
   const pools = proxies
     .flatMap(({ pools: all = [] }) => lndPools(all))
     .filter((pool) => !pool.servers.every(({ port }) => peerPorts.includes(port)));
-  const toNodes = [...pools.filter((pool) => !leadsToLeaderProxy(pool)), ...leaderPools];
+  const nodePools = [...pools.filter((pool) => !leadsToLeaderProxy(pool)), ...leaderPools];
   // With a proxy on each node's host, the other pools may dial that proxy instead of lnd.
-  const hasLocalHop = toNodes.some(({ servers }) => servers.some(isLocal));
-  const direct = hasLocalHop ? [] : toNodes;
-  const servers = direct.flatMap(({ servers: all, check }) =>
-    all.flatMap((server) => {
+  const hasLocalHop = nodePools.some(({ servers }) => servers.some(isLocal));
+  const directPools = hasLocalHop ? [] : nodePools;
+  const servers = directPools.flatMap(({ servers: poolServers, check }) =>
+    poolServers.flatMap((server) => {
       const checkPort =
         check.kind === "http" && check.path.startsWith("/v1/")
           ? (server.checkPort ?? check.port)
@@ -50,32 +50,37 @@ export function resolveHostEntry(
       return checkPort === undefined ? [server] : [server, { ...server, port: checkPort }];
     }),
   );
-  const localServers = toNodes.flatMap((pool) => pool.servers).filter(isLocal);
+  const localServers = nodePools.flatMap((pool) => pool.servers).filter(isLocal);
   const isServed = ({ port }: PooledServer) =>
     nodes.some((node) => listSockets(node).some((socket) => (socket.port ?? port) === port));
-  const stray = [...servers, ...localServers].find(
+  const unserved = [...servers, ...localServers].find(
     (server) => server.port !== undefined && !isServed(server),
   );
-  if (stray !== undefined && (isLocal(stray) || !nodes.some((node) => isNamed(node, stray))))
+  if (
+    unserved !== undefined &&
+    (isLocal(unserved) || !nodes.some((node) => refersToNode(node, unserved)))
+  )
     return unknown(
-      `No node listens on port ${stray.port}, which the proxy dials: correct the port, or vouch for what forwards it.`,
+      `No node listens on port ${unserved.port}, which the proxy dials: correct the port, or vouch for what forwards it.`,
     );
-  const missed = findMissedNodes(direct, nodes.length);
-  const findOwn = (node: DeclaredNode) => listOwnServers(node, nodes, servers);
+  const missed = findMissedNodes(directPools, nodes.length);
   const closed = nodes.flatMap(
-    (node) => findClosedPort(node, servers) ?? findMissedSocket(node, findOwn(node), servers) ?? [],
+    (node) =>
+      findClosedPort(node, servers) ??
+      findMissedSocket(node, listNodeServers(node, nodes, servers), servers) ??
+      [],
   );
   const isTraced =
     nodes.length > 1 &&
-    direct.length > 0 &&
-    nodes.every((node) => isInEveryPool(node, nodes, direct));
+    directPools.length > 0 &&
+    nodes.every((node) => isInEveryPool(node, nodes, directPools));
   const advice =
-    direct.length === 0
+    directPools.length === 0
       ? "What moves clients to the leader's host was not followed."
       : "The files do not say which of the proxy's servers is which node: name each after its cluster.id.";
   const assumption = isTraced ? undefined : advice;
   const entry = {
-    ...soundLink("entry", isTraced ? "behind a proxy" : text, undefined),
+    ...soundLink("entry", isTraced ? "behind a proxy" : entryLabel, undefined),
     assumption,
   };
   const listen = soundLink("listen", "a port that the proxy cannot reach", undefined);
@@ -93,23 +98,19 @@ function findMissedNodes(pools: readonly ProxiedPool[], count: number): LinkDefe
   const isOneHost = ({ host, takes = "first" }: PooledServer) =>
     takes === "first" || isIpAddress(host);
   const pool = pools.find(({ servers, subject }) => {
-    const isAlike = ({ port }: PooledServer) => servers.some((server) => server.port === port);
-    const alike = pools.flatMap((other) => other.servers).filter(isAlike);
-    const addresses = new Set(alike.map(({ host, port }) => `${host}:${port}`));
+    const hasSamePort = ({ port }: PooledServer) => servers.some((server) => server.port === port);
+    const samePort = pools.flatMap((other) => other.servers).filter(hasSamePort);
+    const addresses = new Set(samePort.map(({ host, port }) => `${host}:${port}`));
     return (
       (servers.length > 1 || isLeaderProxy(subject)) &&
-      alike.every(isOneHost) &&
+      samePort.every(isOneHost) &&
       addresses.size < count
     );
   });
-  return (
-    pool && {
-      subject: pool.subject,
-      message: `${pool.subject} does not name all ${count} nodes, so clients have no node while one of the others leads`,
-      advice: "Add a server for each node.",
-      position: pool.position,
-    }
-  );
+  if (pool === undefined) return undefined;
+  const message = `${pool.subject} does not name all ${count} nodes, so clients have no node while one of the others leads`;
+  const advice = "Add a server for each node.";
+  return { subject: pool.subject, message, advice, position: pool.position };
 }
 
 /** Reports a port that a remote proxy dials but that the node binds only to loopback. */
@@ -134,20 +135,20 @@ function findClosedPort(
   };
 }
 
-/** Returns whether a server has a node's id or folder as its name, or one of the addresses in its options. */
-function isNamed({ entries, subject }: DeclaredNode, { name, host }: PooledServer): boolean {
-  const simplify = (item: string) => item.toLowerCase().replace(/:\d+$|[-_]/g, "");
-  const own = entries
+/** Returns whether a server's name or host matches a node's id, file path or configured addresses. */
+function refersToNode({ entries, subject }: DeclaredNode, { name, host }: PooledServer): boolean {
+  const normalize = (item: string) => item.toLowerCase().replace(/:\d+$|[-_]/g, "");
+  const values = entries
     .filter((entry) => /^(?:cluster\.id|tlsextra\w+|(?:rpc|rest|)listen)$/.test(entry.name))
     .map(({ value }) => value);
-  const names = [...own, ...subject.split(/[ /]|\.conf$/)].filter(Boolean).map(simplify);
-  return [name, host, host.replace(/\..*/, "")].some((item) => names.includes(simplify(item)));
+  const names = [...values, ...subject.split(/[ /]|\.conf$/)].filter(Boolean).map(normalize);
+  return [name, host, host.replace(/\..*/, "")].some((item) => names.includes(normalize(item)));
 }
 
-/** Reports a node that does not listen where its `own` servers point. If none is known to be its own, one of `all` must reach each API. */
+/** Reports a node that does not listen at its servers, or at any host if those are unknown. */
 function findMissedSocket(
   node: DeclaredNode,
-  own: readonly PooledServer[],
+  nodeServers: readonly PooledServer[],
   all: readonly PooledServer[],
 ): LinkDefect | undefined {
   const sockets = listSockets(node);
@@ -161,7 +162,9 @@ function findMissedSocket(
           ![host, socket.host ?? ""].every(isIpAddress)),
     );
   const hosts =
-    own.length > 0 ? [own] : all.map(({ host }) => all.filter((item) => item.host === host));
+    nodeServers.length > 0
+      ? [nodeServers]
+      : all.map(({ host }) => all.filter((item) => item.host === host));
   const missed = hosts.map((servers) => servers.find((server) => !isOpen(server)));
   const [server] = missed.every(Boolean) ? missed : [];
   if (server === undefined || node.effective?.replicas[0]?.unreadOptions === "possible")
@@ -176,28 +179,26 @@ function findMissedSocket(
   };
 }
 
-function listOwnServers(
+function listNodeServers(
   node: DeclaredNode,
   nodes: readonly DeclaredNode[],
   servers: readonly PooledServer[],
 ) {
   return servers.filter(
     (server) =>
-      isNamed(node, server) && nodes.every((other) => other === node || !isNamed(other, server)),
+      refersToNode(node, server) &&
+      nodes.every((other) => other === node || !refersToNode(other, server)),
   );
 }
 
-/** Returns whether each pool has a server that stands for this node, all at one address. */
+/** Returns whether every pool has a server for this node, all with the same host. */
 function isInEveryPool(
   node: DeclaredNode,
   nodes: readonly DeclaredNode[],
-  direct: readonly ProxiedPool[],
+  directPools: readonly ProxiedPool[],
 ): boolean {
-  const own = listOwnServers(
-    node,
-    nodes,
-    direct.flatMap(({ servers }) => servers),
-  );
+  const allServers = directPools.flatMap(({ servers }) => servers);
+  const nodeServers = listNodeServers(node, nodes, allServers);
   // An address that only this node's certificate has is probably the one to dial.
   const addresses = node.entries.filter(
     ({ name, value }) =>
@@ -207,8 +208,8 @@ function isInEveryPool(
   const isElsewhere = ({ host }: PooledServer) =>
     isIpAddress(host) && addresses.length > 0 && addresses.every(({ value }) => value !== host);
   return (
-    !own.some(isElsewhere) &&
-    new Set(own.map(({ host }) => host)).size === 1 &&
-    direct.every((pool) => pool.servers.some((server) => own.includes(server)))
+    !nodeServers.some(isElsewhere) &&
+    new Set(nodeServers.map(({ host }) => host)).size === 1 &&
+    directPools.every((pool) => pool.servers.some((server) => nodeServers.includes(server)))
   );
 }

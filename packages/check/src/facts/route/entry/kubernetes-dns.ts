@@ -21,20 +21,24 @@ export function lookUpInKubernetes(
   if (isLoopback(address))
     return { endpoints: [{ host: from, ordinal: 0, port, isLoopback: true }] };
   if (isIpAddress(address)) return { endpoints: [] };
+  // An SRV name such as `_grpc._tcp.lnd` starts with the name of a port.
   const [, portName, name = ""] =
     /^(?:_([^.]+)\._tcp\.)?(.*?)\.?$/.exec(address.toLowerCase()) ?? [];
-  const readings = parseName(name, from, topology);
-  for (const reading of readings) {
+  const candidates = parseName(name, from, topology);
+  for (const candidate of candidates) {
     const service = topology.services.find(
       (item) =>
-        stripKind(item) === reading.service && mayShareNamespace(item.namespace, reading.namespace),
+        stripKind(item) === candidate.service &&
+        mayShareNamespace(item.namespace, candidate.namespace),
     );
     if (service === undefined) continue;
-    if (reading.pod !== undefined) return lookUpPod(reading.pod, port, service, topology);
+    if (candidate.pod !== undefined) return lookUpPod(candidate.pod, port, service, topology);
     return lookUpService(service, portName ?? port, topology);
   }
-  const [reading] = readings;
-  return reading === undefined ? { endpoints: [] } : explainUnknownName(address, reading, topology);
+  const [candidate] = candidates;
+  return candidate === undefined
+    ? { endpoints: [] }
+    : explainUnknownName(address, candidate, topology);
 }
 
 /** Returns the possible interpretations of a name, the likeliest first. A name outside the cluster domain has none. */
@@ -43,8 +47,8 @@ function parseName(
   from: Host,
   { hosts, services }: Topology,
 ): readonly ServiceName[] {
-  const local = name.replace(/\.svc(?:\..*)?$/, "");
-  const [first = "", second, third, ...more] = local.split(".");
+  const shortName = name.replace(/\.svc(?:\..*)?$/, "");
+  const [first = "", second, third, ...more] = shortName.split(".");
   const namespace = from.pod?.namespace;
   const isPod = hosts.some(({ pod }) => pod?.names.includes(first));
   const isService = (label?: string) => services.some((item) => stripKind(item) === label);
@@ -52,12 +56,12 @@ function parseName(
   if (more.length > 0) return [];
   if (third !== undefined) {
     const isSubdomain = hosts.some(({ pod }) => pod?.subdomain?.name === second);
-    const isInternal = local !== name || isService(second) || isSubdomain;
+    const isInternal = shortName !== name || isService(second) || isSubdomain;
     return isInternal ? [{ pod: first, service: second, namespace: third }] : [];
   }
   const asService = { service: first, namespace: second };
   const asPod = { pod: first, service: second, namespace };
-  if (local !== name) return [asService];
+  if (shortName !== name) return [asService];
   if (isService(first)) return isService(second) && isPod ? [asPod, asService] : [asService];
   return isPod || isService(second) ? [asPod] : [];
 }
@@ -94,7 +98,7 @@ function lookUpPod(
   topology: Topology,
 ): Lookup {
   const { pods } = selectPods(service, topology);
-  // The Service's own defect explains an empty selection.
+  // An empty selection is reported as a defect of the Service instead.
   if (pods.length === 0) return { service, endpoints: [] };
   const names = pods.flatMap(({ host, ordinal }) => host.pod?.names[ordinal] ?? []);
   const pod = pods.find(({ host, ordinal }) => host.pod?.names[ordinal] === name);
@@ -126,36 +130,36 @@ function lookUpPod(
   return { service, endpoints, mistake };
 }
 
-function explainUnknownName(address: string, reading: ServiceName, topology: Topology): Lookup {
+function explainUnknownName(address: string, candidate: ServiceName, topology: Topology): Lookup {
   const { services, nodes } = topology;
   const fail = (message: string, advice: string) => ({
     endpoints: [],
     mistake: { message, advice },
   });
-  const elsewhere = services.find((item) => stripKind(item) === reading.service);
+  const elsewhere = services.find((item) => stripKind(item) === candidate.service);
   if (elsewhere !== undefined) {
     return fail(
-      `${address} does not resolve: ${elsewhere.name} is in namespace ${elsewhere.namespace}, not ${reading.namespace}`,
+      `${address} does not resolve: ${elsewhere.name} is in namespace ${elsewhere.namespace}, not ${candidate.namespace}`,
       `Put the Service, the pods and this address into one namespace.`,
     );
   }
   const owner = [...nodes.keys()].find(({ pod }) =>
-    pod?.names.includes(reading.pod ?? reading.service),
+    pod?.names.includes(candidate.pod ?? candidate.service),
   );
   const subdomain = owner?.pod?.subdomain?.name;
-  if (subdomain !== undefined && subdomain !== reading.service) {
+  if (subdomain !== undefined && subdomain !== candidate.service) {
     return fail(
-      `${address} does not resolve: there is no Service ${reading.service}, and the pods' names are under ${subdomain}`,
-      `Write ${reading.pod ?? reading.service}.${subdomain}, followed by the namespace and svc.cluster.local.`,
+      `${address} does not resolve: there is no Service ${candidate.service}, and the pods' names are under ${subdomain}`,
+      `Write ${candidate.pod ?? candidate.service}.${subdomain}, followed by the namespace and svc.cluster.local.`,
     );
   }
   const headless = services.find(
     (item) =>
       item.isHeadless && selectPods(item, topology).pods.some(({ host }) => nodes.has(host)),
   );
-  if (headless === undefined) return { endpoints: [], missingService: reading.service };
+  if (headless === undefined) return { endpoints: [], missingService: candidate.service };
   return fail(
-    `${address} does not resolve: there is no Service ${reading.service}, and the pods' headless Service is ${stripKind(headless)}`,
+    `${address} does not resolve: there is no Service ${candidate.service}, and the pods' headless Service is ${stripKind(headless)}`,
     `Use one name for the headless Service, for serviceName and in this address.`,
   );
 }

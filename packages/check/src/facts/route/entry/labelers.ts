@@ -13,11 +13,11 @@ interface Labeling {
   readonly key: string;
   /** The values that it can have. One that is computed at run time is undefined. */
   readonly values: readonly (string | undefined)[];
-  /** The value that marks the leader, if its wording says so. */
+  /** The value that looks like it marks the leader, such as `active`. */
   readonly leaderValue: string | undefined;
 }
 
-/** Adds the defects about a leader's label that no Service selects, or that its labeler may not set. */
+/** Adds a defect for each Service that ignores the leader label, or selects one that is never set. */
 export function applyLabelers(
   entry: Entry,
   context: EntryContext,
@@ -63,9 +63,10 @@ function listLabelings(program: DeployedProgram): readonly Labeling[] {
   ];
   return pairs.map(([, key = "", value = ""]) => {
     const values = listValues(value, text);
-    const isFlag = /leader|active|primary|master/i.test(key);
+    const isBooleanLabel = /leader|active|primary|master/i.test(key);
     const marksLeader = (item = "") =>
-      /^(?:leader|active|primary|master)$/i.test(item) || (isFlag && /^(?:true|yes)$/.test(item));
+      /^(?:leader|active|primary|master)$/i.test(item) ||
+      (isBooleanLabel && /^(?:true|yes)$/.test(item));
     return { program, key, values, leaderValue: values.find(marksLeader) };
   });
 }
@@ -106,14 +107,14 @@ function findUnsetLabel(
 ): LinkDefect | undefined {
   const [key, value] = selectPods(service, context).leaderLabel?.text.split(": ") ?? [];
   if (key === undefined) return undefined;
-  const own = labelings.filter((item) => item.key === key);
-  const programs = own.map(({ program }) => program);
+  const keyLabelings = labelings.filter((item) => item.key === key);
+  const programs = keyLabelings.map(({ program }) => program);
   const mayBeSetByOthers = context.hosts.some(
     ({ name, pod }) =>
       hasWord(pod?.labelerText ?? "", key) && !programs.some(({ owner }) => owner === name),
   );
   if (programs.length === 0 || mayBeSetByOthers) return undefined;
-  const values = own.flatMap((item) => item.values);
+  const values = keyLabelings.flatMap((item) => item.values);
   // A command that was not understood may still set the value.
   const isMentioned = programs.some(({ text }) =>
     text
@@ -132,11 +133,8 @@ function findUnsetLabel(
   const denials = programs.map((program) => findMissingPermission(program, infrastructure));
   const [denial] = denials;
   if (denial === undefined || denials.includes(undefined)) return undefined;
-  return {
-    ...denial,
-    subject: service.name,
-    message: `${denial.message}, so no pod gets the label ${key} that ${service.name} selects`,
-  };
+  const message = `${denial.message}, so no pod gets the label ${key} that ${service.name} selects`;
+  return { ...denial, subject: service.name, message };
 }
 
 /** Lists the Services through which clients or proxies reach the nodes. */
@@ -145,7 +143,7 @@ function listUsedServices({ fronts, pools }: Entry): readonly Service[] {
   return [...new Set([...fronts, ...servers].flatMap(({ service }) => service ?? []))];
 }
 
-/** Says that the route relies on a label, since whatever moves it is never run. */
+/** Returns the assumption for a route that relies on a leader label, since labelers are not simulated. */
 export function describeLabelAssumption(entry: Entry, context: EntryContext): string | undefined {
   const [label] = listUsedServices(entry).flatMap(
     (service) => selectPods(service, context).leaderLabel ?? [],
@@ -155,7 +153,7 @@ export function describeLabelAssumption(entry: Entry, context: EntryContext): st
   );
 }
 
-/** Lists the values of a word in a script without quotes: a literal, a variable, or a function's first argument. */
+/** Lists the possible values of `leader`, `$role` or `$1` in a script whose quotes have been removed. */
 function listValues(word: string, script: string): readonly (string | undefined)[] {
   const toLiteral = (text = "") => (/^[\w.-]+$/.test(text) ? text : undefined);
   const variable = /^\$\{?(\w+)\}?$/.exec(word)?.[1];

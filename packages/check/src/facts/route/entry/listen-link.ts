@@ -1,8 +1,13 @@
 import { inflect, pluralize } from "@leaderlab/options";
 import { formatList } from "../../../model/format.ts";
-import type { ResolvedLink } from "../../../model/route/resolved-route.ts";
+import type { LinkDefect, ResolvedLink } from "../../../model/route/resolved-route.ts";
 import type { Reception } from "./arrivals.ts";
 import type { Topology } from "./topology.ts";
+
+const isSameFix = (a: LinkDefect, b: LinkDefect) =>
+  a.advice === b.advice &&
+  a.position?.file === b.position?.file &&
+  a.position?.line === b.position?.line;
 
 /** Resolves the `listen` link. Returns undefined if no connection in the files gets to a node. */
 export function resolveListenLink(
@@ -23,16 +28,7 @@ export function resolveListenLink(
   // Report each option that has to change once, even if several nodes or callers are affected.
   const defects = atNodes
     .flatMap(({ listenDefect }) => listenDefect ?? [])
-    .filter(
-      ({ advice, position }, index, all) =>
-        index ===
-        all.findIndex(
-          (other) =>
-            other.advice === advice &&
-            other.position?.file === position?.file &&
-            other.position?.line === position?.line,
-        ),
-    );
+    .filter((defect, index, all) => index === all.findIndex((other) => isSameFix(defect, other)));
   const position = defects[0]?.position ?? nodes.get(first.arrival.host)?.launch?.position;
   const link = { kind: "listen", text, ...(position && { position }) } as const;
   if (defects.length > 0) return { ...link, status: "broken", defects };

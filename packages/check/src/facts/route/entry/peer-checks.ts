@@ -21,10 +21,10 @@ export function explainClosedPeerPort(endpoint: Endpoint, topology: Topology): M
   const ports = addresses.flatMap((item) => item.port ?? []);
   const cause =
     atPort.length > 0 ? "lnd accepts peers on localhost only" : describeListener("peers", ports);
-  const listen = `${ports.length === 0 ? "Remove nolisten, and set" : "Set"} listen=0.0.0.0:${port}.`;
-  const other = addresses.find(({ scope }) => scope !== "loopback");
+  const listenAdvice = `${ports.length === 0 ? "Remove nolisten, and set" : "Set"} listen=0.0.0.0:${port}.`;
+  const reachable = addresses.find(({ scope }) => scope !== "loopback");
   return {
     message: `health checks go to port ${port} of ${formatReplica(endpoint)}, but ${cause}`,
-    advice: other === undefined ? listen : `Check port ${other.port}.`,
+    advice: reachable === undefined ? listenAdvice : `Check port ${reachable.port}.`,
   };
 }

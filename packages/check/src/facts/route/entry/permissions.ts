@@ -17,7 +17,7 @@ export function findMissingPermission(
   { subject, serviceAccount, namespace, text, env }: DeployedProgram,
   { roles = [], bindings = [] }: Infrastructure,
 ): Mistake | undefined {
-  // Other credentials, or a subresource, are subject to other rules.
+  // With other credentials or a subresource, these RBAC rules may not apply.
   if (env.has("KUBECONFIG") || /kubeconfig|--(?:token|as|subresource)\b|\/status\b/i.test(text))
     return undefined;
   const isAccount = (item: Subject) =>
@@ -27,21 +27,21 @@ export function findMissingPermission(
     hasPlaceholder(item.name) ||
     /^system:(?:authenticated|serviceaccounts)\b/.test(item.name) ||
     (item.kind === "User" && item.name.endsWith(`:${serviceAccount}`));
-  const own = bindings.find(({ subjects }) =>
+  const accountBinding = bindings.find(({ subjects }) =>
     subjects.some((item) => isAccount(item) && mayShareNamespace(item.namespace, namespace)),
   );
-  const role = roles.find(({ name }) => name === own?.role);
-  const granted = bindings
+  const role = roles.find(({ name }) => name === accountBinding?.role);
+  const rolesPerBinding = bindings
     .filter(({ subjects }) => subjects.some(mayApply))
     .map((binding) => roles.filter(({ name }) => name === binding.role));
-  if (role === undefined || granted.some((found) => found.length === 0)) return undefined;
-  const podRules = granted
+  if (role === undefined || rolesPerBinding.some((found) => found.length === 0)) return undefined;
+  const podRules = rolesPerBinding
     .flat()
     .flatMap(({ name, rules }) => rules.map((rule) => ({ ...rule, name })))
     .filter((rule) => mayInclude(rule.apiGroups, "") && mayInclude(rule.resources, "pods"));
   const mayPatch =
     podRules.some(({ verbs }) => mayInclude(verbs, "patch")) ||
-    granted.flat().some(({ isAggregated }) => isAggregated);
+    rolesPerBinding.flat().some(({ isAggregated }) => isAggregated);
   if (mayPatch) return undefined;
   const { name, position } = podRules[0] ?? role;
   return {

@@ -7,7 +7,7 @@ import { stripKind } from "./topology.ts";
 import type { Entry } from "./trace-entry.ts";
 import { findApi, findPoolsAt } from "./trace-pools.ts";
 
-/** Adds the defects of the objects that name one of the cluster's Services, since each is a way in. */
+/** Adds the defects of objects, such as an Ingress, that refer to one of the cluster's Services. */
 export function applyReferences(
   entry: Entry,
   context: EntryContext,
@@ -16,8 +16,8 @@ export function applyReferences(
   const defects = (infrastructure?.references ?? []).flatMap(
     (item) => checkReference(item, entry, context) ?? [],
   );
-  const side = entry.fronts.length > 0 ? "frontDefects" : "backendDefects";
-  return { ...entry, [side]: [...entry[side], ...defects] };
+  const defectList = entry.fronts.length > 0 ? "frontDefects" : "backendDefects";
+  return { ...entry, [defectList]: [...entry[defectList], ...defects] };
 }
 
 function checkReference(
@@ -29,7 +29,7 @@ function checkReference(
     (item) => stripKind(item) === name && mayShareNamespace(item.namespace, namespace),
   );
   const front = entry.fronts.find((item) => item.service !== service)?.service;
-  const useFront = `Name ${front?.name ?? "a Service that leads only to the leader"}.`;
+  const frontAdvice = `Name ${front?.name ?? "a Service that leads only to the leader"}.`;
   const report = (
     problem: string,
     advice: string,
@@ -43,7 +43,7 @@ function checkReference(
   });
   if (service === undefined)
     return isRoute && Number(port) === apis.gRPC.port
-      ? report("is not in the checked files", useFront, "pass its manifest too")
+      ? report("is not in the checked files", frontAdvice, "pass its manifest too")
       : undefined;
   const pools = [...entry.pools.keys()];
   const { pods, leaderLabel } = selectPods(service, context);
@@ -56,12 +56,12 @@ function checkReference(
   const reachesNodes = ports
     .flatMap((item) => mapServicePort(item, pods).endpoints)
     .some((item) => findApi(item, context) && findPoolsAt(item, pools).length === 0);
-  // Where readiness is meant to find the leader, the probe or the Service has the defect.
+  // If readiness is meant to find the leader, the probe or the Service gets the finding instead.
   const findsLeader =
     leaderLabel !== undefined ||
     entry.readinessServices.includes(service) ||
     !context.includesStandbys(service);
   return reachesNodes && pods.length > 1 && !findsLeader
-    ? report("includes standbys, and they serve no requests", useFront)
+    ? report("includes standbys, and they serve no requests", frontAdvice)
     : undefined;
 }

@@ -7,7 +7,7 @@ import { apis } from "./sockets.ts";
 import type { Topology } from "./topology.ts";
 import { checksPeerPorts, findApi, listEndpoints, type TracedPool } from "./trace-pools.ts";
 
-/** Tries the pools of a route, with the servers that their names resolve to. */
+/** Runs the traffic and health checks of a route's pools against simulated nodes. */
 export function observeRoutedPools(
   choosers: ReadonlyMap<TracedPool, Chooser>,
   topology: Topology,
@@ -16,7 +16,7 @@ export function observeRoutedPools(
   const pools = [...choosers]
     .filter(([{ proxy }]) => proxy.kind !== "leaderlab proxy")
     .map(([traced, chooser]) => toResolvedPool(traced, chooser, topology));
-  // The route reports a node without REST, and a peer port that the checks miss.
+  // Other links report a missing REST API or peer port, so the simulated node keeps its defaults.
   const entries =
     node?.entries.filter(({ name }) => !/^(?:norest|nolisten|listen)$/.test(name)) ?? [];
   return observePools(pools, toNodeFlags(entries));
@@ -44,7 +44,7 @@ function toResolvedPool(traced: TracedPool, chooser: Chooser, topology: Topology
   return {
     ...pool,
     servers: Array.from({ length: count }, (_, index) => {
-      // The listen link judges each server's check port.
+      // The `listen` link has already verified each server's check port.
       const { checkPort: _checkPort, ...server } = (servers[index] ?? first).server;
       return { ...server, ...(port !== undefined && { port }) };
     }),

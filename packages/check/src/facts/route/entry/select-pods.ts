@@ -4,14 +4,13 @@ import { formatList } from "../../../model/format.ts";
 import type { Endpoint, Mistake, Replica, Topology } from "./topology.ts";
 import { listReplicas } from "./topology.ts";
 
-/** The pods that a Service selects. */
 export interface Selection {
   readonly pods: readonly Replica[];
   /** The label that only the leader's pod gets while it runs, and whether the files show what sets it. */
   readonly leaderLabel?: { readonly text: string; readonly isSetInFiles: boolean };
 }
 
-/** An object without a namespace gets one when it is applied, and so may be in any. */
+/** Returns whether two namespaces may be equal. An unset one is chosen when the object is applied. */
 export const mayShareNamespace = (a: string | undefined, b: string | undefined) =>
   a === undefined || b === undefined || a === b;
 
@@ -24,22 +23,28 @@ export function selectPods(service: Service, { hosts, nodes }: Topology): Select
   const pods = candidates.filter((pod) => findMismatches(service, pod).length === 0);
   if (pods.length > 0) return { pods };
   const labelerText = hosts.map(({ pod }) => pod?.labelerText).join("\n");
-  const isSet = ([key, value]: Label) => hasWord(labelerText, key) && hasWord(labelerText, value);
-  const mayBeSet = (label: Label) =>
+  const isSetByLabeler = ([key, value]: Label) =>
+    hasWord(labelerText, key) && hasWord(labelerText, value);
+  const looksLikeLeaderLabel = (label: Label) =>
     /(?:^|[^a-z])(?:leader|active|primary|master)(?:[^a-z]|$)/i.test(label.join("="));
   const labeled = candidates.filter((pod) => {
     const [label, ...others] = findMismatches(service, pod);
     if (label === undefined || others.length > 0 || !nodes.has(pod.host)) return false;
-    return mayBeSet(label) || (isSet(label) && pod.host.pod?.labels.has(label[0]) === false);
+    return (
+      looksLikeLeaderLabel(label) ||
+      (isSetByLabeler(label) && pod.host.pod?.labels.has(label[0]) === false)
+    );
   });
   const [label] = labeled.flatMap((pod) => findMismatches(service, pod));
   if (label === undefined) return { pods: [] };
-  return { pods: labeled, leaderLabel: { text: label.join(": "), isSetInFiles: isSet(label) } };
+  return {
+    pods: labeled,
+    leaderLabel: { text: label.join(": "), isSetInFiles: isSetByLabeler(label) },
+  };
 }
 
 type Label = readonly [key: string, value: string];
 
-/** Returns whether a text has a label's key or value as a whole word. */
 export const hasWord = (text: string, word: string) => text.split(/[^\w./-]+/).includes(word);
 
 /** Returns the labels of a selector that a pod lacks. A StatefulSet adds each pod's name and index. */
@@ -58,8 +63,8 @@ export function explainEmptySelection(service: Service, hosts: readonly Host[]):
   const scored = hosts.map((host) => ({
     host,
     mismatches: findMismatches(service, { host, ordinal: 0 }),
-    // A misspelled value usually starts like the right one.
-    likeness: Math.max(
+    // A misspelled value usually shares a long prefix with the right one.
+    prefixLength: Math.max(
       0,
       ...[...service.selector].map(([key, value]) =>
         [...`${value}\0`].findIndex((char, at) => char !== host.pod?.labels.get(key)?.[at]),
@@ -67,7 +72,7 @@ export function explainEmptySelection(service: Service, hosts: readonly Host[]):
     ),
   }));
   const [nearest] = scored.toSorted(
-    (a, b) => a.mismatches.length - b.mismatches.length || b.likeness - a.likeness,
+    (a, b) => a.mismatches.length - b.mismatches.length || b.prefixLength - a.prefixLength,
   );
   const { name, pod } = nearest?.host ?? {};
   const [key = "", value] = nearest?.mismatches[0] ?? [];

@@ -3,6 +3,7 @@ import { isLoopback } from "../../../model/deployment/host.ts";
 import { hasPlaceholder } from "../../../model/deployment/launch.ts";
 import { type ConfEntry, findLastEntry } from "../../../model/deployment/lnd-settings.ts";
 import { peerPort } from "../../../model/deployment/proxied-pool.ts";
+import { isEnabled } from "../members.ts";
 
 /** lnd's two APIs, with the options and default ports of their listeners. */
 export const apis = {
@@ -16,7 +17,7 @@ export type Api = keyof typeof apis;
 export interface Address {
   /** Undefined if it comes from a variable whose value is not in the files. */
   readonly port: number | undefined;
-  /** `address` is one particular interface other than loopback. */
+  /** `address` means one specific interface other than loopback. */
   readonly scope: "loopback" | "address" | "all";
   /** The host as it is written, without brackets. Undefined for lnd's default. */
   readonly host?: string;
@@ -24,18 +25,13 @@ export interface Address {
   readonly entry?: ConfEntry;
 }
 
-/** An address on which a node serves one of its APIs. */
 export interface Socket extends Address {
   readonly api: Api;
 }
 
 /** Returns the option that turns REST off, if it is set. */
-export const findNoRest = (node: DeclaredNode) => findEnabled(node, "norest");
-
-function findEnabled({ entries }: DeclaredNode, name: string): ConfEntry | undefined {
-  const entry = findLastEntry(entries, name);
-  return /^(?:|1|t|true)$/i.test(entry?.value ?? "false") ? entry : undefined;
-}
+export const findNoRest = (node: DeclaredNode) =>
+  isEnabled(node, "norest") ? findLastEntry(node.entries, "norest") : undefined;
 
 /** Returns the addresses on which a node listens for gRPC and REST. */
 export function listSockets(node: DeclaredNode): readonly Socket[] {
@@ -49,11 +45,11 @@ export function listSockets(node: DeclaredNode): readonly Socket[] {
 
 /** Returns the addresses on which a node accepts peers once it leads and is unlocked. */
 export function listPeerAddresses(node: DeclaredNode): readonly Address[] {
-  if (findEnabled(node, "nolisten") !== undefined) return [];
+  if (isEnabled(node, "nolisten")) return [];
   return listAddresses(node, "listen", { port: peerPort, scope: "all" });
 }
 
-/** Returns whether the checked files determine an option's ports, given the addresses that were found for it. */
+/** Returns whether the checked files fully determine the `addresses` of a listen option. */
 export function isListenerKnown(
   { effective, entries }: DeclaredNode,
   option: string,
@@ -63,7 +59,7 @@ export function isListenerKnown(
   if (unreadOptions === "possible" || addresses.some(({ port }) => port === undefined))
     return false;
   const listPorts = (items: readonly ConfEntry[]) =>
-    items.flatMap((item) => (item.name === option ? [parse(item, 0).port] : [])).join();
+    items.flatMap((item) => (item.name === option ? [parseAddress(item, 0).port] : [])).join();
   // Replicas may derive their ports from their ordinals.
   if (effective?.replicas.some((replica) => listPorts(replica.entries) !== listPorts(entries)))
     return false;
@@ -77,15 +73,15 @@ function listAddresses(node: DeclaredNode, option: string, fallback: Address): r
   if (entries.length === 0) return [fallback];
   return entries
     .filter(({ value }) => !/^unix/.test(value))
-    .map((entry) => parse(entry, fallback.port));
+    .map((entry) => parseAddress(entry, fallback.port));
 }
 
-/** Parses a listen address as lnd does: the host defaults to localhost, and the port to `lndDefault`. */
-function parse(entry: ConfEntry, lndDefault: number | undefined): Address {
+/** Parses a listen address as lnd does: the host defaults to localhost, and the port to `fallbackPort`. */
+function parseAddress(entry: ConfEntry, fallbackPort: number | undefined): Address {
   const address = entry.value.replace(/^tcp[46]?:(?:\/\/)?/, "").replace(/^(?=\d+$)/, "localhost:");
   const [, host = address, port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(address) ?? [];
   const isAll = /^(?:|0\.0\.0\.0|\[?::\]?)$/.test(host) || hasPlaceholder(host);
-  const defaultPort = hasPlaceholder(address) ? undefined : lndDefault;
+  const defaultPort = hasPlaceholder(address) ? undefined : fallbackPort;
   return {
     port: port === undefined ? defaultPort : Number(port),
     scope: isLoopback(host) ? "loopback" : isAll ? "all" : "address",

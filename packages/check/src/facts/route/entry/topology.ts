@@ -22,7 +22,6 @@ export interface Replica {
   readonly ordinal: number;
 }
 
-/** Where a connection ends up. */
 export interface Endpoint extends Replica {
   /** Undefined if the configuration gives none. */
   readonly port: number | undefined;
@@ -40,7 +39,7 @@ export interface Mistake {
   readonly uncertainty?: Uncertainty;
 }
 
-/** What an address resolves to. Without endpoints, a mistake or a missing Service, it is outside the deployment. */
+/** What an address resolves to. If every field is empty, the address is outside the deployment. */
 export interface Lookup {
   readonly endpoints: readonly Endpoint[];
   /** The Service that provides the name. */
@@ -71,11 +70,11 @@ export function createTopology(group: NodeGroup, deployment: Deployment): Topolo
   );
   const nodes = group.nodes.flatMap((node) => {
     const workload = group.workloads.find(({ lndNodes }) => lndNodes.includes(node));
-    const own = declared.find(
+    const nodeHost = declared.find(
       ({ name, pod }) =>
         name === (workload?.name ?? node.subject) && pod?.namespace === workload?.namespace,
     );
-    const host = own && merged.get(findOwner(own));
+    const host = nodeHost && merged.get(findOwner(nodeHost));
     return host === undefined ? [] : [[host, node] as const];
   });
   const services = deployment.kubernetes?.services ?? [];
@@ -92,19 +91,20 @@ export function createTopology(group: NodeGroup, deployment: Deployment): Topolo
   };
 }
 
-/** Files for different environments may define the same object. Keeps the definition that is nearest to `file`. */
+/** Of several definitions of one object, keeps the one whose path shares the longest prefix with `file`. */
 function keepNearest<Item extends { readonly name: string; readonly position: Position }>(
   items: readonly Item[],
   getNamespace: (item: Item) => string | undefined,
   file: string,
 ): readonly Item[] {
-  const countShared = ({ position }: Item) =>
+  const getCommonPrefixLength = ({ position }: Item) =>
     [...`${position.file}\0`].findIndex((char, index) => char !== file[index]);
   const nearest = new Map<string, Item>();
   for (const item of items) {
     const key = `${getNamespace(item)} ${item.name}`;
     const other = nearest.get(key);
-    if (other === undefined || countShared(item) > countShared(other)) nearest.set(key, item);
+    if (other === undefined || getCommonPrefixLength(item) > getCommonPrefixLength(other))
+      nearest.set(key, item);
   }
   return [...nearest.values()];
 }
@@ -112,7 +112,6 @@ function keepNearest<Item extends { readonly name: string; readonly position: Po
 /** The number of replicas that are examined per host. More would only repeat the defects. */
 const maxReplicas = 100;
 
-/** Returns each replica of a host. */
 export function listReplicas(host: Host): readonly Replica[] {
   const length = Math.min(host.replicas, maxReplicas);
   return Array.from({ length }, (_, ordinal) => ({ host, ordinal }));

@@ -36,15 +36,15 @@ export function traceEntry(context: EntryContext): Entry {
       .filter(([, chooser]) => choosers.includes(chooser))
       .flatMap(([{ servers }]) => servers.flatMap(({ service }) => service ?? []));
   const discoveryServices = listServices("pool", "none");
-  const inner = listServices("pool", "none", "service", "proxy");
+  const behindProxy = listServices("pool", "none", "service", "proxy");
   const services = traceServices(traced, context);
-  const outer = services.filter(({ service }) => !inner.includes(service));
-  const balanced = outer.filter(({ service }) => !service.isHeadless);
-  // Without another way in, clients resolve a headless Service, which lists the ready pods.
+  const clientFacing = services.filter(({ service }) => !behindProxy.includes(service));
+  const balanced = clientFacing.filter(({ service }) => !service.isHeadless);
+  // With no proxy or other Service, clients resolve a headless Service, which lists the ready pods.
   const fronts =
     balanced.length > 0 || traced.length > 0
       ? balanced
-      : outer.filter(({ service }) => !service.publishesNotReady);
+      : clientFacing.filter(({ service }) => !service.publishesNotReady);
   const choosesLeader = (pool: TracedPool) => pools.get(pool) !== "none";
   const direct = fronts.filter(({ arrivals, service, pods }) =>
     service.isHeadless
@@ -63,22 +63,16 @@ export function traceEntry(context: EntryContext): Entry {
     .map((arrival) => receive(arrival, traced, context));
   const findPortMistakes = (receptions: readonly Reception[]) =>
     receptions.flatMap(({ defect }) => defect ?? []);
+  const readinessFronts = direct.filter(
+    (item) => item.leaderLabel === undefined && !bypasses.has(item) && !isForOnePod(item, context),
+  );
+  const readinessBackends = services.filter(
+    ({ service, leaderLabel }) => !leaderLabel && listServices("service").includes(service),
+  );
   return {
     pools,
     fronts,
-    readinessServices: [
-      ...direct
-        .filter(
-          (item) =>
-            item.leaderLabel === undefined && !bypasses.has(item) && !isForOnePod(item, context),
-        )
-        .map(({ service }) => service),
-      ...services
-        .filter(
-          ({ service, leaderLabel }) => !leaderLabel && listServices("service").includes(service),
-        )
-        .map(({ service }) => service),
-    ],
+    readinessServices: [...readinessFronts, ...readinessBackends].map(({ service }) => service),
     discoveryServices,
     receptions: [...frontReceptions, ...backendReceptions],
     frontDefects: [
@@ -122,18 +116,15 @@ function findBypasses(
   const advice = context.nodes.has(proxy.host)
     ? `Set ${target}.`
     : `Set the selector to {${labels}}, and ${target}.`;
+  const bypasses = direct.filter(
+    (item) =>
+      context.includesStandbys(item.service) && !item.leaderLabel && !isForOnePod(item, context),
+  );
   return new Map(
-    direct
-      .filter(
-        (item) =>
-          context.includesStandbys(item.service) &&
-          !item.leaderLabel &&
-          !isForOnePod(item, context),
-      )
-      .map((item) => {
-        const { name: subject, selectorPosition: position } = item.service;
-        const message = `${subject} sends clients straight to lnd's pods, standbys too, instead of to the proxy of ${name}`;
-        return [item, { subject, message, advice, position }];
-      }),
+    bypasses.map((item) => {
+      const { name: subject, selectorPosition: position } = item.service;
+      const message = `${subject} sends clients straight to lnd's pods, standbys too, instead of to the proxy of ${name}`;
+      return [item, { subject, message, advice, position }];
+    }),
   );
 }

@@ -23,7 +23,7 @@ export interface TracedService extends Selection {
   readonly defects: readonly LinkDefect[];
 }
 
-/** Returns the Services that matter for the nodes' APIs, with the mistakes in their selectors and ports. */
+/** Returns the Services for the nodes' APIs, with any mistakes in their selectors and ports. */
 export function traceServices(
   pools: readonly TracedPool[],
   topology: Topology,
@@ -35,33 +35,33 @@ export function traceServices(
     .map((service) => ({ service, ...selectPods(service, topology) }));
   const traced = all.flatMap((item) => traceSelected(item, targets, pools, topology) ?? []);
   const hasFront = traced.some(({ service }) => !service.isHeadless);
-  const astray = all.flatMap(({ service, pods }): readonly TracedService[] => {
-    const isNamed = pools.some(({ servers }) => servers.some((item) => item.service === service));
+  const misdirected = all.flatMap(({ service, pods }): readonly TracedService[] => {
+    const isBackend = pools.some(({ servers }) => servers.some((item) => item.service === service));
     const isForLnd = looksLikeFront(service);
-    const [stranger] = pods;
-    const isAstray =
-      stranger === undefined
-        ? isNamed || isForLnd
+    const [selectedPod] = pods;
+    const isMisdirected =
+      selectedPod === undefined
+        ? isBackend || isForLnd
         : isForLnd && !hasFront && pods.every(({ host }) => isUnrelated(host, service, targets));
-    if (!isAstray) return [];
+    if (!isMisdirected) return [];
     const mistake =
-      stranger === undefined
+      selectedPod === undefined
         ? explainEmptySelection(service, service.isHeadless ? [...nodes.keys()] : targets)
         : {
             ...explainEmptySelection(service, targets),
-            message: `${service.name} selects the pods of ${stranger.host.name}, which run neither lnd nor its proxy`,
+            message: `${service.name} selects the pods of ${selectedPod.host.name}, which run neither lnd nor its proxy`,
           };
     // If clients have another way in, this Service may be unused, or select pods outside the checked files.
-    const isNeeded = isNamed || (!hasFront && !service.isHeadless);
+    const isNeeded = isBackend || (!hasFront && !service.isHeadless);
 
     const uncertainty = isNeeded ? undefined : { condition: "clients use this Service" };
     const defect = { subject: service.name, ...mistake, uncertainty };
     return [{ service, pods: [], arrivals: [], defects: [defect] }];
   });
-  return [...traced, ...astray];
+  return [...traced, ...misdirected];
 }
 
-/** Returns whether a Service's ports and name say that it is for lnd's clients. */
+/** Returns whether a Service's ports and name suggest that it is for lnd's clients. */
 function looksLikeFront({ name, selector, ports }: Service): boolean {
   const isNamedAfterLnd = mentionsLnd(`${name} ${[...selector.values()].join(" ")}`);
   const isForBackend = /bitcoin|btcd|etcd/.test(name);
@@ -88,8 +88,8 @@ function traceSelected(
   topology: Topology,
 ): TracedService | undefined {
   const { service, pods } = selected;
-  const own = pods.filter(({ host }) => targets.includes(host));
-  if (own.length === 0) return undefined;
+  const targetPods = pods.filter(({ host }) => targets.includes(host));
+  if (targetPods.length === 0) return undefined;
   // Clients of a headless Service connect to the pods themselves, whatever its ports say.
   if (service.isHeadless) return { ...selected, arrivals: [], defects: [] };
   const leadsToApi = (endpoint: Endpoint) =>
@@ -97,20 +97,20 @@ function traceSelected(
   const isSidecarPort = ({ host, port }: Endpoint) =>
     topology.nodes.has(host) && host.pod?.ports.some((item) => item.port === port && !item.isLnd);
   const ports = service.ports.flatMap((port) => {
-    const { endpoints, mistake } = mapServicePort(port, own);
+    const { endpoints, mistake } = mapServicePort(port, targetPods);
     const isRest = port.port === apis.REST.port && /^(?:https?|undefined)$/.test(`${port.name}`);
     const isDeadEnd = endpoints.some(
-      (item) => !leadsToApi(item) && isLostRest(port, item, topology),
+      (item) => !leadsToApi(item) && isMisdirectedRest(port, item, topology),
     );
     const api = guessApi(port.name, port.port) ?? (isDeadEnd ? "REST" : undefined);
-    const isMeant = (api !== undefined || isRest) && !endpoints.some(isSidecarPort);
-    return isMeant || endpoints.some(leadsToApi) ? [{ port, api, endpoints, mistake }] : [];
+    const isForApi = (api !== undefined || isRest) && !endpoints.some(isSidecarPort);
+    return isForApi || endpoints.some(leadsToApi) ? [{ port, api, endpoints, mistake }] : [];
   });
   if (ports.length === 0) return undefined;
   const subject = service.name;
   const mistakes = [
     ...ports.flatMap(({ mistake }) => mistake ?? []),
-    ...ports.flatMap(({ port }) => findStrangers(port, selected, targets)),
+    ...ports.flatMap(({ port }) => findUnintendedPods(port, selected, targets)),
   ];
   return {
     ...selected,
@@ -121,8 +121,11 @@ function traceSelected(
   };
 }
 
+/** lnd's default ports for Let's Encrypt, Prometheus, peers and the watchtower. */
+const otherLndPorts = [80, 8989, 9735, 9911];
+
 /** Returns whether a Service's port seems meant for REST, and targets a pod in which only lnd could answer it. */
-function isLostRest(
+function isMisdirectedRest(
   { name = "", port }: ServicePort,
   { host, port: target }: Endpoint,
   { nodes, hasSidecars }: Topology,
@@ -131,14 +134,14 @@ function isLostRest(
   if (node?.launch === undefined || !isOfficialImage(node.launch.image)) return false;
   // Other options open ports too, such as prometheus.listen, pprof and letsencryptlisten.
   const isOpen = node.entries.some(({ value }) => value.split(":").at(-1) === String(target));
-  if (isOpen || [80, 8989, 9735, 9911].includes(target ?? 0)) return false;
+  if (isOpen || otherLndPorts.includes(target ?? 0)) return false;
   const isForHttp = /^(?:https?|api|https?-api)$/.test(name) || (name === "" && port === 443);
   const isDefault = target === apis.REST.port && (isForHttp || name === "");
   return hasSidecars ? isDefault && host.pod?.ports.length !== 0 : isDefault || isForHttp;
 }
 
 /** Finds a selector that also matches other pods, which then get their share of the connections. */
-function findStrangers(
+function findUnintendedPods(
   port: ServicePort,
   { service, pods }: Selection & { readonly service: Service },
   targets: readonly Host[],
@@ -162,14 +165,9 @@ export function findUnselectedNodes(
   const service = fronts[0]?.service;
   if (service === undefined || pods.length === 0 || missed.length === 0) return [];
   const names = formatList(missed.map(formatReplica));
-  return [
-    {
-      subject: service.name,
-      message: `${service.name} does not select ${names}, so clients have no node while ${missed.length === 1 ? "that pod" : "one of them"} leads`,
-      advice: "Select only labels that the pods of all nodes have.",
-      position: service.selectorPosition,
-    },
-  ];
+  const message = `${service.name} does not select ${names}, so clients have no node while ${missed.length === 1 ? "that pod" : "one of them"} leads`;
+  const advice = "Select only labels that the pods of all nodes have.";
+  return [{ subject: service.name, message, advice, position: service.selectorPosition }];
 }
 
 /** Returns the connections that the published ports of a compose proxy bring to it. */
@@ -177,17 +175,17 @@ export function listPublishedArrivals(pools: readonly TracedPool[]): readonly Ar
   return [...new Set(pools.map(({ host }) => host))].flatMap((host) => {
     const ports = host.compose?.ports ?? [];
     const listeners = host.proxies.flatMap((proxy) => proxy.listeners ?? []);
-    const isEntered = ports.some(({ port }) => findPoolsAt({ host, port }, pools).length > 0);
+    const hasWorkingPort = ports.some(({ port }) => findPoolsAt({ host, port }, pools).length > 0);
     return ports.flatMap(({ port, published, position }): readonly Arrival[] => {
       const api = guessApi(undefined, published);
-      const isDead =
-        (!isEntered || published === apis.REST.port) &&
+      const isUnserved =
+        (!hasWorkingPort || published === apis.REST.port) &&
         !listeners.some((item) => item.port === port);
-      const isMeant = api !== undefined || isDead || findPoolsAt({ host, port }, pools).length > 0;
+      const isForApi =
+        api !== undefined || isUnserved || findPoolsAt({ host, port }, pools).length > 0;
       const subject = `the published port ${published ?? port} of ${stripKind(host)}`;
-      return isMeant
-        ? [{ host, ordinal: 0, port, subject, position, purpose: "traffic", api }]
-        : [];
+      if (!isForApi) return [];
+      return [{ host, ordinal: 0, port, subject, position, purpose: "traffic", api }];
     });
   });
 }

@@ -15,7 +15,7 @@ import type { Endpoint, Lookup, Topology } from "./topology.ts";
 /** A server of a pool, with what its addresses resolve to. */
 export interface TracedServer extends Lookup {
   readonly server: PooledServer;
-  /** Where its health checks arrive, if they ask lnd's REST API. */
+  /** Where its health checks arrive, if they query lnd's REST API. */
   readonly check?: Lookup;
   /** Where its health checks arrive, if they only connect to a peer port, which a standby does not open. */
   readonly peerCheck?: Lookup;
@@ -43,15 +43,15 @@ export function tracePools(topology: Topology): readonly TracedPool[] {
   );
   let routed = all.filter((item) => leadsToNodes(item, topology));
   for (let hop = 1; hop < maxHops; hop++) {
-    const behind = routed;
-    const leadsOn = (item: TracedPool) =>
-      !behind.includes(item) &&
+    const known = routed;
+    const leadsToRouted = (item: TracedPool) =>
+      !known.includes(item) &&
       listEndpoints(item).some((endpoint) =>
         item.api === undefined
-          ? findPoolsAt(endpoint, behind).length > 0
-          : behind.some(({ host, proxy }) => host === endpoint.host && proxy !== item.proxy),
+          ? findPoolsAt(endpoint, known).length > 0
+          : known.some(({ host, proxy }) => host === endpoint.host && proxy !== item.proxy),
       );
-    routed = [...all.filter(leadsOn), ...behind];
+    routed = [...all.filter(leadsToRouted), ...known];
   }
   return routed;
 }
@@ -70,9 +70,10 @@ export function findPoolsAt(
   { host, port }: Pick<Endpoint, "host" | "port">,
   pools: readonly TracedPool[],
 ): readonly TracedPool[] {
-  return pools.filter(({ host: own, proxy: { listeners }, pool }) => {
-    if (own !== host) return false;
-    // Where the proxy's ports are unknown, it gets whatever does not go to a container of lnd.
+  return pools.filter(({ host: poolHost, proxy: { listeners }, pool }) => {
+    if (poolHost !== host) return false;
+    // If the proxy's ports are unknown, assume that it has every port that lnd's container does not
+    // declare.
     if (listeners === undefined)
       return !host.pod?.ports.some((item) => item.isLnd && item.port === port);
     return listeners.some(
@@ -106,11 +107,11 @@ function tracePool(
     .flatMap(({ endpoints }) => endpoints)
     .flatMap((endpoint) => findApi(endpoint, topology) ?? []);
   const count = (api: Api) => reached.filter((item) => item === api).length;
-  const [commonest] = reached.toSorted((a, b) => count(b) - count(a));
+  const [mostCommon] = reached.toSorted((a, b) => count(b) - count(a));
   const isGrpc = pool.servers.some(({ port }) => isGrpcPort(port));
-  // An address says nothing about the API.
+  // An anonymous pool is named after an address, which is no hint at its API.
   const name = pool.isAnonymous ? "" : pool.subject;
-  const api = guessApi(name) ?? commonest ?? (isGrpc ? "gRPC" : undefined);
+  const api = guessApi(name) ?? mostCommon ?? (isGrpc ? "gRPC" : undefined);
   return { host, proxy, pool, servers, api };
 }
 

@@ -9,7 +9,7 @@ import type { TracedPool } from "../entry/trace-pools.ts";
 import { createNetwork, findBlock, findDnsBlock, type Network } from "./find-block.ts";
 import type { Pod } from "./match-policy.ts";
 
-/** Adds the defects about NetworkPolicies that keep clients or a proxy from the next hop. */
+/** Adds a defect for each connection from a client or proxy that a NetworkPolicy blocks. */
 export function applyEntryPolicies(
   entry: Entry,
   infrastructure: Infrastructure | undefined,
@@ -46,14 +46,13 @@ function findBlockedClients(arrivals: readonly Arrival[], network: Network): rea
     const block = blocks[index];
     if (block === undefined) return [];
     // A blocked port may be intended if another one is open, unless gRPC is blocked and only REST is left.
-    const isSpare =
-      !open.some((item) => item.port === port && item.host !== host && item.subject === subject) &&
-      open.some((item) => api !== "gRPC" || item.api !== "REST");
-    return {
-      ...block,
-      subject,
-      uncertainty: isSpare ? { condition: "clients need that port" } : undefined,
-    };
+    const isOpenElsewhere = open.some(
+      (item) => item.port === port && item.host !== host && item.subject === subject,
+    );
+    const hasAlternative = open.some((item) => api !== "gRPC" || item.api !== "REST");
+    const mayBeIntended = hasAlternative && !isOpenElsewhere;
+    const uncertainty = mayBeIntended ? { condition: "clients need that port" } : undefined;
+    return { ...block, subject, uncertainty };
   });
 }
 

@@ -14,7 +14,7 @@ export interface Block {
 
 type Direction = "ingress" | "egress";
 
-/** The policies of a deployment, and the pods that they may be about. */
+/** The NetworkPolicies and pods of a deployment. */
 export interface Network extends NetworkRules {
   readonly pods: readonly Pod[];
 }
@@ -27,7 +27,6 @@ export function createNetwork(infrastructure: Infrastructure | undefined): Netwo
   return { ...network, pods: programs.map((program) => toPod(program, programs)) };
 }
 
-/** Returns the pod that a container is in. */
 export function toPod(program: DeployedProgram, programs: readonly DeployedProgram[]): Pod {
   const { owner, namespace, labels, sharedNetwork } = program;
   const containers = programs.filter(
@@ -50,10 +49,11 @@ export function findBlock(connection: Connection, network: Network): Block | und
     const denial = findDenial(connection, direction, network);
     if (denial === undefined) continue;
     const target = port === undefined ? to.name : `port ${port} of ${to.name}`;
-    const [key, peer, own] = direction === "ingress" ? ["from", from, to] : ["to", to, from];
-    const peers = peer && `${key}: [${formatPeer(peer, own)}]`;
+    const [key, peer, selectedPod] =
+      direction === "ingress" ? ["from", from, to] : ["to", to, from];
+    const peers = peer && `${key}: [${formatPeer(peer, selectedPod)}]`;
     const ports = port && `ports: [{port: ${port}}]`;
-    return explain(
+    return toBlock(
       denial,
       `${direction} from ${from?.name ?? "any client"} to ${target}`,
       `${direction} rule {${[peers, ports].filter(Boolean).join(", ")}}`,
@@ -78,15 +78,13 @@ export function findPortBlock(
   if (denial === undefined || denials.includes(undefined) || ports.includes(undefined))
     return undefined;
   // Any of the rules may be the one that was meant for this server.
-  const block = explain(
+  const block = toBlock(
     { ...denial, position: denial.policy.position },
     `egress from ${from.name} to port ${ports[0]} of ${server}`,
     `egress rule {ports: [{port: ${ports[0]}}]}`,
   );
-  return {
-    ...block,
-    advice: `${block.advice} If a Service maps that port to another, add it to the checked files.`,
-  };
+  const advice = `${block.advice} If a Service maps that port to another, add it to the checked files.`;
+  return { ...block, advice };
 }
 
 /** Returns whether the policies let a pod reach a port of every destination. */
@@ -110,7 +108,7 @@ export function findDnsBlock(from: Pod, network: Network): Block | undefined {
   );
   const [denial] = denials;
   if (denial === undefined || denials.includes(undefined)) return undefined;
-  return explain(
+  return toBlock(
     denial,
     `egress from ${from.name} to cluster DNS on UDP port 53`,
     "egress rule {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]}",
@@ -122,7 +120,7 @@ interface Denial {
   readonly position: Position;
 }
 
-function explain({ policy: { name }, position }: Denial, traffic: string, rule: string): Block {
+function toBlock({ policy: { name }, position }: Denial, traffic: string, rule: string): Block {
   return {
     policy: name,
     message: `neither ${name} nor another policy in these files allows ${traffic}, so a network plugin that enforces policies drops it`,
@@ -131,35 +129,35 @@ function explain({ policy: { name }, position }: Denial, traffic: string, rule: 
   };
 }
 
-function formatPeer({ labels = new Map(), namespace }: Pod, own: Pod | undefined): string {
+function formatPeer({ labels = new Map(), namespace }: Pod, selected: Pod | undefined): string {
   // Quotes keep a value such as 1.0 or true a string.
   const quote = (value: string) =>
     /^(?![a-z])|^(?:true|false|yes|no|on|off|y|n|null)$/i.test(value) ? `"${value}"` : value;
   const pairs = [...labels].map(([key, value]) => `${key}: ${quote(value)}`);
   const pods = `podSelector: {matchLabels: {${pairs.join(", ")}}}`;
-  return namespace === undefined || namespace === own?.namespace
+  return namespace === undefined || namespace === selected?.namespace
     ? `{${pods}}`
     : `{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ${quote(namespace)}}}, ${pods}}`;
 }
 
-/** Policies are additive: once one of them selects a pod, a rule of any that does must allow the connection. */
+/** Finds the policy to blame for a dropped connection. Any policy that selects the pod can allow it. */
 function findDenial(
   connection: Connection,
   direction: Direction,
   network: Network,
 ): Denial | undefined {
   const { from, to } = connection;
-  const [own, other] = direction === "ingress" ? [to, from] : [from, to];
-  if (own === undefined) return undefined;
+  const [selectedPod, other] = direction === "ingress" ? [to, from] : [from, to];
+  if (selectedPod === undefined) return undefined;
   const policies = network.policies.filter(
-    (policy) => policy[direction] !== undefined && selectsPod(policy, own) !== false,
+    (policy) => policy[direction] !== undefined && selectsPod(policy, selectedPod) !== false,
   );
-  const isolating = policies.filter((policy) => selectsPod(policy, own));
+  const isolating = policies.filter((policy) => selectsPod(policy, selectedPod));
   const [first] = isolating;
   if (first === undefined) return undefined;
   const rules = policies.flatMap((policy) =>
     (policy[direction] ?? []).map(({ peers, ports }) => {
-      const namespace = policy.namespace ?? own.namespace;
+      const namespace = policy.namespace ?? selectedPod.namespace;
       const findPeer = (pod: Pod | undefined) =>
         peers.find((peer) => mayMatchPeer(peer, pod, namespace, network));
       const unusedPeer = peers.find((peer) =>

@@ -15,7 +15,7 @@ export interface Pod {
   /** Undefined, like `namedPorts`, if the pods are not in the checked files. */
   readonly labels?: ReadonlyMap<string, string> | undefined;
   readonly namedPorts?: ReadonlyMap<string, number>;
-  /** Whether they use their node's network, for which the effect of a policy is undefined. */
+  /** Whether they use `hostNetwork`, for which Kubernetes leaves the effect of a policy undefined. */
   readonly isOnHostNetwork?: boolean;
   /**
    * Set only for a server outside the files, whose labels and address are unknown. True assumes that
@@ -24,7 +24,6 @@ export interface Pod {
   readonly matchesPeers?: boolean;
 }
 
-/** A connection between pods. */
 export interface Connection {
   /** Undefined for clients, which may be anywhere. */
   readonly from: Pod | undefined;
@@ -34,7 +33,7 @@ export interface Connection {
   readonly protocol: "TCP" | "UDP";
 }
 
-/** Returns a label's value, undefined if there is no such label, or null if the files do not say. */
+/** Returns a label's value: undefined if the label is absent, and null if its value is unknown. */
 type GetLabel = (key: string) => string | undefined | null;
 
 /** Evaluates a label selector. Returns undefined if the result depends on a label that the files do not determine. */
@@ -72,7 +71,8 @@ function matchPod(selector: LabelSelector, { labels }: Pod): boolean | undefined
 export function selectsPod(policy: NetworkPolicy, pod: Pod): boolean | undefined {
   if (!mayShareNamespace(policy.namespace, pod.namespace)) return false;
   const result = matchPod(policy.pods, pod);
-  // If only one of the two has a namespace, assume that they share it only if the policy names the pod's labels.
+  // If only one of them has a namespace, the policy is certain to apply only if it selects by label
+  // value.
   const isRelated =
     policy.namespace === pod.namespace || policy.pods.some(({ operator }) => operator === "In");
   return result === true && !isRelated ? undefined : result;
@@ -104,14 +104,14 @@ export function mayMatchPeer(
   return matchSelector(peer.namespaces, getLabel) !== false;
 }
 
-/** Istio's ambient mode and Linkerd carry connections to other ports through these. */
+/** The tunnel ports of Istio's ambient mode and of Linkerd. Allowing one may allow any port. */
 const meshPorts = [15008, 4143];
 
 /** Returns false only if the files prove that an item of `ports` excludes a connection. */
 export function mayMatchPort(item: PolicyPort, { to, port, protocol }: Connection): boolean {
   if (item.protocol !== protocol) return false;
   if (item.port === undefined || port === undefined) return true;
-  // Neither a number nor a valid name, so it is a variable that is substituted before it is applied.
+  // A value such as `${PORT}` is substituted before the policy is applied, and may be any port.
   if (/[^\w-]/.test(item.port)) return true;
   if (!/^\d+$/.test(item.port))
     return to.namedPorts === undefined || to.namedPorts.get(item.port) === port;

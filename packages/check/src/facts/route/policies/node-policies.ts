@@ -49,7 +49,7 @@ export function applyNodePolicies(
   return { ...broken, defects: [...(broken.defects ?? []), ...defects] };
 }
 
-/** Returns whether a server outside the files is reachable only if it has the labels or address that a policy names. */
+/** Returns whether the policies allow only certain destinations, and the server is not in the files. */
 function mayBeBlocked(member: Member, kind: ServerKind, infrastructure: Infrastructure): boolean {
   const egress = findEgress(member, kind, infrastructure);
   return (
@@ -107,8 +107,8 @@ function listPorts(server: DeployedProgram, { port }: Address): readonly (number
   return listClientPorts(server) ?? [declared.find((item) => item === port)];
 }
 
-/** The ports of each server, and of what usually runs in front of it: PgBouncer, StackGres's Envoy, Pgpool, Patroni's HAProxy and etcd's proxy. */
-const usualPorts = { etcd: [2379, 23790], Postgres: [5432, 6432, 7432, 9999, 5000] };
+/** The ports of etcd and its proxy, and of Postgres, PgBouncer, StackGres, Pgpool and Patroni's HAProxy. */
+const commonPorts = { etcd: [2379, 23790], Postgres: [5432, 6432, 7432, 9999, 5000] };
 
 /**
  * Returns the ports at which a connection to a server outside the files may arrive, the dialed one
@@ -123,5 +123,5 @@ function listOutsidePorts(
   const mayBeService = /\.svc\b/.test(host) || host.split(".").length <= 2;
   if (!mayBeService) return [port];
   const target = services.find(({ name }) => name === host.split(".")[0])?.ports.get(port ?? 0);
-  return target === undefined ? [port, ...usualPorts[kind]] : [Number(target) || undefined];
+  return target === undefined ? [port, ...commonPorts[kind]] : [Number(target) || undefined];
 }
