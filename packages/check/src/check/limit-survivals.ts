@@ -4,8 +4,9 @@ import { standbyTraffic } from "../rules/advice.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 
 /**
- * Withdraws the claim that a cluster survives if it has an error that the scenarios do not show. They
- * only measure how long the leader gets no traffic. Call it after silencing, because a user may accept the error.
+ * Marks a cluster as not surviving if it has an error that the scenarios cannot show, because they
+ * only measure how long the leader gets no traffic. Call it after silencing, so that an error which
+ * the user has accepted does not count.
  */
 export function limitSurvivals(report: CheckReport, subjects: SubjectTree): CheckReport {
   if (report.survivals === undefined) return report;
@@ -30,10 +31,10 @@ function findConsequence(
   const { tables, findings, routes = [], survivals = [] } = report;
   const isInCluster = (name: string) =>
     subjects.listOwners(subject).includes(subjects.listOwners(name)[0] ?? name);
-  const entry = routes.find((route) => isInCluster(route.subject))?.links[0]?.text ?? "";
-  const isEntry = (service: string) =>
-    service.startsWith("Service ") &&
-    (survivals.length === 1 || `${entry} `.includes(`${service} `));
+  const entryLink = routes.find((route) => isInCluster(route.subject))?.links[0]?.text ?? "";
+  // With several clusters, a Service counts only for the one whose entry link mentions it.
+  const isEntry = (name: string) =>
+    subjects.isService(name) && (survivals.length === 1 || `${entryLink} `.includes(`${name} `));
   // A pod is ready only if all of its containers are.
   const onStandby = tables
     .filter(({ probe, role }) => role === "readiness" && isInCluster(probe))

@@ -7,21 +7,31 @@ export const getOwner = ({ owner, subject }: LndSettings) => owner ?? subject;
 /** Formats a cluster's subject. Case ids in stored reports contain it, so the format is fixed. */
 export const formatClusterSubject = (owners: readonly string[]) => owners.join(", ");
 
+/** Formats the subject of a container's command, probe or hook. */
+export const formatCommandSubject = (container: string, field: string) => `${container}, ${field}`;
+
 /** Records how a deployment's subjects nest: a probe is in a container, which is in a workload. */
 export class SubjectTree {
   readonly #parents = new Map<string, string>();
   readonly #clusters: ReadonlyMap<string, readonly string[]>;
+  readonly #services: ReadonlySet<string>;
 
   /** `clusters` lists the owners of each cluster's nodes. */
   constructor(
-    { containers = [], nodes = [] }: Partial<Deployment> = {},
+    { containers = [], nodes = [], infrastructure, kubernetes }: Partial<Deployment> = {},
     clusters: readonly (readonly string[])[] = [],
   ) {
     this.#clusters = new Map(clusters.map((owners) => [formatClusterSubject(owners), owners]));
+    this.#services = new Set(kubernetes?.services.map(({ name }) => name));
     for (const { subject, owner } of nodes) this.#add(subject, owner);
     for (const { name, owner, probes } of containers) {
       this.#add(name, owner);
       for (const { probe } of probes) this.#add(probe.name, name);
+    }
+    for (const program of infrastructure?.programs ?? []) {
+      this.#add(program.subject, program.parent ?? program.owner);
+      for (const { field } of program.commands ?? [])
+        this.#add(formatCommandSubject(program.subject, field), program.subject);
     }
   }
 
@@ -40,6 +50,11 @@ export class SubjectTree {
   listOwners(subject: string): readonly string[] {
     const parent = this.#parents.get(subject);
     return parent ? this.listOwners(parent) : (this.#clusters.get(subject) ?? [subject]);
+  }
+
+  /** Returns whether a subject is a Kubernetes Service. */
+  isService(subject: string): boolean {
+    return this.#services.has(subject);
   }
 
   /** Returns whether two subjects have a workload or service in common. */

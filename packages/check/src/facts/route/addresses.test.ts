@@ -23,3 +23,13 @@ test("no part of an unescaped password is taken for the host, which reports prin
   for (const password of ["p@ss", "p/ss", "p?ss", "p?s=s", "1p/s?s=s", "$(cat /run/pass)"])
     assert.equal(summarize(`postgres://a:${password}@db/lnd?sslmode=disable`), "a db 5432 lnd");
 });
+
+test("a placeholder such as @INDEX@ stays in the user or the host, and never exposes the password", () => {
+  for (const [dsn, expected] of [
+    ["postgres://lnd_@index@:secret@db/lnd", "lnd_@index@ db 5432 lnd"],
+    ["postgres://lnd_@POD-INDEX@@db/lnd", "lnd_@POD-INDEX@ db 5432 lnd"],
+    ["postgres://lnd:secret@@HOST@:1/lnd", "lnd @host@ 1 lnd"],
+    ["postgres://lnd@@HOST@:1/lnd", "lnd @host@ 1 lnd"],
+  ] as const)
+    assert.equal(summarize(dsn), expected, dsn);
+});

@@ -39,11 +39,17 @@ function findQueryIndex(dsn: string): number {
 }
 
 /**
- * Matches `postgres://USER:PASSWORD@HOST:PORT/DATABASE?QUERY`, and captures all but the password.
- * A user name can contain an @, as on Azure or in the placeholder `@INDEX@`.
+ * Matches `USER:PASSWORD@`, and captures the user. Both may contain an @, so the match ends at the
+ * last one that is not part of a placeholder for the host, as in `lnd@@HOST@`.
  */
-const dsnUrl =
-  /^postgres(?:ql)?:\/\/(?:((?:@[A-Z\d_]+@(?=[^/]*@)|[^:@])*(?:@[^:@/]*(?=:[^/]*@|@))?)(?::.*)?@)?((?:\$\{[^}]*\}|[^/?])*)(?:\/((?:\$\{[^}]*\}|[^?])*))?(?:\?(.*))?$/s;
+const userInfo = String.raw`([^:]*)(?::.*)?(?<!@@[\w-]+)@(?![\w-]+@)`;
+/** Matches a placeholder such as `${HOST:?unset}`, which may contain a URL's delimiters. */
+const variable = String.raw`\$\{[^}]*\}`;
+/** Matches `postgres://USER:PASSWORD@HOST:PORT/DATABASE?QUERY`, and captures all but the password. */
+const dsnUrl = new RegExp(
+  String.raw`^postgres(?:ql)?://(?:${userInfo})?((?:${variable}|[^/?])*)(?:/((?:${variable}|[^?])*))?(?:\?(.*))?$`,
+  "s",
+);
 
 /** Parses a DSN that is a URL or has `name=value` pairs. Returns undefined for anything else, such as a placeholder. */
 export function parseDsn(

@@ -22,8 +22,9 @@ export function identifyLogin(member: Member): string | undefined {
   const login = target === undefined ? dsn : target.user;
   if (login === undefined) return undefined;
   const { program, node } = member;
-  // Any other placeholder may be filled in with a different value on each node.
-  if (hasPlaceholder(program ? login.replace(unreadValue, "") : login)) return undefined;
+  // Compose fills in `${NAME}` once for all services. Other placeholders may differ between nodes.
+  const remainder = node.workload?.kind === "service" ? login.replace(/\$\{\w[^}]*\}/g, "") : login;
+  if (hasPlaceholder(program ? remainder.replace(unreadValue, "") : remainder)) return undefined;
   // Unread values are equal if they come from the same Secret key, shared file or workload.
   return login.replace(unreadValue, (whole, name = whole) => {
     const mount = name.startsWith("/") ? locateFile(member, name) : undefined;

@@ -19,7 +19,7 @@ export interface Member extends StartedReplica {
 
 /** Returns the host name of a node's replica. Compose counts from 1, and Kubernetes from 0. */
 export function getReplicaName(node: DeclaredNode, ordinal: number): string {
-  const [kind = "", name = kind] = getOwner(node).split(/ (.*)/s);
+  const { kind, name } = node.workload ?? { kind: "", name: node.subject };
   if ((node.nodes ?? 1) === 1 && kind !== "StatefulSet") return name;
   return `${name}-${kind === "service" ? ordinal + 1 : ordinal}`;
 }

@@ -97,8 +97,7 @@ export const isUnknownText = (text: string) => /^\$\{[?!][^}]*\}\s*$/.test(text)
  * `%A%`, `__A__`, `@A@` or systemd's `%H`.
  */
 export function hasPlaceholder(text: string): boolean {
-  const pattern =
-    /\$[\w{(]|\{[{%\w]|<[\w -]+>|%[\w.]+%|__\w+__|@[A-Z_][A-Z\d_]*@|%[Hlim](?![a-zA-Z\d])/;
+  const pattern = /\$[\w{(]|\{[{%\w]|<[\w -]+>|%[\w.]+%|__\w+__|@[\w-]+@|%[Hlim](?![a-zA-Z\d])/;
   return pattern.test(text);
 }
 

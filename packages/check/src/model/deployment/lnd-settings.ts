@@ -25,6 +25,8 @@ export interface LndSettings {
   readonly subject: string;
   /** The Kubernetes workload that contains it. */
   readonly owner?: string;
+  /** The kind and name of its workload. A Compose service has the kind `service`. */
+  readonly workload?: { readonly kind: string; readonly name: string };
   readonly entries: readonly ConfEntry[];
   /** Number of nodes that share these options. Default: 1. */
   readonly nodes?: number;

@@ -38,7 +38,7 @@ test("hosts get the note only if their logins are known to be equal, and it quot
 });
 
 test("a login with a placeholder is unknown", async () => {
-  const placeholders = ["@INDEX@", "@N1@", "__N__", "{{n}}", `\${N}`, "%N%", "<n>"];
+  const placeholders = ["@INDEX@", "@N1@", "@pod-index@", "__N__", "{{n}}", `\${N}`, "%N%", "<n>"];
   const fence = "SELECT lnd_fence.add_node('lnd_0');";
   for (const login of placeholders.map((placeholder) => `lnd_${placeholder}`))
     for (const userInfo of [login, `${login}:hunter2hunter2`]) {
@@ -57,4 +57,13 @@ test("replicas share a DSN that comes from one Secret", async () => {
     ],
   ]);
   assert.match((await checkFolder({ "lnd.yaml": text })).text, /note ROUTE007/);
+});
+
+test("Compose gives a variable one value for all services, so a login from it is shared", async () => {
+  const service = (number: number) => `
+  lnd-${number}:
+    image: lightninglabs/lnd:v0.20.0-beta
+    command: [--cluster.enable-leader-election, --cluster.id=${number}, "--db.etcd.host=etcd:2379", --db.backend=postgres, "--db.postgres.dsn=postgres://\${PG_USER}@pg/lnd"]`;
+  const { text } = await checkFolder({ "compose.yaml": `services:${service(1)}${service(2)}` });
+  assert.match(text, /note ROUTE007/);
 });

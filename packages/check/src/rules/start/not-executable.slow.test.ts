@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { test } from "node:test";
 import { testAdvice } from "../../testing/advice/test-advice.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
@@ -54,4 +55,14 @@ test("a script needs an execute bit, unless a shell gets it as an argument", asy
     [["[/s/ready.sh]", `projected: {sources: [{${volume}}]}`], true],
     [["[/s/ready.sh]", `projected: {defaultMode: 0555, sources: [{${volume}}]}`], false],
   ]);
+});
+
+test("a cluster whose init container cannot start survives nothing", async () => {
+  const init =
+    "initContainers: [{name: setup, image: busybox, command: [/s/ready.sh], volumeMounts: [{name: bin, mountPath: /s}]}]";
+  const manifest = buildManifest(JSON.stringify(["sh", "-c", script.split("\n")[1]]))
+    .replace(JSON.stringify(script), '"#!/bin/sh"')
+    .replace(/^( +)containers:/m, `$1${init}\n$&`);
+  const { text } = await checkFolder({ "lnd.yaml": manifest });
+  assert.match(text, /a script of its pods cannot be executed/);
 });

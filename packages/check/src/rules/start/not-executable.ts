@@ -1,6 +1,7 @@
 import { innerCommand } from "../../harness/scripts/programs/wrappers.ts";
 import { findShellCall } from "../../model/deployment/parsed-probe.ts";
 import { baseName, type ProvidedFile } from "../../model/route/file-mount.ts";
+import { formatCommandSubject } from "../../model/subject.ts";
 import type { CheckRule } from "../rule.ts";
 
 /** START009: the files of a ConfigMap or Secret are not executable by default. */
@@ -31,7 +32,7 @@ export const notExecutable: CheckRule = {
           if (problem === undefined) continue;
           const hasFallback = argv.some((word) => word.includes("||"));
           yield {
-            about: { name: `${subject}, ${field}` },
+            about: { name: formatCommandSubject(subject, field) },
             position,
             message: `it runs ${path}, which ${problem}`,
             impact: {

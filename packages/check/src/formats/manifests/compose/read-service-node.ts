@@ -28,6 +28,9 @@ interface ServiceNodeOptions {
   readFile(path: string): string | undefined;
 }
 
+/** The fields through which a service can configure lnd. */
+const configFields = ["command", "entrypoint", "environment", "env_file", "volumes"];
+
 /** Reads the flags in an lnd service's command, and how Docker starts it. */
 export function readServiceNode(
   service: string,
@@ -73,22 +76,18 @@ export function readServiceNode(
       },
     };
   };
-  const isConfigured = ["command", "entrypoint", "environment", "env_file", "volumes"].some(
-    (field) => nodeAt(node, field) !== undefined,
-  );
   return {
     subject: `service ${service}`,
+    workload: { kind: "service", name: service },
     entries: flagEntries(scripts),
-    nodes:
-      Number(interpolator.at(node, "deploy", "replicas") ?? interpolator.at(node, "scale") ?? 1) ||
-      1,
+    nodes: readReplicaCount(node, interpolator),
     hasOwnHostname: textAt(node, "network_mode") !== "host",
     launch: {
       position: scalars[0]?.position ?? node.position,
       image,
       isPartial,
       dockerfile: built?.dockerfile,
-      looksStandalone: isConfigured,
+      looksStandalone: configFields.some((field) => nodeAt(node, field) !== undefined),
       hostname:
         hostname === undefined || hostname.includes("{{")
           ? undefined
@@ -114,4 +113,8 @@ function readInit(
     setting: "`init: true` in the service",
     edits: writer.fields(node, { init: true }, "healthcheck"),
   };
+}
+
+function readReplicaCount(node: YamlNode, interpolator: ComposeInterpolator): number {
+  return Number(interpolator.at(node, "deploy", "replicas") ?? interpolator.at(node, "scale")) || 1;
 }

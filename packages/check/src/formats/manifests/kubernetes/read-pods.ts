@@ -57,7 +57,7 @@ export function findPods(
     if (depth >= maxListDepth) throw new SourceError("Lists are nested too deeply", root.position);
     return itemsAt(root, "items").flatMap((item) => findPods(item, diagnostics, depth + 1));
   }
-  const name = `${kind} ${textAt(root, "metadata", "name") ?? textAt(root, "metadata", "generateName") ?? "without a name"}`;
+  const name = `${kind} ${readObjectName(root)}`;
   if (kind === "Pod") return readPod(root, root, name, 1, unknownFields);
   const fields = Object.hasOwn(workloadFields, kind) ? workloadFields[kind] : undefined;
   if (fields === undefined) return readCustomWorkload(root, kind, name, diagnostics);
@@ -132,3 +132,6 @@ export function textsAt(
     ),
   );
 }
+
+export const readObjectName = (root: YamlNode) =>
+  textAt(root, "metadata", "name") ?? textAt(root, "metadata", "generateName") ?? "without a name";

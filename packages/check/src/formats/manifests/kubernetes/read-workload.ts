@@ -18,7 +18,7 @@ import { workloadFields } from "./known-fields.ts";
 import { ObjectWriter } from "./object-writer.ts";
 import { readControl, readCount } from "./read-control.ts";
 import { readLaunch, readPodInit } from "./read-launch.ts";
-import type { PodSource } from "./read-pods.ts";
+import { type PodSource, readObjectName } from "./read-pods.ts";
 import { validateWorkload } from "./unmodelled-fields.ts";
 
 /** Returns the readiness probe that `fix` adds to a pod without one. */
@@ -99,6 +99,7 @@ function readNode(
   return {
     subject,
     owner: pod.name,
+    workload: { kind: pod.kind, name: readObjectName(pod.owner) },
     entries: flagEntries(words),
     nodes: pod.replicas,
     hasOwnHostname: true,
