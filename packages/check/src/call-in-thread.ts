@@ -8,7 +8,6 @@ type Reply =
   | { readonly error: Pick<SourceError, "name" | "message" | "position"> }
   | { readonly read: string };
 
-/** Options of `callInThread`. */
 interface CallOptions {
   /** Specifiers of the module that exports the function. The first one that resolves is used. */
   readonly modules?: readonly string[];
@@ -20,8 +19,9 @@ interface CallOptions {
 const timeoutMs = 120_000;
 
 /**
- * The worker's code. It works as CommonJS and as an ES module, because a worker inherits `--input-type` from its
- * process. `posted` counts the messages that each side has sent, so that the other side can block on it.
+ * The worker's code. It must be valid as CommonJS and as an ES module, because a worker inherits
+ * `--input-type`. `posted[0]` counts the worker's messages and `posted[1]` the caller's, so that
+ * each side can block on the other with `Atomics.wait`.
  */
 const workerSource = `{
   const threads = process.getBuiltinModule("node:worker_threads");
@@ -47,7 +47,7 @@ const workerSource = `{
   });
 }`;
 
-/** The `lint` entry point, as the workspace and the installed package name it. */
+/** The specifiers of the `lint` entry point in this workspace and in the published package. */
 const lintModules = ["@leaderlab/check/lint", "leaderlab/contract/lint"];
 
 const workers = new Map<string, Worker>();

@@ -19,5 +19,5 @@ export {
   overallOutcome,
 } from "./report/index.ts";
 
-/** Loads the function that has an installed proxy test a configuration. */
+/** Lazily loads `askProxy`, which runs an installed proxy's configuration test. */
 export const loadAskProxy = async () => (await import("./check/fix/ask-proxy.ts")).askProxy;

@@ -1,7 +1,4 @@
-/**
- * Synchronous functions of earlier releases that evaluate a probe. They block until the result is
- * available, and require Node.
- */
+/** Deprecated synchronous functions that evaluate a probe. They block the thread, and require Node. */
 import { callInThread } from "./call-in-thread.ts";
 import type { ProbeVerdict } from "./harness/scripts/script-verdict.ts";
 import type { HeldState } from "./model/check-report.ts";
@@ -16,6 +13,7 @@ interface TargetNode {
   readonly state: HeldState;
   /** Whether it serves but has not caught up with the chain. */
   readonly isSyncing?: boolean;
+  /** The number of spaces after a colon in lncli's output. */
   readonly spaces: 1 | 2;
   readonly env?: ReadonlyMap<string, string> | undefined;
 }

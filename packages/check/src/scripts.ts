@@ -1,7 +1,4 @@
-/**
- * Synchronous functions of earlier releases that parse shell scripts. They block until the parser
- * has finished, and require Node.
- */
+/** Deprecated synchronous functions that parse shell scripts. They block the thread, and require Node. */
 import { callInThread } from "./call-in-thread.ts";
 import { walkCommands } from "./harness/scripts/syntax/walk-commands.ts";
 import {

@@ -1,7 +1,4 @@
-/**
- * Runs probes in the virtual shell, which has no access to this machine, against in-memory nodes.
- * Also works in browsers.
- */
+/** Runs probes against in-memory nodes in the virtual shell, which is sandboxed and also works in browsers. */
 
 import { getSharedNodePool } from "./harness/lab/node-pool.ts";
 import { ScriptEvaluation } from "./harness/scripts/script-evaluation.ts";

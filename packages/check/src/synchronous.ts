@@ -23,7 +23,7 @@ export function fixFile(source: SourceText, settings: LintFileSettings): FixedFi
   return callSync("proposeFixes", source, settings) as FixedFile;
 }
 
-/** Copies only the known settings, because the caller's object may hold functions, which cannot be sent to a thread. */
+/** Sends only the known settings to the worker. Others may be functions, which cannot be cloned. */
 function callSync(name: string, source: SourceText, settings: LintFileSettings): unknown {
   const { contract, kind, shell, role, timeoutMs, kubernetes, ignore, readFile } = settings;
   const args = [source, { contract, kind, shell, role, timeoutMs, kubernetes, ignore }];
@@ -52,8 +52,9 @@ type Lint = (source: SourceText, settings: LintSettings) => Linted;
  * A kind of file that can be checked. Every kind that leaderlab returns has both `read` and `lint`.
  * To extend or implement the type, use `LintingFileKind`.
  */
-// Programs written for earlier releases define only one of the two methods, and call that one without
-// a check. An optional method would reject the call. In a union, an index signature accepts both.
+// Older programs define only `read` or only `lint`, and call it without checking that it exists, so
+// neither can be optional. The index signatures let a value omit a method while calls to it still
+// typecheck.
 export type FileKind = Pick<LintingFileKind, "name" | "recognises" | "rewrites"> &
   (
     | { read: FileReader["read"]; lint: Lint }

@@ -7,13 +7,13 @@ import { type Analysis, analyzeDeployment } from "../results/analyze-deployment.
 import { embedsScript, lintEmbeddedFiles } from "./lint-embedded.ts";
 import type { FileResults, LintFileSettings } from "./linted-file.ts";
 
-/** A file's results, before its own violations are formatted. */
+/** The results for a file, before its rule violations are formatted as findings. */
 export interface AnalyzedFile extends Analysis, FileResults {
-  /** The findings in the files that it embeds. */
+  /** The findings in embedded files, such as a script in a ConfigMap. */
   readonly embedded: readonly Finding[];
 }
 
-/** Reads a file and those embedded in it, establishes the facts and runs the rules. */
+/** Parses a file and the files embedded in it, and runs the rules on them. */
 export async function analyzeFile(
   source: SourceText,
   settings: LintFileSettings,

@@ -5,14 +5,14 @@ import { withIncludedText } from "./included-sources.ts";
 import { readIgnoreComments } from "./silence/ignore-comments.ts";
 import { silenceFindings } from "./silence/silence-findings.ts";
 
-/** Returns whether the findings of a proxy's file fail the check, whatever a run would show. */
+/** Returns whether a proxy configuration has an error that is not silenced, so that running it is pointless. */
 export function hasCertainError(
   findings: readonly Finding[],
   source: SourceText,
   settings: CheckSettings,
 ): boolean {
   const { comments } = readIgnoreComments([source]);
-  // Comments in included files are applied only later, and may silence a finding there.
+  // An error in an included file may still be silenced, because that file's comments are applied later.
   const hasComments = withIncludedText(source, settings).text.includes("leaderlab-ignore");
   return silenceFindings({ findings }, comments, settings.ignore).findings.some(
     ({ severity, position }) =>

@@ -38,8 +38,8 @@ import { withFixes } from "./with-fixes.ts";
 /** Checks the text of a file. This is `checkFile` without the file system. */
 export function checkText(source: SourceText, settings: CheckSettings): Promise<DraftReport> {
   checkOptions("checkFile", settings, checkSettingTable);
-  const whole = withIncludedText(source, settings);
-  if (source.isInFolder === true && settings.kind === undefined && !mayConcernLnd(whole)) {
+  const withIncludes = withIncludedText(source, settings);
+  if (source.isInFolder === true && settings.kind === undefined && !mayConcernLnd(withIncludes)) {
     return Promise.resolve({
       target: source.file,
       contract: getContract(settings),
@@ -48,7 +48,7 @@ export function checkText(source: SourceText, settings: CheckSettings): Promise<
     });
   }
   const isExplicitProbe = settings.role !== undefined && source.isInFolder !== true;
-  const target = isExplicitProbe || mentionsLnd(whole.text) ? "lnd-file" : "other-file";
+  const target = isExplicitProbe || mentionsLnd(withIncludes.text) ? "lnd-file" : "other-file";
   return checkSource(source, settings, target);
 }
 
@@ -60,8 +60,8 @@ export async function checkSource(
 ): Promise<DraftReport> {
   validateSettings(settings);
   const redactor = new Redactor();
-  const whole = withIncludedText(source, settings);
-  if (whole !== source) redactor.learn(whole);
+  const withIncludes = withIncludedText(source, settings);
+  if (withIncludes !== source) redactor.learn(withIncludes);
   const { readFile, onRun } = settings;
   const readAndCollectSecrets = (path: string) => {
     const text = readFile?.(path);
@@ -78,13 +78,13 @@ export async function checkSource(
     onRun: redactAndReportRun,
   };
   const report = await createReport(source, redactingSettings, target);
-  // A pod may use a Secret of another file.
-  const others =
+  // A pod may use a Secret that is defined in another file, so redact those values too.
+  const manifests =
     isSkipped(report) || report.evidence?.kind !== "kubernetes" ? [] : (settings.manifests ?? []);
-  for (const other of others) if (other.text.includes("Secret")) redactor.learn(other);
+  for (const other of manifests) if (other.text.includes("Secret")) redactor.learn(other);
   const redactedReport = redactReport(report, source, redactor);
   if (source.renderedFrom === undefined) return redactedReport;
-  // Comments survive in helm's output and in generated ConfigMaps, where their lines are exact.
+  // Ignore comments are copied into rendered output. Apply them before positions are mapped to the templates.
   const { comments } = readIgnoreComments([source]);
   return tracePositions(silenceFindings(redactedReport, comments), source);
 }
@@ -100,42 +100,42 @@ async function createReport(
   const emptyReport: CheckReport = { target: source.file, contract, ...emptyResult };
   const isAboutLnd = target !== "other-file";
   if (isBlank(source.text)) {
-    // Like any other file with nothing to check, a blank file is skipped if another file has
-    // something to check.
+    // `checkFiles` turns this problem into a notice if another file has something to check.
     const problems = [
       `${source.file} is empty or has only comments, so there is nothing to check; pass the file that deploys or probes lnd`,
     ];
     return { ...emptyReport, problems, isUnjudged: true, isEmpty: true };
   }
-  let linted: AnalyzedFile;
+  let analyzed: AnalyzedFile;
   try {
     const { together } = settings;
-    linted = await abortable(analyzeFile(source, { ...lintSettings, together }), signal);
+    analyzed = await abortable(analyzeFile(source, { ...lintSettings, together }), signal);
   } catch (error) {
     const problems = [describeSourceError(error)];
-    // A folder usually has other files too, in formats that are not supported.
+    // Folders usually contain files in unsupported formats. Only report those that concern lnd.
     const isRelevant = source.isInFolder === true ? mayDeployLnd(source, settings) : isAboutLnd;
     return kind === undefined && !isRelevant
       ? { ...emptyReport, isUnrelated: true }
       : { ...emptyReport, problems };
   }
   const notices =
-    role === undefined || linted.hasRole ? linted.notices : [...linted.notices, roleNotice];
-  const { containers, tables = [], scenarios = [], survivals = [], routes = [] } = linted;
+    role === undefined || analyzed.hasRole ? analyzed.notices : [...analyzed.notices, roleNotice];
+  const { containers, tables = [], scenarios = [], survivals = [], routes = [] } = analyzed;
   const probes = containers.flatMap((container) => container.probes);
   const { timings = [], ...run }: RunResults = settings.isLintOnly
     ? { ...emptyResult, tables }
-    : await runFile(source, linted, settings, target);
+    : await runFile(source, analyzed, settings, target);
   const reportedProbes = probes.length > 0 ? probes : run.probes;
   const runs = { tables: run.tables, scenarios: [...scenarios, ...run.scenarios] };
-  const known = [...linted.violations, ...runRules(linted.facts, [timings])];
-  const explained = explainRuns(known, { ...runs, probes: reportedProbes }, linted.facts);
+  const ruleMatches = [...analyzed.violations, ...runRules(analyzed.facts, [timings])];
+  const explained = explainRuns(ruleMatches, { ...runs, probes: reportedProbes }, analyzed.facts);
+  // The deployment reports a mounted proxy's findings. Repeat only those that explain a failed scenario.
   const isReported = (match: NamedMatch) =>
     target !== "mounted-proxy" ||
-    !known.some((other) => other === match) ||
+    !ruleMatches.some((other) => other === match) ||
     explained.scenarios.some(({ demands }) => demands.some(({ rule }) => rule === match.rule.id));
-  const findings = [...explained.matches.filter(isReported).map(toFinding), ...linted.embedded];
-  // Fixes for a cluster that does not exist yet, or for the output of a tool, could not be applied.
+  const findings = [...explained.matches.filter(isReported).map(toFinding), ...analyzed.embedded];
+  // Fixes cannot be applied to a hypothetical cluster (`asCluster`) or to rendered output.
   const hasNoFixes =
     settings.hasNoFixes || asCluster !== undefined || source.renderedFrom !== undefined;
   const fixSettings = { ...lintSettings, ignore: settings.ignore };
@@ -152,7 +152,7 @@ async function createReport(
     ...(survivals.length > 0 && { survivals }),
     ...(routes.length > 0 && { routes }),
   };
-  return { ...withEvidence(report, linted, isAboutLnd), subjects: linted.facts.subjects };
+  return { ...withEvidence(report, analyzed, isAboutLnd), subjects: analyzed.facts.subjects };
 }
 
 /** Selects the settings that the rules read. */
@@ -177,34 +177,34 @@ function toLintSettings(settings: CheckSettings) {
   };
 }
 
-/** Does what `isLintOnly` skips: starts the proxy, or runs the probes in real shells and through the scenarios. */
+/** Starts the proxy, or runs the probes in real shells and through the scenarios. */
 async function runFile(
   source: SourceText,
-  linted: AnalyzedFile,
+  analyzed: AnalyzedFile,
   settings: CheckSettings,
   target: TargetKind,
 ): Promise<RunResults> {
-  if (linted.kind in proxyFormats) {
-    if (linted.judged === 0) return emptyResult;
-    // A mounted file's findings come from its deployment, which knows more about it.
+  if (analyzed.kind in proxyFormats) {
+    if (analyzed.judged === 0) return emptyResult;
+    // For a mounted file, `checkTogether` has already looked for errors among its deployment's findings.
     if (
       target !== "mounted-proxy" &&
-      hasCertainError(linted.violations.map(toFinding), source, settings)
+      hasCertainError(analyzed.violations.map(toFinding), source, settings)
     ) {
-      const message = `${linted.kind} in front of a cluster, because the file has an error; correct that, and check again`;
+      const message = `${analyzed.kind} in front of a cluster, because the file has an error; correct that, and check again`;
       return { ...emptyResult, notices: [{ message }] };
     }
     const { runProxyFile } = await import("./run-proxy.ts");
-    return runProxyFile(source, linted, settings);
+    return runProxyFile(source, analyzed, settings);
   }
   const { runContainers } = await import("./run-containers.ts");
   const { timeoutMs, isOnMachine } = settings;
-  const plan = planProbes(linted, target, settings);
-  const guessedProbes = (linted.unsimulated ?? []).flatMap(({ probes }) => probes);
+  const plan = planProbes(analyzed, target, settings);
+  const guessedProbes = (analyzed.unsimulated ?? []).flatMap(({ probes }) => probes);
   const run = await runContainers(
     {
-      containers: linted.containers.length > 0 ? linted.containers : plan.containers,
-      tables: isOnMachine === true ? [] : (linted.tables ?? []),
+      containers: analyzed.containers.length > 0 ? analyzed.containers : plan.containers,
+      tables: isOnMachine === true ? [] : (analyzed.tables ?? []),
       realShellContainers: plan.containers,
       guessedProbes: guessedProbes.map(({ name }) => name),
     },
@@ -220,7 +220,7 @@ function describeSourceError(error: unknown): string {
   return position === undefined ? message : `${formatPosition(position)}: ${message}`;
 }
 
-/** Returns whether a file in a folder that cannot be parsed is one that the user would want to hear about. */
+/** Returns whether a file that failed to parse seems to deploy lnd, so that the error is worth reporting. */
 function mayDeployLnd(source: SourceText, settings: CheckSettings): boolean {
   try {
     const { name } = detectFileKind(source);
@@ -237,7 +237,7 @@ function mayDeployLnd(source: SourceText, settings: CheckSettings): boolean {
   }
 }
 
-/** Returns whether a file looks like a Kubernetes object for lnd, such as its Service, and not like a template. */
+/** Returns whether a file is a Kubernetes object that mentions lnd and has no `{{`, `{%` or `${` placeholder. */
 function isObjectForLnd({ text }: SourceText): boolean {
   return /^apiVersion:/m.test(text) && mentionsLnd(text) && !/\{[{%]|\$\{/.test(text);
 }

@@ -20,17 +20,18 @@ import {
 } from "./hosts/host-files.ts";
 import { joinHosts } from "./hosts/join-hosts.ts";
 import { findIncludedSources } from "./included-sources.ts";
-import { findMountedSources, noticeObstacles, runMountedSource } from "./mounted-sources.ts";
+import { addSkipNotices, findMountedSources, runMountedSource } from "./mounted-sources.ts";
 import { Silencer } from "./silence/silencer.ts";
 
-/** Computing fixes is much slower than linting, so only this many files get fixes. */
+/** Computing fixes is much slower than linting, so only this many files get them. */
 const maxFilesWithFixes = 10;
 
 const hasFixes = ({ findings }: CheckReport) => findings.some(({ edits }) => edits !== undefined);
 
 /**
  * Checks several files and returns one report for each. Their Kubernetes objects are treated as one
- * deployment, and a file that a compose project mounts is part of that project's report. `filesBeside` and `foldersBeside` return the `readFile` and `listFiles` settings for a file.
+ * deployment, and a file that a Compose project mounts is part of that project's report.
+ * `filesBeside` and `foldersBeside` return the `readFile` and `listFiles` settings for a file.
  */
 export async function checkFiles(
   sources: readonly SourceText[],
@@ -44,31 +45,31 @@ export async function checkFiles(
   return silencer.apply(await checkTogether(sources, settings, track, foldersBeside));
 }
 
-/** Does the work of `checkFiles`, without silencing anything. */
+/** Like `checkFiles`, but does not apply ignore comments or the `ignore` setting. */
 export async function checkTogether(
   sources: readonly SourceText[],
   settings: CheckSettings,
   filesBeside?: (file: string) => CheckSettings["readFile"],
   foldersBeside?: (file: string) => CheckSettings["listFiles"],
 ): Promise<readonly CheckReport[]> {
-  const project = {
+  const projectSettings = {
     ...settings,
     isSingleNode: settings.isSingleNode ?? isSingleNodeFolder(sources),
     fence: readFence(sources),
   };
-  // The output of a tool is a whole deployment by itself.
+  // The output of helm, kustomize or Compose is a complete deployment, so it is not merged with other files.
   const joint = await simulateTogether(
     sources.filter(({ renderedFrom }) => renderedFrom === undefined),
-    project,
+    projectSettings,
   );
   const getSettings = (source: SourceText): CheckSettings => {
     const readFile = filesBeside?.(source.file);
     const listFiles = foldersBeside?.(source.file);
     const isRendered = source.renderedFrom !== undefined;
     return {
-      ...project,
+      ...projectSettings,
       ...(!isRendered && joint),
-      ...(readFile && { readFile: isRendered ? onlyMounts(readFile) : readFile }),
+      ...(readFile && { readFile: isRendered ? hideComposeFiles(readFile) : readFile }),
       ...(listFiles && { listFiles }),
     };
   };
@@ -87,21 +88,17 @@ export async function checkTogether(
   const reports: CheckReport[] = [];
   const findings: Finding[] = [];
   let filesWithFixes = 0;
-  // A mounted proxy comes after its deployment, whose findings can make a run unnecessary.
+  // Check mounted files last: a proxy is not started if its deployment has reported an error in it.
   for (const source of [...unmounted, ...mounted.keys()]) {
     settings.signal?.throwIfAborted();
-    const {
-      obstacle,
-      expanded,
-      nodes,
-      isIncluded = included.has(source),
-    } = mounted.get(source) ?? {};
-    if (obstacle !== undefined || isIncluded) continue;
-    const known = findings.filter(({ position }) => position?.file === source.file);
-    if (mounted.has(source) && hasCertainError(known, source, getSettings(source))) continue;
+    const mount = mounted.get(source);
+    const { skipNotice, expanded, jointFacts, isIncluded = included.has(source) } = mount ?? {};
+    if (skipNotice !== undefined || isIncluded) continue;
+    const earlierFindings = findings.filter(({ position }) => position?.file === source.file);
+    if (mount && hasCertainError(earlierFindings, source, getSettings(source))) continue;
     const hasNoFixes = filesWithFixes >= maxFilesWithFixes || settings.hasNoFixes === true;
-    const check = mounted.has(source) ? runMountedSource : checkText;
-    const together = hosts.get(source) ?? nodes;
+    const check = mount ? runMountedSource : checkText;
+    const together = hosts.get(source) ?? jointFacts;
     const report = await check(
       { ...source, ...(expanded && { expanded }) },
       { ...getSettings(source), ...(together && { together }), hasNoFixes },
@@ -109,17 +106,17 @@ export async function checkTogether(
     if (report === undefined) continue;
     checked.push(source);
     if (hasFixes(report)) filesWithFixes++;
-    reports.push(noticeObstacles(withoutRepeatedFindings(report, findings), source, mounted));
+    reports.push(addSkipNotices(withoutRepeatedFindings(report, findings), source, mounted));
     findings.push(...report.findings);
   }
   return skipEmptyFiles(reports, checked, settings.role !== undefined);
 }
 
-/** The output of compose already includes the override file and `.env`. */
-const onlyMounts = (readFile: (path: string) => string | undefined) => (path: string) =>
+/** Hides `.env` and Compose files from `readFile`, because Compose's output already includes them. */
+const hideComposeFiles = (readFile: (path: string) => string | undefined) => (path: string) =>
   /^\.env$|compose[^/]*\.ya?ml$/.test(path) ? undefined : readFile(path);
 
-/** Returns whether the files come from folders in which nothing turns on leader election or balances between nodes. */
+/** Returns whether all files were found in folders, and none mentions leader election or handles standbys. */
 function isSingleNodeFolder(sources: readonly SourceText[]): boolean {
   const isCluster = (source: SourceText) =>
     mentionsElection(source.text) ||
@@ -129,6 +126,10 @@ function isSingleNodeFolder(sources: readonly SourceText[]): boolean {
   );
 }
 
+/** Matches manifests that a cluster may depend on, even if they never mention lnd. */
+const infrastructurePattern =
+  /\b(?:Service|PodDisruptionBudget|\w*Secret|Certificate|Namespace)["\s,]|NetworkPolicy|rbac\.authorization|etcd|postgres/;
+
 /** Simulates the Kubernetes objects of all files as one deployment. */
 async function simulateTogether(
   sources: readonly SourceText[],
@@ -137,10 +138,8 @@ async function simulateTogether(
   const isCandidate = (source: SourceText) =>
     source.isInFolder !== true ||
     mayConcernLnd(source) ||
-    /\b(?:Service|PodDisruptionBudget|\w*Secret|Certificate|Namespace)["\s,]|NetworkPolicy|rbac\.authorization|etcd|postgres/.test(
-      source.text,
-    ) ||
-    // A route and the pods of a proxy need not mention lnd.
+    infrastructurePattern.test(source.text) ||
+    // In a cluster, any object with a spec may be an ingress route or a proxy in front of lnd.
     (settings.isSingleNode !== true && source.text.includes("spec"));
   const manifests = sources.filter(({ text }) => /\bkind"?:\s*"?(?:ConfigMap|Secret)\b/.test(text));
   const deployments = sources
@@ -159,7 +158,7 @@ async function simulateTogether(
   return { manifests, ...(together && { together }) };
 }
 
-/** Drops the warnings and notes that an earlier report has too, as for a script that several files use. Errors stay, since they decide the outcome. */
+/** Drops warnings and notes that were already reported. Errors are kept, because they decide the outcome. */
 function withoutRepeatedFindings(report: CheckReport, earlier: readonly Finding[]): CheckReport {
   const isRepeated = (finding: Finding) =>
     finding.severity !== "error" && earlier.some((other) => isSameFinding(finding, other));
@@ -167,9 +166,9 @@ function withoutRepeatedFindings(report: CheckReport, earlier: readonly Finding[
 }
 
 /**
- * Downgrades "nothing to judge" to a notice if another file was checked, or in a folder. Projects often contain
- * files without probes, such as volume manifests and script libraries. In a folder, the same goes for whatever
- * cannot be judged in a script without a role.
+ * Turns "nothing to judge" into a notice for files that were found in a folder, or passed along
+ * with a file that was checked. Projects often have such files, for example volume manifests. The
+ * same applies to the unjudged parts of a script in a folder, unless `role` is set.
  */
 function skipEmptyFiles(
   reports: readonly CheckReport[],
@@ -181,17 +180,17 @@ function skipEmptyFiles(
   return reports.map((report, index) => {
     const isInFolder = sources[index]?.isInFolder === true;
     const isScript = report.evidence?.kind === "script";
-    // A named file needs a verdict if nothing else has one, or if it is a script with a role.
+    // A file passed by name needs a verdict if no other file has one, or if it is a script with a role.
     const needsVerdict = !hasChecked || (isScript && hasRole);
     if (!isInFolder && needsVerdict) return report;
-    // Something was piped in to be checked. If it is not about lnd, the command that produced it has probably failed.
+    // If standard input is not about lnd, the command that wrote it has probably failed.
     if (report.target === "-" && report.isUnrelated === true) {
       const problems = [
         "standard input has nothing to do with lnd: check the command that wrote it",
       ];
       return { ...report, isUnrelated: false, isUnjudged: true, problems };
     }
-    const isOptional = isScript && isInFolder && !hasRole && isUndecided(report);
+    const isOptional = isScript && isInFolder && !hasRole && hasUnjudgedParts(report);
     if (!(report.isEmpty || isOptional) || report.target === "-") return report;
     const { problems, isUnjudged: _isUnjudged, ...rest } = report;
     const notices = [
@@ -205,15 +204,12 @@ function skipEmptyFiles(
   });
 }
 
-const isUndecided = (report: CheckReport) =>
+const hasUnjudgedParts = (report: CheckReport) =>
   outcomeOf(report) === "holds"
     ? report.notices.some(({ isUnjudged }) => isUnjudged)
     : report.isUnjudged === true;
 
-/**
- * Reads a file's Kubernetes objects. Returns undefined for other files, and for errors, which the
- * file's own report shows.
- */
+/** Parses a Kubernetes manifest. Returns undefined for other files, and for parse errors (reported later). */
 function readManifest(
   source: SourceText,
   { kind: name, manifests }: CheckSettings,

@@ -58,18 +58,13 @@ export interface CheckProxiesOptions {
   readonly random: Random;
   /** Number of nodes in the cluster, at most 10. Default: 3. */
   readonly nodes?: number | undefined;
-  /**
-   * @internal How long to wait after a failed scenario for the proxy to recover. Default: no wait.
-   */
+  /** @internal How long to wait for the proxy to recover after a failed scenario. Default: no wait. */
   readonly recoveryMs?: number | undefined;
   /** @internal Called with a line of text after each run of a scenario. */
   readonly onScenario?: ((line: string) => void) | undefined;
   /** The scenarios to run. Must not be empty. Default: all. */
   readonly scenarios?: readonly LabScenarioName[];
-  /**
-   * Aborts the check: nodes and proxies are stopped, and the promise rejects with the signal's
-   * reason.
-   */
+  /** Stops the nodes and proxies, and rejects the promise with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -101,10 +96,7 @@ export async function checkProxy(
   return checkProxies([{ proxy, subject }], options);
 }
 
-/**
- * Like `checkProxy`, with several proxies in front of the same clusters. Verdicts are ordered by
- * scenario, then by proxy.
- */
+/** Like `checkProxy`, for several proxies at once. Verdicts are ordered by scenario, then by proxy. */
 export async function checkProxies(
   proxies: readonly NamedProxy[],
   options: CheckProxiesOptions,
@@ -121,7 +113,7 @@ export async function checkProxies(
   let { recoveryMs } = options;
   const run = async (name: LabScenarioName) => {
     const verdicts = await runScenario(name, proxies, { ...options, recoveryMs });
-    // One missed recovery is already an error, so later scenarios need not wait for theirs.
+    // A single failure to recover is already an error, so later scenarios skip the wait.
     if (verdicts.every(hasMissedRecovery)) recoveryMs = undefined;
     const count = `${scenarios.indexOf(name) + 1}/${scenarios.length}`;
     for (const verdict of verdicts)
@@ -135,7 +127,7 @@ export async function checkProxies(
     if (item.status === "rejected") throw item.reason as Error;
     return item.value;
   });
-  // Repeats run one at a time, which needs less of the machine.
+  // Retry the scenarios in which the lab itself failed, one at a time to reduce the load.
   const deadlineMs = options.clock.now() + maxRepeatMs;
   for (const item of runs) {
     while (item.verdicts.some(findLabFailure) && options.clock.now() < deadlineMs) {
@@ -193,8 +185,7 @@ async function runScenario(
     await using lab = await startSequentially({ clock, random, folder, ...layout });
     const stopMeasuring = measureLab(lab, scenario);
     try {
-      // Start supervising first: on a busy machine, a leader may lose its lease while the proxies
-      // start.
+      // Start the supervisor first: on a busy machine, the leader may lose its lease while the proxies start.
       started.push(supervise(lab.cluster, clock, restartMs));
       const endpoints: ProxyEndpoints[] = [];
       for (const { proxy } of proxies) {
@@ -203,23 +194,16 @@ async function runScenario(
       await Promise.all(endpoints.map((item) => waitForLeaderRouting(item, clock, warmUpLimits)));
       const observations = await observe(scenario, lab, endpoints, signal);
       const stalls = await stopMeasuring();
-      const verdicts = observations.map((item, index) =>
-        evaluateScenario(
-          scenario,
-          { lab, observation: item, stalls },
-          proxies[index]?.subject ?? "",
-        ),
+      const verdicts = observations.map((observation, index) =>
+        evaluateScenario(scenario, { lab, observation, stalls }, proxies[index]?.subject ?? ""),
       );
       return await Promise.all(
         verdicts.map(async (verdict, index) => {
           const proxy = endpoints[index];
           if (verdict.holds || recoveryMs === undefined || proxy === undefined) return verdict;
           const limits = { timeoutMs: recoveryMs, responses: recoveredResponses, signal };
-          return withRecovery(
-            verdict,
-            await waitForLeaderRouting(proxy, clock, limits),
-            recoveryMs,
-          );
+          const hasRecovered = await waitForLeaderRouting(proxy, clock, limits);
+          return withRecovery(verdict, hasRecovered, recoveryMs);
         }),
       );
     } finally {
@@ -231,10 +215,7 @@ async function runScenario(
   }
 }
 
-/**
- * A placeholder address for configurations that do not use `leaderlab proxy`. Nothing listens
- * there.
- */
+/** An unused address, for configurations that do not refer to `leaderlab proxy`. */
 export const placeholderProxy = { host: "127.0.0.1", grpcPort: 1, restPort: 1, adminPort: 1 };
 
 /** Starts a proxy and whatever it depends on, and returns the endpoints for its clients. */
@@ -309,14 +290,14 @@ async function waitForLeaderRouting(
   }
   const warmUp = new TrafficRecorder(endpoints, clock);
   warmUp.start();
-  const isSettled = () =>
+  const routesToLeader = () =>
     warmUp.protocols.every((protocol) => {
       const last = sortResponses(warmUp.responses, protocol).slice(-responses);
       return last.length === responses && last.every(({ kind }) => kind === "leader");
     });
-  const hasSettled = await poll(clock, isSettled, { timeoutMs, signal }).finally(() =>
+  const hasFoundLeader = await poll(clock, routesToLeader, { timeoutMs, signal }).finally(() =>
     warmUp.stop(),
   );
   signal?.throwIfAborted();
-  return hasSettled === true;
+  return hasFoundLeader === true;
 }

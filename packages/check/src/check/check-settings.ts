@@ -41,48 +41,36 @@ export interface CheckSettings extends RunSettings {
   readonly role?: ProbeRole;
   /** The file's format, such as `kubernetes`. Default: detected from its name and content. */
   readonly kind?: string;
-  /**
-   * Timeout of a command, URL or waiter, in milliseconds. Default: 1000 as in Kubernetes, and 10000
-   * for a waiter.
-   */
+  /** Timeout of a command, URL or waiter, in milliseconds. Default: 1000 as in Kubernetes, or 10000 for a waiter. */
   readonly timeoutMs?: number;
   /** Reads another file of the same project, by its path relative to the checked file. */
   readFile?(path: string): string | undefined;
   /** Lists a folder of the same project, by its path relative to the checked file. */
   listFiles?(folder: string, options?: { skipLinks: boolean }): readonly string[];
-  /** Checks each node without an election as if it were one of this many nodes with one, from 2 to 12. Default: as configured. */
+  /** Checks each single node as if it were in a cluster of this many nodes, from 2 to 12. Default: as configured. */
   readonly asCluster?: number;
   /** The round trip between the nodes and etcd, in milliseconds, up to 500. Default: 0, for a nearby etcd. */
   readonly etcdLatencyMs?: number;
   /** Whether the project has no election, so that its scripts need not handle standbys. `checkFiles` detects this for folders. */
   readonly isSingleNode?: boolean;
-  /** The fence that the checked files install. `checkFiles` sets this. */
+  /** The database fence that the checked files install, to block a former leader's writes. `checkFiles` sets this. */
   readonly fence?: Fence | undefined;
   /** The manifests whose ConfigMaps and Secrets the file's pods can use. `checkFiles` sets this. */
   readonly manifests?: readonly SourceText[];
-  /**
-   * Whether to run probes in a real shell on this machine and ignore their results in the virtual
-   * shell. Default: false.
-   */
+  /** Runs probes in a real shell on this machine, and ignores the virtual shell's results. Default: false. */
   readonly isOnMachine?: boolean;
   /** The simulated clusters of all files that are checked together. `checkFiles` sets this. */
   readonly together?: JointFacts;
   /** The Kubernetes version to simulate, such as `1.35`. Default: `1.34`. */
   readonly kubernetes?: string;
-  /**
-   * Skips proxies, real shells and the probe scenarios, so that nothing runs on this machine.
-   * Default: false.
-   */
+  /** Skips proxies, real shells and probe scenarios, so that nothing runs on this machine. Default: false. */
   readonly isLintOnly?: boolean;
   /**
    * Allows running on this machine: probes that call a program which the virtual shell lacks, whole
    * scripts in `shells`, and proxy configurations that run programs. Default: false.
    */
   readonly runsAnything?: boolean;
-  /**
-   * Fails the check on warnings, and makes it inconclusive if any input was not read. Default:
-   * false.
-   */
+  /** Fails the check on warnings, and makes it inconclusive if any input was not read. Default: false. */
   readonly isStrict?: boolean;
   /** Skips the scenarios. Default: false. */
   readonly hasNoScenarios?: boolean;
@@ -102,7 +90,6 @@ export interface CheckSettings extends RunSettings {
   onScenario?(line: string): void;
 }
 
-/** Returns the contract to check, or the default. */
 export function getContract({ contract = "serving" }: CheckSettings): CheckContract {
   return contract;
 }
@@ -130,7 +117,7 @@ export function validateSettings({
   if (!(timeoutMs > 0)) throw new TypeError(`timeoutMs must be above 0, not ${timeoutMs}`);
 }
 
-/** Validates the text of a file, as opposed to its path. */
+/** Throws unless an argument is a `{ file, text }` object. */
 export const validateSource = is.matching<SourceText>(
   'a source such as { file: "lnd.yaml", text }',
   (value) => {
@@ -139,7 +126,7 @@ export const validateSource = is.matching<SourceText>(
   },
 );
 
-/** The accepted options. `validateSettings` checks the ranges that the command line shares. */
+/** The type of each option. Ranges are checked by `validateSettings`, which the command line uses too. */
 export const checkSettingTable: OptionTable<CheckSettings> = {
   clock: is.clock,
   random: is.random,
@@ -182,7 +169,7 @@ export const checkSettingTable: OptionTable<CheckSettings> = {
   onScenario: is.callback,
 };
 
-/** `CheckSettings` as callers give them. The clock and the random source default to the real ones. */
+/** `CheckSettings` with every field optional. The clock and the random source default to the real ones. */
 export type CheckOptions = WithDurations<Partial<CheckSettings>>;
 
 /** Validates the settings of a public function, and fills in the clock and the random source. */

@@ -9,8 +9,7 @@ import { roleNotice } from "./role-notice.ts";
 import { emptyResult } from "./run-results.ts";
 import { Silencer } from "./silence/silencer.ts";
 
-/** The probe's name in reports. */
-const name = "GET";
+const probeName = "GET";
 
 const probeFieldByRole: { readonly [Role in ProbeRole]: string } = {
   readiness: "readinessProbe",
@@ -32,7 +31,7 @@ export async function checkUrl(text: string, options: CheckOptions = {}): Promis
   const settings = readSettings("checkUrl", options);
   const { contract = "serving", role = "readiness", timeoutMs } = settings;
   const target = redactText(text);
-  const url = readUrl(text);
+  const url = parseUrl(text);
   if (typeof url === "string")
     return { target, contract, ...emptyResult, problems: [redactText(url)] };
   if (url.pathname === "/" && url.search === "") {
@@ -47,6 +46,7 @@ export async function checkUrl(text: string, options: CheckOptions = {}): Promis
       ? report
       : { ...report, notices: [...report.notices, roleNotice] };
   }
+  // Wrap the URL in a pod's httpGet probe, and check that like any other manifest.
   const isTls = url.protocol === "https:";
   const httpGet = {
     scheme: isTls ? "HTTPS" : "HTTP",
@@ -64,30 +64,33 @@ export async function checkUrl(text: string, options: CheckOptions = {}): Promis
     kind: "kubernetes",
     hasNoFixes: true,
   };
-  const report = withoutManifest(await checkSource(source, podSettings, "lnd-file"));
+  const report = hideGeneratedPod(await checkSource(source, podSettings, "lnd-file"));
   const message = "--role waiter: a URL has no loop, so it was checked as a readiness probe";
   const notices = role === "waiter" ? [...report.notices, { message }] : report.notices;
   return new Silencer([], settings).applyToOne({ ...report, target, notices });
 }
 
 /** Removes the names and positions that refer to the generated manifest. */
-function withoutManifest(report: CheckReport): CheckReport {
+function hideGeneratedPod(report: CheckReport): CheckReport {
   const withoutPosition = <Part extends { readonly position?: unknown }>({
     position: _position,
     ...part
   }: Part) => part;
   return {
     ...report,
-    probes: report.probes.map((probe) => ({ ...withoutPosition(probe), name })),
-    findings: report.findings.map((finding) => ({ ...withoutPosition(finding), subject: name })),
+    probes: report.probes.map((probe) => ({ ...withoutPosition(probe), name: probeName })),
+    findings: report.findings.map((finding) => ({
+      ...withoutPosition(finding),
+      subject: probeName,
+    })),
     notices: report.notices.map(withoutPosition),
-    tables: report.tables.map((table) => ({ ...table, probe: name })),
-    scenarios: report.scenarios.map((scenario) => ({ ...scenario, subject: name })),
+    tables: report.tables.map((table) => ({ ...table, probe: probeName })),
+    scenarios: report.scenarios.map((scenario) => ({ ...scenario, subject: probeName })),
   };
 }
 
 /** Parses a URL. Returns an error message if it is invalid. */
-function readUrl(text: string): URL | string {
+function parseUrl(text: string): URL | string {
   const example = "https://localhost:8080/v1/state";
   if (!URL.canParse(text)) return `--url takes a URL such as ${example}, not "${text}"`;
   const url = new URL(text);

@@ -369,7 +369,7 @@ test("the files that a chart's templates load are not checked by themselves", (c
     "files/wait.sh": "",
     "proxy/haproxy.cfg": "",
   }).map(([file, text]) => ({ file: join(chart, file), text, isInFolder: true }));
-  const { consumed } = planCharts(sources, {}, [chart]);
-  const left = sources.filter((source) => !consumed.includes(source)).map(({ file }) => file);
+  const { handledFiles } = planCharts(sources, {}, [chart]);
+  const left = sources.filter((source) => !handledFiles.includes(source)).map(({ file }) => file);
   assert.deepEqual(left, [join(chart, "files/wait.sh")]);
 });

@@ -11,30 +11,30 @@ import type { LintFileSettings } from "./linted-file.ts";
 
 type IncludeSettings = Pick<LintFileSettings, "kind" | "readFile" | "listFiles">;
 
-/** Returns a file with all the text that it includes, to search it for lnd or for secrets. */
+/** Appends the text of a file's includes, so that it can be searched for mentions of lnd or for secrets. */
 export function withIncludedText(source: SourceText, settings: IncludeSettings): SourceText {
-  const config = expand(source, settings);
+  const config = expandIncludes(source, settings);
   if (config === undefined) return source;
   const parts = [source, ...config.included, config.joined];
   return { ...source, text: parts.map(({ text }) => text).join("\n") };
 }
 
-/** Returns a configuration as one file for the real proxy, or undefined if lnd's backends depend on a missing file. */
+/** Inlines a proxy configuration's includes. Returns undefined if lnd's backends depend on a missing one. */
 export function toRunnableSource(
   source: SourceText,
   settings: IncludeSettings,
 ): SourceText | undefined {
-  const config = expand(source, settings);
+  const config = expandIncludes(source, settings);
   if (config === undefined) return source;
   const { format, syntax, joined } = config;
-  const whole = { file: source.file, text: joined.text };
-  const isIncomplete = lndPools(format.read(whole).pools).some(({ unevaluated = [] }) =>
+  const merged = { file: source.file, text: joined.text };
+  const isIncomplete = lndPools(format.read(merged).pools).some(({ unevaluated = [] }) =>
     unevaluated.some(({ name }) => name === syntax.directive),
   );
-  return isIncomplete ? undefined : { ...whole, text: removeUnreadIncludes(syntax, whole) };
+  return isIncomplete ? undefined : { ...merged, text: removeUnreadIncludes(syntax, merged) };
 }
 
-/** Returns the files that another one among `sources` includes, and that are judged as part of it. */
+/** Returns the sources that another source includes. They are checked as part of that one. */
 export function findIncludedSources(
   sources: readonly SourceText[],
   getSettings: (source: SourceText) => IncludeSettings,
@@ -42,10 +42,10 @@ export function findIncludedSources(
   const byPath = new Map(sources.map((source) => [cleanPath(source.file), source]));
   const included = new Set<SourceText>();
   for (const source of sources) {
-    // Skipping these leaves one file of a cycle to report it.
+    // If files include each other, this keeps the first one, whose report then shows the cycle.
     if (included.has(source)) continue;
-    for (const part of expand(source, getSettings(source))?.included ?? []) {
-      // A symbolic link, as in sites-enabled, is among the sources only as its target.
+    for (const part of expandIncludes(source, getSettings(source))?.included ?? []) {
+      // Also match by content: for a symbolic link, as in sites-enabled, only the target is a source.
       const found =
         byPath.get(getFilePosition(part).file) ?? sources.find(({ text }) => text === part.text);
       if (found !== undefined && found !== source) included.add(found);
@@ -54,7 +54,7 @@ export function findIncludedSources(
   return included;
 }
 
-function expand(source: SourceText, settings: IncludeSettings) {
+function expandIncludes(source: SourceText, settings: IncludeSettings) {
   const formats = allProxyFormats.filter(
     ({ includes }) => includes && source.text.includes(includes.directive),
   );
@@ -63,7 +63,7 @@ function expand(source: SourceText, settings: IncludeSettings) {
     const syntax = format?.includes;
     return format && syntax && { format, syntax, ...expandSource(syntax, source, settings) };
   } catch (error) {
-    // The file's own report says that its kind is unknown.
+    // The error is reported when the file itself is checked.
     if (error instanceof SourceError) return undefined;
     throw error;
   }

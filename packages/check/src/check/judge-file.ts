@@ -23,11 +23,7 @@ export async function judgeFile(
 }
 
 /** Formats the violations of an analyzed file as findings. */
-export function toLintedFile({
-  facts: _facts,
-  violations,
-  embedded,
-  ...results
-}: AnalyzedFile): LintedFile {
+export function toLintedFile(analyzed: AnalyzedFile): LintedFile {
+  const { facts: _facts, violations, embedded, ...results } = analyzed;
   return { ...results, findings: [...violations.map(toFinding), ...embedded] };
 }

@@ -16,7 +16,7 @@ import { toFinding } from "../rules/to-finding.ts";
 
 /**
  * Lints the files embedded in a YAML file, such as those in a ConfigMap, and reports positions in
- * the outer file. Those that a deployment mounts have been judged as part of it. Embedded files never run on this machine.
+ * the outer file. Skips mounted files, which were already checked with their deployment.
  */
 export async function lintEmbeddedFiles(
   source: SourceText,
@@ -28,18 +28,18 @@ export async function lintEmbeddedFiles(
   const isInLndsFile = mentionsLnd(source.text);
   let judged = 0;
   const files = embeddedFiles(source);
-  // The scripts next to nodes without an election have no standbys to deal with.
+  // Without leader election, scripts do not have to handle standbys.
   const embeddedSettings = {
     ...settings,
     isSingleNode: settings.isSingleNode === true || isSingleNode,
   };
   for (const file of files) {
-    const whole = file.text.position([0, file.text.text.length]);
-    if (mounted.some((position) => startsWithin(position, whole))) {
+    const range = file.text.position([0, file.text.text.length]);
+    if (mounted.some((position) => startsWithin(position, range))) {
       judged++;
       continue;
     }
-    // Next to a deployment, a script that no probe runs is like any other script in a folder.
+    // If the file also has a deployment, a script that no probe runs is optional, as it is in a folder.
     const isInFolder = source.isInFolder === true || mounted.length > 0 || nodes.length > 0;
     const inner = {
       file: file.name,
@@ -50,11 +50,8 @@ export async function lintEmbeddedFiles(
     };
     const linted = await lintEmbedded(inner, embeddedSettings, deployment);
     if (linted === undefined) continue;
-    const found = toOuterFile(
-      file,
-      inner,
-      file.isSecret ? hideSecretContent(linted, file.name) : linted,
-    );
+    const redacted = file.isSecret ? hideSecretContent(linted, file.name) : linted;
+    const found = toOuterFile(file, inner, redacted);
     findings.push(...found.findings);
     notices.push(...found.notices);
     judged += found.judged;
@@ -83,9 +80,8 @@ export const embedsScript = (source: SourceText) =>
 type EmbeddedResult = Pick<Linted, "findings" | "notices" | "judged">;
 
 /**
- * Lints an embedded file. Returns undefined if its kind is unknown or it is not about lnd. Nothing
- * proves that the file is in use, so parts that cannot be checked only become notices. They do not
- * count as evidence.
+ * Returns undefined if the file's kind is unknown or it is not about lnd. The file may be unused,
+ * so parts that cannot be checked only become notices, and do not count towards `judged`.
  */
 async function lintEmbedded(
   inner: SourceText,
@@ -98,9 +94,9 @@ async function lintEmbedded(
     if (kind.name === "script" && !isAboutLnd(inner.text)) return undefined;
     const linted = await analyzeDeployment(kind.read(inner, settings), settings, outer);
     const { violations, notices, unjudged = [] } = linted;
-    // One directive of a proxy can affect all of its pools.
-    const isInDoubt = kind.name in proxyFormats && unjudged.length > 0;
-    const judged = isInDoubt ? 0 : Math.max(0, linted.judged - unjudged.length);
+    // A single unknown directive can affect all of a proxy's pools.
+    const isUncertain = kind.name in proxyFormats && unjudged.length > 0;
+    const judged = isUncertain ? 0 : Math.max(0, linted.judged - unjudged.length);
     return { findings: violations.map(toFinding), notices: [...notices, ...unjudged], judged };
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;

@@ -16,5 +16,4 @@ export interface LintedFile extends Linted {
   readonly hasRole?: boolean;
 }
 
-/** What is known about a file apart from its findings. */
 export type FileResults = Omit<LintedFile, "findings">;

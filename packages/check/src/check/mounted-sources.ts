@@ -16,21 +16,21 @@ import { checkSource } from "./check-file.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import { isHostService } from "./hosts/host-files.ts";
 
-/** How a mounted file is used. */
+/** A file that a Compose service mounts. */
 interface Mount {
   /** The compose file that mounts it. */
   readonly project: SourceText;
-  /** Why the proxy that it configures cannot be started in front of the lab's nodes. */
-  readonly obstacle?: Notice | undefined;
-  /** What it includes in the container, if it is a proxy's main file. */
+  /** Set if the file configures a proxy that cannot be started here. Says why. */
+  readonly skipNotice?: Notice | undefined;
+  /** For a proxy's main configuration, the result of resolving its includes inside the container. */
   readonly expanded?: ExpandedConfig | undefined;
-  /** One of the nodes behind the proxy. It is passed on as `settings.together`. */
-  readonly nodes?: JointFacts;
+  /** Describes a node behind the proxy. Passed on as the `together` setting. */
+  readonly jointFacts?: JointFacts;
   /** Whether a proxy reads it only as part of another file. */
   readonly isIncluded?: boolean;
 }
 
-/** Returns the files that a compose project among `sources` mounts, and that are judged as part of it. */
+/** Returns the sources that a Compose project mounts. They are checked as part of that project. */
 export async function findMountedSources(
   sources: readonly SourceText[],
   getSettings: (source: SourceText) => CheckSettings,
@@ -42,10 +42,10 @@ export async function findMountedSources(
       mayConcernLnd(source) &&
       detectKind(source) === composeKind.name,
   );
-  const files = new Map<string, Mount>();
+  const mountsByPath = new Map<string, Mount>();
   for (const project of projects) {
     const settings = getSettings(project);
-    // A file whose kind or role the user gave is judged as that.
+    // With an explicit kind or role, every file is checked by itself.
     if (settings.kind !== undefined || settings.role !== undefined) break;
     try {
       const deployment = await resolveDeployment(composeKind.read(project, settings), settings);
@@ -53,8 +53,8 @@ export async function findMountedSources(
         .flatMap(({ proxies }) => proxies)
         .flatMap(({ expanded = [] }) => expanded);
       const hostNode = deployment.nodes?.find(({ effective }) => effective?.election === "yes");
-      const nodes = { objects: noObjects, clusters: [], hostNode };
-      // The lnd.conf of a project that is one of several hosts must still be compared with the others.
+      const jointFacts = { objects: noObjects, clusters: [], hostNode };
+      // This project describes one host, so `joinHosts` has to compare its lnd.conf with the other hosts'.
       if (isHostService(deployment)) continue;
       for (const { file } of locateMountedFiles(deployment)) {
         const path = cleanPath(file);
@@ -64,11 +64,12 @@ export async function findMountedSources(
           configs.some(({ included }) =>
             included.some((part) => getFilePosition(part).file === file),
           );
-        if (!files.has(path)) files.set(path, { project, expanded, isIncluded, nodes });
+        if (!mountsByPath.has(path))
+          mountsByPath.set(path, { project, expanded, isIncluded, jointFacts });
       }
       for (const position of locatePeerChecks(deployment)) {
         const message = `the proxy of ${position.file} is not started: it checks lnd's peer port, which the lab's nodes do not open, so only its rules are checked`;
-        files.set(cleanPath(position.file), { project, obstacle: { message, position } });
+        mountsByPath.set(cleanPath(position.file), { project, skipNotice: { message, position } });
       }
     } catch (error) {
       // The project's own report shows the error.
@@ -77,25 +78,25 @@ export async function findMountedSources(
   }
   return new Map(
     sources.flatMap((source) => {
-      const mount = files.get(cleanPath(source.file));
+      const mount = mountsByPath.get(cleanPath(source.file));
       return mount === undefined || projects.includes(source) ? [] : [[source, mount] as const];
     }),
   );
 }
 
-/** Adds to a project's report why some of its proxies are not started. */
-export function noticeObstacles(
+/** Adds a notice to a Compose project's report for each of its proxies that was not started. */
+export function addSkipNotices(
   report: CheckReport,
   source: SourceText,
   mounted: ReadonlyMap<SourceText, Mount>,
 ): CheckReport {
-  const obstacles = [...mounted.values()].flatMap(({ project, obstacle }) =>
-    project === source && obstacle !== undefined ? [obstacle] : [],
+  const skipNotices = [...mounted.values()].flatMap(({ project, skipNotice }) =>
+    project === source && skipNotice !== undefined ? [skipNotice] : [],
   );
-  return { ...report, notices: [...report.notices, ...obstacles] };
+  return { ...report, notices: [...report.notices, ...skipNotices] };
 }
 
-/** Starts the proxy that a mounted file configures. Returns undefined if nothing ran, since the deployment has the file's findings. */
+/** Runs the proxy that a mounted file configures. Returns undefined if nothing ran. */
 export async function runMountedSource(
   source: SourceText,
   settings: CheckSettings,
@@ -103,8 +104,7 @@ export async function runMountedSource(
   if (settings.isLintOnly === true || !(`${detectKind(source)}` in proxyFormats)) return undefined;
   const report = await checkSource(source, { ...settings, hasNoFixes: true }, "mounted-proxy");
   const hasFailedToRun = report.problems.length > 0 && report.isUnjudged !== true;
-  if (report.scenarios.length === 0 && !hasFailedToRun) return undefined;
-  return report;
+  return report.scenarios.length > 0 || hasFailedToRun ? report : undefined;
 }
 
 function detectKind(source: SourceText): string | undefined {

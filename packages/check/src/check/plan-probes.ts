@@ -10,10 +10,7 @@ export interface ProbePlan {
   readonly notices: readonly Notice[];
 }
 
-/**
- * The kind of target: a `--command`, a file that mentions lnd, a file that does not, or a proxy
- * configuration that a deployment mounts.
- */
+/** What is being checked. `lnd-file` mentions lnd, and `mounted-proxy` is mounted by a Compose project. */
 export type TargetKind = "command" | "lnd-file" | "other-file" | "mounted-proxy";
 
 /**
@@ -28,14 +25,12 @@ export type TargetKind = "command" | "lnd-file" | "other-file" | "mounted-proxy"
 export function planProbes(
   { kind, containers, unsimulated = [] }: FileResults,
   target: TargetKind,
-  {
-    shells = [],
-    runsAnything = false,
-    isOnMachine = false,
-  }: Pick<CheckSettings, "shells" | "runsAnything" | "isOnMachine">,
+  settings: Pick<CheckSettings, "shells" | "runsAnything" | "isOnMachine">,
 ): ProbePlan {
+  const { shells = [], runsAnything = false, isOnMachine = false } = settings;
   if (kind === "dockerfile") return { containers: [], notices: [] };
-  // A script that only calls the user's own program does not query lnd in the virtual shell, so it is not in `containers`.
+  // A script that only calls an unknown program never queries lnd in the virtual shell, so
+  // `containers` lacks it.
   const needRealShell = unsimulated.filter(({ name }) =>
     kind === "script" ? target !== "other-file" : containers.some((item) => item.name === name),
   );

@@ -15,8 +15,8 @@ function getVocabulary(): ReadonlySet<string> {
 }
 
 /**
- * Hides the secrets in one of check's own messages. A password that is a word of check's
- * vocabulary, such as "pass" or "leader", is hidden only where the message quotes it.
+ * Redacts the secrets in a message. A password that is also a common word in messages, such as
+ * "leader", is redacted only where the message quotes it.
  */
 export function redactMessage(text: string, redactor: Redactor): string {
   return redactor.redactProse(text, getVocabulary());

@@ -39,7 +39,7 @@ export function redactReport(
     })),
     scenarios: report.scenarios.map((scenario) => ({
       ...scenario,
-      demands: scenario.demands.map((one) => ({ ...one, detail: redactProse(one.detail) })),
+      demands: scenario.demands.map((item) => ({ ...item, detail: redactProse(item.detail) })),
     })),
     problems: report.problems.map(redactProse),
     ...(report.routes && {
@@ -55,13 +55,13 @@ export function redactReport(
     ...(report.survivals && {
       survivals: report.survivals.map((survival) => ({
         ...survival,
-        answers: survival.answers.map((one) => ({ ...one, detail: redactProse(one.detail) })),
+        answers: survival.answers.map((item) => ({ ...item, detail: redactProse(item.detail) })),
       })),
     }),
   };
 }
 
-/** Returns a test for edits that contain a secret, or that change a Secret's data. */
+/** Returns a predicate that is true for edits that contain a secret or change a Secret's data. */
 function createEditFilter(source: SourceText, redact: (text: string) => string) {
   const positions = new SourcePositions(source);
   const secretRanges = [...findSecretValues(source)].map(({ range }) => range);

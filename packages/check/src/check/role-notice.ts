@@ -5,7 +5,7 @@ export const roleNotice = {
   message: "--role, which only applies to a command, a script or a URL with a path",
 } as const;
 
-/** Returns whether a check that was given a role has applied it to none of its inputs. */
+/** Returns whether the `role` setting applied to none of the checked inputs. */
 export function isRoleUnused(reports: readonly CheckReport[]): boolean {
   return reports.every(
     (report) =>

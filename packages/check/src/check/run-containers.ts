@@ -12,7 +12,7 @@ export interface ContainerRunInput {
   readonly tables: readonly TruthTable[];
   /** The containers whose probes also run in a real shell. */
   readonly realShellContainers: readonly ProbedContainer[];
-  /** Names of the probes for which the virtual shell had to guess what a program does. A real run replaces the guess. */
+  /** Probes that call a program the virtual shell lacks. A run in a real shell replaces their guessed results. */
   readonly guessedProbes: readonly string[];
 }
 
@@ -26,15 +26,11 @@ export async function runContainers(
 ): Promise<RunResults> {
   const probes = containers.flatMap((container) => container.probes);
   if (probes.length === 0) return emptyResult;
-  const realResults =
-    realShellContainers.length === 0
-      ? emptyResult
-      : await (await import("./run-in-real-shells.ts")).runInRealShells(
-          realShellContainers,
-          simulated,
-          guessedProbes,
-          settings,
-        );
+  let realResults = emptyResult;
+  if (realShellContainers.length > 0) {
+    const { runInRealShells } = await import("./run-in-real-shells.ts");
+    realResults = await runInRealShells(realShellContainers, simulated, guessedProbes, settings);
+  }
   const isReplaced = ({ probe }: TruthTable) =>
     guessedProbes.includes(probe) &&
     realShellContainers.some(({ probes: run }) => run.some(({ name }) => name === probe));
@@ -45,15 +41,12 @@ export async function runContainers(
     ...realResults,
     probes,
     tables,
-    notices: [...realResults.notices, ...containers.flatMap(trafficNotice)],
+    notices: [...realResults.notices, ...containers.flatMap(warnIfNoReadinessProbe)],
     scenarios,
   };
 }
 
-/**
- * Merges the results of the virtual and the real shells. A state in which they disagree gets the
- * verdict `mixed`.
- */
+/** Merges the results of the virtual and real shells. Where they disagree, the verdict is `mixed`. */
 function mergeTables(
   simulated: readonly TruthTable[],
   realTables: readonly TruthTable[],
@@ -85,6 +78,7 @@ async function runScenarios(
   for (const { standbys, ...item } of containers) {
     if (standbys === "none") continue;
     const nonReadinessProbes = item.probes.filter(({ role }) => role !== "readiness");
+    // If standbys are meant to be ready, the scenarios cannot judge the readiness probe.
     const container = standbys === "ready" ? { ...item, probes: nonReadinessProbes } : item;
     if (container.probes.length === 0) continue;
     const hasTable = ({ name }: Probe) => tables.some(({ probe }) => probe === name);
@@ -107,11 +101,8 @@ function mayPassWhileLocked({ probes }: ProbedContainer, tables: readonly TruthT
   );
 }
 
-/**
- * Returns a notice if there is no readiness probe, in which case Kubernetes sends traffic to every
- * running node.
- */
-function trafficNotice({ name, probes }: ProbedContainer): readonly Notice[] {
+/** Without a readiness probe, Kubernetes sends traffic to every running node. */
+function warnIfNoReadinessProbe({ name, probes }: ProbedContainer): readonly Notice[] {
   const isKubernetes = probes.some(({ role }) => role === "liveness" || role === "startup");
   if (!isKubernetes || probes.some(({ role }) => role === "readiness")) return [];
   return [{ message: `${name} has no readiness probe: traffic is not checked` }];

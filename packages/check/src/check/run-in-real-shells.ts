@@ -51,11 +51,8 @@ export async function runInRealShells(
       };
       const table = await truthTable(probe, lab, options);
       const isConstant = table.rows.every(({ verdict }) => verdict === table.rows[0]?.verdict);
-      if (
-        isConstant &&
-        guessedProbes.includes(probe.name) &&
-        !(await reachesNode(probe, lab, options))
-      ) {
+      const isGuessed = guessedProbes.includes(probe.name);
+      if (isConstant && isGuessed && !(await reachesNode(probe, lab, options))) {
         unreached.push(describeUnreached(table, settings));
         continue;
       }

@@ -21,10 +21,7 @@ import type { CheckSettings } from "./check-settings.ts";
 import { toRunnableSource } from "./included-sources.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
 
-/**
- * Starts a proxy with the given configuration in front of a test cluster. If that proxy cannot be
- * started here, returns a notice instead.
- */
+/** Runs a proxy configuration in front of a test cluster. Returns a notice if the proxy cannot be started here. */
 export async function runProxyFile(
   main: SourceText,
   { kind, nodes, facts, violations }: Pick<AnalyzedFile, "kind" | "nodes" | "facts" | "violations">,
@@ -39,40 +36,40 @@ export async function runProxyFile(
   }
   if (facts.pools.some(({ pool }) => pool.saysLeaderProxy) && !isLeaderProxy(source.text)) {
     const message = `${kind} in front of \`leaderlab proxy\` is only read: put leaderlab in the backend's name to run both`;
-    return { ...emptyResult, notices: [{ message }] };
+    return skip(message);
   }
-  if (!isEngine(kind)) return { ...emptyResult, notices: [createNotRunNotice(kind)] };
+  if (!isEngine(kind)) return skip(createNotRunMessage(kind));
   const { lintOnly } = proxyEngines[kind];
-  if (lintOnly?.pattern.test(source.text) === true) {
-    return { ...emptyResult, notices: [{ message: `${source.file} ${lintOnly.reason}` }] };
-  }
+  if (lintOnly?.pattern.test(source.text) === true)
+    return skip(`${source.file} ${lintOnly.reason}`);
   const program = findProgramDirective(source, kind);
   if (program !== undefined && settings.runsAnything !== true) {
     const message = `${kind} in front of a cluster: ${program} runs a program, so the file is only read; --run-anything runs it`;
-    return { ...emptyResult, notices: [{ message }] };
+    return skip(message);
   }
   settings.onRun?.([`${kind}, with a copy of ${source.file} that uses the lab's nodes`]);
   settings.onProgress?.(`${kind} in front of a cluster that fails over`);
   const proxy = { kind: "config", engine: kind, source } as const;
   // Skip the recovery wait if a static error already shows that the proxy cannot find the leader.
-  const isHopeless = violations.some((match) => isError(match) && match.rule.id !== "PROXY003");
-  const recoveryMs = isHopeless ? undefined : getRecoveryMs(facts);
+  const cannotFindLeader = violations.some(
+    (match) => isError(match) && match.rule.id !== "PROXY003",
+  );
+  const recoveryMs = cannotFindLeader ? undefined : getRecoveryMs(facts);
   const run = await runScenarios(proxy, source.file, settings, { nodes, recoveryMs });
   // A main file that only includes lnd's site may use modules that this machine's nginx lacks.
-  const unknown = /unknown directive "(\w+)"/.exec(run.problems.join())?.[1];
+  const unknownDirective = /unknown directive "(\w+)"/.exec(run.problems.join())?.[1];
   const isOutsideSite =
-    unknown !== undefined && main.text.includes(unknown) && !/_pass\s/.test(main.text);
+    unknownDirective !== undefined &&
+    main.text.includes(unknownDirective) &&
+    !/_pass\s/.test(main.text);
   if (!isOutsideSite || settings.isStrict === true) return run;
-  const message = `${kind} in front of a cluster: the installed ${kind} has no directive ${unknown}; check the file with lnd's site by itself`;
-  return { ...emptyResult, notices: [{ message }] };
+  const message = `${kind} in front of a cluster: the installed ${kind} has no directive ${unknownDirective}; check the file with lnd's site by itself`;
+  return skip(message);
 }
 
 const recoveryLimits = { minMs: 30_000, maxMs: 300_000 };
 
-/**
- * Returns the recovery timeout: the user's session TTL or twice the proxy's detection time,
- * whichever is longer, clamped to `recoveryLimits`.
- */
+/** Returns the session TTL or twice the proxy's detection time, whichever is longer, within `recoveryLimits`. */
 function getRecoveryMs({ ttlSeconds, pools }: Facts): number {
   const checkTimesMs = pools.map(({ pool }) => 2 * (pool.detectMs ?? 0));
   const { minMs, maxMs } = recoveryLimits;
@@ -88,15 +85,14 @@ export function findProgramDirective(
   engine: ProxyEngineName,
 ): string | undefined {
   const { runsPrograms } = proxyEngines[engine];
-  const found = text.split("\n").flatMap((line) => runsPrograms?.exec(line)?.[0].trim() ?? []);
-  return found[0];
+  return text.split("\n").flatMap((line) => runsPrograms?.exec(line)?.[0].trim() ?? [])[0];
 }
 
-const createNotRunNotice = (kind: string): Notice => ({
-  message:
-    `${kind} is not started here, so only its rules are checked; ` +
-    "run it yourself and check it with --url",
-});
+const skip = (message: string): RunResults => ({ ...emptyResult, notices: [{ message }] });
+
+const createNotRunMessage = (kind: string) =>
+  `${kind} is not started here, so only its rules are checked; ` +
+  "run it yourself and check it with --url";
 
 /** lnd's default ports and the next two, as in `leaderlab up`. */
 const defaultAddresses: readonly NodeAddresses[] = [0, 1, 2].map((index) => ({
@@ -112,10 +108,7 @@ const lockedLeaderNotice: Notice = {
 
 const tlsDetectionTimeoutMs = 2000;
 
-/**
- * Checks an already running proxy. The nodes listen on its backend addresses, so scenarios run one
- * at a time.
- */
+/** Checks an already running proxy, by starting simulated nodes on its backend addresses. */
 export async function checkRunningProxy(url: URL, settings: CheckSettings): Promise<CheckReport> {
   const { contract = "serving", runningProxy = {} } = settings;
   const { nodes = defaultAddresses, grpc } = runningProxy;
@@ -129,11 +122,8 @@ export async function checkRunningProxy(url: URL, settings: CheckSettings): Prom
   };
   const endpoints = { rest, ...(grpcEndpoint !== undefined && { grpc: grpcEndpoint }) };
   settings.onProgress?.(`${target} in front of a cluster that fails over`);
-  const run = await runScenarios(
-    { kind: "running", entrances: endpoints, places: nodes },
-    target,
-    settings,
-  );
+  const proxy = { kind: "running", entrances: endpoints, places: nodes } as const;
+  const run = await runScenarios(proxy, target, settings);
   const { matches, scenarios } = explainProxyScenarios([], run.scenarios, {});
   return {
     target,
@@ -153,15 +143,8 @@ async function runScenarios(
   options: Pick<CheckProxiesOptions, "nodes" | "recoveryMs"> = {},
 ): Promise<RunResults> {
   try {
-    const scenarios = await checkProxy({
-      clock,
-      random,
-      proxy,
-      subject,
-      signal,
-      onScenario,
-      ...options,
-    });
+    const checkOptions = { clock, random, proxy, subject, signal, onScenario, ...options };
+    const scenarios = await checkProxy(checkOptions);
     const causes = scenarios.flatMap((scenario) => findLabFailure(scenario) ?? []);
     if (causes.length === 0) return { ...emptyResult, scenarios };
     const problem = `${subject}: the lab itself failed in ${causes.length} of ${scenarios.length} scenarios: ${causes[0]}. Check again on an idle machine.`;

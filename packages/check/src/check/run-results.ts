@@ -10,7 +10,6 @@ export type RunResults = Pick<
   readonly timings?: RuleInputGroup;
 };
 
-/** An empty result. */
 export const emptyResult: RunResults = {
   probes: [],
   findings: [],

@@ -7,7 +7,7 @@ import type { SourceText } from "../model/files/source-text.ts";
 import { isSameFinding } from "../model/finding.ts";
 import { duplicateIds } from "./duplicate-ids.ts";
 
-/** Adds a finding to each lnd.conf that has the same `cluster.id` as another. Only programs written for earlier releases call it. */
+/** Adds a finding to each lnd.conf that repeats another's `cluster.id`. Kept for backward compatibility. */
 export function withDuplicateIds(
   reports: readonly CheckReport[],
   sources: readonly SourceText[],
@@ -32,10 +32,7 @@ export function withDuplicateIds(
   }));
 }
 
-/**
- * Returns whether a file is detected as a valid lnd.conf. A file checked with `--kind` may not be
- * detectable at all.
- */
+/** Returns whether a file is a valid lnd.conf. Detection may fail for a file that was checked with `--kind`. */
 function isLndConf(source: SourceText): boolean {
   try {
     if (detectFileKind(source) !== lndConfKind) return false;

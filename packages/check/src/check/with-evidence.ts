@@ -14,24 +14,24 @@ export function withEvidence(
 ): CheckReport {
   const { unjudged = [], judged, kind } = linted;
   const report = { ...checked, evidence: collectEvidence(checked, judged, kind) };
-  const holds = outcomeOf(report) === "holds";
+  const passes = outcomeOf(report) === "holds";
   const hasRun = report.tables.length + report.scenarios.length > 0;
   if (judged === 0 && unjudged.length === 0 && !hasRun) {
-    if (!holds) return report;
+    if (!passes) return report;
     if (!isAboutLnd) return { ...report, notices: [], isUnrelated: true };
     const problems = [explainNothingJudged(report.target, linted)];
     return { ...report, problems, isUnjudged: true, isEmpty: true };
   }
-  // Running a probe in a real shell, or starting the proxy, can decide what linting could not.
-  // A table from linting settles nothing: it shows only one of a script's waits.
+  // Running a probe in a real shell, or starting the proxy, can resolve what linting could not. A
+  // truth table from linting does not count, because it covers only one of a script's wait loops.
   const wasProbeRun = ({ subject }: Unjudged) =>
     report.tables.some(({ probe }) => probe === subject) &&
     !linted.tables?.some(({ probe }) => probe === subject);
   const wasProxyRun = kind in proxyFormats && report.scenarios.length > 0;
-  const isSettled = (part: Unjudged) =>
+  const isResolved = (part: Unjudged) =>
     wasProbeRun(part) || (wasProxyRun && part.isExternal !== true);
-  const undecided = unjudged.filter((part) => !isSettled(part));
-  const notices = undecided.map((part) => ({ ...part, isUnjudged: true }));
+  const unresolved = unjudged.filter((part) => !isResolved(part));
+  const notices = unresolved.map((part) => ({ ...part, isUnjudged: true }));
   return { ...report, notices: [...report.notices, ...notices] };
 }
 
@@ -51,10 +51,10 @@ function explainScript(file: string, { hasRole, unsimulated = [] }: FileResults)
   if (hasRole !== true)
     return `${file} has no loop that waits for lnd, and is not known to be a probe, so there is nothing to judge; if it is one, pass its role with --role`;
   const isProbe = unsimulated.some(({ probes }) => probes.some(({ role }) => role !== "waiter"));
-  const step = isProbe
+  const advice = isProbe
     ? "it calls a program that the virtual shell does not have, which check --run-anything runs on this machine"
     : "check the command that queries lnd with --command";
-  return `${file} was read as script: it has no reachable command that queries lnd, so there is nothing to judge; ${step}`;
+  return `${file} was read as script: it has no reachable command that queries lnd, so there is nothing to judge; ${advice}`;
 }
 
 const missingByKind: { readonly [kind: string]: string } = {

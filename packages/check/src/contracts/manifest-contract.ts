@@ -7,7 +7,7 @@ import { casesOf } from "../report/report-case.ts";
 import { type Contract, ContractError, inconclusive } from "./contract.ts";
 import { reportSetupOnce } from "./report-once.ts";
 
-/** The path of a manifest, a folder of them or a chart. It is checked once per object, and all cases share the result. */
+/** A manifest, a folder of manifests or a chart. Cases that get the same object share one check. */
 export interface ManifestSubject {
   readonly path: string;
 }
@@ -26,15 +26,17 @@ const questions = ["failover", "rollout", "drain"] as const;
 
 /**
  * Returns the contract for a deployment: it passes `leaderlab check`, and its cluster survives a
- * failover, a rollout and a drain. Probes run in the virtual shell. Like the exit code of `check`, the
- * cases judge what is in the files: a workload without its Service can pass, a broken route cannot.
+ * failover, a rollout and a drain. Probes run in the virtual shell. Only what is in the files is
+ * checked: a missing Service does not fail a case, but a misconfigured one does.
  *
  * @example
  * const manifest = { path: "deploy/lnd.yaml" };
  * for (const { name, run } of manifestContract().cases) test(name, (t) => run(manifest, t));
  */
-export function manifestContract(given: ManifestContractOptions = {}): Contract<ManifestSubject> {
-  const options = checkOptions("manifestContract", given, manifestContractTable);
+export function manifestContract(
+  rawOptions: ManifestContractOptions = {},
+): Contract<ManifestSubject> {
+  const options = checkOptions("manifestContract", rawOptions, manifestContractTable);
   validateSettings(options);
   const { survives = questions, ...settings } = options;
   const results = new WeakMap<ManifestSubject, Promise<readonly CheckReport[]>>();
@@ -51,7 +53,7 @@ export function manifestContract(given: ManifestContractOptions = {}): Contract<
       {
         id: "rules",
         name: "it breaks no rule, and its probes are right in every state",
-        run: async (subject) => assertHolds(await getReports(subject)),
+        run: async (subject) => assertPassed(await getReports(subject)),
       },
       ...survives.map((question) => ({
         id: `survives/${question}`,
@@ -63,7 +65,7 @@ export function manifestContract(given: ManifestContractOptions = {}): Contract<
   };
 }
 
-function assertHolds(reports: readonly CheckReport[]): void {
+function assertPassed(reports: readonly CheckReport[]): void {
   const failed = reports.flatMap(casesOf).filter(({ outcome }) => outcome === "failed");
   if (failed.length > 0)
     throw new ContractError(failed.map(({ name, message }) => `${name}: ${message}`).join("\n"));
@@ -93,7 +95,6 @@ function explainInconclusive(reports: readonly CheckReport[], fallback: string):
   return inconclusive(reports.flatMap(({ problems }) => problems).join("; ") || fallback);
 }
 
-/** The accepted options. */
 const manifestContractTable: OptionTable<ManifestContractOptions> = {
   contract: true,
   kubernetes: true,

@@ -13,7 +13,7 @@ import { casesOf, type ReportCase } from "../report/report-case.ts";
 import { type Contract, ContractError, inconclusive } from "./contract.ts";
 import { reportSetupOnce } from "./report-once.ts";
 
-/** The probe under test. It is checked once per object, and all cases share the result. */
+/** The probe under test. Cases that get the same object share one check. */
 export type ProbeSubject = { readonly command: string } | { readonly url: string };
 
 /** Options for `probeContract`. */
@@ -27,7 +27,7 @@ export interface ProbeContractOptions
   readonly lncli?: RunLncli;
 }
 
-const subjectRule = is.matching(
+const validateSubject = is.matching(
   "a probe such as { command } or { url }",
   (value) => "command" in Object(value) || "url" in Object(value),
 );
@@ -45,14 +45,14 @@ const subjectRule = is.matching(
  * for (const { name, run } of probeContract({ lncli }).cases) test(name, (t) => run(probe, t));
  */
 export function probeContract(
-  given: WithDurations<ProbeContractOptions> = {},
+  rawOptions: WithDurations<ProbeContractOptions> = {},
 ): Contract<ProbeSubject> {
-  const options = checkOptions("probeContract", given, probeContractTable);
+  const options = checkOptions("probeContract", rawOptions, probeContractTable);
   validateSettings(options);
   const { contract = "serving", role = "readiness" } = options;
   const reports = new WeakMap<ProbeSubject, Promise<CheckReport>>();
   const getReport = (subject: ProbeSubject) => {
-    subjectRule(subject, "run: the subject");
+    validateSubject(subject, "run: the subject");
     const pendingReport = reports.get(subject) ?? checkSubject(subject, options);
     reports.set(subject, pendingReport);
     return pendingReport;
@@ -107,7 +107,6 @@ function assertPassed(cases: readonly ReportCase[]): void {
   throw new ContractError(messages.join("\n"));
 }
 
-/** The accepted options. */
 const probeContractTable: OptionTable<ProbeContractOptions> = {
   contract: true,
   role: true,

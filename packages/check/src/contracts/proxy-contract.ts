@@ -44,23 +44,23 @@ const isAddress = (value: unknown, ...ports: readonly string[]) => {
   return typeof fields["host"] === "string" && ports.every((name) => isPort(fields[name]));
 };
 
-const subjectRule = is.matching(
+const validateSubject = is.matching(
   "a proxy such as { config: { file, text } } or { entrances, places }",
   (value) => "config" in Object(value) || "entrances" in Object(value),
 );
 
-const entrancesRule = is.matching(
+const validateEndpoints = is.matching(
   'an object with rest, grpc or both, such as { rest: { host: "127.0.0.1", port: 8443, isTls: true } }',
   (value) => {
     const { rest, grpc } = Object(value);
-    const given = [rest, grpc].filter((item) => item !== undefined);
+    const endpoints = [rest, grpc].filter((item) => item !== undefined);
     const isEndpoint = (item: unknown) =>
       isAddress(item, "port") && typeof Object(item).isTls === "boolean";
-    return given.length > 0 && given.every(isEndpoint);
+    return endpoints.length > 0 && endpoints.every(isEndpoint);
   },
 );
 
-const placesRule = is.matching(
+const validateNodeAddresses = is.matching(
   'a list of two or more nodes, each such as { host: "127.0.0.1", grpcPort: 10009, restPort: 8080 }',
   (value) =>
     Array.isArray(value) &&
@@ -88,7 +88,7 @@ export function proxyContract(options: ProxyContractOptions = {}): Contract<Prox
         id: `scenarios/${name}`,
         name: `it finds the leader in the scenario: ${labScenarios[name].title}`,
         run: async (subject: ProxySubject) => {
-          subjectRule(subject, "run: the subject");
+          validateSubject(subject, "run: the subject");
           const [verdict] = await checkProxy({
             clock: createRealClock(),
             random: createSystemRandom(),
@@ -109,8 +109,8 @@ export function proxyContract(options: ProxyContractOptions = {}): Contract<Prox
 
 function toProxyUnderTest(subject: ProxySubject): ProxyUnderTest {
   if (!("config" in subject)) {
-    entrancesRule(subject.entrances, "run: the subject's entrances");
-    placesRule(subject.places, "run: the subject's places");
+    validateEndpoints(subject.entrances, "run: the subject's entrances");
+    validateNodeAddresses(subject.places, "run: the subject's places");
     return { kind: "running", ...subject };
   }
   const { config } = subject;
@@ -139,7 +139,6 @@ function assertPassed(verdict: ScenarioVerdict): void {
   );
 }
 
-/** The accepted option names, for rejecting typos. */
 const proxyContractTable: OptionTable<ProxyContractOptions> = {
   scenarios: is.list(is.string),
   signal: is.signal,

@@ -8,33 +8,34 @@ function isSetupError(error: unknown): error is Error {
 }
 
 /**
- * Makes a broken setup one failure. The first case that runs into it rejects, now and when it is
- * repeated, and the other cases of the same subject are skipped. A case that cannot be skipped
- * rejects too, since it would otherwise show as a pass.
+ * Reports each setup error only once for a subject. The first case that hits it rejects, also on a
+ * retry, and later cases are skipped. Without a `context.skip` they reject too, so that they do not
+ * appear to pass.
  */
 export function reportSetupOnce<Subject extends object>(
   cases: readonly ContractCase<Subject>[],
 ): readonly ContractCase<Subject>[] {
-  const reporters = new WeakMap<Subject, Map<string, string>>();
-  const findReporter = (subject: Subject, message: string, id: string) => {
+  const firstCases = new WeakMap<Subject, Map<string, string>>();
+  const getFirstCaseId = (subject: Subject, message: string, id: string) => {
+    // An invalid subject, such as a string, cannot be a WeakMap key.
     if (Object(subject) !== subject) return id;
-    const byMessage = reporters.get(subject) ?? new Map<string, string>();
-    reporters.set(subject, byMessage);
+    const byMessage = firstCases.get(subject) ?? new Map<string, string>();
+    firstCases.set(subject, byMessage);
     if (!byMessage.has(message)) byMessage.set(message, id);
     return byMessage.get(message);
   };
   return cases.map(({ id, name, run }) => ({
     id,
     name,
-    // A rest parameter keeps `run.length` at 1. Jest's `test.each` would take a second for `done`.
+    // The rest parameter keeps `run.length` at 1. Jest would treat a second parameter as a `done` callback.
     async run(subject, ...[context]) {
       try {
         await run(subject);
       } catch (error) {
         if (!isSetupError(error)) throw error;
-        const reporter = findReporter(subject, error.message, id);
-        if (reporter === id || typeof context?.skip !== "function") throw error;
-        context.skip(`not judged, for the reason that the case "${reporter}" reports`);
+        const firstCaseId = getFirstCaseId(subject, error.message, id);
+        if (firstCaseId === id || typeof context?.skip !== "function") throw error;
+        context.skip(`not judged, for the reason that the case "${firstCaseId}" reports`);
       }
     },
   }));

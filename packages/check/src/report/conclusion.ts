@@ -32,7 +32,7 @@ export function overallOutcome(reports: readonly CheckReport[]): CheckOutcome {
   return outcomes.length === 0 || outcomes.includes("could-not-run") ? "could-not-run" : "holds";
 }
 
-/** A problem may end in a command that users copy, so there is room for the longest path. */
+/** This limit is generous, because a problem may end in a command with a long path for the user to copy. */
 const maxProblemLength = 10_000;
 
 /** Returns one line with a report's verdict, and either its evidence or the next step. */
@@ -48,7 +48,7 @@ export function conclusionOf(report: CheckReport): string {
     return `${prefix}${silencedNote}: ${shortText(problems[0] ?? "nothing was checked", maxProblemLength)}`;
   }
   if (outcome === "broken")
-    return `Broken: ${listFailures(report).join(", ")}${silencedNote}. ${nextStep(report)}`;
+    return `Broken: ${listFailures(report).join(", ")}${silencedNote}. ${suggestNextStep(report)}`;
   return `${summarizePass(report)} ${describeUnverified([report])}`;
 }
 
@@ -72,10 +72,10 @@ function listConcerns(
   ];
 }
 
-/** Returns whether reports that pass still show something wrong, and so get no check mark. */
+/** Returns whether passing reports have warnings or a failed disruption. They then get no check mark. */
 export const hasConcerns = (reports: readonly CheckReport[]) => listConcerns(reports).length > 0;
 
-/** Marks and colors the verdict of reports that pass, and adds what they leave open. */
+/** Adds a symbol and color to a passing verdict, followed by what was not verified. */
 export function markPass(line: string, reports: readonly CheckReport[], style: Style): string {
   const verdict = hasConcerns(reports) ? style.warn(`! ${line}`) : style.good(`✓ ${line}`);
   // Scripts read the verdict from the last line, so only wrapped output splits it.
@@ -83,10 +83,7 @@ export function markPass(line: string, reports: readonly CheckReport[], style: S
   return verdict + separator + describeUnverified(reports);
 }
 
-/**
- * Words a pass. It names a contract other than the default, and claims nothing about silenced
- * findings. `findings` are those that were shown. Default: all.
- */
+/** Describes a pass, such as "No errors, but 2 warnings". Counts warnings in `findings` if it is given. */
 export function describePass(
   reports: readonly CheckReport[],
   findings?: readonly Finding[],
@@ -94,18 +91,19 @@ export function describePass(
   const { length } = listSilenced(reports);
   const { contract = "serving" } = reports[0] ?? {};
   const flag = contract === "serving" ? "" : ` with --contract ${contract}`;
-  const scope = `${flag}${length === 0 ? "" : ` except for ${pluralize(length, "silenced finding")}`}`;
+  const exception = length === 0 ? "" : ` except for ${pluralize(length, "silenced finding")}`;
+  const scope = flag + exception;
   const concerns = listConcerns(reports, findings);
   return concerns.length === 0
     ? `No known mistake found${scope}`
     : `No errors${scope}, but ${formatList(concerns)}`;
 }
 
-/** Returns the sentences that follow every pass: what it leaves open, and how to find out. */
+/** Says what a passing check has not verified, and how to test that. */
 function describeUnverified(reports: readonly CheckReport[]): string {
   const checked = reports.filter((report) => !isSkipped(report));
   const links = checked.flatMap(({ routes = [] }) => routes).flatMap((route) => route.links);
-  const nameLinks = (status: LinkStatus) => {
+  const describeLinks = (status: LinkStatus) => {
     const kinds = [
       ...new Set(links.filter((link) => link.status === status).map(({ kind }) => kind)),
     ];
@@ -117,8 +115,8 @@ function describeUnverified(reports: readonly CheckReport[]): string {
   const files =
     partlyChecked.length > 3 ? pluralize(partlyChecked.length, "file") : formatList(partlyChecked);
   const parts = [
-    ...nameLinks("broken").map((names) => `that something else repairs ${names}`),
-    ...nameLinks("unknown"),
+    ...describeLinks("broken").map((names) => `that something else repairs ${names}`),
+    ...describeLinks("unknown"),
     ...(files === "" ? [] : [`parts of ${files}`]),
     "the real images, secrets, servers and network",
   ];
@@ -141,11 +139,8 @@ function listFailures(report: CheckReport): readonly string[] {
   ];
 }
 
-/**
- * Suggests the fix if there is one, or else the rule's explanation, or else where to look in the
- * report.
- */
-function nextStep(report: CheckReport): string {
+/** Suggests `leaderlab fix`, or else `leaderlab explain`, or else where to look in the report. */
+function suggestNextStep(report: CheckReport): string {
   const { target, findings, tables, scenarios } = report;
   const errors = findings.filter((finding) => isFailure(finding, report));
   const isFixable = errors.some(

@@ -40,7 +40,7 @@ export function describeOverlap(reports: readonly CheckReport[]): readonly strin
   ];
 }
 
-/** Points to `--verbose`, if it has more to show. */
+/** Suggests `--verbose` if it would show more. */
 export function suggestVerbose(reports: readonly CheckReport[]): readonly string[] {
   return reports.some(
     ({ tables, scenarios, notices }) => tables.length + scenarios.length + notices.length > 0,

@@ -16,40 +16,43 @@ export function summarizeFolder(
   const checked = reports.filter((report) => !isSkipped(report));
   const sum = (measure: (report: CheckReport) => number) =>
     checked.reduce((total, report) => total + measure(report), 0);
-  const counts = (pairs: readonly (readonly [number, string])[]) =>
+  const formatCounts = (pairs: readonly (readonly [number, string])[]) =>
     pairs.flatMap(([number, noun]) => (number > 0 ? [pluralize(number, noun)] : []));
-  const withSeverity = (name: string) =>
+  const countFindings = (name: string) =>
     findings.filter(({ severity }) => severity === name).length;
-  const undecided = sum((report) => Number(outcomeOf(report) === "could-not-run"));
-  const judged = checked.length - undecided;
-  const scripts = reports.filter(
+  const inconclusiveCount = sum((report) => Number(outcomeOf(report) === "could-not-run"));
+  const judgedCount = checked.length - inconclusiveCount;
+  const skippedScripts = reports.filter(
     (report) => isSkipped(report) && report.isEmpty && report.evidence?.kind === "script",
   ).length;
-  const skipped = reports.length - checked.length - scripts;
-  const evidence = counts([
+  const skippedFiles = reports.length - checked.length - skippedScripts;
+  const evidence = formatCounts([
     [sum(({ probes }) => probes.length), "probe"],
     [sum(({ scenarios }) => scenarios.length), "scenario"],
   ]);
   const charts = listCharts(checked, context);
-  const targets = counts([
+  const targets = formatCounts([
     [charts.length, "chart"],
-    [judged - charts.length, "file"],
+    [judgedCount - charts.length, "file"],
   ]).join(" and ");
   const outcome = overallOutcome(reports);
   const details = [
-    ...counts([
-      [withSeverity("error"), "error"],
-      [outcome === "holds" ? 0 : withSeverity("warning"), "warning"],
+    ...formatCounts([
+      [countFindings("error"), "error"],
+      [outcome === "holds" ? 0 : countFindings("warning"), "warning"],
       [outcome === "holds" ? 0 : listSilenced(reports).length, "silenced finding"],
     ]),
-    ...(judged > 0
+    ...(judgedCount > 0
       ? [`${targets} checked${evidence.length > 0 ? ` (${evidence.join(", ")})` : ""}`]
       : []),
-    ...(undecided > 0 && (judged > 0 || checked.some(({ evidence }) => evidence !== undefined))
-      ? [`${undecided} not judged`]
+    ...(inconclusiveCount > 0 &&
+    (judgedCount > 0 || checked.some(({ evidence }) => evidence !== undefined))
+      ? [`${inconclusiveCount} not judged`]
       : []),
-    ...(scripts > 0 ? [`${pluralize(scripts, "script")} not judged`] : []),
-    ...(skipped > 0 ? [`${pluralize(skipped, judged > 0 ? "other file" : "file")} skipped`] : []),
+    ...(skippedScripts > 0 ? [`${pluralize(skippedScripts, "script")} not judged`] : []),
+    ...(skippedFiles > 0
+      ? [`${pluralize(skippedFiles, judgedCount > 0 ? "other file" : "file")} skipped`]
+      : []),
   ].join(", ");
   const verdict = {
     holds: describePass(reports, findings),
@@ -71,7 +74,7 @@ function listCharts(reports: readonly CheckReport[], { sourceOf }: ReportContext
     });
 }
 
-/** A caller's `sourceOf` may throw for a path that no finding names. */
+/** Ignores errors, because a caller's `sourceOf` may throw for a file that is not in any finding. */
 function findSource(path: string, sourceOf: ReportContext["sourceOf"]): string | undefined {
   try {
     return sourceOf(path);

@@ -8,15 +8,15 @@ import { visibleText } from "./visible-text.ts";
 export const formatGithub: ReportFormat = (reports) =>
   reports
     .flatMap((report) => [
-      ...listRatedCases(report).flatMap((item) => annotation(report, item)),
+      ...listRatedCases(report).flatMap((item) => formatAnnotation(report, item)),
       `leaderlab: ${visibleText(report.target)}: ${conclusionOf(report)}`,
     ])
     .map((line) => `${line}\n`)
     .join("");
 
-function annotation(report: CheckReport, item: RatedCase): readonly string[] {
-  const level = annotationLevel(item);
-  // The conclusion counts what was silenced. An annotation would put it back on the line.
+function formatAnnotation(report: CheckReport, item: RatedCase): readonly string[] {
+  const level = getLevel(item);
+  // Silenced findings get no annotation. The conclusion only counts them.
   if (level === undefined || item.isSilenced === true) return [];
   const { name, message, detail, position, rule } = item;
   const location =
@@ -40,10 +40,7 @@ function annotation(report: CheckReport, item: RatedCase): readonly string[] {
   return [`::${level} ${list.join(",")}::${messageLines.map(escapeData).join("%0A")}`];
 }
 
-function annotationLevel({
-  outcome,
-  severity,
-}: RatedCase): "error" | "warning" | "notice" | undefined {
+function getLevel({ outcome, severity }: RatedCase): "error" | "warning" | "notice" | undefined {
   if (outcome === "failed" || outcome === "errored") return "error";
   if (outcome === "skipped") return "notice";
   if (severity === "warning") return "warning";

@@ -46,18 +46,19 @@ function renderReport(report: CheckReport, context: ReportContext): Markup {
   const outcome = outcomeOf(report);
   const tone = outcome === "holds" && hasConcerns([report]) ? "holds warned" : outcome;
   const { target, probes, findings, tables, scenarios, notices, problems } = report;
+  const noticeMessages = notices.map(({ message }) => message);
+  const routes = (report.routes ?? []).map((route) =>
+    renderList(`Route to ${route.subject}`, [formatRoute(route), ...listMissingParts(route)]),
+  );
   return html`<article>
 <h1>${target}</h1>
 <p class="${`verdict ${tone}`}">${conclusionOf(report)}</p>
-${(report.routes ?? []).map((route) => renderList(`Route to ${route.subject}`, [formatRoute(route), ...listMissingParts(route)]))}${findings.length > 0 ? html`<h2>Rules</h2>` : html``}
+${routes}${findings.length > 0 ? html`<h2>Rules</h2>` : html``}
 ${findings.map((finding) => renderFinding(finding, context))}
 ${renderList("Silenced", describeSilencing([report]))}${tables.map((table) => renderTable(table, report))}
 ${scenarios.length > 0 ? html`<h2>Over time</h2>` : html``}
 ${scenarios.map(renderScenario)}
-${renderList(
-  "Not checked",
-  notices.map(({ message }) => message),
-)}
+${renderList("Not checked", noticeMessages)}
 ${renderList("Could not run", problems)}
 ${probes.length > 0 ? html`<details><summary>What was run</summary><dl>${probes.map((probe) => html`<dt>${probe.name}</dt><dd><code>${formatAction(probe.action)}</code></dd>`)}</dl></details>` : html``}
 </article>`;
@@ -107,22 +108,21 @@ function renderScenario(verdict: ScenarioVerdict): Markup {
 <p class="place">${subject}</p>
 ${swimlanes(verdict) ?? html``}
 <ul>
-${demands.map(
-  ({
-    name,
-    holds: isMet,
-    detail,
-  }) => html`<li class="${isMet ? "kept" : "broken"}">${isMet ? "✓" : "✗"} ${name}${detail === "" ? "" : `: ${detail}`}</li>
-`,
-)}
-${measures.map(
-  (
-    measure,
-  ) => html`<li class="${isWithinLimit(measure) ? "measure" : "broken"}">${isWithinLimit(measure) ? "" : "✗ "}${formatMeasure(measure)}</li>
-`,
-)}
+${demands.map(renderRequirement)}
+${measures.map(renderMeasure)}
 </ul>
 </section>
+`;
+}
+
+function renderRequirement({ name, holds: isMet, detail }: ScenarioVerdict["demands"][number]) {
+  return html`<li class="${isMet ? "kept" : "broken"}">${isMet ? "✓" : "✗"} ${name}${detail === "" ? "" : `: ${detail}`}</li>
+`;
+}
+
+function renderMeasure(measure: ScenarioVerdict["measures"][number]) {
+  const isMet = isWithinLimit(measure);
+  return html`<li class="${isMet ? "measure" : "broken"}">${isMet ? "" : "✗ "}${formatMeasure(measure)}</li>
 `;
 }
 

@@ -66,17 +66,12 @@ export function formatReports(
   const reportsToFormat = reports.every(isSkipped)
     ? [...listed, createNothingCheckedReport(reports)]
     : listed;
-  const masked = maskSources(sourceOf, reports);
-  const text = formats[format](reportsToFormat, {
-    ...context,
-    version,
-    hasColor,
-    sourceOf: masked,
-  });
+  const maskedContext = { ...context, version, hasColor, sourceOf: maskSources(sourceOf, reports) };
+  const text = formats[format](reportsToFormat, maskedContext);
   return withoutLogCommands(text, format);
 }
 
-/** Returns a report that makes a run without any evidence show up as an error in every format. */
+/** Creates an inconclusive report, so that every format shows an error when nothing was checked. */
 function createNothingCheckedReport(skipped: readonly CheckReport[]): CheckReport {
   const { target = "no files", contract = "serving" } = skipped[0] ?? {};
   return {

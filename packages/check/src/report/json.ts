@@ -7,7 +7,7 @@ import { listSilenced } from "./silenced.ts";
 /** Incremented when a field is removed or changes its meaning, but not when one is added. */
 export const jsonSchemaVersion = 1;
 
-/** Each outcome as the verdict that every command reports. */
+/** Maps outcomes to the `status` values that all leaderlab commands share. */
 const statuses = { holds: "pass", broken: "fail", "could-not-run": "inconclusive" } as const;
 
 /** Formats reports as JSON, each with its outcome, conclusion and cases. */
@@ -32,14 +32,7 @@ export const formatJson: ReportFormat = (reports, { version }) => {
         cases: casesOf(report),
       })),
   };
-  return `${JSON.stringify(document, replaceNonFinite, 2)}\n`;
+  return `${JSON.stringify(document, null, 2)}\n`;
 };
 
-function isUnrelated(report: CheckReport): boolean {
-  return report.isUnrelated === true;
-}
-
-/** JSON has no Infinity, so an endless duration becomes null. */
-function replaceNonFinite(_key: string, value: unknown): unknown {
-  return typeof value === "number" && !Number.isFinite(value) ? null : value;
-}
+const isUnrelated = (report: CheckReport) => report.isUnrelated === true;

@@ -3,10 +3,7 @@ import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
 import { visibleLines, visibleText } from "./visible-text.ts";
 
-/**
- * Formats reports as JUnit XML, with one suite per target. Notices become skipped tests, and
- * problems become errors.
- */
+/** Formats reports as JUnit XML, with one suite per target. Notices become skipped tests, and problems errors. */
 export const formatJunit: ReportFormat = (reports) =>
   formatJunitSuites(
     "leaderlab check",
@@ -30,7 +27,7 @@ export function formatJunitSuites(command: string, suites: readonly Suite[]): st
 
 function renderSuite({ name, cases }: Suite): string {
   return [
-    `  <testsuite name="${attribute(name)}"${renderCounts(cases)}>`,
+    `  <testsuite name="${escapeAttribute(name)}"${renderCounts(cases)}>`,
     ...cases.map((item) => renderCase(item)),
     "  </testsuite>",
   ].join("\n");
@@ -46,23 +43,16 @@ function renderCounts(cases: readonly ReportCase[]): string {
   );
 }
 
-function renderCase({
-  id,
-  group,
-  name,
-  outcome,
-  message,
-  detail,
-  durationMs = 0,
-  rule,
-  position,
-}: ReportCase) {
+function renderCase(item: ReportCase): string {
+  const { id, group, name, outcome, message, detail, durationMs = 0, rule, position } = item;
   const location =
-    position === undefined ? "" : ` file="${attribute(position.file)}" line="${position.line}"`;
-  const head = `    <testcase name="${attribute(name)}" classname="${attribute(group)}" time="${toSeconds(durationMs)}"${location}>`;
-  const type = attribute(rule ?? (outcome === "errored" ? "problem" : "contract"));
-  const body = text([message, ...detail].filter((line) => line !== "").join("\n"));
-  const summary = attribute(message);
+    position === undefined
+      ? ""
+      : ` file="${escapeAttribute(position.file)}" line="${position.line}"`;
+  const head = `    <testcase name="${escapeAttribute(name)}" classname="${escapeAttribute(group)}" time="${toSeconds(durationMs)}"${location}>`;
+  const type = escapeAttribute(rule ?? (outcome === "errored" ? "problem" : "contract"));
+  const body = escapeText([message, ...detail].filter((line) => line !== "").join("\n"));
+  const summary = escapeAttribute(message);
   const results: { readonly [Outcome in ReportCase["outcome"]]: readonly string[] } = {
     passed: [],
     failed: [`      <failure message="${summary}" type="${type}">${body}</failure>`],
@@ -75,7 +65,7 @@ function renderCase({
       : [];
   return [
     head,
-    `      <properties><property name="id" value="${attribute(id)}"/></properties>`,
+    `      <properties><property name="id" value="${escapeAttribute(id)}"/></properties>`,
     ...results[outcome],
     ...output,
     "    </testcase>",
@@ -86,5 +76,5 @@ function toSeconds(ms: number): string {
   return (ms / 1000).toFixed(3);
 }
 
-const attribute = (value: string) => escaped(visibleText(value));
-const text = (value: string) => escaped(visibleLines(value).join("\n"));
+const escapeAttribute = (value: string) => escaped(visibleText(value));
+const escapeText = (value: string) => escaped(visibleLines(value).join("\n"));

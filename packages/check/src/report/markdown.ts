@@ -16,34 +16,30 @@ function renderReport(report: CheckReport): readonly string[] {
   const { target, findings, tables, scenarios, notices, problems } = report;
   const passMark = hasConcerns([report]) ? "⚠️" : "✅";
   const mark = isSkipped(report) ? "➖" : outcomeOf(report) === "holds" ? passMark : "❌";
-  const silencing = describeSilencing([report]).map((line) => `- ${escapeMarkdown(line)}`);
+  const unchecked = notices.map(({ message }) => message);
+  const silencing = describeSilencing([report]);
   return [
-    `## ${mark} ${code(target)}`,
+    `## ${mark} ${codeSpan(target)}`,
     escapeMarkdown(conclusionOf(report)),
     ...(report.routes ?? []).flatMap((route) =>
       [formatRoute(route), ...listMissingParts(route)].map(escapeMarkdown),
     ),
-    ...(findings.length > 0 ? [findingTable(report)] : []),
-    ...(silencing.length > 0 ? [silencing.join("\n")] : []),
+    ...(findings.length > 0 ? [renderFindings(report)] : []),
+    ...(silencing.length > 0 ? [renderList(silencing)] : []),
     ...tables.flatMap((table) => [
       `### ${escapeMarkdown(table.probe)} (${table.role})`,
-      stateCells(table, report),
+      renderStates(table, report),
     ]),
-    ...(scenarios.length > 0 ? ["### Over time", scenarioTable(report)] : []),
-    ...(notices.length > 0
-      ? [
-          `Not checked:\n\n${notices.map(({ message }) => `- ${escapeMarkdown(message)}`).join("\n")}`,
-        ]
-      : []),
-    ...(problems.length > 0
-      ? [
-          `Could not run:\n\n${problems.map((problem) => `- ${escapeMarkdown(problem)}`).join("\n")}`,
-        ]
-      : []),
+    ...(scenarios.length > 0 ? ["### Over time", renderScenarios(report)] : []),
+    ...(unchecked.length > 0 ? [`Not checked:\n\n${renderList(unchecked)}`] : []),
+    ...(problems.length > 0 ? [`Could not run:\n\n${renderList(problems)}`] : []),
   ];
 }
 
-function findingTable({ findings }: CheckReport): string {
+const renderList = (lines: readonly string[]) =>
+  lines.map((line) => `- ${escapeMarkdown(line)}`).join("\n");
+
+function renderFindings({ findings }: CheckReport): string {
   return table(
     ["rule", "where", "what", "do"],
     findings.map(({ rule, severity, message, subject, advice, position }) => [
@@ -55,7 +51,7 @@ function findingTable({ findings }: CheckReport): string {
   );
 }
 
-function stateCells(truthTable: TruthTable, { contract }: CheckReport): string {
+function renderStates(truthTable: TruthTable, { contract }: CheckReport): string {
   const { head, rows } = stateTable(truthTable, contract);
   return table(
     ["", ...head],
@@ -68,7 +64,7 @@ function stateCells(truthTable: TruthTable, { contract }: CheckReport): string {
   );
 }
 
-function scenarioTable({ scenarios }: CheckReport): string {
+function renderScenarios({ scenarios }: CheckReport): string {
   return table(
     ["", "scenario", "of", "measured", "broken"],
     scenarios.map(({ scenario, subject, holds, demands, measures, ...flags }) => [
@@ -93,7 +89,7 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
   return [line(head), line(head.map(() => "---")), ...rows.map(line)].join("\n");
 }
 
-/** Escapes every character with a meaning in Markdown or HTML, including mentions of users and issues. */
+/** Escapes Markdown and HTML. An invisible word joiner after `@` keeps GitHub from notifying a user. */
 function escapeMarkdown(text: string): string {
   return visibleText(text)
     .replace(/[\\`*_{}[\]()<>#+!|~$&:-]/g, "\\$&")
@@ -102,11 +98,11 @@ function escapeMarkdown(text: string): string {
 
 /** Formats a code span for a table cell, where `|` must be escaped even in code. */
 function codeCell(text: string): string {
-  return code(text).replaceAll("|", "\\|");
+  return codeSpan(text).replaceAll("|", "\\|");
 }
 
-/** A code span, with more backticks around it than inside it. */
-function code(text: string): string {
+/** Formats a code span. Its delimiter is longer than any run of backticks in the text. */
+function codeSpan(text: string): string {
   const plain = visibleText(text);
   const longest = Math.max(0, ...[...plain.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = "`".repeat(longest + 1);

@@ -15,12 +15,9 @@ export interface Markup {
 
 type Part = string | number | Markup | readonly Markup[];
 
-/**
- * A template for HTML: every inserted text is escaped, in elements and in quoted attributes, and invisible characters
- * are made visible. Only other Markup is inserted unchanged.
- */
+/** A template tag for HTML. It escapes every inserted string, and inserts other `Markup` unchanged. */
 export function html(literals: TemplateStringsArray, ...parts: readonly Part[]): Markup {
-  const texts = literals.map((text, index) => text + getText(parts[index] ?? ""));
+  const texts = literals.map((text, index) => text + renderPart(parts[index] ?? ""));
   return { html: texts.join("") };
 }
 
@@ -29,7 +26,7 @@ export function lines(text: string): Markup {
   return { html: visibleLines(text).map(escaped).join("\n") };
 }
 
-function getText(part: Part): string {
+function renderPart(part: Part): string {
   if (typeof part === "string") return escaped(visibleText(part));
   if (typeof part === "number") return String(part);
   return "html" in part ? part.html : part.map((item) => item.html).join("");

@@ -1,4 +1,4 @@
-/** The style of the report's page, in light and in dark. */
+/** The stylesheet of the HTML report, with light and dark themes. */
 export const pageStyle = `
 :root { color-scheme: light dark;
   --ink: #1c2127; --soft: #5b6672; --paper: #ffffff; --line: #d7dde3; --code: #f3f5f7;

@@ -34,14 +34,14 @@ export interface ReportCase {
   /** The result as a sentence; empty when there is nothing to add. */
   readonly message: string;
   readonly detail: readonly string[];
-  /** Whether it is a silenced finding, or a failure that one accounts for. */
+  /** Whether it is a silenced finding, or a failure that such a finding explains. */
   readonly isSilenced?: boolean;
   readonly durationMs?: number;
   readonly rule?: RuleId;
   readonly position?: Position;
 }
 
-/** A case, with the severity of its finding or warning. Reports do not store the severity. */
+/** A case with its finding's severity, which the public `ReportCase` omits. */
 export type RatedCase = ReportCase & Partial<Pick<Finding, "severity">>;
 
 /** Flattens a report into cases: rules, states and scenarios, followed by notices and problems. */
@@ -88,25 +88,23 @@ function ruleCases(report: CheckReport): readonly RatedCase[] {
   const subjectsWithFindings = new Set(all.map(({ subject }) => subject));
   const subjects = probes.length > 0 ? probes.map(({ name }) => name) : [target];
   const cleanSubjects = subjects.filter((subject) => !subjectsWithFindings.has(subject));
-  const isLinted = findings.length > 0 || probes.length > 0 || tables.length > 0;
+  const listsCleanSubjects = probes.length > 0 || (tables.length > 0 && all.length === 0);
   return [
     ...findings.map((finding) =>
       findingCase(finding, isFailure(finding, report) ? "failed" : "passed"),
     ),
-    ...(isLinted && (probes.length > 0 || all.length === 0) ? cleanSubjects : []).map(
-      (subject) => ({
-        id: `rules/${subject}`,
-        group: "rules",
-        name: `${subject} breaks no rule`,
-        outcome: "passed" as const,
-        message: "",
-        detail: [],
-      }),
-    ),
+    ...(listsCleanSubjects ? cleanSubjects : []).map((subject) => ({
+      id: `rules/${subject}`,
+      group: "rules",
+      name: `${subject} breaks no rule`,
+      outcome: "passed" as const,
+      message: "",
+      detail: [],
+    })),
   ];
 }
 
-/** Returns a case for each route without a broken link. Those have their findings instead. */
+/** Returns a case for each route without a broken link. Broken links are reported as findings. */
 function routeCases({ routes = [] }: CheckReport): readonly ReportCase[] {
   return routes
     .filter(({ links }) => links.every(({ status }) => status !== "broken"))

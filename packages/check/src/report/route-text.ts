@@ -3,7 +3,7 @@ import type { Style } from "./style.ts";
 import { shortText, visibleText } from "./visible-text.ts";
 
 const marks = { sound: "", broken: "✗ ", unknown: "? " } as const;
-const start = "clients";
+const firstHop = "clients";
 const maxWidth = 90;
 
 const formatLink = ({ status, text }: RouteLink) => marks[status] + shortText(text, 120);
@@ -13,10 +13,10 @@ export function formatRoute({ subject, links, isPartial }: Route): string {
   const resolved = links.filter(({ status }) => status !== "unknown").map(formatLink);
   if (isPartial === true)
     return `The nodes of ${shortText(subject, 120)}: ${resolved.join(", ") || "nothing verified"}`;
-  return [start, ...links.map(formatLink)].join(" → ");
+  return [firstHop, ...links.map(formatLink)].join(" → ");
 }
 
-/** Lists what to supply for each unknown link of a route. */
+/** Lists the advice for each unknown link of a route, which says how to make it verifiable. */
 export function listMissingParts({ links }: Route): readonly string[] {
   return links.flatMap((link) =>
     link.status === "unknown" && link.advice !== undefined
@@ -29,15 +29,15 @@ export function listMissingParts({ links }: Route): readonly string[] {
 export function routeLines(route: Route, style: Style): readonly string[] {
   const missing = listMissingParts(route).map((line) => style.wrap(`  ${visibleText(line)}`));
   if (route.isPartial === true) return [style.wrap(formatRoute(route)), ...missing];
-  const indent = " ".repeat(start.length);
+  const indent = " ".repeat(firstHop.length);
   const tones = { sound: (text: string) => text, broken: style.bad, unknown: style.warn };
-  const lines = [start];
-  let width = start.length;
+  const lines = [firstHop];
+  let width = firstHop.length;
   for (const link of route.links) {
     const text = visibleText(formatLink(link));
-    if (width > start.length && width + text.length + 3 > Math.min(maxWidth, style.width)) {
+    if (width > firstHop.length && width + text.length + 3 > Math.min(maxWidth, style.width)) {
       lines.push(indent);
-      width = start.length;
+      width = firstHop.length;
     }
     lines.push(`${lines.pop()} → ${tones[link.status](text)}`);
     width += text.length + 3;

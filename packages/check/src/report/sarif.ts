@@ -9,7 +9,7 @@ import { getExcerpt } from "./source-excerpt.ts";
 import { visibleText } from "./visible-text.ts";
 
 /** Synthetic rules for state and scenario failures, because SARIF requires a rule for every result. */
-const runRules = {
+const syntheticRules = {
   STATE: {
     title: "a probe's result in a state differs from the contract",
     reason: "The probe was run against a node that was held in this state.",
@@ -20,14 +20,14 @@ const runRules = {
   },
 } as const;
 
-type ResultRule = RuleId | keyof typeof runRules;
+type ResultRule = RuleId | keyof typeof syntheticRules;
 
 /**
  * Formats reports as one SARIF 2.1.0 run, for code scanning. Findings and failed states and
  * scenarios become results, and notices become notifications.
  */
 export const formatSarif: ReportFormat = (reports, context) => {
-  const rules = rulesUsed(reports);
+  const rules = listUsedRules(reports);
   const outcome = overallOutcome(reports);
   const results = reports.flatMap((report) => buildResults(report, rules, context));
   const log: Log = {
@@ -36,14 +36,14 @@ export const formatSarif: ReportFormat = (reports, context) => {
     runs: [
       {
         tool: {
-          driver: { name: "leaderlab", version: context.version, rules: rules.map(descriptor) },
+          driver: { name: "leaderlab", version: context.version, rules: rules.map(describeRule) },
         },
         columnKind: "utf16CodeUnits",
         invocations: [
           {
             executionSuccessful: outcome !== "could-not-run",
             exitCode: exitCodes[outcome],
-            toolExecutionNotifications: reports.flatMap(notifications),
+            toolExecutionNotifications: reports.flatMap(listNotifications),
           },
         ],
         // SARIF requires that either all results of a run have `suppressions`, or none.
@@ -56,16 +56,16 @@ export const formatSarif: ReportFormat = (reports, context) => {
   return `${JSON.stringify(log, null, 2)}\n`;
 };
 
-function rulesUsed(reports: readonly CheckReport[]): readonly ResultRule[] {
+function listUsedRules(reports: readonly CheckReport[]): readonly ResultRule[] {
   const found = reports.flatMap(({ findings, silenced = [] }) =>
     [...findings, ...silenced].map(({ rule }) => rule),
   );
   return [...new Set<ResultRule>([...found.toSorted(), "STATE", "SCENARIO"])];
 }
 
-function descriptor(id: ResultRule): ReportingDescriptor {
+function describeRule(id: ResultRule): ReportingDescriptor {
   if (id === "STATE" || id === "SCENARIO") {
-    const { title, reason } = runRules[id];
+    const { title, reason } = syntheticRules[id];
     return {
       id,
       shortDescription: { text: title },
@@ -87,17 +87,17 @@ function buildResults(report: CheckReport, rules: readonly ResultRule[], context
   const cases = casesOf(report);
   // The cases of findings come first, in the order of the findings.
   const found = report.findings.map((finding, index) =>
-    findingResult(finding, cases[index]?.id ?? "", rules, context),
+    toFindingResult(finding, cases[index]?.id ?? "", rules, context),
   );
   const failed = cases
     .slice(report.findings.length)
     .filter(({ outcome }) => outcome === "failed")
-    .map((item) => runResult(item, rules, context));
+    .map((item) => toFailureResult(item, rules, context));
   const silencedCases = cases.filter(({ isSilenced }) => isSilenced);
   const silencedIds = silencedCases.filter(({ rule }) => rule !== undefined).map(({ id }) => id);
   const silenced = (report.silenced ?? []).map(
     (finding, index): Result => ({
-      ...findingResult(finding, silencedIds[index] ?? "", rules, context),
+      ...toFindingResult(finding, silencedIds[index] ?? "", rules, context),
       suppressions: [
         finding.reason === undefined
           ? { kind: "external", justification: `--ignore ${finding.rule}` }
@@ -109,7 +109,7 @@ function buildResults(report: CheckReport, rules: readonly ResultRule[], context
     .filter(({ rule }) => rule === undefined)
     .map(
       (item): Result => ({
-        ...runResult(item, rules, context),
+        ...toFailureResult(item, rules, context),
         suppressions: [{ kind: "external", justification: "It follows from a silenced finding." }],
       }),
     );
@@ -117,7 +117,7 @@ function buildResults(report: CheckReport, rules: readonly ResultRule[], context
   return [...found, ...failed, ...suppressed];
 }
 
-function findingResult(
+function toFindingResult(
   { rule, severity, message, advice, subject, position, edits }: Finding,
   id: string,
   rules: readonly ResultRule[],
@@ -134,7 +134,11 @@ function findingResult(
   };
 }
 
-function runResult(item: ReportCase, rules: readonly ResultRule[], context: ReportContext): Result {
+function toFailureResult(
+  item: ReportCase,
+  rules: readonly ResultRule[],
+  context: ReportContext,
+): Result {
   const rule = item.id.startsWith("scenarios/") ? "SCENARIO" : "STATE";
   return {
     ruleId: rule,
@@ -180,6 +184,10 @@ function toFix(advice: string, edits: NonNullable<Finding["edits"]>): Fix {
   };
 }
 
+function toPhysicalLocation(position: Position) {
+  return { artifactLocation: { uri: toUri(position.file) }, region: toRegion(position) };
+}
+
 function toRegion({ line, column, endLine, endColumn }: Position): Region {
   return { startLine: line, startColumn: column, endLine, endColumn };
 }
@@ -188,6 +196,7 @@ function toRegion({ line, column, endLine, endColumn }: Position): Region {
 function toUri(file: string): string {
   if (file === "-") return "stdin";
   const parts = file
+    // `encodeURIComponent` throws on a lone surrogate.
     .replace(/\p{Surrogate}/gu, "\ufffd")
     .split("/")
     .map(encodeURIComponent);
@@ -195,8 +204,9 @@ function toUri(file: string): string {
   return file.startsWith("/") ? `file://${parts.join("/")}` : parts.join("/");
 }
 
-function notifications({ target, notices, problems, ...report }: CheckReport): Notification[] {
-  const couldNotRun = outcomeOf({ target, notices, problems, ...report }) === "could-not-run";
+function listNotifications(report: CheckReport): Notification[] {
+  const { target, notices, problems } = report;
+  const couldNotRun = outcomeOf(report) === "could-not-run";
   const notes = [
     ...notices.map((notice) => ({ ...notice, message: `not checked: ${notice.message}` })),
     ...(report.unusedIgnores ?? []),
@@ -206,14 +216,7 @@ function notifications({ target, notices, problems, ...report }: CheckReport): N
       level: "note" as const,
       message: { text: message },
       ...(position !== undefined && {
-        locations: [
-          {
-            physicalLocation: {
-              artifactLocation: { uri: toUri(position.file) },
-              region: toRegion(position),
-            },
-          },
-        ],
+        locations: [{ physicalLocation: toPhysicalLocation(position) }],
       }),
     })),
     ...(couldNotRun

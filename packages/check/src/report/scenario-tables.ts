@@ -9,8 +9,8 @@ import { visibleText } from "./visible-text.ts";
 const maxTableWidth = 130;
 
 /**
- * Renders one table per subject, with each scenario's limited measures, followed by the failures.
- * With `shown`, it has only those scenarios, and the measures that exceed a limit.
+ * Renders one table per subject, with the measures that have a limit, followed by the failures. If
+ * `shown` is given, it renders only those scenarios, and only the measures that exceed their limit.
  */
 export function scenarioTables(
   scenarios: readonly ScenarioVerdict[],
@@ -26,7 +26,7 @@ export function scenarioTables(
         scenario: markSilenced(item.scenario, item),
         measures: item.measures.filter((measure) => shown === undefined || !isWithinLimit(measure)),
       }));
-    // A scenario that fails only a requirement is named in the list of failures.
+    // A scenario that exceeds no limit needs no row, because the list of failures mentions it.
     const rows = subjectScenarios.filter(
       ({ measures, demands }) =>
         shown === undefined || measures.length > 0 || demands.every(({ holds }) => holds),
@@ -96,10 +96,8 @@ function renderFailures(
   for (const { scenario, demands } of scenarios) {
     for (const { name, detail } of demands.filter(({ holds }) => !holds)) {
       const text = `${visibleText(detail)} ${style.dim(`(required: ${visibleText(name)})`)}`;
-      scenariosByFailure.set(text, [
-        ...(scenariosByFailure.get(text) ?? []),
-        visibleText(scenario),
-      ]);
+      const names = scenariosByFailure.get(text) ?? [];
+      scenariosByFailure.set(text, [...names, visibleText(scenario)]);
     }
   }
   const describeScenarios = (names: readonly string[]) =>

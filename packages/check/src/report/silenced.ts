@@ -2,10 +2,12 @@ import type { CheckReport } from "../model/check-report.ts";
 import { isSameFinding, type SilencedFinding } from "../model/finding.ts";
 import { formatPosition } from "../model/format.ts";
 
-/** Returns the silenced findings of some reports. One in a file that several targets share is listed once. */
+/** Returns the silenced findings of several reports, without duplicates. */
 export function listSilenced(reports: readonly CheckReport[]): readonly SilencedFinding[] {
   const all = reports.flatMap(({ silenced = [] }) => silenced);
-  return all.filter((item, index) => all.findIndex((one) => isSameFinding(one, item)) === index);
+  return all.filter(
+    (item, index) => all.findIndex((other) => isSameFinding(other, item)) === index,
+  );
 }
 
 /** Says what a silenced finding is, and why it was silenced. */

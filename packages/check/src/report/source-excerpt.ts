@@ -30,12 +30,10 @@ export function getExcerpt(
   const length = Math.max(1, Math.min(end, line.length) - begin);
   if (line.length <= maxColumns) return { line: position.line, text: line, at: begin, length };
   const from = Math.max(0, Math.min(begin - leadingColumns, line.length - maxColumns));
-  const text = `${from > 0 ? "…" : ""}${line.slice(from, from + maxColumns)}${from + maxColumns < line.length ? "…" : ""}`;
-  const at = begin - from + (from > 0 ? 1 : 0);
-  return {
-    line: position.line,
-    text,
-    at,
-    length: Math.max(1, Math.min(length, from + maxColumns - begin)),
-  };
+  const to = from + maxColumns;
+  const prefix = from > 0 ? "…" : "";
+  const suffix = to < line.length ? "…" : "";
+  const text = prefix + line.slice(from, to) + suffix;
+  const at = prefix.length + begin - from;
+  return { line: position.line, text, at, length: Math.max(1, Math.min(length, to - begin)) };
 }

@@ -17,6 +17,7 @@ export function stateTable({ role, rows }: TruthTable, contract: CheckContract) 
       isBroken: breaks(row),
       state: markSilenced(row.state, row),
       verdict: formatVerdict(role, row.verdict),
+      /** The remaining cells: the expected result, the exit codes and the time. */
       others: [
         formatExpected(role, row.expected),
         formatExitCodes(row.runs),

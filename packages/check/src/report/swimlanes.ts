@@ -8,10 +8,7 @@ const laneHeight = 26;
 const gap = 6;
 const axisHeight = 22;
 const plotWidth = width - nameWidth;
-/**
- * The approximate width of a character, used to omit labels that do not fit. They still appear on
- * hover.
- */
+/** The approximate width of a character. Labels that do not fit their bar appear only on hover. */
 const charWidth = 6.6;
 
 /** Draws a scenario's lanes on a shared time axis. Returns undefined if there is nothing to draw. */
@@ -60,13 +57,10 @@ function renderAxis(
   height: number,
   toX: (ms: number) => number,
 ): Markup {
-  const stepMs = niceStep((endMs - beginMs) / 5);
+  const stepMs = chooseTickStep((endMs - beginMs) / 5);
   const ticks: Markup[] = [];
-  for (
-    let ms = Math.ceil(beginMs / stepMs) * stepMs;
-    ms <= endMs && ticks.length < 20;
-    ms += stepMs
-  ) {
+  const firstTickMs = Math.ceil(beginMs / stepMs) * stepMs;
+  for (let ms = firstTickMs; ms <= endMs && ticks.length < 20; ms += stepMs) {
     const x = round(toX(ms));
     ticks.push(
       html`<line class="grid" x1="${x}" x2="${x}" y1="0" y2="${height - axisHeight}"/><text class="tick" x="${x}" y="${height - 6}">${ms === 0 ? "0" : formatDuration(ms)}</text>`,
@@ -75,13 +69,13 @@ function renderAxis(
   return html`<g>${ticks}</g>`;
 }
 
-const steps = [
+const tickStepsMs = [
   1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 15_000, 30_000, 60_000, 120_000,
   300_000, 600_000, 900_000, 1_800_000, 3_600_000, 7_200_000, 21_600_000, 86_400_000,
 ];
 
-function niceStep(ms: number): number {
-  return steps.find((step) => step >= ms) ?? Math.ceil(ms / 86_400_000) * 86_400_000;
+function chooseTickStep(ms: number): number {
+  return tickStepsMs.find((step) => step >= ms) ?? Math.ceil(ms / 86_400_000) * 86_400_000;
 }
 
 function round(value: number): number {

@@ -31,10 +31,7 @@ import { stateTable } from "./state-table.ts";
 import { createStyle, type Style } from "./style.ts";
 import { shortText, visibleText } from "./visible-text.ts";
 
-/**
- * Formats reports for a terminal: findings with source excerpts, truth tables, scenarios and a
- * one-line conclusion.
- */
+/** Formats reports for a terminal: findings with source excerpts, truth tables, scenarios and a conclusion. */
 export const formatTerminal: ReportFormat = (reports, context) => {
   const style = createStyle(context.hasColor, context.width);
   if (context.isBrief === true) return renderBrief(reports, context, style);
@@ -70,7 +67,7 @@ function renderReport(report: CheckReport, context: ReportContext, style: Style)
       .filter((finding) => !isSummarized(finding))
       .map((finding) => findingLines(finding, context, style).join("\n")),
     ...silencingLines([report], style),
-    ...runTables(report, context, style),
+    ...resultTableLines(report, context, style),
     ...noticeLines(report, style),
     // The conclusion already shows the first problem, unless the outcome is `broken`.
     ...problems
@@ -100,7 +97,7 @@ function clusterLines(
 }
 
 /** Renders the tables of states and scenarios. A concise report has only the rows that fail. */
-function runTables(
+function resultTableLines(
   report: CheckReport,
   { isConcise }: ReportContext,
   style: Style,
@@ -109,12 +106,12 @@ function runTables(
   const isReported = (demand: Requirement) =>
     quotesFinding(demand) &&
     findings.some((item) => item.rule === demand.rule && isFailure(item, report));
-  // A scenario adds nothing if a finding has already said the same.
+  // Omit a failed scenario if a finding already reports the same failure.
   const failed = scenarios.filter(({ holds, demands, measures, isSilenced }) => {
     const unmet = demands.filter((demand) => !demand.holds);
-    const isRepeat =
+    const repeatsFinding =
       unmet.length > 0 && !isSilenced && measures.every(isWithinLimit) && unmet.every(isReported);
-    return !holds && !isRepeat;
+    return !holds && !repeatsFinding;
   });
   return [
     ...tables
@@ -125,7 +122,7 @@ function runTables(
   ];
 }
 
-/** Renders any overlap in the omitted rows, and the hint to pass --verbose. */
+/** Renders a note on split brain or several ready nodes in the omitted rows, and the --verbose hint. */
 function omittedRowLines(reports: readonly CheckReport[], style: Style): readonly string[] {
   // After a failure, a note about lnd's own behavior would distract from the cause.
   const overlap = overallOutcome(reports) === "broken" ? [] : describeOverlap(reports);
@@ -168,12 +165,10 @@ function silencingLines(reports: readonly CheckReport[], style: Style): readonly
 }
 
 function renderSummary(reports: readonly CheckReport[], style: Style): string {
-  if (overallOutcome(reports) === "holds")
-    return markPass(
-      `${describePass(reports)}: ${pluralize(reports.length, "target")} checked.`,
-      reports,
-      style,
-    );
+  if (overallOutcome(reports) === "holds") {
+    const line = `${describePass(reports)}: ${pluralize(reports.length, "target")} checked.`;
+    return markPass(line, reports, style);
+  }
   const verdicts = { broken: "failed", "could-not-run": "could not be checked" };
   const clauses = Object.entries(verdicts).flatMap(([outcome, verdict]) => {
     const { length } = reports.filter((report) => outcomeOf(report) === outcome);
@@ -207,14 +202,8 @@ function findingLines(finding: Finding, context: ReportContext, style: Style): r
   const { rule, severity, message, subject, advice, position } = finding;
   const tone = { error: style.bad, warning: style.warn, note: style.dim }[severity];
   const location = visibleText(position === undefined ? subject : formatPosition(position));
-  const excerpt =
-    position === undefined
-      ? undefined
-      : getExcerpt(
-          context.sourceOf(position.file),
-          position,
-          style.width - `  ${position.line} | ……`.length,
-        );
+  const excerptWidth = style.width - `  ${position?.line} | ……`.length;
+  const excerpt = position && getExcerpt(context.sourceOf(position.file), position, excerptWidth);
   const lines = [
     style.wrap(`${location}: ${tone(`${severity} ${rule}`)}: ${visibleText(message)}`),
   ];
@@ -232,10 +221,7 @@ function findingLines(finding: Finding, context: ReportContext, style: Style): r
   return lines;
 }
 
-/**
- * Returns the carets that underline part of a printed line. They allow for escapes, which are wider
- * than the characters they replace.
- */
+/** Returns the carets that underline part of a line, allowing for the width of escaped characters. */
 function caretUnder(text: string, at: number, length: number, tone: Style["bad"]): string {
   const measure = (part: string) => displayWidth(visibleText(part));
   const carets = Math.max(1, measure(text.slice(at, at + length)));
@@ -290,7 +276,7 @@ function renderBrief(
 ): string {
   const checked = reports.filter((report) => !isSkipped(report));
   const findings: Finding[] = [];
-  // Overlays and environments give their workloads the same names.
+  // Clusters in different overlays often have the same name, so show which file each one is from.
   const hasSeveralClusters = checked.filter(hasCluster).length > 1;
   const parts = checked.flatMap((report) => {
     const lines = report.findings.flatMap((finding) => {
@@ -308,23 +294,22 @@ function renderBrief(
       return [(isFirst && !isNote ? all : all.slice(0, 1)).join("\n")];
     });
     const target = shortText(report.target, 200);
-    const isNamed = hasSeveralClusters && hasCluster(report);
+    const showsTarget = hasSeveralClusters && hasCluster(report);
     const isUnexplained =
       outcomeOf(report) === "broken" &&
       !report.findings.some((finding) => isFailure(finding, report));
     const showsRows = context.isConcise && (checked.length === 1 || isUnexplained);
-    const problems = report.problems
-      .slice(0, maxBriefProblems)
-      .map((problem) =>
-        style.bad(
-          `${problemLabel(report)}: ${namesFile(problem, report) ? "" : `${target}: `}${visibleText(problem)}`,
-        ),
-      );
+    const problems = report.problems.slice(0, maxBriefProblems).map((problem) => {
+      const location = startsWithLocation(problem, report) ? "" : `${target}: `;
+      return style.bad(`${problemLabel(report)}: ${location}${visibleText(problem)}`);
+    });
     return [
-      ...(isNamed ? [style.bold(target)] : []),
-      ...clusterLines(report, style, isNamed ? ` in ${target}` : ""),
+      ...(showsTarget ? [style.bold(target)] : []),
+      ...clusterLines(report, style, showsTarget ? ` in ${target}` : ""),
       ...lines,
-      ...(showsRows ? [...runTables(report, context, style), ...noticeLines(report, style)] : []),
+      ...(showsRows
+        ? [...resultTableLines(report, context, style), ...noticeLines(report, style)]
+        : []),
       ...(isUnexplained ? [style.wrap(`${target}: ${conclusionLine(report, style)}`)] : []),
       ...(problems.length > 0 ? [style.wrap(problems.join("\n"))] : []),
     ];
@@ -337,11 +322,11 @@ function renderBrief(
   return `${[...parts, ...silencingLines(reports, style), ending].join("\n\n")}\n`;
 }
 
-/** There is room for one problem for each link of a route. */
+/** This limit allows one problem for each link of a route. */
 const maxBriefProblems = 6;
 
 const hasCluster = ({ routes, survivals }: CheckReport) =>
   routes !== undefined || survivals !== undefined;
 
-const namesFile = (problem: string, { target }: CheckReport) =>
+const startsWithLocation = (problem: string, { target }: CheckReport) =>
   problem.startsWith(target) || /^\S+:\d+:\d+: /.test(problem);

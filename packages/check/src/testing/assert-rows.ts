@@ -11,8 +11,8 @@ export async function assertRows<Input>(
     try {
       assert.deepEqual(actual, expected);
     } catch {
-      const [given, got, wanted] = [input, actual, expected].map((item) => JSON.stringify(item));
-      problems.push(`${given}\n  actual:   ${got}\n  expected: ${wanted}`);
+      const json = JSON.stringify;
+      problems.push(`${json(input)}\n  actual:   ${json(actual)}\n  expected: ${json(expected)}`);
     }
   }
   assert.ok(problems.length === 0, problems.join("\n"));

@@ -3,7 +3,7 @@ import { checkFiles } from "../check/check-files.ts";
 import { type CheckOptions, readSettings } from "../check/check-settings.ts";
 import { overallOutcome } from "../report/conclusion.ts";
 import { formatReports } from "../report/index.ts";
-/** Checks files, by path, as a folder, without running anything on this machine. */
+/** Lints in-memory files as if they were a folder. `files` maps each path to its text. */
 export async function checkFolder(files: Record<string, string>, options: CheckOptions = {}) {
   const sources = Object.entries(files).map(([file, text]) => ({ file, text, isInFolder: true }));
   const settings = readSettings("checkFolder", { isLintOnly: true, hasNoFixes: true, ...options });

@@ -7,10 +7,10 @@ export interface ClusterManifestOptions {
   /** Default: `args` with `clusterFlags`. */
   readonly container?: string;
   readonly pod?: string;
-  /** Default: three parallel pods that are replaced by hand. */
+  /** Default: three replicas with `Parallel` pod management and `OnDelete` updates. */
   readonly spec?: string;
   readonly image?: string;
-  /** Further documents. */
+  /** Additional YAML documents. */
   readonly objects?: readonly string[];
 }
 
@@ -24,7 +24,7 @@ export const toShell = (script: string) => `command: [sh, -c, ${JSON.stringify(s
 export const configObject = (kind: string, name: string, data: object, field = "data") =>
   `{apiVersion: v1, kind: ${kind}, metadata: {name: ${name}}, ${field}: ${JSON.stringify(data)}}`;
 
-/** Renders a StatefulSet that breaks no rule unless the options make it. */
+/** Renders a StatefulSet that breaks no rule by default. */
 export function clusterManifest(options: ClusterManifestOptions = {}): string {
   const {
     container = toArgs(clusterFlags),

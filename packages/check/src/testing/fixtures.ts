@@ -20,10 +20,7 @@ export interface Fixture {
   readonly rules: readonly RuleId[];
   /** Its results in lnd's six states: `+` passes, `-` fails, `?` depends on the machine. */
   readonly states: string;
-  /**
-   * Its results in the other states. Default: `migrating` as WAITING_TO_START, and `-` for the
-   * rest.
-   */
+  /** Its results in the other states. Default: `migrating` as WAITING_TO_START, and `-` for the rest. */
   readonly others?: { readonly [S in HeldState]?: string };
   /** Results that differ for runs whose variant contains these words. The first match applies. */
   readonly variants?: readonly (readonly [words: string, states: string])[];

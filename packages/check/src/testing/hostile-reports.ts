@@ -2,7 +2,7 @@ import fc from "fast-check";
 import type { CheckReport } from "../model/check-report.ts";
 import { brokenReport } from "./sample-reports.ts";
 
-const nasty = [
+const specialStrings = [
   "\u001b[31mred\u001b[0m",
   "]]>",
   "\"'`",
@@ -24,12 +24,15 @@ const nasty = [
   "$(rm -rf ~)",
 ];
 
-/** Text that is unusual but possible. */
+/** Random text mixed with strings that have a meaning in some output format. */
 const hostileText: fc.Arbitrary<string> = fc
-  .array(fc.oneof(fc.constantFrom(...nasty), fc.string({ unit: "binary", maxLength: 8 })), {
-    minLength: 1,
-    maxLength: 5,
-  })
+  .array(
+    fc.oneof(fc.constantFrom(...specialStrings), fc.string({ unit: "binary", maxLength: 8 })),
+    {
+      minLength: 1,
+      maxLength: 5,
+    },
+  )
   .map((parts) => parts.join(""));
 
 /** Reports whose every string contains characters that need escaping. */
@@ -69,7 +72,7 @@ function createHostileReport(
       role,
       rows: rows.map((row) => ({
         ...row,
-        runs: row.runs.map((run) => ({ ...run, variant: text, output: output })),
+        runs: row.runs.map((run) => ({ ...run, variant: text, output })),
       })),
     })),
     scenarios: scenarios.map((scenario) => ({

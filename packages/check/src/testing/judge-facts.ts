@@ -4,9 +4,9 @@ import { runRules } from "../rules/run-rules.ts";
 import { toFinding } from "../rules/to-finding.ts";
 
 /** Runs the rules over the given facts, as if nothing else were known. */
-export async function judgeFacts(given: Partial<Facts>) {
-  const nothing = await establishFacts({ containers: [], notices: [] }, { contract: "serving" });
-  const facts = { ...nothing, ...given };
+export async function judgeFacts(overrides: Partial<Facts>) {
+  const emptyFacts = await establishFacts({ containers: [], notices: [] }, { contract: "serving" });
+  const facts = { ...emptyFacts, ...overrides };
   const violations = runRules(facts);
   return { violations, findings: violations.map(toFinding), ...describeStarts(facts, violations) };
 }

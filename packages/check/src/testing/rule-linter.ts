@@ -4,14 +4,19 @@ import type { Finding } from "../model/finding.ts";
 import type { RuleId } from "../model/rule-id.ts";
 import { manifest } from "./manifest.ts";
 
-/** Lints scripts and manifests, and shows only what these rules find: a new rule never changes the tests of others. */
+/** Creates a linter that reports only the given rules, so that adding a rule does not break other tests. */
 export function createRuleLinter(...ids: readonly RuleId[]) {
-  const isOwn = ({ rule }: Finding) => ids.length === 0 || ids.includes(rule);
+  const isSelected = ({ rule }: Finding) => ids.length === 0 || ids.includes(rule);
   const lint = async (text: string, settings: Partial<LintSettings> = {}) => {
     const source = { file: "x", text };
-    const given = { contract: "serving", kind: "script", role: "readiness", ...settings } as const;
-    const linted = await judgeFile(source, given);
-    return { ...linted, findings: linted.findings.filter(isOwn) };
+    const withDefaults = {
+      contract: "serving",
+      kind: "script",
+      role: "readiness",
+      ...settings,
+    } as const;
+    const linted = await judgeFile(source, withDefaults);
+    return { ...linted, findings: linted.findings.filter(isSelected) };
   };
   const rules = async (text: string, settings: Partial<LintSettings> = {}) =>
     (await lint(text, settings)).findings.map(({ rule }) => rule);
@@ -20,7 +25,7 @@ export function createRuleLinter(...ids: readonly RuleId[]) {
     options: Partial<Parameters<typeof manifest>[0]> = {},
   ) => {
     const source = { file: "m.yaml", text: manifest({ probe: [probe], ...options }) };
-    return (await judgeFile(source, { contract: "serving" })).findings.filter(isOwn);
+    return (await judgeFile(source, { contract: "serving" })).findings.filter(isSelected);
   };
   return { lint, rules, inManifest };
 }

@@ -5,7 +5,7 @@ import { kubernetesTimings } from "../model/deployment/probe.ts";
 const file = "deploy/lnd.yaml";
 const probe = "Deployment lnd, container lnd, readinessProbe";
 
-/** The file for the sample's positions. */
+/** The text that the positions in `brokenReport` refer to. */
 export const sampleSource = `spec:
   readinessProbe:
     exec:
@@ -35,7 +35,7 @@ const row = (state: StateVerdict["state"], expected: StateVerdict["expected"]): 
   ],
 });
 
-/** The report for the probe from lnd's guide, with fixed values. */
+/** A hard-coded failing report for the probe from lnd's guide. */
 export const brokenReport: CheckReport = {
   target: file,
   contract: "serving",
@@ -122,7 +122,7 @@ export const brokenReport: CheckReport = {
   problems: [],
 };
 
-/** A check without findings. */
+/** A passing report without findings. */
 export const goodReport: CheckReport = {
   target: "lncli state | jq -r .state",
   contract: "leader",

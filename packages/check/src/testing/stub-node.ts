@@ -26,8 +26,8 @@ export function stubNode(state: HeldState = "SERVER_ACTIVE", reply?: HttpReply):
       isUp && (port === 8080 || port === 10_009 || (port === 9735 && state === "SERVER_ACTIVE")),
     async rest(request) {
       requests.push(request);
-      const own = { status: 200, headers: [], body: `{"state":"${state}"}` };
-      return reply ?? (isUp ? own : "refused");
+      const stateReply = { status: 200, headers: [], body: `{"state":"${state}"}` };
+      return reply ?? (isUp ? stateReply : "refused");
     },
     async lncli(argv, { spaces }) {
       commands.push(argv);

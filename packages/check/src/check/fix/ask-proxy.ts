@@ -18,15 +18,14 @@ import { toRunnableSource } from "../included-sources.ts";
 import type { LintFileSettings } from "../linted-file.ts";
 import { findProgramDirective, isEngine } from "../run-proxy.ts";
 
-/** What an installed proxy says about a configuration. */
+/** The result of an installed proxy's configuration test, such as `nginx -t`. */
 export type ProxyAnswer =
   | { readonly status: "accepted" }
   | { readonly status: "refused" | "not-asked"; readonly reason: string };
 
 /**
- * Runs a proxy's own configuration test, on the kind of copy that `check` starts it with. So the
- * test needs none of the file's hosts, certificates or privileges. Resolves with undefined for a
- * file that is not a proxy's.
+ * Runs a proxy's own configuration test. It tests a copy with placeholder hosts and certificates,
+ * so it needs no privileges. Resolves with undefined if the file is not a proxy configuration.
  */
 export async function askProxy(
   main: SourceText,
@@ -35,13 +34,13 @@ export async function askProxy(
 ): Promise<ProxyAnswer | undefined> {
   const kind = detectFileKind(main, settings.kind).name;
   if (!(kind in proxyFormats)) return undefined;
-  const skip = (reason: string) => ({ status: "not-asked", reason }) as const;
-  if (!isEngine(kind)) return skip(`leaderlab does not run ${kind}`);
+  const notAsked = (reason: string) => ({ status: "not-asked", reason }) as const;
+  if (!isEngine(kind)) return notAsked(`leaderlab does not run ${kind}`);
   const engine = proxyEngines[kind];
   const source = toRunnableSource(main, settings);
-  if (source === undefined) return skip("it includes a file that is missing");
-  if (engine.lintOnly?.pattern.test(source.text)) return skip(`it ${engine.lintOnly.reason}`);
-  if (findProgramDirective(source, kind) !== undefined) return skip("it runs a program");
+  if (source === undefined) return notAsked("it includes a file that is missing");
+  if (engine.lintOnly?.pattern.test(source.text)) return notAsked(`it ${engine.lintOnly.reason}`);
+  if (findProgramDirective(source, kind) !== undefined) return notAsked("it runs a program");
   const folder = createRunFolder("proxy");
   try {
     requirePosix("running a proxy", "Test the file where the proxy runs.");
@@ -52,13 +51,13 @@ export async function askProxy(
     const redactor = new Redactor();
     redactor.learn(source);
     const reason = redactor.redact(error.message);
-    return error instanceof RejectedConfigError ? { status: "refused", reason } : skip(reason);
+    return error instanceof RejectedConfigError ? { status: "refused", reason } : notAsked(reason);
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
 }
 
-/** Creates stand-ins for a lab's addresses and certificates. */
+/** Creates the placeholder addresses and the self-signed certificate that the copy uses. */
 async function createTargets(folder: string, clock: Clock): Promise<RewriteTargets> {
   const { cert, key } = await createCertificate({
     curve: "P-256",

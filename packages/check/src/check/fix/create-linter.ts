@@ -16,39 +16,39 @@ import { Silencer } from "../silence/silencer.ts";
 type LintedVersion = LintedFile &
   Pick<CheckReport, "silenced"> & { readonly subjects: SubjectTree };
 
-/** Lints versions of one file, each only once, and sets their silenced findings aside. */
+/** Creates a caching linter for the original and edited versions of one file. */
 export function createLinter(source: SourceText, settings: LintFileSettings) {
   const kind = detectFileKind(source, settings.kind).name;
   const silencer = new Silencer([source], settings);
   const readFile = silencer.track(source.file, settings.readFile);
-  const judge = async (version: SourceText): Promise<LintedVersion> => {
+  const lintVersion = async (version: SourceText): Promise<LintedVersion> => {
     const analyzed = await analyzeFile(version, { ...settings, kind, readFile });
     const linted = { ...toLintedFile(analyzed), subjects: analyzed.facts.subjects };
     return silenceFindings(linted, silencer.readComments(version).comments, settings.ignore);
   };
   const cache = new Map<string, Promise<LintedVersion>>();
   const lint = (text: string) => {
-    const linted = cache.get(text) ?? judge({ ...source, text });
+    const linted = cache.get(text) ?? lintVersion({ ...source, text });
     cache.set(text, linted);
     return linted;
   };
+  /** Returns the findings that still need a fix. Throws a SourceError if the edit is not acceptable. */
   const findProblems = async (text: string) => {
     const [original, edited] = [await lint(source.text), await lint(text)];
-    const isOriginal = ({ subject }: Unjudged) =>
+    const wasUnjudged = ({ subject }: Unjudged) =>
       original.unjudged?.some((part) => part.subject === subject) === true;
-    // Findings also disappear when an edit makes a probe impossible to evaluate, which does not
-    // count as a fix.
-    if (edited.unjudged?.every(isOriginal) === false) {
+    // An edit that makes a probe impossible to evaluate also removes its findings, but is not a fix.
+    if (edited.unjudged?.every(wasUnjudged) === false) {
       throw new SourceError("the edited file cannot be judged");
     }
     const isKept = (finding: Finding) =>
-      !needsFix(finding) || edited.silenced?.some((other) => isSame(other, finding));
+      !needsFix(finding) || edited.silenced?.some((other) => hasSameRuleAndSubject(other, finding));
     if (original.silenced?.every(isKept) === false)
       throw new SourceError("the edit changes a silenced finding");
     return edited.findings.filter(needsFix);
   };
   const findCommentErrors = async () => {
-    // Linting reads the mounted files, which can have comments too.
+    // Lint first, so that the silencer also sees the comments in mounted files.
     await lint(source.text);
     return silencer.readComments().errors;
   };
@@ -70,7 +70,7 @@ export function listFailures(linted: LintedVersion): readonly string[] {
   ];
 }
 
-/** Returns whether findings in two versions of a file are the same one. */
-export function isSame(a: Finding, b: Finding): boolean {
+/** Identifies a finding across versions of a file, in which its position and message may differ. */
+export function hasSameRuleAndSubject(a: Finding, b: Finding): boolean {
   return a.rule === b.rule && a.subject === b.subject;
 }

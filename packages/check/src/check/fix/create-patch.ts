@@ -6,13 +6,13 @@ import { Redactor } from "../../model/secrets/redactor.ts";
 /** A unified diff that is safe to print. */
 export interface Patch {
   readonly diff: string;
-  /** Whether secrets in it are masked, so that it can be read but not applied. */
+  /** Whether secrets are masked. A redacted patch can be read, but not applied. */
   readonly isRedacted: boolean;
 }
 
 /**
- * Creates a patch that `patch -p0` and `git apply -p0` accept. It has fewer lines of context where the usual three would
- * include a secret. If even one line would, the secrets are masked.
+ * Creates a patch for `patch -p0` or `git apply -p0`. If the usual three lines of context contain a
+ * secret, it uses fewer. If that does not help, it masks the secrets.
  */
 export function createPatch(
   source: SourceText,
@@ -42,16 +42,17 @@ export function createPatch(
 
 /** Replaces each line of a patch's hunks with the same line of the masked file. */
 function maskPatch(diff: string, masked: Record<"before" | "after", readonly string[]>): string {
-  let next: { before: number; after: number } | undefined;
+  let lineIndex: { before: number; after: number } | undefined;
   const lines = diff.split("\n").map((line) => {
+    // A hunk header such as `@@ -12,4 +12,5 @@` has the first line number in each version.
     const [, before, after] = /^@@ -(\d+)\S* \+(\d+)/.exec(line) ?? [];
-    if (before !== undefined) next = { before: Number(before) - 1, after: Number(after) - 1 };
-    if (next === undefined) return line;
-    if (line.startsWith("+")) return `+${masked.after[next.after++]}`;
-    if (line.startsWith("-")) return `-${masked.before[next.before++]}`;
+    if (before !== undefined) lineIndex = { before: Number(before) - 1, after: Number(after) - 1 };
+    if (lineIndex === undefined) return line;
+    if (line.startsWith("+")) return `+${masked.after[lineIndex.after++]}`;
+    if (line.startsWith("-")) return `-${masked.before[lineIndex.before++]}`;
     if (!line.startsWith(" ")) return line;
-    next.after++;
-    return ` ${masked.before[next.before++]}`;
+    lineIndex.after++;
+    return ` ${masked.before[lineIndex.before++]}`;
   });
   return lines.join("\n");
 }

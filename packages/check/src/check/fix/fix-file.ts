@@ -15,7 +15,7 @@ import type { LintFileSettings } from "../linted-file.ts";
 import { redactMessage } from "../redact-message.ts";
 import { explainNothingJudged } from "../with-evidence.ts";
 import { applyEdits } from "./apply-edits.ts";
-import { createLinter, isSame, listFailures } from "./create-linter.ts";
+import { createLinter, hasSameRuleAndSubject, listFailures } from "./create-linter.ts";
 import { createPatch } from "./create-patch.ts";
 import { proposeProbeRewrites } from "./rewrites.ts";
 
@@ -40,10 +40,7 @@ export interface FixedFile {
   readonly isDiffRedacted?: boolean;
   /** States and scenarios that still break the contract, although no rule says why. */
   readonly unexplained?: readonly string[];
-  /**
-   * Why the file, or a part of it, could not be checked. If there are entries, the file may have
-   * mistakes that no finding reports.
-   */
+  /** The parts that could not be checked. They may contain mistakes that no finding reports. */
   readonly unjudged?: readonly Notice[];
   /** Whether no rule applies to anything in the file. `unjudged` then says what the file lacks. */
   readonly isEmpty?: boolean;
@@ -77,7 +74,7 @@ export async function proposeFixes(
   const findRewrites = (text: string) =>
     proposeRewrites({ ...source, text }, { ...settings, kind });
   const commentErrors = await findCommentErrors();
-  // A malformed comment may be meant to protect the very line that a fix would change.
+  // Fix nothing if an ignore comment is malformed: it may be meant to protect a line that would change.
   const before = commentErrors.length > 0 ? [] : await findProblems(source.text);
   let best: Attempt = { text: source.text, problems: before };
   let latest = best;
@@ -113,7 +110,7 @@ export async function proposeFixes(
     diff,
     isDiffRedacted: isRedacted,
     mended: before
-      .filter((finding) => !problems.some((remaining) => isSame(remaining, finding)))
+      .filter((finding) => !problems.some((remaining) => hasSameRuleAndSubject(remaining, finding)))
       .map((finding) =>
         redact({ ...finding, edits: selection?.getEdits(finding.subject) ?? lineEdits }),
       ),
@@ -179,7 +176,7 @@ async function selectFixes(
   const selection = new FixSelection(before);
   const candidates = subjects.map((subject) => {
     const rewrite = rewrites.find((item) => item.subject === subject);
-    // A finding may be about a mounted script or lnd.conf, whose positions mean nothing in this file.
+    // Skip edits to other files, such as a mounted script or lnd.conf.
     const isInFile = (edits: Candidate) =>
       edits.every(({ position }) => position.file === source.file);
     return { subject, proposals: listCandidates(subject, before, rewrite).filter(isInFile) };
@@ -205,7 +202,7 @@ function score(findings: readonly Finding[]): number {
 
 /** Returns whether the score has improved without a new error. */
 function isBetter(after: readonly Finding[], before: readonly Finding[]): boolean {
-  const isNew = (finding: Finding) => !before.some((old) => isSame(old, finding));
+  const isNew = (finding: Finding) => !before.some((old) => hasSameRuleAndSubject(old, finding));
   return (
     score(after) < score(before) &&
     !after.some((finding) => finding.severity === "error" && isNew(finding))
@@ -214,10 +211,7 @@ function isBetter(after: readonly Finding[], before: readonly Finding[]): boolea
 
 type Candidate = readonly Edit[];
 
-/**
- * Returns the candidate fixes for a subject, best first: the edits of its findings, and each
- * rewrite of the probe.
- */
+/** Returns a subject's candidate fixes, best first: the edits of its findings, and each rewrite of its probe. */
 function listCandidates(
   subject: string,
   findings: readonly Finding[],
@@ -226,9 +220,11 @@ function listCandidates(
   const findingEdits = findings
     .filter((item) => item.subject === subject)
     .flatMap(({ edits }) => edits ?? []);
-  const ownFixes = findingEdits.length === 0 ? [] : [findingEdits];
-  const others = rewrite?.candidates ?? [];
-  return rewrite?.isPreferred === true ? [...others, ...ownFixes] : [...ownFixes, ...others];
+  const findingFixes = findingEdits.length === 0 ? [] : [findingEdits];
+  const rewrites = rewrite?.candidates ?? [];
+  return rewrite?.isPreferred === true
+    ? [...rewrites, ...findingFixes]
+    : [...findingFixes, ...rewrites];
 }
 
 interface Proposal {
@@ -236,10 +232,7 @@ interface Proposal {
   readonly edits: Candidate;
 }
 
-/**
- * Tries one candidate for each of several probes in a single pass, since probes do not affect each
- * other.
- */
+/** Tries one candidate for each of several probes in one lint run, since probes do not affect each other. */
 async function tryRound(
   proposals: readonly Proposal[],
   findProblems: (edits: Candidate) => Promise<readonly Finding[]>,
@@ -248,7 +241,7 @@ async function tryRound(
   if (proposals.length === 0) return;
   try {
     const after = await findProblems(proposals.flatMap(({ edits }) => edits));
-    for (const proposal of proposals) selection.offer(proposal, after);
+    for (const proposal of proposals) selection.consider(proposal, after);
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
     // One of the candidates breaks the file. Bisect to find it.
@@ -259,10 +252,7 @@ async function tryRound(
   }
 }
 
-/**
- * Tracks the best candidate for each subject: the first that leaves no findings, or else the one
- * with the lowest score that adds no error.
- */
+/** Tracks each subject's best candidate: the first with the lowest score among those that add no error. */
 class FixSelection {
   readonly #before: readonly Finding[];
   readonly #best = new Map<string, { readonly edits: Candidate; readonly remaining: number }>();
@@ -275,7 +265,7 @@ class FixSelection {
     return this.#best.get(subject)?.remaining === 0;
   }
 
-  offer({ subject, edits }: Proposal, after: readonly Finding[]): void {
+  consider({ subject, edits }: Proposal, after: readonly Finding[]): void {
     const isForSubject = (finding: Finding) => finding.subject === subject;
     const [current, previous] = [after.filter(isForSubject), this.#before.filter(isForSubject)];
     const remaining = score(current);

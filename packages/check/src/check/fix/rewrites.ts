@@ -22,16 +22,17 @@ export async function proposeProbeRewrites(
   for (const container of deployment.containers) {
     const { name, probes } = container;
     const node = findQueriedNode(container, deployment);
-    const launched = node?.launch && node;
-    const listening = findListeningPorts(name, launched, deployment);
+    const launchedNode = node?.launch && node;
+    const listening = findListeningPorts(name, launchedNode, deployment);
     for (const probe of probes) {
       const parsed = { ...withListeningPorts(probe, listening), parent: name };
-      const whole = await ProbeResults.collect(parsed, settings, launched);
-      // A script may end before it gets to its wait, as when it needs an argument.
-      const parts = whole.isAboutLnd
+      const results = await ProbeResults.collect(parsed, settings, launchedNode);
+      // A script may exit before its wait loop, for example without an argument. Then run the loops
+      // separately.
+      const parts = results.isAboutLnd
         ? []
-        : await ProbeResults.collectParts(parsed, settings, launched);
-      rewrites.push(proposeRewrite(parts.at(-1) ?? whole, node));
+        : await ProbeResults.collectParts(parsed, settings, launchedNode);
+      rewrites.push(proposeRewrite(parts.at(-1) ?? results, node));
     }
   }
   return rewrites;
@@ -47,7 +48,7 @@ function proposeRewrite(probe: ProbeResults, node: DeclaredNode | undefined): Re
   }
   const obstacle = findObstacle(probe);
   const edits: readonly (Edit | undefined)[] = [
-    ...conditionEdits(probe, check),
+    ...replaceLoopConditions(probe, check),
     ...(obstacle === undefined ? [replaceScript(probe, check), replaceHandler(probe, check)] : []),
   ];
   const candidates = edits.flatMap((edit) => (edit === undefined ? [] : [[edit]]));
@@ -62,10 +63,7 @@ function proposeRewrite(probe: ProbeResults, node: DeclaredNode | undefined): Re
   };
 }
 
-/**
- * A script that calls only these programs and lnd's clients has no side effects that a rewrite
- * could lose.
- */
+/** Programs that have no side effects that a rewrite could lose. */
 const harmlessPrograms = new Set(
   `jq grep egrep fgrep set exit test [ [[ true false : cat tr head tail cut seq
    sleep break continue echo printf sh bash dash ash return export sed awk`.split(/\s+/),
@@ -81,12 +79,9 @@ function findObstacle(probe: ProbeResults): string | undefined {
   for (const command of probe.commands) {
     const { name, args } = command;
     if (!harmlessPrograms.has(name) && !lndClients.has(name)) return `it also calls ${name}`;
-    if (
-      name === "lncli" &&
-      /^(unlock|create|init|stop)/.test(String(args.find((arg) => !arg?.startsWith("-"))))
-    ) {
+    const subcommand = String(args.find((arg) => !arg?.startsWith("-")));
+    if (name === "lncli" && /^(unlock|create|init|stop)/.test(subcommand))
       return "it also unlocks or creates a wallet, or stops lnd";
-    }
     if (/^(echo|printf)$/.test(name) && isOutsidePipeline(command))
       return "it also prints something";
     if (name === "exit" && !/^[01]$/.test(args[0] ?? "0")) return `it also exits with ${args[0]}`;
@@ -105,13 +100,13 @@ function isBackgroundOrFunction(command: ShellCommand): boolean {
 }
 
 /** Replaces the condition of each loop that waits for lnd's state. */
-function conditionEdits(probe: ProbeResults, check: string): readonly (Edit | undefined)[] {
+function replaceLoopConditions(probe: ProbeResults, check: string): readonly (Edit | undefined)[] {
   const { script } = probe.parsed;
-  // With several hosts, one check cannot stand in for every loop.
+  // Loops that wait for different hosts cannot share one check.
   if (probe.role !== "waiter" || script === undefined || probe.hosts.length > 1) return [];
   return (probe.block?.items ?? []).flatMap((item) => {
     if (item.kind !== "loop" || !queriesLnd(probe, item.condition)) return [];
-    // The wallet is still locked there, so a wait for a serving node would never end.
+    // Before the script unlocks the wallet, waiting for a serving node would never end.
     if (precedesUnlock(script.text.text, item.range)) return [];
     if (findExtraField(script.text.text.slice(...item.condition.range)) !== undefined) return [];
     const range = getRange(item.condition);
@@ -131,16 +126,16 @@ function replaceScript(probe: ProbeResults, check: string): Edit | undefined {
   const { script } = probe.parsed;
   const range = probe.block === undefined ? undefined : getRange(probe.block);
   if (script === undefined || range === undefined) return undefined;
-  return script.text.edit(range, buildScript(probe, check));
+  return script.text.edit(range, toScript(probe, check));
 }
 
 function replaceHandler(probe: ProbeResults, check: string): Edit | undefined {
   const { handler } = probe.parsed;
   if (handler === undefined) return undefined;
-  return { position: handler.position, text: handler.write(buildScript(probe, check)) };
+  return { position: handler.position, text: handler.write(toScript(probe, check)) };
 }
 
-function buildScript({ role }: ProbeResults, check: string): string {
+function toScript({ role }: ProbeResults, check: string): string {
   return role === "waiter" ? `until ${check}; do sleep 1; done` : check;
 }
 

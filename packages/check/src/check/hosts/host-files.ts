@@ -29,13 +29,13 @@ export interface HostFile {
   readonly settings: CheckSettings;
 }
 
-/** Reads a host's file. Returns undefined for other files, and for errors, which the file's own report shows. */
+/** Parses a `HostFile`. Returns undefined for other files, and for parse errors (reported later). */
 export function readHostFile(source: SourceText, settings: CheckSettings): HostFile | undefined {
-  const mayBeOne =
+  const mayBeHostFile =
     /network_mode: *["']?host/.test(source.text) ||
     lndConfKind.recognises(source) ||
     systemdKind.recognises(source);
-  if (!mayBeOne || isExample(source) || source.renderedFrom !== undefined) return undefined;
+  if (!mayBeHostFile || isExample(source) || source.renderedFrom !== undefined) return undefined;
   try {
     const kind = detectFileKind(source, settings.kind);
     if (![lndConfKind, systemdKind, composeKind].includes(kind)) return undefined;
@@ -59,10 +59,7 @@ export interface HostProxy {
   readonly deployment: Deployment;
 }
 
-/**
- * Parses a proxy configuration. Returns undefined for any other file, and on a parse error, which
- * is reported when that file is checked.
- */
+/** Parses a `HostProxy`. Returns undefined for other files, and for parse errors (reported later). */
 export function readHostProxy(source: SourceText, settings: CheckSettings): HostProxy | undefined {
   if (isExample(source) || source.renderedFrom !== undefined) return undefined;
   if (!mayConcernLnd(withIncludedText(source, settings))) return undefined;
@@ -70,8 +67,8 @@ export function readHostProxy(source: SourceText, settings: CheckSettings): Host
     const kind = detectFileKind(source, settings.kind);
     if (!(kind.name in proxyFormats || kind.name === "keepalived")) return undefined;
     const deployment = kind.read(source, settings);
-    const parts = lndPools(deployment.pools ?? []).length + deployment.containers.length;
-    return parts > 0 ? { source, deployment } : undefined;
+    const lndPartCount = lndPools(deployment.pools ?? []).length + deployment.containers.length;
+    return lndPartCount > 0 ? { source, deployment } : undefined;
   } catch (error) {
     if (error instanceof SourceError) return undefined;
     throw error;
@@ -90,7 +87,7 @@ export function readProxyUnit(source: SourceText): DeployedProxy | undefined {
   return readLeaderProxy("", words);
 }
 
-/** Returns whether a file lists several members of one etcd, or starts a gateway to them. */
+/** Returns whether a file has an etcd `initial-cluster` with several members, or starts an etcd gateway or proxy. */
 export const joinsEtcdMembers = (text: string) =>
   /^[^#\n]*(?:initial[-_]cluster["']?[=: ][^\n]*,|\betcd (?:gateway|grpc-proxy) start\b)/im.test(
     text,
@@ -98,7 +95,7 @@ export const joinsEtcdMembers = (text: string) =>
 
 const isExample = ({ file }: SourceText) => /example|sample/i.test(baseName(file));
 
-/** Returns the innermost folder that has all of the files, with its trailing slash. */
+/** Returns the deepest folder that contains all of the files, with a trailing slash. */
 export function findCommonFolder(...files: readonly HostFile[]): string {
   const [first = "", ...others] = files.map(({ source }) => source.file);
   let length = 0;
@@ -115,46 +112,52 @@ export function listNearest(file: HostFile, others: readonly HostFile[]): readon
   return others.filter((_, index) => depths[index] === deepest);
 }
 
-/** Returns the unit that starts lnd with a configuration, and its drop-ins. It is empty unless one unit fits best. */
+/** Returns the systemd unit that starts lnd with `conf`, and its drop-ins. Returns none if that is ambiguous. */
 export function findUnit(
   conf: HostFile,
   units: readonly HostFile[],
   confs: readonly HostFile[],
 ): readonly HostFile[] {
-  const mayRead = (unit: HostFile) => {
+  const mayUseConf = (unit: HostFile) => {
     const name = baseName(findLastEntry(unit.node.entries, "configfile")?.value ?? "lnd.conf");
-    const namesakes = confs.filter(({ source }) => baseName(source.file) === name);
+    const sameName = confs.filter(({ source }) => baseName(source.file) === name);
     const hasStandardName = /(?:^|\/)lnd(?:@|-?\d+)?\.service/.test(unit.source.file);
-    // A unit with another name, such as a signer's, gets only the file that it names, in its own folder.
+    // lnd.service, lnd@.service and lnd-1.service are standard. Any other unit, such as a signer's,
+    // matches only a file in its own folder with the name that it refers to.
     if (!hasStandardName)
-      return namesakes.includes(conf) && findCommonFolder(unit) === findCommonFolder(conf);
-    // The file of lnd.service may be in another folder, or get its name only when it is installed.
-    return listNearest(unit, namesakes.length > 0 ? namesakes : confs).includes(conf);
+      return sameName.includes(conf) && findCommonFolder(unit) === findCommonFolder(conf);
+    // The configuration may be in another folder, or be renamed when it is installed.
+    return listNearest(unit, sameName.length > 0 ? sameName : confs).includes(conf);
   };
-  const nearest = listNearest(conf, units).filter(mayRead);
-  const commands = new Set(nearest.map(({ node }) => node.launch?.position.file));
-  return commands.size === 1 ? nearest : [];
+  const nearest = listNearest(conf, units).filter(mayUseConf);
+  const commandFiles = new Set(nearest.map(({ node }) => node.launch?.position.file));
+  return commandFiles.size === 1 ? nearest : [];
 }
 
 /**
- * Returns a unit's node as it starts with one of `confs`. Hosts that share both differ in their
- * `EnvironmentFile`, so each version of that file makes a replica.
+ * Returns the node that `unit` starts with `conf`, which is usually one of `confs`. If all hosts
+ * share one unit and one lnd.conf, each version of the unit's `EnvironmentFile` counts as a
+ * replica.
  */
-export function withConf(unit: HostFile, conf: HostFile, confs: readonly HostFile[]): DeclaredNode {
+export function combineUnitAndConf(
+  unit: HostFile,
+  conf: HostFile,
+  confs: readonly HostFile[],
+): DeclaredNode {
   if (unit.node.isUnit !== true) return unit.node;
-  const { readFile: readBeside = () => undefined } = conf.settings;
+  const { readFile: readNextToConf = () => undefined } = conf.settings;
   let nodes = 1;
-  const readOwnFile = (ordinal: number, path: string, shared: string | undefined) => {
-    const text = readBeside(baseName(path)) ?? shared;
+  const readEnvFile = (ordinal: number, path: string, shared: string | undefined) => {
+    const text = readNextToConf(baseName(path)) ?? shared;
     if (text !== undefined || !confs.includes(conf)) return text;
-    const versions = listVersions(conf, baseName(path));
+    const versions = findEnvFiles(conf, baseName(path));
     if (confs.length > 1 && versions.length !== confs.length) return undefined;
     if (confs.length === 1) nodes = Math.max(nodes, versions.length);
     const version = versions[confs.indexOf(conf) + ordinal];
-    return version && readBeside(version);
+    return version && readNextToConf(version);
   };
   const readNode = (ordinal: number) =>
-    readUnit(unit.source, unit.settings, (path, shared) => readOwnFile(ordinal, path, shared))
+    readUnit(unit.source, unit.settings, (path, shared) => readEnvFile(ordinal, path, shared))
       .nodes?.[0] ?? unit.node;
   const node = readNode(0);
   const { launch } = node;
@@ -164,7 +167,7 @@ export function withConf(unit: HostFile, conf: HostFile, confs: readonly HostFil
     const readFile = (path: string) => {
       if (path.endsWith(".conf")) return toMountedFile(conf.source);
       if (!path.endsWith(".env")) return main.readFile(path);
-      const text = readOwnFile(ordinal, path, main.readFile(path)?.text.text);
+      const text = readEnvFile(ordinal, path, main.readFile(path)?.text.text);
       return text === undefined ? undefined : toMountedFile({ file: path, text });
     };
     return { main: { ...main, readFile } };
@@ -174,8 +177,8 @@ export function withConf(unit: HostFile, conf: HostFile, confs: readonly HostFil
 
 const maxSearchDepth = 5;
 
-/** Lists the checked folder's files that are named like an `EnvironmentFile`, or else after a host, as in `lnd-1.env`. */
-function listVersions({ source, settings }: HostFile, name: string): readonly string[] {
+/** Finds the files called `name` in the checked folder, or else per-host files such as `lnd-1.env`. */
+function findEnvFiles({ source, settings }: HostFile, name: string): readonly string[] {
   const list = (folder: string, depth: number): readonly string[] =>
     (settings.listFiles?.(folder, { skipLinks: true }) ?? [])
       .filter((item) => !/^\.|node_modules/.test(item))
@@ -186,9 +189,9 @@ function listVersions({ source, settings }: HostFile, name: string): readonly st
   const paths = source.isInFolder
     ? list(`./${"../".repeat(source.depth ?? 0)}`, maxSearchDepth).toSorted()
     : [];
-  const namesakes = paths.filter((path) => baseName(path) === name);
-  if (namesakes.length > 0) return namesakes;
-  // A file for another purpose must not stand in for one that is kept out of the repository.
+  const sameName = paths.filter((path) => baseName(path) === name);
+  if (sameName.length > 0) return sameName;
+  // The real file may be kept out of the repository, so accept only names that resemble it.
   const stem = name.replace(/\.env$/, "");
   const isForHost = (item: string) =>
     item.includes(stem) ||

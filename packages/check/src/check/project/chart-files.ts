@@ -5,31 +5,31 @@ import { type CheckReport, isSkipped } from "../../model/check-report.ts";
 import { visibleText } from "../../report/visible-text.ts";
 import { basename, dirname, join } from "./host-path.ts";
 
-/** The chart that a path belongs to. */
+/** The role of a file or folder in a Helm chart. */
 export interface ChartPart {
   /** `values` is any YAML file next to Chart.yaml. `chart` is the folder itself, or Chart.yaml. */
   readonly kind: "chart" | "template" | "values";
-  /** The command that checks the chart, with these values if they are not its defaults. */
+  /** The `leaderlab check` command for the chart. Includes `--values` for a non-default values file. */
   readonly command: string;
 }
 
 /** Returns which part of a Helm chart a file or folder is, or undefined if it is none. */
 export function findChartPart(path: string): ChartPart | undefined {
   const isChart = (folder: string) => existsSync(join(folder, "Chart.yaml"));
-  const check = (folder: string) => `leaderlab check ${visibleText(quoteForShell(folder))}`;
-  if (isChart(path)) return { kind: "chart", command: check(path) };
-  for (let inner = path; dirname(inner) !== inner; inner = dirname(inner)) {
-    if (basename(inner) === "templates" && isChart(dirname(inner)))
-      return { kind: "template", command: check(dirname(inner)) };
+  const formatCommand = (folder: string) => `leaderlab check ${visibleText(quoteForShell(folder))}`;
+  if (isChart(path)) return { kind: "chart", command: formatCommand(path) };
+  for (let current = path; dirname(current) !== current; current = dirname(current)) {
+    if (basename(current) === "templates" && isChart(dirname(current)))
+      return { kind: "template", command: formatCommand(dirname(current)) };
   }
   const [folder, name] = [dirname(path), basename(path)];
   if (!/\.ya?ml$/.test(name) || !isChart(folder)) return undefined;
-  if (name === "Chart.yaml") return { kind: "chart", command: check(folder) };
+  if (name === "Chart.yaml") return { kind: "chart", command: formatCommand(folder) };
   const flag = name === "values.yaml" ? "" : ` --values ${visibleText(quoteForShell(path))}`;
-  return { kind: "values", command: `${check(folder)}${flag}` };
+  return { kind: "values", command: `${formatCommand(folder)}${flag}` };
 }
 
-/** Points the reports on values files that were passed without their chart to the command that checks it. */
+/** Tells users who passed a values file without its chart how to check the whole chart. */
 export function referToCharts(
   reports: readonly CheckReport[],
   namedFiles: ReadonlySet<string>,

@@ -35,50 +35,50 @@ export const helmTable = {
  */
 export async function checkPaths(
   paths: readonly string[],
-  given: WithDurations<CheckPathsOptions> = {},
+  options: WithDurations<CheckPathsOptions> = {},
 ): Promise<readonly CheckReport[]> {
   is.list(is.string, '["deploy"]')(paths, "checkPaths: the paths");
-  is.object(given, "checkPaths: options");
-  const { helm, ...options } = given;
+  is.object(options, "checkPaths: options");
+  const { helm, ...otherOptions } = options;
   if (helm !== undefined)
     checkOptions<Pick<CheckPathsOptions, "helm">>("checkPaths", { helm }, { helm: helmTable });
-  const settings = readSettings("checkPaths", options);
+  const settings = readSettings("checkPaths", otherOptions);
   return checkLoaded(await loadPaths(paths, { ...settings, helm }), settings);
 }
 
-/** Checks what `loadPaths` has found. */
+/** Checks the sources that `loadPaths` returned. */
 export async function checkLoaded(
   { sources, skipped, failures, folders, helm = {} }: LoadedSources,
   settings: CheckSettings,
 ): Promise<readonly CheckReport[]> {
   const empty = { contract: getContract(settings), ...emptyResult };
   const silencer = new Silencer(sources, settings);
-  const configErrors = new Map<string, string>();
-  const getPolicy = (file: string) => ({
+  const fileByLinkError = new Map<string, string>();
+  const getLinkPolicy = (file: string) => ({
     folders,
-    onRefused: (message: string) => void configErrors.set(message, file),
+    onRefused: (message: string) => void fileByLinkError.set(message, file),
   });
   const reports = await checkTogether(
     sources,
     settings,
-    (file) => silencer.track(file, createSiblingReader(file, getPolicy(file))),
-    (file) => createSiblingLister(file, getPolicy(file)),
+    (file) => silencer.track(file, createSiblingReader(file, getLinkPolicy(file))),
+    (file) => createSiblingLister(file, getLinkPolicy(file)),
   );
-  for (const { message } of failures) configErrors.delete(message);
-  const refused = [...configErrors].map(([message, target]) => ({ target, message }));
-  const judged = silencer.apply(reports).map((report) => {
+  for (const { message } of failures) fileByLinkError.delete(message);
+  const linkFailures = [...fileByLinkError].map(([message, target]) => ({ target, message }));
+  const finished = silencer.apply(reports).map((report) => {
     const inputs = sources.find(({ file }) => file === report.target)?.renderedFrom;
     return inputs === undefined ? report : traceValues(report, inputs, helm);
   });
   const named = sources.filter(({ isInFolder, renderedFrom }) => !isInFolder && !renderedFrom);
   return [
-    ...[...failures, ...refused].map(({ target, message }) => ({
+    ...[...failures, ...linkFailures].map(({ target, message }) => ({
       ...empty,
       target,
       problems: [message],
     })),
     ...skipped.map((target) => ({ ...empty, target, isUnrelated: true })),
-    ...referToCharts(judged, new Set(named.map(({ file }) => file))),
+    ...referToCharts(finished, new Set(named.map(({ file }) => file))),
   ];
 }
 
@@ -102,11 +102,11 @@ export function checkFile(
 ): Promise<CheckReport> {
   if (typeof source !== "string") {
     validateSource(source, "checkFile: a first argument that is not a path");
-    const given = readSettings("checkFile", settings);
-    const silencer = new Silencer([source], given);
-    const readFile = silencer.track(source.file, given.readFile);
-    return checkText(source, { ...given, readFile, fence: readFence([source]) }).then((report) =>
-      silencer.applyToOne(report),
+    const validated = readSettings("checkFile", settings);
+    const silencer = new Silencer([source], validated);
+    const readFile = silencer.track(source.file, validated.readFile);
+    return checkText(source, { ...validated, readFile, fence: readFence([source]) }).then(
+      (report) => silencer.applyToOne(report),
     );
   }
   return checkPaths([source], settings).then((reports) => {

@@ -9,7 +9,7 @@ import { readLocalFile } from "./sibling-reader.ts";
 
 const maxReferences = 200;
 
-/** What compose reads besides the files on its command line. */
+/** The files that Compose reads in addition to those on its command line. */
 interface ComposeReferences {
   /** The files that are included or extended, directly or not. */
   readonly files: readonly SourceText[];
@@ -17,7 +17,7 @@ interface ComposeReferences {
   readonly paths: readonly string[];
 }
 
-/** Follows the references of a project's files. The first file's folder is the project's. */
+/** Follows `include` and `extends`. The project directory is the folder of the first file. */
 export function findComposeReferences(project: readonly SourceText[]): ComposeReferences {
   const paths = new Set<string>();
   const files = new Map<string, SourceText>();
@@ -29,9 +29,9 @@ export function findComposeReferences(project: readonly SourceText[]): ComposeRe
   };
   const visit = (source: SourceText, folder: string) => {
     addEnvFile(join(folder, ".env"));
-    const locate = (node: YamlNode | undefined) =>
+    const resolvePaths = (node: YamlNode | undefined) =>
       (node?.kind === "list" ? node.items : [node]).flatMap((item) => {
-        const path = expand(textAt(item) ?? textAt(item, "path") ?? "", knownValues);
+        const path = substituteVariables(textAt(item) ?? textAt(item, "path") ?? "", knownValues);
         return path === "" ? [] : [isAbsolute(path) ? path : join(folder, path)];
       });
     const follow = (path: string, base = dirname(path)) => {
@@ -43,15 +43,17 @@ export function findComposeReferences(project: readonly SourceText[]): ComposeRe
     };
     for (const root of yamlRoots(source)) {
       for (const item of itemsAt(root, "include")) {
-        for (const path of locate(nodeAt(item, "env_file"))) addEnvFile(path);
-        const included = locate(nodeAt(item, "path") ?? item);
-        const [base = dirname(included[0] ?? folder)] = locate(nodeAt(item, "project_directory"));
+        for (const path of resolvePaths(nodeAt(item, "env_file"))) addEnvFile(path);
+        const included = resolvePaths(nodeAt(item, "path") ?? item);
+        const [base = dirname(included[0] ?? folder)] = resolvePaths(
+          nodeAt(item, "project_directory"),
+        );
         for (const path of included) follow(path, base);
       }
-      for (const service of listValues(nodeAt(root, "services"))) {
-        for (const path of locate(nodeAt(service, "extends", "file"))) follow(path);
+      for (const service of listMapValues(nodeAt(root, "services"))) {
+        for (const path of resolvePaths(nodeAt(service, "extends", "file"))) follow(path);
         for (const key of ["env_file", "label_file"])
-          for (const path of locate(nodeAt(service, key))) paths.add(path);
+          for (const path of resolvePaths(nodeAt(service, key))) paths.add(path);
       }
     }
   };
@@ -59,9 +61,9 @@ export function findComposeReferences(project: readonly SourceText[]): ComposeRe
   return { files: [...files.values()], paths: [...paths] };
 }
 
-function expand(text: string, knownValues: ReadonlyMap<string, string>): string {
+function substituteVariables(text: string, knownValues: ReadonlyMap<string, string>): string {
   try {
-    // The tool runs without the user's variables, so any other one is empty.
+    // Compose runs without the user's environment, so variables that are not in `knownValues` are empty.
     const containerOnly = new Set(text.match(/\w+/g));
     return interpolate(text, { knownValues, containerOnly });
   } catch (error) {
@@ -70,25 +72,26 @@ function expand(text: string, knownValues: ReadonlyMap<string, string>): string 
   }
 }
 
-function listValues(node: YamlNode | undefined): readonly YamlNode[] {
+function listMapValues(node: YamlNode | undefined): readonly YamlNode[] {
   return node?.kind === "map" ? node.entries.map(({ value }) => value) : [];
 }
 
 /**
- * Makes the mounted paths in compose's output relative to the project's folder, because only those
- * are read. Compose quotes and folds them as YAML needs, and writes `$` as `$$`.
+ * Makes the absolute mount paths in Compose's output relative to `folder`, because the parser only
+ * follows relative paths. Compose escapes `$` as `$$`.
  */
 export function withRelativePaths(text: string, folder: string): string {
   const [root] = yamlRoots({ file: "compose.yaml", text });
   const scalars = [
-    ...listValues(nodeAt(root, "services"))
+    ...listMapValues(nodeAt(root, "services"))
       .flatMap((service) => itemsAt(service, "volumes"))
       .map((volume) => nodeAt(volume, "source")),
     ...["configs", "secrets"]
-      .flatMap((key) => listValues(nodeAt(root, key)))
+      .flatMap((key) => listMapValues(nodeAt(root, key)))
       .map((item) => nodeAt(item, "file")),
   ].filter((node) => node?.kind === "scalar");
   let result = text;
+  // Replace from the end, so that earlier offsets stay valid.
   for (const { text: path, range } of scalars.toSorted((a, b) => b.range[0] - a.range[0])) {
     const local = relative(folder, path.replaceAll("$$", "$"));
     if (!isAbsolute(path) || local.startsWith("../../../")) continue;

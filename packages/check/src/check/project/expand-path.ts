@@ -6,10 +6,7 @@ import { join } from "./host-path.ts";
 const maxFiles = 20_000;
 /** Matches the names to skip: dependency folders and hidden files, except for CI configuration. */
 const skippedNamePattern = /^(node_modules|vendor|\.(?!github$|circleci$|gitlab-ci\.ya?ml$).*)$/;
-/**
- * Matches the names of files that may start or probe a node. A file without an extension may be a
- * script.
- */
+/** Matches the names of files that may start or probe a node. One without an extension may be a script. */
 const checkableNamePattern =
   /\.(ya?ml|json|toml|cfg|conf|sh|bash|dash|ash|service|sql)$|(^|[.-])(docker|container|caddy)file([.-]|$)|^[^.]+$/i;
 
@@ -19,16 +16,13 @@ export interface FoundFiles {
   readonly isFolder: boolean;
 }
 
-/**
- * Expands a command-line path to the files to check. Throws if a folder cannot be read or has too
- * many files.
- */
+/** Expands a path to the files to check. Throws if a folder cannot be read or has too many files. */
 export function expandPath(path: string): FoundFiles {
   const { files, isFolder } = walkPath(path, () => {});
   return { files: files.filter((file) => !(isFolder && file.endsWith(".sql"))), isFolder };
 }
 
-/** Like `expandPath`, but includes SQL files, which may install the fence. Symbolic links are skipped and passed to `onLink`. */
+/** Like `expandPath`, but keeps SQL files, which may install a fence. Passes symbolic links to `onLink` instead. */
 export function walkPath(path: string, onLink: (link: string) => void): FoundFiles {
   if (path === "-" || statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) {
     return { files: [path], isFolder: false };

@@ -1,5 +1,4 @@
-// The functions of node:path, with forward slashes on every system. Formats recognize files by their
-// names, and reports and patches print them.
+// Like node:path, but with forward slashes on every platform, for format detection, reports and patches.
 import * as path from "node:path";
 import { toPortablePath } from "@leaderlab/files/system";
 

@@ -10,20 +10,19 @@ import { sourceOf } from "../../model/files/source-of.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { walkPath } from "./expand-path.ts";
 import { dirname, relative } from "./host-path.ts";
-import { findRoot, refuseOutwardLink } from "./outward-links.ts";
+import { explainUnsafeLink, findRoot } from "./outward-links.ts";
 import type { LoadedSources, LoadFailure, RenderOptions } from "./render-sources.ts";
 import { renderSources } from "./render-sources.ts";
 
-/** Matches the paths, within a folder, of the links that are reported. Others, such as a virtual environment's, are skipped. */
+/** Matches symbolic links that may be part of a deployment. Others, such as a virtualenv's, are ignored. */
 const deploymentNamePattern = /\.(?:ya?ml|conf|cfg)$|(?:^|[/\\])lnd[^/\\]*$/i;
 
-/** Options for `loadPaths`. */
 export interface LoadOptions extends RenderOptions {
   /** Reads one file. Default: reads a regular file from disk. */
   readonly readSource?: ((file: string) => Promise<SourceText>) | undefined;
 }
 
-/** Reads files and folders, and lets helm, kustomize and compose load the projects among them. */
+/** Reads files and folders, and renders the Helm charts, kustomizations and Compose projects among them. */
 export async function loadPaths(
   paths: readonly string[],
   options: LoadOptions = {},
@@ -46,7 +45,7 @@ export async function loadPaths(
       if (isFolder) folders.push(path);
       if (files.length === 0) throw new Error(`${path} has no file that can be checked`);
       for (const file of files) {
-        // A folder may also contain binaries, dumps and files that its owner cannot read.
+        // In a folder, ignore read errors unless the file's name suggests a deployment.
         const isSql = isFolder && file.endsWith(".sql");
         const source = await readSource(file).catch((error: unknown) => {
           const hasRelevantName = !isSql && /lnd|compose/i.test(file.slice(path.length));
@@ -55,23 +54,21 @@ export async function loadPaths(
         });
         if (source === undefined || (isSql && !mayConcernFence(source.text))) continue;
         const depth = relative(path, file).split("/").length - 1;
-        if (!isBlank(source.text))
-          sources.set(
-            file,
-            isFolder ? (sources.get(file) ?? { ...source, isInFolder: true, depth }) : source,
-          );
-        else if (isFolder) blank.push(file);
-        // An empty file that was named is usually the output of a failed command.
-        else fail(file, new Error(describeEmptyInput(file)));
+        if (isBlank(source.text)) {
+          if (isFolder) blank.push(file);
+          // An empty file that was passed by name is usually the output of a failed command.
+          else fail(file, new Error(describeEmptyInput(file)));
+        } else if (!isFolder) sources.set(file, source);
+        else if (!sources.has(file)) sources.set(file, { ...source, isInFolder: true, depth });
       }
     } catch (error) {
       fail(path, error);
     }
   }
   const rendered = await renderSources([...sources.values()], options, folders);
-  // A link that is skipped in silence could hide a part of the deployment.
+  // Report links that leave the checked folder, because they could hide part of the deployment.
   for (const link of links) {
-    const message = refuseOutwardLink(link, findRoot(dirname(link), folders));
+    const message = explainUnsafeLink(link, findRoot(dirname(link), folders));
     if (message !== undefined && !rendered.failures.some((other) => other.message === message))
       failures.push({ target: link, message });
   }
@@ -94,7 +91,6 @@ async function readRegularFile(file: string): Promise<SourceText> {
   return sourceOf(file, await readFile(file).catch(explain));
 }
 
-/** Returns the message for input that is empty or has only comments. */
 export function describeEmptyInput(file: string): string {
   const name = file === "-" ? "standard input" : file;
   return `${name} is empty or has only comments; check that the command that wrote it succeeded`;

@@ -4,22 +4,22 @@ import { dirname, isAbsolute, join, relative, resolve } from "./host-path.ts";
 /** The maximum number of entries that are searched for links in one chart. */
 const maxEntries = 100_000;
 
-/** Returns whether a path is a folder or below it, without resolving links. */
+/** Returns whether `path` is `folder` or inside it. Does not resolve symbolic links. */
 export function isInside(folder: string, path: string): boolean {
-  const route = relative(folder, path);
-  return route !== ".." && !route.startsWith("../") && !isAbsolute(route);
+  const relativePath = relative(folder, path);
+  return relativePath !== ".." && !relativePath.startsWith("../") && !isAbsolute(relativePath);
 }
 
-/** Returns the folder that links must stay in: the outermost checked one that contains `folder`, or else `folder` itself. */
+/** Returns the outermost checked folder that contains `folder`, or else `folder` itself. */
 export function findRoot(folder: string, checkedFolders: readonly string[]): string {
   return checkedFolders.reduce((root, other) => (isInside(other, root) ? other : root), folder);
 }
 
 /**
- * Explains why a path must not be read, if a symbolic link on the way to it leads out of `root`. A
- * path that leaves `root` openly, such as `../base`, is held to the folder that contains both.
+ * Returns an error message if `path` goes through a symbolic link that leads out of `root`. For a
+ * path that is itself outside `root`, such as `../base`, the boundary is their common ancestor.
  */
-export function refuseOutwardLink(path: string, root: string): string | undefined {
+export function explainUnsafeLink(path: string, root: string): string | undefined {
   let boundary = resolve(root);
   while (!isInside(boundary, path) && dirname(boundary) !== boundary) boundary = dirname(boundary);
   let current = boundary;
@@ -38,13 +38,13 @@ export function refuseOutwardLink(path: string, root: string): string | undefine
   return undefined;
 }
 
-/** Like `refuseOutwardLink`, for the first of several paths that must not be read. */
-export function refuseOutwardLinks(paths: readonly string[], root: string): string | undefined {
-  return paths.map((path) => refuseOutwardLink(path, root)).find(Boolean);
+/** Like `explainUnsafeLink`, for several paths. Returns the first message. */
+export function explainUnsafeLinks(paths: readonly string[], root: string): string | undefined {
+  return paths.map((path) => explainUnsafeLink(path, root)).find(Boolean);
 }
 
-/** Like `refuseOutwardLink`, for everything below a folder, including what its inward links lead to. */
-export function refuseOutwardLinkBelow(folder: string, root: string): string | undefined {
+/** Like `explainUnsafeLink`, for everything in a folder tree. Follows the links that stay inside `root`. */
+export function explainUnsafeLinkBelow(folder: string, root: string): string | undefined {
   const pending = [folder];
   const visited = new Set<string>();
   let count = 0;
@@ -53,8 +53,8 @@ export function refuseOutwardLinkBelow(folder: string, root: string): string | u
       if (++count > maxEntries)
         return `${folder} has more than ${maxEntries} files: move the chart to a folder of its own`;
       const path = join(next, entry.name);
-      const refusal = entry.isSymbolicLink() ? refuseOutwardLink(path, root) : undefined;
-      if (refusal !== undefined) return refusal;
+      const message = entry.isSymbolicLink() ? explainUnsafeLink(path, root) : undefined;
+      if (message !== undefined) return message;
       if (entry.isDirectory() || entry.isSymbolicLink()) pending.push(path);
     }
   }

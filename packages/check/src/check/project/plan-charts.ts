@@ -3,79 +3,68 @@ import { deploysLnd } from "../../model/files/relevance.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { expandPath } from "./expand-path.ts";
 import { basename, dirname, join, relative } from "./host-path.ts";
-import { findRoot, isInside, refuseOutwardLinkBelow } from "./outward-links.ts";
+import { explainUnsafeLinkBelow, findRoot, isInside } from "./outward-links.ts";
 import { type HelmOptions, type RenderJob, type RenderPlan, toLocalPath } from "./render-job.ts";
 import { readLocalFile } from "./sibling-reader.ts";
 
-/** Finds the Helm charts that deploy lnd. A named template or Chart.yaml stands for its whole chart. */
+/** Matches the paths, relative to a chart, that have a meaning to Helm. */
+const chartFilePattern =
+  /^(?:(?:Chart|values)[^/]*\.(?:ya?ml|json)$|(?:templates|charts|crds)[/\\])/;
+/** Matches the line `name: lnd`. */
+const lndNamePattern = /^\W*name:\s*["']?lnd["']?\s*$/m;
+/** Captures a path up to its first wildcard: `conf/` in `.Files.Glob "conf/*"`. */
+const filesCallPattern = /\.Files\.(?:Get|Glob|Lines)\w*[^"}]{0,40}"([^"*%{?]*)/g;
+
+/** Finds the Helm charts that deploy lnd. Passing a template or Chart.yaml by name selects its whole chart. */
 export function planCharts(
   sources: readonly SourceText[],
   { values = [], set = [] }: HelmOptions,
   checkedFolders: readonly string[],
 ): RenderPlan {
   const folders = new Set(sources.flatMap(findChartFolder));
-  // A chart renders its subcharts itself.
+  // Skip subcharts, because their parent renders them.
   const charts = [...folders].filter(
     (folder) => basename(dirname(folder)) !== "charts" || !folders.has(dirname(dirname(folder))),
   );
   const jobs: RenderJob[] = [];
-  const consumed: SourceText[] = [];
+  const handledFiles: SourceText[] = [];
   for (const chart of charts) {
-    const explicit = sources.filter(
-      ({ file }) =>
-        isInside(chart, file) &&
-        /^(?:(?:Chart|values)[^/]*\.(?:ya?ml|json)$|(?:templates|charts|crds)[/\\])/.test(
-          relative(chart, file),
-        ),
-    );
-    consumed.push(...explicit);
-    const isNamed = explicit.some(({ isInFolder }) => isInFolder !== true);
-    const inputs = isNamed
-      ? readFolder(chart)
-      : sources.filter(({ file }) => isInside(chart, file));
-    const isRelevant = explicit.some(
+    const inChart = sources.filter(({ file }) => isInside(chart, file));
+    const chartFiles = inChart.filter(({ file }) => chartFilePattern.test(relative(chart, file)));
+    handledFiles.push(...chartFiles);
+    const isPassedByName = chartFiles.some(({ isInFolder }) => isInFolder !== true);
+    const inputs = isPassedByName ? readFolder(chart) : inChart;
+    const isLndChart = chartFiles.some(
       ({ file, text }) =>
-        deploysLnd(text) ||
-        (basename(file) === "Chart.yaml" && /^\W*name:\s*["']?lnd["']?\s*$/m.test(text)),
+        deploysLnd(text) || (basename(file) === "Chart.yaml" && lndNamePattern.test(text)),
     );
-    if (!isRelevant && !isNamed) continue;
-    consumed.push(...findLoadedFiles(chart, sources, explicit));
+    if (!isLndChart && !isPassedByName) continue;
+    handledFiles.push(...findLoadedFiles(chart, sources, chartFiles));
     const flags = [
       ...values.map((file) => `--values=${quoteCsv(toLocalPath(file))}`),
       ...set.map((pair) => `--set=${pair}`),
     ];
+    if (mayDownloadSchema(chart)) flags.push("--skip-schema-validation");
     jobs.push({
       target: chart,
       inputs,
       // helm loads every file of a chart, and a template can print any of them.
-      refusal: refuseOutwardLinkBelow(chart, findRoot(chart, checkedFolders)),
-      fallback: explicit.filter(({ file }) => relative(chart, file) === "values.yaml"),
-      commands: [
-        [
-          "helm",
-          "template",
-          "lnd",
-          toLocalPath(chart),
-          ...flags,
-          ...(mayDownloadSchema(chart) ? ["--skip-schema-validation"] : []),
-        ],
-      ],
+      safetyError: explainUnsafeLinkBelow(chart, findRoot(chart, checkedFolders)),
+      fallback: chartFiles.filter(({ file }) => relative(chart, file) === "values.yaml"),
+      commands: [["helm", "template", "lnd", toLocalPath(chart), ...flags]],
     });
   }
-  return { jobs, consumed };
+  return { jobs, handledFiles };
 }
 
-/** Returns the files that a chart's templates load with `.Files`, and that are checked as part of its output. */
+/** Returns the files that a chart's templates load with `.Files`. They are checked as part of its output. */
 function findLoadedFiles(
   chart: string,
   sources: readonly SourceText[],
   templates: readonly SourceText[],
 ): readonly SourceText[] {
-  // A glob or a printf pattern stands for every file that starts like it.
   const prefixes = templates.flatMap(({ text }) =>
-    [...text.matchAll(/\.Files\.(?:Get|Glob|Lines)\w*[^"}]{0,40}"([^"*%{?]*)/g)].map(
-      ([, prefix = ""]) => prefix,
-    ),
+    [...text.matchAll(filesCallPattern)].map(([, prefix = ""]) => prefix),
   );
   return sources.filter(
     ({ file, isInFolder }) =>
@@ -88,6 +77,7 @@ function findLoadedFiles(
 /** helm reads `--values` as a line of CSV. */
 const quoteCsv = (text: string) => (/[",]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
 
+/** Returns the chart folder of a Chart.yaml, or of a file under `templates/` that was passed by name. */
 function findChartFolder({ file, isInFolder }: SourceText): readonly string[] {
   if (basename(file) === "Chart.yaml") return [dirname(file)];
   const parent = /^(.*?)\/?\btemplates\//.exec(file)?.[1];
@@ -100,7 +90,7 @@ function readFolder(folder: string): readonly SourceText[] {
   return expandPath(folder).files.flatMap((file) => readLocalFile(file) ?? []);
 }
 
-/** Returns whether validating a chart's values could make helm download a schema. Subcharts may be archives, and are not inspected. */
+/** Returns whether helm might download a schema to validate the values. Assumes so if there are subcharts. */
 function mayDownloadSchema(chart: string): boolean {
   if (existsSync(join(chart, "charts"))) return true;
   const path = join(chart, "values.schema.json");

@@ -9,6 +9,6 @@ test("the target of extends is no project of its own", () => {
     text: "services:\n  a: {extends: {file: ./base.yml, service: node}}\n",
   };
   const sources = [base, main].map((source) => ({ ...source, isInFolder: true }));
-  const { consumed } = planComposeProjects(sources, ["deploy"]);
-  assert.ok(consumed.some(({ file }) => file === base.file));
+  const { handledFiles } = planComposeProjects(sources, ["deploy"]);
+  assert.ok(handledFiles.some(({ file }) => file === base.file));
 });

@@ -9,13 +9,19 @@ import { itemsAt, nodeAt, textAt } from "../../model/files/yaml-node.ts";
 import { cleanPath } from "../../model/route/file-mount.ts";
 import { findComposeReferences, withRelativePaths } from "./compose-paths.ts";
 import { basename, dirname } from "./host-path.ts";
-import { findRoot, refuseOutwardLinks } from "./outward-links.ts";
+import { explainUnsafeLinks, findRoot } from "./outward-links.ts";
 import { type RenderJob, type RenderPlan, toLocalPath } from "./render-job.ts";
 import { createSiblingReader, readLocalFile } from "./sibling-reader.ts";
 
+/** Matches a reference to an OCI artifact or a Git repository, such as `- oci://…` or `path: git@…`. */
+const remoteFilePattern =
+  /^\s*(?:-|-? *(?:path|file):)\s*["']?(?:oci:\/\/|git@|\w+:\/\/\S+\.git\b)/m;
+/** Captures the name of a variable that has no default: `${NAME}` or `${NAME:?message}`. */
+const requiredVariablePattern = /(?<!\$)\$\{(\w+)(?::?\?|\})/g;
+
 /**
- * Finds the compose projects that the built-in loader cannot read: those of several files, and those
- * that use features such as profiles or `!override`. Plain files keep their positions and fixes.
+ * Finds the Compose projects that need `docker compose config`: those with several files, or with
+ * features such as profiles or `!override`. Others are parsed directly, so that they can be fixed.
  */
 export function planComposeProjects(
   sources: readonly SourceText[],
@@ -29,23 +35,27 @@ export function planComposeProjects(
       !/^apiVersion:/m.test(text),
   );
   const jobs: RenderJob[] = [];
-  // A file that others extend is a library of services, unless Compose would run it by itself.
-  const bases = files.flatMap(listExtendedFiles);
-  const consumed = new Set(
-    files.filter((source) => bases.includes(cleanPath(source.file)) && !isMain(source)),
+  // A file that others extend is not a project, unless it has a default name such as compose.yaml.
+  const extendedFiles = files.flatMap(listExtendedFiles);
+  const handledFiles = new Set(
+    files.filter(
+      (source) => extendedFiles.includes(cleanPath(source.file)) && !hasDefaultName(source),
+    ),
   );
-  for (const source of files.toSorted((a, b) => Number(isMain(b)) - Number(isMain(a)))) {
-    if (consumed.has(source)) continue;
+  const sorted = files.toSorted((a, b) => Number(hasDefaultName(b)) - Number(hasDefaultName(a)));
+  for (const source of sorted) {
+    if (handledFiles.has(source)) continue;
     const siblings = files.filter(
       (other) => other !== source && dirname(other.file) === dirname(source.file),
     );
-    const overrideFile = isMain(source) ? findOverrideFile(source) : undefined;
+    const overrideFile = hasDefaultName(source) ? findOverrideFile(source) : undefined;
     const project = listProjectFiles(source, siblings);
     if (!project.some((item) => mayConcernLnd(item) || /^include:/m.test(item.text))) continue;
     const override = siblings.find(({ file }) => file === overrideFile?.file);
-    if (override !== undefined) consumed.add(override);
-    const implicit = project.length === 1 && overrideFile !== undefined ? [overrideFile] : [];
-    const loaded = [...project, ...implicit];
+    if (override !== undefined) handledFiles.add(override);
+    const implicitOverride =
+      project.length === 1 && overrideFile !== undefined ? [overrideFile] : [];
+    const loaded = [...project, ...implicitOverride];
     const { files: references, paths } = findComposeReferences(loaded);
     if (![...project, ...references].some(mayConcernLnd)) continue;
     if (project.length === 1 && !needsTool(source, folders)) continue;
@@ -54,18 +64,18 @@ export function planComposeProjects(
       ...selectProfiles(loaded),
       "config",
     ];
-    const own = source.isInFolder === true ? [source] : project;
-    for (const item of own) consumed.add(item);
+    const ownFiles = source.isInFolder === true ? [source] : project;
+    for (const item of ownFiles) handledFiles.add(item);
     jobs.push({
       target: source.file,
       inputs: [...references, ...loaded],
-      fallback: own,
+      fallback: ownFiles,
       env: stubSecrets(
         [...references, ...loaded],
         createSiblingReader(source.file, { folders, onRefused() {} })(".env"),
       ),
-      refusal: refuseOutwardLinks(
-        [...implicit.map(({ file }) => file), ...paths],
+      safetyError: explainUnsafeLinks(
+        [...implicitOverride.map(({ file }) => file), ...paths],
         findRoot(dirname(source.file), folders),
       ),
       adapt: (text) => withRelativePaths(text, dirname(source.file)),
@@ -74,27 +84,22 @@ export function planComposeProjects(
         ["docker", "compose", ...args],
         ["docker-compose", ...args],
       ],
-      obstacle: [...loaded, ...references].some(({ text }) =>
-        /^\s*(?:-|-? *(?:path|file):)\s*["']?(?:oci:\/\/|git@|\w+:\/\/\S+\.git\b)/m.test(text),
-      )
+      remoteReason: [...loaded, ...references].some(({ text }) => remoteFilePattern.test(text))
         ? "it includes a remote file, and check never downloads anything"
         : undefined,
     });
   }
-  return { jobs, consumed: [...consumed] };
+  return { jobs, handledFiles: [...handledFiles] };
 }
 
-const isMain = ({ file }: SourceText) => mainNames.includes(basename(file));
+const hasDefaultName = ({ file }: SourceText) => mainNames.includes(basename(file));
 
 /** Returns placeholders for credentials that are set at deploy time, which Compose would leave empty. */
 function stubSecrets(files: readonly SourceText[], dotEnv = ""): NodeJS.ProcessEnv {
   const text = [dotEnv, ...files.map((file) => file.text)].join("\n");
-  const names = [...text.matchAll(/(?<!\$)\$\{(\w+)(?::?\?|\})/g)].map(([, name = ""]) => name);
-  const unset = names.filter(
-    (name) =>
-      /DSN|PASS|PW(?!D)|SECRET/.test(name) &&
-      !new RegExp(`\\b${name}(?:=|: )(?!"?\\$\\{)`).test(text),
-  );
+  const names = [...text.matchAll(requiredVariablePattern)].map(([, name = ""]) => name);
+  const isAssigned = (name: string) => new RegExp(`\\b${name}(?:=|: )(?!"?\\$\\{)`).test(text);
+  const unset = names.filter((name) => /DSN|PASS|PW(?!D)|SECRET/.test(name) && !isAssigned(name));
   return Object.fromEntries(unset.map((name) => [name, `__${name}__`]));
 }
 
@@ -110,25 +115,25 @@ function findOverrideFile({ file }: SourceText): SourceText | undefined {
   return overrideNames.map((name) => readLocalFile(file.replace(/[^/]*$/, name))).find(Boolean);
 }
 
-/** Returns the files of the project that a file stands for, in the order in which compose merges them. */
+/** Returns the files of the project that `source` belongs to, in the order in which Compose merges them. */
 function listProjectFiles(
   source: SourceText,
   siblings: readonly SourceText[],
 ): readonly SourceText[] {
   if (source.isInFolder !== true) {
-    // Files that are named together are one project, unless each is complete by itself.
+    // Files that are passed together by name form one project, unless each is complete by itself.
     const named = siblings.filter((other) => other.isInFolder !== true);
     const extendsSource = (other: SourceText) =>
-      (isMain(source) || isFragment(other)) && !isFragment(source);
+      (hasDefaultName(source) || isFragment(other)) && !isFragment(source);
     return [source, ...named.filter(extendsSource)];
   }
-  const main = siblings.find(isMain);
-  if (main === undefined || isMain(source)) return [source];
+  const main = siblings.find(hasDefaultName);
+  if (main === undefined || hasDefaultName(source)) return [source];
   const isOverride = isFragment(source) && /compose/.test(basename(source.file));
   return isOverride ? [main, source] : [source];
 }
 
-/** Returns whether a file only makes sense on top of another one. */
+/** Returns whether a file needs a base file: a service has no image, or depends on an undefined service. */
 function isFragment(source: SourceText): boolean {
   const [root] = yamlRoots(source);
   const services = nodeAt(root, "services");
@@ -152,7 +157,7 @@ function needsTool(source: SourceText, folders: readonly string[]): boolean {
       readFile: createSiblingReader(source.file, { folders }),
     });
     const mayIncludeLnd = !mentionsLnd(source.text) && /^include:/m.test(source.text);
-    // The reader leaves only those features unjudged that Compose itself must resolve.
+    // The parser reports as unjudged only the features that Compose itself has to resolve.
     return unjudged.length > 0 || mayIncludeLnd;
   } catch (error) {
     if (error instanceof SourceError) return false;
@@ -160,7 +165,7 @@ function needsTool(source: SourceText, folders: readonly string[]): boolean {
   }
 }
 
-/** If lnd only runs in profiles, selects the first of them. Otherwise the default services are checked. */
+/** Returns a `--profile` flag for lnd's first profile, if every lnd service has one. */
 function selectProfiles(files: readonly SourceText[]): readonly string[] {
   const profiles = files.flatMap((file) => {
     const services = nodeAt(yamlRoots(file)[0], "services");

@@ -5,12 +5,12 @@ import type { SourceText } from "../../model/files/source-text.ts";
 import { yamlRoots } from "../../model/files/yaml-document.ts";
 import { textAt, type YamlNode } from "../../model/files/yaml-node.ts";
 import { basename, dirname, join } from "./host-path.ts";
-import { findRoot, refuseOutwardLinks } from "./outward-links.ts";
+import { explainUnsafeLinks, findRoot } from "./outward-links.ts";
 import { type RenderJob, type RenderPlan, toLocalPath } from "./render-job.ts";
 import { readLocalFile } from "./sibling-reader.ts";
 
 const fileNames = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
-/** The fields of a kustomization that only lists files. Those are checked directly, so that they can be fixed. */
+/** A kustomization with only these fields just lists files. Those are parsed directly, so that they can be fixed. */
 const listingFields = /^(?:apiVersion|kind|metadata|resources|bases)$/;
 /** The fields, of a kustomization or a built-in plugin, whose values kustomize loads from a path or URL. */
 const pathFields =
@@ -18,10 +18,11 @@ const pathFields =
 const maxFiles = 2000;
 
 /** A kustomization with everything that it refers to. */
-interface Tree {
+interface KustomizationTree {
   readonly files: Map<string, SourceText>;
   /** Whether it changes or generates objects. */
   transforms: boolean;
+  /** The first URL or missing resource that it refers to. */
   remote?: string | undefined;
 }
 
@@ -34,7 +35,10 @@ export function planKustomizations(
     .filter(
       ({ file, text }) => fileNames.includes(basename(file)) && !/^kind:\s*Component\b/m.test(text),
     )
-    .map((source) => ({ source, tree: collect(source, { files: new Map(), transforms: false }) }));
+    .map((source) => ({
+      source,
+      tree: addToTree(source, { files: new Map(), transforms: false }),
+    }));
   const roots = trees.filter(({ source, tree }) => {
     const isBase = trees.some(
       (other) =>
@@ -42,10 +46,10 @@ export function planKustomizations(
         other.tree.files.has(join(source.file)) &&
         !tree.files.has(join(other.source.file)),
     );
-    const isNamed = source.isInFolder !== true;
-    const needsRendering = tree.transforms || isNamed;
+    const isPassedByName = source.isInFolder !== true;
+    const needsRendering = tree.transforms || isPassedByName;
     const concernsLnd = ({ text }: SourceText) =>
-      deploysLnd(text) || (isNamed && mentionsLnd(text));
+      deploysLnd(text) || (isPassedByName && mentionsLnd(text));
     return !isBase && needsRendering && [...tree.files.values()].some(concernsLnd);
   });
   const jobs = roots.map(({ source, tree }): RenderJob => {
@@ -58,27 +62,27 @@ export function planKustomizations(
         ["kustomize", "build", folder],
         ["kubectl", "kustomize", folder],
       ],
-      refusal:
+      safetyError:
         tree.files.size >= maxFiles
           ? `it has ${maxFiles} files or more: check the kustomization that deploys lnd by itself`
-          : refuseOutwardLinks([...tree.files.keys()], findRoot(dirname(source.file), folders)),
-      obstacle:
+          : explainUnsafeLinks([...tree.files.keys()], findRoot(dirname(source.file), folders)),
+      remoteReason:
         tree.remote &&
         `it refers to ${tree.remote}, which is not on this machine, and check never downloads anything`,
     };
   });
-  return { jobs, consumed: jobs.flatMap(({ fallback }) => fallback) };
+  return { jobs, handledFiles: jobs.flatMap(({ fallback }) => fallback) };
 }
 
-function collect(source: SourceText, tree: Tree): Tree {
+function addToTree(source: SourceText, tree: KustomizationTree): KustomizationTree {
   tree.files.set(join(source.file), source);
   const [root] = yamlRoots(source);
   tree.remote ??= root && findUrl(root);
   for (const { key, value } of root?.kind === "map" ? root.entries : []) {
     tree.transforms ||= !listingFields.test(key);
-    for (const text of listStrings(value)) {
-      // A generator's file is written as PATH or as KEY=PATH.
+    for (const text of listPossiblePaths(value)) {
       const isResource = /^(?:resources|bases|components)$/.test(key);
+      // A generator's file is written as PATH or as KEY=PATH.
       const path = join(dirname(source.file), isResource ? text : text.replace(/^[^=/]*=/, ""));
       if (isResource && !existsSync(path)) tree.remote ??= text;
       const nested = fileNames.map((name) => join(path, name)).find((file) => existsSync(file));
@@ -86,7 +90,7 @@ function collect(source: SourceText, tree: Tree): Tree {
         tree.files.has(nested ?? path) || tree.files.size >= maxFiles
           ? undefined
           : readLocalFile(nested ?? path);
-      if (file !== undefined && nested !== undefined) collect(file, tree);
+      if (file !== undefined && nested !== undefined) addToTree(file, tree);
       else if (file !== undefined) {
         tree.files.set(path, file);
         tree.remote ??= findPluginUrl(file);
@@ -96,10 +100,10 @@ function collect(source: SourceText, tree: Tree): Tree {
   return tree;
 }
 
-function listStrings(node: YamlNode): readonly string[] {
+function listPossiblePaths(node: YamlNode): readonly string[] {
   if (node.kind === "scalar") return /^[^\n\0]{1,500}$/.test(node.text) ? [node.text] : [];
   return (node.kind === "list" ? node.items : node.entries.map(({ value }) => value)).flatMap(
-    listStrings,
+    listPossiblePaths,
   );
 }
 
@@ -110,7 +114,7 @@ function findUrl(node: YamlNode, key = ""): string | undefined {
   if (node.kind === "map")
     return node.entries.map((entry) => findUrl(entry.value, entry.key)).find(Boolean);
   if (!pathFields.test(key)) return undefined;
-  // The rest of a URL may hold a token, and is left out of the report.
+  // Capture only the scheme and host, because the rest of a URL may contain a token.
   const url = /^(?:[^=\n]*=)?(https?:\/\/)(?:[^/@]*@)?([^/?]{0,100})/i.exec(node.text);
   // A plugin's configuration can be written in place of its path.
   return url === null

@@ -14,23 +14,23 @@ export interface ConfiguredNode {
   readonly name: string;
   /** The election's timings and `db.backend` by option name, as written. */
   readonly options: { readonly [name: string]: string };
-  /** The version to simulate, such as `0.18.5`. Undefined if the image does not tell. */
+  /** The version to simulate, such as `0.18.5`. Undefined if the image tag has no version. */
   readonly version: string | undefined;
   /** The timings of its readiness probe or healthcheck. */
   readonly probe: ProbeTimings | undefined;
 }
 
 /**
- * Returns the nodes that a manifest, chart, compose file or unit starts: those with an election, or
- * else all. Rejects with a SourceError if it has none, or if their timings cannot be read.
+ * Returns the nodes that a manifest, chart, Compose file or unit starts. If any use leader
+ * election, returns only those. Rejects with a SourceError if there are no nodes, or their timings
+ * cannot be read.
  */
 export async function readConfiguredNodes(path: string): Promise<readonly ConfiguredNode[]> {
   const { sources, failures, folders } = await loadPaths([path]);
   if (failures[0] !== undefined) throw new SourceError(failures[0].message);
-  const found: { readonly isElected: boolean; readonly node: ConfiguredNode }[] = [];
-  for (const source of sources.filter(
-    (item) => item.isInFolder !== true || deploysLnd(item.text),
-  )) {
+  const found: { readonly hasElection: boolean; readonly node: ConfiguredNode }[] = [];
+  for (const source of sources) {
+    if (source.isInFolder === true && !deploysLnd(source.text)) continue;
     const files = {
       readFile: createSiblingReader(source.file, { folders }),
       listFiles: createSiblingLister(source.file, { folders }),
@@ -42,8 +42,9 @@ export async function readConfiguredNodes(path: string): Promise<readonly Config
     );
     for (const { subject, entries, effective } of nodes) {
       if (effective === undefined) continue;
-      const [gap] = effective.unreadOptionSources;
-      if (gap !== undefined) throw new SourceError(gap.message, gap.position);
+      const [unreadSource] = effective.unreadOptionSources;
+      if (unreadSource !== undefined)
+        throw new SourceError(unreadSource.message, unreadSource.position);
       const options = Object.fromEntries(
         [...leaderSettingFlags, "db.backend"]
           .flatMap((name) => findLastEntry(entries, name) ?? [])
@@ -56,12 +57,12 @@ export async function readConfiguredNodes(path: string): Promise<readonly Config
         .find(({ name }) => name === subject)
         ?.probes.find((item) => item.probe.role === "readiness")?.probe.timings;
       found.push({
-        isElected: effective.election === "yes",
+        hasElection: effective.election === "yes",
         node: { name: `${source.file}: ${subject}`, options, version, probe },
       });
     }
   }
   if (found.length === 0) throw new SourceError(`${path} starts no lnd`);
-  const elected = found.filter(({ isElected }) => isElected);
-  return (elected.length > 0 ? elected : found).map(({ node }) => node);
+  const withElection = found.filter(({ hasElection }) => hasElection);
+  return (withElection.length > 0 ? withElection : found).map(({ node }) => node);
 }

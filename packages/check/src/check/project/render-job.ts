@@ -1,32 +1,32 @@
 import type { SourceText } from "../../model/files/source-text.ts";
 import type { Argv } from "./run-tool.ts";
 
-/** A chart, kustomization or compose project that its own tool has to load. */
+/** A Helm chart, kustomization or Compose project, and how to render it with its own tool. */
 export interface RenderJob {
-  /** The path that names it in reports. */
+  /** The project's path, as shown in reports. */
   readonly target: string;
-  /** Extra environment variables for the tool. */
   readonly env?: NodeJS.ProcessEnv;
-  /** The files that it is made of. Its output replaces them. */
+  /** The project's files. The tool's output is checked instead of them. */
   readonly inputs: readonly SourceText[];
   /** The inputs that are checked one by one if the tool cannot run. */
   readonly fallback: readonly SourceText[];
-  /** Whether the fallback's own reports already say which tool they need. */
+  /** Whether the reports on the fallback files already say that the tool is needed. */
   readonly isFallbackExplained?: boolean;
-  /** The commands that can load it. The first one whose program is installed is used. */
+  /** Alternative commands. The first one whose program is installed is used. */
   readonly commands: readonly [Argv, ...Argv[]];
-  /** Adapts the tool's output before it is read. */
+  /** Transforms the tool's output before it is parsed. */
   adapt?(text: string): string;
-  /** Why it must not be loaded here, such as a reference to a remote file. */
-  readonly obstacle?: string | undefined;
-  /** Names a symbolic link through which its tool would read outside of the checked folder. */
-  readonly refusal: string | undefined;
+  /** Set if rendering would download something. The user is then asked to run the tool themselves. */
+  readonly remoteReason?: string | undefined;
+  /** Set if the tool could read outside the checked folder, for example through a symbolic link. */
+  readonly safetyError: string | undefined;
 }
 
-/** The jobs of one format, and the files that they and their unrelated counterparts account for. */
+/** The projects of one format that have to be rendered. */
 export interface RenderPlan {
   readonly jobs: readonly RenderJob[];
-  readonly consumed: readonly SourceText[];
+  /** The files that belong to projects of this format, and must not be checked individually. */
+  readonly handledFiles: readonly SourceText[];
 }
 
 /** Values for Helm charts, as helm's own flags take them. */
@@ -37,6 +37,6 @@ export interface HelmOptions {
   readonly set?: readonly string[] | undefined;
 }
 
-/** Keeps a tool from reading a path as a flag, a URL or the name of a remote chart. */
+/** Prefixes a bare relative path with `./`, so that a tool cannot mistake it for a flag, URL or remote chart. */
 export const toLocalPath = (path: string) =>
   /^(?:\.{1,2}(?:\/|$)|\/|[A-Za-z]:)/.test(path) ? path : `./${path}`;

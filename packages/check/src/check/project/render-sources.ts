@@ -10,7 +10,6 @@ import { planKustomizations } from "./plan-kustomizations.ts";
 import type { HelmOptions, RenderJob } from "./render-job.ts";
 import { type Argv, findTool, runTool } from "./run-tool.ts";
 
-/** Options for `renderSources`. */
 export interface RenderOptions
   extends Pick<CheckSettings, "isLintOnly" | "signal" | "onRun" | "kind"> {
   readonly helm?: HelmOptions | undefined;
@@ -51,10 +50,10 @@ export async function renderSources(
     planComposeProjects,
   ]) {
     const result = plan(remaining, folders);
-    const consumed = new Set(result.consumed);
+    const handled = new Set(result.handledFiles);
     jobs.push(...result.jobs);
     remaining = remaining.filter(
-      (source) => !consumed.has(source) && !valuesFiles.has(resolve(source.file)),
+      (source) => !handled.has(source) && !valuesFiles.has(resolve(source.file)),
     );
   }
   const sources = new Set(remaining);
@@ -79,7 +78,7 @@ export async function renderSources(
       continue;
     }
     for (const source of job.fallback) sources.add(source);
-    if (result.hasRun || job.isFallbackExplained !== true)
+    if (result.mustReport || job.isFallbackExplained !== true)
       failures.push({ target: job.target, message: result.error });
   }
   const used = new Set([
@@ -93,20 +92,22 @@ export async function renderSources(
   };
 }
 
+/** Runs a job's tool. `mustReport` is false if the error is only that the tool is missing or disabled. */
 async function render(
-  { commands, obstacle, refusal, inputs, env }: RenderJob,
+  { commands, remoteReason, safetyError, inputs, env }: RenderJob,
   { isLintOnly, signal, onRun }: RenderOptions,
 ) {
-  if (refusal !== undefined) return { error: refusal, hasRun: true };
+  if (safetyError !== undefined) return { error: safetyError, mustReport: true };
   const redactor = new Redactor();
   const describe = (argv: Argv) => visibleText(redactor.redact(argv.map(quoteForShell).join(" ")));
-  const byHand = `run ${describe(commands[0])} | leaderlab check -`;
-  if (obstacle !== undefined) return { error: `${obstacle}: ${byHand}`, hasRun: true };
+  const manualAdvice = `run ${describe(commands[0])} | leaderlab check -`;
+  if (remoteReason !== undefined)
+    return { error: `${remoteReason}: ${manualAdvice}`, mustReport: true };
   const tool = commands[0].slice(0, commands[0][0] === "docker" ? 2 : 1).join(" ");
   if (isLintOnly === true)
     return {
-      error: `it needs ${tool}, and --lint-only runs nothing: leave that flag out, or ${byHand}`,
-      hasRun: false,
+      error: `it needs ${tool}, and --lint-only runs nothing: leave that flag out, or ${manualAdvice}`,
+      mustReport: false,
     };
   for (const argv of commands) {
     const path = findTool(argv[0]);
@@ -118,10 +119,13 @@ async function render(
     const result = await runTool([path, ...argv.slice(1)], signal, env);
     if ("text" in result) return result;
     for (const input of inputs) redactor.learn(input);
-    return { error: `${describe(argv)} failed: ${redactor.redact(result.error)}`, hasRun: true };
+    return {
+      error: `${describe(argv)} failed: ${redactor.redact(result.error)}`,
+      mustReport: true,
+    };
   }
   return {
-    error: `it needs ${tool}, which is not installed: install it, or ${byHand}`,
-    hasRun: false,
+    error: `it needs ${tool}, which is not installed: install it, or ${manualAdvice}`,
+    mustReport: false,
   };
 }

@@ -4,7 +4,6 @@ import { delimiter, isAbsolute } from "node:path";
 import { findProgram } from "@leaderlab/files/system";
 import { maxSourceBytes, tooLarge } from "../../model/files/source-limit.ts";
 
-/** A program and its arguments. */
 export type Argv = readonly [string, ...string[]];
 
 /** The output of a tool, or the reason why there is none. */
@@ -15,11 +14,11 @@ const timeoutMs = 60_000;
  * Nothing can listen on port 0, so a download through this proxy fails at once. Go ignores the proxy
  * for loopback addresses, so the planners also look for URLs before a tool runs.
  */
-const noProxy = "http://127.0.0.1:0";
+const deadProxy = "http://127.0.0.1:0";
 
 /**
- * The tools see no cluster, no daemon, no credentials and no plugins of helm. They do not inherit
- * the user's variables either, so that a check gives the same result in every shell.
+ * Builds a minimal environment without a cluster, Docker daemon or Helm plugins. Few variables are
+ * inherited, so that a check gives the same result in every shell.
  */
 function createEnv(): NodeJS.ProcessEnv {
   const inherited = [
@@ -34,8 +33,8 @@ function createEnv(): NodeJS.ProcessEnv {
   return {
     ...Object.fromEntries(inherited.map((name) => [name, process.env[name]])),
     PATH: listPathFolders().join(delimiter),
-    HTTP_PROXY: noProxy,
-    HTTPS_PROXY: noProxy,
+    HTTP_PROXY: deadProxy,
+    HTTPS_PROXY: deadProxy,
     GIT_ALLOW_PROTOCOL: "none",
     KUBECONFIG: devNull,
     HELM_NO_PLUGINS: "1",

@@ -3,13 +3,13 @@ import { SourceError } from "../../model/files/source-error.ts";
 import { maxSourceBytes } from "../../model/files/source-limit.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { dirname, isAbsolute, join } from "./host-path.ts";
-import { findRoot, refuseOutwardLink } from "./outward-links.ts";
+import { explainUnsafeLink, findRoot } from "./outward-links.ts";
 
 /** Where the symbolic links of a project may lead. */
 export interface LinkPolicy {
   /** The folders that are being checked. Default: the file's own folder. */
   readonly folders?: readonly string[] | undefined;
-  /** Called for a link that leads elsewhere, which then counts as missing. Default: throws a SourceError. */
+  /** Called for a link that leaves `folders`. Its file then counts as missing. Default: throws a SourceError. */
   onRefused?(message: string): void;
 }
 
@@ -49,16 +49,16 @@ export function createSiblingLister(
 function locateSibling(file: string, path: string, { folders = [], onRefused }: LinkPolicy) {
   if (file === "-") return undefined;
   const sibling = join(dirname(file), path);
-  const refusal = refuseOutwardLink(sibling, findRoot(dirname(file), folders));
-  if (refusal === undefined) return sibling;
-  if (onRefused === undefined) throw new SourceError(refusal);
-  onRefused(refusal);
+  const linkError = explainUnsafeLink(sibling, findRoot(dirname(file), folders));
+  if (linkError === undefined) return sibling;
+  if (onRefused === undefined) throw new SourceError(linkError);
+  onRefused(linkError);
   return undefined;
 }
 
 /**
- * Reads a file that a project refers to. Returns undefined if it is missing, too large or not a regular
- * file. It follows links, so its text may only be used once they have been checked.
+ * Returns undefined if the file is missing, too large or not a regular file. Follows symbolic
+ * links, so check the path with `explainUnsafeLink` before showing its text.
  */
 export function readLocalFile(file: string): SourceText | undefined {
   try {

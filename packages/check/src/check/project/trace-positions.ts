@@ -4,10 +4,7 @@ import type { SourceText } from "../../model/files/source-text.ts";
 import type { Position } from "../../model/finding.ts";
 import { formatPosition } from "../../model/format.ts";
 
-/**
- * Points a report about the output of helm, kustomize or compose at the files that the output was
- * made from. Edits are dropped, because they apply to the output only.
- */
+/** Maps a report's positions from rendered output back to the source files. Drops edits, which no longer apply. */
 export function tracePositions(report: CheckReport, rendered: SourceText): CheckReport {
   const lines = rendered.text.split("\n");
   const inputs = rendered.renderedFrom ?? [];
@@ -46,10 +43,12 @@ export function tracePositions(report: CheckReport, rendered: SourceText): Check
   };
 }
 
-const indentOf = (line: string) => line.search(/[^\s-]|-\S|$/);
-const contentOf = (line: string) => line.slice(indentOf(line)).trim().replace(/["']/g, "");
-const keyOf = (line: string) => /^([\w.-]+):(?:\s|$)/.exec(contentOf(line))?.[1];
-const isStructure = (line: string) => !/^\s*(?:#|\{\{|$)/.test(line);
+/** A list item's dash counts as indentation, so `- name: lnd` is indented by 2. */
+const getIndent = (line: string) => line.search(/[^\s-]|-\S|$/);
+const getContent = (line: string) => line.slice(getIndent(line)).trim().replace(/["']/g, "");
+const getKey = (line: string) => /^([\w.-]+):(?:\s|$)/.exec(getContent(line))?.[1];
+/** Returns false for blank lines, comments and lines that start with a template action. */
+const isYamlLine = (line: string) => !/^\s*(?:#|\{\{|$)/.test(line);
 
 /**
  * Finds the line of the inputs that corresponds to a line of the output. Templates are not valid YAML,
@@ -63,15 +62,16 @@ function traceLine(
   const start = lines.findLastIndex((line, at) => at <= index && line.startsWith("---")) + 1;
   const end = lines.findIndex((line, at) => at > index && line.startsWith("---"));
   const document = lines.slice(start, end < 0 ? undefined : end);
+  // helm starts each document with a comment such as `# Source: lnd/templates/service.yaml`.
   const template = document.map((line) => /^# Source: [^/]+\/(.+)$/.exec(line)?.[1]).find(Boolean);
   const kind = document.find((line) => line.startsWith("kind: "));
   const copied =
     kind === "kind: ConfigMap" ? findCopiedLine(lines[index] ?? "", inputs) : undefined;
   if (copied !== undefined) return copied;
-  const chain: Step[] = [];
+  const chain: ChainLine[] = [];
   for (let at = index; at >= start; at--) {
     const [line = "", inner] = [lines[at], chain[0]];
-    if (isStructure(line) && (inner === undefined || indentOf(line) < indentOf(inner.line)))
+    if (isYamlLine(line) && (inner === undefined || getIndent(line) < getIndent(inner.line)))
       chain.unshift({ line, head: findItemHead(lines, at) });
   }
   const candidates = inputs.filter(({ file, text }) =>
@@ -80,17 +80,18 @@ function traceLine(
       : `/${file}`.endsWith(`/${template}`),
   );
   // A subchart may have a template with the same name, at a longer path.
-  const own = template && candidates.toSorted((a, b) => a.file.length - b.file.length).slice(0, 1);
-  const matches = (own || candidates).map(({ file, text }) => ({
+  const templateFile =
+    template && candidates.toSorted((a, b) => a.file.length - b.file.length).slice(0, 1);
+  const matches = (templateFile || candidates).map(({ file, text }) => ({
     file,
-    ...follow(text.split("\n"), chain, 0, text.split("\n").length),
+    ...matchChain(text.split("\n"), chain, 0, text.split("\n").length),
   }));
-  // An overlay comes before its base, and a compose override after its file, so exact matches decide.
+  // The order of the inputs does not show which one overrides another, so pick the closest match.
   const [best] = matches.toSorted((a, b) => b.score - a.score);
   return best === undefined ? findOrigin(kind, inputs) : toPosition(best.file, best);
 }
 
-/** Returns the generator of an object that no input spells out, or else the start of the project. */
+/** Returns the position of the `configMapGenerator` or `secretGenerator` for `kind`, or else of the first input. */
 function findOrigin(kind: string | undefined, inputs: readonly SourceText[]): Position | undefined {
   const field = `${kind?.slice("kind: ".length)}Generator:`.toLowerCase();
   const generators = inputs.flatMap(({ file, text }) =>
@@ -109,7 +110,7 @@ function findOrigin(kind: string | undefined, inputs: readonly SourceText[]): Po
 
 const normalize = (text: string) => text.replace(/^\uFEFF|\r/g, "").trimEnd();
 
-/** Finds a position in the input that was copied whole into a string of the output, however that string is quoted. */
+/** Maps a position inside an embedded file, such as a ConfigMap entry, to the input with the same text. */
 function findInCopiedFile(
   { line, column }: Position,
   embedded: readonly EmbeddedFile[],
@@ -130,7 +131,7 @@ function findInCopiedFile(
   return toPosition(input.file, { at, line: input.text.split("\n")[at] ?? "" });
 }
 
-/** Returns whether a line of a file, whose template expressions may stand for anything, produces `wanted`. */
+/** Returns whether a template line can render as `wanted`. Each `{{ … }}` matches any text. */
 function producesLine(line: string, wanted: string): boolean {
   const [first = "", ...parts] = line.trim().split(/\{\{.*?\}\}/);
   const last = parts.pop();
@@ -154,26 +155,28 @@ function findCopiedLine(wanted: string, inputs: readonly SourceText[]): Position
   return found.length === 1 ? found[0] : undefined;
 }
 
-function toPosition(file: string, { at, line }: Pick<Match, "at" | "line">): Position {
+function toPosition(file: string, { at, line }: Pick<LineMatch, "at" | "line">): Position {
   return {
     file,
     line: at + 1,
-    column: indentOf(line) + 1,
+    column: getIndent(line) + 1,
     endLine: at + 1,
     endColumn: line.trimEnd().length + 1,
   };
 }
 
-interface Match {
+interface LineMatch {
   readonly score: number;
+  /** The zero-based index of the line. */
   readonly at: number;
   readonly line: string;
 }
 
+/** How many candidate lines `matchChain` tries at each level of nesting. */
 const maxBranches = 4;
 
 /** A line of the output, on the path from its document's root to the line that is traced. */
-interface Step {
+interface ChainLine {
   readonly line: string;
   /** The first line of its list item, such as a container's name. Undefined outside of a list item. */
   readonly head: string | undefined;
@@ -181,11 +184,11 @@ interface Step {
 
 /** Returns the first line of the list item that has the field at `index`. */
 function findItemHead(lines: readonly string[], index: number): string | undefined {
-  const indent = indentOf(lines[index] ?? "");
+  const indent = getIndent(lines[index] ?? "");
   for (let at = index; at >= 0; at--) {
     const line = lines[at] ?? "";
-    if (!isStructure(line) || indentOf(line) > indent) continue;
-    if (indentOf(line) < indent) return undefined;
+    if (!isYamlLine(line) || getIndent(line) > indent) continue;
+    if (getIndent(line) < indent) return undefined;
     if (/^\s*- /.test(line)) return line;
   }
   return undefined;
@@ -193,7 +196,7 @@ function findItemHead(lines: readonly string[], index: number): string | undefin
 
 /** Rates how likely a line of an input is to produce `wanted`, from 0 (it does not) to 4 (they are equal). */
 function rateLine(line: string, wanted: string, isLast: boolean): number {
-  const [content, goal] = [contentOf(line), contentOf(wanted)];
+  const [content, goal] = [getContent(line), getContent(wanted)];
   if (content.startsWith("#")) return 0;
   if (content === goal) return 4;
   // A short text could be part of the line by chance.
@@ -201,13 +204,18 @@ function rateLine(line: string, wanted: string, isLast: boolean): number {
   if (producesLine(content, goal) || containsGoal) return 3;
   const flag = /^--[\w.-]+=/.exec(goal)?.[0];
   if (flag !== undefined) return line.includes(flag) ? 2 : 0;
-  return keyOf(wanted) !== undefined && keyOf(line) === keyOf(wanted) ? 2 : 0;
+  return getKey(wanted) !== undefined && getKey(line) === getKey(wanted) ? 2 : 0;
 }
 
 /** Follows a chain of nested lines through a range of a file, and returns the best match for its end. */
-function follow(lines: readonly string[], chain: readonly Step[], from: number, to: number): Match {
+function matchChain(
+  lines: readonly string[],
+  chain: readonly ChainLine[],
+  from: number,
+  to: number,
+): LineMatch {
   const [wanted, ...rest] = chain;
-  let best: Match = {
+  let best: LineMatch = {
     score: 0,
     at: Math.max(0, from - 1),
     line: lines[Math.max(0, from - 1)] ?? "",
@@ -222,13 +230,13 @@ function follow(lines: readonly string[], chain: readonly Step[], from: number, 
     return [{ at, line, score: score + bonus }];
   });
   const likeliest = found.toSorted(
-    (a, b) => b.score - a.score || indentOf(a.line) - indentOf(b.line),
+    (a, b) => b.score - a.score || getIndent(a.line) - getIndent(b.line),
   );
   for (const { at, line, score } of likeliest.slice(0, chain.length > 12 ? 1 : maxBranches)) {
     const next = lines.findIndex(
-      (other, index) => index > at && isStructure(other) && indentOf(other) <= indentOf(line),
+      (other, index) => index > at && isYamlLine(other) && getIndent(other) <= getIndent(line),
     );
-    const inner = follow(lines, rest, at + 1, next < 0 ? to : Math.min(next, to));
+    const inner = matchChain(lines, rest, at + 1, next < 0 ? to : Math.min(next, to));
     if (score + inner.score > best.score) best = { ...inner, score: score + inner.score };
   }
   return best;

@@ -8,8 +8,9 @@ import type { HelmOptions } from "./render-job.ts";
 import { readLocalFile } from "./sibling-reader.ts";
 
 /**
- * Adds to the findings in a chart's templates where the values on their lines are set. Their
- * positions stay in the templates, where `leaderlab-ignore` comments refer to them.
+ * Extends the advice for each finding in a Helm template with the place where the field's value is
+ * set. The position stays in the template, because `leaderlab-ignore` comments are matched against
+ * it.
  */
 export function traceValues(
   report: CheckReport,
@@ -39,25 +40,27 @@ export function traceValues(
   return { ...report, findings: report.findings.map(trace) };
 }
 
-const indentOf = (line: string) => line.search(/\S/);
-/** Matches a template action that prints one value, possibly through functions, and captures it. */
-const printsValue =
+const getIndent = (line: string) => line.search(/\S/);
+/** Captures the value in an action such as `{{ toYaml .Values.probe | nindent 8 }}` or `{{ . }}`. */
+const valueActionPattern =
   /^\{\{-? *(?:(?:toYaml|toJson) +)?(\$?\.Values(?:\.\w+)+|\.) *(?:\| *(?:toYaml|toJson|quote|trim|n?indent \d+) *)*-?\}\}$/;
 
-/** Returns the key of the value that makes up all of a template's field, such as `lnd.readinessProbe`. */
+/** Returns a key such as `lnd.readinessProbe` if the field at `index` consists of just that value. */
 function findValuesKey(lines: readonly string[], index: number): string | undefined {
   const line = lines[index] ?? "";
   const following = lines.slice(index + 1).filter((item) => !/^\s*(?:#|$)/.test(item));
+  // The action follows `field:` on the same line, or else is on the next one.
   const inline = /^[\s-]*[\w.-]+ *[:=](.*)/.exec(line.trimEnd())?.[1]?.trim();
   const [action = "", next = ""] = inline === "" ? following : [inline, following[0]];
-  const isAlone = /^\s*\{\{-? *end\b/.test(next) || indentOf(next) <= indentOf(line);
-  const printed = printsValue.exec(action.trim().replace(/^"(.*)"$/, "$1"))?.[1];
-  if (printed === undefined || !isAlone) return undefined;
+  const isWholeField = /^\s*\{\{-? *end\b/.test(next) || getIndent(next) <= getIndent(line);
+  const printed = valueActionPattern.exec(action.trim().replace(/^"(.*)"$/, "$1"))?.[1];
+  if (printed === undefined || !isWholeField) return undefined;
+  // Inside `{{ with .Values.probe }}`, a dot refers to that value.
   const scope = /^\s*\{\{-? *with +(\S+?) *-?\}\}\s*$/.exec(lines[index - 1] ?? "")?.[1];
   return /^\$?\.Values\.([\w.]+)$/.exec(printed === "." ? (scope ?? "") : printed)?.[1];
 }
 
-/** Lists where a key is set, the strongest first. helm merges maps, and replaces everything else. */
+/** Lists where a key is set, highest precedence first. helm merges maps, and replaces everything else. */
 function listOrigins(key: string, files: readonly SourceText[], set: readonly string[]): string[] {
   const names = set.flatMap((pairs) => pairs.match(/(?<=^|,)[\w.]+(?=[=[])/g) ?? []);
   if (names.some((name) => `${key}.`.startsWith(`${name}.`))) return ["--set"];

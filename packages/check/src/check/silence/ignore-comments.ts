@@ -13,7 +13,7 @@ export interface IgnoreComment {
   readonly lines: readonly [first: number, last: number];
 }
 
-/** What is wrong with a comment. */
+/** A message about an ignore comment that is malformed or unused. */
 export type CommentNotice = Notice & { readonly position: Position };
 
 /** The comments of some files, and an error for each one that is malformed. */
@@ -34,7 +34,7 @@ const maxCommentsPerFile = 1000;
 
 /** Reads the comments that silence findings. The syntax is the same in every format. */
 export function readIgnoreComments(sources: readonly SourceText[]): IgnoreComments {
-  const found = sources.flatMap(({ file, text }) => {
+  const matches = sources.flatMap(({ file, text }) => {
     if (!/leaderlab.{0,4}(?:ignore|disable)/i.test(text)) return [];
     const lines = text.split("\n").map((line) => line.trimEnd());
     return lines
@@ -44,13 +44,13 @@ export function readIgnoreComments(sources: readonly SourceText[]): IgnoreCommen
   });
   // A reason may quote a secret of any of the files.
   const redactor = new Redactor();
-  if (found.length > 0) for (const source of sources) redactor.learn(source);
+  if (matches.length > 0) for (const source of sources) redactor.learn(source);
   const redact = (reason: string) => redactor.redact(reason).slice(0, maxReasonLength);
   return {
-    comments: found.flatMap((item) =>
+    comments: matches.flatMap((item) =>
       "reason" in item ? { ...item, reason: redact(item.reason) } : [],
     ),
-    errors: found.filter((item) => "message" in item),
+    errors: matches.filter((item) => "message" in item),
   };
 }
 
@@ -86,7 +86,6 @@ function readComment(
   return [...new Set(rules)].map((rule) => ({ rule, reason, position, lines: covered }));
 }
 
-/** Says that a rule does not exist, and which may have been meant. */
 function describeUnknownRule(name: string): string {
   const near = nearRules(name);
   const hint = near.length === 1 ? `did you mean ${near[0]}?` : "leaderlab explain lists them";
@@ -94,14 +93,16 @@ function describeUnknownRule(name: string): string {
 }
 
 /**
- * A comment applies to its own line, or to the next one if it stands alone. That includes the lines
- * that cannot have a comment themselves: those after a backslash, and those of a YAML block scalar.
+ * A comment applies to its own line or, if it stands alone, to the next one. It also covers
+ * continuation lines, which cannot have comments: those after a backslash or in a YAML block
+ * scalar.
  */
 function findCoveredLines(lines: readonly string[], index: number): IgnoreComment["lines"] {
   let first = index;
   while (commentStart.test(lines[first] ?? "")) first++;
   const head = lines[first] ?? "";
   let last = first;
+  // A block scalar starts with a line such as `key: |` or `- >-`.
   if (/(?:^\s*-|:)\s+[|>][-+\d]{0,2}(?:\s+#.*)?$/.test(head)) {
     const indent = head.search(/[^\s-]/) - (/^[\s-]*[|>]/.test(head) ? 2 : 0);
     const isInside = (line?: string) => line === "" || (line?.search(/\S/) ?? -1) > indent;
@@ -114,9 +115,9 @@ function findCoveredLines(lines: readonly string[], index: number): IgnoreCommen
 /** Returns whether a comment silences a finding. */
 export function covers(
   { rule, position, lines: [first, last] }: IgnoreComment,
-  { rule: found, position: at }: Finding,
+  { rule: findingRule, position: at }: Finding,
 ): boolean {
-  if (found !== rule || at === undefined || at.line < first || at.line > last) return false;
+  if (findingRule !== rule || at === undefined || at.line < first || at.line > last) return false;
   return normalizePath(at.file) === normalizePath(position.file);
 }
 

@@ -18,8 +18,8 @@ import { rulesById } from "../../rules/rules-by-id.ts";
 type Results = Pick<CheckReport, "findings" | "silenced" | "tables" | "scenarios">;
 
 /**
- * Marks the wrong states and failed scenarios that silenced findings account for. They keep their
- * results, and no longer decide the outcome. `kind` is the file's format.
+ * Sets `isSilenced` on the failed states and scenarios that silenced findings explain, so that they
+ * no longer fail the check. `kind` is the file's format.
  */
 export function silenceFailures(
   { findings, silenced = [], tables, scenarios }: Results,
@@ -27,55 +27,54 @@ export function silenceFailures(
   kind = "",
 ): Pick<CheckReport, "tables" | "scenarios"> {
   const isSilenced = (explains: (finding: Finding) => boolean) =>
-    weigh(silenced.filter(explains)) > weigh(findings.filter(explains));
-  const isExcused = (scenario: ScenarioVerdict) => {
+    getHighestRank(silenced.filter(explains)) > getHighestRank(findings.filter(explains));
+  const isScenarioSilenced = (scenario: ScenarioVerdict) => {
     const unmet = scenario.demands.filter(({ holds }) => !holds);
-    // A scenario that only exceeded a limit has no unmet demand. A blank one stands in for it, since
-    // `every` would accept an empty list.
+    // A scenario that only exceeded a limit has no unmet requirement. Test an empty one in its
+    // place, because `every` is true for an empty list.
     return (unmet.length > 0 ? unmet : [{}]).every(({ id, rule }: Partial<Requirement>) =>
       isSilenced(
         (finding) =>
           finding.rule === rule ||
           (kind in proxyFormats
-            ? explainsProxyDemand(finding, id)
+            ? explainsProxyRequirement(finding, id)
             : explainsProbeScenario(finding, scenario, tables, subjects)),
       ),
     );
   };
+  const silenceRow = (row: StateVerdict, table: TruthTable) => {
+    const explainsRow = (finding: Finding) =>
+      subjects.contains(finding.subject, table.probe) && explainsState(finding, row, table);
+    return breaks(row) && isSilenced(explainsRow) ? { ...row, isSilenced: true } : row;
+  };
   return {
     tables: tables.map((table) => ({
       ...table,
-      rows: table.rows.map((row) =>
-        breaks(row) &&
-        isSilenced(
-          (finding) =>
-            subjects.contains(finding.subject, table.probe) && explainsState(finding, row, table),
-        )
-          ? { ...row, isSilenced: true }
-          : row,
-      ),
+      rows: table.rows.map((row) => silenceRow(row, table)),
     })),
     scenarios: scenarios.map((scenario) =>
-      !scenario.holds && isExcused(scenario) ? { ...scenario, isSilenced: true } : scenario,
+      !scenario.holds && isScenarioSilenced(scenario)
+        ? { ...scenario, isSilenced: true }
+        : scenario,
     ),
   };
 }
 
 /**
- * Ranks findings by their highest severity. A failure is excused only if the silenced findings that
- * explain it outrank the remaining ones, so a silenced note excuses nothing.
+ * A failure is silenced only if the silenced findings that explain it are more severe than the
+ * remaining ones. Silencing a note is therefore never enough.
  */
-function weigh(findings: readonly Finding[]): number {
-  return Math.max(0, ...findings.map(({ severity }) => weights[severity]));
+function getHighestRank(findings: readonly Finding[]): number {
+  return Math.max(0, ...findings.map(({ severity }) => severityRanks[severity]));
 }
 
-const weights = { error: 2, warning: 1, note: 0 } as const;
+const severityRanks = { error: 2, warning: 1, note: 0 } as const;
 
 function explainsState({ rule, severity }: Finding, row: StateVerdict, table: TruthTable): boolean {
   return rulesById[rule].explainsState?.(row, table, severity) === true;
 }
 
-function explainsProxyDemand({ rule }: Finding, id: RequirementId | undefined): boolean {
+function explainsProxyRequirement({ rule }: Finding, id: RequirementId | undefined): boolean {
   const { explainsRequirements, family } = rulesById[rule];
   return explainsRequirements?.some((explained) => explained === id) ?? family === "proxy";
 }
@@ -87,12 +86,12 @@ function explainsProbeScenario(
   tables: readonly TruthTable[],
   subjects: SubjectTree,
 ): boolean {
-  // A subject that has probes is one container or workload. Any other lists a cluster's workloads.
+  // The subject is either a container or workload with probes, or a cluster of several workloads.
   const hasProbes = tables.some(({ probe }) => subjects.contains(subject, probe));
   const owners = hasProbes ? [subject] : subjects.listOwners(subject);
   const isInScenario = (name: string) =>
     name === subject || owners.some((owner) => subjects.contains(owner, name));
-  // On Kubernetes, a scenario fails either by a rule's error, or because no pod became ready.
+  // On Kubernetes, a requirement without a rule fails only when no pod became ready.
   const isNeverReady = demands.some(
     ({ id, rule }) => rule === undefined && podRequirementIds.some((podId) => podId === id),
   );

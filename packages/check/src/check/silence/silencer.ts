@@ -18,7 +18,7 @@ import { applyUnverified, listUnverified } from "./unverified-parts.ts";
 
 type ReadFile = (path: string) => string | undefined;
 
-/** A report that the silencer has yet to finish. It removes `subjects`. */
+/** A report before ignore comments are applied. `Silencer.apply` needs `subjects`, and then removes it. */
 export type DraftReport = CheckReport & { readonly subjects?: SubjectTree };
 
 interface SilencerOptions {
@@ -30,7 +30,7 @@ interface SilencerOptions {
 export class Silencer {
   readonly #ignore: readonly RuleId[] | undefined;
   readonly #isStrict: boolean;
-  /** Each file, with the targets that read it. The first that has a report lists its malformed and unused comments. */
+  /** Each file and the targets that read it. Malformed and unused comments go into the first target's report. */
   readonly #files = new Map<string, SourceText & { readonly targets: Set<string> }>();
   readonly #renderedTargets = new Set<string>();
 
@@ -60,40 +60,39 @@ export class Silencer {
     return readIgnoreComments([...files.values()]);
   }
 
-  /** Silences findings and the failures that they account for, and reports the comments that do not work. */
+  /** Silences findings and the failures that they explain. Reports malformed and unused comments. */
   apply(reports: readonly DraftReport[]): readonly CheckReport[] {
     const { comments, errors } = this.readComments();
     const results = reports.map(({ subjects = new SubjectTree(), ...report }) => {
-      const settled = limitSurvivals(
-        excuseFailures(silenceFindings(report, comments, this.#ignore), subjects),
+      const updated = limitSurvivals(
+        withSilencedFailures(silenceFindings(report, comments, this.#ignore), subjects),
         subjects,
       );
+      // Treat unverified parts as notes, so that the same comments can vouch for them.
       const { findings: unvouched, silenced } = silenceFindings(
-        { ...settled, findings: listUnverified(settled).map(({ note }) => note) },
+        { ...updated, findings: listUnverified(updated).map(({ note }) => note) },
         comments,
         this.#ignore,
       );
       const isVouched = (note: Finding) => !unvouched.some((other) => isSameFinding(note, other));
-      return applyUnverified(
-        { ...settled, ...(silenced && { silenced }) },
-        isVouched,
-        this.#isStrict,
-      );
+      const withVouched = { ...updated, ...(silenced && { silenced }) };
+      return applyUnverified(withVouched, isVouched, this.#isStrict);
     });
     const unused = comments
       .filter((comment) => !results.some((report) => this.#isUsed(comment, report)))
       .map((comment) => describeUnused(comment, reports));
     const reported = new Set(results.map(({ target }) => target));
-    const findOwner = (file: string) =>
+    const findReportTarget = (file: string) =>
       [...(this.#files.get(normalizePath(file))?.targets ?? [])].find((target) =>
         reported.has(target),
       );
     return results.map((report) => {
-      const isOwn = ({ position }: CommentNotice) => findOwner(position.file) === report.target;
-      const problems = errors.filter(isOwn).map(formatNotice);
+      const belongsToReport = ({ position }: CommentNotice) =>
+        findReportTarget(position.file) === report.target;
+      const problems = errors.filter(belongsToReport).map(formatNotice);
       // Nothing is known about the findings of a file that could not be read.
       const isUnread = report.evidence === undefined && report.problems.length > 0;
-      const unusedIgnores = isUnread ? [] : unused.filter(isOwn);
+      const unusedIgnores = isUnread ? [] : unused.filter(belongsToReport);
       if (problems.length + unusedIgnores.length === 0) return report;
       const { isUnrelated, ...rest } = report;
       return {
@@ -119,17 +118,16 @@ export class Silencer {
   #isUsed(comment: IgnoreComment, { target, silenced = [] }: CheckReport): boolean {
     // helm copies a template's comment into its output. The finding that it silences there may map
     // back to another line, such as one in values.yaml, so it is matched by rule and reason.
-    const isCopied = this.#renderedTargets.has(target);
+    const isRendered = this.#renderedTargets.has(target);
     return silenced.some((finding) => {
       const isSilencedByCopy =
-        isCopied && finding.rule === comment.rule && finding.reason === comment.reason;
+        isRendered && finding.rule === comment.rule && finding.reason === comment.reason;
       return covers(comment, finding) || isSilencedByCopy;
     });
   }
 }
 
-/** Excuses the failures that silenced findings explain. */
-function excuseFailures(report: CheckReport, subjects: SubjectTree): CheckReport {
+function withSilencedFailures(report: CheckReport, subjects: SubjectTree): CheckReport {
   if (report.silenced === undefined) return report;
   return { ...report, ...silenceFailures(report, subjects, report.evidence?.kind) };
 }

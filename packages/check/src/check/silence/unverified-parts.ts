@@ -4,12 +4,12 @@ import { formatNotice } from "../../model/format.ts";
 import { linkRules } from "../../model/route/route.ts";
 import type { RuleId } from "../../model/rule-id.ts";
 
-/** An unverified part, expressed as a note so that an ignore comment can vouch for it. */
+/** Something that could not be verified. It has the form of a note, so that an ignore comment can match it. */
 interface Unverified {
   readonly note: Finding;
   /** The notice that reports it. Undefined for a link of a route. */
   readonly notice?: Notice;
-  /** Whether it passes `--strict` without a comment. */
+  /** Whether it is inferred from the files. It then passes `--strict` without an ignore comment. */
   readonly isAssumed?: boolean | undefined;
 }
 
@@ -46,8 +46,9 @@ export function listUnverified({
 }
 
 /**
- * Makes a report inconclusive if it has an unverified part that no ignore comment covers. If the
- * report already fails, such parts remain notices.
+ * Turns the unverified parts that no ignore comment covers into problems, which make the report
+ * inconclusive. Without `isStrict`, this applies only to unjudged parts of a report that would
+ * pass.
  */
 export function applyUnverified(
   report: CheckReport,
@@ -58,8 +59,9 @@ export function applyUnverified(
   const vouched = new Set(
     all.flatMap(({ note, notice }) => (notice && isVouched(note) ? [notice] : [])),
   );
-  const open = report.notices.filter((notice) => !vouched.has(notice));
-  const unjudged = outcomeOf(report) === "holds" ? open.filter(({ isUnjudged }) => isUnjudged) : [];
+  const remaining = report.notices.filter((notice) => !vouched.has(notice));
+  const unjudged =
+    outcomeOf(report) === "holds" ? remaining.filter(({ isUnjudged }) => isUnjudged) : [];
   const unverified = all.filter(
     ({ note, notice, isAssumed }) =>
       isStrict && isAssumed !== true && notice?.isUnjudged !== true && !isVouched(note),
@@ -69,7 +71,7 @@ export function applyUnverified(
     unjudged.includes(notice) || unverified.some((item) => item.notice === notice);
   return {
     ...report,
-    notices: open.filter((notice) => !isProblem(notice)),
+    notices: remaining.filter((notice) => !isProblem(notice)),
     problems: [...report.problems, ...problems],
     ...(isStrict && { isStrict }),
     ...(problems.length > 0 && report.problems.length === 0 && { isUnjudged: true }),

@@ -4,7 +4,7 @@ import type { SourceText } from "../../model/files/source-text.ts";
 
 /** The edit that a piece of advice describes. */
 interface DescribedEdit {
-  /** The advice that the edit rests on. The first part is in this finding, and the others in any of the file's. */
+  /** Phrases that the advice must contain: the first in this rule's finding, the rest in any finding. */
   readonly says: readonly string[];
   /** The file's new text, or replacements of every occurrence of a string in the old one. */
   readonly edit: string | readonly (readonly [from: string, to: string])[];
@@ -19,7 +19,7 @@ export interface AdviceCase extends SourceText {
   readonly follow: "fix" | DescribedEdit;
 }
 
-/** Reads a file of test/data as the start of a case. */
+/** Reads a file from test/data/files. Add `follow` to make it an `AdviceCase`. */
 export function sampleFile(file: string): SourceText & { readonly variant: string } {
   const url = new URL(`../../../../../test/data/files/${file}`, import.meta.url);
   return { variant: file, file, text: readFileSync(url, "utf8") };

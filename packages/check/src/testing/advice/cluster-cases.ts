@@ -1,6 +1,7 @@
 import { type AdviceCase, sampleFile } from "./advice-case.ts";
 import { exec, healthcheck, kubernetesCluster, probe, readinessCheck } from "./deployments.ts";
 
+/** A correct Kubernetes readiness probe. */
 export const ready = probe(exec(readinessCheck));
 export const healthy = healthcheck(readinessCheck);
 export const election = "--cluster.enable-leader-election";
@@ -17,10 +18,12 @@ export const conf = (...lines: readonly string[]) => ({
 export const cluster = (spec: string, kind = "StatefulSet") =>
   kubernetesCluster(ready, { kind, spec });
 export const withObject = (object: string) => kubernetesCluster(ready, { objects: [object] });
+/** The advice to replace a workload with a correctly configured StatefulSet. */
 export const toStatefulSet = {
   says: ["a StatefulSet with podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}"],
   edit: kubernetesCluster(ready).text,
 };
+/** A Deployment whose rolling update replaces the standbys, but never the leader. */
 export const leavesLeader = cluster(
   "replicas: 3, strategy: {rollingUpdate: {maxUnavailable: 2}}",
   "Deployment",

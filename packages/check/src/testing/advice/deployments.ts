@@ -1,6 +1,6 @@
 import type { SourceText } from "../../model/files/source-text.ts";
 
-/** The start of a case. */
+/** An `AdviceCase` without its `follow` field. */
 type Variant = SourceText & { readonly variant: string };
 
 export const readinessCheck = "timeout 4 lncli state | grep -q SERVER_ACTIVE";
@@ -22,7 +22,7 @@ const clusterFlags = [
   "--cluster.enable-leader-election",
 ];
 
-/** The password, and the certificate that all nodes share. */
+/** Mounts the wallet password and the certificate that all nodes share. */
 const mounts = [
   "{name: lnd, mountPath: /run}",
   ...["tls.cert", "tls.key"].map(
@@ -45,11 +45,11 @@ export const probe = (handler: string, role = "readiness") =>
 interface WorkloadOptions {
   /** Default: StatefulSet. */
   readonly kind?: string;
-  /** Default: three parallel pods that are replaced by hand. */
+  /** Default: three replicas with `Parallel` pod management and `OnDelete` updates. */
   readonly spec?: string;
   readonly pod?: string;
   readonly flags?: readonly string[];
-  /** Further documents. */
+  /** Additional YAML documents. */
   readonly objects?: readonly string[];
 }
 

@@ -7,7 +7,7 @@ export const read = (path: string) =>
   readFileSync(new URL(`../../../../../test/data/routes/${path}`, import.meta.url), "utf8");
 
 export const envoy = read("kubernetes-envoy/cluster.yaml");
-/** Puts a mistake into a sound cluster. `edit` is what the advice says, applied to the mistake. */
+/** Creates a case by replacing `from` with `to` in a correct manifest. `edit` then follows the advice. */
 export function mistake(
   variant: string,
   sound: string,

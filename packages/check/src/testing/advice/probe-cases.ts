@@ -15,7 +15,7 @@ import {
 export const state = "timeout 4 lncli state";
 export const ready = probe(exec(readinessCheck));
 export const tcpSocket = "tcpSocket: {port: 10009}";
-/** Replaces a readiness probe's handler on Kubernetes, also where the pods wait for each other. */
+/** Creates cases for a faulty readiness handler, with `Parallel` and with `OrderedReady` pods. */
 export function inKubernetesClusters(handler: string, says = readinessCheck): AdviceCase[] {
   const replacement = [handler, exec(readinessCheck)] as const;
   return [
@@ -30,7 +30,7 @@ export function inKubernetesClusters(handler: string, says = readinessCheck): Ad
   ];
 }
 
-/** Replaces a healthcheck in Compose, where health routes no traffic, also if an app waits for every node to be healthy. */
+/** Creates cases for a faulty healthcheck. Compose does not route by health, so a liveness check fixes it. */
 function inComposeClusters(script: string): AdviceCase[] {
   const edit = [[healthcheck(script), healthcheck(livenessCheck)]] as const;
   return ["service_started", "service_healthy"].map((condition) => ({
@@ -39,7 +39,7 @@ function inComposeClusters(script: string): AdviceCase[] {
   }));
 }
 
-/** Replaces the script of a single node's readiness probe or healthcheck. */
+/** Creates cases for a faulty readiness script on a single node, on Kubernetes and in Compose. */
 export function onSingleNodes(script: string, says = readinessCheck): AdviceCase[] {
   const edit = [[JSON.stringify(script), JSON.stringify(readinessCheck)]] as const;
   return [kubernetesNode(probe(exec(script))), composeNode(healthcheck(script))].map((source) => ({
@@ -58,7 +58,7 @@ export const everywhere = (script: string, says = readinessCheck) => [
   ...onSingleNodes(script, says),
 ];
 
-/** Lets `leaderlab fix` correct a readiness script wherever it can run. */
+/** Creates cases in which `leaderlab fix` corrects a readiness script, one for each kind of deployment. */
 export const fixedEverywhere = (script: string): AdviceCase[] =>
   [
     kubernetesCluster(probe(exec(script))),
@@ -67,7 +67,7 @@ export const fixedEverywhere = (script: string): AdviceCase[] =>
     composeNode(healthcheck(script)),
   ].map((source) => ({ ...source, follow: "fix" }));
 
-/** Replaces the handler of a liveness or startup probe. */
+/** Creates a case for a faulty liveness or startup handler. */
 export function asLiveness(
   handler: string,
   role = "liveness",

@@ -5,13 +5,13 @@ import { type AdviceCase, sampleFile } from "./advice-case.ts";
 export const fixed = (...files: readonly string[]): AdviceCase[] =>
   files.map((file) => ({ ...sampleFile(file), follow: "fix" }));
 
-/** Replaces a file with the configuration that the advice says to generate. */
+/** Creates a case whose advice is to replace the file with the output of `leaderlab generate`. */
 export const generated = (file: string, name: GeneratorName): AdviceCase => ({
   ...sampleFile(file),
   follow: { says: [`leaderlab generate ${name}`], edit: generators[name](generateDefaults) },
 });
 
-/** Breaks a sound HAProxy configuration, for `leaderlab fix` to repair. */
+/** Creates a case that breaks a correct HAProxy configuration, for `leaderlab fix` to repair. */
 export function brokenHaproxy(from: string, to: string): AdviceCase {
   const { file, text } = sampleFile("haproxy-good.cfg");
   return { variant: `HAProxy with "${to}"`, file, text: text.replace(from, to), follow: "fix" };

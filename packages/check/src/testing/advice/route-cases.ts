@@ -1,7 +1,7 @@
 import { applyTextEdits, soundCompose, type TextEdit } from "../sound-clusters.ts";
 import type { AdviceCase } from "./advice-case.ts";
 
-/** Creates a case from a mistake in a sound file. Its advice is followed by `fix`, or else by undoing the mistake. */
+/** Creates a case by applying `mistake` to a correct file. The advice is followed with `fix`, or by undoing it. */
 export function createCase(
   text: string,
   mistake: TextEdit,

@@ -17,7 +17,7 @@ export function testAdvice(id: RuleId, rows: readonly AdviceCase[]): void {
       const text = await followAdvice(row, finding, before.findings);
       const after = await judgeFile({ file, text }, { contract });
       const others = before.findings.filter(({ rule }) => rule !== id);
-      // The notes about outages describe lnd's default timings. An error hides them.
+      // Fixing TIME001 reveals TIME003 and TIME004, which are notes about lnd's default timings.
       const isNew = ({ rule, severity }: Finding) =>
         !others.some((other) => other.rule === rule && other.severity === severity) &&
         !(id === "TIME001" && (rule === "TIME003" || rule === "TIME004")) &&
