@@ -1,5 +1,5 @@
 import { findRepeatedHostIds, groupHosts } from "../../facts/route/host-groups.ts";
-import { type HostSetting, resolveHostRoute } from "../../facts/route/resolve-routes.ts";
+import { type HostContext, resolveHostRoute } from "../../facts/route/resolve-routes.ts";
 import { resolveNode } from "../../harness/launch/resolve-node.ts";
 import type { JointFacts } from "../../model/cluster/evaluated-cluster.ts";
 import { type DeclaredNode, listFlagErrors } from "../../model/deployment/declared-node.ts";
@@ -81,7 +81,7 @@ export async function joinHosts(
 function resolveRoute(
   members: readonly HostNode[],
   isGuessed: boolean,
-  hostSetting: HostSetting,
+  hostSetting: HostContext,
 ): ResolvedRoute {
   const confs = members.map(({ conf }) => conf);
   const subject =

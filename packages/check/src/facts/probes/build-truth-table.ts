@@ -16,7 +16,7 @@ export function buildTruthTable(probe: ProbeResults): TruthTable | undefined {
   // getinfo answers shortly before lnd serves, which PROBE010 reports as a warning.
   const mayPassEarly =
     script !== undefined &&
-    probe.stateCommand() === undefined &&
+    probe.findStateQuery() === undefined &&
     probe.gatesOnLeader &&
     probe.settings.contract !== "leader";
   const rows = expectations.map(({ state, expected: contractExpectation }) => {

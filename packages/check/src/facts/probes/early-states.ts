@@ -13,6 +13,6 @@ export function listEarlyStates(probe: ProbeResults): readonly HeldState[] {
     probe.gatesOnLeader && probe.settings.contract !== "leader" && !probe.unlocksWallet;
   const findsLeader =
     probe.verdict("WAITING_TO_START") !== "yes" && probe.verdict("SERVER_ACTIVE") === "yes";
-  if (!needsServing || !findsLeader || probe.stateCommand() === undefined) return [];
+  if (!needsServing || !findsLeader || probe.findStateQuery() === undefined) return [];
   return startingStates.filter((state) => probe.verdict(state) === "yes");
 }

@@ -1,6 +1,9 @@
 import type { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
 import type { HeldState } from "../../model/check-report.ts";
-import { describeMissingProgram, officialVersion } from "../../model/deployment/image-programs.ts";
+import {
+  describeMissingProgram,
+  getOfficialMinorVersion,
+} from "../../model/deployment/image-programs.ts";
 import type { ParsedProbe } from "../../model/deployment/parsed-probe.ts";
 
 /** lnd's images use the latest Alpine, which got jq 1.7 during lnd's 0.17 releases. */
@@ -20,7 +23,7 @@ export async function findOldJqStates(
   script: ScriptEvaluation,
 ): Promise<readonly HeldState[]> {
   const mayHaveOldJq =
-    (officialVersion(image) ?? 0) < firstMinorWithNewJq &&
+    (getOfficialMinorVersion(image) ?? 0) < firstMinorWithNewJq &&
     describeMissingProgram(image, "jq") === undefined;
   if (!mayHaveOldJq || !/\bjq\b/.test(script.text)) return [];
   const withOldJq = await script.withOldJq();

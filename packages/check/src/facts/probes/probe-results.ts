@@ -282,17 +282,14 @@ export class ProbeResults {
   }
 
   /** Returns a command's position, or the probe's if it runs without a shell. */
-  positionOf(
-    command: CalledCommand | undefined,
-    range = command?.innerRange,
-  ): Position | undefined {
+  locate(command: CalledCommand | undefined, range = command?.innerRange): Position | undefined {
     return command?.text === undefined || range === undefined
       ? this.position
       : command.text.position(range);
   }
 
   /** Returns the command that queries the state, if any. */
-  stateCommand(): CalledCommand | undefined {
+  findStateQuery(): CalledCommand | undefined {
     const found = this.commands.filter((command) => isLndQuery(command, "state"));
     // The last of several waits decides when a script continues.
     return this.role === "waiter" ? found.at(-1) : found[0];

@@ -28,7 +28,7 @@ export async function resolveRoutes(
 }
 
 /** The other files in the check, for nodes that run on plain hosts. */
-export interface HostSetting {
+export interface HostContext {
   readonly proxies: readonly Deployment[];
   /** The pools of the systemd units that run `leaderlab proxy`. */
   readonly leaderPools?: readonly ProxiedPool[];
@@ -40,7 +40,7 @@ export interface HostSetting {
 export function resolveHostRoute(
   group: NodeGroup,
   anchor = group.nodes[0]?.launch?.position,
-  { proxies, leaderPools = [], hasEtcdCluster }: HostSetting = {
+  { proxies, leaderPools = [], hasEtcdCluster }: HostContext = {
     proxies: [],
     hasEtcdCluster: false,
   },

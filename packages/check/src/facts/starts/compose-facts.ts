@@ -20,7 +20,7 @@ export interface ComposeFacts extends ComposeProject {
   readonly run: ComposeResult | undefined;
   readonly stalled: readonly StalledService[];
   /** The first node that Docker did not restart after it lost leadership. */
-  readonly abandoned: ComposeService | undefined;
+  readonly unrestartedNode: ComposeService | undefined;
 }
 
 /** Simulates `docker compose up` with the first and with the last node as leader, and the restart policies. */
@@ -31,7 +31,8 @@ export async function observeCompose(
   const abandoned = await findUnrestartedNode(services);
   const isAwaitedNode = (service: ComposeService) =>
     service.election !== undefined && listHealthDependents(service, services).length > 0;
-  if (!services.some(isAwaitedNode)) return { services, abandoned, run: undefined, stalled: [] };
+  if (!services.some(isAwaitedNode))
+    return { services, unrestartedNode: abandoned, run: undefined, stalled: [] };
   const plan = planProject(services, tables);
   const runs = [await simulateCompose(plan, false), await simulateCompose(plan, true)];
   const missed = runs.flatMap((run) => run.missed);
@@ -43,7 +44,7 @@ export async function observeCompose(
       service.dependsOn.find((item) => first.awaited.includes(item.service)) ?? service;
     return [{ ...first, service, position, dependsOnLeader: second === undefined }];
   });
-  return { services, abandoned, run: runs[0], stalled };
+  return { services, unrestartedNode: abandoned, run: runs[0], stalled };
 }
 
 /** Lists the services that wait for this one to be healthy. */

@@ -12,7 +12,7 @@ import {
   createEntry,
   enablesElection,
   findLastEntry,
-  isInformative,
+  isNodeOption,
 } from "../../model/deployment/lnd-settings.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import type { Notice } from "../../model/finding.ts";
@@ -135,7 +135,7 @@ function detectElection(
   if (enablesElection(entries) || (watchdog && unverified.length > 0)) return "yes";
   if (hasPlaceholder(findLastEntry(entries, "cluster.enable-leader-election")?.value ?? ""))
     return "unknown";
-  const hasFlags = nodes <= 1 && flags.some(({ entry }) => isInformative(entry));
+  const hasFlags = nodes <= 1 && flags.some(({ entry }) => isNodeOption(entry));
   const areOptionsVisible = unverified.length === 0 && (conf !== undefined || hasFlags);
   return areOptionsVisible || (looksStandalone && nodes <= 1) ? "no" : "unknown";
 }

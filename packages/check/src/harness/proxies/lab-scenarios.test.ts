@@ -10,7 +10,7 @@ import { findFreePort } from "@leaderlab/rpc/ports";
 import { listenOn } from "../lab/silent-port.ts";
 import { ConcurrencyLimit } from "../run/concurrency-limit.ts";
 import { type LabScenarioName, labScenarios } from "./lab-scenarios.ts";
-import { detectTls, listens } from "./proxy-endpoints.ts";
+import { detectTls, isListening } from "./proxy-endpoints.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
 import { requestGetInfo } from "./requests.ts";
 import { supervise } from "./supervise.ts";
@@ -123,7 +123,7 @@ test("a request through a proxy shows a leader, a follower, an error or a hang",
     true,
     "without an answer, TLS is assumed",
   );
-  assert.equal(await listens(endpoint.host, endpoint.port), true);
+  assert.equal(await isListening(endpoint.host, endpoint.port), true);
   const hanging = answerAt("/silent");
   await once(server, "request");
   await clock.advance(20_000);
@@ -185,7 +185,7 @@ test("stopping a listener closes its connections", async () => {
     accept = resolve;
   });
   const { port, stop } = await listenOn(0, accept);
-  await listens("127.0.0.1", port);
+  await isListening("127.0.0.1", port);
   const socket = await accepted;
   const stopped = stop();
   assert.ok(socket.destroyed);

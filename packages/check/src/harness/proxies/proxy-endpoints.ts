@@ -19,7 +19,7 @@ export interface ProxyEndpoints {
 }
 
 /** Resolves with whether a TCP connection to this address succeeds. */
-export function listens(host: string, port: number): Promise<boolean> {
+export function isListening(host: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connectTcp({ host, port });
     socket.once("connect", () => {

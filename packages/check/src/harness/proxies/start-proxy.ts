@@ -4,7 +4,7 @@ import { type Clock, poll } from "@leaderlab/clock";
 import { findFreePort } from "@leaderlab/rpc/ports";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { dropInfoLines, RunningProgram, validate } from "./program.ts";
-import { detectTls, listens, type ProxyEndpoints } from "./proxy-endpoints.ts";
+import { detectTls, isListening, type ProxyEndpoints } from "./proxy-endpoints.ts";
 import type { ProxyEngine, RewriteTargets, RewrittenConfig } from "./proxy-engine.ts";
 import { ProxyError } from "./proxy-error.ts";
 import { type ProxyLab, writeText } from "./proxy-lab.ts";
@@ -79,7 +79,7 @@ async function waitForEndpoints(
 ): Promise<ProxyEndpoints> {
   const waitForEndpoint = async (port: number) => {
     const findOutcome = async () =>
-      (await listens(loopback, port)) ? "listens" : runningProgram.hasExited && "exited";
+      (await isListening(loopback, port)) ? "listens" : runningProgram.hasExited && "exited";
     if ((await poll(clock, findOutcome, { timeoutMs: listenTimeoutMs })) !== "listens") {
       throw new ProxyError(`the proxy does not listen: ${dropInfoLines(runningProgram.output)}`);
     }

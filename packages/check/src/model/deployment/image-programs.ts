@@ -35,7 +35,7 @@ const installedVersions = new Map<string, { readonly from: number; readonly to?:
 ]);
 
 /** Returns an official lnd image's minor version, Infinity if it has none, or undefined for other images. */
-export function officialVersion(image: string): number | undefined {
+export function getOfficialMinorVersion(image: string): number | undefined {
   return isOfficialImage(image)
     ? (parseImageVersion(image)?.minor ?? Number.POSITIVE_INFINITY)
     : undefined;
@@ -43,7 +43,7 @@ export function officialVersion(image: string): number | undefined {
 
 /** Returns a phrase such as `no curl since 0.21` if an official image is known to lack a program. */
 export function describeMissingProgram(image: string, program: string): string | undefined {
-  const version = officialVersion(image);
+  const version = getOfficialMinorVersion(image);
   if (version === undefined || programs.has(program)) return undefined;
   const { from, to = Number.POSITIVE_INFINITY } = installedVersions.get(program) ?? {};
   if (from === undefined) return `no ${program}`;

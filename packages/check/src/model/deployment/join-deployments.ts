@@ -1,4 +1,4 @@
-import { joinSurroundings } from "../route/infrastructure.ts";
+import { joinInfrastructure } from "../route/infrastructure.ts";
 import type { Deployment } from "./deployment.ts";
 import type { KubernetesObjects } from "./workload.ts";
 
@@ -13,7 +13,7 @@ export function joinDeployments(deployments: readonly Deployment[]): Deployment 
     notices: deployments.flatMap(({ notices }) => notices),
     unjudged: deployments.flatMap(({ unjudged = [] }) => unjudged),
     nodes: deployments.flatMap(({ nodes = [] }) => nodes),
-    ...(infrastructure.length > 0 && { infrastructure: joinSurroundings(infrastructure) }),
+    ...(infrastructure.length > 0 && { infrastructure: joinInfrastructure(infrastructure) }),
     ...(hosts.length > 0 && { hosts }),
     ...(pools.length > 0 && { pools }),
     ...(objects.length > 0 && { kubernetes: joinObjects(objects) }),

@@ -116,14 +116,14 @@ export function enablesElection(entries: readonly ConfEntry[]): boolean {
 }
 
 /** Returns whether an option configures the node itself, rather than only its paths or logging. */
-export function isInformative({ name }: ConfEntry): boolean {
+export function isNodeOption({ name }: ConfEntry): boolean {
   return !/^(configfile|C|lnddir|datadir|logdir|debuglevel)$/.test(name);
 }
 
 /** Infers leader election from the explicitly set options alone. `resolveNode` may overrule it. */
 export function detectDeclaredElection(entries: readonly ConfEntry[]): ElectionStatus {
   if (enablesElection(entries)) return "yes";
-  return entries.some(isInformative) ? "no" : "unknown";
+  return entries.some(isNodeOption) ? "no" : "unknown";
 }
 
 /** Creates an option that is implied by the text at `position`, rather than written there. */

@@ -108,7 +108,7 @@ export interface Infrastructure {
 }
 
 /** Merges the infrastructure of several files. */
-export function joinSurroundings(all: readonly Infrastructure[]): Infrastructure {
+export function joinInfrastructure(all: readonly Infrastructure[]): Infrastructure {
   return {
     programs: all.flatMap(({ programs }) => programs),
     services: all.flatMap(({ services }) => services),

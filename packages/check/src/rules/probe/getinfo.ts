@@ -67,7 +67,7 @@ export const getinfo: CheckRule = {
         ...(alwaysFails && { impact: { consequence: "no-recovery" } as const }),
         position: isHttp
           ? (probe.parsed.fields.get("httpGet.path") ?? probe.position)
-          : probe.positionOf(command),
+          : probe.locate(command),
       };
     },
     *pool({ rejections }) {

@@ -46,7 +46,7 @@ export const grpcHealth: CheckRule = {
       if (command === undefined) return;
       yield {
         message: `${command.name} calls grpc.health.v1.Health, which lnd does not serve: it fails in every state`,
-        position: probe.positionOf(command),
+        position: probe.locate(command),
       };
     },
     *pool({ pool: { check }, isLoadBalanced }) {

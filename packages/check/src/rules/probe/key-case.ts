@@ -51,7 +51,7 @@ function* checkCommandKeys(probe: ProbeResults, command: CalledCommand): Iterabl
     word === undefined ? undefined : rangeInWord(word, wrongKey.offset, wrongKey.key.length);
   yield {
     message: `the key is written as ${JSON.stringify(wrongKey.key)}, but lnd's key is "state", so nothing is ever found`,
-    position: probe.positionOf(command, range ?? word?.range),
+    position: probe.locate(command, range ?? word?.range),
     edits: [
       range === undefined ? undefined : command.text?.edit(range, wrongKey.key.toLowerCase()),
     ],

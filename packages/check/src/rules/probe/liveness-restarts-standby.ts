@@ -29,7 +29,7 @@ export const livenessRestartsStandby: CheckRule = {
       const seconds = Math.round((initialDelayMs + failureThreshold * periodMs) / 1000);
       yield {
         message: `it fails while a node waits for its election: every standby is restarted in a loop, about ${seconds} s after each start`,
-        position: probe.positionOf(
+        position: probe.locate(
           probe.commands.find(({ name }) => /grep$|^lncli$|^curl$/.test(name)),
         ),
       };

@@ -25,7 +25,7 @@ export const missingProgram: CheckRule = {
       for (const { name, absence, effect } of probe.missingPrograms) {
         yield {
           message: `${probe.parsed.image} has ${absence}: the probe ${effect}`,
-          position: probe.positionOf(probe.commands.find((command) => command.name === name)),
+          position: probe.locate(probe.commands.find((command) => command.name === name)),
         };
       }
     },

@@ -49,7 +49,7 @@ export const missingTimeout: CheckRule = {
       yield {
         message: `${hangingCommand.name} keeps running if it hangs: only its shell is killed, and the next probe starts another one`,
         advice: advise(hangingCommand.name, setting, probe.limitMs),
-        position: probe.positionOf(hangingCommand),
+        position: probe.locate(hangingCommand),
       };
     },
   },

@@ -31,7 +31,7 @@ function explainEndlessWait(probe: ProbeResults): string | undefined {
   if (wait === undefined && !startsWithWaitLoop.test(script.text)) return undefined;
   if (script.runs.some((run) => run.unknown.size > 0 || run.usesUnknownOutput)) return undefined;
   const durations = new Set(lndStates.map((state) => script.getRun(state)?.durationMs));
-  const query = probe.stateCommand();
+  const query = probe.findStateQuery();
   const isAnswered = script
     .getRun("SERVER_ACTIVE")
     ?.programs.some(({ name, exitCode }) => name === query?.name && exitCode === 0);
@@ -65,7 +65,7 @@ export const neverPasses: CheckRule = {
         probe.verdict("SERVER_ACTIVE", spaces) === "no" &&
         probe.verdict("RPC_ACTIVE", spaces) === "no";
       if (!failsWith(1) || !failsWith(2)) return;
-      const command = probe.stateCommand();
+      const command = probe.findStateQuery();
       const detail =
         probe.getDetail("SERVER_ACTIVE") ?? explainRequestFailure(probe) ?? findError(probe);
       const reason = detail === undefined ? "" : ` (${detail})`;
@@ -74,7 +74,7 @@ export const neverPasses: CheckRule = {
           probe.role === "liveness"
             ? `it fails in SERVER_ACTIVE${reason}: the leader is restarted in a loop`
             : `it fails in SERVER_ACTIVE${reason}: no node ever gets traffic`,
-        position: probe.positionOf(command, command?.pipeline),
+        position: probe.locate(command, command?.pipeline),
         ...(hasAdvisedCommand(input) && {
           advice: "It checks for the right state, so correct what makes its request fail.",
         }),
@@ -91,7 +91,7 @@ function* checkWaiter(input: ProbeInput): Iterable<RuleMatch> {
     const failure = explainRequestFailure(probe, /\/v1\/state\b/);
     if (failure === undefined || probe.passingStates().length > 0) return;
     const message = `its request fails, even when lnd serves: ${failure}`;
-    yield { message, advice, position: probe.positionOf(probe.stateCommand()) };
+    yield { message, advice, position: probe.locate(probe.findStateQuery()) };
     return;
   }
   // A script may wait for several states in sequence, so that no single state satisfies it.
@@ -101,7 +101,7 @@ function* checkWaiter(input: ProbeInput): Iterable<RuleMatch> {
       : undefined;
   if (problem === undefined) return;
   const message = `it ${probe.script?.isDaemon ? "waits forever" : "gives up"}, even when lnd serves: ${problem}`;
-  yield { message, advice, position: probe.positionOf(probe.stateCommand()) };
+  yield { message, advice, position: probe.locate(probe.findStateQuery()) };
 }
 
 /** Returns whether a probe already runs the command that the advice would recommend. */

@@ -71,9 +71,9 @@ function locate(probe: ProbeResults, target: RegExp): Pick<RuleMatch, "position"
     found === null || word === undefined
       ? undefined
       : rangeInWord(word, found.index, found[0].length);
-  if (range === undefined) return { position: probe.positionOf(command, word?.range) };
+  if (range === undefined) return { position: probe.locate(command, word?.range) };
   const edit = command.text?.edit(range, `${found?.[0].trimEnd()} *`);
-  return { position: probe.positionOf(command, range), edits: [edit] };
+  return { position: probe.locate(command, range), edits: [edit] };
 }
 
 const parsePattern = ({ name, args }: CalledCommand) => parseGrep(name, args);

@@ -24,7 +24,7 @@ export const passesUnsynced: CheckRule = {
       if (probe.verdict("WAITING_TO_START") === "yes") return;
       yield {
         message: "it passes in SERVER_ACTIVE although the node is not synced to the chain",
-        position: probe.positionOf(probe.stateCommand(), probe.stateCommand()?.pipeline),
+        position: probe.locate(probe.findStateQuery(), probe.findStateQuery()?.pipeline),
       };
     },
   },

@@ -41,7 +41,7 @@ export const passesWhileLocked: CheckRule = {
       if (probe.verdict("LOCKED") !== "yes" || probe.verdict("WAITING_TO_START") !== "yes") return;
       const request = probe.commands.find((command) => isLndQuery(command, "info"));
       const command =
-        probe.stateCommand() ??
+        probe.findStateQuery() ??
         request ??
         probe.commands.find(
           ({ name }) => lndClients.has(name) || name === internalPrograms.connect,
@@ -53,7 +53,7 @@ export const passesWhileLocked: CheckRule = {
           "it gives up after a few attempts, and then continues although lnd does not serve";
       else if (request !== undefined && command === request)
         message = `it ${verb} on lnd's error reply, as when the wallet is locked`;
-      yield { message, position: probe.positionOf(command) };
+      yield { message, position: probe.locate(command) };
     },
   },
 };

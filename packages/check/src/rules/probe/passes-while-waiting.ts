@@ -36,7 +36,7 @@ export const passesWhileWaiting: CheckRule = {
       if (probe.continuesAfterRetries) {
         const message = "it gives up after a few attempts, and then continues without a leader";
         const query = stateQuery ?? probe.commands.find((command) => isLndQuery(command, "info"));
-        yield { message, position: probe.positionOf(query, query?.pipeline) };
+        yield { message, position: probe.locate(query, query?.pipeline) };
         return;
       }
       const isStatusOnly =
@@ -53,7 +53,7 @@ export const passesWhileWaiting: CheckRule = {
         position:
           action.kind === "tcp"
             ? (probe.parsed.fields.get("tcpSocket.port") ?? probe.position)
-            : probe.positionOf(command, command?.pipeline),
+            : probe.locate(command, command?.pipeline),
       };
     },
   },

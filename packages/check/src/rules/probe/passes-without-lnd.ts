@@ -45,16 +45,17 @@ export const passesWithoutLnd: CheckRule = {
             consequence: "standby-traffic",
             uncertainty: { condition: "it runs with jq 1.6" },
           },
-          position: probe.positionOf(probe.commands.findLast(({ name }) => name === "jq")),
+          position: probe.locate(probe.commands.findLast(({ name }) => name === "jq")),
         };
       }
       if (!probe.gatesOnLeader || probe.verdict("nothing-listening") !== "yes") return;
       // A probe that passes on a standby is reported by a more important rule.
-      if (probe.verdict("WAITING_TO_START") === "yes" || probe.stateCommand() === undefined) return;
-      const command = probe.stateCommand();
+      if (probe.verdict("WAITING_TO_START") === "yes" || probe.findStateQuery() === undefined)
+        return;
+      const command = probe.findStateQuery();
       yield {
         message: `it ${probe.role === "waiter" ? "continues" : "passes"} when lnd does not answer`,
-        position: probe.positionOf(command, command?.pipeline),
+        position: probe.locate(command, command?.pipeline),
       };
     },
   },

@@ -1,6 +1,6 @@
 import type { CalledCommand } from "../../facts/probes/called-command.ts";
 import type { ProbeResults } from "../../facts/probes/probe-results.ts";
-import { officialVersion } from "../../model/deployment/image-programs.ts";
+import { getOfficialMinorVersion } from "../../model/deployment/image-programs.ts";
 import type { Edit } from "../../model/finding.ts";
 import type { CheckRule } from "../rule.ts";
 
@@ -36,7 +36,7 @@ export const pipefail: CheckRule = {
           impact: isDash
             ? undefined
             : { consequence: "no-recovery", uncertainty: { condition: "its sh is dash" } },
-          position: probe.positionOf(command),
+          position: probe.locate(command),
           edits: [withoutPipefail(command)],
         };
       }
@@ -46,7 +46,7 @@ export const pipefail: CheckRule = {
 
 /** Reports whether an image is based on Alpine, where sh is BusyBox. The official lnd images are. */
 function isAlpine(image = ""): boolean {
-  return /[:/-]alpine/.test(image) || officialVersion(image) !== undefined;
+  return /[:/-]alpine/.test(image) || getOfficialMinorVersion(image) !== undefined;
 }
 
 function mayLackPipefail({ shell }: CalledCommand, { settings, parsed }: ProbeResults): boolean {

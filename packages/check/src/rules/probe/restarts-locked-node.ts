@@ -35,7 +35,7 @@ export const restartsLockedNode: CheckRule = {
           : "migrates its database";
       yield {
         message: `it restarts a node that ${activity} for more than ${formatDuration(initialDelayMs + failureThreshold * periodMs)}`,
-        position: probe.positionOf(probe.commands.find(({ name }) => lndClients.has(name))),
+        position: probe.locate(probe.commands.find(({ name }) => lndClients.has(name))),
       };
     },
   },

@@ -34,7 +34,7 @@ export const sleepsTooLong: CheckRule = {
           message: `it sleeps for ${formatSeconds(sleepMs)}, but times out after ${formatSeconds(limitMs)}`,
           impact:
             probe.verdict("SERVER_ACTIVE") === "no" ? { consequence: "no-recovery" } : undefined,
-          position: probe.positionOf(command),
+          position: probe.locate(command),
         };
         return;
       }

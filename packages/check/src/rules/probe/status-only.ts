@@ -35,7 +35,7 @@ export const statusOnly: CheckRule = {
       if (stateQuery === undefined) return;
       yield {
         message: `it passes whichever state ${stateQuery.name} reports, also on a standby`,
-        position: probe.positionOf(stateQuery),
+        position: probe.locate(stateQuery),
       };
     },
   },

@@ -21,13 +21,13 @@ export const stopsAtRpcActive: CheckRule = {
   check: {
     *probe({ probe }) {
       if (probe.verdict("RPC_ACTIVE") !== "yes" || probe.verdict("SERVER_ACTIVE") !== "no") return;
-      const command = probe.stateCommand();
+      const command = probe.findStateQuery();
       yield {
         message:
           probe.role === "waiter"
             ? "it waits for RPC_ACTIVE, which ends once lnd has synced: in SERVER_ACTIVE it waits forever"
             : "it passes in RPC_ACTIVE, which ends once lnd has synced, and fails in SERVER_ACTIVE",
-        position: probe.positionOf(command, command?.pipeline),
+        position: probe.locate(command, command?.pipeline),
       };
     },
   },

@@ -26,7 +26,7 @@ export const tooEarly: CheckRule = {
       yield {
         message: `${probe.role === "waiter" ? "it continues" : "it passes"} in ${states.join(", ")}, before lnd serves`,
         impact: isRequired && probe.role !== "waiter" ? { consequence: "breach" } : undefined,
-        position: probe.positionOf(probe.stateCommand(), probe.stateCommand()?.pipeline),
+        position: probe.locate(probe.findStateQuery(), probe.findStateQuery()?.pipeline),
       };
     },
     *pool({ pool, passingStates = [] }, { facts }) {

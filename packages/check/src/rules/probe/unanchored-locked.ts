@@ -36,7 +36,7 @@ export const unanchoredLocked: CheckRule = {
           continue;
         yield {
           message: `the pattern ${JSON.stringify(call.pattern)} also matches UNLOCKED, in which the wallet is open already`,
-          position: probe.positionOf(command),
+          position: probe.locate(command),
         };
       }
     },

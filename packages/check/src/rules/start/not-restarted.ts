@@ -11,7 +11,7 @@ export const notRestarted: CheckRule = {
   advice: "Use Restart=always for systemd, and restart: unless-stopped for compose.",
   example: { wrong: "Restart=on-failure", right: "Restart=always" },
   check: {
-    *compose({ abandoned }) {
+    *compose({ unrestartedNode: abandoned }) {
       if (abandoned === undefined) return;
       yield {
         about: { name: `service ${abandoned.name}` },

@@ -35,7 +35,7 @@ export const startDeadlock: CheckRule = {
           yield {
             about: declared.probe,
             message: `it waits for the lnd of ${workload.name}, which starts only after it has passed: the pod never starts`,
-            position: last.positionOf(last.stateCommand()),
+            position: last.locate(last.findStateQuery()),
           };
         }
       }
