@@ -28,11 +28,11 @@ export async function observeCompose(
   { services }: ComposeProject,
   tables: readonly TruthTable[],
 ): Promise<ComposeFacts> {
-  const abandoned = await findUnrestartedNode(services);
+  const unrestartedNode = await findUnrestartedNode(services);
   const isAwaitedNode = (service: ComposeService) =>
     service.election !== undefined && listHealthDependents(service, services).length > 0;
   if (!services.some(isAwaitedNode))
-    return { services, unrestartedNode: abandoned, run: undefined, stalled: [] };
+    return { services, unrestartedNode, run: undefined, stalled: [] };
   const plan = planProject(services, tables);
   const runs = [await simulateCompose(plan, false), await simulateCompose(plan, true)];
   const missed = runs.flatMap((run) => run.missed);
@@ -44,7 +44,7 @@ export async function observeCompose(
       service.dependsOn.find((item) => first.awaited.includes(item.service)) ?? service;
     return [{ ...first, service, position, dependsOnLeader: second === undefined }];
   });
-  return { services, unrestartedNode: abandoned, run: runs[0], stalled };
+  return { services, unrestartedNode, run: runs[0], stalled };
 }
 
 /** Lists the services that wait for this one to be healthy. */

@@ -11,12 +11,12 @@ export const notRestarted: CheckRule = {
   advice: "Use Restart=always for systemd, and restart: unless-stopped for compose.",
   example: { wrong: "Restart=on-failure", right: "Restart=always" },
   check: {
-    *compose({ unrestartedNode: abandoned }) {
-      if (abandoned === undefined) return;
+    *compose({ unrestartedNode }) {
+      if (unrestartedNode === undefined) return;
       yield {
-        about: { name: `service ${abandoned.name}` },
-        position: abandoned.position,
-        message: `Docker does not restart it after it loses leadership (restart: ${abandoned.restart})`,
+        about: { name: `service ${unrestartedNode.name}` },
+        position: unrestartedNode.position,
+        message: `Docker does not restart it after it loses leadership (restart: ${unrestartedNode.restart})`,
       };
     },
     *unit({ unit: { election, supervision, positions }, run }) {
