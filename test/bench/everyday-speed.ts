@@ -12,7 +12,6 @@ import { medianCpuMs, runCommand } from "./command-cpu.ts";
 import { measureFirstQuestion } from "./first-question.ts";
 import { measuredWith } from "./measured-with.ts";
 import { measureStoredLab, type ResultRow } from "./stored-lab-speed.ts";
-import { measureTimeToAdvice } from "./time-to-advice.ts";
 
 type Timing = readonly [what: string, medianMs: number];
 type Network = Awaited<ReturnType<typeof startNetwork>>;
@@ -23,9 +22,7 @@ export async function measureEveryday(isQuick: boolean): Promise<string> {
     await listInvoices(isQuick ? 1000 : 10_000),
     ...(await runCommands()),
     ...(await checkFiles(isQuick ? 200 : 2000)),
-    ...(needs(parts.chromium).skip === false
-      ? [await showQuestion(1), await showQuestion(6), await giveAdvice(isQuick ? 1 : 5)]
-      : []),
+    ...(needs(parts.chromium).skip === false ? [await showQuestion(1), await showQuestion(6)] : []),
     await payAmongChannels(),
   ];
   const rows: readonly ResultRow[] = [
@@ -109,11 +106,6 @@ async function showQuestion(slowdown: number): Promise<Timing> {
   const times = await measureFirstQuestion(slowdown);
   const how = slowdown === 1 ? "" : `, CPU slowed ${slowdown} times`;
   return [`paint the first question of \`/learn/\`${how}`, times[times.length >> 1] ?? Number.NaN];
-}
-
-async function giveAdvice(visits: number): Promise<Timing> {
-  const times = await measureTimeToAdvice(visits);
-  return ['get advice from "Your cluster" for its example', times[times.length >> 1] ?? Number.NaN];
 }
 
 const otherManifest = (name: string) => `apiVersion: apps/v1

@@ -120,8 +120,9 @@ async function resolveHosts(files: readonly HostFile[]) {
     const folder = findCommonFolder(conf, neighbor);
     const declared =
       unit[0] === undefined ? conf.node : combineUnitAndConf(unit[0], conf, clustered);
-    const subject = `file ${conf.source.file.slice(root.length)}`;
-    const resolved = await resolveNode({ ...declared, subject }, {});
+    const workload = { kind: "file", name: conf.source.file.slice(root.length) };
+    const subject = `file ${workload.name}`;
+    const resolved = await resolveNode({ ...declared, subject, workload }, {});
     // An id with a specifier such as %H, a variable or a template may differ from host to host.
     const isLiteral = /^[a-z\d][\w.-]*$/i.test(
       findLastEntry(resolved.entries, "cluster.id")?.value ?? "",

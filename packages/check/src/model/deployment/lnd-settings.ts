@@ -25,7 +25,7 @@ export interface LndSettings {
   readonly subject: string;
   /** The Kubernetes workload that contains it. */
   readonly owner?: string;
-  /** The kind and name of its workload. A Compose service has the kind `service`. */
+  /** Its workload's kind and name. The kind is `service` in Compose, and `file` on a plain host. */
   readonly workload?: { readonly kind: string; readonly name: string };
   readonly entries: readonly ConfEntry[];
   /** Number of nodes that share these options. Default: 1. */
