@@ -91,7 +91,7 @@ test(
     await check("members", "[data-look=keyless]");
     await visit("peers=2&seed=1&do=10s.pay.lnd:carol:10000&at=17s");
     await check("channels", "[data-payment]");
-    await visit("cluster&conf=cluster.enable-leader-election%3Dtrue");
+    await visit("cluster&conf=cluster.leader-session-ttl%3D30&probe=lncli state | grep -q ACTIVE");
     await check("Your cluster", "[data-part=worst-run]");
     await drop(writeTimeline(buildTimeline(...raceScript), { race: raceRecording }));
     await check("a race", '[data-node="copy-1"]');

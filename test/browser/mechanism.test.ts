@@ -70,13 +70,13 @@ describe("the drawing of a cluster", needs(parts.chromium), () => {
 
   test("an old leader's write lands, unless the fence refuses it", async () => {
     for (const [fence, outcome] of [
-      [0, "late write landed"],
-      [1, "The fence locked lnd-1 out"],
-    ] as const) {
+      [0, "landed"],
+      [1, "refused"],
+    ]) {
       const faults = "do=10s.pause.lnd-1,45s.resume.lnd-1";
       const page = await site.visit(`#fence=${fence}&ttl=20s&seed=1&${faults}&at=46s`);
       await button(page, "Try a write").click();
-      await page.getByText(outcome).first().waitFor();
+      await page.locator(`[data-shows="lnd-1.write"][data-state~=${outcome}]`).waitFor();
       assert.match(page.url(), /46s\.write\.lnd-1/);
     }
   });

@@ -48,10 +48,16 @@ describeInLooks("Your cluster", (look) => {
     );
     await inEveryLook(page, () => page.locator("[data-part=worst-run] .cluster").waitFor());
 
-    assert.match(await textOf("[data-part=lease]"), /33\.5 s.*12 s.*These settings conflict/);
+    assert.match(
+      await textOf("[data-part=lease]"),
+      /Recommended: 180 s, with a check every 45 s.*33\.5 s.*12 s.*These settings conflict/,
+    );
     await page.getByRole("slider").fill("90");
     await page.getByText("These settings conflict").waitFor({ state: "detached" });
-    assert.match(await textOf("p[data-figure]"), /93\.5 s \(now 33\.5 s\)\|.* 34 s \(now 12 s\)$/);
+    assert.match(
+      await textOf("p[data-figure]"),
+      /93\.5 s \(yours: 33\.5 s\)\|.* 34 s \(yours: 12 s\)$/,
+    );
 
     await page.getByRole("link", { name: "Play this run" }).click();
     await page.getByRole("heading", { name: /lnd-[12] and lnd-[12]/ }).waitFor();

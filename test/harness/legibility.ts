@@ -48,6 +48,11 @@ const layoutScript = `{
       if (position === "fixed" || position === "sticky" || layer.matches("dialog, .menu-items, [role=tooltip]")) break;
     }
     const range = document.createRange();
+    for (const name of element.closest(".cluster") ? walker.currentNode.data.matchAll(/(lnd|etcd)-\\d+/g) : []) {
+      range.setStart(walker.currentNode, name.index);
+      range.setEnd(walker.currentNode, name.index + name[0].length);
+      if (new Set([...range.getClientRects()].map(({ top }) => top)).size > 1) problems.add('"' + text + '" breaks ' + name[0] + " across lines");
+    }
     range.selectNodeContents(walker.currentNode);
     for (const { left, right, top, bottom, height } of range.getClientRects()) {
       // The top and the bottom of a line's box are empty.
@@ -86,8 +91,8 @@ const layoutScript = `{
 }`;
 
 /**
- * Lists the texts that cover each other, the forms that hide their button, and the durations that
- * differ between the text and the timeline.
+ * Lists the texts that cover each other, the names that the drawing breaks across lines, the forms
+ * that hide their button, and the durations that differ between the text and the timeline.
  */
 export function findLayoutProblems(page: Page): Promise<readonly string[]> {
   return page.evaluate(layoutScript);

@@ -1,7 +1,9 @@
 import { openingLesson } from "./opening-lesson.ts";
 
-/** The lease TTL that the recap recommends, and that the Simulation offers. */
+/** The lease TTL that the recap, the Simulation and "Your cluster" recommend. */
 export const recommendedTtlSeconds = 180;
+/** The interval of the leader check that goes with that lease. */
+export const recommendedCheckSeconds = 45;
 
 /** The topics under which lessons are listed, in order. */
 export const topics = {
@@ -40,7 +42,7 @@ export const coreQuestions = [
     lesson: "two-leaders",
     day: "Tuesday",
     concept: "Split brain",
-    advice: `Use a ${recommendedTtlSeconds} s lease and a 45 s check, and kill a leader that is cut off.`,
+    advice: `Use a ${recommendedTtlSeconds} s lease and a ${recommendedCheckSeconds} s check, and kill a leader that is cut off.`,
   },
   {
     lesson: "proxy-lies",

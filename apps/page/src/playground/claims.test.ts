@@ -164,11 +164,12 @@ function readPage(
   });
   const leases = { ttlMs, expiries: new Map() };
   const drawing = { state, events, leases, shown: selectParts(undefined), mechanism: undefined };
-  for (const row of viewDrawing({ ...drawing, atMs: cursorMs, zeroMs: 0, isGuessing: false })
-    .rows) {
-    const { box, write, request, link } = row;
+  const { rows } = viewDrawing({ ...drawing, atMs: cursorMs, zeroMs: 0, isGuessing: false });
+  for (const { box, write, request, link } of rows) {
     const hasArrow =
-      write || request?.states.includes("broken") === false || link?.states.includes("connected");
+      write?.states.includes("refused") === false ||
+      request?.states.includes("broken") === false ||
+      link?.states.includes("connected");
     assert.ok(box.look !== "dead" || !hasArrow, `${box.shows} is down, but has a live arrow`);
   }
   const sentences = [

@@ -45,7 +45,7 @@ test("the answer on split brain names the worse fault, and the safeguards that a
     ],
     ["db.backend=postgres", /^Yes, for up to 60\.1 s after a freeze.*watchdog.*fence/],
     ["cluster.leader-session-ttl=9", /watchdog.*needs a lease of 10 s or more/],
-    ["healthcheck.leader.attempts=0", /^Yes, forever.*attempts=1/],
+    ["healthcheck.leader.attempts=0", /^Yes, forever.*\| Set healthcheck\.leader\.attempts=1\.$/],
   ] as const) {
     assert.match(format(answerSplitBrain(await read({ conf }))), expected);
   }

@@ -77,23 +77,26 @@ export function answerSplitBrain(settings: TimingSettings): Answer {
       lead: "Yes, forever",
       rest: ": with 0 attempts, a leader never checks whether it still leads.",
       isProblem: true,
-      fix: `Set healthcheck.leader.attempts=1, and ${describeSafeguards(settings)}`,
+      fix: "Set healthcheck.leader.attempts=1.",
     };
   }
   const [when, cause] =
     broke === "cut"
       ? ["in a partition", "a leader that is cut off from etcd is slow to notice, and slow to exit"]
-      : ["after a freeze", "a leader that wakes up serves until its next leader check"];
+      : [
+          "after a freeze or an etcd outage",
+          "a leader that has lost its key serves until its next leader check",
+        ];
   return {
     lead: `Yes, for up to ${seconds(splitBrainMs)} ${when}`,
     rest: `: ${cause}.`,
     isProblem: true,
-    fix: describeSafeguards(settings).replace(/^./, (letter) => letter.toUpperCase()),
+    fix: describeSafeguards(settings),
   };
 }
 
 function describeSafeguards({ ttlSeconds, database }: TimingSettings): string {
-  const watchdog = "run lnd under the watchdog, which kills a node that loses its key";
+  const watchdog = "Run lnd under the watchdog, which kills a node that loses its key";
   const fence =
     database === "postgres" ? ", with the fence in Postgres to refuse its late writes" : "";
   const lease =

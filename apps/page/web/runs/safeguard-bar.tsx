@@ -18,7 +18,7 @@ export function SafeguardSwitches({ run }: { run: SimulatedRun }) {
     (each) =>
       [each, each.replace("s", each === recommendedTtl ? " s (recommended)" : " s")] as const,
   );
-  const isTtlShort = !allowsWatchdog(spec.scenario.ttl);
+  const isTtlShort = !allowsWatchdog(ttl);
   const hint = isTtlShort
     ? `The watchdog needs a TTL of ${minWatchdogTtlSeconds} s or more.`
     : "A change replays your faults.";

@@ -160,12 +160,15 @@ function placeGuess(atMs: number, { x, toMs }: TimelineScale, cursorX = Infinity
   return middle > cursorX && cursorX + gap <= maxX ? cursorX + gap : cursorX - gap;
 }
 
+interface GuessMarkerProps {
+  readonly atMs: number | undefined;
+  /** The middle of the label, in pixels. */
+  readonly middle: number | undefined;
+  readonly scale: TimelineScale;
+}
+
 /** The guess on the ruler. Its line crosses the lanes only until playback reaches it. */
-function GuessMarker(
-  props: Record<"atMs" | "middle", number | undefined> & { scale: TimelineScale },
-) {
-  const { atMs, middle } = props;
-  const { x, presentMs, bottom } = props.scale;
+function GuessMarker({ atMs, middle, scale: { x, presentMs, bottom } }: GuessMarkerProps) {
   if (atMs === undefined || middle === undefined) return null;
   return (
     <g class="guess">

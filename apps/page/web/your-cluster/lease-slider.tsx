@@ -1,7 +1,9 @@
 import { noticeMs, noticesInTime, seconds, type TimingSettings } from "@leaderlab/lnd-timing";
 import { useState } from "preact/hooks";
+import { recommendedCheckSeconds, recommendedTtlSeconds } from "../../src/course/curriculum.ts";
 import { weighLease } from "../../src/your-cluster/answers.ts";
 
+const minTtlSeconds = 2;
 const bars = [
   ["downtimeMs", "Downtime after a crash"],
   ["safeOutageMs", "An etcd outage causes no split brain below"],
@@ -16,6 +18,7 @@ export function LeaseSlider({ settings }: { settings: TimingSettings }) {
     weighLease(settings, ttlSeconds),
   ];
   const scaleMs = weighLease(settings, maxTtlSeconds).downtimeMs;
+  const markPosition = (recommendedTtlSeconds - minTtlSeconds) / (maxTtlSeconds - minTtlSeconds);
   const hasConflict = !noticesInTime({ ...settings, ttlSeconds });
   return (
     <section class="answer" data-part="lease">
@@ -24,19 +27,30 @@ export function LeaseSlider({ settings }: { settings: TimingSettings }) {
         <label for="lease">
           <code>cluster.leader-session-ttl={ttlSeconds}</code>
         </label>
-        <input
-          id="lease"
-          type="range"
-          min={2}
-          max={maxTtlSeconds}
-          value={ttlSeconds}
-          onInput={({ currentTarget }) => setTtlSeconds(currentTarget.valueAsNumber)}
-        />
+        <div>
+          <input
+            id="lease"
+            type="range"
+            list="lease-marks"
+            min={minTtlSeconds}
+            max={maxTtlSeconds}
+            value={ttlSeconds}
+            onInput={({ currentTarget }) => setTtlSeconds(currentTarget.valueAsNumber)}
+          />
+          <datalist id="lease-marks">
+            <option value={recommendedTtlSeconds} />
+          </datalist>
+          <small class="lease-mark quiet" style={{ "--position": `${100 * markPosition}%` }}>
+            Recommended: {recommendedTtlSeconds} s, with a check every {recommendedCheckSeconds} s
+          </small>
+        </div>
         {bars.map(([name, caption]) => (
           <>
             <p data-figure={name}>
               {caption} <strong>{seconds(chosen[name])}</strong>
-              {chosen[name] !== own[name] && <span class="quiet"> (now {seconds(own[name])})</span>}
+              {chosen[name] !== own[name] && (
+                <span class="quiet"> (yours: {seconds(own[name])})</span>
+              )}
             </p>
             <div
               class="lease-bar"

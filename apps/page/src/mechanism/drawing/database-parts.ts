@@ -44,11 +44,14 @@ function findAccess(node: NodeState, input: DrawingInput) {
   return isReachable ? "writing" : "blocked";
 }
 
-/** Describes a node's access to the database. A late write stays in view while the node runs. */
+/**
+ * Describes a node's access to the database. A write that landed stays in view while the node runs.
+ * A refusal, which ends in a cross, stays until the node restarts, because lnd exits at once.
+ */
 export function viewWrite(node: NodeState, input: DrawingInput): Part | undefined {
   const access = findAccess(node, input);
   const latest = node.lateWrite ?? access;
-  if (latest === undefined || node.state === null) return undefined;
+  if (latest === undefined || (node.state === null && latest !== "refused")) return undefined;
   return {
     shows: `${node.name}.write`,
     states: [node.lateWrite, access].filter((word) => word !== undefined),

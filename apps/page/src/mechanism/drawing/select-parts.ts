@@ -1,5 +1,14 @@
 /** What every view outside the lessons draws. `details` are the dialogs and the rows of all nodes. */
-const overview = new Set("proxy probe wallet key renewal raft database details".split(" "));
+const overview = new Set([
+  "proxy",
+  "probe",
+  "wallet",
+  "key",
+  "renewal",
+  "raft",
+  "database",
+  "details",
+]);
 
 /** The parts that another one can't be drawn without. */
 const requiredParts: Readonly<Record<string, readonly string[]>> = {

@@ -273,7 +273,7 @@ test("the fence admits an old leader until its successor has opened the database
   assert.deepEqual(listWrites(script, true), ["owned", "writing", undefined]);
 });
 
-test("a late write stays in view until its node exits", () => {
+test("a write that landed stays in view until its node exits, and a refusal until it restarts", () => {
   const node = "lnd-1";
   for (const [event, outcome] of [
     [{ kind: "deposedWrite", node, lease: "1" }, "landed"],
@@ -281,7 +281,9 @@ test("a late write stays in view until its node exits", () => {
   ] as const) {
     const script: Script = [...splitBrain, event];
     assert.match(listWrites(script)[1] ?? "", new RegExp(`^${outcome}`));
-    assert.equal(listWrites([...script, { kind: "exited", node, code: 0 }])[1], undefined);
+    const exited: Script = [...script, { kind: "exited", node, code: 0 }];
+    assert.equal(listWrites(exited)[1], outcome === "refused" ? outcome : undefined);
+    assert.equal(listWrites([...exited, waits(node)])[1], undefined);
   }
 });
 

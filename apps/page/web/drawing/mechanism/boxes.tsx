@@ -20,8 +20,21 @@ export function TitledBox(props: { part: Part & Partial<ServiceBox>; class: stri
           {entry}
         </b>
       ))}
-      <span>{text}</span>
+      <span>{keepNamesWhole(text)}</span>
     </ShownPart>
+  );
+}
+
+/** Keeps a line from breaking at the hyphen of a name such as `lnd-1`. */
+function keepNamesWhole(text: string) {
+  return text.split(/(\w+-\d+)/).map((piece, index) =>
+    index % 2 === 0 ? (
+      piece
+    ) : (
+      <span key={piece} class="whole-name">
+        {piece}
+      </span>
+    ),
   );
 }
 
