@@ -5,8 +5,8 @@ import { weighLease } from "../../src/your-cluster/answers.ts";
 
 const minTtlSeconds = 2;
 const bars = [
-  ["downtimeMs", "Downtime after a crash"],
-  ["safeOutageMs", "An etcd outage causes no split brain below"],
+  ["downtimeMs", "A crash causes downtime of up to"],
+  ["safeOutageMs", "An etcd outage causes no split brain if under"],
 ] as const;
 
 /** Shows what another lease would cost and what it would buy. */
