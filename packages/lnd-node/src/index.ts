@@ -145,4 +145,4 @@ export { createNodeKeys, type NodeKeys } from "./wallet/node-keys.ts";
 export { decipherSeed } from "./wallet/seed.ts";
 export { unlockWallet } from "./wallet/wallet.ts";
 export type { ChannelBackups } from "./wallet/wallet-loader.ts";
-export { defaultPassword } from "./wallet/wallet-unlocker.ts";
+export { defaultPassword } from "./wallet/wallet-loader.ts";

@@ -48,6 +48,12 @@ export interface HostEnvironment {
    */
   readonly isSettingUp?: (() => boolean) | undefined;
   /**
+   * Whether `hello` unlocks a wallet from `--noseedbackup`, which lnd refuses. It lets such a wallet
+   * stand in for one that has a password.
+   * @internal
+   */
+  readonly acceptsDefaultPassword?: boolean | undefined;
+  /**
    * Whether nobody times the node's start, so that it can skip the delays and reads that stand for
    * lnd's work, and reuse derived keys.
    * @internal

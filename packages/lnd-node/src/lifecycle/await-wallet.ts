@@ -6,8 +6,7 @@ import type { Files } from "../host/files.ts";
 import type { Log } from "../log/log.ts";
 import type { StateHub } from "../state/state-hub.ts";
 import type { WalletState } from "../state/wallet-state.ts";
-import type { UnlockResult, WalletLoader } from "../wallet/wallet-loader.ts";
-import { defaultPassword, toWalletPassword } from "../wallet/wallet-unlocker.ts";
+import { defaultPassword, type UnlockResult, type WalletLoader } from "../wallet/wallet-loader.ts";
 
 /** The dependencies of `awaitWallet`. */
 export interface AwaitWalletDeps {
@@ -46,7 +45,7 @@ export async function awaitWallet(deps: AwaitWalletDeps): Promise<UnlockResult> 
   if (noSeedBackup) autoUnlock(deps, exists, defaultPassword);
   else if (exists && unlockPasswordFile !== "") {
     log("INF", "LTND", "Attempting automatic wallet unlock with password provided in file");
-    autoUnlock(deps, exists, toWalletPassword(readPassword(deps.files, unlockPasswordFile)));
+    autoUnlock(deps, exists, loader.toWalletPassword(readPassword(deps.files, unlockPasswordFile)));
   } else {
     log("INF", "LTND", waitingForPassword);
     const stopped = waitForAbort(deps.stopping).then(() => Promise.reject(createShutdownError()));

@@ -114,6 +114,14 @@ test("no password opens a wallet from --noseedbackup, until ChangePassword sets 
   assert.equal(node.process.state, "SERVER_ACTIVE");
 });
 
+test("a host can accept the password of --noseedbackup, as held nodes need", async () => {
+  const node = new MemoryNode({ clock, seed: 1, machine: { acceptsDefaultPassword: true } });
+  await run(await run(node, "--noseedbackup"));
+  await node.call(UnlockWallet, { wallet_password: Buffer.from("hello") });
+  await clock.advance(1000);
+  assert.equal(node.process.state, "SERVER_ACTIVE");
+});
+
 test("a node whose start fails stops the services that it has opened", async () => {
   let stopping: AbortSignal | undefined;
   const createServer: CreateServer = () => ({

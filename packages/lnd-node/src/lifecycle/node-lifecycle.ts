@@ -92,12 +92,12 @@ export class NodeLifecycle {
       await this.#deriveKeys(1);
       return deps.machine.deriveKey(...args);
     };
-    const { abridgesStartup, isSettingUp: isPasswordPublic } = deps.machine;
+    const { abridgesStartup, acceptsDefaultPassword, isSettingUp: isPasswordPublic } = deps.machine;
     // The size of a new wallet matters only to a remote database.
     const storesOneAddress =
       abridgesStartup || (deps.machine.isSettingUp?.() && !this.#database.isRemote);
     this.loader = new WalletLoader(
-      { ...deps, deriveKey, storesOneAddress, isPasswordPublic },
+      { ...deps, deriveKey, storesOneAddress, isPasswordPublic, acceptsDefaultPassword },
       this.#database.store,
     );
     this.hub.onChange((state) => this.#report({ kind: "state", state }));

@@ -16,6 +16,9 @@ import {
 /** How long a WalletUnlocker call waits for the node to produce its admin macaroon. */
 const replyTimeoutMs = 5 * 60_000;
 
+/** The wallet password with `--noseedbackup`. Mirrors: lnd lnwallet.DefaultPrivatePassphrase. */
+export const defaultPassword = Buffer.from("hello");
+
 /** Encrypted static channel backups that a client has supplied. */
 export interface ChannelBackups {
   readonly singles: readonly Buffer[];
@@ -53,6 +56,7 @@ export interface PasswordChangeOptions extends UnlockOptions {
 /** The dependencies of a `WalletLoader`. */
 export interface WalletLoaderDeps extends WalletCryptoDeps {
   readonly clock: Pick<Clock, "setTimer">;
+  readonly acceptsDefaultPassword?: boolean | undefined;
 }
 
 /**
@@ -96,6 +100,15 @@ export class WalletLoader {
       if (await walletExists(store)) throw new LndError("walletExists");
       return this.#handOver(await this.#createOrFail(store, wallet), true, options);
     });
+  }
+
+  /**
+   * Returns the password to try for one that a user gave. lnd uses it as both the private and the
+   * public passphrase. With `--noseedbackup` the two differ, so no password opens such a wallet.
+   */
+  toWalletPassword(given: Buffer): Buffer {
+    const isRefused = given.equals(defaultPassword) && !this.#deps.acceptsDefaultPassword;
+    return isRefused ? Buffer.alloc(0) : given;
   }
 
   /** Unlocks the wallet. Rejects with "wallet not found" or "invalid passphrase …". */

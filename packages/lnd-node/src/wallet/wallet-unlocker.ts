@@ -10,20 +10,10 @@ import { LndError } from "../errors/index.ts";
 import type { Files } from "../host/files.ts";
 import { discardedSeedKey } from "../overrides/metadata-keys.ts";
 import { type DecipheredSeed, decipherSeed, generateSeed } from "./seed.ts";
-import type { UnlockOptions, WalletLoader } from "./wallet-loader.ts";
+import { defaultPassword, type UnlockOptions, type WalletLoader } from "./wallet-loader.ts";
 
 const minPasswordBytes = 8;
 const rootKeyBytes = 32;
-/** The wallet password with `--noseedbackup`. Mirrors: lnd lnwallet.DefaultPrivatePassphrase. */
-export const defaultPassword = Buffer.from("hello");
-
-/**
- * Returns the password to try for one that a user gave. lnd uses it as both the private and the public
- * passphrase. With `--noseedbackup` the two differ, so no password opens such a wallet.
- */
-export function toWalletPassword(given: Buffer): Buffer {
-  return given.equals(defaultPassword) ? Buffer.alloc(0) : given;
-}
 
 /** The dependencies of the WalletUnlocker service. */
 export interface WalletUnlockerDeps {
@@ -76,7 +66,10 @@ export function createWalletUnlockerService(
       return { admin_macaroon: adminMacaroon };
     },
     async UnlockWallet(request) {
-      await loader.unlock(toWalletPassword(request.wallet_password), readUnlockOptions(request));
+      await loader.unlock(
+        loader.toWalletPassword(request.wallet_password),
+        readUnlockOptions(request),
+      );
       return {};
     },
     async ChangePassword(request) {
@@ -84,7 +77,7 @@ export function createWalletUnlockerService(
       if (request.new_password.length < minPasswordBytes) throw new LndError("passwordTooShort");
       const requestPassword = request.current_password;
       const currentPassword =
-        requestPassword.length === 0 ? defaultPassword : toWalletPassword(requestPassword);
+        requestPassword.length === 0 ? defaultPassword : loader.toWalletPassword(requestPassword);
       const { stateless_init: statelessInit, new_macaroon_root_key: replaceRootKey } = request;
       const adminMacaroon = await loader.changePassword(currentPassword, request.new_password, {
         statelessInit,
