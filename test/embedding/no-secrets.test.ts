@@ -14,16 +14,19 @@ import { join } from "node:path";
 import { after, before, mock, test } from "node:test";
 import { inspect } from "node:util";
 import workerThreads from "node:worker_threads";
+import { checkFile } from "@leaderlab/check";
 import { createRealClock } from "@leaderlab/clock/real";
 import { startEtcd } from "@leaderlab/etcd-server";
+import { readScenario } from "@leaderlab/experiments/scenarios";
 import { type Lab, startLab } from "@leaderlab/lab";
 import { startLeaderProxy } from "@leaderlab/leader-proxy";
-import { startCluster } from "@leaderlab/lnd-cluster";
+import { parseTimeline, startCluster } from "@leaderlab/lnd-cluster";
 import { startLnd, startNetwork } from "@leaderlab/lnd-sim";
 import { startRace } from "@leaderlab/race";
 import { commands, findCommand } from "../../apps/cli/src/command-table.ts";
 import { runCommand } from "../../apps/cli/src/run-command.ts";
 import { createFakeTerminal } from "../../apps/cli/src/testing/fake-terminal.ts";
+import { describeApi } from "../../packages/lab/src/api/openapi/describe-api.ts";
 import { labOptionTable } from "../../packages/lab/src/options/lab-options.ts";
 
 const marker = "Zq7Marker";
@@ -254,3 +257,56 @@ for (const [start, names, required] of library) {
     assert.deepEqual(leaks, []);
   });
 }
+
+test("the readers of files put no password into an error or a report", async () => {
+  turn = 0;
+  // Go escapes this value when it quotes it.
+  writeFileSync("lnd.conf", `cluster.leader-session-ttl=${marker}\t"${plant(1)[0]}\n`);
+  const leaks = await run(["timing", "--simulate=0", "lnd.conf"]);
+  for (const [file, content] of plantFiles()) {
+    for (const encoding of ["utf8", "utf16le"] as const) {
+      writeFileSync(file, `\ufeff${content}`, encoding);
+      const reads = [
+        async () => readScenario(content, file),
+        async () => parseTimeline(content, file),
+        () => checkFile(file, { lintOnly: true }),
+      ];
+      for (const read of reads) {
+        const result = await read().catch((error: unknown) => error);
+        leaks.push(...findLeak(`${read} ${content}`, inspect(result, { depth: null })));
+      }
+      leaks.push(...(await run(["timing", "--simulate=0", file])));
+    }
+  }
+  assert.deepEqual(leaks, []);
+});
+
+/** The part of an OpenAPI operation that lists the fields of its body. */
+interface Operation {
+  readonly requestBody?: { content: Record<string, { schema?: { properties?: object } }> };
+}
+
+// This test comes last, because a request that is accepted changes the lab.
+test("the HTTP API puts no password from a request into an error", async () => {
+  turn = 0;
+  const leaks: string[] = [];
+  for (const [template, operations] of Object.entries(describeApi().paths)) {
+    for (const [method, { requestBody }] of Object.entries(operations) as [string, Operation][]) {
+      if (requestBody === undefined) continue;
+      const fields = Object.keys(requestBody.content["application/json"]?.schema?.properties ?? {});
+      const bodies = [
+        `{"password": ${marker}}`,
+        ...plant(1).flatMap((text) => [text, JSON.stringify({ [text]: 1 })]),
+        ...fields.map((field) => JSON.stringify({ [field]: plant(1)[0] })),
+      ];
+      const path = template.replace("{action}", "start").replace(/\{\w+\}/, "lnd-1");
+      for (const body of bodies) {
+        const request = { method: method.toUpperCase(), body };
+        const response = await fetch(new URL(path, lab.apiUrl), request);
+        const reply = await response.text();
+        if (!response.ok) leaks.push(...findLeak(`${method} ${path} ${body}`, reply));
+      }
+    }
+  }
+  assert.deepEqual(leaks, []);
+});

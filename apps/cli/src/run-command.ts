@@ -44,7 +44,9 @@ export async function runCommand(
   const rawStdout = name === "fix" && !isJson && rawTerminal.isStdoutTty !== true;
   const terminal =
     entry?.topic === "dropIn"
-      ? createMaskingTerminal(rawTerminal, argv, { keepsJson: true })
+      ? createMaskingTerminal(rawTerminal, argv, {
+          rawStdout: name === "lncli" || name === "bitcoin-cli",
+        })
       : createMaskingTerminal(createEscapingTerminal(rawTerminal, { rawStdout }), argv);
   if (name === "--version" || name === "-V" || name === "-v") {
     return runCommand(args.includes("--json") ? ["version", "--json"] : ["version"], rawTerminal);

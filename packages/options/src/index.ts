@@ -11,6 +11,7 @@ export { convertDurations, type WithDurations } from "./durations.ts";
 export { CommandError, InputError, UsageError } from "./errors.ts";
 export { formatTable } from "./format-table.ts";
 export { nearest } from "./near-names.ts";
+export { parseJson } from "./parse-json.ts";
 export { inflect, pluralize } from "./pluralize.ts";
 export { quoteForShell, singleQuote } from "./quote-for-shell.ts";
 export { hideArguments, isHarmless, quoteInput } from "./quote-input.ts";

@@ -10,6 +10,12 @@ test("a typo in a name, a number, an address, a link, a point or a path is quote
   }
 });
 
+test("a stray space is shown, around a word or within a duration", () => {
+  for (const text of ["2 ", " lnd-1", "1m 30s", "30 s", "1, 2"]) {
+    assert.equal(quoteInput(text), `"${text}"`);
+  }
+});
+
 test("a login, a setting with its value, and encoded bytes are not quoted", () => {
   for (const text of ["me:pw", "me:1@db", "a=b", "a b", "a\tb", "a: b", "0201036c".repeat(8)]) {
     assert.equal(quoteInput(text), "the given text");

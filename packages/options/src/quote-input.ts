@@ -6,6 +6,8 @@ const address = String.raw`(?:[a-z]+://)?(?:${word}|\[[\da-f:.]+\])(?::-?\d{0,6}
 const harmlessShapes = [
   // A word, a list of words or a path, or an address with its ports and path.
   `${address}(?:/${word})?`,
+  // Numbers and durations with spaces, such as `1m 30s`.
+  String.raw`\d[\d.,]*[a-z]{0,2}(?: +(?:\d[\d.,]*[a-z]{0,2}|[a-z]{1,2}))+`,
   // A path with spaces.
   String.raw`(?:[.~]{0,2}/|[a-z]:\\)[^\n:=@]*`,
   // A link, such as `lnd-1:etcd`, and a point, such as `lost:AddInvoice#2`.
@@ -25,7 +27,7 @@ const encodedBytes = /[a-z\d]{33}/i;
 export function isHarmless(text: string): boolean {
   if (text.length > maxLength || /\S[\t\n\r]+\S/.test(text)) return false;
   if (encodedBytes.test(text)) return false;
-  return harmlessShapes.some((shape) => shape.test(text));
+  return harmlessShapes.some((shape) => shape.test(text.trim()));
 }
 
 /**

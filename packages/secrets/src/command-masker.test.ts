@@ -49,3 +49,17 @@ test("secrets that the user did not pass, paths and ordinary words are printed",
   ])
     assert.equal(mask(text), text);
 });
+
+test("a password garbles no word, hash or name that happens to equal it or end in it", () => {
+  for (const [text, ...argv] of [
+    ["Active chain: bitcoin", "--bitcoind.rpcpass", "bitcoin"],
+    ["bypass the pass", "--bitcoind.rpcpass", "pass"],
+    ["block 00ffabc123", "-rpcpassword=abc123"],
+    ["/data/regtest1/tls.cert", "--lnddir=/data/regtest1", "--bitcoind.rpcpass=regtest1"],
+    ["postgres://lnd@db/regtest1", "postgres://lnd:regtest1@db/regtest1"],
+    ["cluster1 has started", "--initial-cluster-token", "etcd-cluster1", "--name=cluster1"],
+  ] as const)
+    assert.equal(createCommandMasker(argv)(text), text);
+  const mask = createCommandMasker(["--rpcpass", "bitcoin", "--password=dir1x2", "--dir=dir1x2"]);
+  assert.equal(mask("--rpcpass bitcoin --password=dir1x2"), "--rpcpass *** --password=***");
+});

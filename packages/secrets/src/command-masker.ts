@@ -18,6 +18,8 @@ const wholeArgumentPatterns = [
 /** How many characters before a secret identify a repetition of its argument. */
 const contextLength = 4;
 
+const trailingEscape = /(?:%[\da-f]{2}|\\(?:[a-z]|x[\da-f]{2}|u[\da-f]{4}))$/i;
+
 interface Secret {
   readonly value: string;
   /** The text before the value in its argument. Empty if the value is the whole argument. */
@@ -38,14 +40,15 @@ export function createCommandMasker(argv: readonly string[]): (text: string) => 
   if (secrets.length === 0) return (text) => text;
   // A parser may split a value at any punctuation, and then quote one part.
   const parts = secrets.flatMap(({ value }) => value.split(/[^a-z\d]+/i)).filter(isDistinctive);
-  const uniqueParts = [...new Set(parts)];
+  // A part that is also a name on the command line, such as a folder's, is needed in the output.
+  const names = argv.flatMap((word, index) => listNames(word, argv[index - 1]));
+  const uniqueParts = [...new Set(parts)].filter((part) => !names.includes(part));
   return (text) => {
     const secretStarts = findSecrets(text, "greedy").map(([start]) => start);
     const values = secrets.flatMap(({ value, context }) =>
       findWord(text, value).filter(
         ([start]) =>
-          secretStarts.includes(start) ||
-          (context === "" ? value.length >= contextLength : text.endsWith(context, start)),
+          secretStarts.includes(start) || (context !== "" && text.endsWith(context, start)),
       ),
     );
     const ranges = [...values, ...uniqueParts.flatMap((part) => findWord(text, part))];
@@ -68,17 +71,25 @@ function listSecrets(word: string, previousWord = ""): readonly Secret[] {
   }));
 }
 
+/** Lists the words of an argument that has no secret, or those of a DSN's database name. */
+function listNames(word: string, previousWord?: string): readonly string[] {
+  const hasSecret = listSecrets(word, previousWord).length > 0;
+  return (hasSecret ? (/@[\w.:-]+\/([\w-]+)$/.exec(word)?.[1] ?? "") : word).split(/[^a-z\d]+/i);
+}
+
 /** Whether a text is too unusual to appear in the output by coincidence. */
 function isDistinctive(text: string): boolean {
   return text.length >= 6 && !/^(?:[A-Z]?[a-z]+|\d+)$/.test(text);
 }
 
-/** Finds the occurrences of `word` that no letter or digit follows. */
+/** Finds the occurrences of `word` that are not part of a longer word. An escape may precede one. */
 function findWord(text: string, word: string): readonly Range[] {
   const ranges: Range[] = [];
   for (let start = text.indexOf(word); start >= 0; start = text.indexOf(word, start + 1)) {
     const end = start + word.length;
-    if (!/[a-z\d]/i.test(text.charAt(end))) ranges.push([start, end]);
+    const before = text.slice(Math.max(0, start - 6), start).replace(trailingEscape, " ");
+    const isInWord = /[a-z\d]$/i.test(before) || /[a-z\d]/i.test(text.charAt(end));
+    if (!isInWord) ranges.push([start, end]);
   }
   return ranges;
 }

@@ -2,6 +2,7 @@ import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { HeldNodeSlot } from "@leaderlab/check/lab";
 import { isFromForeignSite } from "@leaderlab/lnd-cluster";
+import { parseJson } from "@leaderlab/options";
 import { UsageError } from "../command-line/usage-error.ts";
 import { describeNode, type NamedHeldNode } from "./describe-node.ts";
 import { parseState } from "./serve-lab-options.ts";
@@ -97,7 +98,7 @@ async function route(
 }
 
 async function changeState(slot: HeldNodeSlot, body: string): Promise<void> {
-  const parsed: unknown = JSON.parse(body);
+  const parsed: unknown = parseJson(body);
   const state =
     typeof parsed === "object" && parsed !== null && "state" in parsed ? parsed.state : undefined;
   if (typeof state !== "string") throw new UsageError('expected a body such as {"state":"LOCKED"}');

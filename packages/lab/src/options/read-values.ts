@@ -25,12 +25,12 @@ export function readPeers(names: readonly string[]): readonly string[] {
   return names;
 }
 
-export function readChannel(text: string | ChannelOrder): ChannelOrder {
+export function readChannel(text: string | ChannelOrder, index: number): ChannelOrder {
   const order = typeof text === "string" ? parseChannelOrder(text) : text;
   if (order !== undefined) return order;
   throw new OptionError(
     (spell) =>
-      `${spell("channels")} takes FROM:TO=SATOSHIS, such as lnd:bob=1000000, not ${quoteInput(String(text))}`,
+      `${spell("channels")} takes FROM:TO=SATOSHIS, such as lnd:bob=1000000, not ${quoteInput(String(text), `the text given for channel ${index + 1}`)}`,
   );
 }
 

@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Clock, Random } from "@leaderlab/clock";
+import { parseJson } from "@leaderlab/options";
 import {
   createFaultBoard,
   describeFault,
@@ -137,7 +138,7 @@ async function route(registry: FaultBoard, request: IncomingMessage) {
   if (path === undefined) return { status: 404, body: { error: `there is no ${url}` } };
   if (method === "GET" && id === undefined) return { status: 200, body: list() };
   if (method === "POST" && id === undefined) {
-    const fault = await injectJson(registry, JSON.parse(await readBody(request)));
+    const fault = await injectJson(registry, parseJson(await readBody(request)));
     return { status: 201, body: list().find((entry) => entry.id === fault.id) };
   }
   if (method !== "DELETE") return { status: 405, body: { error: `there is no ${method} here` } };

@@ -5,6 +5,7 @@ import {
   readConfLines,
   unquoteIfPossible,
 } from "@leaderlab/lnd-timing";
+import { isHarmless } from "@leaderlab/options";
 import { flagTexts, hiddenInput, showInput } from "../errors/flag-texts.ts";
 import { type FlagGroup, type FlagRow, flatten } from "./flag-row.ts";
 import { type FlagSettings, isValueError, setFlag } from "./flag-settings.ts";
@@ -78,7 +79,10 @@ function setFromEntry(
     setFlag(settings, row, unquoteValue(row, entry.value));
   } catch (error) {
     if (!isValueError(error)) throw error;
-    const message = error.message.replace(entry.value, showInput);
+    // Go quotes the value, with escapes, and may quote a part of it again.
+    const message = isHarmless(entry.value)
+      ? error.message
+      : error.message.replace(/".*"/s, `"${hiddenInput}"`).replace(entry.value, hiddenInput);
     throw new ConfError(flagTexts.atLine(path, entry.line, message));
   }
 }

@@ -1,4 +1,5 @@
 import { promisify } from "node:util";
+import { parseJson } from "@leaderlab/options";
 import express, { type Request, type Response } from "express";
 import { invalid } from "../../messages/refusals.ts";
 
@@ -25,7 +26,7 @@ export function parseBody(text: string): Fields {
   if (["", '""', "null", "[]"].includes(text.trim())) return {};
   let body: unknown;
   try {
-    body = JSON.parse(text);
+    body = parseJson(text);
   } catch (error) {
     throw invalid(`the body is not valid JSON (${(error as Error).message}); send a JSON object`);
   }
