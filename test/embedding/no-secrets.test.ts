@@ -269,7 +269,7 @@ test("the readers of files put no password into an error or a report", async () 
       const reads = [
         async () => readScenario(content, file),
         async () => parseTimeline(content, file),
-        () => checkFile(file, { lintOnly: true }),
+        () => checkFile(file, { isLintOnly: true }),
       ];
       for (const read of reads) {
         const result = await read().catch((error: unknown) => error);
