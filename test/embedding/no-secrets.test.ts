@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { after, before, mock, test } from "node:test";
 import { inspect } from "node:util";
 import workerThreads from "node:worker_threads";
-import { checkFile } from "@leaderlab/check";
+import { checkFile, checkUrl } from "@leaderlab/check";
 import { createRealClock } from "@leaderlab/clock/real";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { readScenario } from "@leaderlab/experiments/scenarios";
@@ -276,6 +276,19 @@ test("the readers of files put no password into an error or a report", async () 
         leaks.push(...findLeak(`${read} ${content}`, inspect(result, { depth: null })));
       }
       leaks.push(...(await run(["timing", "--simulate=0", file])));
+    }
+  }
+  assert.deepEqual(leaks, []);
+});
+
+test("checkUrl puts no password from its URL or options into an error or a report", async () => {
+  const leaks: string[] = [];
+  for (const text of plant()) {
+    const options = ["contract", "role", "kind", "kubernetes"].map((name) => ({ [name]: text }));
+    const calls = [[text, {}], ...options.map((one) => ["https://lnd/v1/state", one])];
+    for (const [url, given] of calls as [string, object][]) {
+      const result = await checkUrl(url, { isLintOnly: true, ...given }).catch((error) => error);
+      leaks.push(...findLeak(inspect([url, given]), inspect(result, { depth: null })));
     }
   }
   assert.deepEqual(leaks, []);

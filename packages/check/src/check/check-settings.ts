@@ -1,6 +1,12 @@
 import { createRealClock, createSystemRandom } from "@leaderlab/clock";
 import { maxEtcdLatencyMs } from "@leaderlab/lnd-timing";
-import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderlab/options";
+import {
+  checkOptions,
+  is,
+  type OptionTable,
+  quoteInput,
+  type WithDurations,
+} from "@leaderlab/options";
 import type { NodeAddresses } from "../harness/proxies/proxy-lab.ts";
 import type { RunSettings } from "../harness/run/run-settings.ts";
 import type { CheckContract } from "../model/check-report.ts";
@@ -104,7 +110,7 @@ export function validateSettings({
 }: Pick<CheckSettings, "asCluster" | "etcdLatencyMs" | "contract" | "role" | "timeoutMs">): void {
   const requireOneOf = (name: string, value: string, allowed: readonly string[]) => {
     if (allowed.includes(value)) return;
-    throw new TypeError(`${name} must be one of ${allowed.join(", ")}, not "${value}"`);
+    throw new TypeError(`${name} must be one of ${allowed.join(", ")}, not ${quoteInput(value)}`);
   };
   requireOneOf("contract", contract, ["serving", "leader", "synced"]);
   requireOneOf("role", role, ["readiness", "liveness", "startup", "waiter"]);

@@ -1,4 +1,4 @@
-import { is } from "@leaderlab/options";
+import { is, isHarmless, quoteInput } from "@leaderlab/options";
 import { getUrlPort } from "../harness/url-port.ts";
 import type { CheckReport } from "../model/check-report.ts";
 import type { ProbeRole } from "../model/deployment/probe.ts";
@@ -30,10 +30,10 @@ export async function checkUrl(text: string, options: CheckOptions = {}): Promis
   is.string(text, "checkUrl: the URL");
   const settings = readSettings("checkUrl", options);
   const { contract = "serving", role = "readiness", timeoutMs } = settings;
-  const target = redactText(text);
   const url = parseUrl(text);
   if (typeof url === "string")
-    return { target, contract, ...emptyResult, problems: [redactText(url)] };
+    return { target: isHarmless(text) ? text : "--url", contract, ...emptyResult, problems: [url] };
+  const target = redactText(text);
   if (url.pathname === "/" && url.search === "") {
     if (settings.isLintOnly || settings.hasNoScenarios) {
       const flag = settings.isLintOnly ? "--lint-only" : "--no-scenarios";
@@ -92,7 +92,7 @@ function hideGeneratedPod(report: CheckReport): CheckReport {
 /** Parses a URL. Returns an error message if it is invalid. */
 function parseUrl(text: string): URL | string {
   const example = "https://localhost:8080/v1/state";
-  if (!URL.canParse(text)) return `--url takes a URL such as ${example}, not "${text}"`;
+  if (!URL.canParse(text)) return `--url takes a URL such as ${example}, not ${quoteInput(text)}`;
   const url = new URL(text);
   if (url.protocol === "http:" || url.protocol === "https:") return url;
   return `--url takes http:// or https://, such as ${example}, not ${url.protocol}//`;

@@ -48,7 +48,7 @@ export async function startHeldLnd(options: HeldLndOptions): Promise<HeldLnd> {
     clock,
     random,
     log: silentLog,
-    machine: { ...thisMachine, deriveKey: quickKey },
+    machine: { ...thisMachine, deriveKey: quickKey, acceptsDefaultPassword: true },
     onEvent: () => {
       for (const listener of listeners) listener();
     },

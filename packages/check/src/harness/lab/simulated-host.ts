@@ -77,6 +77,7 @@ export async function startSimulatedHost(
     files: createMemoryFiles(files),
     deriveKey: quickKey,
     abridgesStartup: true,
+    acceptsDefaultPassword: true,
     openPorts: async (router) => {
       activeRouter = router;
       const stop = async () => {

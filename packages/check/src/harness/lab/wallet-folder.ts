@@ -4,7 +4,7 @@ import { makeLndFolder } from "./lnd-folder.ts";
 
 /**
  * Creates a template directory by running a node until its wallet, certificate and macaroons exist.
- * The wallet password is `hello`, as with lnd's `--noseedbackup`.
+ * The wallet password is `hello`, which held nodes accept.
  */
 export async function makeWalletFolder(
   lndDir: string,

@@ -1,4 +1,5 @@
 import { parseGoDuration, toMs } from "@leaderlab/golang";
+import { quoteInput } from "@leaderlab/options";
 import { type FindScript, withScriptFile } from "../../../harness/scripts/script-file.ts";
 import type { ParsedProbe } from "../../../model/deployment/parsed-probe.ts";
 import type { ProbeTimings } from "../../../model/deployment/probe.ts";
@@ -122,7 +123,7 @@ function readTimings(healthcheck: YamlNode, interpolator: ComposeInterpolator): 
       // Fall through to the SourceError below.
     }
     throw new SourceError(
-      `${name} takes a duration such as 30s or 1m30s, not "${text}"`,
+      `${name} takes a duration such as 30s or 1m30s, not ${quoteInput(text)}`,
       nodeAt(healthcheck, name)?.position,
     );
   };

@@ -1,4 +1,5 @@
 import { parseGoDuration, toMs } from "@leaderlab/golang";
+import { quoteInput } from "@leaderlab/options";
 import type { Healthcheck } from "dockerfile-ast";
 import type { ParsedCommand } from "../../../harness/scripts/read-command.ts";
 import { readSiblingScript, withScriptFile } from "../../../harness/scripts/script-file.ts";
@@ -127,7 +128,7 @@ function readTimings(healthcheck: Healthcheck): ProbeTimings {
     try {
       return text == null ? defaultMs : toMs(parseGoDuration(text)) || defaultMs;
     } catch {
-      throw new SourceError(`--${name} takes a duration such as 30s, not "${text}"`);
+      throw new SourceError(`--${name} takes a duration such as 30s, not ${quoteInput(text)}`);
     }
   };
   const { periodMs, timeoutMs, failureThreshold } = dockerTimings;
