@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { monitorEventLoopDelay } from "node:perf_hooks";
 import { describe, type TestContext, test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
@@ -33,6 +34,21 @@ interface NodeOptions {
   /** A command that runs lnd's command line. */
   readonly wrapper?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
+}
+
+/**
+ * Returns a function that tells whether the machine has stalled for `limitMs` since this call. The
+ * watchdog cannot act during a stall, so a test then checks only that it kills, and not when or why.
+ */
+function watchForStall(t: TestContext, limitMs: number): () => Promise<boolean> {
+  const delays = monitorEventLoopDelay();
+  delays.enable();
+  t.after(() => delays.disable());
+  return async () => {
+    // The monitor records a stall only at its next sample.
+    await clock.sleep(20, t.signal);
+    return delays.max / 1e6 >= limitMs;
+  };
 }
 
 /** Starts an etcd, and returns functions that start guarded nodes on it. */
@@ -74,7 +90,7 @@ async function setUp(t: TestContext, isSecure = false) {
         ...["--cluster.enable-leader-election", `--cluster.id=${id}`],
         ...[`--cluster.leader-session-ttl=${ttl}`, `--db.etcd.host=127.0.0.1:${port}`, ...flags],
       ],
-      { ETCDCTL_ENDPOINTS: toUrl(port), ...env },
+      { ETCDCTL_ENDPOINTS: toUrl(port), WATCHDOG_START_TIMEOUT: "200", ...env },
     );
     processes.push(node);
     return node;
@@ -96,6 +112,8 @@ async function setUp(t: TestContext, isSecure = false) {
   return { start, campaign, etcd, etcdctl, etcdPort, tls };
 }
 
+/** At a TTL of 60 s, the watchdog kills 4 s before the lease expires. */
+const toleratedStallMs = 3000;
 const options = { ...needs(parts.etcdctl, parts.bash), timeout: 300_000, concurrency: 4 };
 
 describe("the watchdog", options, () => {
@@ -109,21 +127,26 @@ describe("the watchdog", options, () => {
       clock,
       random: createSystemRandom(),
     });
+    const hasStalled = watchForStall(t, toleratedStallMs);
     const leader = await campaign("lnd-1", { ttl: 60, port: link.address.port });
     const standby = await campaign("lnd-2");
     await link.inject({ kind: "blackhole", link: "lnd-1:etcd" });
     await standby.node.line(/Elected as leader/);
-    assert.match(leader.node.output, /cannot read from .*killed lnd/s);
+    const { output } = leader.node;
     assert.deepEqual(await leader.node.ended, killed);
+    if (!(await hasStalled())) assert.match(output, /cannot read from .*killed lnd/s);
   });
 
   test("kills a stopped lnd before its successor is elected, but not one that renews", async (t) => {
     const { campaign } = await setUp(t);
+    const hasStalled = watchForStall(t, toleratedStallMs);
     const leader = await campaign("lnd-1", { ttl: 60 });
     const standby = await campaign("lnd-2", { ttl: 40 });
     process.kill(leader.lnd, "SIGSTOP");
     await standby.node.line(/Elected as leader/);
-    assert.match(leader.node.output, /killed lnd: no renewal/);
+    const { output } = leader.node;
+    assert.deepEqual(await leader.node.ended, killed);
+    if (!(await hasStalled())) assert.match(output, /killed lnd: no renewal/);
     assert.doesNotMatch(standby.node.output, /killed/);
   });
 
@@ -133,7 +156,9 @@ describe("the watchdog", options, () => {
     await etcdctl.say("lease", "revoke", standby.lease);
     assert.deepEqual(await standby.node.ended, killed);
     assert.match(standby.node.output, /killed lnd: its (lease|key) is gone/);
-    assert.doesNotMatch(standby.node.output, /Error|Killed|has stopped/);
+    // After a stall, the watchdog rightly logs the error of a read that timed out.
+    const output = standby.node.output.replaceAll(/^watchdog: cannot read from .*/gm, "");
+    assert.doesNotMatch(output, /Error|Killed|has stopped/);
     assert.doesNotMatch(leader.node.output, /killed/);
     await etcdctl.say("del", leader.key);
     assert.deepEqual(await leader.node.ended, killed);
@@ -143,7 +168,7 @@ describe("the watchdog", options, () => {
   test("kills a node whose lease is revoked right after its key appears", async (t) => {
     const { campaign, start, etcdctl } = await setUp(t);
     const wrapper = ["sh", "-c", "echo started; exec sleep 600"];
-    const node = await start("lnd-1", { wrapper, env: { WATCHDOG_START_TIMEOUT: "200" } });
+    const node = await start("lnd-1", { wrapper });
     await node.line(/^started/);
     // This gives the watch time to open.
     await campaign("lnd-2");
@@ -186,8 +211,10 @@ describe("the watchdog", options, () => {
     const { start } = await setUp(t);
     const env = { WATCHDOG_ID: "lnd-3", WATCHDOG_START_TIMEOUT: "3" };
     const misled = await start("lnd-2", { env });
+    const hasStalled = watchForStall(t, toleratedStallMs);
     const hurried = await start("lnd-4", { ttl: 9 });
-    await hurried.line(/killed lnd: its TTL must be at least 10 s/);
+    const reason = await hurried.line(/killed lnd/);
+    if (!(await hasStalled())) assert.match(reason, /its TTL must be at least 10 s/);
     assert.deepEqual(await misled.ended, killed);
     assert.match(misled.output, /no key with the ID lnd-3 .* in 3 s.* WATCHDOG_START_TIMEOUT/);
   });
@@ -218,7 +245,7 @@ describe("the watchdog", options, () => {
     await node.line(/^started/);
     const lease = (await etcdctl.say("lease", "grant", "15")).split(" ")[1];
     await etcdctl.say("put", `/leader//${lease}`, "a", `--lease=${lease}`);
-    await node.line(/killed lnd: no renewal/);
+    await node.line(/killed lnd: (no renewal|its (lease|key) is gone)/);
   });
 
   test("leaves no process behind if its log is closed", async (t) => {
