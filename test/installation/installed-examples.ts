@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import {
   assertTestsPassed,
@@ -10,13 +10,17 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
 import { type InstalledCopy, install, pack } from "./installed-copy.ts";
 
-/** Installs the packed package with TypeScript and the test runners, and writes the examples there. */
+const runners = join(root, ".cache/test-runners/node_modules");
+
+/**
+ * Installs the packed package, and writes the examples there. The test runners and lnd clients are
+ * already installed, so they are linked into the parent folder, where Node finds them too.
+ */
 export async function installWithExamples(examples: readonly Example[]): Promise<InstalledCopy> {
   using folder = temporaryFolder();
-  const flags = [`typescript@${readJson("node_modules/typescript/package.json").version}`];
-  const runners = readJson("test/parts/test-runners/package.json").dependencies;
-  flags.push(...Object.entries(runners).map((row) => row.join("@")));
-  const copy = await install(process.execPath, { spec: pack(folder.path), flags });
+  const copy = await install(process.execPath, { spec: pack(folder.path), flags: [] });
+  symlinkSync(runners, join(copy.folder, "../node_modules"));
+  symlinkSync(join(root, "node_modules/.bin/tsc"), join(copy.folder, "node_modules/.bin/tsc"));
   writeExamples(join(copy.folder, "as-written"), examples, ".test.mjs");
   return copy;
 }
@@ -28,11 +32,11 @@ export async function runExamples(
   chosen: readonly Example[],
   parent = "as-written",
 ) {
-  const jest = join(installed.folder, "node_modules/jest/bin/jest.js");
+  const jest = join(runners, "jest/bin/jest.js");
   const commands: Readonly<Record<string, readonly [string, ...string[]]>> = {
     node: ["node", "--test"],
     "node:test": ["node", "--test"],
-    vitest: ["vitest", "run"],
+    vitest: [join(runners, ".bin/vitest"), "run"],
     jest: ["node", "--experimental-vm-modules", jest, "--testMatch"],
   };
   const command = commands[runner] ?? assert.fail(`no command for ${runner}`);
@@ -44,8 +48,4 @@ export async function runExamples(
     assert.equal(code, 0, output);
     if (runner !== "node") assertTestsPassed(output);
   }
-}
-
-function readJson(path: string) {
-  return JSON.parse(readFileSync(join(root, path), "utf8"));
 }
