@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { after, test } from "node:test";
 import { watchRefusals } from "@leaderlab/etcd-core";
 import { targetName } from "../harness/etcd-target.ts";
 import { stepsOf } from "./case-run.ts";
@@ -19,9 +19,12 @@ const someTrials = (one: Case, index: number) => {
   return isThorough ? trials : trials.slice(index % trials.length).slice(0, 1);
 };
 
+// The groups share their servers, because a start costs as much as dozens of cases.
+const target = new CaseTarget(targetName);
+after(() => target[Symbol.asyncDispose]());
+
 for (const [group, cases] of Object.entries(caseGroups)) {
   test(`what clients of etcd rely on: ${group}, on ${targetName}`, { timeout }, async (t) => {
-    await using target = new CaseTarget(targetName, t.signal);
     for (const trial of cases.flatMap(someTrials)) {
       const reason = target.skipReason(trial.case);
       const skip = reason === undefined ? false : `on purpose: ${reason}`;
