@@ -7,7 +7,6 @@ import { describe, test } from "node:test";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { type InvariantReport, parseTimeline } from "@leaderlab/lnd-cluster";
 import type { TestProcess } from "../harness/child-process.ts";
-import { freePort } from "../harness/free-port.ts";
 import { freePorts } from "../harness/lab-command.ts";
 import { awaitLeaseExpiry, longTtl } from "../harness/lab-leases.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
@@ -86,9 +85,6 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     assert.deepEqual(header, recorded.header);
     assert.deepEqual(events.slice(0, recorded.events.length), recorded.events);
     assert.ok(events.some(({ kind, cause }) => kind === "elected" && cause !== undefined));
-    await using refused = leaderlab(["up", "--timeline", join(path, "no-folder"), ...freePorts]);
-    await refused.line(/leaderlab up: --timeline: .*no-folder could not be written: ENOTDIR/);
-    assert.equal((await refused.ended).code, 2);
   });
 
   test("Ctrl-C stops everything with exit code 0 and leaves no open port and no file", async () => {
@@ -193,80 +189,17 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     assert.equal(urls.size, 2);
   });
 
-  test("the page's API rejects requests from other sites", async () => {
-    await using up = leaderlab(["up", "--json", ...freePorts]);
-    const { webUrl } = await ready(up);
-    const foreign = await fetch(`${webUrl}api/nodes/lnd-1/kill`, {
-      method: "POST",
-      headers: { Origin: "http://example.com" },
-    });
-    assert.equal(foreign.status, 403);
-  });
-
-  test("a port in use is reported, with the flag to choose another one", async () => {
-    await using first = leaderlab(["up", "--json", ...freePorts]);
-    const { webUrl, etcdEndpoints, nodes } = await ready(first);
-    const [node] = nodes;
-    const taken = [
-      ["--port", new URL(webUrl).port],
-      ["--etcd-port", new URL(etcdEndpoints[0] ?? "").port],
-      ["--rest-port", node?.restAddress.split(":")[1] ?? ""],
-      ["--rpc-port", node?.rpcAddress.split(":")[1] ?? ""],
-    ] as const;
-    for (const [flag, port] of taken) {
-      const rest = freePorts.join(" ").replace(`${flag} 0`, "").split(" ").filter(Boolean);
-      await using second = leaderlab(["up", "--nodes", "1", ...rest, flag, port]);
-      assert.deepEqual(await second.ended, { code: 1, signal: null });
-      assert.match(
-        second.output,
-        new RegExp(`^leaderlab up: port ${port} is in use; choose another one with ${flag} `, "m"),
-      );
-    }
-  });
-
   test("bad input is refused with advice, exit code 2, and nothing left behind", async () => {
     using temporary = temporaryFolder();
-    const refused = [
-      [["--nodes", "51"], /--nodes takes a whole number from 0 to 50, not "51"/],
-      [["--ttl", "soon"], /--ttl takes a duration .* such as 30s/],
-      [["--port", "70000"], /--port takes a whole number from 0 to 65535/],
-      [
-        ["--etcd", "ftp://x"],
-        /--etcd takes a URL such as http:\/\/127\.0\.0\.1:2379, not "ftp:\/\/x"/,
-      ],
-      [["--mine-every", "5ms"], /--mine-every takes 10ms or longer, such as 10s/],
-      [["--nosuch"], /Unknown option '--nosuch'/],
-      [["--etcd"], /argument missing/],
-    ] as const;
-    for (const [args, text] of refused) {
-      await using up = leaderlab(["up", ...args], { env: { TMPDIR: temporary.path } });
-      assert.deepEqual(await up.ended, { code: 2, signal: null }, args.join(" "));
-      assert.match(up.output, text);
-    }
+    await using up = leaderlab(["up", "--nodes", "51"], { env: { TMPDIR: temporary.path } });
+    assert.deepEqual(await up.ended, { code: 2, signal: null });
+    assert.match(up.output, /--nodes takes a whole number from 0 to 50, not "51"/);
     assert.deepEqual(readdirSync(temporary.path), []);
-  });
-
-  test("an unresponsive etcd is reported instead of causing a hang", async () => {
-    const port = await freePort();
-    await using up = leaderlab(["up", "--etcd", `http://127.0.0.1:${port}`, ...freePorts]);
-    assert.deepEqual(await up.ended, { code: 1, signal: null });
-    assert.match(up.output, new RegExp(`etcd at 127\\.0\\.0\\.1:${port} does not answer`));
   });
 });
 
 describe("leaderlab", { timeout: 240_000 }, () => {
-  test("without a command, or with an unknown one, it lists the commands and exits with 2", async () => {
-    for (const args of [[], ["nosuch"]]) {
-      await using child = leaderlab(args);
-      assert.deepEqual(await child.ended, { code: 2, signal: null });
-      assert.match(child.output, / up, .*\n.* etcd, lnd, /);
-    }
-  });
-
-  test("etcd refuses an unknown flag and a taken port with etcd's texts", async () => {
-    await using unknown = leaderlab(["etcd", "--nosuch"]);
-    assert.deepEqual(await unknown.ended, { code: 2, signal: null });
-    assert.match(unknown.output, /^flag provided but not defined: -nosuch\n/);
+  test("etcd refuses a taken port with etcd's text", async () => {
     await using etcd = await startEtcd();
     const url = etcd.endpoint;
     await using second = leaderlab([

@@ -26,6 +26,21 @@ test("a mistyped command or flag is refused with the one that was probably meant
   }
 });
 
+test("up refuses a bad value with what the flag takes", async () => {
+  for (const [flags, message] of [
+    ["--ttl soon", /--ttl takes a duration .* such as 30s/],
+    ["--port 70000", /--port takes a whole number from 0 to 65535/],
+    ["--etcd ftp://x", /--etcd takes a URL such as http:\/\/127\.0\.0\.1:2379, not "ftp:\/\/x"/],
+    ["--mine-every 5ms", /--mine-every takes 10ms or longer, such as 10s/],
+    ["--nosuch", /Unknown option '--nosuch'/],
+    ["--etcd", /argument missing/],
+  ] as const) {
+    const { stderr, ending } = await runAt(["up", ...flags.split(" ")]);
+    assert.deepEqual(ending, { code: 2 }, flags);
+    assert.match(stderr, message);
+  }
+});
+
 test("drill does not quote a bad --url, whose password may have no recognizable form", async () => {
   const { seen, ending } = await runAt(["drill", "--url=lnd:hunter2@127.0.0.1:1"]);
   assert.deepEqual([ending, seen.includes("hunter2")], [{ code: 2 }, false], seen);

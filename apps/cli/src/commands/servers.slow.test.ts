@@ -257,8 +257,10 @@ test("upgrade runs a program on a fresh node of each version, kills it at its ti
 
 test("a node's port that is in use is named with its own flag", async (t) => {
   const port = await occupyPort(t);
-  const { stderr } = await runAt(up(`--nodes=1 --rest-port=${port}`), { clock });
-  assert.match(stderr, new RegExp(`port ${port} is in use; choose another one with --rest-port`));
+  for (const flag of ["--rest-port", "--rpc-port"]) {
+    const { stderr } = await runAt(up(`--nodes=1 ${flag}=${port}`), { clock });
+    assert.match(stderr, new RegExp(`port ${port} is in use; choose another one with ${flag}`));
+  }
 });
 
 test("a lab's errors name flags, whether they arise before or during its start", async () => {
