@@ -57,14 +57,27 @@ const sweep = named("test/simulation", "sweep.slow");
 const memberSweep = named("test/simulation/members", "members.slow");
 
 /**
- * The gate costs about four times the CPU time of `npm test`, so make room before you add to it.
+ * The gate costs about three times the CPU time of `npm test`, so make room before you add to it.
  * None of its tests may need a quiet machine.
  */
 function listGate() {
   const costlyOrInRealTime = [
-    ...named("packages/check/src/check", "people-files.slow"),
-    ...named("apps/cli/src/race", "race.slow"),
-    ...named("packages/race/src", "start-race.slow live/live-harness.slow"),
+    ...named(
+      "packages/check/src/check",
+      "people-files.slow entry-links.slow lint-file.property.slow",
+    ),
+    ...named("apps/cli/src", "race/race.slow scenario/scenario.slow timing/timing-and-check.slow"),
+    ...named("apps/page/src", "incident/agreement.slow lessons/lessons.slow"),
+    ...named("packages/etcd-server/src", "server/slow-watcher.slow"),
+    ...named("packages/experiments/src", "comparison/predict.slow scenarios/satoshis.slow"),
+    ...named("packages/lab/src", "nodes/describe-lab-network.slow"),
+    ...named("packages/lnd-lightning/src", "server/restart.slow versions/behaviour-changes.slow"),
+    ...named("packages/lnd-node/src", "db/postgres-store.slow"),
+    ...named("packages/proto/src", "codec/schema-codec.slow"),
+    ...named(
+      "packages/race/src",
+      "start-race.slow live/live-harness.slow schedule/false-passes.slow",
+    ),
     ...named(
       "packages/lnd-cluster/src",
       `cluster/cluster.slow cluster/cluster-defaults.slow cluster/counterparty.slow
@@ -73,28 +86,31 @@ function listGate() {
     ),
   ];
   const needRealEtcd = named("test/conformance", "differential.slow keepalive.slow");
+  const costlyConformance = named(
+    "test/conformance",
+    `incidents/incidents.slow members/members.slow stream-ends/stream-ends.slow lnd-clients.slow
+     lnd-fuzz.slow lnd-traffic.slow metrics.slow`,
+  );
+  const leftOut = [...costlyOrInRealTime, ...needRealEtcd, ...costlyConformance];
   return [
     suite("", named("test/installation", "examples"), forNpm),
     // These are the first labs of the covering array. The cluster area runs all of them.
     seeds(7, labSequences),
     suite("", named("test/interop", "watchdog fence fence-setup")),
     suite("", named("test/browser", "course")),
-    suite("", select(["packages", "apps"], costlyOrInRealTime).filter(isSlow)),
-    suite("", select(["test/conformance", "test/compatibility"], needRealEtcd).filter(isSlow)),
-    suite("", named("test/e2e", "playground lnd-payments regtest stored-lab check")),
+    suite("", select(["packages", "apps"], leftOut).filter(isSlow)),
+    suite("", select(["test/conformance", "test/compatibility"], leftOut).filter(isSlow)),
+    suite("", named("test/e2e", "playground check")),
+    suite("", named("test", "sweep/verdicts package.slow")),
     suite(
       "",
-      named(
-        "test",
-        "package.slow embedding/embedding embedding/start-contract embedding/start-lab embedding/lab-errors embedding/channel-failover embedding/paused-node embedding/fence embedding/watchdog",
-      ),
+      named("test/embedding", "start-lab embedding watchdog fence start-contract lab-errors"),
     ),
-    kills(3, labCrashes),
-    suite("", named("test", "embedding/lost-replies sweep/points sweep/verdicts")),
+    kills(1, labCrashes),
     suite("etcd 3.4", named("test/e2e", "external-etcd"), on34),
     suite("", named("test", "interop/etcdctl interop/postgres proxies/haproxy")),
-    seeds(100, memberSweep),
-    seeds(48, sweep),
+    seeds(32, memberSweep),
+    seeds(24, sweep),
     seeds(2, ["test/linearizability"]),
   ];
 }

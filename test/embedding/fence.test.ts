@@ -6,8 +6,10 @@ import { attemptLateWrite } from "../harness/late-write.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const kept = ["lnd-1 exited with 0", 1];
+/** The embedded Postgres takes seconds to start, so the gate leaves it out. */
+const onPostgres = process.env["LEADERLAB_THOROUGH"] === "1" ? [{ db: "postgres" } as const] : [];
 
-for (const options of [{}, { db: "postgres" }] as const) {
+for (const options of [{}, ...onPostgres]) {
   test(`an old leader loses the channel, unless the lab has a fence: ${JSON.stringify(options)}`, async () => {
     assert.deepEqual(await attemptLateWrite(options), ["closed", 0]);
     assert.deepEqual(await attemptLateWrite({ ...options, fence: true }), kept);

@@ -7,14 +7,14 @@ import { listOldExamples, readRelease, writeFiles } from "../compatibility/old-e
 import { testOldLabCommands } from "../compatibility/old-lab-commands.ts";
 import { testOldPrograms } from "../compatibility/old-programs.ts";
 import { testOldRoutes } from "../compatibility/old-routes.ts";
-import { findExamples, writeExamples } from "../embedding/documented-examples.ts";
+import { type Example, findExamples, writeExamples } from "../embedding/documented-examples.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import type { InstalledCopy } from "./installed-copy.ts";
 import { installWithExamples, runExamples } from "./installed-examples.ts";
 
 const examples = findExamples();
 const oldExamples = listOldExamples();
-const needed = needs(parts.dash, parts.curl, parts.jq);
+const needed = needs(parts.dash, parts.curl, parts.jq, parts.lndClients);
 const timeout = 600_000;
 
 let copy: InstalledCopy;
@@ -34,7 +34,14 @@ before(
 );
 after(() => copy?.[Symbol.dispose]());
 
-for (const runner of new Set(examples.map((example) => example.runner))) {
+// The gate leaves out the costly Jest and Vitest, and the examples of all but the latest release.
+const isThorough = process.env["LEADERLAB_THOROUGH"] === "1";
+const listRunners = (chosen: readonly Example[]) =>
+  [...new Set(chosen.map(({ runner }) => runner))].filter(
+    (runner) => isThorough || runner.startsWith("node"),
+  );
+
+for (const runner of listRunners(examples)) {
   test(`the examples for ${runner} run as they are written`, {
     ...needed,
     timeout,
@@ -44,11 +51,8 @@ for (const runner of new Set(examples.map((example) => example.runner))) {
   });
 }
 
-// The gate runs only the latest release's examples, and not under the costly Jest and Vitest.
-const isThorough = process.env["LEADERLAB_THOROUGH"] === "1";
 for (const [release, changed] of [...oldExamples].slice(0, isThorough ? undefined : 1)) {
-  for (const runner of new Set(changed.map((example) => example.runner))) {
-    if (!isThorough && !runner.startsWith("node")) continue;
+  for (const runner of listRunners(changed)) {
     test(`the examples of ${release} for ${runner} still run`, { ...needed, timeout }, async () => {
       const own = changed.filter((example) => example.runner === runner);
       await runExamples(copy, runner, own, release);

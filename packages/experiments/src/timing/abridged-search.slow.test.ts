@@ -67,7 +67,9 @@ async function assertReproduces(seed: number, overrides: Overrides = {}): Promis
   assert.ok(Math.max(...errorsMs) <= 5, `off by ${Math.max(...errorsMs)} ms`);
 }
 
-for (const seed of getSeeds(12)) {
+// Each incident gets one seed, or two with LEADERLAB_THOROUGH.
+const seedsPerIncident = process.env["LEADERLAB_THOROUGH"] === "1" ? 2 : 1;
+for (const seed of getSeeds(seedsPerIncident * incidents.length)) {
   test(`a run of an abridged search reproduces with the exact startup, to within 5 ms (LEADERLAB_SEED=${seed})`, () =>
     assertReproduces(seed));
 }
