@@ -67,7 +67,7 @@ function listGate() {
       "people-files.slow entry-links.slow lint-file.property.slow",
     ),
     ...named("apps/cli/src", "race/race.slow scenario/scenario.slow timing/timing-and-check.slow"),
-    ...named("apps/page/src", "incident/agreement.slow lessons/lessons.slow"),
+    ...named("apps/page/src", "lessons/lessons.slow"),
     ...named("packages/etcd-server/src", "server/slow-watcher.slow"),
     ...named("packages/experiments/src", "comparison/predict.slow scenarios/satoshis.slow"),
     ...named("packages/lab/src", "nodes/describe-lab-network.slow"),
