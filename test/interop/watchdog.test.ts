@@ -114,7 +114,8 @@ async function setUp(t: TestContext, isSecure = false) {
 
 /** At a TTL of 60 s, the watchdog kills 4 s before the lease expires. */
 const toleratedStallMs = 3000;
-const options = { ...needs(parts.etcdctl, parts.bash), timeout: 300_000, concurrency: 4 };
+/** The timeout is for all tests together. */
+const options = { ...needs(parts.etcdctl, parts.bash), timeout: 900_000, concurrency: 4 };
 
 describe("the watchdog", options, () => {
   test("kills a partitioned leader before its successor is elected", async (t) => {
