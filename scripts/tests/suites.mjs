@@ -57,7 +57,7 @@ const sweep = named("test/simulation", "sweep.slow");
 const memberSweep = named("test/simulation/members", "members.slow");
 
 /**
- * The gate costs about three times the CPU time of `npm test`, so make room before you add to it.
+ * The gate costs about 3.5 times the CPU time of `npm test`, so make room before you add to it.
  * None of its tests may need a quiet machine.
  */
 function listGate() {
