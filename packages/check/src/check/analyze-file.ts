@@ -9,7 +9,6 @@ import type { FileResults, LintFileSettings } from "./linted-file.ts";
 
 /** The results for a file, before its rule violations are formatted as findings. */
 export interface AnalyzedFile extends Analysis, FileResults {
-  /** The findings in embedded files, such as a script in a ConfigMap. */
   readonly embedded: readonly Finding[];
 }
 

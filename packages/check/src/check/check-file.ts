@@ -155,7 +155,6 @@ async function createReport(
   return { ...withEvidence(report, analyzed, isAboutLnd), subjects: analyzed.facts.subjects };
 }
 
-/** Selects the settings that the rules read. */
 function toLintSettings(settings: CheckSettings) {
   const { contract = "serving", kind, role, timeoutMs, readFile, kubernetes } = settings;
   const { listFiles, manifests, asCluster, isSingleNode, etcdLatencyMs } = settings;

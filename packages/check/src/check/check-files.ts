@@ -6,7 +6,7 @@ import { type CheckReport, outcomeOf } from "../model/check-report.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import { readFence } from "../model/deployment/fence.ts";
 import { mayConcernLnd, mentionsElection } from "../model/files/relevance.ts";
-import { SourceError } from "../model/files/source-error.ts";
+import { tryParse } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import { type Finding, isSameFinding } from "../model/finding.ts";
 import { hasCertainError } from "./certain-error.ts";
@@ -130,7 +130,6 @@ function isSingleNodeFolder(sources: readonly SourceText[]): boolean {
 const infrastructurePattern =
   /\b(?:Service|PodDisruptionBudget|\w*Secret|Certificate|Namespace)["\s,]|NetworkPolicy|rbac\.authorization|etcd|postgres/;
 
-/** Simulates the Kubernetes objects of all files as one deployment. */
 async function simulateTogether(
   sources: readonly SourceText[],
   settings: CheckSettings,
@@ -214,12 +213,9 @@ function readManifest(
   source: SourceText,
   { kind: name, manifests }: CheckSettings,
 ): Deployment | undefined {
-  try {
+  return tryParse(() => {
     if (!source.text.includes("apiVersion")) return undefined;
     const kind = detectFileKind(source, name);
     return kind.name === "kubernetes" ? kind.read(source, { manifests }) : undefined;
-  } catch (error) {
-    if (error instanceof SourceError) return undefined;
-    throw error;
-  }
+  });
 }

@@ -68,7 +68,6 @@ export interface CheckProxiesOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Delay before the supervisor restarts a node. */
 const restartMs = 2000;
 /**
  * Number of scenarios that run concurrently for one proxy. All nodes and clients share this
@@ -218,7 +217,6 @@ async function runScenario(
 /** An unused address, for configurations that do not refer to `leaderlab proxy`. */
 export const placeholderProxy = { host: "127.0.0.1", grpcPort: 1, restPort: 1, adminPort: 1 };
 
-/** Starts a proxy and whatever it depends on, and returns the endpoints for its clients. */
 async function startProxy(
   proxy: ProxyUnderTest,
   lab: ProxyLab,

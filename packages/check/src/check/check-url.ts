@@ -70,7 +70,6 @@ export async function checkUrl(text: string, options: CheckOptions = {}): Promis
   return new Silencer([], settings).applyToOne({ ...report, target, notices });
 }
 
-/** Removes the names and positions that refer to the generated manifest. */
 function hideGeneratedPod(report: CheckReport): CheckReport {
   const withoutPosition = <Part extends { readonly position?: unknown }>({
     position: _position,
@@ -89,7 +88,6 @@ function hideGeneratedPod(report: CheckReport): CheckReport {
   };
 }
 
-/** Parses a URL. Returns an error message if it is invalid. */
 function parseUrl(text: string): URL | string {
   const example = "https://localhost:8080/v1/state";
   if (!URL.canParse(text)) return `--url takes a URL such as ${example}, not ${quoteInput(text)}`;

@@ -4,7 +4,7 @@ import { removeUnreadIncludes } from "../formats/proxies/includes/unread-include
 import { allProxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { lndPools } from "../model/deployment/lnd-pools.ts";
 import { getFilePosition } from "../model/files/expanded-config.ts";
-import { SourceError } from "../model/files/source-error.ts";
+import { tryParse } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import { cleanPath } from "../model/route/file-mount.ts";
 import type { LintFileSettings } from "./linted-file.ts";
@@ -58,13 +58,10 @@ function expandIncludes(source: SourceText, settings: IncludeSettings) {
   const formats = allProxyFormats.filter(
     ({ includes }) => includes && source.text.includes(includes.directive),
   );
-  try {
+  // A parse error is reported when the file itself is checked.
+  return tryParse(() => {
     const format = formats.find(({ name }) => name === detectFileKind(source, settings.kind).name);
     const syntax = format?.includes;
     return format && syntax && { format, syntax, ...expandSource(syntax, source, settings) };
-  } catch (error) {
-    // The error is reported when the file itself is checked.
-    if (error instanceof SourceError) return undefined;
-    throw error;
-  }
+  });
 }

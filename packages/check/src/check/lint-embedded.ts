@@ -128,7 +128,6 @@ function hideSecretContent(
   };
 }
 
-/** Translates the results for an embedded file to positions in the outer file. */
 function toOuterFile({ name, text }: EmbeddedFile, inner: SourceText, linted: EmbeddedResult) {
   const positions = new SourcePositions(inner);
   const toRange = (position: Position) => positions.offsetsOf(position);

@@ -8,7 +8,7 @@ import type { JointFacts } from "../model/cluster/evaluated-cluster.ts";
 import { noObjects } from "../model/deployment/workload.ts";
 import { type ExpandedConfig, getFilePosition } from "../model/files/expanded-config.ts";
 import { mayConcernLnd } from "../model/files/relevance.ts";
-import { SourceError } from "../model/files/source-error.ts";
+import { SourceError, tryParse } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Notice } from "../model/finding.ts";
 import { cleanPath } from "../model/route/file-mount.ts";
@@ -16,9 +16,7 @@ import { checkSource } from "./check-file.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import { isHostService } from "./hosts/host-files.ts";
 
-/** A file that a Compose service mounts. */
 interface Mount {
-  /** The compose file that mounts it. */
   readonly project: SourceText;
   /** Set if the file configures a proxy that cannot be started here. Says why. */
   readonly skipNotice?: Notice | undefined;
@@ -108,10 +106,5 @@ export async function runMountedSource(
 }
 
 function detectKind(source: SourceText): string | undefined {
-  try {
-    return detectFileKind(source).name;
-  } catch (error) {
-    if (error instanceof SourceError) return undefined;
-    throw error;
-  }
+  return tryParse(() => detectFileKind(source).name);
 }

@@ -3,7 +3,6 @@ import { ruleTable } from "../rules/rule-table.ts";
 
 let vocabulary: ReadonlySet<string> | undefined;
 
-/** Returns the words that the rules' own texts use, in lower case. */
 function getVocabulary(): ReadonlySet<string> {
   vocabulary ??= new Set(
     Object.values(ruleTable).flatMap(

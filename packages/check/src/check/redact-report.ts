@@ -61,7 +61,6 @@ export function redactReport(
   };
 }
 
-/** Returns a predicate that is true for edits that contain a secret or change a Secret's data. */
 function createEditFilter(source: SourceText, redact: (text: string) => string) {
   const positions = new SourcePositions(source);
   const secretRanges = [...findSecretValues(source)].map(({ range }) => range);
@@ -72,7 +71,6 @@ function createEditFilter(source: SourceText, redact: (text: string) => string) 
   };
 }
 
-/** Hides the secrets in a probe's command, path or headers. */
 function redactAction(action: ProbeAction, redact: (text: string) => string): ProbeAction {
   if (action.kind === "exec") return { ...action, command: action.command.map(redact) };
   if (action.kind !== "http") return action;

@@ -8,9 +8,7 @@ import { emptyResult, type RunResults } from "./run-results.ts";
 /** The containers to run, and the results that linting already produced. */
 export interface ContainerRunInput {
   readonly containers: readonly ProbedContainer[];
-  /** The probes' results in the virtual shell. */
   readonly tables: readonly TruthTable[];
-  /** The containers whose probes also run in a real shell. */
   readonly realShellContainers: readonly ProbedContainer[];
   /** Probes that call a program the virtual shell lacks. A run in a real shell replaces their guessed results. */
   readonly guessedProbes: readonly string[];
@@ -91,7 +89,6 @@ async function runScenarios(
   return verdicts;
 }
 
-/** Returns whether the readiness probe passes on a leader with a locked wallet, and is allowed to. */
 function mayPassWhileLocked({ probes }: ProbedContainer, tables: readonly TruthTable[]): boolean {
   const readiness = probes.find(({ role }) => role === "readiness");
   const rows = tables.find(({ probe }) => probe === readiness?.name)?.rows ?? [];

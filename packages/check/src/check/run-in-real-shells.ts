@@ -13,7 +13,6 @@ import { type CheckSettings, getContract } from "./check-settings.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
 import { listDurations, timeoutFinding } from "./timeout-finding.ts";
 
-/** The maximum number of probes per file that run on this machine. */
 const maxProbes = 50;
 
 /**

@@ -2,7 +2,7 @@ import { detectFileKind } from "../formats/file-kinds.ts";
 import { lndConfKind } from "../formats/manifests/lnd-conf/lnd-conf-kind.ts";
 import { readConf } from "../formats/manifests/lnd-conf/read-conf.ts";
 import type { CheckReport } from "../model/check-report.ts";
-import { SourceError } from "../model/files/source-error.ts";
+import { tryParse } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import { isSameFinding } from "../model/finding.ts";
 import { duplicateIds } from "./duplicate-ids.ts";
@@ -34,12 +34,11 @@ export function withDuplicateIds(
 
 /** Returns whether a file is a valid lnd.conf. Detection may fail for a file that was checked with `--kind`. */
 function isLndConf(source: SourceText): boolean {
-  try {
-    if (detectFileKind(source) !== lndConfKind) return false;
-    readConf(source);
-    return true;
-  } catch (error) {
-    if (error instanceof SourceError) return false;
-    throw error;
-  }
+  return (
+    tryParse(() => {
+      if (detectFileKind(source) !== lndConfKind) return false;
+      readConf(source);
+      return true;
+    }) ?? false
+  );
 }

@@ -41,7 +41,6 @@ export interface Facts {
   readonly nodeRoutes: readonly ResolvedRoute[];
   /** The routes whose first node this file defines. Each is reported with one file only. */
   readonly routes: readonly ResolvedRoute[];
-  /** The Kubernetes clusters whose first workload this file defines. */
   readonly clusters: readonly EvaluatedCluster[];
   readonly probes: readonly ProbeFacts[];
   readonly nodes: readonly NodeFacts[];
@@ -126,6 +125,7 @@ function withHostNode(deployment: Deployment, node: DeclaredNode | undefined): D
   const { unit, nodes = [], notices, unjudged = [] } = deployment;
   if (unit === undefined || node?.effective === undefined) return deployment;
   const { election, flags, unverified } = node.effective;
+  // The unit alone left these parts unverified, but its lnd.conf settles them.
   const resolved = (nodes[0]?.effective?.unverified ?? []).filter(
     (part) => !unverified.some(({ message }) => message === part.message),
   );
@@ -158,7 +158,6 @@ export async function simulateJointDeployment(
   return establishJointFacts(deployment, await runProbes(deployment, settings), settings);
 }
 
-/** Establishes the facts that need every file of a deployment. */
 async function establishJointFacts(
   deployment: Deployment,
   probes: readonly EvaluatedProbe[],

@@ -9,7 +9,6 @@ import { explainUnsupportedFile, kindsByName } from "./kind-by-name.ts";
 
 /** A file that is embedded in YAML, as in a ConfigMap, a Secret, Helm values or a Compose config. */
 export interface EmbeddedFile {
-  /** Its key, such as `haproxy.cfg`. */
   readonly name: string;
   readonly text: ScriptText;
   /** Whether it is the data of a Secret, which no report may quote. */

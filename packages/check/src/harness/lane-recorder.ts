@@ -9,14 +9,12 @@ export interface LaneChange extends Pick<LaneSegment, "label" | "tone"> {
 export class LaneRecorder {
   readonly #changes = new Map<string, LaneChange[]>();
 
-  /** Records a change. The changes of one lane must be in chronological order. */
   note(name: string, change: LaneChange): void {
     const changes = this.#changes.get(name) ?? [];
     this.#changes.set(name, changes);
     changes.push(change);
   }
 
-  /** Returns the lanes for a period, with times relative to its start. */
   lanes(fromMs: number, toMs: number): readonly Lane[] {
     return [...this.#changes].map(([name, changes]) => ({
       name,
@@ -25,7 +23,6 @@ export class LaneRecorder {
   }
 }
 
-/** Converts changes to segments, merging adjacent ones that are equal. */
 function toSegments(
   changes: readonly LaneChange[],
   fromMs: number,

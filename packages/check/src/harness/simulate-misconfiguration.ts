@@ -9,7 +9,6 @@ import { RunRecord } from "./kubernetes/run-record.ts";
 /** A node to simulate, with the mistakes in its configuration. */
 export interface MisconfiguredNode extends NodeMisconfiguration {
   readonly name: string;
-  /** The flags for its version and election timings. */
   readonly timings: readonly string[];
 }
 

@@ -31,7 +31,6 @@ export type Weight = Severity | "unjudged";
 
 interface PolicyRow {
   readonly weight: Weight;
-  /** The row's description in the generated documentation. */
   readonly text: string;
   applies(impact: Impact): boolean;
 }

@@ -35,12 +35,10 @@ export class SubjectTree {
     }
   }
 
-  /** Returns the subject that directly contains another, or the subject itself if none does. */
   getParent(subject: string): string {
     return this.#parents.get(subject) ?? subject;
   }
 
-  /** Returns whether `subject` is `ancestor` or lies within it. */
   contains(ancestor: string, subject: string): boolean {
     const parent = this.#parents.get(subject);
     return subject === ancestor || (parent !== undefined && this.contains(ancestor, parent));
@@ -52,12 +50,10 @@ export class SubjectTree {
     return parent ? this.listOwners(parent) : (this.#clusters.get(subject) ?? [subject]);
   }
 
-  /** Returns whether a subject is a Kubernetes Service. */
   isService(subject: string): boolean {
     return this.#services.has(subject);
   }
 
-  /** Returns whether two subjects have a workload or service in common. */
   sharesOwner(a: string, b: string): boolean {
     return this.listOwners(a).some((owner) => this.listOwners(b).includes(owner));
   }

@@ -139,7 +139,6 @@ function listFailures(report: CheckReport): readonly string[] {
   ];
 }
 
-/** Suggests `leaderlab fix`, or else `leaderlab explain`, or else where to look in the report. */
 function suggestNextStep(report: CheckReport): string {
   const { target, findings, tables, scenarios } = report;
   const errors = findings.filter((finding) => isFailure(finding, report));

@@ -36,19 +36,18 @@ export function summarizeFolder(
     [judgedCount - charts.length, "file"],
   ]).join(" and ");
   const outcome = overallOutcome(reports);
+  const showsInconclusive =
+    inconclusiveCount > 0 &&
+    (judgedCount > 0 || checked.some(({ evidence }) => evidence !== undefined));
+  const evidenceNote = evidence.length > 0 ? ` (${evidence.join(", ")})` : "";
   const details = [
     ...formatCounts([
       [countFindings("error"), "error"],
       [outcome === "holds" ? 0 : countFindings("warning"), "warning"],
       [outcome === "holds" ? 0 : listSilenced(reports).length, "silenced finding"],
     ]),
-    ...(judgedCount > 0
-      ? [`${targets} checked${evidence.length > 0 ? ` (${evidence.join(", ")})` : ""}`]
-      : []),
-    ...(inconclusiveCount > 0 &&
-    (judgedCount > 0 || checked.some(({ evidence }) => evidence !== undefined))
-      ? [`${inconclusiveCount} not judged`]
-      : []),
+    ...(judgedCount > 0 ? [`${targets} checked${evidenceNote}`] : []),
+    ...(showsInconclusive ? [`${inconclusiveCount} not judged`] : []),
     ...(skippedScripts > 0 ? [`${pluralize(skippedScripts, "script")} not judged`] : []),
     ...(skippedFiles > 0
       ? [`${pluralize(skippedFiles, judgedCount > 0 ? "other file" : "file")} skipped`]
@@ -63,7 +62,6 @@ export function summarizeFolder(
   return outcome === "holds" ? markPass(line, reports, style) : style.bad(line);
 }
 
-/** Returns the Chart.yaml of each Helm chart that was judged. */
 function listCharts(reports: readonly CheckReport[], { sourceOf }: ReportContext): string[] {
   return reports
     .filter((report) => report.evidence?.kind === "kubernetes")

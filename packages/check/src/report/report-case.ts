@@ -81,7 +81,6 @@ export function listRatedCases(report: CheckReport): readonly RatedCase[] {
   ]);
 }
 
-/** Returns a case for each finding, and a passing case for each subject without findings. */
 function ruleCases(report: CheckReport): readonly RatedCase[] {
   const { target, probes, findings, tables, silenced = [] } = report;
   const all = [...findings, ...silenced];
@@ -135,7 +134,6 @@ function findingCase(
   };
 }
 
-/** Returns a skipped case for each silenced finding, and a warning for each comment that silences nothing. */
 function silencingCases({ silenced = [], unusedIgnores = [] }: CheckReport): readonly RatedCase[] {
   return [
     ...silenced.map((finding) => ({

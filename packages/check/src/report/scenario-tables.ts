@@ -86,7 +86,6 @@ function renderList(
   ];
 }
 
-/** Lists each failed requirement once, with the scenarios in which it failed. */
 function renderFailures(
   scenarios: readonly ScenarioVerdict[],
   total: number,

@@ -78,12 +78,10 @@ function renderReport(report: CheckReport, context: ReportContext, style: Style)
   return sections.join("\n\n");
 }
 
-/** Renders the closing remarks, and then the verdict as a paragraph of its own. */
 function renderEnding(remarks: readonly string[], verdict: string, style: Style): string {
   return style.wrap([...remarks, ...(remarks.length > 0 ? [""] : []), verdict].join("\n"));
 }
 
-/** Renders a cluster's routes and what it survives, as one paragraph. */
 function clusterLines(
   { routes = [], survivals = [] }: CheckReport,
   style: Style,
@@ -122,7 +120,7 @@ function resultTableLines(
   ];
 }
 
-/** Renders a note on split brain or several ready nodes in the omitted rows, and the --verbose hint. */
+/** Mentions any split brain or overlap of ready nodes that the omitted rows show, and suggests --verbose. */
 function omittedRowLines(reports: readonly CheckReport[], style: Style): readonly string[] {
   // After a failure, a note about lnd's own behavior would distract from the cause.
   const overlap = overallOutcome(reports) === "broken" ? [] : describeOverlap(reports);
@@ -149,7 +147,6 @@ function conclusionLine(report: CheckReport, style: Style): string {
     : style.bad(`✗ ${conclusion}`);
 }
 
-/** Renders all notices as one paragraph. */
 function noticeLines({ notices }: CheckReport, style: Style): readonly string[] {
   const lines = notices.map(({ message, position }) => {
     const location = position === undefined ? "" : `${visibleText(formatPosition(position))}: `;
@@ -158,7 +155,6 @@ function noticeLines({ notices }: CheckReport, style: Style): readonly string[] 
   return lines.length === 0 ? [] : [lines.join("\n")];
 }
 
-/** Renders the silenced findings and the unused comments as one paragraph. */
 function silencingLines(reports: readonly CheckReport[], style: Style): readonly string[] {
   const lines = describeSilencing(reports).map((line) => style.dim(style.wrap(visibleText(line))));
   return lines.length === 0 ? [] : [lines.join("\n")];
@@ -177,7 +173,6 @@ function renderSummary(reports: readonly CheckReport[], style: Style): string {
   return style.bad(`✗ ${clauses.join(", and ")}.`);
 }
 
-/** Renders whether a cluster survives a failover, a rollout and a drain. */
 function survivalLines(
   { subject, answers }: Survival,
   style: Style,

@@ -72,11 +72,9 @@ export async function analyzeDeployment(
   };
 }
 
-/** Tags unverified parts with the rule that an ignore comment must name. */
 const withRule = (parts: readonly Unjudged[], rule: RuleId) =>
   parts.map((part) => ({ rule, ...part }));
 
-/** Returns whether enough of a node's options are known for the rules to check it. */
 function isJudgedNode({ isFile, entries, effective }: DeclaredNode): boolean {
   return isFile === true
     ? entries.length > 0

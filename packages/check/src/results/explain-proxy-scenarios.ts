@@ -7,13 +7,11 @@ import { isError, type NamedMatch } from "../rules/rule.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 
 interface ProxyRunContext {
-  /** Where the proxy's health check is configured. */
   readonly position?: Position;
   /** The session TTL of the user's nodes. Without it, every unmet requirement is an error. */
   readonly ttlSeconds?: number;
 }
 
-/** The rule and impact to report for an unmet requirement. */
 interface Cause {
   readonly rule: RuleId;
   /** Default: the rule's. */

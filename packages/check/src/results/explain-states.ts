@@ -89,7 +89,6 @@ export const asBreach = (match: NamedMatch): NamedMatch => ({
   impact: { consequence: "breach" },
 });
 
-/** Creates matches for the wrong probe results that no static rule predicted. */
 function describeWrongStates(
   table: TruthTable,
   known: readonly NamedMatch[],
@@ -137,7 +136,6 @@ function describeHang(table: TruthTable, tables: readonly TruthTable[], subjects
   return { impact, message: message + suffix };
 }
 
-/** Returns a function that maps a wrong result to the rule that reports it. */
 function createRulePicker({ role, rows }: TruthTable): (row: StateVerdict) => RuleId {
   const isWrongIn = (name: string) => rows.some((row) => row.state === name && breaks(row));
   return ({ state, expected }) => {

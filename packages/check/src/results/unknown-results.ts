@@ -25,7 +25,6 @@ export function explainUnjudged(
   return { subject, message: reason, position };
 }
 
-/** Returns whether a script's result is unknown in a state that matters for the contract. */
 function isUnknown(results: ProbeResults): boolean {
   const { parsed, role, script, settings } = results;
   if (script === undefined) return false;
@@ -47,7 +46,6 @@ function isUnknown(results: ProbeResults): boolean {
   );
 }
 
-/** Explains why a result is unknown, and points to the call of the program that it depends on. */
 function explainUnknown({ parsed, script, wait, callsUnknownProgram }: ProbeResults): Unjudged {
   const { name, role } = parsed.probe;
   const unknown = [...(script?.unknown ?? [])];
@@ -74,7 +72,6 @@ function explainUnknown({ parsed, script, wait, callsUnknownProgram }: ProbeResu
   return { subject: name, message: `${name}: ${reason}`, ...(position && { position }) };
 }
 
-/** Returns a program's path as the script writes it. */
 function findProgramPath(program: string, command: SimpleCommand | undefined): string {
   if (program === internalPrograms.connect) return "a connection through /dev/tcp";
   const words = (command?.words ?? []).map((word) => literalText(word) ?? "");

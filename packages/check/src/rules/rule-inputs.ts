@@ -26,7 +26,6 @@ export interface ProbeInput extends ProbeFacts {
 export interface RuleInputs {
   readonly link: { readonly link: ResolvedLink };
   readonly probe: ProbeInput;
-  /** A postStart hook. */
   readonly hook: ProbeInput;
   readonly node: NodeFacts;
   /** The whole file, for a rule that compares its parts or reports only one of them. */

@@ -22,7 +22,6 @@ export interface RuleMatch {
   readonly edits?: readonly (Edit | undefined)[] | undefined;
   /** Whether the message may quote a Secret. The report then shows the rule's generic text instead. */
   readonly isSecret?: boolean | undefined;
-  /** The Kubernetes scenarios in which it was observed. */
   readonly scenarios?: readonly ScenarioName[];
 }
 
@@ -65,7 +64,6 @@ export interface CheckRule extends Omit<Rule, "advice" | "severity"> {
   readonly check: Checks;
   /** Whether `fix` also applies to this rule's notes, because the change has no downside. */
   readonly isFixedAsNote?: boolean;
-  /** Whether only its first match in a file is reported. */
   readonly isReportedOnce?: boolean;
   /** Whether the terminal shows only its title, in the summary, because nearly every cluster has it. */
   readonly isSummarized?: boolean;

@@ -10,7 +10,6 @@ export interface ClusterManifestOptions {
   /** Default: three replicas with `Parallel` pod management and `OnDelete` updates. */
   readonly spec?: string;
   readonly image?: string;
-  /** Additional YAML documents. */
   readonly objects?: readonly string[];
 }
 

@@ -12,9 +12,7 @@ export interface Fixture {
   readonly description: string;
   readonly kind: "kubernetes" | "compose" | "script";
   readonly source: SourceText;
-  /** The role of the probe under test; a file with several probes has one of each role. */
   readonly role: ProbeRole;
-  /** The contract that its author intended. */
   readonly contract: TrafficContract;
   /** The rules that it breaks, in order and without duplicates. Empty for a correct probe. */
   readonly rules: readonly RuleId[];

@@ -3,7 +3,6 @@ import { SourceError } from "../model/files/source-error.ts";
 import { SourcePositions } from "../model/files/source-positions.ts";
 import type { Edit, Position } from "../model/finding.ts";
 
-/** Returns the part of a text that a position covers. */
 export function getTextAt(text: string, position: Position | undefined): string | undefined {
   return position && text.slice(...new SourcePositions({ file: "", text }).offsetsOf(position));
 }

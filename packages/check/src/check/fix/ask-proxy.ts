@@ -57,7 +57,6 @@ export async function askProxy(
   }
 }
 
-/** Creates the placeholder addresses and the self-signed certificate that the copy uses. */
 async function createTargets(folder: string, clock: Clock): Promise<RewriteTargets> {
   const { cert, key } = await createCertificate({
     curve: "P-256",

@@ -146,7 +146,6 @@ interface Attempt {
   readonly selection?: FixSelection;
 }
 
-/** Returns the whole-line edits that turn a file into `text`. */
 function diffToEdits(source: SourceText, text: string): readonly Edit[] {
   const positions = new SourcePositions(source);
   const changes: Replacement[] = [];
@@ -165,7 +164,6 @@ function diffToEdits(source: SourceText, text: string): readonly Edit[] {
   }));
 }
 
-/** Picks the best candidate for each subject that has findings. */
 async function selectFixes(
   source: SourceText,
   before: readonly Finding[],
@@ -195,12 +193,11 @@ async function selectFixes(
   return selection;
 }
 
-/** Scores findings so that one error outweighs any number of warnings. */
+/** Lower is better. One error counts as much as 1000 warnings. */
 function score(findings: readonly Finding[]): number {
   return findings.reduce((sum, { severity }) => sum + (severity === "error" ? 1000 : 1), 0);
 }
 
-/** Returns whether the score has improved without a new error. */
 function isBetter(after: readonly Finding[], before: readonly Finding[]): boolean {
   const isNew = (finding: Finding) => !before.some((old) => hasSameRuleAndSubject(old, finding));
   return (

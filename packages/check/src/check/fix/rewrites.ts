@@ -69,7 +69,6 @@ const harmlessPrograms = new Set(
    sleep break continue echo printf sh bash dash ash return export sed awk`.split(/\s+/),
 );
 
-/** Explains why a script cannot be replaced as a whole, or returns undefined if it can. */
 function findObstacle(probe: ProbeResults): string | undefined {
   if (probe.syntaxError !== undefined) return "its script is not understood";
   if (probe.wait !== undefined) return "it does more than wait";
@@ -99,7 +98,6 @@ function isBackgroundOrFunction(command: ShellCommand): boolean {
   return command.kind === "background" || command.kind === "function";
 }
 
-/** Replaces the condition of each loop that waits for lnd's state. */
 function replaceLoopConditions(probe: ProbeResults, check: string): readonly (Edit | undefined)[] {
   const { script } = probe.parsed;
   // Loops that wait for different hosts cannot share one check.

@@ -16,7 +16,7 @@ import { toMountedFile } from "../../model/deployment/launch.ts";
 import { lndPools } from "../../model/deployment/lnd-pools.ts";
 import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import { mayConcernLnd } from "../../model/files/relevance.ts";
-import { SourceError } from "../../model/files/source-error.ts";
+import { tryParse } from "../../model/files/source-error.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { baseName } from "../../model/route/file-mount.ts";
 import type { CheckSettings } from "../check-settings.ts";
@@ -36,17 +36,14 @@ export function readHostFile(source: SourceText, settings: CheckSettings): HostF
     lndConfKind.recognises(source) ||
     systemdKind.recognises(source);
   if (!mayBeHostFile || isExample(source) || source.renderedFrom !== undefined) return undefined;
-  try {
+  return tryParse(() => {
     const kind = detectFileKind(source, settings.kind);
     if (![lndConfKind, systemdKind, composeKind].includes(kind)) return undefined;
     const deployment = kind.read(source, settings);
-    const [node] =
-      kind !== composeKind || isHostService(deployment) ? (deployment.nodes ?? []) : [];
+    if (kind === composeKind && !isHostService(deployment)) return undefined;
+    const [node] = deployment.nodes ?? [];
     return node?.launch && { source, node, settings };
-  } catch (error) {
-    if (error instanceof SourceError) return undefined;
-    throw error;
-  }
+  });
 }
 
 /** Returns whether a Compose project only runs lnd on its host's network, as a systemd unit would. */
@@ -63,16 +60,14 @@ export interface HostProxy {
 export function readHostProxy(source: SourceText, settings: CheckSettings): HostProxy | undefined {
   if (isExample(source) || source.renderedFrom !== undefined) return undefined;
   if (!mayConcernLnd(withIncludedText(source, settings))) return undefined;
-  try {
+  return tryParse(() => {
     const kind = detectFileKind(source, settings.kind);
     if (!(kind.name in proxyFormats || kind.name === "keepalived")) return undefined;
     const deployment = kind.read(source, settings);
-    const lndPartCount = lndPools(deployment.pools ?? []).length + deployment.containers.length;
-    return lndPartCount > 0 ? { source, deployment } : undefined;
-  } catch (error) {
-    if (error instanceof SourceError) return undefined;
-    throw error;
-  }
+    const concernsLnd =
+      lndPools(deployment.pools ?? []).length > 0 || deployment.containers.length > 0;
+    return concernsLnd ? { source, deployment } : undefined;
+  });
 }
 
 /** Reads the `leaderlab proxy` that a systemd unit starts, if any. */
@@ -146,15 +141,16 @@ export function combineUnitAndConf(
 ): DeclaredNode {
   if (unit.node.isUnit !== true) return unit.node;
   const { readFile: readNextToConf = () => undefined } = conf.settings;
-  let nodes = 1;
+  // Reading an environment file raises this to the number of its versions.
+  let nodeCount = 1;
   const readEnvFile = (ordinal: number, path: string, shared: string | undefined) => {
     const text = readNextToConf(baseName(path)) ?? shared;
     if (text !== undefined || !confs.includes(conf)) return text;
     const versions = findEnvFiles(conf, baseName(path));
     if (confs.length > 1 && versions.length !== confs.length) return undefined;
-    if (confs.length === 1) nodes = Math.max(nodes, versions.length);
-    const version = versions[confs.indexOf(conf) + ordinal];
-    return version && readNextToConf(version);
+    if (confs.length === 1) nodeCount = Math.max(nodeCount, versions.length);
+    const versionPath = versions[confs.indexOf(conf) + ordinal];
+    return versionPath && readNextToConf(versionPath);
   };
   const readNode = (ordinal: number) =>
     readUnit(unit.source, unit.settings, (path, shared) => readEnvFile(ordinal, path, shared))
@@ -172,7 +168,7 @@ export function combineUnitAndConf(
     };
     return { main: { ...main, readFile } };
   };
-  return { ...node, nodes, launch: { ...launch, processes } };
+  return { ...node, nodes: nodeCount, launch: { ...launch, processes } };
 }
 
 const maxSearchDepth = 5;
@@ -193,8 +189,10 @@ function findEnvFiles({ source, settings }: HostFile, name: string): readonly st
   if (sameName.length > 0) return sameName;
   // The real file may be kept out of the repository, so accept only names that resemble it.
   const stem = name.replace(/\.env$/, "");
+  const isGenericName = /^(?:lnd|node|watchdog|%\w)$/.test(stem);
+  // Matches names such as `host1.env` and `node-a.env`.
+  const perHostName = /^[a-z]+-?(?:\d+|-[a-z])\.env$/;
   const isForHost = (item: string) =>
-    item.includes(stem) ||
-    (/^(?:lnd|node|watchdog|%\w)$/.test(stem) && /^[a-z]+-?(?:\d+|-[a-z])\.env$/.test(item));
+    item.includes(stem) || (isGenericName && perHostName.test(item));
   return paths.filter((path) => path.endsWith(".env") && isForHost(baseName(path)));
 }

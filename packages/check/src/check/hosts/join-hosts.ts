@@ -15,7 +15,6 @@ import { combineUnitAndConf, findCommonFolder, findUnit, listNearest } from "./h
 /** Comparing files takes quadratic time, so above this limit each file is checked by itself. */
 const maxHostFiles = 500;
 
-/** A node on a plain host, and the files that configure it. */
 interface HostNode {
   readonly node: DeclaredNode;
   /** The deepest folder that it shares with another node, such as `prod/`. Used to tell environments apart. */
@@ -47,7 +46,7 @@ export async function joinHosts(
   const groups = groupHosts(new Map(hosts.map(({ node, folder }) => [node, folder])));
   // With several clusters, the files do not say which proxy belongs to which.
   const clusterProxies = groups.length === 1 ? proxies : [];
-  const hostSetting = {
+  const hostContext = {
     proxies: clusterProxies.map(({ deployment }) => markLeaderProxies(deployment, leaderPorts)),
     leaderPools: groups.length === 1 ? leaderProxies.flatMap(({ pools }) => pools) : [],
     hasEtcdCluster,
@@ -58,7 +57,7 @@ export async function joinHosts(
   for (const group of groups) {
     const members = hosts.filter(({ node }) => group.members.some((item) => item.node === node));
     const isGuessed = group.isGuessed || group.members.length > members.length;
-    const route = resolveRoute(members, isGuessed, hostSetting);
+    const route = resolveRoute(members, isGuessed, hostContext);
     const brokenAt = route.links.find(({ status }) => status === "broken")?.position;
     // The route appears in one report only: that of the file with the mistake, or else the first.
     const reporter = members.find(({ conf }) => conf.source.file === brokenAt?.file) ?? members[0];
@@ -81,7 +80,7 @@ export async function joinHosts(
 function resolveRoute(
   members: readonly HostNode[],
   isGuessed: boolean,
-  hostSetting: HostContext,
+  hostContext: HostContext,
 ): ResolvedRoute {
   const confs = members.map(({ conf }) => conf);
   const subject =
@@ -92,7 +91,7 @@ function resolveRoute(
   const route = resolveHostRoute(
     { subject, nodes, workloads: [] },
     confs[0]?.node.launch?.position,
-    hostSetting,
+    hostContext,
   );
   if (!isGuessed) return route;
   const links = route.links.map(({ defects = [], ...link }) => ({

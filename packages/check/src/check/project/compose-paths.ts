@@ -1,5 +1,5 @@
 import { interpolate, readEnvFile } from "../../formats/manifests/compose/compose-variables.ts";
-import { SourceError } from "../../model/files/source-error.ts";
+import { tryParse } from "../../model/files/source-error.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { yamlRoots } from "../../model/files/yaml-document.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../model/files/yaml-node.ts";
@@ -9,9 +9,7 @@ import { readLocalFile } from "./sibling-reader.ts";
 
 const maxReferences = 200;
 
-/** The files that Compose reads in addition to those on its command line. */
 interface ComposeReferences {
-  /** The files that are included or extended, directly or not. */
   readonly files: readonly SourceText[];
   /** Their paths, and those of `.env`, `env_file` and `label_file`. Some may not exist. */
   readonly paths: readonly string[];
@@ -62,14 +60,13 @@ export function findComposeReferences(project: readonly SourceText[]): ComposeRe
 }
 
 function substituteVariables(text: string, knownValues: ReadonlyMap<string, string>): string {
-  try {
-    // Compose runs without the user's environment, so variables that are not in `knownValues` are empty.
-    const containerOnly = new Set(text.match(/\w+/g));
-    return interpolate(text, { knownValues, containerOnly });
-  } catch (error) {
-    if (error instanceof SourceError) return text;
-    throw error;
-  }
+  return (
+    tryParse(() => {
+      // Compose runs without the user's environment, so variables that are not in `knownValues` are empty.
+      const containerOnly = new Set(text.match(/\w+/g));
+      return interpolate(text, { knownValues, containerOnly });
+    }) ?? text
+  );
 }
 
 function listMapValues(node: YamlNode | undefined): readonly YamlNode[] {

@@ -2,7 +2,6 @@ import { readdirSync, statSync } from "node:fs";
 import { goReadError } from "@leaderlab/golang";
 import { join } from "./host-path.ts";
 
-/** The maximum number of files that are read from one folder tree. */
 const maxFiles = 20_000;
 /** Matches the names to skip: dependency folders and hidden files, except for CI configuration. */
 const skippedNamePattern = /^(node_modules|vendor|\.(?!github$|circleci$|gitlab-ci\.ya?ml$).*)$/;

@@ -1,7 +1,6 @@
 import { type Dirent, lstatSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "./host-path.ts";
 
-/** The maximum number of entries that are searched for links in one chart. */
 const maxEntries = 100_000;
 
 /** Returns whether `path` is `folder` or inside it. Does not resolve symbolic links. */

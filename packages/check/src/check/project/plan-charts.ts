@@ -57,7 +57,6 @@ export function planCharts(
   return { jobs, handledFiles };
 }
 
-/** Returns the files that a chart's templates load with `.Files`. They are checked as part of its output. */
 function findLoadedFiles(
   chart: string,
   sources: readonly SourceText[],
@@ -77,7 +76,6 @@ function findLoadedFiles(
 /** helm reads `--values` as a line of CSV. */
 const quoteCsv = (text: string) => (/[",]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
 
-/** Returns the chart folder of a Chart.yaml, or of a file under `templates/` that was passed by name. */
 function findChartFolder({ file, isInFolder }: SourceText): readonly string[] {
   if (basename(file) === "Chart.yaml") return [dirname(file)];
   const parent = /^(.*?)\/?\btemplates\//.exec(file)?.[1];

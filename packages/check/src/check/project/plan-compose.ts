@@ -2,10 +2,10 @@ import { mainNames, overrideNames } from "../../formats/manifests/compose/projec
 import { readCompose } from "../../formats/manifests/compose/read-compose.ts";
 import { mentionsLnd } from "../../model/files/mentions-lnd.ts";
 import { deploysLnd, mayConcernLnd } from "../../model/files/relevance.ts";
-import { SourceError } from "../../model/files/source-error.ts";
+import { tryParse } from "../../model/files/source-error.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { yamlRoots } from "../../model/files/yaml-document.ts";
-import { itemsAt, nodeAt, textAt } from "../../model/files/yaml-node.ts";
+import { entriesAt, itemsAt, nodeAt, textAt } from "../../model/files/yaml-node.ts";
 import { cleanPath } from "../../model/route/file-mount.ts";
 import { findComposeReferences, withRelativePaths } from "./compose-paths.ts";
 import { basename, dirname } from "./host-path.ts";
@@ -27,13 +27,7 @@ export function planComposeProjects(
   sources: readonly SourceText[],
   folders: readonly string[],
 ): RenderPlan {
-  const files = sources.filter(
-    ({ file, text }) =>
-      file !== "-" &&
-      /\.ya?ml$/.test(file) &&
-      /^(?:services|include):/m.test(text) &&
-      !/^apiVersion:/m.test(text),
-  );
+  const files = sources.filter(isComposeFile);
   const jobs: RenderJob[] = [];
   // A file that others extend is not a project, unless it has a default name such as compose.yaml.
   const extendedFiles = files.flatMap(listExtendedFiles);
@@ -42,15 +36,17 @@ export function planComposeProjects(
       (source) => extendedFiles.includes(cleanPath(source.file)) && !hasDefaultName(source),
     ),
   );
-  const sorted = files.toSorted((a, b) => Number(hasDefaultName(b)) - Number(hasDefaultName(a)));
-  for (const source of sorted) {
+  const defaultNamesFirst = files.toSorted(
+    (a, b) => Number(hasDefaultName(b)) - Number(hasDefaultName(a)),
+  );
+  for (const source of defaultNamesFirst) {
     if (handledFiles.has(source)) continue;
     const siblings = files.filter(
       (other) => other !== source && dirname(other.file) === dirname(source.file),
     );
     const overrideFile = hasDefaultName(source) ? findOverrideFile(source) : undefined;
     const project = listProjectFiles(source, siblings);
-    if (!project.some((item) => mayConcernLnd(item) || /^include:/m.test(item.text))) continue;
+    if (!project.some((item) => mayConcernLnd(item) || hasInclude(item))) continue;
     const override = siblings.find(({ file }) => file === overrideFile?.file);
     if (override !== undefined) handledFiles.add(override);
     const implicitOverride =
@@ -58,54 +54,69 @@ export function planComposeProjects(
     const loaded = [...project, ...implicitOverride];
     const { files: references, paths } = findComposeReferences(loaded);
     if (![...project, ...references].some(mayConcernLnd)) continue;
-    if (project.length === 1 && !needsTool(source, folders)) continue;
-    const args = [
-      ...loaded.map(({ file }) => `--file=${toLocalPath(file)}`),
-      ...selectProfiles(loaded),
-      "config",
-    ];
+    if (project.length === 1 && !needsComposeCli(source, folders)) continue;
+
     const ownFiles = source.isInFolder === true ? [source] : project;
     for (const item of ownFiles) handledFiles.add(item);
+    const linkedPaths = [...implicitOverride.map(({ file }) => file), ...paths];
     jobs.push({
-      target: source.file,
-      inputs: [...references, ...loaded],
+      ...createJob(source, loaded, references, folders),
       fallback: ownFiles,
-      env: stubSecrets(
-        [...references, ...loaded],
-        createSiblingReader(source.file, { folders, onRefused() {} })(".env"),
-      ),
-      safetyError: explainUnsafeLinks(
-        [...implicitOverride.map(({ file }) => file), ...paths],
-        findRoot(dirname(source.file), folders),
-      ),
-      adapt: (text) => withRelativePaths(text, dirname(source.file)),
       isFallbackExplained: project.length === 1,
-      commands: [
-        ["docker", "compose", ...args],
-        ["docker-compose", ...args],
-      ],
-      remoteReason: [...loaded, ...references].some(({ text }) => remoteFilePattern.test(text))
-        ? "it includes a remote file, and check never downloads anything"
-        : undefined,
+      safetyError: explainUnsafeLinks(linkedPaths, findRoot(dirname(source.file), folders)),
     });
   }
   return { jobs, handledFiles: [...handledFiles] };
 }
 
+/** Describes how to render the `loaded` files, which include or extend the `references`. */
+function createJob(
+  source: SourceText,
+  loaded: readonly SourceText[],
+  references: readonly SourceText[],
+  folders: readonly string[],
+): Omit<RenderJob, "fallback" | "safetyError"> {
+  const inputs = [...references, ...loaded];
+  const fileFlags = loaded.map(({ file }) => `--file=${toLocalPath(file)}`);
+  const args = [...fileFlags, ...selectProfiles(loaded), "config"];
+  const dotEnv = createSiblingReader(source.file, { folders, onRefused() {} })(".env");
+  return {
+    target: source.file,
+    inputs,
+    env: createSecretPlaceholders(inputs, dotEnv),
+    adapt: (text) => withRelativePaths(text, dirname(source.file)),
+    commands: [
+      ["docker", "compose", ...args],
+      ["docker-compose", ...args],
+    ],
+    remoteReason: inputs.some(({ text }) => remoteFilePattern.test(text))
+      ? "it includes a remote file, and check never downloads anything"
+      : undefined,
+  };
+}
+
+const isComposeFile = ({ file, text }: SourceText) =>
+  file !== "-" &&
+  /\.ya?ml$/.test(file) &&
+  /^(?:services|include):/m.test(text) &&
+  !/^apiVersion:/m.test(text);
+
+const hasInclude = ({ text }: SourceText) => /^include:/m.test(text);
+
 const hasDefaultName = ({ file }: SourceText) => mainNames.includes(basename(file));
 
 /** Returns placeholders for credentials that are set at deploy time, which Compose would leave empty. */
-function stubSecrets(files: readonly SourceText[], dotEnv = ""): NodeJS.ProcessEnv {
+function createSecretPlaceholders(files: readonly SourceText[], dotEnv = ""): NodeJS.ProcessEnv {
   const text = [dotEnv, ...files.map((file) => file.text)].join("\n");
   const names = [...text.matchAll(requiredVariablePattern)].map(([, name = ""]) => name);
+  // `NAME=value` and `NAME: value` count, but `NAME: ${NAME}` only passes the variable on.
   const isAssigned = (name: string) => new RegExp(`\\b${name}(?:=|: )(?!"?\\$\\{)`).test(text);
   const unset = names.filter((name) => /DSN|PASS|PW(?!D)|SECRET/.test(name) && !isAssigned(name));
   return Object.fromEntries(unset.map((name) => [name, `__${name}__`]));
 }
 
 function listExtendedFiles(source: SourceText): readonly string[] {
-  const services = nodeAt(yamlRoots(source)[0], "services");
-  return (services?.kind === "map" ? services.entries : [])
+  return entriesAt(yamlRoots(source)[0], "services")
     .flatMap(({ value }) => textAt(value, "extends", "file") ?? [])
     .map((file) => cleanPath(`${dirname(source.file)}/${file}`))
     .filter((file) => file !== cleanPath(source.file));
@@ -151,25 +162,23 @@ function isFragment(source: SourceText): boolean {
   });
 }
 
-function needsTool(source: SourceText, folders: readonly string[]): boolean {
-  try {
-    const { unjudged = [] } = readCompose(source, {
-      readFile: createSiblingReader(source.file, { folders }),
-    });
-    const mayIncludeLnd = !mentionsLnd(source.text) && /^include:/m.test(source.text);
-    // The parser reports as unjudged only the features that Compose itself has to resolve.
-    return unjudged.length > 0 || mayIncludeLnd;
-  } catch (error) {
-    if (error instanceof SourceError) return false;
-    throw error;
-  }
+function needsComposeCli(source: SourceText, folders: readonly string[]): boolean {
+  return (
+    tryParse(() => {
+      const { unjudged = [] } = readCompose(source, {
+        readFile: createSiblingReader(source.file, { folders }),
+      });
+      const mayIncludeLnd = !mentionsLnd(source.text) && hasInclude(source);
+      // The parser reports as unjudged only the features that Compose itself has to resolve.
+      return unjudged.length > 0 || mayIncludeLnd;
+    }) ?? false
+  );
 }
 
 /** Returns a `--profile` flag for lnd's first profile, if every lnd service has one. */
 function selectProfiles(files: readonly SourceText[]): readonly string[] {
   const profiles = files.flatMap((file) => {
-    const services = nodeAt(yamlRoots(file)[0], "services");
-    const nodes = (services?.kind === "map" ? services.entries : []).filter(({ value }) =>
+    const nodes = entriesAt(yamlRoots(file)[0], "services").filter(({ value }) =>
       deploysLnd(`image: ${textAt(value, "image")}`),
     );
     return nodes.map(({ value }) => textAt(value, "profiles", 0));

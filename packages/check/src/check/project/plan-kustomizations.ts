@@ -3,7 +3,7 @@ import { mentionsLnd } from "../../model/files/mentions-lnd.ts";
 import { deploysLnd } from "../../model/files/relevance.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { yamlRoots } from "../../model/files/yaml-document.ts";
-import { textAt, type YamlNode } from "../../model/files/yaml-node.ts";
+import { entriesAt, textAt, type YamlNode } from "../../model/files/yaml-node.ts";
 import { basename, dirname, join } from "./host-path.ts";
 import { explainUnsafeLinks, findRoot } from "./outward-links.ts";
 import { type RenderJob, type RenderPlan, toLocalPath } from "./render-job.ts";
@@ -17,10 +17,8 @@ const pathFields =
   /^(?:resources|bases|components|crds|configurations|generators|transformers|validators|patches|patchesStrategicMerge|paths?|files|envs?|targetFilePath)$/i;
 const maxFiles = 2000;
 
-/** A kustomization with everything that it refers to. */
 interface KustomizationTree {
   readonly files: Map<string, SourceText>;
-  /** Whether it changes or generates objects. */
   transforms: boolean;
   /** The first URL or missing resource that it refers to. */
   remote?: string | undefined;
@@ -78,7 +76,7 @@ function addToTree(source: SourceText, tree: KustomizationTree): KustomizationTr
   tree.files.set(join(source.file), source);
   const [root] = yamlRoots(source);
   tree.remote ??= root && findUrl(root);
-  for (const { key, value } of root?.kind === "map" ? root.entries : []) {
+  for (const { key, value } of entriesAt(root)) {
     tree.transforms ||= !listingFields.test(key);
     for (const text of listPossiblePaths(value)) {
       const isResource = /^(?:resources|bases|components)$/.test(key);
@@ -107,7 +105,6 @@ function listPossiblePaths(node: YamlNode): readonly string[] {
   );
 }
 
-/** Returns the first URL that kustomize would download for a node. `key` is the field that holds the node. */
 function findUrl(node: YamlNode, key = ""): string | undefined {
   if (/(?:annotations|labels|valuesInline)$/i.test(key)) return undefined;
   if (node.kind === "list") return node.items.map((item) => findUrl(item, key)).find(Boolean);
@@ -122,7 +119,6 @@ function findUrl(node: YamlNode, key = ""): string | undefined {
     : url.slice(1).join("");
 }
 
-/** Returns the first URL in the configurations of built-in plugins, such as a PatchTransformer. */
 function findPluginUrl(source: SourceText): string | undefined {
   if (!source.text.includes("builtin")) return undefined;
   return yamlRoots(source)

@@ -3,10 +3,8 @@ import type { Argv } from "./run-tool.ts";
 
 /** A Helm chart, kustomization or Compose project, and how to render it with its own tool. */
 export interface RenderJob {
-  /** The project's path, as shown in reports. */
   readonly target: string;
   readonly env?: NodeJS.ProcessEnv;
-  /** The project's files. The tool's output is checked instead of them. */
   readonly inputs: readonly SourceText[];
   /** The inputs that are checked one by one if the tool cannot run. */
   readonly fallback: readonly SourceText[];
@@ -14,7 +12,6 @@ export interface RenderJob {
   readonly isFallbackExplained?: boolean;
   /** Alternative commands. The first one whose program is installed is used. */
   readonly commands: readonly [Argv, ...Argv[]];
-  /** Transforms the tool's output before it is parsed. */
   adapt?(text: string): string;
   /** Set if rendering would download something. The user is then asked to run the tool themselves. */
   readonly remoteReason?: string | undefined;

@@ -21,7 +21,6 @@ export interface LoadFailure {
   readonly message: string;
 }
 
-/** The files to check. */
 export interface LoadedSources {
   readonly sources: readonly SourceText[];
   /** The files that belong to a chart or another project, and are not checked by themselves. */
@@ -29,7 +28,6 @@ export interface LoadedSources {
   readonly failures: readonly LoadFailure[];
   /** The folders among the paths. Symbolic links may lead anywhere within them. */
   readonly folders?: readonly string[];
-  /** The values with which the charts were rendered. */
   readonly helm?: HelmOptions | undefined;
 }
 

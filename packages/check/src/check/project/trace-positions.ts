@@ -20,6 +20,14 @@ export function tracePositions(report: CheckReport, rendered: SourceText): Check
   };
   const origin = findOrigin(undefined, inputs);
   const prefix = `${rendered.file}:`;
+  // A problem with a position has the form `FILE:LINE:COLUMN: MESSAGE`.
+  const traceProblem = (problem: string) => {
+    if (!problem.startsWith(prefix)) return problem;
+    const [, line, message] = /^(\d+):\d+: (.*)$/s.exec(problem.slice(prefix.length)) ?? [];
+    if (message === undefined) return problem;
+    const position = traceLine(lines, Number(line) - 1, inputs);
+    return position === undefined ? message : `${formatPosition(position)}: ${message}`;
+  };
   return {
     ...report,
     probes: report.probes.map(relocate),
@@ -32,14 +40,7 @@ export function tracePositions(report: CheckReport, rendered: SourceText): Check
     ...(report.routes && {
       routes: report.routes.map((route) => ({ ...route, links: route.links.map(relocate) })),
     }),
-    problems: report.problems.map((problem) => {
-      const [, line, message] =
-        (problem.startsWith(prefix) && /^(\d+):\d+: (.*)$/s.exec(problem.slice(prefix.length))) ||
-        [];
-      if (message === undefined) return problem;
-      const position = traceLine(lines, Number(line) - 1, inputs);
-      return position === undefined ? message : `${formatPosition(position)}: ${message}`;
-    }),
+    problems: report.problems.map(traceProblem),
   };
 }
 
@@ -68,12 +69,7 @@ function traceLine(
   const copied =
     kind === "kind: ConfigMap" ? findCopiedLine(lines[index] ?? "", inputs) : undefined;
   if (copied !== undefined) return copied;
-  const chain: ChainLine[] = [];
-  for (let at = index; at >= start; at--) {
-    const [line = "", inner] = [lines[at], chain[0]];
-    if (isYamlLine(line) && (inner === undefined || getIndent(line) < getIndent(inner.line)))
-      chain.unshift({ line, head: findItemHead(lines, at) });
-  }
+  const chain = buildChain(lines, start, index);
   const candidates = inputs.filter(({ file, text }) =>
     template === undefined
       ? kind === undefined || text.includes(kind)
@@ -91,16 +87,33 @@ function traceLine(
   return best === undefined ? findOrigin(kind, inputs) : toPosition(best.file, best);
 }
 
+/** Returns the line at `index` and its parents, outermost first. Its document begins at `start`. */
+function buildChain(lines: readonly string[], start: number, index: number): readonly ChainLine[] {
+  const chain: ChainLine[] = [];
+  for (let at = index; at >= start; at--) {
+    const line = lines[at] ?? "";
+    const [child] = chain;
+    if (isYamlLine(line) && (child === undefined || getIndent(line) < getIndent(child.line)))
+      chain.unshift({ line, head: findItemHead(lines, at) });
+  }
+  return chain;
+}
+
+function findLines(
+  inputs: readonly SourceText[],
+  predicate: (line: string) => boolean,
+): readonly Position[] {
+  return inputs.flatMap(({ file, text }) =>
+    text
+      .split("\n")
+      .flatMap((line, at) => (predicate(line) ? [toPosition(file, { at, line })] : [])),
+  );
+}
+
 /** Returns the position of the `configMapGenerator` or `secretGenerator` for `kind`, or else of the first input. */
 function findOrigin(kind: string | undefined, inputs: readonly SourceText[]): Position | undefined {
   const field = `${kind?.slice("kind: ".length)}Generator:`.toLowerCase();
-  const generators = inputs.flatMap(({ file, text }) =>
-    text
-      .split("\n")
-      .flatMap((line, at) =>
-        line.toLowerCase().startsWith(field) ? [toPosition(file, { at, line })] : [],
-      ),
-  );
+  const generators = findLines(inputs, (line) => line.toLowerCase().startsWith(field));
   const [first] = inputs;
   return (
     generators[0] ??
@@ -124,11 +137,11 @@ function findInCopiedFile(
   })?.text;
   const input = copy && inputs.find(({ text }) => normalize(text) === normalize(copy.text));
   if (copy === undefined || input === undefined) return undefined;
-  const at = [...copy.text.matchAll(/\n/g)].filter(({ index }) => {
+  const lineIndex = [...copy.text.matchAll(/\n/g)].filter(({ index }) => {
     const next = copy.position([index + 1, index + 1]);
     return isAtOrAfter(next.line, next.column);
   }).length;
-  return toPosition(input.file, { at, line: input.text.split("\n")[at] ?? "" });
+  return toPosition(input.file, { at: lineIndex, line: input.text.split("\n")[lineIndex] ?? "" });
 }
 
 /** Returns whether a template line can render as `wanted`. Each `{{ … }}` matches any text. */
@@ -143,15 +156,11 @@ function producesLine(line: string, wanted: string): boolean {
 
 /** Finds a ConfigMap's line in the file that it was generated from, if only one such line exists. */
 function findCopiedLine(wanted: string, inputs: readonly SourceText[]): Position | undefined {
-  const found = inputs
-    .filter(({ file, text }) => !/\.ya?ml$/.test(file) || /^static_resources:/m.test(text))
-    .flatMap(({ file, text }) =>
-      text
-        .split("\n")
-        .flatMap((line, at) =>
-          producesLine(line, wanted.trim()) ? [toPosition(file, { at, line })] : [],
-        ),
-    );
+  // The only YAML files that count are Envoy configurations. The others are manifests.
+  const configs = inputs.filter(
+    ({ file, text }) => !/\.ya?ml$/.test(file) || /^static_resources:/m.test(text),
+  );
+  const found = findLines(configs, (line) => producesLine(line, wanted.trim()));
   return found.length === 1 ? found[0] : undefined;
 }
 
@@ -174,6 +183,8 @@ interface LineMatch {
 
 /** How many candidate lines `matchChain` tries at each level of nesting. */
 const maxBranches = 4;
+/** Longer chains follow only the likeliest line, because the search is exponential. */
+const maxBranchingDepth = 12;
 
 /** A line of the output, on the path from its document's root to the line that is traced. */
 interface ChainLine {
@@ -196,13 +207,13 @@ function findItemHead(lines: readonly string[], index: number): string | undefin
 
 /** Rates how likely a line of an input is to produce `wanted`, from 0 (it does not) to 4 (they are equal). */
 function rateLine(line: string, wanted: string, isLast: boolean): number {
-  const [content, goal] = [getContent(line), getContent(wanted)];
+  const [content, wantedContent] = [getContent(line), getContent(wanted)];
   if (content.startsWith("#")) return 0;
-  if (content === goal) return 4;
+  if (content === wantedContent) return 4;
   // A short text could be part of the line by chance.
-  const containsGoal = isLast && goal.length > 8 && line.includes(goal);
-  if (producesLine(content, goal) || containsGoal) return 3;
-  const flag = /^--[\w.-]+=/.exec(goal)?.[0];
+  const containsWanted = isLast && wantedContent.length > 8 && line.includes(wantedContent);
+  if (producesLine(content, wantedContent) || containsWanted) return 3;
+  const flag = /^--[\w.-]+=/.exec(wantedContent)?.[0];
   if (flag !== undefined) return line.includes(flag) ? 2 : 0;
   return getKey(wanted) !== undefined && getKey(line) === getKey(wanted) ? 2 : 0;
 }
@@ -232,7 +243,10 @@ function matchChain(
   const likeliest = found.toSorted(
     (a, b) => b.score - a.score || getIndent(a.line) - getIndent(b.line),
   );
-  for (const { at, line, score } of likeliest.slice(0, chain.length > 12 ? 1 : maxBranches)) {
+  for (const { at, line, score } of likeliest.slice(
+    0,
+    chain.length > maxBranchingDepth ? 1 : maxBranches,
+  )) {
     const next = lines.findIndex(
       (other, index) => index > at && isYamlLine(other) && getIndent(other) <= getIndent(line),
     );

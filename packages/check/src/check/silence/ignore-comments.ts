@@ -9,7 +9,6 @@ export interface IgnoreComment {
   readonly rule: RuleId;
   readonly reason: string;
   readonly position: Position;
-  /** The first and last line that it applies to. */
   readonly lines: readonly [first: number, last: number];
 }
 

@@ -104,7 +104,6 @@ export class Silencer {
     });
   }
 
-  /** Like `apply`, for a check of one target. */
   applyToOne(report: DraftReport): CheckReport {
     return this.apply([report])[0] ?? report;
   }

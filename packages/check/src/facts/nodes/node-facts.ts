@@ -14,13 +14,10 @@ import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
 import { enablesElection, findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import { searchPartition } from "../cached-simulations.ts";
 
-/** The settings of a node's election. */
 export interface ElectionFacts {
   /** The `cluster.enable-leader-election` option. */
   readonly enabled: ConfEntry;
-  /** Whether this version of lnd has the leader health check. */
   readonly hasLeaderCheck: boolean;
-  /** The options that set its timings. */
   readonly options: readonly ConfEntry[];
   /** Undefined if lnd cannot parse `invalidOption`. */
   readonly timings: TimingSettings | undefined;
@@ -61,7 +58,6 @@ export function readNodeFacts(node: DeclaredNode, etcdLatencyMs?: number): NodeF
   return { node, election };
 }
 
-/** Parses the election settings. Returns undefined if lnd would reject one of the values. */
 function parseElection(
   entries: readonly ConfEntry[],
   etcdLatencyMs = 0,

@@ -2,7 +2,6 @@ import type { ConfEntry, LndSettings } from "../../model/deployment/lnd-settings
 import { enablesElection, findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import type { SharedId } from "../../model/route/resolved-route.ts";
 
-/** Returns the `cluster.id` of a node with an election, unless each replica has its own. */
 function findFixedId({ entries }: LndSettings): ConfEntry | undefined {
   const id = findLastEntry(entries, "cluster.id");
   return enablesElection(entries) && id?.isPerNode !== true ? id : undefined;

@@ -18,7 +18,6 @@ import {
 
 /** A program call anywhere in a script: in a pipeline, a condition, `$(…)`, `sh -c` or `docker exec`. */
 export interface CalledCommand {
-  /** The program's base name. */
   readonly name: string;
   /** An argument is undefined where it contains variables or commands. */
   readonly args: readonly (string | undefined)[];
@@ -28,7 +27,6 @@ export interface CalledCommand {
   readonly shell: ShellProgram;
   /** The range of the call, including wrappers such as `timeout` or `sudo`. */
   readonly range: Range;
-  /** The range of the call without its wrappers. */
   readonly innerRange: Range;
   /** The range of the outermost pipeline that contains the call. */
   readonly pipeline: Range;
@@ -103,7 +101,6 @@ export function isLndQuery({ name, args }: CalledCommand, queryKind: "state" | "
   return /^\/v1\/(?!state|unlockwallet|initwallet|genseed)\w/.test(path);
 }
 
-/** Finds the URL path in arguments that are not valid URLs, as when the host is a variable. */
 function findPath(args: readonly (string | undefined)[]): string | undefined {
   return args.map((arg) => /\/v1\/[\w/]+$/.exec(arg ?? "")?.[0]).find((path) => path !== undefined);
 }
@@ -112,7 +109,6 @@ class CommandCollector {
   readonly found: CalledCommand[] = [];
   readonly #text: ScriptText;
   readonly #shell: ShellProgram;
-  /** The parsed scripts of `sh -c` calls, by source text. */
   readonly #inlineScripts: ReadonlyMap<string, Block>;
   /** The commands that actually ran. Undefined in a nested script, where every command is collected. */
   readonly #executed: ReadonlySet<SimpleCommand> | undefined;

@@ -29,6 +29,7 @@ const contractConditions: { readonly [Contract in CheckContract]: Condition } = 
   synced: { verb: "getinfo", filter: " | grep -q synced_to_chain.*true" },
 };
 
+/** Matches the fields of lncli's output that describe the graph, the chain, peers or funds. */
 const extraField =
   /\b(?:synced_to_graph|block_height|best_header_timestamp|num_peers|num_\w+_channels|\w+_balance)\b|(?<=\.)(?:channels|peers)\b/;
 

@@ -45,7 +45,6 @@ function toArgument(entry: ConfEntry, node: DeclaredNode): string {
     : `<${name}>`;
 }
 
-/** Returns whether an option has the same known value on every replica. */
 function isSameOnAllReplicas(
   { name, value, isPerNode }: ConfEntry,
   { effective }: DeclaredNode,
@@ -55,7 +54,6 @@ function isSameOnAllReplicas(
   return !isPerNode && !hasPlaceholder(value) && (effective?.replicas ?? []).every(hasSameValue);
 }
 
-/** Returns the address to dial, or undefined if lncli's default reaches the node. */
 function findServer(node: DeclaredNode): string | undefined {
   const sockets = listSockets(node).filter(({ api }) => api === "gRPC");
   const onLocalhost = sockets.filter(({ scope }) => scope !== "address");

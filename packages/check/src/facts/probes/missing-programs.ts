@@ -12,7 +12,6 @@ export interface MissingProgram {
   readonly name: string;
   /** Such as `no curl since 0.21`. */
   readonly absence: string;
-  /** What the probe did without the program. */
   readonly effect: string;
 }
 
@@ -66,7 +65,6 @@ function describeEffect(
     : undefined;
 }
 
-/** Returns whether a container may have a program although its image does not. */
 function mayBeInstalled(name: string, parsed: ParsedProbe, script: string): boolean {
   const { runInstructions = "", extraPaths, env, image } = parsed;
   if (Object.values<string>(internalPrograms).includes(name)) return true;

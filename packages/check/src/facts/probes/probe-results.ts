@@ -38,7 +38,6 @@ export const evaluatedStates = [...lndStates, "nothing-listening"] as const;
 export class ProbeResults {
   readonly parsed: ParsedProbe;
   readonly settings: LintSettings;
-  /** Whether the probed node has no election, and so no standbys. */
   readonly isSingleNode: boolean;
   readonly commands: readonly CalledCommand[];
   /** The script of an exec probe. Undefined for other probe types. */
@@ -46,13 +45,11 @@ export class ProbeResults {
   readonly syntaxError: { readonly message: string; readonly position: Position } | undefined;
   /** The wait that these results are about. Undefined if they are about the whole probe. */
   readonly wait: EvaluatedWait | undefined;
-  /** The programs that the probe needs and its image lacks. */
   missingPrograms: readonly MissingProgram[] = [];
   /** The states in which lnd prints nothing, and the probe passes only with jq 1.6. */
   oldJqStates: readonly HeldState[] = [];
   /** Whether it is a wait after which the script unlocks or creates the wallet. */
   readonly precedesUnlock: boolean;
-  /** The whole script without its comments, or the command. */
   readonly #source: string;
   readonly #outcomes: ReadonlyMap<HeldState, NetworkOutcome>;
 
@@ -187,7 +184,6 @@ export class ProbeResults {
     return evaluatedStates.filter((state) => this.verdict(state) === "yes");
   }
 
-  /** The probe's timeout in milliseconds. Undefined if it may run indefinitely. */
   get limitMs(): number | undefined {
     const { isRoleGuessed, probe } = this.parsed;
     return isRoleGuessed || this.role === "waiter" ? undefined : probe.timings.timeoutMs;
@@ -207,7 +203,6 @@ export class ProbeResults {
     return this.wait !== undefined && !this.wait.waitsForFiles && !this.wait.script.queriedLnd;
   }
 
-  /** Whether the probe calls a program that the virtual shell lacks, and uses the result. */
   get callsUnknownProgram(): boolean {
     return (this.script?.runs ?? []).some(({ unknown, unknownOutputs }) =>
       [...unknown.keys(), ...unknownOutputs.keys()].some((name) => !name.startsWith("lncli ")),
@@ -222,12 +217,10 @@ export class ProbeResults {
     return hasRetried && this.verdict("WAITING_TO_START") === "yes";
   }
 
-  /** Whether the script starts lnd itself, and so has to continue while nothing listens. */
   get startsLnd(): boolean {
     return lndDaemon.test(this.#source);
   }
 
-  /** The hosts at which the probe looks for lnd. */
   get hosts(): readonly string[] {
     const { action } = this.parsed.probe;
     if (action.kind !== "exec") return [(action.kind === "http" && action.host) || "localhost"];
@@ -281,14 +274,12 @@ export class ProbeResults {
     return this.parsed.probe.position;
   }
 
-  /** Returns a command's position, or the probe's if it runs without a shell. */
   locate(command: CalledCommand | undefined, range = command?.innerRange): Position | undefined {
     return command?.text === undefined || range === undefined
       ? this.position
       : command.text.position(range);
   }
 
-  /** Returns the command that queries the state, if any. */
   findStateQuery(): CalledCommand | undefined {
     const found = this.commands.filter((command) => isLndQuery(command, "state"));
     // The last of several waits decides when a script continues.

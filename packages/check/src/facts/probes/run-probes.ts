@@ -11,7 +11,6 @@ import { evaluatedStates, ProbeResults } from "./probe-results.ts";
 export interface EvaluatedProbe {
   readonly declared: ParsedProbe;
   readonly container: ParsedContainer;
-  /** The node that it ran against. Undefined if the files do not start one. */
   readonly node: DeclaredNode | undefined;
   /** The results of each of its waits for lnd, or of the whole probe. */
   readonly parts: readonly ProbeResults[];

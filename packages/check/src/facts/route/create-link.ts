@@ -10,7 +10,6 @@ import type { Member } from "./members.ts";
 
 /** Why a link is broken. */
 export interface Defect {
-  /** The link's label in the printed route. */
   readonly text: string;
   readonly member: Member;
   readonly message: string;

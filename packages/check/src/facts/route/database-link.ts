@@ -114,7 +114,6 @@ export function resolveDatabaseLink(
 const isUnreadDsn = (database: Database | undefined) =>
   database?.dialed?.key === "" && hasPlaceholder(database.name);
 
-/** Picks the defect to report, preferring a certain one to an uncertain one. */
 function pickDefect(first: Defect | undefined, second: Defect | undefined): Defect | undefined {
   if (first === undefined || second === undefined) return first ?? second;
   const isSecondWorse = first.uncertainty && !second.uncertainty;
@@ -149,7 +148,6 @@ function checkLocalBackend(member: Member, members: readonly Member[]): Defect |
   };
 }
 
-/** Checks the options that decide where and how lnd stores its data. */
 function checkAgreement(members: readonly Member[]): Defect | undefined {
   const getNetwork = (member: Member) => networks.find((name) => isEnabled(member, name));
   const getSqlMode = (member: Member) =>
@@ -192,7 +190,6 @@ function checkPostgres(member: Member, database: Database | undefined): Defect |
     : { ...base, ...problem, message: `${message}: ${problem.message}` };
 }
 
-/** Compares a DSN with the defaults of the Postgres image: one database, and no TLS. */
 function checkPostgresSetup(member: Member, server: DeployedProgram): Dialed["problem"] {
   const { owner, env, mountPaths, text } = server;
   const target = parseDsn(getValue(member, dsnOption) ?? "", member.env);

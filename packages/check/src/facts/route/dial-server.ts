@@ -20,7 +20,6 @@ import {
 export interface Dialed {
   /** Identifies the server: two addresses that lead to the same data have the same key. */
   readonly key: string;
-  /** The server, if it is in the checked files. */
   readonly server?: DeployedProgram | undefined;
   /** Whether the address is local to the node, where a proxy or an etcd member may listen. */
   readonly isLocal?: boolean;
@@ -92,7 +91,6 @@ function dialLocalhost({ member, kind, host, infrastructure }: DialRequest): Dia
   return { problem: { message, advice } };
 }
 
-/** Resolves the name of a Compose service. */
 function dialContainer(dial: DialRequest): DialResult {
   const { member, host, port, infrastructure } = dial;
   const { networks } = member.program ?? {};
@@ -101,8 +99,9 @@ function dialContainer(dial: DialRequest): DialResult {
   );
   if (target === undefined) {
     // Compose also names each container PROJECT-SERVICE-NUMBER.
-    const isOutside = networks === undefined || host.includes(".") || /[-_].+[-_]\d+$/.test(host);
-    return isOutside ? {} : { problem: explainWrongName(dial, `no service is called ${host}`) };
+    const mayBeExternal =
+      networks === undefined || host.includes(".") || /[-_].+[-_]\d+$/.test(host);
+    return mayBeExternal ? {} : { problem: explainWrongName(dial, `no service is called ${host}`) };
   }
   if (networks && target.networks?.every((network) => !networks.includes(network))) {
     const message = `${target.owner} is on none of the networks of ${member.name}, so its name does not resolve`;
@@ -112,7 +111,6 @@ function dialContainer(dial: DialRequest): DialResult {
   return checkServer(dial, [target], port, target.owner);
 }
 
-/** Resolves the DNS name of a Service, or of a pod behind a headless Service. */
 function dialService(dial: DialRequest): DialResult {
   const { member, kind, host, port, infrastructure } = dial;
   const labels = host.replace(/\.svc\b.*/, "").split(".");
@@ -128,13 +126,13 @@ function dialService(dial: DialRequest): DialResult {
       (item) => item.name === name && mayBeInNamespace(item.namespace),
     );
   };
-  const governing = /-\d+$/.test(labels[0] ?? "") ? findService(labels.slice(1)) : undefined;
-  const service = governing ?? findService(labels);
+  const governingService = /-\d+$/.test(labels[0] ?? "") ? findService(labels.slice(1)) : undefined;
+  const service = governingService ?? findService(labels);
   if (service === undefined) {
     const sameName = infrastructure.services.find(({ name }) => name === labels[0]);
-    const isOutside =
+    const mayBeExternal =
       labels.length > 1 && (labels.length > 2 || !sameName) && !/\.svc\b/.test(host);
-    if (isOutside) return {};
+    if (mayBeExternal) return {};
     const reason = sameName
       ? `Service ${sameName.name} is in the namespace ${sameName.namespace ?? podNamespace}, so ${host} does not lead to it`
       : `no Service has the name ${host}`;
@@ -146,7 +144,7 @@ function dialService(dial: DialRequest): DialResult {
     const advice = `Use the primary's Service, ${service.primaryService}.`;
     return { problem: { message, advice } };
   }
-  const isDirect = service.isHeadless || governing !== undefined;
+  const isDirect = service.isHeadless || governingService !== undefined;
   const target = isDirect || port === undefined ? undefined : service.ports.get(port);
   if (!isDirect && port !== undefined && target === undefined && service.ports.size > 0) {
     const ports = [...service.ports.keys()];
@@ -194,7 +192,6 @@ function explainWrongName(
   };
 }
 
-/** Checks that the containers behind a name run the server, and that it listens on the port. */
 function checkServer(
   { kind }: DialRequest,
   programs: readonly DeployedProgram[],

@@ -55,6 +55,8 @@ export function resolveElectionLink(
   );
   const failure = failures.find(Boolean);
   const etcdSplit = findOutlier(members, getEtcdKey);
+  const areBothEtcdsKnown =
+    etcdSplit && dialed.get(etcdSplit.outlier)?.server && dialed.get(etcdSplit.majority)?.server;
   const defect =
     checkEnabled(members) ??
     (failure && {
@@ -62,9 +64,7 @@ export function resolveElectionLink(
       misconfigurations: failures.map((item) => ({ isPartitioned: item?.isPartitioned })),
     }) ??
     checkPrefixes(members) ??
-    (etcdSplit && dialed.get(etcdSplit.outlier)?.server && dialed.get(etcdSplit.majority)?.server
-      ? explainSeparateEtcds(members, etcdSplit, getEtcdKey)
-      : undefined);
+    (areBothEtcdsKnown ? explainSeparateEtcds(members, etcdSplit, getEtcdKey) : undefined);
   if (defect !== undefined) return brokenLink("election", defect);
   const text = describeElection(first);
   const position = locateOption(first, prefixOption, hostOption);
@@ -104,7 +104,6 @@ export function resolveElectionLink(
     : soundLink("election", text, position);
 }
 
-/** Returns whether the watchdog's ETCDCTL_ENDPOINTS lists the etcd address of every node. */
 function watchdogListsAllEtcds(members: readonly Member[]): boolean {
   const listed = members[0]?.watchdog?.env
     .get("ETCDCTL_ENDPOINTS")
@@ -115,7 +114,6 @@ function watchdogListsAllEtcds(members: readonly Member[]): boolean {
   );
 }
 
-/** Describes a member's election, without the values that come from a Secret. */
 function describeElection(member: Member): string {
   const [prefix, host] = [getEntry(member, prefixOption), getEntry(member, hostOption)];
   const name = prefix?.isSecret
@@ -212,7 +210,6 @@ function explainSeparateEtcds(
 
 type ConnectionFailure = Defect & { readonly isPartitioned: boolean };
 
-/** Explains why a member cannot campaign at the shared etcd. */
 function checkConnection(
   member: Member,
   members: readonly Member[],
@@ -277,7 +274,6 @@ function checkConnection(
   return missing && fail(missing.message, mountAdvice, missing.option, missing.uncertainty);
 }
 
-/** Compares the name that a member dials with the names in etcd's certificate. */
 function checkServerName(
   member: Member,
   etcd: DeployedProgram,
@@ -329,7 +325,6 @@ interface Mismatch {
   readonly missingOption?: string;
 }
 
-/** Compares how a member connects with how etcd listens. */
 function checkListener(member: Member, etcd: DeployedProgram): Mismatch | undefined {
   const urls = listClientUrls(etcd)?.filter(
     (url) => !isLocalHost(parseEtcdHost(url).host) || /0\.0\.0\.0|\[::\]/.test(url),

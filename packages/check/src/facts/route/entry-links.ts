@@ -103,7 +103,6 @@ function isHealthUnused({ nodes }: NodeGroup, { project, pools = [] }: Deploymen
   );
 }
 
-/** Creates an entry link. It is broken if there are any defects. */
 function createEntryLink(
   link: Omit<EntryLink, "kind" | "defects">,
   allDefects: readonly LinkDefect[],
@@ -204,7 +203,6 @@ async function resolveProxyLink(
   return createEntryLink({ ...link, status: "unknown", advice }, backendDefects);
 }
 
-/** Returns the link for a proxy whose configuration is missing or invalid. */
 function resolveUnreadProxy({ hosts }: EntryContext): ResolvedLink | undefined {
   const findUnread = ({ proxies }: Host) => proxies.filter(({ unread }) => unread !== undefined);
   const host = hosts.find((item) => findUnread(item).length > 0);
@@ -222,7 +220,6 @@ function resolveUnreadProxy({ hosts }: EntryContext): ResolvedLink | undefined {
   };
 }
 
-/** Returns the link for a deployment without a Service or a mounted proxy. */
 function resolveFallbackEntry({ pools = [], kubernetes }: Deployment, entry: Entry): ResolvedLink {
   const [labelPool] = kubernetes === undefined ? lndPools(pools) : [];
   if (labelPool !== undefined) {

@@ -45,7 +45,7 @@ export function findFileOrigin(
   const { program } = member;
   if (program === undefined || !path.startsWith("/") || hasPlaceholder(path))
     return { kind: "unknown", mount: undefined };
-  if (mount?.kind === "provided") return checkSecret(mount, infrastructure);
+  if (mount?.kind === "provided") return resolveSecretOrigin(mount, infrastructure);
   if (mount?.kind === "absent")
     return {
       kind: "missing",
@@ -87,7 +87,6 @@ function runsUnreadCode({ text, image, isPartial }: DeployedProgram): boolean {
     : isPartial && text.includes(".sh");
 }
 
-/** Lists the containers that see the volume in which a member has a file, including its own. */
 function listVolumeUsers(
   { program, pod }: Member,
   mount: VolumeFile | undefined,
@@ -101,7 +100,6 @@ function listVolumeUsers(
   return (mount.isShared ? (infrastructure?.programs ?? []) : pod).filter(seesVolume);
 }
 
-/** Returns the container that creates a file before lnd reads it. */
 function findWriter(
   member: Member,
   path: string,
@@ -117,7 +115,8 @@ function findWriter(
         : found?.kind === "volume" && found.id === mount.id;
     };
     if (listWrittenPaths(program).some(isFile)) return true;
-    if (listFilledFolders(program, name).some((folder) => isFile(`${folder}/${name}`))) return true;
+    if (listCopyTargetFolders(program, name).some((folder) => isFile(`${folder}/${name}`)))
+      return true;
     // A plain word such as `password` may occur in a command without being a file's name.
     const isDistinctive = /[.-]/.test(name);
     const mentionsFile = (command: string) => command.split(/[\s>="']|\.\//).includes(name);
@@ -149,14 +148,18 @@ export function listMountedDnsNames(
   infrastructure: Infrastructure | undefined,
 ): readonly string[] | undefined {
   const mount = program.locate(path);
-  const origin = mount?.kind === "provided" ? checkSecret(mount, infrastructure) : undefined;
+  const origin =
+    mount?.kind === "provided" ? resolveSecretOrigin(mount, infrastructure) : undefined;
   return origin?.kind === "provided"
     ? (origin.dnsNames ?? readDnsNames(origin.mount.text))
     : undefined;
 }
 
 /** Compares a reference to a Secret that is not in the files with the Secrets that they declare. */
-function checkSecret(mount: ProvidedFile, infrastructure: Infrastructure | undefined): FileOrigin {
+function resolveSecretOrigin(
+  mount: ProvidedFile,
+  infrastructure: Infrastructure | undefined,
+): FileOrigin {
   const { secrets = [], usedSecrets = [] } = infrastructure ?? {};
   const { key, source } = mount;
   if (key === undefined || !source.startsWith("Secret ")) return { kind: "provided", mount };
@@ -189,7 +192,6 @@ const pathPattern = /(?:\/[\w.-]+)+/g;
 
 const splitCommands = ({ text }: DeployedProgram) => text.replaceAll("\\\n", " ").split(/[\n;&|]/);
 
-/** Lists the commands of a program that can create a file. */
 function listWritingCommands(program: DeployedProgram): readonly string[] {
   return splitCommands(program).filter((command) =>
     />|\b(?:cp|mv|ln|install|tee|mkfifo|openssl|lndinit)\s|\s--?(?:o|O|out\w*)[\s=]/.test(command),
@@ -206,7 +208,7 @@ function listWrittenPaths(program: DeployedProgram): readonly string[] {
 }
 
 /** Lists the folders in commands such as `cp -r` or `tar`, which can create a file without naming its path. */
-function listFilledFolders(program: DeployedProgram, name: string): readonly string[] {
+function listCopyTargetFolders(program: DeployedProgram, name: string): readonly string[] {
   const copiesMany = /\b(?:tar|rsync|sync)\s|\b(?:cp|mv|ln)\s.*(?:\*|-\w*[rRa]\b|-[rRa]|\/["']?\$)/;
   const copiesFile = (command: string) =>
     /\b(?:cp|mv|ln|install)\s/.test(command) && command.includes(name);

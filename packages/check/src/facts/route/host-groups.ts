@@ -15,7 +15,6 @@ export interface HostGroup {
   isGuessed: boolean;
 }
 
-/** The options in which the nodes of one cluster have to agree. */
 function getClusterOptions(member: Member) {
   const dsn = getValue(member, "db.postgres.dsn");
   const { database } = parseDsn(dsn ?? "", member.env) ?? {};
@@ -62,7 +61,6 @@ export function groupHosts(folders: ReadonlyMap<DeclaredNode, string>): readonly
 /** How sure it is that a node belongs to a group. In a guessed group, mistakes are only warnings. */
 type Membership = "proven" | "guessed" | "none";
 
-/** Decides whether a node is a misconfigured member of a group, or belongs to another environment. */
 function judgeMembership(
   member: Member,
   group: readonly Member[],

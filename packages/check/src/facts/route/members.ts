@@ -11,7 +11,6 @@ import { getOwner } from "../../model/subject.ts";
 /** One lnd instance of a cluster. Only the first replicas of a workload are listed, which is enough to compare them. */
 export interface Member extends StartedReplica {
   readonly node: DeclaredNode;
-  /** Its container. Undefined for an lnd.conf or a systemd unit. */
   readonly program: DeployedProgram | undefined;
   /** The containers and hooks of its pod, including its own. */
   readonly pod: readonly DeployedProgram[];

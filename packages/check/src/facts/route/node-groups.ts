@@ -7,14 +7,12 @@ import { findDatabase, identifyDatabase } from "./database-link.ts";
 import { dialEtcd, getElectionPrefix } from "./election-link.ts";
 import { listMembers } from "./members.ts";
 
-/** A node, with the properties that are compared to decide which cluster it belongs to. */
 interface Candidate {
   readonly node: DeclaredNode;
   readonly replicas: number;
   readonly folder: string;
   /** Its name without the per-node suffix, such as `lnd` for `lnd-2`. */
   readonly stem: string;
-  /** Whether it has any `cluster.*` option. */
   readonly isClustered: boolean;
   readonly etcd: string | undefined;
   readonly prefix: string;

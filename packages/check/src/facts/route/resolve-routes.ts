@@ -32,7 +32,6 @@ export interface HostContext {
   readonly proxies: readonly Deployment[];
   /** The pools of the systemd units that run `leaderlab proxy`. */
   readonly leaderPools?: readonly ProxiedPool[];
-  /** Whether the files join several etcd addresses into one cluster. */
   readonly hasEtcdCluster: boolean;
 }
 

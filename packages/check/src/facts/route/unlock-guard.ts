@@ -35,7 +35,6 @@ export function findImpossibleState(text: string, index: number): string | undef
   return variable === undefined || isStateVariable(text, variable) ? name : undefined;
 }
 
-/** Returns whether a variable is only ever set to lnd's state, unchanged. */
 function isStateVariable(text: string, variable: string): boolean {
   const count = (pattern: string) => text.match(new RegExp(pattern, "g"))?.length ?? 0;
   const queries = count(String.raw`\b${variable}="?\$\( *${stateQuery}\)`);

@@ -33,6 +33,7 @@ export function explainEarlyEnd(
   const [before, after] = [text.slice(0, index), text.slice(index)];
   const hasEndlessLoop = /\bwhile\s+(?:true|:|sleep\b|\[ 1 \])|\bfor *\(\( *; *; *\)\)/.test(text);
   const restOfBlock = after.split(/\b(?:done|fi|esac)\b/)[0] ?? "";
+  // Look for `break` or a successful `exit` between the call and the end of its block.
   const leavesLoop = /^[^\n]*(?:\n[^\n]*)?\b(?:break|exit 0|exit *(?:;|$))/m.test(restOfBlock);
   if (hasEndlessLoop && !leavesLoop) return undefined;
   // A hook or an entrypoint runs again whenever lnd does, so it only has to wait for one election.
@@ -78,6 +79,7 @@ export function listMissedReplicas(
       (alias) => words.has(alias) && !replicas.every((other) => other.aliases.includes(alias)),
     );
   const stem = replicas[0]?.name.replace(/\d+$/, "");
+  // A name such as `lnd-$i` may stand for any replica.
   const isComputed = script.includes(`${stem}$`);
   if (isComputed) return [];
   const missed = replicas.filter((replica) => !isNamed(replica)).map(({ name }) => name);

@@ -45,6 +45,7 @@ export function checkWatchdog(
     );
   if (program === undefined) return undefined;
   const { image, dockerfile = "" } = member.node.launch ?? {};
+  // A custom image, a COPY instruction, a package or a mounted folder may supply etcdctl.
   const mayHaveEtcdctl =
     !isOfficialImage(image) ||
     /etcd|^COPY \S*[/*] /m.test(dockerfile) ||
@@ -104,7 +105,6 @@ function getUnsetUncertainty(
   return mayInheritEnv ? { condition: `the image does not set ${name}` } : undefined;
 }
 
-/** Compares the election key that the watchdog looks for with lnd's. */
 function checkKey(member: Member, watchdog: WatchdogLaunch, prefix: string): Defect | undefined {
   const { env } = watchdog;
   const { program } = member;

@@ -16,7 +16,6 @@ interface StalledService extends Omit<MissedStart, "service"> {
 
 /** What happened when a Compose project was simulated. */
 export interface ComposeFacts extends ComposeProject {
-  /** The run of `docker compose up`. Undefined if nothing waits for a node's health. */
   readonly run: ComposeResult | undefined;
   readonly stalled: readonly StalledService[];
   /** The first node that Docker did not restart after it lost leadership. */
@@ -76,7 +75,6 @@ const dockerPlan = {
   burst: { starts: Number.POSITIVE_INFINITY, withinMs: 0 },
 } as const;
 
-/** Maps a Docker restart policy to systemd's `Restart=` value. */
 function toSystemdRestart(policy: string) {
   if (/^(always|unless-stopped|any)$/.test(policy)) return "always";
   return policy.startsWith("on-failure") ? "on-failure" : "no";

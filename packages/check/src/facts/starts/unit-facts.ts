@@ -20,7 +20,6 @@ export async function observeUnit(
   return { unit, run: await simulateSupervisor({ ...supervision, afterStart, lndFlags }) };
 }
 
-/** Determines whether the ExecStartPost commands pass, fail or hang on a standby. */
 function evaluateExecStartPost(
   { afterStart }: ServiceUnit,
   tables: readonly TruthTable[],

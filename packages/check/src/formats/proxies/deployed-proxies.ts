@@ -15,17 +15,14 @@ import { readExpanded } from "./read-expanded.ts";
 /** What a container runs and mounts. */
 export interface ContainerSpec extends Pick<ProcessSpec, "volumes" | "paths" | "readFile"> {
   readonly name: string;
-  /** Its image, or its build context. */
   readonly image: string;
   readonly words: readonly CommandWord[];
   readonly position: Position;
   /** Whether the files are those of a build context, whose paths in the image are unknown. Default: false. */
   readonly isBuildContext?: boolean;
-  /** Lists the names in a mounted folder whose files are not in `paths`. */
   listFolder?(path: string): readonly string[];
 }
 
-/** The names under which the proxies look for their configuration in a folder. */
 const defaultFileNames = ["haproxy.cfg", "envoy.yaml", "nginx.conf", "default.conf", "Caddyfile"];
 const maxFiles = 50;
 
@@ -39,16 +36,16 @@ export function readDeployedProxy(container: ContainerSpec): DeployedProxy | und
   const hints = [program, name, ...words.map(({ text }) => text)].join(" ").toLowerCase();
   const mentioned = allProxyFormats.filter((format) => hints.includes(format.name));
   const mayBeProxy = /proxy|\blb\b|balancer|gateway|openresty/.test(hints);
-  const formats = mentioned.length > 0 ? mentioned : mayBeProxy ? allProxyFormats : [];
-  if (formats.length === 0) return undefined;
+  if (mentioned.length === 0 && !mayBeProxy) return undefined;
+  const formats = mentioned.length > 0 ? mentioned : allProxyFormats;
   const files = toIncludable(container);
   const read = (candidates: readonly NamedFile[]) => readProxy(formats, candidates, files);
   const configs = readCandidates(listConfigArguments(words), files);
   const configured = read(configs);
   // The file on the command line may only include others, which are generated from mounted templates.
-  const isOnlyIncluding = configured?.pools.length === 0 && configured.notices.length > 0;
+  const hasOnlyIncludes = configured?.pools.length === 0 && configured.notices.length > 0;
   const proxy =
-    configs.length === 0 || isOnlyIncluding
+    configs.length === 0 || hasOnlyIncludes
       ? (read(readCandidates(listMountedPaths(container), files)) ?? configured)
       : configured;
   if (proxy !== undefined) return proxy;

@@ -3,7 +3,6 @@ import type { PooledServer, ProxiedPool } from "../../model/deployment/proxied-p
 import type { Position } from "../../model/finding.ts";
 import { parseHostAddress } from "./text/address.ts";
 
-/** A word of a container's command. */
 export interface CommandWord {
   readonly text: string;
   readonly position: Position;

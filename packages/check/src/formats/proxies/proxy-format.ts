@@ -6,7 +6,6 @@ import type { Notice } from "../../model/finding.ts";
 import type { GenerateOptions } from "../generate/generate-options.ts";
 import type { IncludeSyntax } from "./includes/expand-includes.ts";
 
-/** A parsed proxy configuration. */
 export interface ProxyConfig {
   readonly pools: readonly ProxiedPool[];
   /** Undefined if the format's listeners are not read. */
@@ -23,12 +22,9 @@ export interface ProxyFormat extends Omit<FileKind, "read"> {
   readonly fileNames?: RegExp;
   /** The general-purpose formats that it uses. Omitted if it has its own syntax. */
   readonly extensions?: readonly ("yaml" | "json" | "toml")[];
-  /** Reads a configuration. Throws a SourceError. */
   read(source: SourceText): ProxyConfig;
   /** Its include syntax. Included files are inlined before `read` is called. Default: no includes. */
   readonly includes?: IncludeSyntax;
-  /** Writes a reference configuration. */
   generate(options: GenerateOptions): string;
-  /** How to run the proxy. Without an engine, its configurations are only linted. */
   readonly engine?: ProxyEngine;
 }

@@ -21,7 +21,6 @@ export type ProxyEngineName = {
   [Name in keyof Formats]: Formats[Name] extends { engine: ProxyEngine } ? Name : never;
 }[keyof Formats];
 
-/** All proxy formats as a list. */
 export const allProxyFormats: readonly ProxyFormat[] = Object.values(proxyFormats);
 
 /** The proxies that leaderlab can run, by name. */
@@ -38,7 +37,6 @@ function hasCustomSyntax({ extensions = [] }: ProxyFormat): boolean {
   return !extensions.includes("yaml");
 }
 
-/** Adapts a proxy format to a FileKind. */
 export function proxyKind(format: ProxyFormat): FileKind {
   const { name, recognises, includes } = format;
   return {

@@ -59,7 +59,6 @@ function mayBeProbe({ text, isInFolder, isEmbedded = false }: SourceText): boole
   return !isEmbedded && queriesState && text.includes("ACTIVE") && !text.includes("WAITING");
 }
 
-/** Returns whether a script polls, or calls a tool that does. */
 function hasWait(script: string): boolean {
   return (
     hasCommand("until|\\S*(?:wait-for|wait-on|dockerize|lndinit)\\S*", script) ||
@@ -71,7 +70,6 @@ function hasWait(script: string): boolean {
   );
 }
 
-/** Returns whether a pattern matches at the start of a command, rather than in an argument. */
 function hasCommand(pattern: string, script: string): boolean {
   const commandStart = /(?:^|[;&|({]|\b(?:do|then|else)\s|\s-c["',\s]+)/.source;
   return new RegExp(`${commandStart}\\s*(?:${pattern})\\s`, "m").test(script);

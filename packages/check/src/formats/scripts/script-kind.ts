@@ -1,7 +1,6 @@
 import type { FileKind } from "../../model/file-kind.ts";
 import { readScriptFile } from "./read-script-file.ts";
 
-/** Returns whether a text starts with the shebang of a shell. */
 export function hasShellShebang(text: string): boolean {
   return /^#!.*\b(sh|bash|dash|ash)\b/.test(text);
 }

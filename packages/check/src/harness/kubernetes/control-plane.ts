@@ -12,9 +12,7 @@ import { type NewPod, Pod, type PodChanges } from "./pod.ts";
 import { type NodeStateChange, RunRecord, shouldGetTraffic } from "./run-record.ts";
 import { syncStatefulSet } from "./stateful-set.ts";
 
-/** The delay before a controller reacts to a change. */
 const syncDelayMs = 100;
-/** The interval at which `kubectl drain` retries an eviction. */
 const evictionRetryMs = 5000;
 const stepMs = 5000;
 
@@ -38,7 +36,6 @@ export interface ControlPlaneOptions {
 export class ControlPlane implements AsyncDisposable {
   readonly plan: ClusterPlan;
   readonly record = new RunRecord();
-  /** The workload and time of each pod deletion. */
   readonly deletions: { readonly owner: number; readonly atMs: number }[] = [];
   readonly restarts: ProbeRestart[] = [];
   readonly cluster: Cluster;
@@ -49,7 +46,6 @@ export class ControlPlane implements AsyncDisposable {
   /** The revision of each workload's pod template, or 0 before it is first applied. */
   readonly #revisions: number[];
   #isSyncScheduled = false;
-  /** The pending retry of an eviction that a budget refused. */
   #evictionTimer: Timer | undefined;
   #lastChangeMs = 0;
 
@@ -86,17 +82,14 @@ export class ControlPlane implements AsyncDisposable {
     return this.cluster.clock.now();
   }
 
-  /** The pods that are not being deleted. */
   get pods(): readonly Pod[] {
     return this.#pods.filter(({ isTerminating }) => !isTerminating);
   }
 
-  /** Returns whether a pod has an older template than its workload. */
   isOld({ owner, revision }: Pod): boolean {
     return revision !== this.#revisions[owner];
   }
 
-  /** The pod whose lnd has won the election. */
   get leader(): Pod | undefined {
     return this.pods.find(({ node }) => node.isElected);
   }
@@ -105,7 +98,6 @@ export class ControlPlane implements AsyncDisposable {
     return shouldGetTraffic(state, this.plan.contract);
   }
 
-  /** Applies a workload for the first time, or with a new template. */
   apply(owner: number): void {
     this.#revisions[owner] = this.#getRevision(owner) + 1;
     this.#scheduleSync();

@@ -35,7 +35,6 @@ export interface PodOptions extends NewPod {
   readonly node: ClusterNode;
   readonly clock: Clock;
   readonly random: Random;
-  /** Returns whether any node of the cluster is serving. */
   hasLeader(): boolean;
   /** Called when the pod's readiness changes, or it is gone. */
   onChange(pod: Pod): void;
@@ -51,7 +50,6 @@ export class Pod {
   revision: number;
   readonly node: ClusterNode;
   readonly createdMs: number;
-  /** When it became ready. Undefined while it is not ready. */
   readySinceMs: number | undefined;
   isTerminating = false;
   isGone = false;
@@ -79,7 +77,6 @@ export class Pod {
     return this.node.state ?? "down";
   }
 
-  /** Recomputes readiness after a container has changed. */
   update(): void {
     const isReady = !this.isGone && this.#kubelets.every((kubelet) => kubelet.isReady);
     if (isReady !== (this.readySinceMs !== undefined)) {
@@ -120,7 +117,6 @@ export class Pod {
     this.update();
   }
 
-  /** Stops its probes. */
   close(): void {
     for (const kubelet of this.#kubelets) kubelet.stop();
   }

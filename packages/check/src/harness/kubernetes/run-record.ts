@@ -30,7 +30,6 @@ export function shouldGetTraffic(
 export class RunRecord {
   readonly #history = new Map<string, NodeStateChange[]>();
 
-  /** Records a node's state, unless it is unchanged. */
   note(node: string, change: NodeStateChange): void {
     const history = this.#history.get(node) ?? [];
     this.#history.set(node, history);
@@ -76,7 +75,6 @@ export class RunRecord {
     return { severalMs, noneMs };
   }
 
-  /** Returns a state lane and a readiness lane for each node, with times relative to `fromMs`. */
   lanes(fromMs: number, toMs: number): readonly Lane[] {
     const recorder = new LaneRecorder();
     for (const [node, history] of this.#history) {

@@ -72,7 +72,6 @@ class ClusterRun {
     };
   }
 
-  /** Counts each Service's standbys, and those among them that are its endpoints. */
   countStandbyEndpoints() {
     const controlPlane = this.#controlPlane;
     return controlPlane.plan.services.map((service) => {
@@ -161,7 +160,6 @@ class ClusterRun {
     return { ...this.#scenarioResult(nowMs), hasRecovered };
   }
 
-  /** Evicts a pod, and returns whether it went away. */
   #evict(pod: Pod): Promise<boolean> {
     this.#controlPlane.evict(pod);
     return this.#until(() => pod.isGone);
@@ -217,7 +215,6 @@ const isReady = ({ readySinceMs, isTerminating }: Pod) =>
   readySinceMs !== undefined && !isTerminating;
 const leaderLast = (a: Pod, b: Pod) => Number(a.node.isElected) - Number(b.node.isElected);
 
-/** Returns the longest time that a workload's probes may need to notice a change. */
 function slowestProbeMs({ containers }: ClusterPlan["workloads"][number]): number {
   const spans = containers.flat().map(({ timings, role }) => {
     const { initialDelayMs, periodMs, timeoutMs, successThreshold } = timings;

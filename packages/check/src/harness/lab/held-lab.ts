@@ -114,7 +114,6 @@ class Lab implements HeldLab {
     });
   }
 
-  /** Creates the wallet once. All nodes share it, as the nodes of a cluster do. */
   #ensureWallet(): Promise<string> {
     const path = join(this.#folder, "wallet", ".lnd");
     this.#walletFolder ??= makeWalletFolder(path, this.#options).then(() => path);

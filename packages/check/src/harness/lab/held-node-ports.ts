@@ -5,7 +5,6 @@ import type { HeldNodeSlot, HeldPorts } from "./held-node.ts";
 import type { HeldProcess } from "./hold-state.ts";
 import { clientPaths } from "./lnd-folder.ts";
 
-/** Starts a node in a new folder and holds it in a state, on the given ports. */
 type StartHold = (
   state: HeldState,
   ports: HeldPorts,
@@ -49,7 +48,6 @@ async function startSlot(
     queueTail = done.catch(() => {});
     return done;
   };
-  /** Restarts the node on the same ports. If that fails, the state is `nothing-listening`. */
   const restart = async (targetState: HeldState) => {
     await heldProcess.release();
     heldProcess = { ports, release: async () => {} };

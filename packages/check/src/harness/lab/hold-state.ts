@@ -18,14 +18,11 @@ import { autoUnlockFlag, startRecipes } from "./start-recipes.ts";
 export interface HoldStateOptions {
   readonly clock: Clock;
   readonly random: Random;
-  /** The directory to create for this node. */
   readonly lndDir: string;
   /** A template directory with a wallet and a certificate. */
   readonly walletFolder: string;
   readonly ports: HeldPorts;
-  /** The response delay in the `slow` state. */
   readonly slowMs: number;
-  /** Whether the node must support being paused and resumed. */
   readonly isStoppable: boolean;
 }
 
@@ -72,7 +69,6 @@ export function holdState(state: HeldState, options: HoldStateOptions): Promise<
   return unlocksItself ? holdDuringStartup(state)(options) : createSetup(state)(options);
 }
 
-/** Returns a setup that starts lnd with the state's `StartRecipe`. */
 function createSetup(state: HeldState, extraFlags: readonly string[] = []): Setup {
   const { reaches, flags, hasWallet = true } = startRecipes[state];
   return async (options) => {
@@ -175,7 +171,6 @@ function relayTo(to: number, port: number, { clock, random }: HoldStateOptions):
   return startRelay({ clock, random, listen: { host, port }, to: () => ({ host, port: to }) });
 }
 
-/** Returns the transition function for a node behind relays, which adds pausing and resuming. */
 function createTransitions(
   heldProcess: HeldProcess,
   relays: readonly Relay[],

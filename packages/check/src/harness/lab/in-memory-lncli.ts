@@ -19,7 +19,6 @@ export interface InMemoryLncliDeps {
   finish(work: Promise<unknown>): Promise<number>;
 }
 
-/** The exit code of a process that was killed by SIGTERM. */
 const sigtermExitCode = 128 + 15;
 
 export async function runLncliInMemory(
@@ -63,7 +62,6 @@ export async function runLncliInMemory(
   return { stdout, stderr: output.stderr, exitCode: exitCode ?? sigtermExitCode, tookMs };
 }
 
-/** Returns a standard input that behaves like a pipe with this content. */
 function pipedInput(text: string): LncliTerminal["input"] {
   const lines = text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
   return {

@@ -36,7 +36,6 @@ function getPeerPort(flags: readonly string[]): number | undefined {
 export interface InMemoryNodeOptions {
   readonly host: SimulatedHost;
   readonly files: Map<string, Uint8Array>;
-  /** lnd's flags in the deployment. */
   readonly flags: readonly string[];
 }
 

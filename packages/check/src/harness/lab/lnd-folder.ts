@@ -2,7 +2,6 @@ import { chmodSync, cpSync, lstatSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { linkFolder } from "@leaderlab/files/system";
 
-/** The directory in which lnd keeps each network's macaroons. */
 const networksDir = "data/chain/bitcoin";
 const nodeNetwork = "regtest";
 const otherNetworks = ["mainnet", "testnet", "testnet4", "signet", "simnet"] as const;

@@ -78,7 +78,6 @@ class InMemoryNodePool implements NodePool {
     return host;
   }
 
-  /** Returns a host's initial files and database, copied from the host that created the wallet. */
   async #getInitialContent(recipe: StartRecipe): Promise<HostContent> {
     if (recipe === walletCreator) return { files: new Map(), database: new Map() };
     const { files, database, config } = await this.#getHost(walletCreator);
@@ -89,7 +88,6 @@ class InMemoryNodePool implements NodePool {
   }
 }
 
-/** Returns the files after a certificate renewal that lnd has not picked up. */
 function withOtherCertificate({ files, config }: SimulatedHost): Map<string, Uint8Array> {
   const renewedCertificate = pemFile("CERTIFICATE", createSeededRandom(0));
   return new Map(files).set(config.tls.certPath, renewedCertificate);

@@ -3,7 +3,6 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 /** A port with a listener that is not lnd. */
 export interface FakeListener {
   readonly port: number;
-  /** Closes its connections and frees the port. */
   stop(): Promise<void>;
 }
 

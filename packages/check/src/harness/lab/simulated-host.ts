@@ -33,7 +33,6 @@ export interface SimulatedHost extends HostContent {
   readonly clock: VirtualClock;
   readonly router: Router;
   readonly handleRest: GatewayHandler;
-  /** The certificate that lnd has loaded. */
   readonly certificate: Uint8Array;
   /** Whether lnd is still in its intended state. A client may have unlocked or stopped it. */
   readonly isHeld: boolean;

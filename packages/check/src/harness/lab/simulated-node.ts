@@ -43,11 +43,8 @@ export interface SimulatedNode {
   readonly ports: HeldPorts;
   /** The files on its machine by absolute path, such as `tls.cert` and the macaroons. */
   readonly files: ReadonlyMap<string, Uint8Array>;
-  /** Sends a request to its REST port. */
   rest(request: HttpRequest): Promise<HttpReply>;
-  /** Returns whether a TCP connection to this port succeeds. */
   connects(port: number): boolean;
-  /** Runs lncli on the node's machine. */
   lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramResult>;
 }
 

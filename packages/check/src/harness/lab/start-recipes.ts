@@ -4,7 +4,6 @@ import type { HeldState } from "../../model/check-report.ts";
 
 /** How to start lnd so that it stays in a state. */
 export interface StartRecipe {
-  /** The state that it reaches. */
   readonly reaches: WalletState;
   readonly flags: readonly string[];
   /** Whether it already has a wallet. Default: true. */

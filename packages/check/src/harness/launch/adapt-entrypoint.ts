@@ -71,7 +71,6 @@ function recordVariables(command: ShellCommand, text: string): readonly Replacem
 /** Returns false for the shell's special parameters, such as `$1` and `$?`. */
 export const isVariableName = (name: string) => /^[A-Za-z]\w*$/.test(name);
 
-/** Lists a block's commands, including those in `$(…)`. */
 function listNestedCommands(block: Block | undefined): readonly ShellCommand[] {
   return [...(block ? walkCommands(block) : [])].flatMap((command) => [
     command,

@@ -9,7 +9,6 @@ import { blankLines, type ConfFile, type Flag, readConfEntries } from "./read-op
 export interface NodeInput {
   readonly flags: readonly Flag[];
   readonly conf: ConfFile | undefined;
-  /** The `--sim.version` flag for its image, if any. */
   readonly versionFlags: readonly string[];
   /** Whether all of its options are known, so that missing and conflicting ones can be reported. */
   readonly isComplete: boolean;
@@ -62,7 +61,6 @@ export function findConfigErrors(input: NodeInput): readonly ConfigError[] {
 const missingOptionError =
   /must be (?:set|specified$|enabled)|without|bolt backend|credentials|channel size|backoff|real hops/;
 
-/** Finds a value that lnd rejects regardless of any unread options. */
 function findInvalidValue({
   entries,
   versionFlags,

@@ -11,7 +11,6 @@ export interface Flag {
   readonly words: readonly string[];
 }
 
-/** An lnd.conf as lnd finds it at startup. */
 export interface ConfFile {
   readonly text: string;
   /** Returns where a range of one of its lines is written in the checked files. */

@@ -21,7 +21,6 @@ import { hasReaper } from "./has-reaper.ts";
 import { resolveShutdown } from "./resolve-shutdown.ts";
 import { type Replica, startReplica } from "./start-replica.ts";
 
-/** The options that enable the election and set its timings. */
 const electionOptions: readonly string[] = [
   "cluster.enable-leader-election",
   ...leaderSettingFlags,
@@ -140,7 +139,6 @@ function detectElection(
   return areOptionsVisible || (looksStandalone && nodes <= 1) ? "no" : "unknown";
 }
 
-/** Marks the options whose value differs between two replicas. */
 function markPerNodeValues({ entries }: Replica, other: Replica): readonly ConfEntry[] {
   return entries.map((entry) => {
     const isShared = other.entries.some(
@@ -182,16 +180,14 @@ function toTimingFlags(
     const flag = `--${name}=${value}`;
     // A very long TTL, or a leader check more than once a second, would make the simulation too
     // slow.
-    const isExtreme = name.endsWith("ttl")
-      ? Number(value) > maxTtlSeconds
-      : name.endsWith("interval") && /^(?:-|0|[\d.]+[mnuµ]s$)/.test(value ?? "");
-    return value === undefined || isExtreme || loadConfig([...versionFlags, flag]) !== undefined
-      ? []
-      : [flag];
+    const isTtlTooLong = name.endsWith("ttl") && Number(value) > maxTtlSeconds;
+    const isIntervalTooShort =
+      name.endsWith("interval") && /^(?:-|0|[\d.]+[mnuµ]s$)/.test(value ?? "");
+    if (value === undefined || isTtlTooLong || isIntervalTooShort) return [];
+    return loadConfig([...versionFlags, flag]) === undefined ? [flag] : [];
   });
 }
 
-/** Returns the ports on which lnd listens on loopback only, which is its default. */
 function findLoopbackPorts({
   entries,
   isComplete,

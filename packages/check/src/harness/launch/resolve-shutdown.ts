@@ -34,12 +34,10 @@ export async function resolveShutdown(
 
 interface HookResult {
   readonly durationMs?: number;
-  /** When the hook itself stops lnd. */
   readonly stopsAtMs?: number | undefined;
   readonly unverified?: readonly Notice[];
 }
 
-/** Runs a preStop hook against a serving node. */
 async function runPreStop({ preStop, processes }: LndLaunch): Promise<HookResult> {
   if (preStop === undefined) return {};
   const { env, readFile } = processes(0).main;

@@ -218,7 +218,6 @@ export function findScript(argv: readonly string[], files: StartupResult["files"
     : { text, args: argv.slice(index + 1), isInline: false };
 }
 
-/** Loads the mounted files that a process's arguments, variables and scripts refer to. */
 function collectFiles(process: ProcessSpec): StartupResult["files"] {
   const { argv, env, paths, readFile } = process;
   const files: { [path: string]: string } = {};

@@ -24,11 +24,9 @@ export interface Replica {
   readonly conf: ConfFile | undefined;
   /** The options of the file, followed by the flags, which override them. */
   readonly entries: readonly ConfEntry[];
-  /** Whether lnd has no options besides these. */
   readonly isComplete: boolean;
   /** Whether a third-party image or an init container may supply an lnd.conf, although none is visible. */
   readonly mayHaveHiddenConf: boolean;
-  /** The sources of options that could not be read. */
   readonly unverified: readonly Notice[];
   readonly env: ReadonlyMap<string, string>;
   readonly entrypoint: EntrypointResult;
@@ -71,6 +69,10 @@ export async function startReplica(
   // `${!/path}` is the placeholder for a file that a script read, and that nothing supplies.
   const missingInput = /\$\{!(\/[^}]*)\}/.exec(`${args.join(" ")} ${text}`)?.[1];
   const [absent] = [...absentFiles, ...(entrypoint.absentFiles ?? [])];
+  const hasUnknownArgs =
+    args.some((arg) => /^\$[\w{(]/.test(arg)) ||
+    flags.some(({ entry }) => hasPlaceholder(entry.name));
+  const hasPlaceholderLine = /^\s*\$\{[?!]/m.test(text ?? "");
   const problems = [
     missingInput !== undefined && describeAbsent(missingInput),
     entrypoint.args === undefined &&
@@ -82,10 +84,9 @@ export async function startReplica(
       hasConfigFlag &&
       volume?.missing === undefined &&
       `${path} is not among the checked files: check a copy that mounts it`,
-    (args.some((arg) => /^\$[\w{(]/.test(arg)) ||
-      flags.some(({ entry }) => hasPlaceholder(entry.name))) &&
+    hasUnknownArgs &&
       "some of lnd's arguments come from a variable whose value is not in the checked files: check a copy that sets it",
-    /^\s*\$\{[?!]/m.test(text ?? "") &&
+    hasPlaceholderLine &&
       "a part of lnd.conf comes from a source that is not in the checked files: check a copy with that part written out",
   ];
   const unverified = [
@@ -123,7 +124,6 @@ function listFiles({ argv, paths, readFile }: ProcessSpec): readonly MountedFile
   return [...new Set([...paths, ...scripts])].flatMap((path) => readFile(path) ?? []);
 }
 
-/** Returns the path from which lnd reads its configuration. */
 function findConfPath(flags: readonly Flag[], { env }: ProcessSpec): string {
   const getValue = (name: string) =>
     flags.findLast(({ entry }) => entry.name === name)?.entry.value;
@@ -180,7 +180,6 @@ async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec
   return { files: getSharedFiles(main) as StartupResult["files"], unknownWriter, absentFiles };
 }
 
-/** Returns whether a container mounts any part of another container's volume. */
 function mountsVolume({ volumes }: ProcessSpec, volume: Volume | undefined): boolean {
   const name = volume?.id?.split("/")[0];
   return name !== undefined && volumes.some(({ id }) => id?.split("/")[0] === name);
@@ -197,7 +196,6 @@ function findImageWatchdog(
     : undefined;
 }
 
-/** Adds the variables that an entrypoint exports for lnd's Postgres client. */
 function withPostgresEnv(main: ProcessSpec, entrypoint: EntrypointResult) {
   return new Map([
     ...main.env,

@@ -16,16 +16,13 @@ export interface FinishedRun {
   readonly scenario: TimeScenario;
   readonly container: ProbedContainer;
   readonly controlPlane: ControlPlane;
-  /** The leader before the first event. */
   readonly firstLeader: string;
-  /** Whether that leader was ready before the first event. */
   readonly wasReady: boolean;
   /** The time of the first event. `toMs` is the end of the observation. */
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-/** How much time the lanes show before the first event. */
 const leadInMs = 30_000;
 
 /**
@@ -152,7 +149,6 @@ function countTransitions(record: RunRecord, fromMs: number, toMs: number) {
   return transitions;
 }
 
-/** Returns whether a restart hit a node that the contract considers healthy. */
 function isNeedless({ state }: ProbeRestart): boolean {
   return state !== "down" && getExpectedResult("liveness", state, "serving") === "yes";
 }

@@ -66,7 +66,6 @@ export async function probeOverTime(
   return verdicts;
 }
 
-/** Returns a plan with three bare pods that run this container. */
 function createPlan(
   { probes, lndFlags: flags = [] }: ProbedContainer,
   { contract, tables, etcdLatencyMs }: OverTimeOptions,

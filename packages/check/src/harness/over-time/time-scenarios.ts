@@ -5,11 +5,8 @@ import type { ControlPlane } from "../kubernetes/control-plane.ts";
 
 /** A sequence of events to run a container's probes through. */
 export interface TimeScenario {
-  /** The name used in reports. */
   readonly name: string;
-  /** A description of the events. */
   readonly about: string;
-  /** Whether another node must lead at the end. */
   readonly hasFailover: boolean;
   /** Runs the scenario on a settled cluster, and advances the clock to the end of the observation. */
   run(controlPlane: ControlPlane, leader: ClusterNode): Promise<void>;

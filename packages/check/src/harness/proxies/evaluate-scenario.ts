@@ -20,7 +20,6 @@ import type { TrafficRecorder } from "./traffic-recorder.ts";
 
 type Stream = TrafficRecorder["streams"][number];
 
-/** A cluster, and what the clients of one proxy in front of it observed. */
 interface ObservedCluster {
   readonly lab: ProxyLab;
   readonly observation: TrafficRecorder;
@@ -71,7 +70,6 @@ export function evaluateScenario(
 const withoutLimits = (measures: readonly Measure[]) =>
   measures.map(({ limit: _limit, ...measure }) => measure);
 
-/** Returns whether an unmet requirement would have failed on an idle machine too. */
 function isIndependentOfLoad({ id }: Requirement, context: EvaluationContext): boolean {
   const { lab, observation, stalls, getEventTime } = context;
   const { events } = lab.cluster.timeline;
@@ -128,7 +126,6 @@ const labFailure = (cause: string) =>
 const requireStreamsStarted = (violations: readonly string[], detail: string) =>
   requirement("streams-start", "streams deliver their first message at once", violations, detail);
 
-/** Describes unexpected responses by their number and the first example. */
 function describeViolations(
   unexpected: readonly RequestResult[],
   responses: readonly RequestResult[],

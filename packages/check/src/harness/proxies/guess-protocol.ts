@@ -5,7 +5,6 @@ import type { Protocol } from "./requests.ts";
 export interface TrafficHints {
   readonly ports: readonly (number | undefined)[];
   readonly names: readonly string[];
-  /** The protocol to assume if the hints do not decide. */
   readonly otherwise: Protocol;
 }
 

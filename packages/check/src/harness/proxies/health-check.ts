@@ -4,7 +4,6 @@ import type { HttpReply, SimulatedNode } from "../lab/simulated-node.ts";
 /** The request that a proxy's health check sends to lnd. */
 export interface CheckRequest {
   readonly transport: Transport;
-  /** Whether it goes to lnd's gRPC port instead of its REST port. */
   readonly targetsGrpcPort: boolean;
   readonly method: string;
   readonly path: string;
@@ -28,7 +27,6 @@ export async function sendCheck(request: CheckRequest, node: SimulatedNode): Pro
   });
 }
 
-/** Returns the node's admin macaroon, which stands in for the one in the user's configuration. */
 function adminMacaroonHex({ files }: SimulatedNode): string {
   const [, macaroon = new Uint8Array()] =
     [...files].find(([path]) => path.endsWith("/admin.macaroon")) ?? [];

@@ -21,7 +21,6 @@ export interface LabScenario {
   readonly title: string;
   /** Whether the first leader is replaced, so that its streams must end. */
   readonly closesStreams: boolean;
-  /** Whether the scenario has no failure at all. */
   readonly isSteady?: boolean;
   /** Divides the proxy's idle timeouts. If it is set, clients send no requests, so streams stay idle. */
   readonly idleScale?: number;
@@ -30,7 +29,6 @@ export interface LabScenario {
 
 /** How long a scenario waits for an expected event. Generous, to allow for a busy machine. */
 const eventTimeoutMs = 30_000;
-/** How long a period with two leaders, or none, is observed. */
 const observeMs = 2500;
 
 /** The scenarios, by name. */
@@ -168,7 +166,6 @@ async function waitForNextLeader(lab: ProxyLab, name: string): Promise<void> {
   ).catch(ignoreTimeout);
 }
 
-/** Waits until another node serves and clients have reached it. */
 async function waitForClientsToFailOver(
   lab: ProxyLab,
   observations: readonly TrafficRecorder[],
@@ -184,7 +181,6 @@ async function waitForClientsToFailOver(
   );
 }
 
-/** Waits until every stream has closed, for at most the time that the contract allows. */
 async function waitForStreamsToClose(
   { clock }: ProxyLab,
   observations: readonly TrafficRecorder[],
@@ -194,7 +190,6 @@ async function waitForStreamsToClose(
   await poll(clock, haveEnded, { timeoutMs: proxyLimits.closeStreamsMs });
 }
 
-/** Waits until the supervisor has restarted a node. */
 async function waitForRestart(lab: ProxyLab, name: string, afterSeq = 0): Promise<void> {
   const isExit = (event: TimelineEvent) =>
     (event.kind === "exited" || event.kind === "killed") && event.node === name;

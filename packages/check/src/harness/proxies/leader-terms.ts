@@ -5,7 +5,6 @@ import type { Protocol, RequestResult } from "./requests.ts";
 /** The start of a node's term as leader, on the same clock as the responses. */
 export interface LeaderTerm {
   readonly node: string;
-  /** When it reached SERVER_ACTIVE. */
   readonly fromMs: number;
 }
 
@@ -15,7 +14,6 @@ export function eventClock(clock: Clock): (event: TimelineEvent) => number {
   return ({ unixMs }) => unixMs + offsetMs;
 }
 
-/** Returns the leader terms in chronological order. */
 export function listLeaderTerms(
   { timeline }: Cluster,
   getEventTime: (event: TimelineEvent) => number,

@@ -70,7 +70,6 @@ export class RunningProgram {
     return this.#hasExited;
   }
 
-  /** Resolves with its exit code. Rejects with a ProxyError if it cannot be started. */
   get exited(): Promise<number | null> {
     return this.#exited;
   }

@@ -8,9 +8,7 @@ import type { Protocol } from "./requests.ts";
 /** A proxy that can be started with a copy of a user's configuration. */
 export interface ProxyEngine {
   readonly program: Program;
-  /** The name of its configuration file in the temporary folder. */
   readonly fileName: string;
-  /** Matches directives that run programs or scripts. */
   readonly runsPrograms?: RegExp;
   /** Matches configurations that can be linted but not run. `reason` follows the file's name. */
   readonly lintOnly?: { readonly pattern: RegExp; readonly reason: string };
@@ -26,13 +24,11 @@ export interface ProxyEngine {
 /** The parts of a configuration that must be adapted to the test cluster. */
 export interface ConfigAdaptation {
   readonly pools: readonly LabPool[];
-  /** The listeners (frontends) that clients connect to. */
   readonly fronts: readonly LabListener[];
   /** Other edits, such as removing directives that need root, other files or other hosts. */
   readonly changes: readonly Replacement[];
   /** The explanation to show if no frontend leads to lnd. */
   readonly hint: string;
-  /** Post-processes the rewritten text. */
   finish?(text: string): string;
 }
 
@@ -50,9 +46,7 @@ export interface LabPool extends ProxiedPool {
 export type BackendTarget = NodeAddresses & { readonly adminPort?: number };
 
 export interface LabListener {
-  /** The pools that its clients may reach. */
   readonly pools: readonly LabPool[];
-  /** A prefix for lnd's REST paths, if any. */
   readonly restPrefix?: string | undefined;
   listen(port: number): readonly Replacement[];
 }
@@ -60,24 +54,19 @@ export interface LabListener {
 /** The addresses and files to put into the copy of a configuration. */
 export interface RewriteTargets {
   readonly nodes: readonly NodeAddresses[];
-  /** `leaderlab proxy`, for configurations that go through it. */
   readonly leaderProxy: NodeAddresses & { readonly adminPort: number };
   /** Paths of the proxy's PEM files: its certificate, its key, and both in one file. */
   readonly certificate: { readonly cert: string; readonly key: string; readonly both: string };
   readonly nodeCertificates: string;
   /** The divisor for idle timeouts that are too short for the contract. */
   readonly idleScale: number;
-  /** A folder that the proxy may write to. */
   readonly folder: string;
-  /** Returns a free port on 127.0.0.1. */
   freePort(): Promise<number>;
 }
 
 /** A configuration that listens on loopback only, and forwards to the test cluster. */
 export interface RewrittenConfig {
   readonly text: string;
-  /** The ports on 127.0.0.1 that forward to lnd. */
   readonly ports: { readonly grpc?: number; readonly rest?: number };
-  /** A prefix for lnd's REST paths, if any. */
   readonly restPrefix?: string;
 }

@@ -6,7 +6,6 @@ import { awaitEvent, type Cluster, startCluster, type TimelineEvent } from "@lea
 import { findFreePort } from "@leaderlab/rpc/ports";
 import { ProxyError } from "./proxy-error.ts";
 
-/** The host and ports of one node. */
 export interface NodeAddresses {
   readonly host: string;
   readonly grpcPort: number;
@@ -19,11 +18,9 @@ export interface ProxyLab extends AsyncDisposable {
   readonly clock: Clock;
   readonly random: Random;
   readonly places: readonly NodeAddresses[];
-  /** A temporary folder for the files of the proxy under test. */
   readonly folder: string;
   /** Paths of the PEM files for the proxy's own certificate. */
   readonly certificate: { readonly cert: string; readonly key: string; readonly both: string };
-  /** The nodes' certificates in one PEM file. */
   readonly nodeCertificates: string;
 }
 
@@ -136,7 +133,6 @@ async function pickHosts(random: Random, count: number): Promise<readonly NodeAd
   return hosts.map((host) => ({ host, grpcPort, restPort }));
 }
 
-/** Reuses a node's certificate for the proxy. Clients do not verify it. */
 function copyCertificate({ tlsCertPath: cert }: { readonly tlsCertPath: string }, folder: string) {
   const key = join(dirname(cert), "tls.key");
   const both = `${readFileSync(cert, "utf8")}${readFileSync(key, "utf8")}`;

@@ -9,12 +9,10 @@ import type { ProxyEndpoint } from "./proxy-endpoints.ts";
 
 export type Protocol = "grpc" | "rest";
 
-/** The result of one request through a proxy. */
 export interface RequestResult {
   readonly protocol: Protocol;
   readonly fromMs: number;
   readonly toMs: number;
-  /** The alias of the node that responded, if any. */
   readonly node: string | undefined;
   /**
    * `leader`: a serving node responded. `follower`: a standby did. `error`: any other failure.
@@ -24,7 +22,6 @@ export interface RequestResult {
   readonly detail: string;
 }
 
-/** The timeout after which a request counts as hanging. */
 const requestTimeoutMs = 20_000;
 
 const standbyMessage = /waiting to start/i;

@@ -17,7 +17,6 @@ export interface StartedProxy {
 
 /** How long a proxy may take to open its ports. Generous, to allow for a busy machine. */
 const listenTimeoutMs = 20_000;
-/** How long to retry TLS detection while the proxy has no healthy backend. */
 const tlsDetectionTimeoutMs = 10_000;
 const loopback = "127.0.0.1";
 

@@ -8,9 +8,7 @@ export interface OpenStream {
   /** The method and protocol, such as `SubscribeState over gRPC`. */
   readonly name: string;
   readonly protocol: Protocol;
-  /** Number of messages or chunks received. */
   readonly messageCount: number;
-  /** Undefined while it is open. */
   readonly endedMs: number | undefined;
   readonly closeReason: string;
   close(): void;

@@ -2,7 +2,6 @@ import type { Clock } from "@leaderlab/clock";
 import type { Cluster } from "@leaderlab/lnd-cluster";
 
 export interface Supervisor {
-  /** Stops restarting, and waits for pending starts. */
   stop(): Promise<void>;
 }
 

@@ -3,7 +3,6 @@ import type { ProxyEndpoints } from "./proxy-endpoints.ts";
 import { type Protocol, type RequestResult, requestGetInfo } from "./requests.ts";
 import { type OpenStream, openStreams } from "./streams.ts";
 
-/** The interval between requests on each protocol. */
 const periodMs = 400;
 /** Each millisecond of event loop lag adds `factor` ms to that interval, up to `maxMs`. */
 const backoff = { factor: 10, maxMs: 1600 };
@@ -26,7 +25,6 @@ export class TrafficRecorder {
     this.startMs = clock.now();
   }
 
-  /** The protocols that the proxy listens for. */
   get protocols(): readonly Protocol[] {
     return (["grpc", "rest"] as const).filter((item) => this.endpoints[item] !== undefined);
   }
@@ -40,7 +38,6 @@ export class TrafficRecorder {
       this.#requestLoops.push(this.#sendRequests(protocol, backsOff));
   }
 
-  /** Opens streams to the node that currently responds. */
   openStreams(): void {
     this.streams.push(...openStreams(this.endpoints, this.clock));
   }
@@ -81,7 +78,6 @@ export class TrafficRecorder {
     return (await poll(this.clock, isDone, { timeoutMs: limitMs })) === true;
   }
 
-  /** Stops the requests, waits for pending ones, and closes the remaining streams. */
   async stop(): Promise<void> {
     this.#stopController.abort();
     await Promise.all(this.#requestLoops);

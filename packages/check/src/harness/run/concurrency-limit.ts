@@ -8,7 +8,6 @@ export class ConcurrencyLimit {
     this.#limit = limit;
   }
 
-  /** Runs a task once a slot is free, and returns its result. */
   async take<T>(work: () => Promise<T>): Promise<T> {
     if (this.#activeCount >= this.#limit)
       await new Promise<void>((resolve) => this.#waiters.push(resolve));

@@ -3,14 +3,12 @@ import type { CheckContract } from "../../model/check-report.ts";
 import type { Shell } from "../../model/file-kind.ts";
 import type { HeldPorts } from "../lab/held-node.ts";
 
-/** A probe's call of lncli. */
 export interface LncliCall {
   /** The arguments after `lncli`, rewritten to use the queried node's address and files. */
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   out(text: string): void;
   err(text: string): void;
-  /** Aborts when the result is no longer needed. */
   readonly signal: AbortSignal;
 }
 
@@ -25,7 +23,6 @@ export interface RunSettings {
   readonly lncli?: RunLncli;
   /** The shells that stand in for `sh`. A probe runs once in each. Default: dash. */
   readonly shells?: readonly Shell[];
-  /** The environment variables of the probe's container. */
   readonly env?: ReadonlyMap<string, string>;
   /** The probe's lnd ports, which are redirected to the held node. Default: 8080 and 10009. */
   readonly ports?: HeldPorts;
@@ -46,7 +43,6 @@ export interface RunSettings {
   readonly signal?: AbortSignal;
 }
 
-/** Options for `truthTable`. */
 export interface TruthTableOptions extends RunSettings {
   readonly contract: CheckContract;
 }

@@ -129,7 +129,6 @@ function assertProgramsFound(runs: readonly ProbeRun[]): void {
   );
 }
 
-/** Returns whether a timeout is unexpected in this state, and so may be due to concurrent runs. */
 function shouldRetryTimeout(
   { role }: Probe,
   state: HeldState,
@@ -147,7 +146,6 @@ async function allSettledOrThrow<T>(promises: readonly Promise<T>[]): Promise<re
   });
 }
 
-/** Lists the runs for a node: one per command variant, and the first for each of `node.guises`. */
 function planRuns(node: HeldNode, variants: readonly ExecVariant[]) {
   const [first, ...others] = variants;
   if (first === undefined) return [];

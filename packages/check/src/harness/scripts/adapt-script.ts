@@ -31,7 +31,6 @@ export const internalPrograms = {
 
 type Replace = (node: { readonly type: string }) => unknown;
 
-/** Replaces the nodes of a syntax tree in place, bottom-up. */
 function replaceNodes(value: unknown, replace: Replace): unknown {
   if (typeof value !== "object" || value === null) return value;
   const fields = value as { [key: string]: unknown };
@@ -167,7 +166,6 @@ function withExpandedOperands(
   };
 }
 
-/** Renames `$SECONDS` to the variable that holds virtual time. */
 function withVirtualTime(node: object): unknown {
   const fields = node as { [key: string]: unknown };
   for (const key of ["parameter", "name"]) {
@@ -180,7 +178,6 @@ function withVirtualTime(node: object): unknown {
   return node;
 }
 
-/** Builds a command group. The commands of each list are joined by `&&`. */
 function createGroup(...lists: readonly (readonly CommandNode[])[]) {
   const body = lists.map((commands) => createStatement(...commands));
   return { type: "Group" as const, body, redirections: [] };
@@ -203,7 +200,6 @@ function literal(value: string): WordNode {
   return { type: "Word", parts: [{ type: "Literal", value }] };
 }
 
-/** Returns the literal text at the start of a word, or an empty string. */
 function leadingText({ parts: [part] }: WordNode): string {
   if (part?.type === "DoubleQuoted") return leadingText({ type: "Word", parts: part.parts });
   return part?.type === "Literal" || part?.type === "SingleQuoted" ? part.value : "";

@@ -17,7 +17,6 @@ class UseAnalyzer {
     this.#uses = uses;
   }
 
-  /** Visits a list of statements, whose exit code is that of the last one. */
   visitList(statements: readonly StatementNode[], use: CommandUse): void {
     for (const [index, { pipelines }] of statements.entries()) {
       const isTested = pipelines.length > 1 || (use.isTested && index === statements.length - 1);
@@ -67,7 +66,6 @@ class UseAnalyzer {
     this.#visitSubstitutions(node, use);
   }
 
-  /** Visits the commands nested in words: `$(…)` and `<(…)`. */
   #visitSubstitutions(value: unknown, use: CommandUse): void {
     if (typeof value !== "object" || value === null) return;
     const { type } = value as { readonly type?: string };

@@ -26,7 +26,6 @@ const comparingPrograms = /^(?:\[|test|grep|egrep|fgrep|jq|awk|sed|case)$/;
 
 export interface ExternalVariables {
   readonly values: ReadonlyMap<string, string>;
-  /** Whether the script compares anything with one of them. */
   readonly isCompared: boolean;
 }
 

@@ -24,7 +24,6 @@ export type {
 export type AssignmentNode = SimpleCommandNode["assignments"][number];
 /** `2>&1` in the shell's syntax tree. */
 export type RedirectionNode = SimpleCommandNode["redirections"][number];
-/** A part of a word in the shell's syntax tree. */
 export type WordPartNode = WordNode["parts"][number];
 
 /** A syntax error. `line` and `column` count from 1. */
@@ -69,7 +68,6 @@ export const limitExitCode = 126;
 export type PrepareScript = (script: ScriptNode) => ScriptNode;
 
 export interface ShellOptions extends Pick<BashOptions, "env" | "files"> {
-  /** The built-in programs to enable. */
   readonly commands: readonly CommandName[];
   readonly programs: readonly Command[];
   readonly prepare: PrepareScript;

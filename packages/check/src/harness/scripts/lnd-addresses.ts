@@ -1,7 +1,6 @@
 /** lnd's default ports. */
 export const lndPorts = { rest: 8080, rpc: 10_009, peers: 9735 } as const;
 
-/** Matches a mention of lnd, its client, its REST API or its macaroons. */
 const lndWords = /\blncli\b|\blnd\b|\blnd[-_]|lightning|\/v1\/(?:state|getinfo)\b|\.macaroon\b/i;
 /** REST paths that only lnd is likely to have. */
 const lndPaths =

@@ -14,12 +14,9 @@ const maxSleeps = 1000;
 
 type Variables = ReadonlyMap<string, string>;
 
-/** What is known about a command that a script reaches repeatedly. */
 interface CallSite {
   readonly variables: Variables;
-  /** How each numeric variable changed since the last visit. */
   readonly steps: ReadonlyMap<string, number>;
-  /** Number of consecutive visits with the same `steps`. */
   readonly count: number;
   readonly skips: number;
   readonly visits: number;
@@ -27,7 +24,6 @@ interface CallSite {
   readonly seen: Map<string, number>;
 }
 
-/** What a loop is predicted to do. */
 export type LoopPrediction =
   | "undecided"
   | "endless"
@@ -45,7 +41,6 @@ export class LoopDetector {
   readonly #limits: readonly number[];
   /** The variables of `for NAME in …` loops, each with whether its list was shortened. */
   readonly #forLoops: readonly (readonly [name: string, isNumericRange: boolean])[];
-  /** Whether the script has read the clock since it last slept. */
   #hasReadClock = false;
   #sleepCount = 0;
 
@@ -64,7 +59,6 @@ export class LoopDetector {
     this.#hasReadClock = true;
   }
 
-  /** Records a visit to the command identified by `key`, and predicts what follows. */
   predict(key: unknown, variables: Variables, isSleep: boolean): LoopPrediction {
     const previous = this.#sites.get(key);
     const steps = stepsBetween(previous?.variables ?? variables, variables);

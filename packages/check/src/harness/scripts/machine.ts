@@ -25,7 +25,6 @@ export interface CommandUse {
 export interface ProgramRun {
   readonly name: string;
   readonly args: readonly string[];
-  /** The virtual time since the script started. */
   readonly atMs: number;
   readonly exitCode: number;
   /** The first line of its standard error if it failed, even if the script discards that. */
@@ -38,7 +37,6 @@ export interface MachineOptions {
   readonly node: ScriptTarget;
   /** Number of spaces after a colon in lncli's output. */
   readonly spaces: 1 | 2;
-  /** Whether unknown programs succeed. */
   readonly unknownProgramsSucceed: boolean;
   /** Whether the script mentions lnd, so that a bare port is taken to be lnd's. */
   readonly isAboutLnd: boolean;
@@ -54,15 +52,12 @@ export class Machine {
   readonly spaces: 1 | 2;
   readonly isAboutLnd: boolean;
   readonly listening: ListeningPorts | undefined;
-  /** The first connection to a port on which lnd does not listen. */
   missedPort: PortMismatch | undefined;
   /** The clock. It is swapped while a background job runs. */
   time = new VirtualTime();
   /** When the last background job finishes, on the script's clock. Infinity if one never does. */
   jobsEndMs = 0;
-  /** Whether the script has queried lnd. */
   queriedLnd = false;
-  /** Whether the script has used lncli's output. */
   usedLncliOutput = false;
   /** Unknown programs and servers whose exit code was tested, each with the command that called it. */
   readonly unknown = new Map<string, SimpleCommand | undefined>();
@@ -71,11 +66,9 @@ export class Machine {
   /** The placeholders that were returned as the output of unknown programs. */
   readonly stubOutputs = new Set<string>();
   command: SimpleCommand | undefined;
-  /** What the script does with that command's result. */
   use: CommandUse = { isTested: true, isRead: false };
   /** A multiplier for the next sleep, to account for skipped loop iterations. */
   sleepMultiplier = 1;
-  /** Whether the last program read the clock. */
   hasReadClock = false;
   readonly #unknownProgramsSucceed: boolean;
   readonly #isStartup: boolean;
@@ -89,12 +82,10 @@ export class Machine {
     this.#isStartup = options.isStartup === true;
   }
 
-  /** Returns the ports that are open at a host, if they are known. */
   getPortsAt(host = "localhost"): ListeningPorts | undefined {
     return isLoopback(host) || host === "0.0.0.0" ? this.listening : undefined;
   }
 
-  /** Returns whether a connection is known to use the wrong port, and records it if so. */
   misses(connection: PortMismatch): boolean {
     const ports = this.getPortsAt(connection.host);
     if (ports === undefined) return false;
@@ -105,7 +96,6 @@ export class Machine {
     return true;
   }
 
-  /** Records a call of an unknown program, and makes up its result. */
   stubUnknown({ name, stdin }: { readonly name: string; readonly stdin: string }): ProgramResult {
     const { isTested, isRead } = this.use;
     if (isTested) this.unknown.set(name, this.command);

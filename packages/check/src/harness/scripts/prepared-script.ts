@@ -10,7 +10,6 @@ export interface ScriptRunOptions {
   readonly spaces?: 1 | 2;
   /** Whether unknown programs succeed. Default: true. */
   readonly unknownProgramsSucceed?: boolean;
-  /** The ports that are open on localhost, if they are known. */
   readonly listening?: ListeningPorts | undefined;
   /** Whether jq is 1.6, which exits with 0 on empty input even with `-e`. Default: false. */
   readonly hasOldJq?: boolean | undefined;
@@ -27,7 +26,6 @@ export interface StartedCommand {
 export interface PreparedScript {
   readonly text: string;
   readonly env: ReadonlyMap<string, string>;
-  /** Whether it compares anything with a variable that it expects from its environment. */
   readonly comparesExternalVariable: boolean;
   /** Its top-level functions, which background jobs can call too. */
   readonly functions: readonly StatementNode[];

@@ -8,7 +8,6 @@ import type {
   SimulatedNode,
 } from "../lab/simulated-node.ts";
 
-/** A call that a script makes to a node. */
 type NodeRequest =
   | { readonly kind: "lncli"; readonly argv: readonly string[]; readonly options: LncliCallOptions }
   | { readonly kind: "rest"; readonly http: HttpRequest }
@@ -30,7 +29,6 @@ const caches = new WeakMap<NodePool, Map<string, NodeResponse>>();
  */
 export class RecordingNode implements SimulatedNode {
   readonly #exchanges = new Map<string, Exchange>();
-  /** Whether a script has modified the node, for example by unlocking or stopping it. */
   isModified = false;
   readonly #node: SimulatedNode;
   readonly #responses: Map<string, NodeResponse>;
@@ -49,7 +47,6 @@ export class RecordingNode implements SimulatedNode {
     return new RecordingNode(await nodes.node(state), responses, spaces);
   }
 
-  /** The distinct calls made so far. */
   get exchanges(): readonly Exchange[] {
     return [...this.#exchanges.values()];
   }
@@ -80,7 +77,6 @@ export class RecordingNode implements SimulatedNode {
     return (await this.#send({ kind: "lncli", argv, options })) as ProgramResult;
   }
 
-  /** Returns whether this node gives the same responses as in these recorded exchanges. */
   async matchesExchanges(exchanges: readonly Exchange[]): Promise<boolean> {
     for (const { request, response } of exchanges) {
       const actualResponse =

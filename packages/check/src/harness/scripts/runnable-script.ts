@@ -9,7 +9,6 @@ import type { ScriptRun } from "./script-run.ts";
 import { ShellSession } from "./shell-session.ts";
 import { locateScript } from "./syntax/read-script.ts";
 
-/** Variables that every container has. */
 const defaultVariables = {
   HOME: "/root",
   HOSTNAME: "localhost",
@@ -24,7 +23,6 @@ const defaultVariables = {
 export class RunnableScript implements PreparedScript {
   readonly text: string;
   readonly block: Block;
-  /** Every simple command of the script, in a stable order. */
   readonly commands: readonly SimpleCommand[];
   readonly env: ReadonlyMap<string, string>;
   readonly comparesExternalVariable: boolean;
@@ -32,7 +30,6 @@ export class RunnableScript implements PreparedScript {
   readonly jobs: readonly StatementNode[];
   readonly script: ScriptNode;
   #queueTail: Promise<unknown> = Promise.resolve();
-  /** Called when a command starts. */
   #listener: ((started: StartedCommand | undefined) => void) | undefined;
 
   private constructor(

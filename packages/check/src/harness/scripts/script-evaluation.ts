@@ -24,16 +24,12 @@ export interface ScriptEvaluationOptions {
   readonly nodes: NodePool;
   /** The script, if the command runs one in a shell. Default: the command itself. */
   readonly text?: string | undefined;
-  /** Whether it waits for lnd, and then continues. */
   readonly isWaiter: boolean;
-  /** The environment variables that are known. */
   readonly env?: ReadonlyMap<string, string> | undefined;
-  /** The ports that are open on localhost, if they are known. */
   readonly listening?: ListeningPorts | undefined;
 }
 
 interface ParseOptions extends ScriptEvaluationOptions {
-  /** The options that the shell's flags set. */
   readonly shellOptions: readonly string[];
   readonly hasOldJq?: boolean;
 }
@@ -279,13 +275,11 @@ function listUnknownFiles({ missedFiles }: ScriptRun): readonly string[] {
   );
 }
 
-/** Returns the options that a command passes to its shell, as in `sh -ec`. */
 function getShellOptions(command: readonly string[]): readonly string[] {
   const words = command.slice(0, findShellCall(command)?.index ?? 0);
   return readShellArguments(words.slice(words.findIndex((word) => word.startsWith("-")))).options;
 }
 
-/** Returns whether a loop only keeps a container alive after the script has done its work. */
 function isKeepAliveLoop(command: ShellCommand): boolean {
   if (command.kind !== "loop") return false;
   return [...walkCommands(command.condition, command.body)].every((item) => {
@@ -318,7 +312,6 @@ function isOnlyLastCommandUnknown({ unknown, commands }: ScriptRun, isWaiter: bo
   );
 }
 
-/** Parses the nested `sh -c` scripts of a block. */
 async function parseNested(block: Block, found: Map<string, Block>): Promise<void> {
   for (const command of walkCommands(block)) {
     if (command.kind !== "simple") continue;

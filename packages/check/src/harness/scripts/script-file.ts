@@ -14,6 +14,7 @@ export function withScriptFile<Command extends ParsedCommand>(
   find: FindScript,
 ): Command {
   const words = (command.script?.text.text ?? command.argv.join(" ")).trim().split(/\s+/);
+  // Skip a leading shell, such as `/bin/bash`.
   const invocation = /^(?:.*\/)?(?:ba|da|a)?sh$/.test(words[0] ?? "") ? words.slice(1) : words;
   const [path = "", ...extraArgs] = invocation;
   const text = /^[\w./-]+$/.test(path) ? find(path) : undefined;
@@ -36,7 +37,6 @@ const isEntrypoint = ({ text }: ScriptText) =>
     text.trimEnd().split("\n").at(-1) ?? "",
   );
 
-/** Removes the program at the start of a command, which leaves the command that it runs. */
 function withoutWrapper<Command extends ParsedCommand>(command: Command, path: string): Command {
   const { argv, script } = command;
   if (script === undefined) return { ...command, argv: argv.slice(argv.indexOf(path) + 1) };

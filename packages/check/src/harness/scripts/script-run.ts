@@ -10,19 +10,15 @@ export interface ScriptRun extends ProgramResult {
   readonly outcome: "ended" | "waiting";
   /** The virtual time that it ran. Infinity if it is waiting. */
   readonly durationMs: number;
-  /** The programs that it called, in order. */
   readonly programs: readonly ProgramRun[];
   /** The commands that ran, ordered by their most recent start. */
   readonly commands: ReadonlySet<SimpleCommand>;
   readonly queriedLnd: boolean;
   /** Unknown programs and servers whose exit code it tested, each with the command that called it. */
   readonly unknown: ReadonlyMap<string, SimpleCommand | undefined>;
-  /** Unknown programs and servers whose output it used. */
   readonly unknownOutputs: ReadonlyMap<string, SimpleCommand | undefined>;
   readonly usedLncliOutput: boolean;
-  /** Whether it used any output or variable whose value was guessed. */
   readonly usesUnknownOutput: boolean;
-  /** Its first connection to a port on which lnd does not listen. */
   readonly missedPort?: PortMismatch | undefined;
   /** The files that it looked for and the virtual machine lacks. The real one may have them. */
   readonly missedFiles?: FileLookups;

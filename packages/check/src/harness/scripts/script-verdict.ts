@@ -11,7 +11,6 @@ export function hasPassed(block: Block, run: ScriptRun, isWaiter: boolean): bool
   return run.exitCode === 0 || (isWaiter && hasContinued(block, run));
 }
 
-/** Returns whether a script continued after its last loop, rather than giving up there. */
 function hasContinued(block: Block, { commands }: ScriptRun): boolean {
   const loopCommands = new Set<ShellCommand>();
   for (const command of walkCommands(block)) {

@@ -36,7 +36,6 @@ import { ScopeTimeoutError, VirtualTime } from "./virtual-time.ts";
 
 /** A placeholder command that `#prepare` replaces with the parsed script, or with one of its jobs. */
 const scriptPlaceholder = "own-script";
-/** Programs that a script may end up calling without naming them. */
 const implicitPrograms: ReadonlySet<string> = new Set([
   "sh",
   "seq",
@@ -46,7 +45,6 @@ const implicitPrograms: ReadonlySet<string> = new Set([
 ]);
 const limitReached = /limit exceeded|maximum .* exceeded|too many/i;
 
-/** One run of a script in a fresh shell. */
 export class ShellSession {
   readonly #script: PreparedScript;
   readonly #machine: Machine;
@@ -108,7 +106,6 @@ export class ShellSession {
     return session;
   }
 
-  /** Records that a command is starting. Throws if its scope has timed out. */
   begin(started?: StartedCommand): void {
     if (this.#machine.time.hasExpired) throw new ScopeTimeoutError();
     if (started === undefined) return;
@@ -246,7 +243,6 @@ export class ShellSession {
     return result;
   }
 
-  /** Ends an entrypoint's run if this call starts lnd or its watchdog. */
   async #stopAtLnd(name: string, args: readonly string[], context: CommandContext): Promise<void> {
     const guarded = findGuardedCommand([name, ...args]);
     if (!guarded && !(name === "lnd" && startsDaemon(args))) return;
@@ -259,7 +255,6 @@ export class ShellSession {
     this.#machine.time.pass(Number.POSITIVE_INFINITY);
   }
 
-  /** Skips loop iterations that would repeat the previous ones. */
   #fastForward(site: unknown, isSleep: boolean, { env }: CommandContext): void {
     const machine = this.#machine;
     const prediction = this.#loopDetector.predict(site, snapshotVariables(env), isSleep);
@@ -291,7 +286,6 @@ export class ShellSession {
     return result === "timeout" || !result ? programResult(0) : { ...result, exitCode: 0 };
   }
 
-  /** Advances the script's `$SECONDS`. */
   #advanceSeconds({ env }: CommandContext, ms: number): void {
     const seconds = env.get(secondsVariable);
     if (seconds !== undefined) env.set(secondsVariable, String(Number(seconds) + ms / 1000));

@@ -9,11 +9,9 @@ export interface StartupOptions {
 
 /** What an entrypoint had done when it started lnd, or when it ended without doing so. */
 export interface StartupResult {
-  /** lnd's arguments. Undefined if the script did not start lnd. */
   readonly args?: readonly string[];
   /** The command that the script passed to the watchdog, if it did not start lnd itself. */
   readonly guarded?: readonly string[];
-  /** The variables that it had exported. */
   readonly env?: ReadonlyMap<string, string>;
   /** The text files at that moment, by absolute path. */
   readonly files: { readonly [path: string]: string };
@@ -22,7 +20,6 @@ export interface StartupResult {
 const maxFiles = 200;
 const systemFolders = /^\/(?:bin|usr\/bin|dev|proc)(?:\/|$)/;
 
-/** Reads the files of a virtual shell. */
 export async function snapshotFiles(fs: CommandContext["fs"]): Promise<StartupResult["files"]> {
   const paths = fs.getAllPaths().filter((path) => !systemFolders.test(path));
   const files: { [path: string]: string } = {};

@@ -5,6 +5,7 @@ import { innerCommand } from "./programs/wrappers.ts";
 
 /** Captures the host in `lnd:10009`, `lnd 8080` or `/dev/tcp/lnd/9735`, also with nearby ports. */
 const hostBeforeLndPort = /([\w.-]+)[:/ ](?:1\d0[01]\d|80[89]\d|9735)\b/;
+/** Captures the host in `https://lnd/v1/state`. */
 const hostInRestUrl = /\/\/([\w.-]+)\S*\/v1\//;
 
 /** Returns whether a host name refers to the machine or pod that uses it. */

@@ -12,7 +12,6 @@ export class VirtualTime {
   #nowMs = 0;
   #scopes: readonly Scope[] = [];
 
-  /** Milliseconds since the script started. */
   get nowMs(): number {
     return this.#nowMs;
   }

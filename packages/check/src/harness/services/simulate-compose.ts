@@ -9,13 +9,11 @@ import { ContainerHealth } from "./container-health.ts";
 /** A service that Compose starts. It is plain data, so that results can be cached by value. */
 export interface PlannedService {
   readonly name: string;
-  /** Whether it runs a node of the cluster. */
   readonly isNode: boolean;
   /** The flags that give a simulated node its version and election timings. Default: none. */
   readonly lndFlags?: readonly string[] | undefined;
   /** Its healthcheck, and the lnd states in which that passes. */
   readonly health?: { readonly timings: ProbeTimings; readonly passesIn: readonly HeldState[] };
-  /** Whether to assume that it becomes healthy. */
   readonly isHealthy?: boolean;
   readonly dependsOn: readonly { readonly service: string; readonly until: StartCondition }[];
 }
@@ -102,7 +100,6 @@ export async function simulateCompose(
 
 const notStarted = { label: "not started", tone: "down" } as const;
 
-/** A started service. */
 class Container {
   readonly health: ContainerHealth | undefined;
   readonly #service: PlannedService;

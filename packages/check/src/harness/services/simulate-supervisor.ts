@@ -7,9 +7,7 @@ import { SupervisedNode, type SupervisorPlan, type Termination } from "./supervi
 
 /** What a supervisor did to a cluster of two nodes. */
 export interface SupervisorResult {
-  /** The healthy processes that it terminated. */
   readonly terminations: readonly Termination[];
-  /** Number of nodes that it did not restart after an etcd outage. */
   readonly abandonedNodes: number;
   readonly lanes: readonly Lane[];
 }

@@ -15,7 +15,6 @@ export type ExitReason = "start timeout" | "failed command" | "watchdog" | "clea
 
 export interface Termination {
   readonly reason: ExitReason;
-  /** The time since the process started. */
   readonly afterMs: number;
   readonly isStandby: boolean;
 }
@@ -30,7 +29,6 @@ const restartsOn: { readonly [restart: string]: readonly ExitReason[] } = {
   "on-watchdog": ["watchdog"],
 };
 
-/** How long an ExecStartPost command takes to fail on a standby. */
 const standbyFailureMs = 5000;
 const stopTimeoutMs = 90_000;
 /** More restarts would show nothing new. */
@@ -39,7 +37,6 @@ const maxStarts = 20;
 /** A node whose process a supervisor starts, terminates and restarts. */
 export class SupervisedNode {
   readonly terminations: Termination[] = [];
-  /** Whether the supervisor has stopped restarting it. */
   isAbandoned = false;
   readonly node: ClusterNode;
   readonly #clock: Clock;
@@ -78,7 +75,6 @@ export class SupervisedNode {
     }
   }
 
-  /** Call this when the node's state changes. */
   onStateChange(): void {
     const { startedWhen, afterStart, watchdogMs } = this.#plan;
     if (this.#isStarted || !this.node.isUp || startedWhen === "exited") return;
@@ -89,7 +85,6 @@ export class SupervisedNode {
     this.#schedule(watchdogMs, () => this.#terminate("watchdog"));
   }
 
-  /** Call this when the node's process exits. */
   onExit(code: number): void {
     const reason = this.#exitReason ?? (code === 0 ? "clean" : "exit code");
     this.#cancelTimers();

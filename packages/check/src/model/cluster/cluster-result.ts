@@ -13,18 +13,15 @@ export type DrainOutcome = "evicted" | "hangs";
 /** The results of one scenario. */
 export interface ScenarioResult {
   readonly lanes: readonly Lane[];
-  /** Total time without a pod that was both ready and serving. */
   readonly outageMs: number;
 }
 
 /** The results of simulating a cluster on Kubernetes. Workloads are in the order of the plan. */
 export interface ClusterResult {
   readonly start: ScenarioResult & {
-    /** Number of pods created for each workload. */
     readonly created: readonly number[];
     /** For each Service, how many standbys it selects, and how many of them are its endpoints. */
     readonly services: readonly { readonly standbys: number; readonly reached: number }[];
-    /** Number of ready pods. */
     readonly ready: number;
   };
   readonly update: ScenarioResult & {

@@ -35,7 +35,6 @@ export interface WorkloadRollout {
 export interface ServiceTraffic {
   readonly service: Service;
   readonly standbys: number;
-  /** The number of standbys among its endpoints. */
   readonly reached: number;
   /** The workloads whose standbys it reaches for lack of a readiness probe. */
   readonly unprobed: readonly Workload[];

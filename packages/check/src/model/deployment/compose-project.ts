@@ -24,7 +24,6 @@ export interface ComposeService {
   readonly electionKey?: string;
   /** The flags that give a simulated node its version and election timings. Default: none. */
   readonly lndFlags?: readonly string[] | undefined;
-  /** Whether it mounts configuration that is not among the project's files. */
   readonly hasOtherSettings: boolean;
   /**
    * `none`: it has no healthcheck, so compose refuses to wait for it to be healthy. `image`: it may

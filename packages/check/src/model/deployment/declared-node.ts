@@ -5,7 +5,6 @@ import type { LndSettings } from "./lnd-settings.ts";
 export interface DeclaredNode extends LndSettings {
   /** How it is started. Undefined if the file has only some options, as Helm values do. */
   readonly launch?: LndLaunch;
-  /** Whether a systemd unit declares it. */
   readonly isUnit?: boolean;
 }
 

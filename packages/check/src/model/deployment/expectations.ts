@@ -4,7 +4,6 @@ import type { ProbeRole } from "./probe.ts";
 
 type Expected = "yes" | "no" | "either";
 
-/** The expected results in one state, for probes that control traffic and for liveness probes. */
 interface StateExpectations {
   readonly traffic: Expected;
   readonly liveness: Expected;

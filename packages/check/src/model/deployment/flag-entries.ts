@@ -1,7 +1,6 @@
 import type { ScriptText } from "../scripts/script-text.ts";
 import type { ConfEntry } from "./lnd-settings.ts";
 
-/** Boolean flags, which take no value. */
 const booleanFlags =
   /^(cluster\.enable-leader-election|no[a-z-]*|bitcoin\.\w+|tls\w+|db\.etcd\.(embedded|disabletls))$/;
 

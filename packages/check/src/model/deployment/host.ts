@@ -7,9 +7,7 @@ export interface DeployedProxy {
   /** The name of its file kind, such as `haproxy`, or `leaderlab proxy`. */
   readonly kind: string;
   readonly pools: readonly ProxiedPool[];
-  /** Undefined if the ports that it listens on are not known. */
   readonly listeners?: readonly ProxyListener[] | undefined;
-  /** The mounted files that configure it. */
   readonly files: readonly Position[];
   /** Its main files, each with what it includes. Default: none. */
   readonly expanded?: readonly ExpandedConfig[];
@@ -27,11 +25,9 @@ export interface HostPort {
 /** How a compose service is addressed. */
 export interface ComposeAddresses {
   readonly service: string;
-  /** The names and static addresses that it has, in lower case, by network. */
   readonly networks: ReadonlyMap<string, readonly string[]>;
   /** The target of each alias that `links` and `extra_hosts` define. */
   readonly hostAliases: ReadonlyMap<string, string>;
-  /** The service's `network_mode`, such as `host` or `service:lnd-1`. */
   readonly networkMode?: string | undefined;
   /** Its `ports`. `published` is undefined if Docker chooses the port. */
   readonly ports: readonly (HostPort & { readonly published?: number | undefined })[];
@@ -45,12 +41,10 @@ export interface PodAddresses {
   readonly names: readonly string[];
   /** The `serviceName` or `subdomain` under which the pods have DNS names. */
   readonly subdomain?: { readonly name: string; readonly position: Position } | undefined;
-  /** The `ports` of all containers. */
   readonly ports: readonly (HostPort & {
     readonly name?: string | undefined;
     readonly isLnd: boolean;
   })[];
-  /** Whether a `hostPort` or `hostNetwork` makes the pods reachable without a Service. */
   readonly hasHostPort: boolean;
   /** The commands, variables and scripts of the containers that may change labels. */
   readonly labelerText: string;

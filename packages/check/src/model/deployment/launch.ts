@@ -26,7 +26,6 @@ export interface Volume {
 
 /** A process as its platform starts it. */
 export interface ProcessSpec {
-  /** The program and its arguments. */
   readonly argv: readonly string[];
   readonly env: ReadonlyMap<string, string>;
   /** Whether it gets further variables from a source that is not in the checked files. */
@@ -34,7 +33,6 @@ export interface ProcessSpec {
   /** Whether its image, or the shell that deploys it, may supply variables too. */
   readonly mayInheritEnv?: boolean;
   readonly volumes: readonly Volume[];
-  /** The paths of the mounted files, as far as they can be listed. */
   readonly paths: readonly string[];
   readFile(path: string): MountedFile | undefined;
 }
@@ -59,7 +57,6 @@ export interface ContainerInit {
 export interface LndLaunch {
   readonly position: Position;
   readonly image?: string | undefined;
-  /** The text of the Dockerfile that extends that image. */
   readonly dockerfile?: string | undefined;
   /** Whether something that is not in the files, such as an image's own entrypoint, may add options. */
   readonly isPartial: boolean;
@@ -73,13 +70,10 @@ export interface LndLaunch {
   readonly scope?: string | undefined;
   /** The arguments as they are written in the file, since they may be scripts that write lnd.conf. */
   readonly scripts?: readonly ScriptText[];
-  /** A hook that runs before SIGTERM is sent. */
   readonly preStop?: { readonly argv: readonly string[]; readonly position: Position } | undefined;
-  /** Undefined outside a container. */
   readonly init?: ContainerInit | undefined;
   /** Settings that are not simulated and that affect how nodes start, stop or get traffic. */
   readonly unmodelled?: readonly Notice[];
-  /** Returns the processes of one replica. */
   processes(ordinal: number): NodeProcesses;
 }
 

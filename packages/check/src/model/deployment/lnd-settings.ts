@@ -23,7 +23,6 @@ export interface ConfEntry {
 export interface LndSettings {
   /** For example `lnd.conf` or `StatefulSet lnd, container lnd`. */
   readonly subject: string;
-  /** The Kubernetes workload that contains it. */
   readonly owner?: string;
   /** Its workload's kind and name. The kind is `service` in Compose, and `file` on a plain host. */
   readonly workload?: { readonly kind: string; readonly name: string };
@@ -43,13 +42,10 @@ export type ElectionStatus = "yes" | "no" | "unknown";
 
 /** An option, section or combination of options that makes lnd exit at startup. */
 export interface ConfigError {
-  /** lnd's own message. */
   readonly message: string;
   readonly position: Position;
   readonly isSecret: boolean;
-  /** The option, if lnd does not know its name. */
   readonly unknownOption?: ConfEntry;
-  /** The section of lnd.conf, if lnd does not know it. */
   readonly unknownSection?: string;
   /** Whether the error is a missing option, which an unread file may set. */
   readonly mayBeSetElsewhere?: boolean;
@@ -68,11 +64,9 @@ export interface EffectiveConfig {
   readonly election: ElectionStatus;
   /** Equal for nodes that take part in the same election. */
   readonly electionKey: string;
-  /** The version of lnd, if the image's tag shows it. */
   readonly version?: ImageVersion | undefined;
   /** The release that is simulated for that version. Undefined means the latest. */
   readonly release?: LndRelease | undefined;
-  /** The flags that give a simulated node this node's version and election timings. */
   readonly flags: readonly string[];
   readonly configErrors: readonly ConfigError[];
   /** The ports on which lnd listens on loopback only. Undefined if they are not known. */
@@ -84,7 +78,6 @@ export interface EffectiveConfig {
   readonly replicas: readonly StartedReplica[];
   /** What could not be read or is not simulated. In a cluster, any entry makes a pass inconclusive. */
   readonly unverified: readonly Notice[];
-  /** The unread files and variables that may set options. */
   readonly unreadOptionSources: readonly Notice[];
 }
 

@@ -13,15 +13,12 @@ export interface ParsedProbe {
   readonly probe: Probe;
   /** The subject of its container. It is added when the probe is run. */
   readonly parent?: string;
-  /** The container image, if known. */
   readonly image?: string;
   /** The script and the shell that runs it. Undefined if the probe does not use a shell. */
   readonly script?: { readonly text: ScriptText; readonly shell: ShellProgram };
-  /** The RUN commands of its Dockerfile, which may have installed programs. */
   readonly runInstructions?: string;
   /** Paths that may contain programs which the image lacks, such as mounts. Undefined if unknown. */
   readonly extraPaths?: readonly string[];
-  /** Whether it runs inside a container, where the runtime enforces its timeout. */
   readonly isContainer?: boolean;
   /** Whether it is a standalone script whose role was inferred. Such a script has no timeout. */
   readonly isRoleGuessed?: boolean;
@@ -30,21 +27,17 @@ export interface ParsedProbe {
    * `waits` for a waiter that has such loops, otherwise `whole`.
    */
   readonly scope?: "whole" | "waits";
-  /** Whether it is a postStart hook rather than a probe. */
   readonly isHook?: boolean;
-  /** Ports on which lnd listens on loopback only. */
   readonly loopbackPorts?: readonly number[];
   /** The ports that lnd and the programs beside it listen on, if they are known. */
   readonly listening?: ListeningPorts | undefined;
   /** Whether its host is localhost, which for the kubelet is the Kubernetes node and not the pod. */
   readonly targetsKubernetesNode?: boolean;
-  /** The container's environment variables. */
   readonly env?: ReadonlyMap<string, string>;
   /** Whether a variable or mount may configure TLS for its clients, as a CA file or `.curlrc` does. */
   readonly mayHaveTlsConfig?: boolean;
   /** Unescaped variables in its script, which compose replaces with empty strings. */
   readonly unescapedVariables?: readonly UnescapedVariable[];
-  /** The positions of its fields by name, such as `timeoutSeconds` or `path`. */
   readonly fields: ReadonlyMap<string, Position>;
   /** The position of the probe's handler, and a function that renders an exec handler to replace it. */
   readonly handler?: { readonly position: Position; write(script: string): string };
@@ -82,7 +75,6 @@ export interface UnescapedVariable {
 /** The probes of one container or service that runs lnd. */
 export interface ParsedContainer {
   readonly name: string;
-  /** The Kubernetes workload that contains it. */
   readonly owner?: string;
   readonly image?: string;
   readonly env?: ReadonlyMap<string, string>;

@@ -8,13 +8,10 @@ export interface PooledServer {
   readonly host: string;
   /** Undefined if the configuration gives none. */
   readonly port?: number;
-  /** The position of the address. */
   readonly position: Position;
   /** The port of its health checks, if that is set for this server. Default: that of the pool's check. */
   readonly checkPort?: number;
-  /** How requests reach it, if that differs from the pool's transport. */
   readonly transport?: Transport;
-  /** How health checks reach it, if that differs from the transport of the pool's check. */
   readonly checkTransport?: Transport;
   /** Whether its open connections are closed when it is marked down. Default: as in the pool. */
   readonly cutsSessions?: boolean;
@@ -37,7 +34,6 @@ export interface ProxyListener {
   /** Undefined for a Unix socket or a variable. */
   readonly port?: number;
   readonly position: Position;
-  /** The subjects of the pools that it forwards to. */
   readonly pools: readonly string[];
   /** A pool that it refers to, but that the configuration does not define. */
   readonly undefinedPool?: string;
@@ -54,7 +50,6 @@ export type Transport = "plain" | "tls" | "public-tls";
 export interface BodyMatch {
   readonly pattern: string;
   readonly isRegex: boolean;
-  /** Whether a match means failure. */
   readonly isNegated: boolean;
 }
 
@@ -62,11 +57,9 @@ export interface BodyMatch {
 export type PoolCheck =
   /** No health check, or only passive detection of failed requests. */
   | { readonly kind: "none" | "passive"; readonly position: Position }
-  /** A TCP connect check. */
   | { readonly kind: "tcp"; readonly position: Position; readonly port?: number }
   /** An external program decides. `reason` completes the sentence "backend lnd …". */
   | { readonly kind: "unknown"; readonly position: Position; readonly reason: string }
-  /** A grpc.health.v1 check. */
   | { readonly kind: "grpc"; readonly position: Position; readonly port?: number }
   | HttpCheck;
 
@@ -74,18 +67,15 @@ export type PoolCheck =
 export interface HttpCheck {
   readonly kind: "http";
   readonly position: Position;
-  /** Where the configuration defines the request. */
   readonly requestPosition: Position;
   readonly method: string;
   readonly path: string;
-  /** The port to check, if it differs from the traffic port. */
   readonly port?: number;
   /** Default: `tls`. */
   readonly transport?: Transport;
   /** Returns whether a status code passes. Default: 200 to 399. */
   readonly acceptsStatus?: (status: number) => boolean;
   readonly bodies: readonly BodyMatch[];
-  /** Whether the request carries a macaroon. */
   readonly hasMacaroon: boolean;
 }
 
@@ -98,7 +88,6 @@ export interface IdleLimit {
   readonly position?: Position;
   /** Whether lnd's keepalive pings pass through and reset the timeout, as gRPC's do in TCP mode. */
   readonly passesPings: boolean;
-  /** Returns an edit that sets the timeout to this many milliseconds. */
   edit?(ms: number): Edit;
 }
 

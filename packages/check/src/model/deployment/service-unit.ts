@@ -23,8 +23,6 @@ export interface ServiceUnit {
   readonly supervision: Supervision;
   /** The flags that give a simulated node its version and election timings. Default: none. */
   readonly lndFlags?: readonly string[] | undefined;
-  /** Names of the probes that represent its ExecStartPost commands. */
   readonly afterStart: readonly string[];
-  /** The positions of its settings, by name. */
   readonly positions: ReadonlyMap<string, Position>;
 }

@@ -48,7 +48,6 @@ export interface KubernetesObject {
   /** Undefined if it is chosen when the manifest is applied. */
   readonly namespace?: string;
   readonly position: Position;
-  /** Returns edits that set these fields of its `spec`. */
   write(fields: FieldValues): readonly Edit[];
 }
 
@@ -62,7 +61,6 @@ export interface ProxiedProbe {
 
 /** A container in a pod that runs lnd. */
 export interface PodContainer {
-  /** The probes that query lnd directly. */
   readonly probes: readonly ParsedProbe[];
   readonly proxied: readonly ProxiedProbe[];
 }
@@ -74,26 +72,21 @@ export interface Workload extends KubernetesObject {
   readonly minReadyMs: number;
   /** `terminationGracePeriodSeconds`. */
   readonly graceMs: number;
-  /** The pod labels, which Services and budgets select by. */
   readonly labels: ReadonlyMap<string, string>;
   /** `serviceName`, which gives the pods of a StatefulSet their DNS names. */
   readonly serviceName?: string;
   /** lnd's container comes first. */
   readonly containers: readonly PodContainer[];
-  /** The flags of each lnd container. There is usually one. */
   readonly lndNodes: readonly DeclaredNode[];
   /** The commands and probes that must pass before the kubelet starts lnd. */
   readonly startupBlockers?: readonly ParsedProbe[];
-  /** The container that runs lnd. */
   readonly container: {
     readonly name: string;
     readonly position: Position;
-    /** Returns edits that add a readiness probe with this script. */
     addProbe(script: string): readonly Edit[];
   };
   /** Whether the manifest shows how lnd is configured, through flags or a volume for its directory. */
   readonly isConfigured: boolean;
-  /** The names of the ConfigMaps and Secrets that are mounted into the pods. */
   readonly mounts: readonly string[];
   /** The ports, by number and name, of a `leaderlab proxy` sidecar that has all nodes as backends. */
   readonly proxyPorts: readonly string[];
@@ -112,7 +105,6 @@ export interface ServicePort {
 /** A Kubernetes Service. */
 export interface Service extends KubernetesObject {
   readonly selector: ReadonlyMap<string, string>;
-  /** Whether it only provides DNS names, without load balancing. */
   readonly isHeadless: boolean;
   readonly publishesNotReady: boolean;
   readonly selectorPosition: Position;
@@ -144,7 +136,6 @@ export interface KubernetesObjects {
   readonly workloads: readonly Workload[];
   readonly services: readonly Service[];
   readonly budgets: readonly DisruptionBudget[];
-  /** The lnd options in ConfigMaps and Secrets, by object name. */
   readonly settings: ReadonlyMap<string, readonly ConfEntry[]>;
 }
 

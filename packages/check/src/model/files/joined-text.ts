@@ -25,7 +25,6 @@ export class JoinedText {
     return this.#text;
   }
 
-  /** Appends a range of a file, or a replacement whose positions map back to that range. */
   append(origin: ScriptText, range: Range, replacement?: string): void {
     const from = this.#text.length;
     this.#text += replacement ?? origin.text.slice(...range);
@@ -38,7 +37,6 @@ export class JoinedText {
     });
   }
 
-  /** Returns the position of a range in the file in which it starts. */
   position([start, end]: Range): Position {
     const first = this.#pieces.findLast(({ from }) => from <= start);
     if (first === undefined) return this.#main.position([0, 0]);

@@ -20,7 +20,6 @@ const tokenizers = {
   double: /[ \t]+|(?:\r?\n[ \t]*)+|\\(?:\r?\n[ \t]*|x..|u.{4}|U.{8}|[\s\S])|[^ \t\r\n\\]+|\r/g,
 } as const;
 
-/** Returns the offsets for a plain or quoted scalar. */
 function flowOffsets(rawText: string, style: keyof typeof tokenizers): readonly number[] {
   return [...rawText.matchAll(tokenizers[style])].flatMap(({ 0: part, index }) => {
     const charOffsets = () => Array.from({ length: part.length }, (_, cursor) => index + cursor);
@@ -40,7 +39,6 @@ function flowOffsets(rawText: string, style: keyof typeof tokenizers): readonly 
   });
 }
 
-/** Returns the offsets for a block scalar, skipping indentation and folded line breaks. */
 function blockOffsets(
   source: string,
   { text, range: [start, end] }: YamlScalar,

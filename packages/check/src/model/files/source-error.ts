@@ -10,3 +10,13 @@ export class SourceError extends Error {
     this.position = position;
   }
 }
+
+/** Returns the result of `parse`, or undefined if it throws a SourceError. */
+export function tryParse<T>(parse: () => T): T | undefined {
+  try {
+    return parse();
+  } catch (error) {
+    if (error instanceof SourceError) return undefined;
+    throw error;
+  }
+}

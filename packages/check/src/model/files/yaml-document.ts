@@ -10,7 +10,7 @@ import {
   Parser,
 } from "yaml";
 import { assertNoOddWhitespace, explainOddWhitespace } from "./odd-whitespace.ts";
-import { SourceError } from "./source-error.ts";
+import { SourceError, tryParse } from "./source-error.ts";
 import { SourcePositions } from "./source-positions.ts";
 import type { SourceText } from "./source-text.ts";
 import {
@@ -137,7 +137,6 @@ function findTooDeep(tokens: readonly CST.Token[], limit: number): number | unde
   return undefined;
 }
 
-/** Converts the `yaml` library's nodes to `YamlNode`s, and enforces the limit on their number. */
 class NodeConverter {
   readonly #text: string;
   readonly #positions: SourcePositions;
@@ -277,12 +276,7 @@ function quoteKey(text: string): string {
 
 /** Returns the root of each document, or none if the text is not valid YAML. */
 export function yamlRoots(source: SourceText): readonly YamlNode[] {
-  try {
-    return readYaml(source).map(({ root }) => root);
-  } catch (error) {
-    if (error instanceof SourceError) return [];
-    throw error;
-  }
+  return tryParse(() => readYaml(source).map(({ root }) => root)) ?? [];
 }
 
 /** Returns whether a document is a Kubernetes object, with `apiVersion` and `kind`. */

@@ -22,7 +22,6 @@ export interface DeployedProgram {
   readonly parent?: string;
   /** Its role and name in a pod, such as `init container setup`. Undefined outside Kubernetes. */
   readonly container?: string;
-  /** Whether its workload is a Job or CronJob. */
   readonly isJob?: boolean;
   readonly namespace?: string | undefined;
   /**
@@ -34,14 +33,11 @@ export interface DeployedProgram {
   /** Its command line and the mounted scripts that it runs, with known variables expanded. */
   readonly text: string;
   readonly env: ReadonlyMap<string, string>;
-  /** Where the variables of a Kubernetes container's `env` are set. */
   readonly envPositions?: ReadonlyMap<string, Position>;
   /** The Secret and key that each of its variables refers to. */
   readonly envKeys?: ReadonlyMap<string, string>;
-  /** The commands of a Kubernetes container, its probes and its hooks. */
   readonly commands?: readonly KubeletCommand[];
   readonly serviceAccount?: string;
-  /** Whether it has variables or scripts that are not in the checked files. */
   readonly isPartial: boolean;
   readonly replicas: number;
   readonly position: Position;
@@ -49,10 +45,8 @@ export interface DeployedProgram {
   readonly mountPaths: readonly string[];
   /** The variables that refer to a key which their Secret or ConfigMap lacks, each with an explanation. */
   readonly missingKeys?: ReadonlyMap<string, string>;
-  /** Its pod's labels. */
   readonly labels?: ReadonlyMap<string, string>;
   readonly namedPorts?: ReadonlyMap<string, number>;
-  /** The host names of a compose service. */
   readonly names?: readonly string[];
   /** The networks of a compose service. Undefined if it can also resolve names outside its project. */
   readonly networks?: readonly string[] | undefined;
@@ -66,7 +60,6 @@ export interface NamedService {
   readonly namespace?: string | undefined;
   readonly selector: ReadonlyMap<string, string>;
   readonly isHeadless: boolean;
-  /** The target port, by number or name, of each of its ports. */
   readonly ports: ReadonlyMap<number, string>;
   /** If it selects a database's read-only replicas, the name of the primary's Service. */
   readonly primaryService?: string;
@@ -76,7 +69,6 @@ export interface NamedService {
 export interface DeclaredSecret {
   readonly name: string;
   readonly keys: readonly string[];
-  /** The names in the certificate that cert-manager issues. */
   readonly dnsNames?: readonly string[];
 }
 
@@ -86,7 +78,6 @@ export interface ServiceReference {
   readonly subject: string;
   readonly name: string;
   readonly namespace: string | undefined;
-  /** The Service's port, by number or name. */
   readonly port: string | undefined;
   /** Whether the object is known to send clients to any of the Service's endpoints. */
   readonly isRoute: boolean;
@@ -98,7 +89,6 @@ export interface Infrastructure {
   readonly programs: readonly DeployedProgram[];
   readonly services: readonly NamedService[];
   readonly secrets: readonly DeclaredSecret[];
-  /** The names of the Secrets that any object refers to. */
   readonly usedSecrets: readonly string[];
   /** Undefined outside Kubernetes. */
   readonly network?: NetworkRules;

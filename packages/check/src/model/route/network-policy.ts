@@ -49,7 +49,6 @@ export interface NetworkPolicy {
 /** The objects that decide which pods may connect to each other. */
 export interface NetworkRules {
   readonly policies: readonly NetworkPolicy[];
-  /** The labels of each Namespace object. */
   readonly namespaces: ReadonlyMap<string, ReadonlyMap<string, string>>;
   /** Whether there are policies of another API, such as Cilium's or Calico's, which may allow more. */
   readonly hasOtherPolicies: boolean;

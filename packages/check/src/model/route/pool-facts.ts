@@ -6,7 +6,6 @@ export interface Rejection {
   readonly cause: "method" | "macaroon" | "path";
   readonly method: string;
   readonly path: string;
-  /** A summary of the node's reply, such as `404`. */
   readonly reply: string;
   readonly position: Position;
 }

@@ -4,7 +4,6 @@ import type { Position } from "../finding.ts";
 export interface RbacRole {
   /** The role's kind and name, such as `Role labeler`. */
   readonly name: string;
-  /** Whether it also gets the rules of other ClusterRoles. */
   readonly isAggregated: boolean;
   readonly rules: readonly {
     readonly apiGroups: readonly string[];
@@ -17,7 +16,6 @@ export interface RbacRole {
 
 /** A RoleBinding or ClusterRoleBinding. */
 export interface RbacBinding {
-  /** The `name` of its role. */
   readonly role: string;
   readonly subjects: readonly {
     readonly kind: string;

@@ -19,9 +19,7 @@ export interface NodeGroup {
 /** A container in the files that reaches lnd's TLS endpoint and seems to verify its certificate. */
 export interface VerifyingClient {
   readonly subject: string;
-  /** The host name that it dials. */
   readonly host: string;
-  /** Whether the program is known to verify that name. */
   readonly isVerified: boolean;
 }
 
@@ -33,7 +31,6 @@ export interface ClientAccess {
   readonly namespace?: string | undefined;
   /** Whether a proxy terminates TLS, so that clients never see lnd's certificate. */
   readonly terminatesTls: boolean;
-  /** Whether that proxy verifies the nodes' certificates. */
   readonly verifiesNodes?: boolean;
   readonly clients?: readonly VerifyingClient[] | undefined;
 }
@@ -41,7 +38,6 @@ export interface ClientAccess {
 /** A node's misconfiguration, in a form that the lab can simulate. */
 export interface NodeMisconfiguration {
   readonly flags?: readonly string[];
-  /** Whether it cannot reach etcd. */
   readonly isPartitioned?: boolean | undefined;
   readonly hasOwnDatabase?: boolean;
   /** `none` means that the node has no password file, and `wrong` that the password is incorrect. */
@@ -81,13 +77,11 @@ export interface BaseLink<Kind extends LinkKind> extends RouteLink {
 
 /** A Service, published port or proxy between the clients and the nodes. */
 export interface EntryLink extends BaseLink<"entry"> {
-  /** The proxy's pools, if the link is a proxy. */
   readonly pools?: readonly PoolFacts[];
   /** Whether the proxy's configuration was not fully understood, which makes a pass inconclusive. */
   readonly isUnreadable?: boolean;
 }
 
-/** The nodes' connection to etcd or Postgres. */
 interface ServerLink<Kind extends LinkKind> extends BaseLink<Kind> {
   /** Whether the link would be sound if the nodes' etcd addresses were known to be one cluster. */
   readonly needsEtcdCluster?: boolean;

@@ -31,12 +31,10 @@ export class ScriptText {
     this.#encode = original.encode;
   }
 
-  /** Returns the position in the file of a range of the script. */
   position(range: Range): Position {
     return this.#positions.between(...this.#fileRange(range));
   }
 
-  /** Returns an edit that replaces a range of the script, or undefined if the file cannot be edited there. */
   edit(range: Range, text: string): Edit | undefined {
     if (this.#offsets === undefined) return undefined;
     // Substituted text, such as that of a sourced file, is not in the file.
@@ -128,7 +126,6 @@ export interface Substitution {
   readonly pattern: RegExp;
   /** Returns the replacement for a match, or undefined to keep it. */
   replace(match: RegExpExecArray): string | undefined;
-  /** Escapes a text so that it is read back unchanged. */
   escape(text: string): string;
 }
 
@@ -200,7 +197,6 @@ function escapeForScalar(
   return text.replaceAll("\n", `\n${indent}`);
 }
 
-/** Returns whether a text is valid as a plain scalar, even inside a flow collection. */
 function isValidPlainScalar(text: string): boolean {
   return !/: |:$| #|[[\]{},]|^[!&*?|>@`"'%#-]/.test(text);
 }

@@ -4,7 +4,6 @@ export interface ShellArguments {
   readonly options: readonly string[];
   /** Whether the first operand is a script (`-c`) instead of a file. */
   readonly isInline: boolean;
-  /** The index of the first operand. */
   readonly index: number;
 }
 

@@ -53,7 +53,6 @@ export function redactText(text: string): string {
   return redactor.redact(text);
 }
 
-/** Finds the values of unknown lnd options, any of which may be a misspelled password option. */
 function findUnknownOptionValues(source: SourceText, findings: readonly Finding[]) {
   const positions = new SourcePositions(source);
   return findings.flatMap(({ rule, position }): readonly Range[] => {

@@ -8,7 +8,6 @@ import { adviseCheck } from "../advice.ts";
 import type { CheckRule } from "../rule.ts";
 import { shouldPass } from "./wrong-states.ts";
 
-/** Returns whether a request that needs a macaroon was seen to be sent without one. */
 function lacksMacaroon(probe: ProbeResults): boolean {
   if (probe.script === undefined) return /\b500\b/.test(probe.getDetail("SERVER_ACTIVE") ?? "");
   return (probe.script.getRun("SERVER_ACTIVE")?.programs ?? []).some(

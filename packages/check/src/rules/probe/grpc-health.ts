@@ -3,7 +3,6 @@ import { adviseResponds } from "../advice.ts";
 import type { CheckRule } from "../rule.ts";
 import { shouldPass } from "./wrong-states.ts";
 
-/** The exit code with which each client reports UNIMPLEMENTED. */
 const unimplementedExitCodes: ReadonlyMap<string, number> = new Map([
   ["grpc_health_probe", 3],
   ["grpcurl", 76],

@@ -50,7 +50,6 @@ export const leakingTimeout: CheckRule = {
   },
 };
 
-/** Returns whether a probe that runs for the container's whole life calls the image's `timeout`. */
 function callsImageTimeout({ role, script }: ProbeResults): boolean {
   if (script === undefined || (role !== "readiness" && role !== "liveness")) return false;
   const isCalled = script.runs.some(({ programs }) =>
@@ -61,7 +60,6 @@ function callsImageTimeout({ role, script }: ProbeResults): boolean {
   return isCalled && !customTimeout.test(script.text);
 }
 
-/** Returns an edit that removes each `timeout` wrapper of a probe. */
 function listTimeoutRemovals({ commands }: ProbeResults) {
   return commands.flatMap(({ text, range: [start], innerRange: [end] }) => {
     const match = matchTimeout(text?.text.slice(start, end) ?? "");

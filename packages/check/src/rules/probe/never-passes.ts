@@ -7,7 +7,6 @@ import { type CheckRule, explainsRun, type RuleMatch } from "../rule.ts";
 import type { ProbeInput } from "../rule-inputs.ts";
 import { shouldPass } from "./wrong-states.ts";
 
-/** Explains why a script's request fails even though lnd is serving. */
 function explainRequestFailure({ script }: ProbeResults, path = /\/v[12]\//): string | undefined {
   const runs = script?.getRun("SERVER_ACTIVE")?.programs ?? [];
   const request = runs.findLast(
@@ -104,7 +103,6 @@ function* checkWaiter(input: ProbeInput): Iterable<RuleMatch> {
   yield { message, advice, position: probe.locate(probe.findStateQuery()) };
 }
 
-/** Returns whether a probe already runs the command that the advice would recommend. */
 function hasAdvisedCommand(input: ProbeInput): boolean {
   const normalize = (command = "") => command.replace(/\btimeout \S+|\s/g, "");
   return normalize(input.probe.parsed.script?.text.text) === normalize(pickCommand(input));

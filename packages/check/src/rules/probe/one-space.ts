@@ -58,7 +58,6 @@ function queriesOnlyWithLncli({ commands }: ProbeResults): boolean {
   return stateQueries.length > 0 && stateQueries.every(({ name }) => name === "lncli");
 }
 
-/** Locates the part of a grep pattern that matches `target` and its fix, or else the whole pattern. */
 function locate(probe: ProbeResults, target: RegExp): Pick<RuleMatch, "position" | "edits"> {
   const grepCommands = probe.commands.filter(({ name }) => /grep$/.test(name));
   const command =

@@ -5,7 +5,6 @@ import { pickCommand } from "../advice.ts";
 import type { CheckRule } from "../rule.ts";
 import { shouldPass } from "./wrong-states.ts";
 
-/** The states in which lnd answers a query for its state. */
 const responsiveStates: readonly HeldState[] = [...lndStates, "migrating", "syncing"];
 
 /** PROBE021: a script continues although lnd has not answered. */

@@ -44,7 +44,7 @@ export const pipefail: CheckRule = {
   },
 };
 
-/** Reports whether an image is based on Alpine, where sh is BusyBox. The official lnd images are. */
+/** Returns whether an image is based on Alpine, where sh is BusyBox. The official lnd images are. */
 function isAlpine(image = ""): boolean {
   return /[:/-]alpine/.test(image) || getOfficialMinorVersion(image) !== undefined;
 }

@@ -45,7 +45,6 @@ const adviceBySetting: { readonly [setting: string]: string } = {
   ExecStartPost: "Remove the ExecStartPost that needs a leader, and let clients wait for one.",
 };
 
-/** Returns the name of the setting that makes systemd kill the node. */
 function findResponsibleSetting(
   reason: ExitReason,
   { supervision: { startedWhen } }: ServiceUnit,

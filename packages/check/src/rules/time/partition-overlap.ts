@@ -2,7 +2,6 @@ import { explainAdviceLimit, listCosts, seconds, type TimingSettings } from "@le
 import { canOverlap } from "../../facts/nodes/node-facts.ts";
 import { atOption, type CheckRule } from "../rule.ts";
 
-/** The longest TTL to suggest. */
 const maxTtlSeconds = 3600;
 
 /** TIME004: a leader's shutdown can outlast its lease. */

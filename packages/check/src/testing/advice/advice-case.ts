@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import type { CheckContract } from "../../model/check-report.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 
-/** The edit that a piece of advice describes. */
 interface DescribedEdit {
   /** Phrases that the advice must contain: the first in this rule's finding, the rest in any finding. */
   readonly says: readonly string[];

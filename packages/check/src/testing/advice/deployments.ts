@@ -1,6 +1,5 @@
 import type { SourceText } from "../../model/files/source-text.ts";
 
-/** An `AdviceCase` without its `follow` field. */
 type Variant = SourceText & { readonly variant: string };
 
 export const readinessCheck = "timeout 4 lncli state | grep -q SERVER_ACTIVE";
@@ -49,7 +48,6 @@ interface WorkloadOptions {
   readonly spec?: string;
   readonly pod?: string;
   readonly flags?: readonly string[];
-  /** Additional YAML documents. */
   readonly objects?: readonly string[];
 }
 

@@ -108,7 +108,6 @@ function describeListener(api: Api, socket: Socket | undefined, isOff: boolean, 
     : `${option} makes lnd serve ${api} on another address than localhost`;
 }
 
-/** Returns an existing listen option, whose line is used to report a missing one. */
 function findOtherListenOption({ entries }: DeclaredNode) {
   return entries.find(({ name }) => /^(?:rpc|rest|)listen$/.test(name));
 }

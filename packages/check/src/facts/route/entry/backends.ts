@@ -11,7 +11,6 @@ import { listEndpoints, type TracedPool, type TracedServer } from "./trace-pools
 
 /** A topology, with the results of the nodes' readiness probes. */
 export interface EntryContext extends Topology {
-  /** Returns whether a Service's endpoints include standbys. */
   includesStandbys(service: Service): boolean;
 }
 
@@ -93,17 +92,20 @@ export function findBackendDefects(
   });
   const isResolved = servers.every(({ endpoints }) => endpoints.length > 0);
   const isIncomplete = chooser === "pool" && isResolved && missed.length > 0;
-  const dangling = (proxy.listeners ?? []).flatMap(({ undefinedPool, position }) => {
+  const undefinedPoolMistakes = (proxy.listeners ?? []).flatMap(({ undefinedPool, position }) => {
     const message = `the proxy forwards to ${undefinedPool}, which the configuration does not define`;
     const advice = "Name one of the backends or clusters that it defines.";
     return undefinedPool === undefined ? [] : [{ message, advice, position }];
   });
-  const report = (subject: string) => (mistake: Mistake) => ({ subject, ...mistake });
+  const withSubject = (subject: string) => (mistake: Mistake) => ({ subject, ...mistake });
   const poolMistakes =
     mistakes.length === 0 && isIncomplete
       ? [explainMissed(traced, missed, nodes.length)]
       : mistakes;
-  return [...poolMistakes.map(report(pool.subject)), ...dangling.map(report(traced.host.name))];
+  return [
+    ...poolMistakes.map(withSubject(pool.subject)),
+    ...undefinedPoolMistakes.map(withSubject(traced.host.name)),
+  ];
 }
 
 /** Returns the distinct replicas that a pool's servers resolve to. */

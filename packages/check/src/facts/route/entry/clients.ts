@@ -10,10 +10,8 @@ import { type Endpoint, type Lookup, stripKind } from "./topology.ts";
 import type { Entry } from "./trace-entry.ts";
 import { findApi, findPoolsAt } from "./trace-pools.ts";
 
-/** An address in a container's variable or flag. */
 interface ClientAddress {
   readonly program: DeployedProgram;
-  /** The variable or flag. */
   readonly setting: string;
   readonly host: string;
   readonly port: number;
@@ -90,6 +88,7 @@ function listAddresses(program: DeployedProgram): readonly ClientAddress[] {
     ...flags.map(([, name = "", value = ""]) => [name, value] as const),
   ]);
   const dials = [...settings].flatMap(([setting, value]): readonly ClientAddress[] => {
+    // Matches `[SCHEME://]HOST[:PORT][/PATH]`.
     const [, host, explicitPort] =
       /^(?:(?:https|grpcs?):\/\/)?([a-z][\w.-]*?)\.?(?::(\d+))?(?:\/\S*)?$/i.exec(value) ?? [];
     const portSetting = setting.replace(/(?:host(?:name)?|addr(?:ess)?|server)$/i, (word) =>

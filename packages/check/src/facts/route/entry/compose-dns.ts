@@ -68,7 +68,6 @@ function hasName({ compose }: Host, ordinal: number, network: string, name: stri
   );
 }
 
-/** Resolves a port of the Docker host: a published one, or that of a node with `network_mode: host`. */
 function lookUpHostPort(port: number | undefined, isLoopback: boolean, topology: Topology): Lookup {
   const endpoints = topology.hosts.flatMap((host): readonly Endpoint[] => {
     const mapping = host.compose?.ports.find(({ published }) => published === port);

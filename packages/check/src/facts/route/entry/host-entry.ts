@@ -135,7 +135,6 @@ function findClosedPort(
   };
 }
 
-/** Returns whether a server's name or host matches a node's id, file path or configured addresses. */
 function refersToNode({ entries, subject }: DeclaredNode, { name, host }: PooledServer): boolean {
   const normalize = (item: string) => item.toLowerCase().replace(/:\d+$|[-_]/g, "");
   const values = entries
@@ -145,7 +144,7 @@ function refersToNode({ entries, subject }: DeclaredNode, { name, host }: Pooled
   return [name, host, host.replace(/\..*/, "")].some((item) => names.includes(normalize(item)));
 }
 
-/** Reports a node that does not listen at its servers, or at any host if those are unknown. */
+/** Reports a node that does not listen where the proxy dials it. If its servers are unknown, every host is tried. */
 function findMissedSocket(
   node: DeclaredNode,
   nodeServers: readonly PooledServer[],
@@ -191,7 +190,6 @@ function listNodeServers(
   );
 }
 
-/** Returns whether every pool has a server for this node, all with the same host. */
 function isInEveryPool(
   node: DeclaredNode,
   nodes: readonly DeclaredNode[],

@@ -66,7 +66,6 @@ function parseName(
   return isPod || isService(second) ? [asPod] : [];
 }
 
-/** Resolves a Service's port to endpoints. For an SRV record, `port` is the port's name. */
 function lookUpService(
   service: Service,
   port: number | string | undefined,

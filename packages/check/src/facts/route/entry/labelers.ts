@@ -7,7 +7,6 @@ import { findMissingPermission } from "./permissions.ts";
 import { hasWord, selectPods } from "./select-pods.ts";
 import type { Entry } from "./trace-entry.ts";
 
-/** A label that a container sets on a pod with a PATCH request. */
 interface Labeling {
   readonly program: DeployedProgram;
   readonly key: string;
@@ -50,18 +49,18 @@ export function applyLabelers(
 /** Finds the labels in `kubectl label pod` commands, and in the bodies of patches to a pod. */
 function listLabelings(program: DeployedProgram): readonly Labeling[] {
   const text = program.text.replaceAll("\\\n", " ").replace(/["'\\]/g, "");
-  const commands = text.match(/\bkubectl\b[^\n;|&]* label [^\n;|&]*/g) ?? [];
+  const commandLabels = (text.match(/\bkubectl\b[^\n;|&]* label [^\n;|&]*/g) ?? [])
+    .filter((command) => / (?:po|pods?)[ /]/.test(command))
+    // A selector also has the form KEY=VALUE, but sets nothing.
+    .map((command) => command.replace(/ (?:-l|--selector|--field-selector) +\S+/g, ""))
+    .flatMap((command) => [...command.matchAll(/ (\w[\w./-]*)=(\S+)/g)]);
   const isPatch = /\bkubectl\b.* patch +pods?\b/.test(text) || /\bPATCH\b/.test(text);
-  const pairs = [
-    ...commands
-      .filter((command) => / (?:po|pods?)[ /]/.test(command))
-      .map((command) => command.replace(/ (?:-l|--selector|--field-selector) +\S+/g, ""))
-      .flatMap((command) => [...command.matchAll(/ (\w[\w./-]*)=(\S+)/g)]),
-    ...(isPatch && /\bpatch +pod|\/pods\//.test(text)
-      ? text.matchAll(/\blabels: *\{ *(\w[\w./-]*): *(\$\{\w+\}|[^\s,}]+)/g)
-      : []),
-  ];
-  return pairs.map(([, key = "", value = ""]) => {
+  const patchesPod = isPatch && /\bpatch +pod|\/pods\//.test(text);
+  // Without its quotes, a patch contains `labels: {KEY: VALUE}`.
+  const patchLabels = patchesPod
+    ? text.matchAll(/\blabels: *\{ *(\w[\w./-]*): *(\$\{\w+\}|[^\s,}]+)/g)
+    : [];
+  return [...commandLabels, ...patchLabels].map(([, key = "", value = ""]) => {
     const values = listValues(value, text);
     const isBooleanLabel = /leader|active|primary|master/i.test(key);
     const marksLeader = (item = "") =>
@@ -71,7 +70,6 @@ function listLabelings(program: DeployedProgram): readonly Labeling[] {
   });
 }
 
-/** Finds a Service that includes ready standbys although a sidecar labels the leader. */
 function findUnselectedLabel(
   service: Service,
   labelings: readonly Labeling[],
@@ -137,7 +135,6 @@ function findUnsetLabel(
   return { ...denial, subject: service.name, message };
 }
 
-/** Lists the Services through which clients or proxies reach the nodes. */
 function listUsedServices({ fronts, pools }: Entry): readonly Service[] {
   const servers = [...pools.keys()].flatMap((pool) => pool.servers);
   return [...new Set([...fronts, ...servers].flatMap(({ service }) => service ?? []))];

@@ -47,7 +47,6 @@ type Label = readonly [key: string, value: string];
 
 export const hasWord = (text: string, word: string) => text.split(/[^\w./-]+/).includes(word);
 
-/** Returns the labels of a selector that a pod lacks. A StatefulSet adds each pod's name and index. */
 function findMismatches({ selector }: Service, { host, ordinal }: Replica): readonly Label[] {
   const name = host.pod?.names[ordinal];
   const labels = new Map([
@@ -58,18 +57,24 @@ function findMismatches({ selector }: Service, { host, ordinal }: Replica): read
   return [...selector].filter(([key, value]) => labels.get(key) !== value);
 }
 
+/** The appended NUL is the first difference if `other` starts with all of `text`. */
+const countCommonPrefix = (text: string, other: string | undefined) =>
+  [...`${text}\0`].findIndex((char, at) => char !== other?.[at]);
+
 /** Explains why a Service selects no pod, by comparing it with the most similar of `hosts`. */
 export function explainEmptySelection(service: Service, hosts: readonly Host[]): Mistake {
+  // A misspelled value usually shares a long prefix with the right one.
+  const getLongestPrefix = ({ pod }: Host) =>
+    Math.max(
+      0,
+      ...[...service.selector].map(([key, value]) =>
+        countCommonPrefix(value, pod?.labels.get(key)),
+      ),
+    );
   const scored = hosts.map((host) => ({
     host,
     mismatches: findMismatches(service, { host, ordinal: 0 }),
-    // A misspelled value usually shares a long prefix with the right one.
-    prefixLength: Math.max(
-      0,
-      ...[...service.selector].map(([key, value]) =>
-        [...`${value}\0`].findIndex((char, at) => char !== host.pod?.labels.get(key)?.[at]),
-      ),
-    ),
+    prefixLength: getLongestPrefix(host),
   }));
   const [nearest] = scored.toSorted(
     (a, b) => a.mismatches.length - b.mismatches.length || b.prefixLength - a.prefixLength,

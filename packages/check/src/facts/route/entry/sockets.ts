@@ -78,13 +78,15 @@ function listAddresses(node: DeclaredNode, option: string, fallback: Address): r
 
 /** Parses a listen address as lnd does: the host defaults to localhost, and the port to `fallbackPort`. */
 function parseAddress(entry: ConfEntry, fallbackPort: number | undefined): Address {
+  // Drop a `tcp://` prefix, and turn a bare port into `localhost:PORT`.
   const address = entry.value.replace(/^tcp[46]?:(?:\/\/)?/, "").replace(/^(?=\d+$)/, "localhost:");
   const [, host = address, port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(address) ?? [];
   const isAll = /^(?:|0\.0\.0\.0|\[?::\]?)$/.test(host) || hasPlaceholder(host);
   const defaultPort = hasPlaceholder(address) ? undefined : fallbackPort;
+  const remoteScope = isAll ? "all" : "address";
   return {
     port: port === undefined ? defaultPort : Number(port),
-    scope: isLoopback(host) ? "loopback" : isAll ? "all" : "address",
+    scope: isLoopback(host) ? "loopback" : remoteScope,
     host: host.replace(/^\[|\]$/g, ""),
     entry,
   };

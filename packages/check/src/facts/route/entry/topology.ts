@@ -10,13 +10,11 @@ import type { NodeGroup } from "../../../model/route/resolved-route.ts";
 export interface Topology {
   readonly hosts: readonly Host[];
   readonly services: readonly Service[];
-  /** The group's nodes, keyed by the host that they run on. */
   readonly nodes: ReadonlyMap<Host, DeclaredNode>;
   /** Whether another container runs next to a node, and may listen on ports that it does not declare. */
   readonly hasSidecars: boolean;
 }
 
-/** One replica of a host. */
 export interface Replica {
   readonly host: Host;
   readonly ordinal: number;
@@ -42,7 +40,6 @@ export interface Mistake {
 /** What an address resolves to. If every field is empty, the address is outside the deployment. */
 export interface Lookup {
   readonly endpoints: readonly Endpoint[];
-  /** The Service that provides the name. */
   readonly service?: Service;
   /** Whether the name is a virtual IP, behind which each connection goes to any of the endpoints. */
   readonly isBalanced?: boolean;

@@ -11,19 +11,14 @@ import { findPoolsAt, type TracedPool, tracePools } from "./trace-pools.ts";
 export interface Entry {
   /** The proxy pools on the route, each with the mechanism that picks its node. */
   readonly pools: ReadonlyMap<TracedPool, Chooser>;
-  /** The Services that clients dial. */
   readonly fronts: readonly TracedService[];
-  /** The Services in which the pods' readiness decides which node gets the traffic. */
   readonly readinessServices: readonly Service[];
-  /** The Services from which a proxy learns the pods' addresses. */
   readonly discoveryServices: readonly Service[];
   /** Whether a Service is meant to select the leader by a label, but lacks it. */
   readonly lacksLeaderLabel?: boolean;
   readonly clients?: readonly VerifyingClient[];
   readonly receptions: readonly Reception[];
-  /** The mistakes in the Services and published ports that clients use. */
   readonly frontDefects: readonly LinkDefect[];
-  /** The mistakes between the proxies and the nodes. */
   readonly backendDefects: readonly LinkDefect[];
 }
 
@@ -91,7 +86,6 @@ export function traceEntry(context: EntryContext): Entry {
   };
 }
 
-/** Returns whether a Service is the address of one particular pod of a StatefulSet. */
 function isForOnePod({ pods }: TracedService, { nodes }: EntryContext): boolean {
   return pods.length === 1 && pods.every(({ host }) => nodes.has(host) && host.replicas > 1);
 }

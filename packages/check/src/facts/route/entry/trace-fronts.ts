@@ -61,7 +61,6 @@ export function traceServices(
   return [...traced, ...misdirected];
 }
 
-/** Returns whether a Service's ports and name suggest that it is for lnd's clients. */
 function looksLikeFront({ name, selector, ports }: Service): boolean {
   const isNamedAfterLnd = mentionsLnd(`${name} ${[...selector.values()].join(" ")}`);
   const isForBackend = /bitcoin|btcd|etcd/.test(name);
@@ -72,7 +71,6 @@ function looksLikeFront({ name, selector, ports }: Service): boolean {
   return hasGrpcPort || (isNamedAfterLnd && hasApiPortName && !isForBackend);
 }
 
-/** Returns whether pods show no sign of serving any of a Service's ports. */
 function isUnrelated(host: Host, { ports }: Service, targets: readonly Host[]): boolean {
   const declared = host.pod?.ports ?? [];
   const isServed = ({ target }: ServicePort) =>
@@ -98,6 +96,7 @@ function traceSelected(
     topology.nodes.has(host) && host.pod?.ports.some((item) => item.port === port && !item.isLnd);
   const ports = service.ports.flatMap((port) => {
     const { endpoints, mistake } = mapServicePort(port, targetPods);
+    // A port without a name counts too.
     const isRest = port.port === apis.REST.port && /^(?:https?|undefined)$/.test(`${port.name}`);
     const isDeadEnd = endpoints.some(
       (item) => !leadsToApi(item) && isMisdirectedRest(port, item, topology),

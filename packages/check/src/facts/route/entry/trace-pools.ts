@@ -31,7 +31,6 @@ export interface TracedPool {
   readonly api: Api | undefined;
 }
 
-/** Proxies behind proxies are followed up to this depth. */
 const maxHops = 4;
 
 /** Returns the pools that lead to the nodes, directly or through other proxies. Those nearest to the nodes come last. */
@@ -43,15 +42,15 @@ export function tracePools(topology: Topology): readonly TracedPool[] {
   );
   let routed = all.filter((item) => leadsToNodes(item, topology));
   for (let hop = 1; hop < maxHops; hop++) {
-    const known = routed;
+    const alreadyRouted = routed;
     const leadsToRouted = (item: TracedPool) =>
-      !known.includes(item) &&
+      !alreadyRouted.includes(item) &&
       listEndpoints(item).some((endpoint) =>
         item.api === undefined
-          ? findPoolsAt(endpoint, known).length > 0
-          : known.some(({ host, proxy }) => host === endpoint.host && proxy !== item.proxy),
+          ? findPoolsAt(endpoint, alreadyRouted).length > 0
+          : alreadyRouted.some(({ host, proxy }) => host === endpoint.host && proxy !== item.proxy),
       );
-    routed = [...all.filter(leadsToRouted), ...known];
+    routed = [...all.filter(leadsToRouted), ...alreadyRouted];
   }
   return routed;
 }
@@ -96,12 +95,14 @@ function tracePool(
   const servers = pool.servers.map((server): TracedServer => {
     const traffic = { server, ...lookUp(server.host, server.port) };
     if (check.kind !== "http" && check.kind !== "tcp") return traffic;
-    const checked = lookUp(server.host, server.checkPort ?? check.port ?? server.port);
+    const checkLookup = lookUp(server.host, server.checkPort ?? check.port ?? server.port);
     if (check.kind === "http")
-      return check.path.startsWith("/v1/") ? { ...traffic, check: checked } : traffic;
+      return check.path.startsWith("/v1/") ? { ...traffic, check: checkLookup } : traffic;
     const isForPeers = (endpoint: Endpoint) =>
       isPeerPort(endpoint.port, topology) && !findApi(endpoint, topology);
-    return checked.endpoints.some(isForPeers) ? { ...traffic, peerCheck: checked } : traffic;
+    return checkLookup.endpoints.some(isForPeers)
+      ? { ...traffic, peerCheck: checkLookup }
+      : traffic;
   });
   const reached = servers
     .flatMap(({ endpoints }) => endpoints)

@@ -14,7 +14,6 @@ export interface Block {
 
 type Direction = "ingress" | "egress";
 
-/** The NetworkPolicies and pods of a deployment. */
 export interface Network extends NetworkRules {
   readonly pods: readonly Pod[];
 }

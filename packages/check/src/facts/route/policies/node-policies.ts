@@ -59,7 +59,6 @@ function mayBeBlocked(member: Member, kind: ServerKind, infrastructure: Infrastr
   );
 }
 
-/** Describes a member's connection to a server. Returns undefined if no policy can apply to it. */
 function findEgress(member: Member, kind: ServerKind, infrastructure: Infrastructure) {
   const network = createNetwork(infrastructure);
   const address = findAddress(member, kind);
@@ -101,7 +100,6 @@ function findServerBlock(
   return isName ? findDnsBlock(from, network) : undefined;
 }
 
-/** Returns the ports of a server's pod at which a connection to `address` may arrive. */
 function listPorts(server: DeployedProgram, { port }: Address): readonly (number | undefined)[] {
   const declared = [...(server.namedPorts?.values() ?? [])];
   return listClientPorts(server) ?? [declared.find((item) => item === port)];

@@ -11,7 +11,6 @@ import { readEnvFiles } from "./service-facts.ts";
 
 const toSet = (names: string) => new Set(names.split(/\s+/));
 
-/** The keys of a service that are simulated. */
 const modelledKeys =
   toSet(`build command configs depends_on deploy entrypoint env_file environment extends healthcheck hostname
   image labels network_mode profiles restart scale secrets volumes`);

@@ -21,7 +21,6 @@ export class ComposeInterpolator {
   readonly #knownValues: ReadonlyMap<string, string>;
   readonly #files = new Map<string, { source: SourceText; positions: SourcePositions }>();
 
-  /** `knownValues` holds the variables from the `.env` file. */
   constructor(knownValues: ReadonlyMap<string, string>) {
     this.#knownValues = knownValues;
   }
@@ -30,7 +29,6 @@ export class ComposeInterpolator {
     this.#files.set(source.file, { source, positions: new SourcePositions(source) });
   }
 
-  /** Returns the interpolated string at a path, such as an image name. */
   at(node: YamlNode | undefined, ...path: readonly string[]): string | undefined {
     const text = textAt(node, ...path);
     return text === undefined ? undefined : this.expand(text);

@@ -6,7 +6,6 @@ import type { ScriptText, Substitution } from "../../../model/scripts/script-tex
 const variablePattern =
   /\$(?:(\$)|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(?:(:?[-+?])((?:[^{}]|\$\{[^{}]*\})*))?\}|(\{))/g;
 
-/** The variables that affect interpolation. */
 export interface ComposeVariables {
   /** The variables from `.env`. The environment that compose runs in is unknown. */
   readonly knownValues: ReadonlyMap<string, string>;
@@ -46,7 +45,6 @@ export function createSubstitution(variables: ComposeVariables, position?: Posit
   };
 }
 
-/** Interpolates every known variable in a string. */
 export function interpolate(text: string, variables: ComposeVariables): string {
   const { pattern, replace } = createSubstitution(variables);
   return text.replace(
@@ -55,7 +53,6 @@ export function interpolate(text: string, variables: ComposeVariables): string {
   );
 }
 
-/** Lists the variables that a script assigns. */
 export function listAssignedVariables(script: string): readonly string[] {
   const assignmentPattern =
     /(?:^|[\s;&|(`])(?:([A-Za-z_]\w*)\+?=|for\s+([A-Za-z_]\w*)\b|read\s+(?:-\w+\s+)*([A-Za-z_]\w*))/g;

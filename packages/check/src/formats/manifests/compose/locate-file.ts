@@ -42,6 +42,7 @@ export function createFileLocator(
 
 function readVolume(service: string, item: YamlNode, context: LocateContext): Mount {
   const { interpolator, root } = context;
+  // Split `SOURCE:TARGET:MODE`, but not at the colon in `${NAME:-default}`.
   const parts = (interpolator.at(item) ?? "").split(/:(?![^{]*\})/);
   const [first, second, mode = ""] = parts;
   const source = interpolator.at(item, "source") ?? (second === undefined ? undefined : first);
@@ -54,6 +55,7 @@ function readVolume(service: string, item: YamlNode, context: LocateContext): Mo
     };
   const volume = nodeAt(root, "volumes", source ?? "");
   const isExternal = booleanAt(volume, "external") || nodeAt(volume, "driver_opts") !== undefined;
+  const namedLifetime = isExternal ? "host" : "persistent";
   const subPath = interpolator.at(item, "volume", "subpath") ?? "";
   return {
     path,
@@ -62,7 +64,7 @@ function readVolume(service: string, item: YamlNode, context: LocateContext): Mo
       id: cleanPath(`volume ${source ?? service + path}/${subPath}/${relativePath}`),
       source: `volume ${source ?? path}`,
       isShared: source !== undefined,
-      lifetime: source === undefined ? "temporary" : isExternal ? "host" : "persistent",
+      lifetime: source === undefined ? "temporary" : namedLifetime,
     }),
   };
 }
@@ -128,13 +130,14 @@ function findLookalike(path: string, { listFiles = () => [] }: LocateContext): s
   const names = listFiles(folder);
   if (names.includes(name)) return undefined;
   const getCertificateName = (file: string) => /^(.*)\.ce?rt$/.exec(file)?.[1];
-  const sibling = names.find(
-    (other) =>
-      !/^\.|\.(?:example|sample|dist|template|sh|md|enc|gpg|age)\b/.test(other) &&
-      (isWalletPassword(name)
-        ? isWalletPassword(other)
-        : getCertificateName(other) === (getCertificateName(name) ?? "/")),
-  );
+  // Hidden files, templates, scripts, documents and encrypted copies cannot be what was meant.
+  const isUnusable = (file: string) =>
+    /^\.|\.(?:example|sample|dist|template|sh|md|enc|gpg|age)\b/.test(file);
+  const hasSamePurpose = (other: string) =>
+    isWalletPassword(name)
+      ? isWalletPassword(other)
+      : getCertificateName(other) === (getCertificateName(name) ?? "/");
+  const sibling = names.find((other) => !isUnusable(other) && hasSamePurpose(other));
   if (sibling !== undefined) return cleanPath(`${folder}/${sibling}`);
   const similar =
     names.length === 0 && folderName ? nearest(folderName, listFiles(parent)) : undefined;

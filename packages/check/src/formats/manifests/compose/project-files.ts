@@ -62,7 +62,6 @@ export class ProjectFiles {
     return mergeAll([main, checkedRoot, override, ...included]);
   }
 
-  /** Parses another file of the project. Returns undefined if it cannot be read. */
   read(path: string): YamlNode | undefined {
     const text = path === "" ? undefined : this.#readFile(path);
     const file = this.#source.file.replace(/[^/]*$/, () => path.replace(/^\.\//, ""));

@@ -2,7 +2,7 @@ import { readSiblingScript } from "../../../harness/scripts/script-file.ts";
 import { findVolume, type ProcessSpec } from "../../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../../model/deployment/lnd-image.ts";
 import { isWatchdogPath } from "../../../model/deployment/watchdog.ts";
-import { SourceError } from "../../../model/files/source-error.ts";
+import { tryParse } from "../../../model/files/source-error.ts";
 import { nodeAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import { baseName, cleanPath, resolvePath } from "../../../model/route/file-mount.ts";
 import { readFinalStage } from "../dockerfile/final-stage.ts";
@@ -14,7 +14,6 @@ export interface BuiltProcess extends Pick<ProcessSpec, "argv" | "env"> {
   /** The base image, if it is lnd's own and the Dockerfile keeps its binary. */
   readonly image: string | undefined;
   readonly dockerfile: string;
-  /** The mounted files, and those that are copied into the image. */
   readonly files: Pick<ProcessSpec, "paths" | "readFile">;
 }
 
@@ -99,10 +98,5 @@ function readBuild(service: YamlNode, { interpolator, readFile }: MountContext) 
   const text = interpolator.at(build, "dockerfile_inline") ?? read(file)?.text;
   // A build argument may select a different base image.
   if (text === undefined || (nodeAt(build, "args") && /^FROM +\$/im.test(text))) return undefined;
-  try {
-    return { stage: readFinalStage({ file, text }), read, text };
-  } catch (error) {
-    if (error instanceof SourceError) return undefined;
-    throw error;
-  }
+  return tryParse(() => ({ stage: readFinalStage({ file, text }), read, text }));
 }

@@ -7,7 +7,6 @@ import type { ComposeInterpolator, ComposeScript } from "./compose-texts.ts";
 /** What a container runs. */
 export interface ContainerCommand extends ParsedCommand {
   readonly unescapedVariables: ComposeScript["unescapedVariables"];
-  /** The position of the script argument, or of the first argument if there is no script. */
   readonly position: Position;
 }
 

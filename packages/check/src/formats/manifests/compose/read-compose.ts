@@ -23,7 +23,6 @@ import { readHost } from "./read-host.ts";
 import { readInfrastructure } from "./read-infrastructure.ts";
 import { readService } from "./read-service.ts";
 
-/** The file kind for Docker Compose files. */
 export const composeKind: FileKind = {
   name: "compose",
   recognises: (source) => {
@@ -52,9 +51,9 @@ export function readCompose(
     const serviceNode =
       root === undefined ? value : extendedService(value, root, (file) => files.read(file));
     const base = nodeAt(value, "extends");
-    const isResolved =
-      base === undefined ||
-      (serviceNode !== value && !/[^.]\/|\.\.\//.test(textAt(base, "file") ?? ""));
+    // A file in another folder has its own relative paths, which only Compose resolves.
+    const isInOtherFolder = /[^.]\/|\.\.\//.test(textAt(base, "file") ?? "");
+    const isResolved = base === undefined || (serviceNode !== value && !isInOtherFolder);
     if (!isResolved) files.unresolved.push(needsCompose("extends", base.position));
     const item = readService(key, serviceNode, context);
     const service = {
@@ -96,7 +95,6 @@ export function readCompose(
   };
 }
 
-/** Returns a notice for each service that waits for an lnd whose healthcheck may be in its image. */
 function findUnknownHealthchecks(services: readonly ComposeService[]): readonly Notice[] {
   return services.flatMap(({ name, dependsOn }) =>
     dependsOn.flatMap(({ service, until, position }) => {
@@ -116,10 +114,10 @@ function findUnknownHealthchecks(services: readonly ComposeService[]): readonly 
 function guessElection(images: readonly string[], text: string): ElectionStatus {
   const hasEtcd = images.some((image) => /\betcd\b/.test(image));
   const hasChain = images.some((image) => /bitcoin|btcd/.test(image)) && !text.includes("etcd");
-  return hasEtcd ? "yes" : hasChain ? "no" : "unknown";
+  if (hasEtcd) return "yes";
+  return hasChain ? "no" : "unknown";
 }
 
-/** Returns whether a service's flags and mounted files use leader election, or else the guess. */
 function readElection({ entries, launch }: DeclaredNode, guess: ElectionStatus): ElectionStatus {
   const main = launch?.processes(0).main;
   const files = (main?.paths ?? []).map((file) => ({

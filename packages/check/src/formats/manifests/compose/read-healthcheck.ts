@@ -75,7 +75,6 @@ function ignoredWords(healthcheck: YamlMap): readonly Notice[] {
   return [{ message, position: extra.position }];
 }
 
-/** Returns whether a healthcheck is turned off. */
 export function isDisabled(healthcheck: YamlNode): boolean {
   const test = nodeAt(healthcheck, "test");
   return booleanAt(healthcheck, "disable") === true || (textAt(test, 0) ?? textAt(test)) === "NONE";

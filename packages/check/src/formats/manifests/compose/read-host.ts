@@ -8,7 +8,6 @@ import { readContainerCommand } from "./read-command-field.ts";
 import { type MountContext, readServiceMounts } from "./service-facts.ts";
 
 interface HostContext extends MountContext {
-  /** Lists a folder of the project. */
   readonly listFiles?: ((folder: string) => readonly string[]) | undefined;
 }
 
@@ -111,12 +110,13 @@ function readNetworks(
 }
 
 function readHostAliases(node: YamlNode, interpolator: ComposeInterpolator): Map<string, string> {
-  const split = (item: YamlNode) =>
+  // `links` has `SERVICE:ALIAS`, and `extra_hosts` has `NAME:ADDRESS` or `NAME=ADDRESS`.
+  const splitPair = (item: YamlNode) =>
     /^([^:=]*)[:=]?(.*)$/.exec(interpolator.at(item)?.toLowerCase() ?? "")?.slice(1) ?? [];
   const hosts = nodeAt(node, "extra_hosts");
   const pairs = [
-    ...itemsAt(node, "links").map((item) => split(item).toReversed()),
-    ...itemsAt(hosts).map(split),
+    ...itemsAt(node, "links").map((item) => splitPair(item).toReversed()),
+    ...itemsAt(hosts).map(splitPair),
     ...entriesAt(hosts).map(({ key, value }) => [key, interpolator.at(value)]),
   ];
   return new Map(pairs.flatMap(([name, target]) => (name && target ? [[name, target]] : [])));

@@ -15,7 +15,6 @@ import { readEnvFile } from "./compose-variables.ts";
 import type { BuiltProcess } from "./read-build.ts";
 import { readEnvFiles, readVariables } from "./service-facts.ts";
 
-/** The parts of a service that `readService` has already read. */
 interface ServiceNodeOptions {
   readonly interpolator: ComposeInterpolator;
   readonly writer: ObjectWriter;
@@ -24,11 +23,9 @@ interface ServiceNodeOptions {
   readonly argv: readonly string[];
   /** How its image starts lnd, if its Dockerfile shows that. */
   readonly built: BuiltProcess | undefined;
-  /** Reads a file of the project. */
   readFile(path: string): string | undefined;
 }
 
-/** The fields through which a service can configure lnd. */
 const configFields = ["command", "entrypoint", "environment", "env_file", "volumes"];
 
 /** Reads the flags in an lnd service's command, and how Docker starts it. */
@@ -101,7 +98,6 @@ export function readServiceNode(
   };
 }
 
-/** Reads whether Docker's init, or a process outside the container, is its PID 1. */
 function readInit(
   node: YamlNode,
   interpolator: ComposeInterpolator,

@@ -119,7 +119,6 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
   };
 }
 
-/** Returns the paths at which a service may have programs that its image lacks. */
 function findExtraPaths(
   node: YamlNode,
   { volumes, readFile }: Pick<ProcessSpec, "volumes" | "readFile">,
@@ -182,7 +181,6 @@ function readDependencies(node: YamlNode): readonly ServiceDependency[] {
   });
 }
 
-/** Lists the variables that exist only inside the container. */
 function listContainerVariables(node: YamlNode, context: ServiceContext): readonly string[] {
   return [...readVariables(node, context.interpolator)]
     .filter(([, { isLiteral }]) => isLiteral)

@@ -23,6 +23,7 @@ export function runsLnd(
     /lnd|entrypoint|start|\b(?:ba)?sh$/.test(findGuardedCommand(argv.slice(at))?.[0] ?? ""),
   );
   if (/(?:^|\/)lnd$/.test(program) || runsUnderWatchdog) return true;
+  // Matches `lnd --flag` or `exec /bin/lnd "$@"` inside a script.
   const lndWithArguments = /(?:^|\s)(?:exec\s+)?(?:\S*\/)?lnd\s+(?:\\\s+)?"?(?:--|\$)/;
   if (argv.some((word) => lndWithArguments.test(word))) return true;
   const startsScript =
@@ -43,7 +44,6 @@ export function runsLnd(
   return lndImage.test(name) && !companionSuffixes.test(name);
 }
 
-/** An environment variable of a container. */
 export interface ContainerVariable {
   readonly value: string;
   /** Whether the value is a literal, rather than taken from the environment that compose runs in. */
@@ -90,9 +90,7 @@ interface ServiceMount extends Volume {
 /** What is needed to find the files that a service mounts. */
 export interface MountContext {
   readonly interpolator: ComposeInterpolator;
-  /** The whole project, for its top-level `configs` and `secrets`. */
   readonly root?: YamlNode | undefined;
-  /** Reads a file of the project. */
   readFile(path: string): string | undefined;
 }
 
@@ -120,6 +118,7 @@ export function readServiceMounts(
       : { path, read, isPersistent: true };
   };
   const volumes = itemsAt(service, "volumes").map((item) => {
+    // Split `SOURCE:TARGET`, but not at the colon in `${NAME:-default}`.
     const [source = "", target = source] = (interpolator.at(item) ?? "").split(/:(?![^{]*\})/);
     const path = (interpolator.at(item, "target") ?? target).replace(/\/+$/, "");
     return bind(interpolator.at(item, "source") ?? source, path, item);
@@ -147,9 +146,10 @@ export function readServiceMounts(
   const mounts = [...volumes, ...configs].toReversed();
   return {
     volumes: mounts,
-    paths: mounts.flatMap(({ path }) =>
-      /\.(?:conf|sh)$/.test(path) ? [path] : /lnd/.test(path) ? [`${path}/lnd.conf`] : [],
-    ),
+    paths: mounts.flatMap(({ path }) => {
+      if (/\.(?:conf|sh)$/.test(path)) return [path];
+      return /lnd/.test(path) ? [`${path}/lnd.conf`] : [];
+    }),
     readFile: (path) => {
       const mount = findVolume(mounts, path);
       return mount?.read?.(path.slice(mount.path.length));

@@ -1,6 +1,5 @@
 import type { ProbeTimings } from "../../../model/deployment/probe.ts";
 
-/** Docker's default healthcheck timings. */
 export const dockerTimings: ProbeTimings = {
   initialDelayMs: 0,
   periodMs: 30_000,

@@ -17,9 +17,7 @@ export interface Stage {
   readonly inlineFiles: ReadonlyMap<string, Range>;
   /** The shell that runs commands in shell form, as set by SHELL. */
   readonly shell: readonly string[];
-  /** Its last HEALTHCHECK. */
   readonly healthcheck?: Healthcheck;
-  /** All of its instructions, in order. */
   readonly instructions: readonly Instruction[];
 }
 

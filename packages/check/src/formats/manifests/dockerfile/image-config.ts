@@ -4,11 +4,9 @@ import { isOfficialImage } from "../../../model/deployment/lnd-image.ts";
 import { baseName, cleanPath, resolvePath } from "../../../model/route/file-mount.ts";
 import { parseExecForm, type Stage } from "./final-stage.ts";
 
-/** A file or folder that COPY or ADD puts into an image. */
 interface ImageCopy {
   /** Its path in the build context. Undefined if it comes from another stage or a here-document. */
   readonly source: string | undefined;
-  /** The absolute path that it is copied to, or into. */
   readonly destination: string;
 }
 
@@ -24,7 +22,6 @@ export interface ImageConfig {
   readonly copies: readonly ImageCopy[];
 }
 
-/** Base images that have no entrypoint. */
 const plainImage =
   /^(?:docker\.io\/)?(?:library\/)?(?:alpine|debian|ubuntu|golang|scratch)(?:[:@]|$)/;
 

@@ -62,7 +62,6 @@ export function readDockerfile(
   return { containers: [{ name, image, probes: [probe] }], notices: [] };
 }
 
-/** Returns the build context's file that is copied to this path in the image, or an empty string. */
 function findCopySource(path: string, copies: Stage["copies"]): string {
   const name = baseName(path);
   for (const copy of copies) {
@@ -81,7 +80,6 @@ function findCopySource(path: string, copies: Stage["copies"]): string {
   return "";
 }
 
-/** Reads the command and the schedule of a HEALTHCHECK. Returns undefined for `HEALTHCHECK NONE`. */
 function readHealthcheck(
   source: SourceText,
   healthcheck: Healthcheck,

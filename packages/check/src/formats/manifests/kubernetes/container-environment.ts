@@ -106,7 +106,6 @@ export function resolveMounts(
   return { volumes, paths: [...files.keys()], readFile: (path) => files.get(path) };
 }
 
-/** Reads the ConfigMap or Secret of a volume, with its keys renamed as `items` says. */
 function readVolumeSource(volume: YamlNode | undefined, findConfig: FindConfig) {
   const secret = nodeAt(volume, "secret");
   const node = secret ?? nodeAt(volume, "configMap");

@@ -41,14 +41,12 @@ import {
   readProbeTimings,
 } from "./read-probe-field.ts";
 
-/** The fields with probes, and their roles. */
 export const probeFields: readonly (readonly [field: string, role: ProbeRole])[] = [
   ["startupProbe", "startup"],
   ["livenessProbe", "liveness"],
   ["readinessProbe", "readiness"],
 ];
 
-/** Information that a pod's containers share. */
 interface PodContext {
   readonly proxies: readonly ProxyContainer[];
   readonly usesHostNetwork: boolean;
@@ -70,11 +68,8 @@ export const noPod: PodContext = {
   findConfig: () => undefined,
 };
 
-/** The containers of a pod. */
 export interface ParsedPod {
-  /** The containers that probe lnd. */
   readonly containers: readonly ParsedContainer[];
-  /** All long-running containers, with lnd's first. */
   readonly parts: readonly PodContainer[];
   /** The commands and probes that must pass before lnd's container starts. */
   readonly startupBlockers: readonly ParsedProbe[];
@@ -95,7 +90,6 @@ export class ContainerReader {
     this.notices = notices;
   }
 
-  /** Reads a pod's containers: those that probe lnd, and those that affect the pod's readiness. */
   readPod({ name: owner, podSpec }: PodSource, findConfig: FindConfig): ParsedPod {
     const [init, main] = [itemsAt(podSpec, "initContainers"), itemsAt(podSpec, "containers")];
     const proxies = [...init, ...main].flatMap((node) => proxyContainer(node) ?? []);
@@ -142,7 +136,6 @@ export class ContainerReader {
     };
   }
 
-  /** Reads a container and its probes. Returns undefined if none of them is about lnd. */
   container(node: YamlNode, name: string, pod = noPod): ParsedContainer | undefined {
     const probeNodes = probeFields.flatMap(([field, role]) => {
       const fieldNode = nodeAt(node, field);
@@ -172,7 +165,6 @@ export class ContainerReader {
     return all.length === 0 ? undefined : { name, ...readImage(node), env, probes: all };
   }
 
-  /** Returns whether a probe targets a `leaderlab proxy` in the same pod, and records it if so. */
   #targetsProxy(
     node: YamlNode,
     role: ProbeRole,
@@ -195,7 +187,6 @@ export class ContainerReader {
     return true;
   }
 
-  /** Reads a postStart hook that calls lnd. */
   #readHook(container: YamlNode, name: string, pod: PodContext): readonly ParsedProbe[] {
     const fieldNode = nodeAt(container, "lifecycle", "postStart", "exec");
     const command = this.#readCommand(container, itemsAt(fieldNode, "command"), pod);
@@ -314,7 +305,6 @@ export class ContainerReader {
   }
 }
 
-/** Reads what a container passes to the clients that its scripts command. */
 function readClientSettings(container: YamlNode, pod: PodContext) {
   const { env, hasUnknownEnv } = resolveEnv(container, pod);
   return { env, mayHaveTlsConfig: hasUnknownEnv === true || mentionsTlsConfig(container) };

@@ -21,7 +21,6 @@ const sharedProcesses = `      # Makes the pod's pause process PID 1. BusyBox's 
       shareProcessNamespace: true
 `;
 
-/** The ports on which every pod listens. */
 interface Ports {
   readonly grpcPort: number;
   readonly restPort: number;
@@ -91,7 +90,6 @@ ${buildContainer(ports, network, storage)}${buildProbes(grpcPort, contract, fenc
 ${storage.volumes ?? ""}${storage.objects ?? ""}`;
 }
 
-/** Generates the Services for clients, for the pods' names, and for peers. */
 function buildServices({ grpcPort, restPort, peerPort }: Ports): string {
   const apiPorts = `  - { name: grpc, port: ${grpcPort}, targetPort: grpc }
   - { name: rest, port: ${restPort}, targetPort: rest }`;
@@ -116,7 +114,6 @@ ${service("lnd-nodes", "  clusterIP: None\n  publishNotReadyAddresses: true\n", 
 ${service("lnd-peer", "  type: LoadBalancer\n", `  - { name: peer, port: ${peerPort}, targetPort: peer }`)}`;
 }
 
-/** Generates the lnd container, without its probes. */
 function buildContainer(
   { grpcPort, restPort, peerPort }: Ports,
   network: keyof typeof bitcoindRpcPorts,

@@ -5,7 +5,6 @@ import { containerSecurity, podSecurity } from "./generate-security.ts";
 export interface StorageYaml {
   readonly header: string;
   readonly flags: string;
-  /** The comment on the TTL and the leader check. */
   readonly timingComment: string;
   readonly initContainers?: string;
   readonly command?: string;
@@ -38,7 +37,6 @@ const postgresTls = "sslmode=verify-full&sslrootcert=/postgres/ca.crt";
 const postgresAddress = `        - name: POSTGRES_ADDRESS
           valueFrom: { configMapKeyRef: { name: lnd-settings, key: postgres-address } }
 `;
-/** The fields that the init containers and the Job's container share. */
 const smallContainer = `        ${containerSecurity}
         resources: { requests: { cpu: 10m, memory: 32Mi } }
 `;

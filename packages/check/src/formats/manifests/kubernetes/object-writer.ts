@@ -24,7 +24,6 @@ export class ObjectWriter {
     this.#positions = new SourcePositions(source);
   }
 
-  /** Describes an object. New fields of its `spec` are inserted before the field `next`. */
   describeObject(root: YamlNode, next: string): KubernetesObject {
     const kind = findEntry(root, "kind")?.value ?? root;
     const name = textAt(root, "metadata", "name") ?? textAt(root, "metadata", "generateName");
@@ -84,7 +83,6 @@ export class ObjectWriter {
     return /[,{]/.test(before.trimEnd().slice(-1)) ? ", " : `\n${indent}`;
   }
 
-  /** Returns the offset after a map's last value. */
   #findEnd(map: YamlMap): number {
     const last = map.entries.at(-1)?.value ?? map;
     const [start, end] = this.#positions.offsetsOf(last.position);
@@ -92,7 +90,6 @@ export class ObjectWriter {
   }
 }
 
-/** Formats a value as single-line YAML. */
 function toYaml(value: FieldValue): string {
   if (typeof value === "string") return /^[\w./%-]+$/.test(value) ? value : JSON.stringify(value);
   if (typeof value !== "object") return String(value);

@@ -4,7 +4,6 @@ import { commandWords, readImage } from "./container-facts.ts";
 /** A container that runs `leaderlab proxy`. */
 export interface ProxyContainer {
   readonly node: YamlNode;
-  /** The port of its health endpoints. */
   readonly adminPort: number;
   /** The ports for clients, by number and name. */
   readonly ports: readonly string[];

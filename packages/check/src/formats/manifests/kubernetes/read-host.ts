@@ -10,7 +10,12 @@ import {
 } from "../../../model/files/yaml-node.ts";
 import { readDeployedProxy } from "../../proxies/deployed-proxies.ts";
 import type { FindConfig } from "./config-objects.ts";
-import { expandReferences, resolveEnv, resolveMounts } from "./container-environment.ts";
+import {
+  expandReferences,
+  type PodEnvironment,
+  resolveEnv,
+  resolveMounts,
+} from "./container-environment.ts";
 import { isLnd, isSidecar, readContainerCommand, readImage } from "./container-facts.ts";
 import type { PodSource } from "./read-pods.ts";
 
@@ -54,16 +59,21 @@ export function readHost(pod: PodSource, findConfig: FindConfig): Host | undefin
       hasHostPort:
         booleanAt(podSpec, "hostNetwork") === true ||
         declaredPorts.some((port) => nodeAt(port, "hostPort") !== undefined),
-      labelerText: containers
-        .flatMap((node) => {
-          const { paths, readFile } = resolveMounts(node, context);
-          const scripts = paths.map((path) => readFile(path)?.text.text ?? "");
-          return [JSON.stringify(toPlainValue(node)), ...scripts].join("\n");
-        })
-        .filter((text) => /label/i.test(text.replace(/"fieldPath":"[^"]*"/g, "")))
-        .join("\n"),
+      labelerText: readLabelerText(containers, context),
     },
   };
+}
+
+/** Returns the definitions and scripts of the containers that mention labels, and so may set one. */
+function readLabelerText(containers: readonly YamlNode[], context: PodEnvironment): string {
+  // A `fieldPath` such as `metadata.labels` only reads a label.
+  const mentionsLabels = (text: string) => /label/i.test(text.replace(/"fieldPath":"[^"]*"/g, ""));
+  const texts = containers.map((node) => {
+    const { paths, readFile } = resolveMounts(node, context);
+    const scripts = paths.map((path) => readFile(path)?.text.text ?? "");
+    return [JSON.stringify(toPlainValue(node)), ...scripts].join("\n");
+  });
+  return texts.filter(mentionsLabels).join("\n");
 }
 
 function listPodNames({ kind, owner, podSpec, replicas }: PodSource): readonly string[] {

@@ -159,7 +159,6 @@ function readNamedService(root: YamlNode): NamedService {
   };
 }
 
-/** Returns the Services that the CloudNativePG operator creates for a Cluster. */
 function readCloudNativePgServices(root: YamlNode): readonly NamedService[] {
   const isCluster =
     textAt(root, "kind") === "Cluster" &&
@@ -183,7 +182,6 @@ function readCloudNativePgServices(root: YamlNode): readonly NamedService[] {
     }));
 }
 
-/** Reads a Secret, or an object from which a controller creates one with known keys. */
 function readSecret(root: YamlNode): DeclaredSecret | undefined {
   const name = textAt(root, "metadata", "name") ?? "";
   const spec = nodeAt(root, "spec");

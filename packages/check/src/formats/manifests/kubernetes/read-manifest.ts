@@ -31,7 +31,6 @@ export const kubernetesKind: FileKind = {
   }),
 };
 
-/** Adds the chart values of Flux HelmReleases and Argo CD Applications. */
 function withReleases(source: SourceText, manifest: Deployment): Deployment {
   const values = yamlRoots(source).flatMap(
     (root) =>

@@ -19,18 +19,15 @@ export interface PodSource {
   /** The workload's kind and name, such as `StatefulSet lnd`. */
   readonly name: string;
   readonly kind: string;
-  /** The object that creates it. */
   readonly owner: YamlNode;
   readonly podSpec: YamlNode;
   /** The number of pods. A DaemonSet counts as 2. */
   readonly replicas: number;
-  /** The pod labels that Services select on. */
   readonly labels: ReadonlyMap<string, string>;
 }
 
 const maxListDepth = 5;
 
-/** Collects notices about the parts that could not be read. */
 interface Diagnostics {
   readonly notices: Notice[];
   readonly unknownFields: Notice[];
@@ -104,7 +101,6 @@ function readCustomWorkload(
   return readPod(root, template, name, replicas, unknownFields);
 }
 
-/** Reads the pod spec of a Pod or of a workload's template. */
 function readPod(
   owner: YamlNode,
   pod: YamlNode,

@@ -128,7 +128,6 @@ function readPort(handlerNode: YamlNode, ports: ReadonlyMap<string, number>): nu
   throw new SourceError(`port must be from 1 to 65535, not ${port}`, node.position);
 }
 
-/** Returns a container's ports by name. */
 export function namedPorts(container: YamlNode): ReadonlyMap<string, number> {
   return new Map(
     itemsAt(container, "ports").flatMap((port) => {

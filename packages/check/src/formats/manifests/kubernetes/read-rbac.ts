@@ -2,7 +2,6 @@ import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yam
 import type { Infrastructure } from "../../../model/route/infrastructure.ts";
 import type { RbacBinding, RbacRole } from "../../../model/route/rbac.ts";
 
-/** Reads the roles and role bindings of a manifest. */
 export function readRbac(objects: readonly YamlNode[]): Pick<Infrastructure, "roles" | "bindings"> {
   const filter = (kind: RegExp) => objects.filter((root) => kind.test(textAt(root, "kind") ?? ""));
   return {

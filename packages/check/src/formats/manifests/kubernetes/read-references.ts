@@ -27,6 +27,7 @@ export function readReferences(root: YamlNode): readonly ServiceReference[] {
     if (node.kind === "map")
       return node.entries.flatMap(({ key, value }) => visit(value, `${path}.${key}`, node));
     const [, prefix, name, namespace, port] = serviceAddress.exec(node.text) ?? [];
+    // A path such as `.10009` is a key of ingress-nginx's ConfigMap of TCP routes.
     const isBackend = backendField.test(path) || /^\.\d+$/.test(path);
     const isAddress = /\.svc\b|:\d{2,5}(?![\w.])/.test(node.text);
     const isService = (textAt(parent, "kind") ?? "Service") === "Service";

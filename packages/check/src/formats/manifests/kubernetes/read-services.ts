@@ -10,7 +10,6 @@ import type { ObjectWriter } from "./object-writer.ts";
 import { countAt } from "./read-control.ts";
 import { textsAt } from "./read-pods.ts";
 
-/** Reads a Service's selector and ports. */
 export function readService(root: YamlNode, writer: ObjectWriter): Service {
   const ports = itemsAt(root, "spec", "ports");
   return {
@@ -32,7 +31,6 @@ export function readService(root: YamlNode, writer: ObjectWriter): Service {
   };
 }
 
-/** Reads a PodDisruptionBudget. */
 export function readBudget(root: YamlNode, writer: ObjectWriter): DisruptionBudget {
   const spec = nodeAt(root, "spec");
   const minAvailable = countAt(spec, "minAvailable");

@@ -4,7 +4,7 @@ import { enablesElection, type LndSettings } from "../../../model/deployment/lnd
 import type { ParsedContainer } from "../../../model/deployment/parsed-probe.ts";
 import type { FileKind } from "../../../model/file-kind.ts";
 import { mentionsLnd } from "../../../model/files/mentions-lnd.ts";
-import { SourceError } from "../../../model/files/source-error.ts";
+import { tryParse } from "../../../model/files/source-error.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { readYaml, yamlRoots } from "../../../model/files/yaml-document.ts";
@@ -63,7 +63,6 @@ export function readValues(
   };
 }
 
-/** Reads lnd's flags from lists such as `extraArgs`. */
 function readSettings(
   source: SourceText,
   positions: SourcePositions,
@@ -89,10 +88,5 @@ function tryReadContainer(
   path: string,
   pod: typeof noPod,
 ): ParsedContainer | undefined {
-  try {
-    return reader.container(node, path === "" ? "the chart's container" : path, pod);
-  } catch (error) {
-    if (error instanceof SourceError) return undefined;
-    throw error;
-  }
+  return tryParse(() => reader.container(node, path === "" ? "the chart's container" : path, pod));
 }

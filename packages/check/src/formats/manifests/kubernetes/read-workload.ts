@@ -21,7 +21,6 @@ import { readLaunch, readPodInit } from "./read-launch.ts";
 import { type PodSource, readObjectName } from "./read-pods.ts";
 import { validateWorkload } from "./unmodelled-fields.ts";
 
-/** Returns the readiness probe that `fix` adds to a pod without one. */
 const buildProbe = (script: string) => ({
   exec: { command: ["sh", "-c", script] },
   periodSeconds: 5,
@@ -79,7 +78,6 @@ export function readWorkload(
   };
 }
 
-/** Reads the flags in a container's command, and how it is started. */
 function readNode(
   pod: PodSource,
   container: YamlNode,
@@ -107,7 +105,6 @@ function readNode(
   };
 }
 
-/** Returns the names of the ConfigMaps and Secrets among a pod's volumes. */
 function readMounts(podSpec: YamlNode): readonly string[] {
   return itemsAt(podSpec, "volumes")
     .flatMap((volume) => [volume, ...itemsAt(volume, "projected", "sources")])

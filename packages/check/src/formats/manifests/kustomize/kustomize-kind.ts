@@ -5,7 +5,6 @@ import { yamlRoots } from "../../../model/files/yaml-document.ts";
 import { findEntry, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import { readValues } from "../kubernetes/read-values.ts";
 
-/** Fields that only a kustomization has. */
 const kustomizationFields =
   /^(resources|patches|patchesStrategicMerge|patchesJson6902|configMapGenerator|bases|components|helmCharts)$/;
 

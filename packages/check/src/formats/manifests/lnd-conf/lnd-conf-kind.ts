@@ -30,7 +30,6 @@ export const lndConfKind: FileKind = {
   },
 };
 
-/** Matches a line that is neither blank nor a comment. */
 const contentLine = /^[ \t]*[^\s;#].*/gm;
 /** Matches the options at which a broken link can be reported. */
 const routeOption =

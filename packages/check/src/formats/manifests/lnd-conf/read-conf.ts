@@ -1,6 +1,6 @@
 import { ConfLineError, type ConfProblem, readConfLines } from "@leaderlab/lnd-timing";
 import type { ConfEntry } from "../../../model/deployment/lnd-settings.ts";
-import { SourceError } from "../../../model/files/source-error.ts";
+import { SourceError, tryParse } from "../../../model/files/source-error.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 
@@ -27,12 +27,7 @@ export function readConf(source: SourceText): readonly ConfEntry[] {
 export function readConfEntries(sources: readonly SourceText[]): readonly ConfEntry[] {
   const lndOptionLine = /^\s*(?:bitcoin|bitcoind|cluster|db|rpclisten|restlisten)[\w.-]*\s*=/m;
   return sources.flatMap((source) => {
-    try {
-      return lndOptionLine.test(source.text) ? readConf(source) : [];
-    } catch (error) {
-      if (error instanceof SourceError) return [];
-      throw error;
-    }
+    return tryParse(() => (lndOptionLine.test(source.text) ? readConf(source) : [])) ?? [];
   });
 }
 

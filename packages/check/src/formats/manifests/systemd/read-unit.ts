@@ -28,7 +28,6 @@ import {
   unitTimeMs,
 } from "./unit-settings.ts";
 
-/** The file kind for systemd service units. */
 export const systemdKind: FileKind = {
   name: "systemd",
   recognises: ({ text }) => hasLine(text, /^\[Service\]\s*$/),
@@ -107,6 +106,7 @@ function locateInstalledFile(
   return [...new Set(candidates)].find(exists);
 }
 
+// The fallback values are systemd's defaults. A limit of 0 disables that limit.
 function buildUnit(settings: readonly UnitSetting[], entries: readonly ConfEntry[]): ServiceUnit {
   const lastValue = (...names: readonly string[]) =>
     settings.findLast(({ name }) => names.includes(name))?.value;
@@ -139,7 +139,6 @@ function buildUnit(settings: readonly UnitSetting[], entries: readonly ConfEntry
   };
 }
 
-/** Returns a setting's name, with its line number if the name occurs more than once. */
 function describeSetting(
   settings: readonly UnitSetting[],
   { name, position }: UnitSetting,
@@ -154,6 +153,7 @@ function withDropIns(
   readFile: (path: string) => string | undefined,
   listFiles: LintSettings["listFiles"] = () => ["override.conf"],
 ): readonly SourceText[] {
+  // Split a path such as `etc/lnd.service` or `etc/lnd.service.d/override.conf`.
   const [, folder = "", unit, dropIn] =
     /^(.*?)([^/]+\.service)(?:\.d\/([^/]+))?$/.exec(source.file) ?? [];
   if (unit === undefined) return [source];
@@ -175,7 +175,6 @@ interface CommandContext {
   readonly find: FindScript;
 }
 
-/** Reads the flags in ExecStart, and how systemd starts lnd. */
 function readNode(
   execStart: UnitSetting,
   settings: readonly UnitSetting[],

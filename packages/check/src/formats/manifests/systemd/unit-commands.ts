@@ -29,7 +29,6 @@ export function readUnitEnvironment(
   return { env, hasUnknownEnv };
 }
 
-/** Variables that systemd sets itself. */
 const providedVariables = /^(?:HOME|USER|LOGNAME|PATH|MAINPID|\w+_DIRECTORY)$/;
 
 /**
@@ -53,6 +52,7 @@ export function readUnitCommand(
   { value, source, range }: UnitSetting,
   environment: UnitEnvironment,
 ): ParsedCommand | undefined {
+  // Prefixes such as `-` and `+` change how systemd runs the command, and are not part of it.
   const prefix = /^[-@:+!]*/.exec(value)?.[0] ?? "";
   const substitution = createUnitSubstitution(environment);
   const positions = new SourcePositions(source);

@@ -53,7 +53,6 @@ export function unitTimeMs(text: string): number | undefined {
   return parseProxyDuration(abbreviated, "s");
 }
 
-/** Returns whether systemd ignores a setting in this section. */
 function isIgnored(section: string | undefined, name: string): boolean {
   if (section === undefined) return false;
   if (name === "StartLimitIntervalSec") return section !== "Unit";
@@ -63,7 +62,6 @@ function isIgnored(section: string | undefined, name: string): boolean {
   );
 }
 
-/** The settings that are simulated. */
 const modelledSettings =
   /^(?:Exec(?:Start(?:Pre|Post)?|Condition)|Environment(?:File)?|Restart(?:Sec|(?:Force|Prevent)ExitStatus)?|StartLimit(?:Burst|Interval(?:Sec)?)|Timeout(?:Start)?Sec|Type|User|WatchdogSec)$/;
 

@@ -17,20 +17,17 @@ import {
 } from "../../../model/files/yaml-node.ts";
 import { type Substitution, scriptFromScalar } from "../../../model/scripts/script-text.ts";
 
-/** The file kind for GitHub, GitLab and CircleCI workflows. */
 export const workflowKind: FileKind = {
   name: "workflow",
   recognises: (source) => yamlRoots(source).some((root) => listSteps(root).length > 0),
   read: readWorkflow,
 };
 
-/** A script that a job runs. */
 interface Step {
   readonly name: string;
   readonly script: YamlScalar;
 }
 
-/** Lists a workflow's scripts in order: `run` for GitHub and CircleCI, `script` for GitLab. */
 function listSteps(root: YamlNode): readonly Step[] {
   // GitLab's jobs are at the top level.
   const jobEntries = [...entriesAt(root, "jobs"), ...entriesAt(root)];

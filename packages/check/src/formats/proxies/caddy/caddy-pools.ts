@@ -166,7 +166,6 @@ function readCheck(segment: CaddySegment, transport: Transport, file: Caddyfile)
   };
 }
 
-/** Parses an expected status such as `200` or `2xx`. */
 function parseExpectedStatus(text: string | undefined): Pick<HttpCheck, "acceptsStatus"> {
   if (text === undefined) return {};
   return { acceptsStatus: (status) => String(status).startsWith(text.replace(/x+$/i, "")) };
@@ -184,7 +183,6 @@ function readSchedule({ block }: CaddySegment, file: Caddyfile): CheckSchedule {
   };
 }
 
-/** Returns the timeout directives that can close an idle or long-running response. */
 function findTimeoutDirectives(
   { block }: CaddySegment,
   { options }: Caddyfile,

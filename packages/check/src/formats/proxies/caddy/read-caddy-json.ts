@@ -57,7 +57,6 @@ function toProxyDirective(handler: YamlNode): CaddySegment {
   return createSegment("reverse_proxy", nodeAt(handler, "handler") ?? handler, dials, block);
 }
 
-/** Converts a map's fields to directives, skipping those that are false. */
 function toDirectives(
   node: YamlNode | undefined,
   rename = (field: string) => field,
@@ -89,7 +88,6 @@ function toWord(node: YamlNode | undefined): Word | undefined {
   return { text: isNanoseconds ? `${node.text}ns` : node.text, from, to };
 }
 
-/** Returns the range from a node's first scalar to its last. */
 function getRange(node: YamlNode): readonly number[] {
   if (node.kind === "scalar") return node.range;
   const values = node.kind === "list" ? node.items : node.entries.map(({ value }) => value);

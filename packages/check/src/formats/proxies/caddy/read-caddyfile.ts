@@ -19,7 +19,6 @@ export const caddyImports: IncludeSyntax = {
   parse: (file) => (isCaddyJson(file.text) ? [] : readBlocks(file, { end: "\n", quotes: '"`' })),
 };
 
-/** The maximum nesting depth of snippet imports. */
 const maxDepth = 30;
 
 /** Parses a Caddyfile or Caddy's JSON. Throws a SourceError for an unterminated quote or block. */

@@ -116,7 +116,6 @@ function rewriteReverseProxy(pool: CaddyPool, targets: RewriteTargets): Replacem
   });
 }
 
-/** Whether Caddy would serve a site over TLS. */
 function isTls({ addresses, segments }: CaddySite): boolean {
   const address = addresses[0]?.text.replace(/,$/, "") ?? "";
   if (address.startsWith("http://")) return false;

@@ -94,7 +94,6 @@ function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {
   };
 }
 
-/** Replaces a field of an HTTP health check. Returns no edit if the field is not set. */
 function replaceRequestField(check: YamlNode | undefined, field: string, text: string): Edit[] {
   const node = nodeAt(check, "http_health_check", field);
   return node === undefined ? [] : [{ position: node.position, text }];
@@ -190,7 +189,6 @@ function readServers(cluster: YamlNode): readonly PooledServer[] {
   });
 }
 
-/** Returns a cluster's `type`, or its equivalent for the DNS cluster extension. */
 function readDiscoveryType(cluster: YamlNode): string {
   const custom = nodeAt(cluster, "cluster_type");
   if (custom === undefined) return textAt(cluster, "type")?.toUpperCase() ?? "STATIC";
@@ -232,7 +230,6 @@ function readCheck(cluster: YamlNode, check: YamlNode | undefined): PoolCheck {
   };
 }
 
-/** Decodes an expected payload, which is hexadecimal in `text` and base64 in `binary`. */
 function readBodyMatch(payload: YamlNode): BodyMatch {
   const hex = textAt(payload, "text");
   const pattern =
@@ -279,7 +276,6 @@ function readIdleLimits(cluster: string, isGrpc: boolean, root: YamlNode): reado
 
 const isHostName = (host: string) => !isIpAddress(host) && !hasPlaceholder(host);
 
-/** Returns why Envoy rejects an endpoint in a cluster with this discovery type, if it does. */
 function explainWrongType(
   type: string | undefined,
   host: string,

@@ -7,7 +7,6 @@ import {
   type YamlNode,
 } from "../../../model/files/yaml-node.ts";
 
-/** A network filter's typed_config, and the filter chain that contains it. */
 interface FilterConfig {
   readonly config: YamlNode;
   readonly chain: YamlNode;

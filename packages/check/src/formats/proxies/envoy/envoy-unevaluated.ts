@@ -15,7 +15,6 @@ const clusterFields =
 /** Matches the fields whose routes or clusters are only known at run time. */
 const dynamicFields = /^(?:lds_config|rds|scoped_routes|cluster_header)$/;
 
-/** Lists the entries of all maps in a node. */
 function listEntries(node: YamlNode | undefined): readonly YamlEntry[] {
   if (node === undefined || node.kind === "scalar") return [];
   if (node.kind === "list") return node.items.flatMap(listEntries);

@@ -96,7 +96,6 @@ ${trackingServers(nodes, getPeerPort)}
 `;
 }
 
-/** Generates servers that share the health checks of the gRPC backend. */
 function trackingServers(
   nodes: readonly NamedNode[],
   getPort: (node: NamedNode) => number,

@@ -70,7 +70,6 @@ export function readCheckRequest({ option, sends }: CheckLines): {
   };
 }
 
-/** Parses `expect` rules, such as `[!] string …` and `status 200-299`. */
 function readExpectations(
   expects: readonly HaproxyLine[],
 ): Pick<HttpCheck, "bodies" | "acceptsStatus"> {
@@ -95,7 +94,6 @@ function readExpectations(
   return { bodies, ...(acceptsStatus !== undefined && { acceptsStatus }) };
 }
 
-/** Tests a status code against a list such as `200,300-399`. */
 function isInRanges(status: number, ranges: string): boolean {
   return ranges.split(",").some((range) => {
     const [first, last = first] = range.split("-").map(Number);

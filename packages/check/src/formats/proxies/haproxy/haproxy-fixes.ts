@@ -13,7 +13,7 @@ interface FixContext extends Omit<HaproxyPool, "fixes"> {
 }
 
 /** The rule that matches a serving leader's response. */
-const expectServing = `http-check expect string '"state":"SERVER_ACTIVE"'`;
+const expectServingRule = `http-check expect string '"state":"SERVER_ACTIVE"'`;
 
 /** Returns a backend's advice and edits, by rule. */
 export function buildFixes(pool: FixContext): ProxiedPool["fixes"] {
@@ -44,7 +44,6 @@ export function buildFixes(pool: FixContext): ProxiedPool["fixes"] {
   };
 }
 
-/** Inserts a line after another one, adding a newline first if the file ends without one. */
 function insertAfter(file: HaproxyFile, { nextFrom: at, indent }: HaproxyLine, words: string) {
   const added = `${indent}${words}`;
   return replaceAt(
@@ -70,8 +69,8 @@ function bodyEdits({ checkLines, file }: FixContext): readonly Edit[] {
   // HAProxy runs the rules in order, and rejects a `send` after an `expect`.
   const last = [...connects, ...sends].reduce((a, b) => (b.from > a.from ? b : a), option);
   return expect === undefined
-    ? insertAfter(file, last, expectServing)
-    : replaceAt(file, expect, expectServing);
+    ? insertAfter(file, last, expectServingRule)
+    : replaceAt(file, expect, expectServingRule);
 }
 
 function timingEdits({ haproxyServers, section, file }: FixContext): readonly Edit[] {

@@ -157,7 +157,6 @@ function explainWrongTrack(
   return { refusal: { message, advice: `Track ${sameHost.name} instead of ${tracked.name}.` } };
 }
 
-/** Returns the section whose health checks these servers follow through `track section/server`. */
 function findTrackedSection(
   servers: readonly HaproxyServer[],
   file: HaproxyFile,
@@ -184,7 +183,6 @@ function detectTransport(
   return mode === "http" || terminatesTls ? "plain" : undefined;
 }
 
-/** Returns whether all servers are verified against the same `ca-file`. */
 function verifiesAgainstOneFile(
   servers: readonly HaproxyServer[],
   skipsVerification: boolean,
@@ -196,7 +194,6 @@ function verifiesAgainstOneFile(
   return files.every((file) => file !== undefined && file === files[0]);
 }
 
-/** HAProxy's defaults for a server's `inter` and `fall` options. */
 const defaultInterMs = 2000;
 const defaultFall = 3;
 
@@ -270,7 +267,6 @@ export function findFrontends(
   );
 }
 
-/** Returns the names of the backends to which a section sends traffic. */
 function listBackendNames({ lines }: HaproxySection): readonly string[] {
   return lines.flatMap(({ words: [first, name] }) =>
     /^(default|use)_backend$/.test(first?.text ?? "") ? (name?.text ?? []) : [],

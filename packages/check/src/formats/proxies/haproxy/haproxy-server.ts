@@ -53,7 +53,6 @@ export function readServers(section: HaproxySection): readonly HaproxyServer[] {
   return servers.filter(({ options }) => !options.has("disabled"));
 }
 
-/** Parses a `server-template` count, such as `3` or `1-3`. */
 function parseTemplateCount(text: string): number {
   const [, first, last] = /^(\d+)-(\d+)$/.exec(text) ?? [];
   return last === undefined ? Number(text) || 1 : Number(last) - Number(first) + 1;

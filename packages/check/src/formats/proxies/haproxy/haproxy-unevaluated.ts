@@ -8,7 +8,6 @@ import {
   linesWithDefaults,
 } from "./read-haproxy.ts";
 
-/** The parts of a configuration that make up one pool. */
 interface PoolScope {
   /** Its backend, its frontends, and the backend whose health it tracks. */
   readonly sections: readonly HaproxySection[];
@@ -26,7 +25,7 @@ export function findUnevaluated(
   scope: PoolScope,
   file: HaproxyFile,
 ): readonly UnevaluatedDirective[] {
-  const match = (lines: readonly HaproxyLine[], pattern: RegExp) =>
+  const findMatches = (lines: readonly HaproxyLine[], pattern: RegExp) =>
     lines.flatMap((line) => {
       const name = pattern.exec(joinWords(line))?.[0];
       return name === undefined ? [] : [{ name, position: file.at(line.from, line.to) }];
@@ -41,24 +40,26 @@ export function findUnevaluated(
   });
   // The test run removes these.
   const removed = [
-    ...match(heads, /^program(?= )/),
-    ...match(connects, /^\S+ connect(?= (?:.* )?addr )/).map((item) => ({ ...item, name: "addr" })),
+    ...findMatches(heads, /^program(?= )/),
+    ...findMatches(connects, /^\S+ connect(?= (?:.* )?addr )/).map((item) => ({
+      ...item,
+      name: "addr",
+    })),
     ...otherAddresses,
   ];
   return [
     // Lua can register a background task that changes any server, so it affects every pool.
-    ...match(globals, /^lua-load(?:-per-thread)?(?= )/).map((item) => ({
+    ...findMatches(globals, /^lua-load(?:-per-thread)?(?= )/).map((item) => ({
       ...item,
       remedy: "check a copy without Lua",
     })),
-    ...match(scope.sections.flatMap(linesWithDefaults), overrides),
-    ...match(expects, /^\S+ expect(?!.* r?(?:string|status|binary)(?:-lf)? )/),
+    ...findMatches(scope.sections.flatMap(linesWithDefaults), overrides),
+    ...findMatches(expects, /^\S+ expect(?!.* r?(?:string|status|binary)(?:-lf)? )/),
     ...removed.map((item) => ({ ...item, isExternal: true })),
     ...findConditions(scope.sections, file),
   ];
 }
 
-/** Finds the `.if` blocks that overlap these sections or their defaults. */
 function findConditions(
   sections: readonly HaproxySection[],
   file: HaproxyFile,

@@ -31,7 +31,6 @@ export interface HaproxyFile extends ConfigText {
   readonly sections: readonly HaproxySection[];
 }
 
-/** The keywords that start a section. */
 const sectionKinds =
   /^(global|defaults|frontend|backend|listen|userlist|peers|resolvers|mailers|cache|program|http-errors|ring|log-forward|log-profile|fcgi-app|crt-store|traces|acme)$/;
 
@@ -76,7 +75,6 @@ export function linesWithDefaults(section: HaproxySection): readonly HaproxyLine
   return [...(defaults === undefined ? [] : linesWithDefaults(defaults)), ...lines];
 }
 
-/** Returns whether a line begins with these words. */
 export function startsWith({ words }: HaproxyLine, ...first: readonly string[]): boolean {
   return first.every((text, index) => words[index]?.text === text);
 }
@@ -89,7 +87,6 @@ export function lastLine(
   return linesWithDefaults(section).findLast((line) => startsWith(line, ...first));
 }
 
-/** Splits the file into lines of words. HAProxy has no line continuations. */
 function* readLines(file: ConfigText): Iterable<HaproxyLine> {
   const { text } = file;
   for (let lineFrom = 0; lineFrom < text.length; ) {

@@ -90,7 +90,6 @@ interface HaproxyTargets extends RewriteTargets {
 
 const hasPort = ({ words }: HaproxyLine) => words.some(({ text }) => text === "port");
 
-/** Returns whether a health check connects to two ports, which a server's `port` cannot express. */
 function checksTwoPorts(file: HaproxyFile): boolean {
   const lndSections = lndPools(haproxyPools(file, [])).map(({ section }) => section);
   return file.sections
@@ -127,7 +126,6 @@ function detectProtocol(pool: HaproxyPool, file: HaproxyFile) {
 
 interface ServerTarget {
   readonly address: string;
-  /** Undefined for a backend that does not belong to lnd. */
   readonly backend: BackendTarget | undefined;
   readonly traffic: "grpc" | "rest";
   readonly targets: HaproxyTargets;
@@ -184,7 +182,6 @@ function rewriteSection(
   });
 }
 
-/** Substitutes the test certificates, and removes environment-specific options. */
 function rewriteOptions(
   { words }: HaproxyLine,
   { nodeCertificates, certificate, nodes, movesCheckPort }: HaproxyTargets,

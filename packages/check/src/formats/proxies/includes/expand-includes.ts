@@ -209,7 +209,6 @@ function enterBlock(fragment: Fragment, { blockFrom = 0, to, block = [] }: Direc
   return { ...fragment, range: [blockFrom, to - 1], directives: block };
 }
 
-/** Writes a text as one token of a Caddyfile. */
 function quoteToken(text: string): string {
   if (/^[\w@*./:-]+$/.test(text)) return text;
   return text.includes("`") ? `"${text.replaceAll('"', '\\"')}"` : `\`${text}\``;

@@ -31,7 +31,6 @@ export function expandSource(
 
 const toScriptText = (source: SourceText) => scriptFromFile(source, new SourcePositions(source));
 
-/** Makes a path relative to a file's folder. Returns undefined if it is outside the checked folder. */
 function toSiblingPath({ file, depth = 0, isEmbedded }: ProjectSource, path: string) {
   // An embedded file, such as a ConfigMap's entry, cannot include the files next to its manifest.
   if (isEmbedded === true || file.startsWith("/") !== path.startsWith("/")) return undefined;

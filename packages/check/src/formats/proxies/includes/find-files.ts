@@ -17,7 +17,6 @@ const installedFolder = /^\/(?:etc|usr\/local|opt)\/(?:[\w-]+\/)*?(?:nginx|caddy
 /** Limits backtracking, which grows exponentially with the number of wildcards. */
 const maxWildcards = 4;
 
-/** Returns the folder that contains a path. */
 export const parentFolder = (path: string) => cleanPath(`${path}/..`) || ".";
 
 /**

@@ -4,7 +4,7 @@ import type {
   ProxiedPool,
   UnevaluatedDirective,
 } from "../../../model/deployment/proxied-pool.ts";
-import { SourceError } from "../../../model/files/source-error.ts";
+import { tryParse } from "../../../model/files/source-error.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { type ConfigText, configText, withComment } from "../text/config-text.ts";
 import { allDirectives, type Directive, findDirective, readBlocks } from "../text/read-blocks.ts";
@@ -13,15 +13,14 @@ import { allDirectives, type Directive, findDirective, readBlocks } from "../tex
 export function virtualServers(source: SourceText): readonly ProxiedPool[] {
   // keepalived also accepts `!` as a comment marker.
   const file = configText({ ...source, text: source.text.replace(/^([ \t]*)!/gm, "$1#") });
-  try {
-    return readBlocks(file, { end: "\n", quotes: `"'` })
-      .filter(({ name }) => name.text === "virtual_server")
-      .map((server) => readPool(server, file));
-  } catch (error) {
-    // The file's scripts are still checked.
-    if (error instanceof SourceError) return [];
-    throw error;
-  }
+  // A syntax error yields no pools, so that the file's scripts are still checked.
+  return (
+    tryParse(() =>
+      readBlocks(file, { end: "\n", quotes: `"'` })
+        .filter(({ name }) => name.text === "virtual_server")
+        .map((server) => readPool(server, file)),
+    ) ?? []
+  );
 }
 
 function readPool({ words, block = [], from, to }: Directive, file: ConfigText): ProxiedPool {

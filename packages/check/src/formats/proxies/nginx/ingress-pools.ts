@@ -16,7 +16,6 @@ import {
 import { timeoutOrDefault } from "../time-span.ts";
 
 const annotationPrefix = "nginx.ingress.kubernetes.io/";
-/** nginx's default read timeout, which the ingress controller keeps. */
 const defaultMs = 60_000;
 
 /**

@@ -7,7 +7,6 @@ import { parseProxyDuration } from "../time-span.ts";
 import type { NginxPass } from "./nginx-pass.ts";
 import type { NginxDirective, NginxFile } from "./read-nginx.ts";
 
-/** A health check, with the time that it takes to mark a server down. */
 type NginxCheck = PoolCheck & {
   readonly detection?: ReturnType<typeof computeDetection>;
 };
@@ -61,7 +60,6 @@ export function readHealthCheck(
   };
 }
 
-/** Parses a body match: `body ~ "…"` for HTTP, or `expect [~] "…"` for a stream. */
 function readBodyMatch({ name, args }: NginxDirective): readonly BodyMatch[] {
   const [first, second] = args;
   if (!/^(body|expect)$/.test(name.text) || first === undefined) return [];

@@ -29,7 +29,6 @@ export interface NginxPool extends ProxiedPool {
   readonly serverLines: readonly NginxDirective[];
 }
 
-/** Finds every `proxy_pass` and `grpc_pass` whose target can be resolved. */
 function findPasses(file: NginxFile): readonly NginxPass[] {
   const all = allDirectives(file.directives);
   const upstreams = all.filter(
@@ -65,7 +64,6 @@ function splitUrl(url: string) {
   return { scheme, target, path };
 }
 
-/** Returns the values that `set` and `map` can assign to each variable. */
 function collectVariableValues(
   all: readonly NginxDirective[],
 ): ReadonlyMap<string, readonly string[]> {
@@ -263,7 +261,6 @@ function idleEdits({ directive, kind }: NginxPass, file: NginxFile, duration: st
     : ([insertAfter(directive, `${name} ${duration};`, file)] as const);
 }
 
-/** Inserts a directive after another one, on a new line if the other is on its own line. */
 function insertAfter({ from, to }: NginxDirective, text: string, file: NginxFile): Edit {
   const before = file.text.slice(file.text.lastIndexOf("\n", from - 1) + 1, from);
   const separator = /^[ \t]*$/.test(before) ? `\n${before}` : " ";

@@ -49,7 +49,6 @@ export function findUnevaluated(
   ];
 }
 
-/** Returns whether a directive includes an unread file that may affect routing. */
 function isRelevantInclude({ name, args, parent }: NginxDirective): boolean {
   if (name.text !== "include") return false;
   const block = parent?.name.text;

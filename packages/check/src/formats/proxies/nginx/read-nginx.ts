@@ -7,7 +7,6 @@ import { type Directive, findDirective, readBlocks } from "../text/read-blocks.t
 /** A simple directive (`name args;`) or a block directive (`name args { … }`). */
 export type NginxDirective = Directive;
 
-/** A parsed nginx configuration, or part of one. */
 export interface NginxFile extends ConfigText {
   readonly directives: readonly NginxDirective[];
 }

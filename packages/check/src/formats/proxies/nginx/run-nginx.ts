@@ -86,7 +86,6 @@ function listAddresses({ passes, upstream, serverLines, servers }: NginxPool) {
   });
 }
 
-/** Returns the `location` prefix that clients must add to lnd's paths, if nginx strips it. */
 function findPathPrefix({ directive, path }: NginxPass): string | undefined {
   const location = findEnclosingBlock(directive, "location");
   const target = location?.args.at(-1)?.text;

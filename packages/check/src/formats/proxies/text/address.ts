@@ -1,6 +1,4 @@
-/** A parsed server or listener address. */
 export interface HostAddress {
-  /** Includes the `://`. Empty if there is no scheme. */
   readonly scheme: string;
   readonly host: string;
   readonly port?: number;

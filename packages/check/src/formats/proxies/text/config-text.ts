@@ -15,7 +15,6 @@ export interface ConfigText {
   readonly at: (from: number, to: number) => Position;
 }
 
-/** Wraps a source file as a ConfigText. */
 export function configText(source: SourceText): ConfigText {
   const positions = new SourcePositions(source);
   return { text: source.text, at: (from, to) => positions.between(from, to) };

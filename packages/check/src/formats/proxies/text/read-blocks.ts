@@ -6,7 +6,6 @@ export interface Directive {
   /** Its first word; empty for a block without one. */
   readonly name: Word;
   readonly args: readonly Word[];
-  /** The name and the arguments. */
   readonly words: readonly Word[];
   /** The directives between its braces; undefined without a block. */
   readonly block: readonly Directive[] | undefined;
@@ -15,9 +14,7 @@ export interface Directive {
   readonly to: number;
   /** The offset after the opening brace, if there is a block. */
   readonly blockFrom?: number;
-  /** The block that contains it. */
   readonly parent: Directive | undefined;
-  /** The indentation of its line. */
   readonly indent: string;
 }
 
@@ -25,7 +22,6 @@ export interface Directive {
 export interface BlockSyntax {
   /** The terminator of a directive without a block. */
   readonly end: ";" | "\n";
-  /** The quotes that enclose a word. */
   readonly quotes: string;
   /** Matches the names of blocks that contain another language, such as Lua. */
   readonly foreignBlocks?: RegExp;
@@ -53,7 +49,6 @@ class BlockReader {
     this.#endsAtLine = syntax.end === "\n";
   }
 
-  /** Reads directives up to the closing brace, or to the end of the text at the top level. */
   readBlock(parent: Directive | undefined, depth: number): readonly Directive[] {
     if (depth > maxDepth) this.#fail(`nested more than ${maxDepth} levels deep`, this.#offset);
     const directives: Directive[] = [];
@@ -97,7 +92,6 @@ class BlockReader {
     return directive;
   }
 
-  /** Skips whitespace, and returns whether a block or the directive's terminator comes next. */
   #isAtEnd(words: readonly Word[]): boolean {
     const last = words.at(-1);
     if (this.#endsAtLine) {
@@ -160,7 +154,6 @@ class BlockReader {
     }
   }
 
-  /** Skips whitespace, comments and line continuations. */
   #skip(blanks: RegExp): void {
     for (;;) {
       const char = this.#text[this.#offset];

@@ -17,7 +17,6 @@ interface Label {
   /** The option in lower case, such as `healthcheck.path`. Traefik ignores case. */
   readonly option: string;
   readonly value: YamlNode;
-  /** The name of the compose service that has the label. */
   readonly container: string;
 }
 
@@ -100,7 +99,6 @@ function readPool(
   return [{ ...pool, check: { kind: "unknown", position, reason } }];
 }
 
-/** Converts health-check labels to the structure of Traefik's dynamic configuration. */
 function toBalancerNode(labels: readonly Label[], position: YamlNode["position"]): YamlNode {
   const checks = labels.filter(({ option }) => option.startsWith("healthcheck."));
   const entries = checks.map(({ option, value }) => ({

@@ -30,6 +30,7 @@ export function traefikPools(root: YamlNode): readonly ProxiedPool[] {
       const balancers = findBalancers(value, services);
       const [balancer] = balancers;
       if (balancer === undefined) return [];
+      // Drop the provider from a name such as `lnd@file`.
       const transportName = textAt(balancer, "serversTransport")?.replace(/@.*/, "");
       const serversTransport = nodeAt(root, protocol, "serversTransports", transportName ?? "");
       const subject = `${protocol} service ${key}`;
@@ -57,7 +58,6 @@ export function traefikPools(root: YamlNode): readonly ProxiedPool[] {
   });
 }
 
-/** Returns a service's load balancer, or those of its members for a weighted or failover service. */
 function findBalancers(
   service: YamlNode,
   services: YamlNode,
@@ -71,7 +71,6 @@ function findBalancers(
   );
 }
 
-/** Returns the names of a weighted or failover service's members. */
 function listMembers(service: YamlNode): readonly YamlNode[] {
   return [
     ...itemsAt(service, "weighted", "services").map((item) => nodeAt(item, "name")),
@@ -119,7 +118,6 @@ export interface TraefikService {
   readonly ownText?: string;
 }
 
-/** Converts a service to a pool. */
 export function servicePool(service: TraefikService): ProxiedPool {
   const { subject, position, balancer, servers, transport, ownText = "" } = service;
   const check = findEntry(balancer, "healthCheck") ?? findEntry(balancer, "healthcheck");

@@ -37,7 +37,6 @@ const canonicalKeys = new Map(
     .map((name) => [name.toLowerCase(), name]),
 );
 
-/** Normalizes the case of field names, which Traefik ignores. */
 const normalizeKeys = (root: YamlNode) =>
   withKeys(root, (key) => canonicalKeys.get(key.toLowerCase()) ?? key);
 

@@ -21,7 +21,6 @@ const switches = `s S f k i I L N g v 4 silent show-error fail fail-with-body in
   globoff verbose ipv4 compressed http1.1 http2 no-progress-meter retry-connrefused retry-all-errors tlsv1.2 tlsv1.3`;
 const dataFlags = ["d", "data", "data-binary", "json"];
 
-/** curl's exit code and message for each failure. */
 const failures = {
   refused: [7, "Failed to connect: Couldn't connect to server"],
   timeout: [28, "Operation timed out"],
@@ -75,7 +74,6 @@ function inferMethod(flags: ProgramFlags, sendsData: boolean): string {
   return flags.has("I", "head") ? "HEAD" : sendsData ? "POST" : "GET";
 }
 
-/** Returns whether `--retry` applies to this outcome. */
 function isTransient(outcome: WebOutcome, flags: ProgramFlags): boolean {
   if (typeof outcome === "object") return [408, 429, 500, 502, 503, 504].includes(outcome.status);
   if (outcome === "timeout") return true;

@@ -54,12 +54,10 @@ const search: ShellProgram = (call) => {
   return original(args);
 };
 
-/** Replaces the pattern in an argument, which may be attached to a flag as in `-ePATTERN`. */
 function replacePattern(arg: string, pattern: string, replacement: string): string {
   return arg.endsWith(pattern) ? arg.slice(0, arg.length - pattern.length) + replacement : arg;
 }
 
-/** Converts a basic regular expression to extended syntax. */
 function toExtendedSyntax(pattern: string): string {
   // `(){}|+?` are operators when escaped in basic syntax, and when unescaped in extended syntax.
   return pattern.replace(/\\?[(){}|+?]|\\.|\[\^?\]?[^\]]*\]/g, (found) => {
@@ -83,6 +81,7 @@ function withLookaround(
   if (readsFile || hasUnknownFlag || stdin.length > maxInputChars || /[+*}]\)[+*{]/.test(pattern)) {
     return machine.stubUnknown({ name, stdin });
   }
+  // PCRE's `A\KB` matches only B, like the lookbehind `(?<=A)B`.
   const [before, after] = pattern.includes("\\K") ? pattern.split("\\K") : ["", pattern];
   const source = before === "" ? after : `(?<=${before})${after}`;
   let anchoredSource = source;

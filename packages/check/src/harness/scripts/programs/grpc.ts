@@ -3,7 +3,6 @@ import { mayTrustLnd } from "./certificate-trust.ts";
 import { findUnknownGoFlag } from "./parse-flags.ts";
 import { notModelled, type ProgramCall, programResult, type ShellProgram } from "./program.ts";
 
-/** Returns whether a call targets lnd. Without an address, it does if the script mentions lnd. */
 function targetsLnd({ args, machine }: ProgramCall): boolean {
   const address = findAddress(args);
   if (!address) return machine.isAboutLnd;

@@ -16,7 +16,6 @@ async function dump(
   return programResult(0, format(pairs));
 }
 
-/** Splits pairs into lines of `width`, each with its line break. 0 makes one line. */
 function toLines(pairs: readonly string[], width: number): string[] {
   const step = width || pairs.length;
   const lines = [];

@@ -4,7 +4,6 @@ import type { ScriptTarget } from "../machine.ts";
 import { ProgramFlags } from "./parse-flags.ts";
 import { notModelled, programResult, type ShellProgram, succeedUnlessRead } from "./program.ts";
 
-/** lncli's global flags that take a value. */
 const flagsWithValue = new Set(
   "rpcserver lnddir tlscertpath network n macaroonpath macaroonip macaroontimeout profile socksproxy chain c macfromjar".split(
     " ",

@@ -20,7 +20,6 @@ interface LndClient {
 const httpErrorReason = "lnd responds with an error";
 const untrustedReason = "does not trust lnd's self-signed certificate";
 
-/** The client programs, by name. */
 export const lndClients: ReadonlyMap<string, LndClient> = new Map(
   Object.entries<LndClient>({
     lncli: { run: lncli, hangs: {} },

@@ -1,7 +1,6 @@
 type Arguments = readonly (string | undefined)[];
 
 export interface ParsedFlags {
-  /** The flags by name, with their values. Repeated values are joined by newlines. */
   readonly flags: ReadonlyMap<string, string | undefined>;
   readonly rest: Arguments;
 }
@@ -72,12 +71,10 @@ export class ProgramFlags {
     return names.map((name) => this.#flags.get(name)).find((value) => value !== undefined);
   }
 
-  /** Returns every value of a flag that may be repeated. */
   values(...names: readonly string[]): readonly string[] {
     return names.flatMap((name) => this.#flags.get(name)?.split("\n") ?? []);
   }
 
-  /** Returns a flag's duration in milliseconds, or undefined if it is absent. */
   ms(...names: readonly string[]): number | undefined {
     return parseDurationMs(this.value(...names));
   }

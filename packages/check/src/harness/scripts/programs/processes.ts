@@ -7,7 +7,6 @@ import {
   type ShellProgram,
 } from "./program.ts";
 
-/** The PID of the simulated lnd. */
 const lndPid = "7";
 
 /** Returns whether lnd's process is running. Its ports are open for as long as it is. */
@@ -19,7 +18,6 @@ export async function isLndRunning({ machine }: ProgramCall): Promise<boolean> {
 /** Matches the patterns that select lnd whatever its path and arguments are, such as `[l]nd`. */
 const lndPattern = /^(?:\^|\\b)?(?:l|\[l\])nd(?:\$|\\b)?$/;
 
-/** Handles a process query that is not modelled. It counts as querying lnd if it mentions lnd. */
 function unknownQuery(call: ProgramCall, flag: string | undefined) {
   if (call.args.some((arg) => /\blnd\b/.test(arg.replace("[l]", "l"))))
     call.machine.queriedLnd = true;

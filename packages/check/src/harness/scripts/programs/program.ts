@@ -3,7 +3,6 @@ import type { ProgramResult } from "../../lab/simulated-node.ts";
 import type { Machine } from "../machine.ts";
 
 export interface ProgramCall {
-  /** The program's name, without its directory. */
   readonly name: string;
   readonly args: readonly string[];
   readonly stdin: string;

@@ -21,7 +21,9 @@ export const python: ShellProgram = async (call) => {
   if (verb === "print")
     return programResult(0, stdout.replace(/^true$/m, "True").replace(/^false$/m, "False"));
   if (verb === "assert") return programResult(["false", "0", ""].includes(value) ? 1 : 0);
-  return programResult(value === "false" ? 0 : /^\d+$/.test(value) ? Number(value) % 256 : 1);
+  // `exit` takes False as 0 and a number as the code. Any other value gives 1.
+  if (value === "false") return programResult(0);
+  return programResult(/^\d+$/.test(value) ? Number(value) % 256 : 1);
 };
 
 /**

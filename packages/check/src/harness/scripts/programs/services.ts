@@ -2,7 +2,6 @@ import { ProgramFlags } from "./parse-flags.ts";
 import { isLndRunning } from "./processes.ts";
 import { notModelled, type ProgramCall, programResult, type ShellProgram } from "./program.ts";
 
-/** The verbs that change a unit. They succeed, and have no effect on the node. */
 const modifyingVerbs =
   /^(?:start|stop|(?:try-)?restart|reload|enable|disable|(?:un)?mask|daemon-reload|reset-failed)$/;
 const lndUnit = /^lnd(?:\b|_|\d)/;

@@ -4,7 +4,6 @@ import { notModelled, type ProgramCall, programResult, type ShellProgram } from 
 
 type Arguments = readonly (string | undefined)[];
 
-/** The flags that take a value, for each program that wraps another command. */
 const flagsWithValue: ReadonlyMap<string, string> = new Map([
   ["timeout", "-s -k --signal --kill-after"],
   ["sudo", "-u -g -h -p -C --user --group"],

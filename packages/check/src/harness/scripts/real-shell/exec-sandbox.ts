@@ -23,7 +23,6 @@ export interface SandboxedRun {
   readonly env: Readonly<Record<string, string>>;
   /** Returns whether a loop was killed after sleeping often enough to show that it keeps waiting. */
   wasStillWaiting(): boolean;
-  /** Removes the run's files, and stops answering its lncli calls. */
   cleanUp(): void;
 }
 
@@ -37,7 +36,6 @@ export interface SandboxedRunOptions {
   readonly isLoop: boolean;
 }
 
-/** Text tools whose GNU and busybox versions differ. */
 const applets =
   "awk basename cat cut date dirname echo egrep expr false fgrep grep head printf sed seq sleep sort tail tee test timeout tr true uniq wc xargs".split(
     " ",
@@ -72,7 +70,6 @@ export class ExecSandbox implements AsyncDisposable {
     return new ExecSandbox(marker, lncli && (await startLncliServer(lncli, random)));
   }
 
-  /** Sets up the directory and environment of one run. */
   enter({ node, ports, spaces, isBusybox, isLoop }: SandboxedRunOptions): SandboxedRun {
     this.#runCount += 1;
     const folder = join(this.#folder, String(this.#runCount));
@@ -129,7 +126,6 @@ export class ExecSandbox implements AsyncDisposable {
       : bashShim(this.#bash, caller);
   }
 
-  /** Returns the directory with the process tool shims, for a node whose lnd is running or is not. */
   #getProcessToolsDir(hasLnd: boolean): string {
     const cachedFolder = this.#toolFolders.get(hasLnd);
     if (cachedFolder !== undefined) return cachedFolder;
@@ -178,7 +174,6 @@ function processShim(name: string, hasLnd: boolean): string {
   return `#!/bin/sh\nfor last; do :; done\n[ "$last" = lnd ] && { ${lndResult}; }\n${fallback}\n`;
 }
 
-/** Kills all processes with this marker in their environment. Does nothing on systems without /proc. */
 function killMarked(marker: string): void {
   for (const pid of processIds()) {
     try {

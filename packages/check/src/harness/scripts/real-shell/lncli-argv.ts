@@ -2,7 +2,6 @@ import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { HeldNode, HeldPorts } from "../../lab/held-node.ts";
 
-/** lncli's global flags without a value. */
 const switches = new Set(["no-macaroons", "insecure", "help", "h", "version", "v"]);
 /** Global flags that point to the user's node. They are replaced with the held node's. */
 const targetFlags = new Set(["rpcserver", "lnddir", "tlscertpath", "macaroonpath"]);
@@ -34,7 +33,6 @@ export function lncliArgv(
   return [...overrides, ...keptFlags, ...argv.slice(index)];
 }
 
-/** Returns the held node's macaroon of the same name, or else the admin macaroon. */
 function resolveMacaroon(path: string, { macaroonPath }: LncliTarget["node"]): string {
   const sameNamePath = join(dirname(macaroonPath), basename(path));
   return existsSync(sameNamePath) ? sameNamePath : macaroonPath;

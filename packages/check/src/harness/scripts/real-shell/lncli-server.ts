@@ -6,7 +6,6 @@ import type { RunLncli } from "../../run/run-settings.ts";
 import { type LncliTarget, lncliArgv } from "./lncli-argv.ts";
 import type { LncliServerAddress } from "./lncli-shim.ts";
 
-/** A run that may call lncli. */
 export interface LncliCaller extends LncliTarget {
   /** Number of spaces after a colon in JSON output, which varies between builds of lncli. */
   readonly spaces: 1 | 2;
@@ -14,7 +13,6 @@ export interface LncliCaller extends LncliTarget {
 
 /** Answers the lncli calls of running probes, in this process. */
 export interface LncliServer {
-  /** Registers a caller until `unregister` is called. */
   register(caller: LncliCaller): LncliServerAddress & { unregister(): void };
   stop(): Promise<void>;
 }

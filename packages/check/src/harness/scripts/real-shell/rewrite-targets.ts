@@ -4,7 +4,6 @@ import type { HeldNode, HeldPorts } from "../../lab/held-node.ts";
 /** The node that a command's requests are redirected to. */
 export interface TargetRewrite {
   readonly node: Pick<HeldNode, "lndDir">;
-  /** The node's ports. */
   readonly ports: HeldPorts;
   /** The ports that the command was written for. */
   readonly known: HeldPorts;

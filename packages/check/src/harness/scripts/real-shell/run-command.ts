@@ -13,7 +13,6 @@ export interface BoundedCommand {
   readonly signal?: AbortSignal;
 }
 
-/** The maximum number of output characters that are kept for a report. */
 const maxOutputChars = 1000;
 /** Output beyond this is not read, so the command blocks until its timeout, as in a container. */
 const maxReadBytes = 16 * 1024 * 1024;
@@ -74,7 +73,6 @@ export function runCommand(command: BoundedCommand): Promise<Omit<ProbeRun, "var
   });
 }
 
-/** Kills whatever remains of a command's process group. */
 function killGroup({ pid }: ChildProcess): void {
   if (pid === undefined) return;
   try {
@@ -84,7 +82,6 @@ function killGroup({ pid }: ChildProcess): void {
   }
 }
 
-/** Reads both streams, and returns a function that gives the start of the output as printable text. */
 function collectOutput({ stdout, stderr }: ChildProcess): () => string {
   const chunks: Buffer[] = [];
   let keptBytes = 0;
@@ -102,7 +99,6 @@ function collectOutput({ stdout, stderr }: ChildProcess): () => string {
   return () => printable(Buffer.concat(chunks).toString("utf8").trim().slice(0, maxOutputChars));
 }
 
-/** Replaces control characters and invalid code points with U+FFFD. */
 function printable(text: string): string {
   return text.replace(/(?![\t\n])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, "\ufffd");
 }

@@ -21,7 +21,6 @@ export interface ProbeProgram {
   readonly name: string;
   /** Undefined if it is not on the PATH. */
   readonly path: string | undefined;
-  /** How to install it. */
   readonly source: string;
 }
 
@@ -46,7 +45,6 @@ export function requireProgram(name: string, path: string): string {
   throw new ProbeProblem(`the probe needs ${name}, which this machine does not have: ${source}`);
 }
 
-/** Programs that are replaced by shims. */
 const shimmedPrograms = /^(lncli|pidof|pgrep|hostname)$/;
 
 /** Resolves a program by its exact path, or else on the PATH. Throws a ProbeProblem if it is missing. */
@@ -75,7 +73,6 @@ export function checkPrograms(command: readonly string[], path: string): void {
   }
 }
 
-/** Matches the text that can precede a command. */
 const commandPrefix = String.raw`(?:^|[|;&(\n\x60{!]|\$\(|\b(?:if|then|else|elif|while|until|do|exec|time|timeout\s+\S+|env|xargs|nohup)\s)`;
 
 /** Matches the `!` and the `NAME=value` assignments that can come before a program's name. */

@@ -26,7 +26,6 @@ import { WordReader } from "./word-reader.ts";
 export interface LocatedScript {
   readonly script: ScriptNode;
   readonly block: Block;
-  /** Maps the shell's simple commands to ours. */
   readonly commands: ReadonlyMap<SimpleCommandNode, SimpleCommand>;
 }
 
@@ -275,7 +274,6 @@ class ScriptReader {
     return { kind: "simple", assignments: [], words, redirects, range: this.#rangeFrom(start) };
   }
 
-  /** Consumes the keyword that opens a command, and returns its offset. */
   #consumeKeyword(...words: readonly string[]): number {
     return this.#scanner.seekWord(...words) ?? this.#scanner.at;
   }
@@ -287,7 +285,6 @@ class ScriptReader {
 
 const emptyCommand = { kind: "simple", assignments: [], words: [], redirects: [] } as const;
 
-/** Returns the operands of a test, in order. */
 function listOperands(node: object): readonly WordNode[] {
   return Object.values(node).flatMap((value) => {
     if (typeof value !== "object" || value === null) return [];

@@ -1,4 +1,3 @@
-/** Characters that end an unquoted word. */
 const delimiter = /[\s;&|<>()`]/;
 const closingBrackets: { readonly [opener: string]: string } = { "(": ")", "{": "}", "[": "]" };
 const blanks = /(?:[ \t]|\\\n)*/y;
@@ -17,14 +16,12 @@ export class ScriptScanner {
     return this.text.startsWith(text, this.at);
   }
 
-  /** Consumes a text if it comes next, and returns whether it did. */
   take(text: string): boolean {
     if (!this.isAt(text)) return false;
     this.at += text.length;
     return true;
   }
 
-  /** Consumes and returns what a sticky regular expression matches at the cursor. */
   match(expression: RegExp): string | undefined {
     expression.lastIndex = this.at;
     const found = expression.exec(this.text)?.[0];
@@ -36,7 +33,6 @@ export class ScriptScanner {
     this.match(blanks);
   }
 
-  /** Whether the cursor is at the end of a word. */
   get isAtEnd(): boolean {
     return this.at >= this.text.length || delimiter.test(this.text.charAt(this.at));
   }
@@ -69,7 +65,6 @@ export class ScriptScanner {
     return undefined;
   }
 
-  /** Advances past the next occurrence of one of these words, and returns its offset. */
   seekWord(...words: readonly string[]): number | undefined {
     return this.seek(() => {
       const start = this.at;
@@ -99,7 +94,6 @@ export class ScriptScanner {
     this.at = Math.max(this.at, at);
   }
 
-  /** Advances past the word at the cursor, whatever it contains. */
   skipWord(): void {
     const closers: string[] = [];
     while (this.at < this.text.length) {
@@ -116,7 +110,6 @@ export class ScriptScanner {
     }
   }
 
-  /** Advances past the bracket that closes the one just consumed. */
   skipToClosing(open: string, close: string): void {
     for (let depth = 1; depth > 0 && this.at < this.text.length; this.at++) {
       if (this.isAt("\\")) this.at++;

@@ -12,7 +12,6 @@ type ReadBlock = (statements: readonly StatementNode[], isFile: boolean) => Bloc
 /** Recovers the source ranges of the words in the shell's syntax tree. */
 export class WordReader {
   readonly #scanner: ScriptScanner;
-  /** Reads the commands of `$(…)`. */
   readonly #readBlock: ReadBlock;
 
   constructor(scanner: ScriptScanner, readBlock: ReadBlock) {
@@ -61,7 +60,6 @@ export class WordReader {
     return [open, ...words, this.#literal(close)];
   }
 
-  /** Returns whether a redirection comes next. */
   isAtRedirect(): boolean {
     const { at } = this.#scanner;
     const isNext = this.#scanner.match(redirectOperator) !== undefined && !this.#scanner.isAt("(");
@@ -110,7 +108,6 @@ export class WordReader {
     return { parts: wordParts, range: [start, scanner.at] };
   }
 
-  /** Consumes these word parts if they come next, and otherwise returns undefined. */
   #parts(nodes: readonly WordPartNode[], isQuoted: boolean): readonly WordPart[] | undefined {
     const parts: WordPart[] = [];
     for (const node of nodes) {
@@ -121,7 +118,6 @@ export class WordReader {
     return parts;
   }
 
-  /** Consumes this word part if it comes next, and otherwise returns undefined. */
   #part(node: WordPartNode, isQuoted: boolean): readonly WordPart[] | undefined {
     const scanner = this.#scanner;
     const start = scanner.at;

@@ -16,7 +16,6 @@ export function isEndless(loop: ShellCommand, outline: ScriptOutline): boolean {
   );
 }
 
-/** Returns whether a loop's condition is constant, or only changes through a stop file or a trap. */
 function isTrueUntilStopped(loop: Loop, outline: ScriptOutline): boolean {
   const condition = outline.source(loop.condition).trim();
   if (loop.isUntil && condition === "false") return true;
@@ -31,7 +30,6 @@ function isTrueUntilStopped(loop: Loop, outline: ScriptOutline): boolean {
   return outline.sourceWithCallees(traps).includes(`${flag}=`);
 }
 
-/** Returns whether a command in a loop can end it other than by failing. */
 function canExitNormally(loop: Loop, outline: ScriptOutline): boolean {
   return outline.simpleCommandsWithCallees([loop]).some((command) => {
     const ancestors = outline.ancestors(command);

@@ -14,19 +14,14 @@ export interface EvaluatedWait {
   /** The wait as a script of its own. Its positions are those of the original. */
   readonly text: ScriptText;
   readonly script: ScriptEvaluation;
-  /** The range of the loop in the original script. */
   readonly range: Range;
-  /** Whether it only waits for lnd's certificate or a macaroon to exist. */
   readonly waitsForFiles?: boolean;
-  /** Whether it uses an argument, a variable or a macaroon whose real value is not known. */
   readonly usesGuessedValues?: boolean;
-  /** Whether it runs in the background while the script proceeds to use lnd. */
   readonly isDetached?: boolean;
   /** Whether it was skipped, because only a script's last `maxWaits` loops are run. */
   readonly isOverLimit?: boolean;
 }
 
-/** Parses a script for the probe's shell and node. */
 type ReadScript = (text: string) => Promise<ScriptEvaluation>;
 
 /** Matches a wait for something that the simulated node never has, such as coins or channels. */
@@ -60,7 +55,7 @@ export async function evaluateWaits(
       const standalone = text.compose([...pieces, ...lndMention]);
       const script = await read(standalone.text);
       await script.runInStates(["SERVER_ACTIVE", "WAITING_TO_START", "nothing-listening"]);
-      const usesGuessedValues = hasGuessedArguments || usesGuesses(standalone.text);
+      const usesGuessedValues = hasGuessedArguments || mayNeedUnknownValues(standalone.text);
       return { text: standalone, script, range: wait.path[0].range, usesGuessedValues };
     };
     const loopOnly = await extract(false);
@@ -129,8 +124,7 @@ function waitsForReadiness({ source }: Wait, script: ScriptEvaluation): boolean 
   return queriesState || (readinessQuery.test(source) && !readsData);
 }
 
-/** Returns whether a script reads a macaroon, or a variable that it never sets. */
-function usesGuesses(text: string): boolean {
+function mayNeedUnknownValues(text: string): boolean {
   const names = text.match(/(?<=\$\{?)[A-Za-z]\w*\b(?!:?[-=])/g) ?? [];
   const isSet = (name: string) => text.includes(`${name}=`) || text.includes(`for ${name} `);
   return /macaroon/i.test(text) || !names.every(isSet);

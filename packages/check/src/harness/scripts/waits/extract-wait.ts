@@ -3,20 +3,17 @@ import { childCommands } from "../syntax/walk-commands.ts";
 import type { Wait } from "./find-waits.ts";
 import { commandName, type ScriptOutline } from "./script-outline.ts";
 
-/** A range of the original script, or new text. */
 type Piece = Range | string;
 
 /** A wait as a script of its own, which exits with 0 if the original script would get past the wait. */
 export interface ExtractedWait {
   readonly pieces: readonly Piece[];
-  /** Whether it reads positional parameters whose values are unknown. */
   readonly hasGuessedArguments: boolean;
 }
 
 /** What runs before and after one command of a wait's path, within its function or the script. */
 interface Frame {
   readonly command: ShellCommand;
-  /** The earlier statements, and the `for` loops around the command. */
   readonly before: readonly ShellCommand[];
   readonly after: readonly ShellCommand[];
   /** Whether the script tests the exit code, as in `if` or before `||`. */
@@ -61,12 +58,12 @@ export function extractWait(
       path[0].body.items.some((item) => outline.source(item) === outline.source(previous)));
   const preamble = needsPrevious ? [previous] : [];
   kept.push(...preamble);
-  const needed = findDependencies(kept, frames, outline);
+  const dependencies = findDependencies(kept, frames, outline);
   const functions = frames.map(({ command }) => outline.enclosingFunction(command));
   const bodies = frames.map((frame, index): Piece[] => {
     const { command, before, after, isTested, isIgnored, conditions } = frame;
     const body = [
-      ...before.filter((item) => needed.has(item)).flatMap(renderDefinition),
+      ...before.filter((item) => dependencies.has(item)).flatMap(renderDefinition),
       ...(isTested ? ["{ "] : []),
       ...(index === 0 ? preamble.flatMap(({ range }) => [range, "\n"]) : []),
       command.range,
@@ -80,7 +77,7 @@ export function extractWait(
     return name === undefined ? body : [`${name}() {\n`, ...body, "}\n"];
   });
   const uncalledFunction = functions.at(-1);
-  const used = [...kept, ...needed].filter(
+  const used = [...kept, ...dependencies].filter(
     (item) => item.kind !== "function" && outline.enclosingFunction(item) === uncalledFunction,
   );
   const usedText = used.map((item) => outline.source(item)).join("\n");
@@ -88,7 +85,7 @@ export function extractWait(
   const hasGuessedArguments = /\$\{?[1-9@*](?!:?-)/.test(usedText) && !/\$\{\d:?-/.test(usedText);
   const args = hasGuessedArguments ? placeholderArguments : "";
   const inFrames = new Set(frames.flatMap(({ before }) => before));
-  const outsideFrames = [...needed].filter((item) => !inFrames.has(item));
+  const outsideFrames = [...dependencies].filter((item) => !inFrames.has(item));
   const pieces = [
     ...abortFunctions.map((name) => `${name}() { exit 1; }\n`),
     ...(uncalledFunction === undefined ? [`set --${args}\n`] : []),
@@ -147,7 +144,6 @@ function findIgnoringStatement(
     : undefined;
 }
 
-/** Returns the lists of statements in a compound command, without its conditions. */
 function listBodies(command: ShellCommand): readonly (readonly ShellCommand[])[] {
   if (command.kind === "if")
     return [...command.clauses.map(({ body }) => body.items), command.otherwise?.items ?? []];
@@ -155,7 +151,6 @@ function listBodies(command: ShellCommand): readonly (readonly ShellCommand[])[]
   return "body" in command && "items" in command.body ? [command.body.items] : [];
 }
 
-/** Returns whether a statement after a loop ends the script, or tests the loop's result. */
 function testsOutcome(
   statement: ShellCommand,
   loopVariables: ReadonlySet<string>,
@@ -176,7 +171,6 @@ function testsOutcome(
   return isTest && (source.match(/\w+/g) ?? []).some((word) => loopVariables.has(word));
 }
 
-/** Returns the functions, assignments and shell options that the `kept` commands depend on. */
 function findDependencies(
   kept: readonly ShellCommand[],
   frames: readonly Frame[],
@@ -210,22 +204,21 @@ function findDependencies(
   const exported = [...definitions].flatMap(([name, commands]) =>
     name.startsWith("LNCLI_") ? commands : [],
   );
-  const needed = new Set([...kept, ...options, ...exported]);
-  for (const command of needed) {
+  const dependencies = new Set([...kept, ...options, ...exported]);
+  for (const command of dependencies) {
     const isEnclosing = command.kind === "for" && !kept.includes(command);
     const source = (isEnclosing ? command.words : [command]).map((item) => outline.source(item));
     // The name of a function may contain hyphens, and that of a variable may not.
     for (const word of [/\w+/g, /[\w-]+/g].flatMap((name) => source.join().match(name) ?? []))
-      for (const definition of definitions.get(word) ?? []) needed.add(definition);
+      for (const definition of definitions.get(word) ?? []) dependencies.add(definition);
   }
-  for (const command of kept) needed.delete(command);
-  return needed;
+  for (const command of kept) dependencies.delete(command);
+  return dependencies;
 }
 
 const isWithin = (inner: ShellCommand, { range: [start, end] }: ShellCommand) =>
   start <= inner.range[0] && inner.range[0] < end;
 
-/** Returns the variables that a command sets without running a program. */
 function listAssignedVariables(command: SimpleCommand, outline: ScriptOutline): readonly string[] {
   if (command.words.length === 0) return command.assignments.map(({ name }) => name);
   if (!/^(?:export|readonly|declare|typeset|local|:)$/.test(commandName(command))) return [];

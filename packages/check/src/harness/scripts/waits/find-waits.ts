@@ -55,7 +55,6 @@ export function findWaits(outline: ScriptOutline): readonly Wait[] {
     .toSorted(compareOrder);
 }
 
-/** Orders waits by the positions of their calls, starting with the outermost. */
 function compareOrder(left: Wait, right: Wait): number {
   const differences = left.path.map(
     (_, index) =>
@@ -89,7 +88,6 @@ function findCallPaths(loop: ShellCommand, outline: ScriptOutline): readonly Wai
   return paths;
 }
 
-/** Extends a path by each call of the function that its last command is in. */
 function extendPath(path: Wait["path"], outline: ScriptOutline): readonly Wait["path"][] {
   const callee = outline.enclosingFunction(path.at(-1) ?? path[0]);
   if (callee === undefined) return [path];

@@ -35,7 +35,6 @@ function toCall(command: SimpleCommand, outline: ScriptOutline): string {
   );
 }
 
-/** Returns whether the script assigns an lncli command line to a variable, as in `CLI="lncli -n regtest"`. */
 function isLncliVariable(name: string, outline: ScriptOutline): boolean {
   const isAssignment = (command: SimpleCommand) =>
     command.assignments.some((assignment) => assignment.name === name);

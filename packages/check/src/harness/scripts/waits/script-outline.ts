@@ -14,7 +14,6 @@ export const commandName = (command: ShellCommand | undefined) =>
 
 /** An index of a parsed script: what encloses each command, and which functions it uses. */
 export class ScriptOutline {
-  /** Every command, in source order. */
   readonly commands: readonly ShellCommand[];
   readonly simpleCommands: readonly SimpleCommand[];
   readonly functions = new Map<string, ShellFunction>();
@@ -33,7 +32,6 @@ export class ScriptOutline {
     }
   }
 
-  /** Returns a command's text without its comment lines. */
   source({ range }: Pick<ShellCommand, "range">): string {
     return this.#text.slice(...range).replace(/^[ \t]*#.*/gm, "");
   }

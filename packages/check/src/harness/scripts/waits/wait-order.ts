@@ -21,6 +21,7 @@ export function listTargets(
   if (path.some((item) => outline.ancestors(item).some(({ kind }) => kind === "for"))) return [];
   const targets = (runs[0]?.programs ?? []).flatMap((program) => {
     const host = findTargetHost(program);
+    // Matches 10009 and the usual ports of further nodes, such as 10010 and 11009.
     const rpcPort = /\b1\d0[01]\d\b/.exec(program.args.join(" "))?.[0];
     if (host === undefined) return [];
     // The flags of `docker exec`, such as `-it`, say nothing about the node.
@@ -58,6 +59,7 @@ export function isFollowedUp(
 
 const splitWords = (text: string) => text.split(/[\W_]+/);
 
+/** Returns false only if two addresses clearly belong to different nodes. */
 function mayBeSameNode(one: Target, other: Target): boolean {
   const hosts = [one.host, other.host];
   if (one.host === other.host || hosts.every(isLocalHost))
@@ -77,7 +79,6 @@ function mayBeSameNode(one: Target, other: Target): boolean {
   return isPartOf(one, other) || isPartOf(other, one);
 }
 
-/** Returns whether a script gets from one wait to the next without using lnd in between. */
 function reachesWithoutUsingLnd(wait: Wait, next: Wait, outline: ScriptOutline): boolean {
   for (const from of wait.path) {
     const scope = outline.enclosingFunction(from);
@@ -129,7 +130,6 @@ function mayJoinJob(command: ShellCommand, outline: ScriptOutline): boolean {
     );
 }
 
-/** Lists the simple commands that follow a command in its function, or at the top level. */
 function listCommandsAfter(from: ShellCommand, outline: ScriptOutline): readonly ShellCommand[] {
   const scope = outline.enclosingFunction(from);
   return outline.simpleCommands.filter(
