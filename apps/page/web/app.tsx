@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { writeLink } from "../src/run-link.ts";
 import type { SimulationClient } from "../src/worker/simulation-client.ts";
 import type { Course } from "./lessons/course.ts";
 import { Route, type Visit } from "./route.tsx";
@@ -10,6 +11,7 @@ import { useWindowEvent } from "./ui/use-window-event.ts";
 /** The application root. It follows the URL and dropped files, and holds what outlasts a screen. */
 export function App({ simulation, course }: { simulation: SimulationClient; course: Course }) {
   const [visit, setVisit] = useState<Visit>({ number: 0, hash: location.hash });
+  // The Simulation keeps its settings and earlier runs while another screen is open.
   const [simulatedRun] = useState(() => new SimulatedRun(simulation));
   const [isPresenting, setPresenting] = useState(false);
   const [hasLetterKeys, setLetterKeys] = useState(true);
@@ -32,7 +34,7 @@ export function App({ simulation, course }: { simulation: SimulationClient; cour
   });
   const page: Page = {
     simulation,
-    simulatedRun,
+    getSimulationLink: () => writeLink({ ...simulatedRun.spec, steps: [] }),
     isPresenting,
     hasLetterKeys,
     setLetterKeys,
@@ -43,7 +45,7 @@ export function App({ simulation, course }: { simulation: SimulationClient; cour
   };
   return (
     <PageContext value={page}>
-      <Route visit={visit} course={course} onOpen={open} />
+      <Route visit={visit} course={course} simulatedRun={simulatedRun} onOpen={open} />
       {showsShortcuts && <ShortcutsDialog onClose={() => setShowsShortcuts(false)} />}
     </PageContext>
   );

@@ -13,10 +13,10 @@ import { LinkedQuestionScreen, QuestionScreen } from "./lessons/question-screen.
 import type { Teaser } from "./lessons/teaser.tsx";
 import { LiveScreen } from "./playground/live-screen.tsx";
 import { FileScreen } from "./runs/file-screen.tsx";
+import type { SimulatedRun } from "./runs/simulated-run.ts";
 import { SimulationScreen } from "./runs/simulation-screen.tsx";
 import { ErrorScreen } from "./screens/error-screen.tsx";
 import { apiAddress, liveHash, opensLive } from "./screens/host.ts";
-import { usePage } from "./screens/page-context.ts";
 import { savedQuestion, savedTimeline } from "./screens/save.ts";
 import { RecordedRunScreen } from "./your-cluster/recorded-run.tsx";
 import { YourClusterScreen } from "./your-cluster/your-cluster-screen.tsx";
@@ -34,12 +34,12 @@ export interface Visit {
 interface RouteProps {
   readonly visit: Visit;
   readonly course: Course;
+  readonly simulatedRun: SimulatedRun;
   readonly onOpen: (target: Partial<Visit>) => void;
 }
 
 /** Chooses the screen for a visit. */
-export function Route({ visit, course, onOpen }: RouteProps) {
-  const { simulatedRun } = usePage();
+export function Route({ visit, course, simulatedRun, onOpen }: RouteProps) {
   const { number: key, file, teaser, error } = visit;
   const hash = visit.hash === "" && opensLive ? liveHash : visit.hash;
   const [, kind, name = ""] = /^#(\w+)=(.{0,100})/.exec(hash) ?? [];

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import type { ApiError } from "../runs/lab-api.ts";
 import { classes } from "../ui/classes.ts";
-import type { ApiError } from "./lab-api.ts";
 import { useLab } from "./use-lab.ts";
 
 interface Outcome {

@@ -3,7 +3,7 @@
 import { formatSatoshis } from "@leaderlab/lnd-cluster/state";
 import type { ChannelView, NodeView } from "../../src/develop/network-view.ts";
 import { parseSatoshis } from "../../src/develop/parse-satoshis.ts";
-import { request } from "./lab-api.ts";
+import { request } from "../runs/lab-api.ts";
 
 /** A new channel, with the amounts as they were typed. */
 export interface ChannelDraft {

@@ -10,8 +10,8 @@ import {
 } from "preact/hooks";
 import type { Connections, NodeConnection } from "../../src/develop/connection.ts";
 import { type NetworkView, viewNetwork } from "../../src/develop/network-view.ts";
+import { request } from "../runs/lab-api.ts";
 import { afterFrames } from "../ui/frames.ts";
-import { request } from "./lab-api.ts";
 
 const refreshMs = 1000;
 

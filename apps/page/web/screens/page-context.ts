@@ -1,13 +1,12 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
-import type { SimulatedRun } from "../runs/simulated-run.ts";
 
 /** What every screen can use, and the preferences that outlast a screen. */
 export interface Page {
   readonly simulation: SimulationClient;
-  /** The Simulation keeps its settings and earlier runs while another screen is open. */
-  readonly simulatedRun: SimulatedRun;
+  /** Returns the URL fragment that opens the Simulation with its current settings. */
+  getSimulationLink(): string;
   /** Whether the page has the layout for a projector. */
   readonly isPresenting: boolean;
   readonly hasLetterKeys: boolean;

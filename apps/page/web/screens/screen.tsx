@@ -1,6 +1,5 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
-import { writeLink } from "../../src/run-link.ts";
 import { useFrames } from "../ui/frames.ts";
 import { apiAddress, hasManual, liveHash, opensLive } from "./host.ts";
 import { LoadingBar } from "./loading-bar.tsx";
@@ -34,11 +33,11 @@ const labTabs = apiAddress === undefined ? {} : { Live: "#live", Develop: "#deve
 
 /** A top-level view, such as a run or a lesson, below the top bar. The page shows one at a time. */
 export function Screen({ name, tools, children, ...state }: ScreenProps) {
-  const { restart, isPresenting, togglePresenting, showShortcuts, simulatedRun } = usePage();
+  const { restart, isPresenting, togglePresenting, showShortcuts, getSimulationLink } = usePage();
   const tabs = {
     Lessons: "#lessons",
     ...labTabs,
-    Simulation: `#${writeLink({ ...simulatedRun.spec, steps: [] })}`,
+    Simulation: `#${getSimulationLink()}`,
     "Your cluster": "#cluster",
   };
   const startOver = () => restart(name === "Simulation" ? "#seed=1" : undefined);

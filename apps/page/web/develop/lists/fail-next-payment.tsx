@@ -1,8 +1,8 @@
 import { useState } from "preact/hooks";
+import { request } from "../../runs/lab-api.ts";
 import { Button } from "../../ui/button.tsx";
 import { type Choice, Form, SelectField } from "../../ui/fields.tsx";
 import { ActionResult, useLabAction } from "../lab-action.tsx";
-import { request } from "../lab-api.ts";
 import { useLab } from "../use-lab.ts";
 import { LabDialog } from "./lab-dialog.tsx";
 

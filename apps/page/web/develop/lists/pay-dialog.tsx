@@ -1,10 +1,10 @@
 import { describeTerms } from "../../../src/develop/format.ts";
+import { type ApiError, request } from "../../runs/lab-api.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyButton } from "../../ui/copy-button.tsx";
 import { Form, SelectField, TextField } from "../../ui/fields.tsx";
 import { focusOnMount } from "../../ui/focus-on-mount.ts";
 import { ActionResult, useLabAction } from "../lab-action.tsx";
-import { type ApiError, request } from "../lab-api.ts";
 import { useLab } from "../use-lab.ts";
 import { LabDialog } from "./lab-dialog.tsx";
 import { type PaymentFix, suggestFix } from "./suggest-fix.ts";

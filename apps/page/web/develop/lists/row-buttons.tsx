@@ -1,9 +1,9 @@
 import type { RefObject } from "preact";
 import type { ActivityRow, RowAction } from "../../../src/develop/activity-rows.ts";
+import { type ApiError, request } from "../../runs/lab-api.ts";
 import { Button } from "../../ui/button.tsx";
 import { classes } from "../../ui/classes.ts";
 import type { LabAction } from "../lab-action.tsx";
-import { type ApiError, request } from "../lab-api.ts";
 import { useLab } from "../use-lab.ts";
 import type { PayRequest } from "./pay-dialog.tsx";
 

@@ -1,4 +1,4 @@
-import type { ApiError } from "../lab-api.ts";
+import type { ApiError } from "../../runs/lab-api.ts";
 import type { Lab } from "../use-lab.ts";
 
 /** The largest channel that lnd opens by default, in satoshis. */

@@ -2,9 +2,9 @@ import type { Invoice, Payment } from "@leaderlab/lnd-sim";
 import { useCallback, useLayoutEffect, useState } from "preact/hooks";
 import { describeFee, describeTerms } from "../../../src/develop/format.ts";
 import { parseSatoshis } from "../../../src/develop/parse-satoshis.ts";
+import { request } from "../../runs/lab-api.ts";
 import { useFields } from "../../ui/use-fields.ts";
 import { useLatest } from "../../ui/use-latest.ts";
-import { request } from "../lab-api.ts";
 
 /** Shorter text cannot be an invoice, so it is not decoded while the user types. */
 const minInvoiceLength = 100;

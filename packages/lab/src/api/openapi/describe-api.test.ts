@@ -41,7 +41,8 @@ describe("replies are as described", () => {
     if (get === undefined || !("application/json" in content.content)) continue;
     test(`GET ${path}`, async () => {
       const { schema } = content.content["application/json"] as { readonly schema: object };
-      const response = await fetch(new URL(path.replace("{name}", "app"), lab.apiUrl));
+      const name = path.startsWith("/api/nodes/") ? "lnd-1" : "app";
+      const response = await fetch(new URL(path.replace("{name}", name), lab.apiUrl));
       assert.equal(response.status, 200);
       z.fromJSONSchema(withDefinitions(schema)).parse(await response.json());
     });

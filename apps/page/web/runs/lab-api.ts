@@ -1,5 +1,5 @@
-import { toSentence } from "../runs/live-lab.ts";
 import { apiAddress } from "../screens/host.ts";
+import { toSentence } from "./live-lab.ts";
 
 /** The lab gives up on an operation after 30 s, so this only ends requests to a lab that hangs. */
 const timeoutMs = 45_000;
