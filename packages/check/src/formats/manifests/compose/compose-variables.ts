@@ -2,9 +2,24 @@ import { SourceError } from "../../../model/files/source-error.ts";
 import type { Position } from "../../../model/finding.ts";
 import type { ScriptText, Substitution } from "../../../model/scripts/script-text.ts";
 
-/** Matches `$$`, `$NAME`, `${NAME}`, `${NAME:-default}` with nested variables, and an invalid `${`. */
-const variablePattern =
-  /\$(?:(\$)|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(?:(:?[-+?])((?:[^{}]|\$\{[^{}]*\})*))?\}|(\{))/g;
+const maxNesting = 16;
+
+/** Returns a pattern for text in which `${…}` is nested at most `depth` levels deep. */
+const nestedText = (depth: number): string =>
+  depth === 0 ? "[^{}]*" : String.raw`(?:[^{}]|\$\{${nestedText(depth - 1)}\})*`;
+
+const identifier = String.raw`[A-Za-z_]\w*`;
+/** Matches what follows the name in `${NAME:-default}`, `${NAME+other}` or `${NAME:?error}`. */
+const modifier = `(?<operator>:?[-+?])(?<word>${nestedText(maxNesting)})`;
+const variablePattern = new RegExp(
+  [
+    String.raw`(?<escaped>\$\$)`,
+    String.raw`\$(?<plain>${identifier})`,
+    String.raw`\$\{(?<braced>${identifier})(?:${modifier})?\}`,
+    String.raw`(?<invalid>\$\{)`,
+  ].join("|"),
+  "g",
+);
 
 export interface ComposeVariables {
   /** The variables from `.env`. The environment that compose runs in is unknown. */
@@ -18,9 +33,9 @@ export interface ComposeVariables {
  * unknown values are left as they are. An invalid `${…}` throws a SourceError at `position`.
  */
 export function createSubstitution(variables: ComposeVariables, position?: Position): Substitution {
-  const replace = (match: readonly (string | undefined)[]): string | undefined => {
-    const [, dollar, plain, braced, operator = "", word = "", invalid] = match;
-    if (dollar !== undefined) return "$";
+  const replace = ({ groups = {} }: RegExpExecArray): string | undefined => {
+    const { escaped, plain, braced, operator = "", word = "", invalid } = groups;
+    if (escaped !== undefined) return "$";
     if (invalid !== undefined) {
       const message = "compose rejects this variable: write $$ where the shell needs a $";
       throw new SourceError(message, position);
@@ -29,28 +44,30 @@ export function createSubstitution(variables: ComposeVariables, position?: Posit
     const isContainerOnly = variables.containerOnly.has(name) && operator === "";
     const value = variables.knownValues.get(name) ?? (isContainerOnly ? "" : undefined);
     const isSet = value !== undefined && (value !== "" || !operator.startsWith(":"));
-    if (operator.endsWith("-")) return isSet ? value : expand(word);
-    if (operator.endsWith("+")) return isSet ? expand(word) : "";
+    if (operator.endsWith("-")) return isSet ? value : interpolate(word, variables, position);
+    if (operator.endsWith("+")) return isSet ? interpolate(word, variables, position) : "";
     return value;
   };
-  const expand = (text: string) =>
-    text.replace(
-      new RegExp(variablePattern.source, "g"),
-      (...match: (string | undefined)[]) => replace(match) ?? match[0] ?? "",
-    );
   return {
-    pattern: new RegExp(variablePattern.source, "g"),
+    pattern: new RegExp(variablePattern),
     replace,
-    escape: (text) => text.replaceAll("$", "$$$$"),
+    escape: (text) => text.replaceAll("$", () => "$$"),
   };
 }
 
-export function interpolate(text: string, variables: ComposeVariables): string {
-  const { pattern, replace } = createSubstitution(variables);
-  return text.replace(
-    pattern,
-    (...match) => replace(match as unknown as RegExpExecArray) ?? match[0],
-  );
+export function interpolate(
+  text: string,
+  variables: ComposeVariables,
+  position?: Position,
+): string {
+  const { pattern, replace } = createSubstitution(variables, position);
+  let result = "";
+  let end = 0;
+  for (const match of text.matchAll(pattern)) {
+    result += text.slice(end, match.index) + (replace(match) ?? match[0]);
+    end = match.index + match[0].length;
+  }
+  return result + text.slice(end);
 }
 
 export function listAssignedVariables(script: string): readonly string[] {
@@ -67,7 +84,8 @@ export function findUnescapedVariables(
   { knownValues, containerOnly }: ComposeVariables,
 ) {
   return [...raw.text.matchAll(variablePattern)].flatMap((match) => {
-    const [whole, , plain, braced, operator] = match;
+    const [whole] = match;
+    const { plain, braced, operator } = match.groups ?? {};
     const name = plain ?? braced ?? "";
     if (!containerOnly.has(name) || knownValues.has(name) || operator !== undefined) return [];
     const range = [match.index, match.index + whole.length] as const;

@@ -27,6 +27,15 @@ test("a healthcheck runs its text in a shell, or its list without one", () => {
   }
 });
 
+test("defaults can be nested, as long as their braces are closed", () => {
+  const nested = ["A", "B", "C", "D"].reduce((inner, name) => braced(`${name}:-${inner}`), "x");
+  assert.deepEqual(probeOf(`{test: [CMD, echo, "${nested}"]}`)?.action, {
+    kind: "exec",
+    command: ["echo", "x"],
+  });
+  assert.throws(() => read(`{test: [CMD, echo, "${nested.slice(0, -1)}"]}`), SourceError);
+});
+
 test('"no healthcheck" counts as none', () => {
   for (const written of [
     "{test: [NONE]}",
