@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
@@ -197,4 +199,21 @@ test("the lncli server rejects requests without a token, and oversized ones", as
   assert.equal(calls.length, before);
   unregister();
   await server.stop();
+});
+
+test("the sleep shim works in a temporary directory with an apostrophe", async (t) => {
+  const folder = mkdtempSync(join(lndDir, "it's-"));
+  const original = tmpdir();
+  process.env["TMPDIR"] = folder;
+  t.after(() => {
+    process.env["TMPDIR"] = original;
+  });
+  await using quoted = await ExecSandbox.open({ clock, random });
+  const options = { node, ports: node.ports, spaces: 2, isBusybox: false, isLoop: true } as const;
+  const { cwd, env, wasStillWaiting } = quoted.enter(options);
+  assert.ok(cwd.startsWith(folder));
+  // The shim kills its process group, so the shell needs one of its own.
+  const shell = spawn("sh", ["-c", "sleep 1; sleep 1; sleep 1"], { cwd, env, detached: true });
+  await once(shell, "exit");
+  assert.equal(wasStillWaiting(), true);
 });

@@ -12,6 +12,7 @@ import { delimiter, join } from "node:path";
 import { findProgram } from "@leaderlab/files/system";
 import { toNodeVariables } from "@leaderlab/lnd-sim/real-files";
 import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import { singleQuote } from "@leaderlab/options";
 import type { HeldNode, HeldPorts } from "../../lab/held-node.ts";
 import type { RunSettings } from "../../run/run-settings.ts";
 import { type LncliServer, startLncliServer } from "./lncli-server.ts";
@@ -29,6 +30,7 @@ export interface SandboxedRun {
 export interface SandboxedRunOptions {
   readonly node: HeldNode;
   readonly ports: HeldPorts;
+  /** Number of spaces after a colon in lncli's JSON output. */
   readonly spaces: 1 | 2;
   /** Whether to use busybox's text tools, as in an image whose shell is busybox. */
   readonly isBusybox: boolean;
@@ -158,11 +160,12 @@ function writeProgram(path: string, text: string): void {
 /** Returns a `sleep` shim that takes 50 ms. Its third call marks the loop as waiting, and kills it. */
 function sleepShim(path: string): string {
   const realProgram = findProgram("sleep", machinePath) ?? "sleep";
+  const marker = (suffix: string) => singleQuote(`${path}-${suffix}`);
   return `#!/bin/sh
-if [ -e '${path}-2' ]; then : > '${path}-enough'; kill -9 0; fi
-[ -e '${path}-1' ] && : > '${path}-2'
-: > '${path}-1'
-exec '${realProgram}' 0.05
+if [ -e ${marker("2")} ]; then : > ${marker("enough")}; kill -9 0; fi
+[ -e ${marker("1")} ] && : > ${marker("2")}
+: > ${marker("1")}
+exec ${singleQuote(realProgram)} 0.05
 `;
 }
 
@@ -170,7 +173,7 @@ exec '${realProgram}' 0.05
 function processShim(name: string, hasLnd: boolean): string {
   const lndResult = hasLnd ? "echo 1; exit 0" : "exit 1";
   const realProgram = findProgram(name, machinePath);
-  const fallback = realProgram === undefined ? "exit 1" : `exec '${realProgram}' "$@"`;
+  const fallback = realProgram === undefined ? "exit 1" : `exec ${singleQuote(realProgram)} "$@"`;
   return `#!/bin/sh\nfor last; do :; done\n[ "$last" = lnd ] && { ${lndResult}; }\n${fallback}\n`;
 }
 

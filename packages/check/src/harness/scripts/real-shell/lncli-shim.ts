@@ -1,3 +1,5 @@
+import { singleQuote } from "@leaderlab/options";
+
 /** The port on which lncli calls are answered, and the token that authorizes them. */
 export interface LncliServerAddress {
   readonly port: number;
@@ -59,5 +61,5 @@ server.on("data", (bytes) => {
 server.on("error", () => process.exit(1));
 server.on("close", () => process.exit(1));
 `;
-  return `#!/bin/sh\nexec '${node}' -e '${program}' -- "$@"\n`;
+  return `#!/bin/sh\nexec ${singleQuote(node)} -e ${singleQuote(program)} -- "$@"\n`;
 }
