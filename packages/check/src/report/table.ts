@@ -248,13 +248,12 @@ function truthTableLines(
     // Output that does not fit gets its own line, unless it only repeats the state.
     return output.includes(`"${state}"`) ? line : [line, `     ${style.dim(output)}`];
   });
-  const mixedVerdictLines = table.rows.flatMap(({ state, verdict, runs }) =>
-    verdict === "mixed"
-      ? [
-          `  ${state}: ${runs.map(({ variant, outcome }) => `${visibleText(variant)}: ${outcome}`).join(", ")}`,
-        ]
-      : [],
-  );
+  const mixedVerdictLines = table.rows
+    .filter(({ verdict }) => verdict === "mixed")
+    .map(({ state, runs }) => {
+      const outcomes = runs.map(({ variant, outcome }) => `${visibleText(variant)}: ${outcome}`);
+      return `  ${state}: ${outcomes.join(", ")}`;
+    });
   return [
     style.wrap(`${visibleText(table.probe)}, as ${table.role}`),
     style.dim(first),
@@ -274,20 +273,20 @@ function renderBrief(
   // Clusters in different overlays often have the same name, so show which file each one is from.
   const hasSeveralClusters = checked.filter(hasCluster).length > 1;
   const parts = checked.flatMap((report) => {
-    const lines = report.findings.flatMap((finding) => {
-      if (isSummarized(finding)) return [];
-      const isFirst = !findings.some(
+    const lines: string[] = [];
+    for (const finding of report.findings) {
+      if (isSummarized(finding) || findings.some((other) => isSameFinding(finding, other)))
+        continue;
+      const isNote = finding.severity === "note";
+      const isNewAdvice = !findings.some(
         ({ rule, advice }) => rule === finding.rule && advice === finding.advice,
       );
-      const isDuplicate = findings.some((other) => isSameFinding(finding, other));
-      const isRepeatedNote = finding.severity === "note" && !isFirst;
-      if (isDuplicate || isRepeatedNote) return [];
+      if (isNote && !isNewAdvice) continue;
       findings.push(finding);
-      const isNote = finding.severity === "note";
       const message = isNote ? `${finding.message}. ${finding.advice}` : finding.message;
       const all = findingLines({ ...finding, message }, context, style);
-      return [(isFirst && !isNote ? all : all.slice(0, 1)).join("\n")];
-    });
+      lines.push((isNewAdvice && !isNote ? all : all.slice(0, 1)).join("\n"));
+    }
     const target = shortText(report.target, 200);
     const showsTarget = hasSeveralClusters && hasCluster(report);
     const isUnexplained =

@@ -82,11 +82,12 @@ export function readProxyUnit(source: SourceText): DeployedProxy | undefined {
   return readLeaderProxy("", words);
 }
 
-/** Returns whether a file has an etcd `initial-cluster` with several members, or starts an etcd gateway or proxy. */
-export const joinsEtcdMembers = (text: string) =>
-  /^[^#\n]*(?:initial[-_]cluster["']?[=: ][^\n]*,|\betcd (?:gateway|grpc-proxy) start\b)/im.test(
-    text,
-  );
+/** Matches `initial-cluster: a=…,b=…` and `etcd gateway start`, before any `#`. */
+const etcdMembersPattern =
+  /^[^#\n]*(?:initial[-_]cluster["']?[=: ][^\n]*,|\betcd (?:gateway|grpc-proxy) start\b)/im;
+
+/** Returns whether a file lists several etcd members, or starts an etcd gateway or proxy. */
+export const joinsEtcdMembers = (text: string) => etcdMembersPattern.test(text);
 
 const isExample = ({ file }: SourceText) => /example|sample/i.test(baseName(file));
 

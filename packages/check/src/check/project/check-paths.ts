@@ -53,26 +53,26 @@ export async function checkLoaded(
 ): Promise<readonly CheckReport[]> {
   const empty = { contract: getContract(settings), ...emptyResult };
   const silencer = new Silencer(sources, settings);
-  const fileByLinkError = new Map<string, string>();
-  const getLinkPolicy = (file: string) => ({
+  const fileBySymlinkError = new Map<string, string>();
+  const getSymlinkPolicy = (file: string) => ({
     folders,
-    onRefused: (message: string) => void fileByLinkError.set(message, file),
+    onRefused: (message: string) => void fileBySymlinkError.set(message, file),
   });
   const reports = await checkTogether(
     sources,
     settings,
-    (file) => silencer.track(file, createSiblingReader(file, getLinkPolicy(file))),
-    (file) => createSiblingLister(file, getLinkPolicy(file)),
+    (file) => silencer.track(file, createSiblingReader(file, getSymlinkPolicy(file))),
+    (file) => createSiblingLister(file, getSymlinkPolicy(file)),
   );
-  for (const { message } of failures) fileByLinkError.delete(message);
-  const linkFailures = [...fileByLinkError].map(([message, target]) => ({ target, message }));
+  for (const { message } of failures) fileBySymlinkError.delete(message);
+  const symlinkFailures = [...fileBySymlinkError].map(([message, target]) => ({ target, message }));
   const finished = silencer.apply(reports).map((report) => {
     const inputs = sources.find(({ file }) => file === report.target)?.renderedFrom;
     return inputs === undefined ? report : traceValues(report, inputs, helm);
   });
   const named = sources.filter(({ isInFolder, renderedFrom }) => !isInFolder && !renderedFrom);
   return [
-    ...[...failures, ...linkFailures].map(({ target, message }) => ({
+    ...[...failures, ...symlinkFailures].map(({ target, message }) => ({
       ...empty,
       target,
       problems: [message],
@@ -84,8 +84,9 @@ export async function checkLoaded(
 
 /**
  * Checks a file: parses it, runs its probes against simulated nodes, and applies the rules. Commands run on this machine
- * only if `shells` or `runsAnything` is set. A file that cannot be read or parsed becomes a problem in the report; the
- * promise rejects only with the signal's reason. Passwords and the data of Secrets are redacted.
+ * only if `shells` or `runsAnything` is set. A file that cannot be read or parsed becomes a problem in the report.
+ * Passwords and the data of Secrets are redacted. The call fails if an argument is invalid, the signal aborts, or the
+ * path has several files to check.
  *
  * Given a path, it also reads the files that this one refers to, and loads a chart, a kustomization or a compose
  * project with its own tool. For a folder of several files, use `checkPaths`.

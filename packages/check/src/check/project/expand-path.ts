@@ -1,13 +1,21 @@
 import { readdirSync, statSync } from "node:fs";
 import { goReadError } from "@leaderlab/golang";
+import { anyOf } from "../../model/any-of.ts";
 import { join } from "./host-path.ts";
 
 const maxFiles = 20_000;
 /** Matches the names to skip: dependency folders and hidden files, except for CI configuration. */
 const skippedNamePattern = /^(node_modules|vendor|\.(?!github$|circleci$|gitlab-ci\.ya?ml$).*)$/;
-/** Matches the names of files that may start or probe a node. One without an extension may be a script. */
-const checkableNamePattern =
-  /\.(ya?ml|json|toml|cfg|conf|sh|bash|dash|ash|service|sql)$|(^|[.-])(docker|container|caddy)file([.-]|$)|^[^.]+$/i;
+/** Matches the names of files that may start or probe a node. */
+const checkableNamePattern = anyOf(
+  [
+    /\.(ya?ml|json|toml|cfg|conf|sh|bash|dash|ash|service|sql)$/,
+    /(^|[.-])(docker|container|caddy)file([.-]|$)/,
+    // A file without an extension may be a script.
+    /^[^.]+$/,
+  ],
+  "i",
+);
 
 /** The files that one command-line path expands to. */
 export interface FoundFiles {

@@ -11,14 +11,14 @@ export function tracePositions(report: CheckReport, rendered: SourceText): Check
   const embedded = embeddedFiles(rendered).filter(({ isSecret }) => !isSecret);
   const trace = (position: Position) =>
     position.file === rendered.file
-      ? (findInCopiedFile(position, embedded, inputs) ??
+      ? (traceEmbeddedFile(position, embedded, inputs) ??
         traceLine(lines, position.line - 1, inputs))
       : position;
   const relocate = <Part extends { readonly position?: Position }>({ position, ...part }: Part) => {
     const traced = position && trace(position);
     return { ...part, ...(traced && { position: traced }) };
   };
-  const origin = findOrigin(undefined, inputs);
+  const origin = getFirstLine(inputs);
   const prefix = `${rendered.file}:`;
   // A problem with a position has the form `FILE:LINE:COLUMN: MESSAGE`.
   const traceProblem = (problem: string) => {
@@ -44,8 +44,10 @@ export function tracePositions(report: CheckReport, rendered: SourceText): Check
   };
 }
 
+/** Matches the first character that is neither whitespace nor a list item's dash, or else the end. */
+const contentStart = /[^\s-]|-\S|$/;
 /** A list item's dash counts as indentation, so `- name: lnd` is indented by 2. */
-const getIndent = (line: string) => line.search(/[^\s-]|-\S|$/);
+const getIndent = (line: string) => line.search(contentStart);
 const getContent = (line: string) => line.slice(getIndent(line)).trim().replace(/["']/g, "");
 const getKey = (line: string) => /^([\w.-]+):(?:\s|$)/.exec(getContent(line))?.[1];
 /** Returns false for blank lines, comments and lines that start with a template action. */
@@ -65,26 +67,32 @@ function traceLine(
   const document = lines.slice(start, end < 0 ? undefined : end);
   // helm starts each document with a comment such as `# Source: lnd/templates/service.yaml`.
   const template = document.map((line) => /^# Source: [^/]+\/(.+)$/.exec(line)?.[1]).find(Boolean);
-  const kind = document.find((line) => line.startsWith("kind: "));
+  const kind = document.find((line) => line.startsWith("kind: "))?.slice("kind: ".length);
   const copied =
-    kind === "kind: ConfigMap" ? findCopiedLine(lines[index] ?? "", inputs) : undefined;
+    kind === "ConfigMap" ? findUniqueConfigLine(lines[index] ?? "", inputs) : undefined;
   if (copied !== undefined) return copied;
   const chain = buildChain(lines, start, index);
-  const candidates = inputs.filter(({ file, text }) =>
-    template === undefined
-      ? kind === undefined || text.includes(kind)
-      : `/${file}`.endsWith(`/${template}`),
-  );
-  // A subchart may have a template with the same name, at a longer path.
-  const templateFile =
-    template && candidates.toSorted((a, b) => a.file.length - b.file.length).slice(0, 1);
-  const matches = (templateFile || candidates).map(({ file, text }) => ({
-    file,
-    ...matchChain(text.split("\n"), chain, 0, text.split("\n").length),
-  }));
+  const matches = listCandidates(inputs, template, kind).map(({ file, text }) => {
+    const inputLines = text.split("\n");
+    return { file, ...matchChain(inputLines, chain, 0, inputLines.length) };
+  });
   // The order of the inputs does not show which one overrides another, so pick the closest match.
   const [best] = matches.toSorted((a, b) => b.score - a.score);
-  return best === undefined ? findOrigin(kind, inputs) : toPosition(best.file, best);
+  if (best !== undefined) return toPosition(best.file, best);
+  return findGenerator(kind, inputs) ?? getFirstLine(inputs);
+}
+
+/** Returns the inputs that a document may come from: its Helm template, or else those with its kind. */
+function listCandidates(
+  inputs: readonly SourceText[],
+  template: string | undefined,
+  kind: string | undefined,
+): readonly SourceText[] {
+  if (template === undefined)
+    return inputs.filter(({ text }) => kind === undefined || text.includes(`kind: ${kind}`));
+  const templates = inputs.filter(({ file }) => `/${file}`.endsWith(`/${template}`));
+  // A subchart may have a template with the same name, at a longer path.
+  return templates.toSorted((a, b) => a.file.length - b.file.length).slice(0, 1);
 }
 
 /** Returns the line at `index` and its parents, outermost first. Its document begins at `start`. */
@@ -103,28 +111,28 @@ function findLines(
   inputs: readonly SourceText[],
   predicate: (line: string) => boolean,
 ): readonly Position[] {
-  return inputs.flatMap(({ file, text }) =>
-    text
-      .split("\n")
-      .flatMap((line, at) => (predicate(line) ? [toPosition(file, { at, line })] : [])),
-  );
+  const positions: Position[] = [];
+  for (const { file, text } of inputs)
+    for (const [at, line] of text.split("\n").entries())
+      if (predicate(line)) positions.push(toPosition(file, { at, line }));
+  return positions;
 }
 
-/** Returns the position of the `configMapGenerator` or `secretGenerator` for `kind`, or else of the first input. */
-function findOrigin(kind: string | undefined, inputs: readonly SourceText[]): Position | undefined {
-  const field = `${kind?.slice("kind: ".length)}Generator:`.toLowerCase();
-  const generators = findLines(inputs, (line) => line.toLowerCase().startsWith(field));
-  const [first] = inputs;
-  return (
-    generators[0] ??
-    (first && toPosition(first.file, { at: 0, line: first.text.split("\n", 1)[0] ?? "" }))
-  );
+/** Finds the `configMapGenerator` or `secretGenerator` that produces objects of a kind. */
+function findGenerator(kind: string | undefined, inputs: readonly SourceText[]) {
+  if (kind === undefined) return undefined;
+  const field = `${kind}Generator:`.toLowerCase();
+  return findLines(inputs, (line) => line.toLowerCase().startsWith(field))[0];
+}
+
+function getFirstLine([first]: readonly SourceText[]): Position | undefined {
+  return first && toPosition(first.file, { at: 0, line: first.text.split("\n", 1)[0] ?? "" });
 }
 
 const normalize = (text: string) => text.replace(/^\uFEFF|\r/g, "").trimEnd();
 
 /** Maps a position inside an embedded file, such as a ConfigMap entry, to the input with the same text. */
-function findInCopiedFile(
+function traceEmbeddedFile(
   { line, column }: Position,
   embedded: readonly EmbeddedFile[],
   inputs: readonly SourceText[],
@@ -155,7 +163,7 @@ function producesLine(line: string, wanted: string): boolean {
 }
 
 /** Finds a ConfigMap's line in the file that it was generated from, if only one such line exists. */
-function findCopiedLine(wanted: string, inputs: readonly SourceText[]): Position | undefined {
+function findUniqueConfigLine(wanted: string, inputs: readonly SourceText[]): Position | undefined {
   // The only YAML files that count are Envoy configurations. The others are manifests.
   const configs = inputs.filter(
     ({ file, text }) => !/\.ya?ml$/.test(file) || /^static_resources:/m.test(text),
@@ -205,17 +213,23 @@ function findItemHead(lines: readonly string[], index: number): string | undefin
   return undefined;
 }
 
-/** Rates how likely a line of an input is to produce `wanted`, from 0 (it does not) to 4 (they are equal). */
+const scores = { none: 0, sameKey: 2, mayRender: 3, equal: 4 };
+/** Scales any score to less than 1, so that it only breaks ties. */
+const tieBreakDivisor = scores.equal + 1;
+
+/** Rates how likely a line of an input is to produce `wanted`. */
 function rateLine(line: string, wanted: string, isLast: boolean): number {
   const [content, wantedContent] = [getContent(line), getContent(wanted)];
-  if (content.startsWith("#")) return 0;
-  if (content === wantedContent) return 4;
+  if (content.startsWith("#")) return scores.none;
+  if (content === wantedContent) return scores.equal;
   // A short text could be part of the line by chance.
   const containsWanted = isLast && wantedContent.length > 8 && line.includes(wantedContent);
-  if (producesLine(content, wantedContent) || containsWanted) return 3;
+  if (producesLine(content, wantedContent) || containsWanted) return scores.mayRender;
   const flag = /^--[\w.-]+=/.exec(wantedContent)?.[0];
-  if (flag !== undefined) return line.includes(flag) ? 2 : 0;
-  return getKey(wanted) !== undefined && getKey(line) === getKey(wanted) ? 2 : 0;
+  if (flag !== undefined) return line.includes(flag) ? scores.sameKey : scores.none;
+  return getKey(wanted) !== undefined && getKey(line) === getKey(wanted)
+    ? scores.sameKey
+    : scores.none;
 }
 
 /** Follows a chain of nested lines through a range of a file, and returns the best match for its end. */
@@ -235,18 +249,16 @@ function matchChain(
   const found = lines.slice(from, to).flatMap((line, offset) => {
     const at = from + offset;
     const score = rateLine(line, wanted.line, rest.length === 0);
-    if (score === 0) return [];
+    if (score === scores.none) return [];
     // Containers have the same fields, so their first lines break the tie.
-    const bonus = wanted.head ? rateLine(findItemHead(lines, at) ?? "", wanted.head, false) / 5 : 0;
-    return [{ at, line, score: score + bonus }];
+    const headScore = wanted.head ? rateLine(findItemHead(lines, at) ?? "", wanted.head, false) : 0;
+    return [{ at, line, score: score + headScore / tieBreakDivisor }];
   });
   const likeliest = found.toSorted(
     (a, b) => b.score - a.score || getIndent(a.line) - getIndent(b.line),
   );
-  for (const { at, line, score } of likeliest.slice(
-    0,
-    chain.length > maxBranchingDepth ? 1 : maxBranches,
-  )) {
+  const branches = chain.length > maxBranchingDepth ? 1 : maxBranches;
+  for (const { at, line, score } of likeliest.slice(0, branches)) {
     const next = lines.findIndex(
       (other, index) => index > at && isYamlLine(other) && getIndent(other) <= getIndent(line),
     );

@@ -47,6 +47,7 @@ function recordVariables(command: ShellCommand, text: string): readonly Replacem
   const variables = listWords(command)
     .flatMap(({ parts }) => parts)
     .filter((part) => part.kind === "variable");
+  // `${!NAME}` is bash's indirect expansion.
   const edits = variables
     .filter(({ range }) => text.startsWith("${!", range[0]))
     .map(({ name, range }) =>
@@ -72,12 +73,14 @@ function recordVariables(command: ShellCommand, text: string): readonly Replacem
 export const isVariableName = (name: string) => /^[A-Za-z]\w*$/.test(name);
 
 function listNestedCommands(block: Block | undefined): readonly ShellCommand[] {
-  return [...(block ? walkCommands(block) : [])].flatMap((command) => [
-    command,
-    ...listWords(command)
-      .flatMap(({ parts }) => parts)
-      .flatMap((part) => (part.kind === "command" ? listNestedCommands(part.body) : [])),
-  ]);
+  if (block === undefined) return [];
+  const commands: ShellCommand[] = [];
+  for (const command of walkCommands(block)) {
+    commands.push(command);
+    for (const part of listWords(command).flatMap(({ parts }) => parts))
+      if (part.kind === "command") commands.push(...listNestedCommands(part.body));
+  }
+  return commands;
 }
 
 function listWords(command: ShellCommand): readonly Word[] {

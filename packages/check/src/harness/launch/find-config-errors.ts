@@ -93,13 +93,16 @@ function findInvalidValue({
 
 /** Returns lnd's error for a missing etcd host. This is certain even if some values are placeholders. */
 function checkEtcdHost({ entries, conf }: NodeInput): string | undefined {
-  const hasUnknownLine = conf?.text
+  const hasPlaceholderName = conf?.text
     .split("\n")
     .some((line) => /^[ \t]*[^#;\s]/.test(line) && hasPlaceholder(line.split("=")[0] ?? ""));
   const isSet = entries.some(({ name }) => /^db\.etcd\.(?:host|embedded)$/.test(name));
   const isEtcd = findLastEntry(entries, "db.backend")?.value === "etcd";
-  return isEtcd && !isSet && !hasUnknownLine ? loadConfig(["--db.backend=etcd"]) : undefined;
+  return isEtcd && !isSet && !hasPlaceholderName ? loadConfig(["--db.backend=etcd"]) : undefined;
 }
+
+const invalidValueError =
+  /^(?:invalid argument for flag|bool flag|expected argument|Invalid value)/;
 
 function checkFlag(
   { entry, words }: Flag,
@@ -110,9 +113,7 @@ function checkFlag(
   const position = entry.namePosition;
   if (message.startsWith("unknown flag"))
     return [{ message, position, isSecret: false, unknownOption: entry }];
-  const isInvalid = /^(?:invalid argument for flag|bool flag|expected argument|Invalid value)/.test(
-    message,
-  );
+  const isInvalid = invalidValueError.test(message);
   return isInvalid && !hasPlaceholder(entry.value) ? [{ message, position, isSecret: false }] : [];
 }
 

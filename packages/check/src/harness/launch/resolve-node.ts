@@ -1,6 +1,6 @@
 import { type LndRelease, leaderSettingFlags, parseLndRelease } from "@leaderlab/lnd-sim";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
-import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import { hasPlaceholder, hasUnknownOutput } from "../../model/deployment/launch.ts";
 import { type ImageVersion, parseImageVersion } from "../../model/deployment/lnd-image.ts";
 import type {
   ConfEntry,
@@ -145,7 +145,7 @@ function markPerNodeValues({ entries }: Replica, other: Replica): readonly ConfE
       ({ name, value }) => name === entry.name && value === entry.value,
     );
     // A program's output, and a systemd specifier such as `%H`, can differ between hosts.
-    const mayVary = /\$\{!|%[Hlim]/.test(entry.value);
+    const mayVary = hasUnknownOutput(entry.value) || /%[Hlim]/.test(entry.value);
     return isShared && !mayVary ? entry : { ...entry, isPerNode: true };
   });
 }
@@ -156,7 +156,7 @@ function findUnknownValues(entries: readonly ConfEntry[], nodes: number): readon
     ...electionOptions
       .flatMap((name) => findLastEntry(entries, name) ?? [])
       .filter(({ value }) => hasPlaceholder(value)),
-    ...(nodes > 1 && id?.value.includes("${!") ? [id] : []),
+    ...(nodes > 1 && id && hasUnknownOutput(id.value) ? [id] : []),
   ];
   return unknown.map(({ name, position }) => ({
     message: `the value of ${name} is not in the checked files: check a copy that sets it`,

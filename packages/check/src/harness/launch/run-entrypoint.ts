@@ -4,6 +4,7 @@ import {
   defaultConfPath,
   findVolume,
   isUnknownText,
+  startsWithUnknownValue,
   unknownOutput,
   unknownValue,
 } from "../../model/deployment/launch.ts";
@@ -128,56 +129,62 @@ async function runWithFiles(
   const files = { ...initial };
   const prologue = `set -- ${script.args.map(quoteForShell).join(" ")}; `;
   const isUnread = (path: string) => files[path] === undefined || isUnknownText(files[path]);
-  const required = new Set<string>();
-  let sourced: readonly string[] = [];
-  const countInputs = () => Object.keys(files).length + sourced.length + required.size;
+  const requiredVariables = new Set<string>();
+  let sourcedPaths: readonly string[] = [];
+  const countInputs = () =>
+    Object.keys(files).length + sourcedPaths.length + requiredVariables.size;
   for (let runCount = 1; ; runCount++) {
-    const main = await adaptEntrypoint(script.text, files);
-    const adapted = { ...files };
-    const nested = Object.entries(files).filter(
-      ([path, text]) => text.startsWith("#!") && !isWatchdogPath(path),
-    );
-    for (const [path, text] of nested) adapted[path] = await adaptEntrypoint(text, files);
-    const allText = [main, ...nested.map(([path]) => adapted[path])].join("\n");
-    const env = completeEnv(process, allText, sourced.filter(isUnread), required);
+    const { main, adapted, allText } = await adaptScripts(script.text, files);
+    const env = completeEnv(process, allText, sourcedPaths.filter(isUnread), requiredVariables);
     const parsed = await IsolatedScript.parse(prologue + main, { env });
     const run = await parsed.run({ node: noNode, startup: { files: adapted } });
-    const inputCount = countInputs();
+    const previousCount = countInputs();
     const listArgs = (program: string) =>
       run.programs.flatMap(({ name, args }) => (name === program ? [args] : []));
-    sourced = listArgs(internalPrograms.source).flatMap((args) => args.slice(0, 1));
+    sourcedPaths = listArgs(internalPrograms.source).flatMap((args) => args.slice(0, 1));
     const hasFailed = run.startup?.env === undefined && run.exitCode !== 0;
-    const missed = [...(run.missedFiles ?? [])];
-    for (const [path, use] of missed) {
-      const content = supplyFile(process, path, use === "read" || hasFailed);
+    const absentFiles: string[] = [];
+    for (const [path, use] of run.missedFiles ?? []) {
+      const isNeeded = use === "read" || hasFailed;
+      const content = supplyFile(process, path, isNeeded);
       if (content !== undefined) files[path] ??= content;
+      if (isNeeded && !(path in files)) absentFiles.push(path);
     }
-    if (process.hasUnknownEnv || sourced.some(isUnread)) {
+    if (process.hasUnknownEnv || sourcedPaths.some(isUnread)) {
       const lookups = listArgs(internalPrograms.lookUp).flat();
-      for (const name of lookups.flatMap(findLookedUpNames)) required.add(name);
+      for (const name of lookups.flatMap(findLookedUpNames)) requiredVariables.add(name);
       // If no other input is missing, the script may have failed at its last test of an unset variable.
       const guard = listArgs(internalPrograms.test).findLast((names) =>
         names.some((name) => !env.has(name)),
       );
-      if (hasFailed && countInputs() === inputCount)
-        for (const name of guard ?? []) required.add(name);
+      if (hasFailed && countInputs() === previousCount)
+        for (const name of guard ?? []) requiredVariables.add(name);
     }
-    if (runCount < maxRuns && countInputs() > inputCount) continue;
-    // Undo the rewriting of the scripts that the run did not change.
-    const finalFiles = Object.entries(run.startup?.files ?? {})
-      .map(([path, item]) => [path, item === adapted[path] ? (files[path] ?? item) : item] as const)
-      // Drop the placeholders that were supplied above, since those files may not exist.
-      .filter(([path, item]) => path in initial || item !== files[path] || !isUnknownText(item));
-    const absentFiles = missed.flatMap(([path, use]) =>
-      (use === "read" || hasFailed) && !(path in files) ? [path] : [],
-    );
-    return {
-      run,
-      files: Object.fromEntries(finalFiles),
-      absentFiles,
-      hasUnreadSource: sourced.some(isUnread),
-    };
+    if (runCount < maxRuns && countInputs() > previousCount) continue;
+
+    const finalFiles: Record<string, string> = {};
+    for (const [path, textAfterRun] of Object.entries(run.startup?.files ?? {})) {
+      // Undo the rewriting of the scripts that the run did not change.
+      const text = textAfterRun === adapted[path] ? (files[path] ?? textAfterRun) : textAfterRun;
+      // A file that was only supplied as a placeholder may not exist.
+      const isPlaceholder = !(path in initial) && text === files[path] && isUnknownText(text);
+      if (!isPlaceholder) finalFiles[path] = text;
+    }
+    return { run, files: finalFiles, absentFiles, hasUnreadSource: sourcedPaths.some(isUnread) };
   }
+}
+
+/** Rewrites an entrypoint, and the scripts among `files`, for the virtual shell. */
+async function adaptScripts(entrypoint: string, files: StartupResult["files"]) {
+  const main = await adaptEntrypoint(entrypoint, files);
+  const adapted = { ...files };
+  let allText = main;
+  for (const [path, text] of Object.entries(files)) {
+    if (!text.startsWith("#!") || isWatchdogPath(path)) continue;
+    adapted[path] = await adaptEntrypoint(text, files);
+    allText += `\n${adapted[path]}`;
+  }
+  return { main, adapted, allText };
 }
 
 /** Finds the variables that an argument refers to, as in `printenv DSN_1` or `eval 'X=$DSN_1'`. */
@@ -213,7 +220,7 @@ export function findScript(argv: readonly string[], files: StartupResult["files"
   const isShell = /^(?:ba|da|a)?sh$/.test(baseName(argv[0] ?? ""));
   const index = isShell ? 1 + readShellArguments(argv.slice(1)).index : 0;
   const text = files[(argv[index] ?? "").replace(/^(?:\.?\/)?/, "/")];
-  return text === undefined || text.startsWith("${?")
+  return text === undefined || startsWithUnknownValue(text)
     ? undefined
     : { text, args: argv.slice(index + 1), isInline: false };
 }
@@ -238,14 +245,14 @@ function collectFiles(process: ProcessSpec): StartupResult["files"] {
 }
 
 /**
- * Returns a script's environment. Variables that are `required`, or read without a default, get a
+ * Returns a script's environment. Variables that are required, or read without a default, get a
  * placeholder if they may be set outside the checked files, and otherwise the empty string.
  */
 function completeEnv(
   { env, hasUnknownEnv, mayInheritEnv }: ProcessSpec,
   text: string,
   unreadSources: readonly string[],
-  required: Iterable<string>,
+  requiredVariables: Iterable<string>,
 ): ReadonlyMap<string, string> {
   const isUnknown = hasUnknownEnv === true || mayInheritEnv === true || unreadSources.length > 0;
   // This scans the text, because a quoted string may be run as a script too.
@@ -257,7 +264,7 @@ function completeEnv(
     return isUnknown ? unknownValue([...unreadSources, name].join(".")) : "";
   };
   return new Map([
-    ...[...withoutDefault, ...required]
+    ...[...withoutDefault, ...requiredVariables]
       .filter((name) => isVariableName(name) && !shellVariables.includes(name))
       .map((name) => [name, guess(name)] as const),
     // Outside a container the host name is unknown, so systemd's `%H` stands in for it.

@@ -4,8 +4,10 @@ import { flagEntries } from "../../model/deployment/flag-entries.ts";
 import type { LndLaunch, MountedFile, ProcessSpec, Volume } from "../../model/deployment/launch.ts";
 import {
   defaultConfPath,
+  findMissingFile,
   findVolume,
   hasPlaceholder,
+  hasUnknownLine,
   isUnknownText,
 } from "../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
@@ -13,7 +15,6 @@ import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
 import { findShellCall } from "../../model/deployment/parsed-probe.ts";
 import type { WatchdogLaunch } from "../../model/deployment/watchdog.ts";
 import type { Notice } from "../../model/finding.ts";
-import type { StartupResult } from "../scripts/startup-run.ts";
 import type { ConfFile, Flag } from "./read-options.ts";
 import { isLndOption, readConfEntries, splitFlags, traceConf } from "./read-options.ts";
 import { type EntrypointResult, runEntrypoint } from "./run-entrypoint.ts";
@@ -24,6 +25,7 @@ export interface Replica {
   readonly conf: ConfFile | undefined;
   /** The options of the file, followed by the flags, which override them. */
   readonly entries: readonly ConfEntry[];
+  /** Whether `entries` has all of its options, so that a missing one is known to be unset. */
   readonly isComplete: boolean;
   /** Whether a third-party image or an init container may supply an lnd.conf, although none is visible. */
   readonly mayHaveHiddenConf: boolean;
@@ -33,6 +35,23 @@ export interface Replica {
   readonly watchdog: WatchdogLaunch | undefined;
   /** The mounted files and inline scripts that the options may come from. */
   readonly origins: readonly MountedFile[];
+}
+
+interface ResolvedConf {
+  readonly path: string;
+  /** The content of lnd.conf, or undefined if it is absent or unknown. */
+  readonly text: string | undefined;
+  readonly conf: ConfFile | undefined;
+  readonly volume: Volume | undefined;
+}
+
+interface Startup {
+  readonly launch: LndLaunch;
+  readonly main: ProcessSpec;
+  readonly entrypoint: EntrypointResult;
+  readonly origins: readonly MountedFile[];
+  readonly args: readonly string[];
+  readonly flags: readonly Flag[];
 }
 
 const looksLikeConf = /^\s*(?:bitcoin|bitcoind|cluster|db|rpclisten|restlisten)[\w.-]*\s*=/m;
@@ -46,68 +65,89 @@ export async function startReplica(
   const { init = [], main } = launch.processes(ordinal);
   const { files, unknownWriter, absentFiles } = await runInitContainers(init, main);
   const entrypoint = await runEntrypoint(main, files);
-  const { position } = launch;
   const origins = [
     ...(launch.scripts ?? []).map((text) => ({ text })),
     ...[main, ...init].flatMap(listFiles),
   ];
   const { args, flags } = readFlags(node, entrypoint, origins, launch);
+  const startup = { launch, main, entrypoint, origins, args, flags };
+  const resolved = resolveConf(startup);
+  const { conf, volume } = resolved;
+
+  const unverified = listUnverified(startup, resolved, entrypoint.unknownWriter ?? unknownWriter);
+  const mayHavePersistedConf = conf === undefined && volume?.isPersistent === true;
+  const isComplete = !isPartial(startup) && unverified.length === 0 && !mayHavePersistedConf;
+  // This comes after `isComplete`, because a file that is known to be absent hides no options.
+  const [absent] = [...absentFiles, ...(entrypoint.absentFiles ?? [])];
+  if (absent !== undefined)
+    unverified.push({ message: describeAbsent(absent), position: launch.position });
+
+  return {
+    flags,
+    conf,
+    entries: listEntries(conf, flags),
+    isComplete,
+    mayHaveHiddenConf:
+      conf === undefined &&
+      (!isOfficialImage(launch.image) || init.some((process) => mountsVolume(process, volume))),
+    unverified,
+    env: withPostgresEnv(main, entrypoint),
+    entrypoint,
+    origins,
+    watchdog: entrypoint.watchdog ?? findImageWatchdog(node, main),
+  };
+}
+
+const isPartial = ({ launch, entrypoint }: Startup) =>
+  launch.isPartial || entrypoint.args === undefined;
+
+function resolveConf(startup: Startup): ResolvedConf {
+  const { launch, main, entrypoint, origins, flags } = startup;
   const path = findConfPath(flags, main);
   const mounted = main.readFile(path);
   const found = entrypoint.files[path] ?? mounted?.text.text;
-  const isPartial = launch.isPartial || entrypoint.args === undefined;
   let text = found !== undefined && !isUnknownText(found) ? found : undefined;
   // An unread entrypoint may take lnd.conf from any mounted file or variable.
-  if (isPartial) text ??= guessConf(origins, main);
-  const conf =
-    text === undefined
-      ? undefined
-      : traceConf(text, [...(mounted ? [mounted] : []), ...origins], position);
-  const volume = findVolume(main.volumes, path);
-  const hasConfigFlag = flags.some(({ entry }) => entry.name === "configfile");
-  const writer = entrypoint.unknownWriter ?? unknownWriter;
-  // `${!/path}` is the placeholder for a file that a script read, and that nothing supplies.
-  const missingInput = /\$\{!(\/[^}]*)\}/.exec(`${args.join(" ")} ${text}`)?.[1];
-  const [absent] = [...absentFiles, ...(entrypoint.absentFiles ?? [])];
-  const hasUnknownArgs =
-    args.some((arg) => /^\$[\w{(]/.test(arg)) ||
-    flags.some(({ entry }) => hasPlaceholder(entry.name));
-  const hasPlaceholderLine = /^\s*\$\{[?!]/m.test(text ?? "");
-  const problems = [
-    missingInput !== undefined && describeAbsent(missingInput),
-    entrypoint.args === undefined &&
-      !launch.isPartial &&
-      `${main.argv[0]} could not be followed up to the start of lnd, so its options are unknown: check a copy whose command starts lnd directly`,
-    writer !== undefined &&
-      `${writer} may write lnd.conf, and is not known here: check a copy that mounts the finished lnd.conf instead`,
-    conf === undefined &&
-      hasConfigFlag &&
-      volume?.missing === undefined &&
-      `${path} is not among the checked files: check a copy that mounts it`,
-    hasUnknownArgs &&
-      "some of lnd's arguments come from a variable whose value is not in the checked files: check a copy that sets it",
-    hasPlaceholderLine &&
-      "a part of lnd.conf comes from a source that is not in the checked files: check a copy with that part written out",
-  ];
-  const unverified = [
-    ...problems.flatMap((message) => (message === false ? [] : [{ message, position }])),
-    ...(conf === undefined && volume?.missing ? [volume.missing] : []),
-  ];
-  const isComplete =
-    !isPartial && unverified.length === 0 && (conf !== undefined || volume?.isPersistent !== true);
-  // This comes after `isComplete`, because a file that is known to be absent cannot hide any
-  // options.
-  if (absent !== undefined) unverified.push({ message: describeAbsent(absent), position });
-  const entries = listEntries(conf, flags);
-  const mayHaveHiddenConf =
-    conf === undefined &&
-    (!isOfficialImage(launch.image) || init.some((process) => mountsVolume(process, volume)));
-
-  const watchdog = entrypoint.watchdog ?? findImageWatchdog(node, main);
-  const options = { flags, conf, entries, isComplete, mayHaveHiddenConf };
-  const env = withPostgresEnv(main, entrypoint);
-  return { ...options, unverified, env, entrypoint, origins, watchdog };
+  if (isPartial(startup)) text ??= guessConf(origins, main);
+  const sources = mounted ? [mounted, ...origins] : origins;
+  const conf = text === undefined ? undefined : traceConf(text, sources, launch.position);
+  return { path, text, conf, volume: findVolume(main.volumes, path) };
 }
+
+/** Returns a notice for each reason why some of lnd's options may be unknown. */
+function listUnverified(
+  { launch, main, entrypoint, args, flags }: Startup,
+  { path, text, conf, volume }: ResolvedConf,
+  unknownWriter: string | undefined,
+): Notice[] {
+  const notices: Notice[] = [];
+  const add = (message: string) => notices.push({ message, position: launch.position });
+  const missingFile = findMissingFile([...args, text ?? ""].join(" "));
+  if (missingFile !== undefined) add(describeAbsent(missingFile));
+  if (entrypoint.args === undefined && !launch.isPartial)
+    add(
+      `${main.argv[0]} could not be followed up to the start of lnd, so its options are unknown: check a copy whose command starts lnd directly`,
+    );
+  if (unknownWriter !== undefined)
+    add(
+      `${unknownWriter} may write lnd.conf, and is not known here: check a copy that mounts the finished lnd.conf instead`,
+    );
+  const hasConfigFlag = flags.some(({ entry }) => entry.name === "configfile");
+  if (conf === undefined && hasConfigFlag && volume?.missing === undefined)
+    add(`${path} is not among the checked files: check a copy that mounts it`);
+  if (args.some(startsWithExpansion) || flags.some(({ entry }) => hasPlaceholder(entry.name)))
+    add(
+      "some of lnd's arguments come from a variable whose value is not in the checked files: check a copy that sets it",
+    );
+  if (hasUnknownLine(text ?? ""))
+    add(
+      "a part of lnd.conf comes from a source that is not in the checked files: check a copy with that part written out",
+    );
+  if (conf === undefined && volume?.missing) notices.push(volume.missing);
+  return notices;
+}
+
+const startsWithExpansion = (arg: string) => /^\$[\w{(]/.test(arg);
 
 const describeAbsent = (path: string) =>
   `a start script reads ${path}, which nothing in the checked files supplies: mount it`;
@@ -144,19 +184,19 @@ function guessConf(origins: readonly MountedFile[], { env }: ProcessSpec): strin
 
 /** Runs the init containers that share a volume with lnd. Returns their files at lnd's mount paths. */
 async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec) {
+  // A key is a volume's ID followed by the path within it, such as `config/lnd.conf`.
   const volumeFiles = new Map<string, string>();
   let unknownWriter: string | undefined;
   const absentFiles: string[] = [];
-  const getSharedFiles = ({ volumes }: ProcessSpec) =>
-    Object.fromEntries(
-      volumes.flatMap(({ id, path }) =>
-        [...volumeFiles].flatMap(([key, text]) =>
-          id !== undefined && `${key}/`.startsWith(`${id}/`)
-            ? [[path + key.slice(id.length), text]]
-            : [],
-        ),
-      ),
-    );
+  const getSharedFiles = ({ volumes }: ProcessSpec) => {
+    const files: Record<string, string> = {};
+    for (const { id, path } of volumes) {
+      if (id === undefined) continue;
+      for (const [key, text] of volumeFiles)
+        if (`${key}/`.startsWith(`${id}/`)) files[path + key.slice(id.length)] = text;
+    }
+    return files;
+  };
   for (const process of init) {
     const sharesVolume = main.volumes.some((volume) => mountsVolume(process, volume));
     const mayWriteConf = [...process.argv, ...process.paths].some((word) =>
@@ -177,7 +217,7 @@ async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec
         volumeFiles.set(volume.id + path.slice(volume.path.length), text);
     }
   }
-  return { files: getSharedFiles(main) as StartupResult["files"], unknownWriter, absentFiles };
+  return { files: getSharedFiles(main), unknownWriter, absentFiles };
 }
 
 function mountsVolume({ volumes }: ProcessSpec, volume: Volume | undefined): boolean {

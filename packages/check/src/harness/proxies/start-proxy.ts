@@ -77,8 +77,10 @@ async function waitForEndpoints(
   { clock }: ProxyLab,
 ): Promise<ProxyEndpoints> {
   const waitForEndpoint = async (port: number) => {
-    const findOutcome = async () =>
-      (await isListening(loopback, port)) ? "listens" : runningProgram.hasExited && "exited";
+    const findOutcome = async () => {
+      if (await isListening(loopback, port)) return "listens";
+      return runningProgram.hasExited ? "exited" : false;
+    };
     if ((await poll(clock, findOutcome, { timeoutMs: listenTimeoutMs })) !== "listens") {
       throw new ProxyError(`the proxy does not listen: ${dropInfoLines(runningProgram.output)}`);
     }

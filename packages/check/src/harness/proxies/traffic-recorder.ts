@@ -3,8 +3,8 @@ import type { ProxyEndpoints } from "./proxy-endpoints.ts";
 import { type Protocol, type RequestResult, requestGetInfo } from "./requests.ts";
 import { type OpenStream, openStreams } from "./streams.ts";
 
-const periodMs = 400;
-/** Each millisecond of event loop lag adds `factor` ms to that interval, up to `maxMs`. */
+const requestIntervalMs = 400;
+/** Each millisecond of event loop lag adds `factor` ms to the request interval, up to `maxMs`. */
 const backoff = { factor: 10, maxMs: 1600 };
 /** The limit for each protocol. Requests overlap, so that one that hangs does not delay the next. */
 const maxInFlight = 64;
@@ -56,8 +56,8 @@ export class TrafficRecorder {
         inFlight.add(request);
         void request.then(() => inFlight.delete(request));
       }
-      const dueMs = clock.now() + periodMs;
-      await clock.sleep(periodMs, signal).catch(() => {});
+      const dueMs = clock.now() + requestIntervalMs;
+      await clock.sleep(requestIntervalMs, signal).catch(() => {});
       const extraMs = Math.min(backoff.maxMs, backoff.factor * (clock.now() - dueMs));
       if (backsOff && extraMs > 0) await clock.sleep(extraMs, signal).catch(() => {});
     }

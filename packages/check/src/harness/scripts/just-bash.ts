@@ -119,9 +119,11 @@ async function parseVerbatim(text: string): Promise<ScriptNode | ParseFailure> {
   return exitCode === 0 ? script : parseErrorOutput(stderr);
 }
 
+/** Captures the position and message in `bash: syntax error: Parse error at 3:7: Expected fi`. */
+const parseErrorPattern = /^bash: (?:syntax error: )?(?:Parse error at |line )?([\d:]*):? ?(.*)/;
+
 function parseErrorOutput(stderr: string): ParseFailure {
-  const [, position = "", message = "it cannot be parsed"] =
-    /^bash: (?:syntax error: )?(?:Parse error at |line )?([\d:]*):? ?(.*)/.exec(stderr) ?? [];
+  const [, position = "", message = "it cannot be parsed"] = parseErrorPattern.exec(stderr) ?? [];
   const [line = 1, column = 1] = position.split(":").map(Number);
   return { message, line: line || 1, column: column || 1 };
 }

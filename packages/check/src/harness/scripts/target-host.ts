@@ -3,7 +3,10 @@ import type { ProgramRun } from "./machine.ts";
 import { lndClients } from "./programs/lnd-clients.ts";
 import { innerCommand } from "./programs/wrappers.ts";
 
-/** Captures the host in `lnd:10009`, `lnd 8080` or `/dev/tcp/lnd/9735`, also with nearby ports. */
+/**
+ * Captures the host in `lnd:10009`, `lnd 8080` or `/dev/tcp/lnd/9735`. Further nodes often use
+ * nearby ports, so this accepts 8080 to 8099, and 10000 to 10019, 11000 to 11019 and so on.
+ */
 const hostBeforeLndPort = /([\w.-]+)[:/ ](?:1\d0[01]\d|80[89]\d|9735)\b/;
 /** Captures the host in `https://lnd/v1/state`. */
 const hostInRestUrl = /\/\/([\w.-]+)\S*\/v1\//;
@@ -14,7 +17,7 @@ export const isLocalHost = (host: string) =>
 
 /**
  * Returns the host at which a program looked for lnd, or undefined if it queried something else. For
- * `docker exec` and `kubectl exec`, that is the command up to the container.
+ * `docker exec` and `kubectl exec`, it returns the outer command, such as `docker exec lnd-1`.
  */
 export function findTargetHost(
   { name, args }: ProgramRun,

@@ -86,14 +86,23 @@ export const unknownOutput = (program: string) => `\${!${program}}`;
 /** Returns whether a text is nothing but one of the placeholders above. */
 export const isUnknownText = (text: string) => /^\$\{[?!][^}]*\}\s*$/.test(text);
 
-/**
- * Returns whether a text has a part that is filled in later, such as `$A`, `${A}`, `{{a}}`, `<a>`,
- * `%A%`, `__A__`, `@A@` or systemd's `%H`.
- */
-export function hasPlaceholder(text: string): boolean {
-  const pattern = /\$[\w{(]|\{[{%\w]|<[\w -]+>|%[\w.]+%|__\w+__|@[\w-]+@|%[Hlim](?![a-zA-Z\d])/;
-  return pattern.test(text);
-}
+/** Returns whether a line of a text starts with one of the placeholders above. */
+export const hasUnknownLine = (text: string) => /^\s*\$\{[?!]/m.test(text);
+
+/** Returns whether a text starts with an `unknownValue`, as the content of an unread file does. */
+export const startsWithUnknownValue = (text: string) => text.startsWith("${?");
+
+/** Returns whether a text contains an `unknownOutput`. */
+export const hasUnknownOutput = (text: string) => text.includes("${!");
+
+/** Returns the path in `${!/path}`, which stands for a file that a script read and nothing supplies. */
+export const findMissingFile = (text: string) => /\$\{!(\/[^}]*)\}/.exec(text)?.[1];
+
+/** Matches `$A`, `${A}`, `{{a}}`, `<a>`, `%A%`, `__A__`, `@A@` and systemd's `%H`. */
+const placeholder = /\$[\w{(]|\{[{%\w]|<[\w -]+>|%[\w.]+%|__\w+__|@[\w-]+@|%[Hlim](?![a-zA-Z\d])/;
+
+/** Returns whether a text has a part that is filled in later. */
+export const hasPlaceholder = (text: string) => placeholder.test(text);
 
 /** Returns the innermost volume that contains a path. */
 export function findVolume<T extends Pick<Volume, "path">>(

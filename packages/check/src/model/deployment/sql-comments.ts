@@ -1,8 +1,27 @@
+import { anyOf } from "../any-of.ts";
 import type { SourceText } from "../files/source-text.ts";
 
 /** Matches the start of a comment, or a quoted token, in which comment markers have no effect. */
-const sqlTokens =
-  /(?<line>--.*)|(?<block>\/\*)|\bE'(?:[^'\\]|\\[\s\S]|'')*'|'[^']*'|"[^"]*"|\\[a-z]+ [^\n\\]*|(?<![\w$])(?<tag>\$(?:[a-z_]\w*)?\$)(?:(?<body>[\s\S]*?)\k<tag>|[\s\S]*)/gi;
+const sqlTokens = anyOf(
+  [
+    /(?<line>--.*)|(?<block>\/\*)/,
+    // E'it\'s', 'text' and "identifier"
+    /\bE'(?:[^'\\]|\\[\s\S]|'')*'|'[^']*'|"[^"]*"/,
+    // A psql command, such as `\echo text`
+    /\\[a-z]+ [^\n\\]*/,
+    // `$tag$ body $tag$`, or the rest of the text if the quote is not closed
+    /(?<![\w$])(?<tag>\$(?:[a-z_]\w*)?\$)(?:(?<body>[\s\S]*?)\k<tag>|[\s\S]*)/,
+  ],
+  "gi",
+);
+
+const hashComment = /^[ \t]*#.*/.source;
+const statementStart = /\s*(?:select|perform|create|alter|do) /.source;
+/** Matches what follows the `--` of a flag such as `--host=db`, or of `kubectl exec db -- psql`. */
+const commandLineRest = /[a-z][\w-]*(?![^\s="',\]])| .*psql/.source;
+const dashComment = String.raw`(?<![\w-])--(?:${statementStart}|(?!${commandLineRest})).*`;
+const blockBeforeStatement = /(?<=^[ \t]*|;[ \t]*|-c ")\/\*/.source;
+const blockClosedOnSameLine = /(?<=[ (,])\/\*(?=.{0,500}\*\/)/.source;
 
 /**
  * Like `sqlTokens`, for SQL embedded in a script or a manifest, where `--` may start a flag and `/*` may be a glob.
@@ -10,12 +29,10 @@ const sqlTokens =
  */
 const embeddedTokens = new RegExp(
   [
-    /(?<line>^[ \t]*#.*|(?<![\w-])--(?:\s*(?:select|perform|create|alter|do) |(?![a-z][\w-]*(?![^\s="',\]])| .*psql)).*)/,
-    /(?<block>(?<=^[ \t]*|;[ \t]*|-c ")\/\*|(?<=[ (,])\/\*(?=.{0,500}\*\/))/,
-    /(?<!\w)'[^'\n]*'/,
-  ]
-    .map(({ source }) => source)
-    .join("|"),
+    `(?<line>${hashComment}|${dashComment})`,
+    `(?<block>${blockBeforeStatement}|${blockClosedOnSameLine})`,
+    /(?<!\w)'[^'\n]*'/.source,
+  ].join("|"),
   "gim",
 );
 

@@ -2,7 +2,19 @@
 const maskOffset = 0xe000;
 const maskedCharacter = /[\ue000-\ue07f]/g;
 /** Stands in for `<<<`. It is an operator of the same length that scripts hardly ever use. */
-const hereString = " <>";
+const hereStringMask = " <>";
+const hereStringOperator = /(?<![\d<])<<<(?!<)/g;
+const commentLine = /^[ \t]*#.*/gm;
+/** One alternative of a `case` arm. The bounds, here and below, only limit backtracking. */
+const casePattern = String.raw`[^\s()$;]{1,99}`;
+/** Matches the patterns of a `case` arm, such as `-p | --port=*)`. */
+const caseArm = new RegExp(
+  String.raw`(?<=^|\bin |;;)[ \t]*\(?(?:${casePattern} \| ){0,9}${casePattern}\)(?=\s)`,
+  "gm",
+);
+
+/** In a script that uses `<>` itself, the mask could not be told from the real operator. */
+const canMaskHereStrings = (script: string) => !script.includes("<>");
 
 const mask = (text: string, characters: RegExp) =>
   text.replace(characters, (found) => String.fromCharCode(maskOffset + found.charCodeAt(0)));
@@ -13,22 +25,19 @@ const mask = (text: string, characters: RegExp) =>
  * `case` pattern that looks like an assignment, such as `--port=*)`.
  */
 export function maskParserBugs(text: string): string {
-  return text
-    .replace(/(?<![\d<])<<<(?!<)/g, text.includes("<>") ? "$&" : hereString)
-    .replace(/^[ \t]*#.*/gm, (comment) => mask(comment, /['"`()]/g))
-    .replace(
-      /(?<=^|\bin |;;)[ \t]*\(?(?:[^\s()$;]{1,99} \| ){0,9}[^\s()$;]{1,99}\)(?=\s)/gm,
-      (patterns) => mask(patterns, /=/g),
-    );
+  const masked = canMaskHereStrings(text) ? text.replace(hereStringOperator, hereStringMask) : text;
+  return masked
+    .replace(commentLine, (comment) => mask(comment, /['"`()]/g))
+    .replace(caseArm, (patterns) => mask(patterns, /=/g));
 }
 
 /** Undoes `maskParserBugs` in the syntax tree of the masked script. */
 export function unmask<Node>(node: Node, original: string): Node {
-  const hasHereStrings = !original.includes("<>");
+  const areHereStringsMasked = canMaskHereStrings(original);
   return JSON.parse(JSON.stringify(node), (key, value: unknown) => {
     if (typeof value !== "string") return value;
-    if (hasHereStrings && key === "operator" && value === "<>") return "<<<";
-    return (hasHereStrings ? value.replaceAll(hereString, "<<<") : value).replace(
+    if (areHereStringsMasked && key === "operator" && value === "<>") return "<<<";
+    return (areHereStringsMasked ? value.replaceAll(hereStringMask, "<<<") : value).replace(
       maskedCharacter,
       (found) => String.fromCharCode(found.charCodeAt(0) - maskOffset),
     );

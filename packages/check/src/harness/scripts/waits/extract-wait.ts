@@ -1,3 +1,4 @@
+import { anyOf } from "../../../model/any-of.ts";
 import type { Range, ShellCommand, SimpleCommand } from "../../../model/scripts/syntax.ts";
 import { childCommands } from "../syntax/walk-commands.ts";
 import type { Wait } from "./find-waits.ts";
@@ -25,8 +26,15 @@ interface Frame {
 }
 
 /** Matches a command that tests whether lnd is ready: getinfo, state, or a check of the gRPC port. */
-export const readinessQuery =
-  /\bgetinfo\b|\/v1\/state\b|cli[^\n|;]* state\b|(?:\bn(?:c|cat|etcat) |\/dev\/tcp|grpcurl |wait-|dockerize)[^\n|;]*\b10009\b|\bwait-ready\b/i;
+export const readinessQuery = anyOf(
+  [
+    /\bgetinfo\b|\/v1\/state\b|cli[^\n|;]* state\b/,
+    // `nc -z lnd 10009`, `wait-for-it lnd:10009`
+    /(?:\bn(?:c|cat|etcat) |\/dev\/tcp|grpcurl |wait-|dockerize)[^\n|;]*\b10009\b/,
+    /\bwait-ready\b/,
+  ],
+  "i",
+);
 /** Functions that end the script by convention. They often come from a file that is not available. */
 const abortFunctions = ["die", "fail", "fatal", "abort"];
 /** Placeholders for unknown arguments. `30` is valid as a host, a container, an index and a timeout. */
@@ -49,40 +57,23 @@ export function extractWait(
     command,
     ...[...after, ...conditions].filter(isKept),
   ]);
-  // A loop's first test may depend on the statement before it, as in `while [ $? != 0 ]`.
-  const previous = frames[0]?.before.at(-1);
-  const needsPrevious =
-    previous !== undefined &&
-    path[0].kind === "loop" &&
-    (outline.source(path[0].condition).includes("$?") ||
-      path[0].body.items.some((item) => outline.source(item) === outline.source(previous)));
-  const preamble = needsPrevious ? [previous] : [];
+  const preamble = findPreamble(path[0], frames[0]?.before.at(-1), outline);
   kept.push(...preamble);
   const dependencies = findDependencies(kept, frames, outline);
-  const functions = frames.map(({ command }) => outline.enclosingFunction(command));
-  const bodies = frames.map((frame, index): Piece[] => {
-    const { command, before, after, isTested, isIgnored, conditions } = frame;
+  const bodies = frames.map((frame, index) => {
+    const definitions = frame.before.filter((item) => dependencies.has(item));
     const body = [
-      ...before.filter((item) => dependencies.has(item)).flatMap(renderDefinition),
-      ...(isTested ? ["{ "] : []),
-      ...(index === 0 ? preamble.flatMap(({ range }) => [range, "\n"]) : []),
-      command.range,
-      isIgnored ? " || :\n" : "\n",
-      // Other statements become `:`, so that a run that reaches one exits with 0.
-      ...after.flatMap((item) => [isKept(item) ? item.range : ":", "\n"]),
-      ...(isTested ? ["} || exit 1\n"] : []),
-      ...conditions.filter(isKept).flatMap(({ range }) => [range, " || exit 1\n"]),
+      ...definitions.flatMap(renderDefinition),
+      ...renderFrame(frame, index === 0 ? preamble : [], isKept),
     ];
-    const name = functions[index]?.name;
+    const name = outline.enclosingFunction(frame.command)?.name;
     return name === undefined ? body : [`${name}() {\n`, ...body, "}\n"];
   });
-  const uncalledFunction = functions.at(-1);
-  const used = [...kept, ...dependencies].filter(
+  const uncalledFunction = outline.enclosingFunction(path.at(-1) ?? path[0]);
+  const outermostCommands = [...kept, ...dependencies].filter(
     (item) => item.kind !== "function" && outline.enclosingFunction(item) === uncalledFunction,
   );
-  const usedText = used.map((item) => outline.source(item)).join("\n");
-  // It reads `$1` or `$@`, and has no default such as `${1:-lnd}`.
-  const hasGuessedArguments = /\$\{?[1-9@*](?!:?-)/.test(usedText) && !/\$\{\d:?-/.test(usedText);
+  const hasGuessedArguments = needsArguments(outermostCommands, outline);
   const args = hasGuessedArguments ? placeholderArguments : "";
   const inFrames = new Set(frames.flatMap(({ before }) => before));
   const outsideFrames = [...dependencies].filter((item) => !inFrames.has(item));
@@ -96,6 +87,42 @@ export function extractWait(
     ...(uncalledFunction === undefined ? [] : [`${uncalledFunction.name}${args}\n`]),
   ];
   return { pieces, hasGuessedArguments };
+}
+
+/** Returns the statement before a loop if the loop's first test depends on it, as in `while [ $? != 0 ]`. */
+function findPreamble(
+  loop: ShellCommand,
+  previous: ShellCommand | undefined,
+  outline: ScriptOutline,
+): readonly ShellCommand[] {
+  if (previous === undefined || loop.kind !== "loop") return [];
+  const readsExitCode = outline.source(loop.condition).includes("$?");
+  const isRepeated = loop.body.items.some(
+    (item) => outline.source(item) === outline.source(previous),
+  );
+  return readsExitCode || isRepeated ? [previous] : [];
+}
+
+function renderFrame(
+  { command, after, isTested, isIgnored, conditions }: Frame,
+  preamble: readonly ShellCommand[],
+  isKept: (statement: ShellCommand) => boolean,
+): readonly Piece[] {
+  const body = [
+    ...preamble.flatMap(({ range }) => [range, "\n"]),
+    command.range,
+    isIgnored ? " || :\n" : "\n",
+    // Other statements become `:`, so that a run that reaches one exits with 0.
+    ...after.flatMap((item) => [isKept(item) ? item.range : ":", "\n"]),
+  ];
+  const checks = conditions.filter(isKept).flatMap(({ range }) => [range, " || exit 1\n"]);
+  return isTested ? ["{ ", ...body, "} || exit 1\n", ...checks] : [...body, ...checks];
+}
+
+/** Returns whether the commands read `$1` or `$@`, and have no default such as `${1:-lnd}`. */
+function needsArguments(commands: readonly ShellCommand[], outline: ScriptOutline): boolean {
+  const text = commands.map((item) => outline.source(item)).join("\n");
+  return /\$\{?[1-9@*](?!:?-)/.test(text) && !/\$\{\d:?-/.test(text);
 }
 
 function describeFrame(command: ShellCommand, outline: ScriptOutline): Frame {

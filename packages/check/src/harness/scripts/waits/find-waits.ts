@@ -1,3 +1,4 @@
+import { anyOf } from "../../../model/any-of.ts";
 import type { ShellCommand } from "../../../model/scripts/syntax.ts";
 import { isEndless } from "./endless-loop.ts";
 import { commandName, type ScriptOutline } from "./script-outline.ts";
@@ -16,8 +17,15 @@ export interface Wait {
 const mayQueryLnd =
   /lnd|lncli|getinfo|\/v1\/|cli\b|\b(?:1\d0[01]\d|8080|9735|nc|tcp|curl|wget|state)\b|macaroon/i;
 /** Matches a command that polls by itself: a tool, or a shell with an inline loop. */
-const pollingCommand =
-  /^(?:\S+ +){0,4}?\S*(?:wait-for|wait-on|dockerize|wait-ready)|sh +-\w*c\s+["'].*\b(?:until|while|for)\b.*\bsleep\b/s;
+const pollingCommand = anyOf(
+  [
+    // `timeout 60 ./wait-for-it.sh lnd:10009`
+    /^(?:\S+ +){0,4}?\S*(?:wait-for|wait-on|dockerize|wait-ready)/,
+    // `sh -c 'until lncli getinfo; do sleep 1; done'`
+    /sh +-\w*c\s+["'].*\b(?:until|while|for)\b.*\bsleep\b/,
+  ],
+  "s",
+);
 const maxCallDepth = 4;
 /** A function's first calls are all evaluated. After this many, duplicates of an earlier call are skipped. */
 const maxRepeatedCalls = 4;
@@ -28,23 +36,8 @@ export const maxWaits = 24;
 export function findWaits(outline: ScriptOutline): readonly Wait[] {
   const waits = outline.commands
     .filter((command) => isPolling(command, outline))
-    .flatMap((loop) =>
-      findCallPaths(loop, outline).map((path) => {
-        const callWords = path
-          .slice(1)
-          .flatMap((call) => (call.kind === "simple" ? call.words : []));
-        // Include functions that are passed by name, as in `retry check_lnd`.
-        const helpers = callWords.flatMap((word) => {
-          const helper = outline.functions.get(outline.source(word));
-          return helper && !path.some((item) => outline.enclosingFunction(item) === helper)
-            ? [helper]
-            : [];
-        });
-        const calls = path.slice(1).map((call) => outline.source(call));
-        const source = [outline.sourceWithCallees([loop, ...helpers]), ...calls].join("\n");
-        return { path, source, isEndless: isEndless(loop, outline) };
-      }),
-    )
+    .flatMap((loop) => findCallPaths(loop, outline))
+    .map((path) => toWait(path, outline))
     .filter(({ source }) => mayQueryLnd.test(source));
   const isInside = (inner: Wait, outer: Wait) =>
     inner.path.some((command) => outline.ancestors(command).includes(outer.path[0]));
@@ -53,6 +46,19 @@ export function findWaits(outline: ScriptOutline): readonly Wait[] {
     .filter((wait) => !waits.some((other) => other.isEndless && isInside(wait, other)))
     .filter((wait) => wait.isEndless || !waits.some((other) => isInside(other, wait)))
     .toSorted(compareOrder);
+}
+
+function toWait(path: Wait["path"], outline: ScriptOutline): Wait {
+  const [loop, ...calls] = path;
+  const enclosing = path.map((command) => outline.enclosingFunction(command));
+  // Include functions that are passed by name, as in `retry check_lnd`.
+  const helpers = calls
+    .flatMap((call) => (call.kind === "simple" ? call.words : []))
+    .flatMap((word) => outline.functions.get(outline.source(word)) ?? [])
+    .filter((helper) => !enclosing.includes(helper));
+  const callSources = calls.map((call) => outline.source(call));
+  const source = [outline.sourceWithCallees([loop, ...helpers]), ...callSources].join("\n");
+  return { path, source, isEndless: isEndless(loop, outline) };
 }
 
 function compareOrder(left: Wait, right: Wait): number {
