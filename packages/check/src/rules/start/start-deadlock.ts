@@ -1,8 +1,10 @@
 import type { ProbeResults } from "../../facts/probes/probe-results.ts";
+import { mayShareNamespace } from "../../facts/route/entry/select-pods.ts";
 import { stripKind } from "../../facts/route/entry/topology.ts";
 import { isLocalHost } from "../../harness/scripts/target-host.ts";
 import { selectsWorkload } from "../../model/deployment/election.ts";
-import type { Service } from "../../model/deployment/workload.ts";
+import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import type { Service, Workload } from "../../model/deployment/workload.ts";
 import type { CheckRule } from "../rule.ts";
 
 /** START007: an init container or native sidecar waits for lnd, which cannot start before it is done. */
@@ -29,7 +31,7 @@ export const startDeadlock: CheckRule = {
         for (const { declared, last } of probes) {
           if (
             !workload.startupBlockers?.includes(declared) ||
-            !waitsForSameWorkload(last, services)
+            !waitsForSameWorkload(last, workload, services)
           )
             continue;
           yield {
@@ -43,11 +45,29 @@ export const startDeadlock: CheckRule = {
   },
 };
 
-function waitsForSameWorkload(probe: ProbeResults, services: readonly Service[]): boolean {
-  const names = services.map(stripKind);
-  // The Service is the first label of a host name, or the second after a pod's name.
+/** Returns whether a host name, `[POD.]SERVICE[.NAMESPACE[.svc…]]`, leads to the workload through `service`. */
+function namesWorkload(host: string, workload: Workload, service: Service): boolean {
+  const shortName = host.replace(/\.svc(?:\..*)?$/, "");
+  const [first = "", second, third] = shortName.split(".");
+  const isService = (name: string | undefined, namespace: string | undefined) =>
+    name === stripKind(service) &&
+    (hasPlaceholder(namespace ?? "") || mayShareNamespace(service.namespace, namespace));
+  if (third !== undefined) return isService(second, third);
+  if (isService(first, second)) return true;
+  // Without `.svc`, two labels can also be a pod and its Service, as in `lnd-0.lnd`.
+  // In a simulated script, `$HOSTNAME` is `localhost`.
+  const mayBePod =
+    first.startsWith(`${stripKind(workload)}-`) || isLocalHost(first) || hasPlaceholder(first);
+  return shortName === host && mayBePod && isService(second, undefined);
+}
+
+function waitsForSameWorkload(
+  probe: ProbeResults,
+  workload: Workload,
+  services: readonly Service[],
+): boolean {
   const isThisWorkload = (host: string) =>
-    isLocalHost(host) || host.split(".", 2).some((label) => names.includes(label));
+    isLocalHost(host) || services.some((service) => namesWorkload(host, workload, service));
   const needsLnd =
     !probe.startsLnd &&
     probe.verdict("nothing-listening") === "no" &&
