@@ -51,6 +51,7 @@ export const simulateSupervisor = memoize(
 /** Returns the longest split brain that the search finds for a partitioned leader, in milliseconds. */
 export const searchPartition = memoize(async (settings: TimingSettings): Promise<number> => {
   const { searchTimings } = await import("@leaderlab/experiments/worst-case");
+  // `overlapCut` is how long two nodes serve at once after the leader is partitioned from etcd.
   const { worst } = await searchTimings(settings, { seeds: 1 }, ["overlapCut"]);
   return worst.overlapCut?.ms ?? 0;
 });

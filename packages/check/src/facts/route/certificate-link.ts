@@ -67,18 +67,19 @@ export function resolveCertificateLink(
   const [first] = members;
   const position = locateTlsOption(first);
   const pairs = members.map((member) => findKeyPair(member, infrastructure));
-  const fullyRead = pairs.filter(({ member }) => member.unreadOptions !== "possible");
-  const failure = fullyRead.map((pair) => checkFiles(pair) ?? checkRefresh(pair)).find(Boolean);
+  const fullyReadPairs = pairs.filter(({ member }) => member.unreadOptions !== "possible");
+  const failure = fullyReadPairs
+    .map((pair) => checkFiles(pair) ?? checkRefresh(pair))
+    .find(Boolean);
   const isBehindTlsProxy = access?.terminatesTls === true && access.verifiesNodes !== true;
   if (failure !== undefined && !(isBehindTlsProxy && failure.uncertainty))
     return brokenLink("certificate", failure);
   if (isBehindTlsProxy) return soundLink("certificate", "the proxy's certificate", position);
   if (members.every((member) => getValue(member, "letsencryptdomain")))
     return soundLink("certificate", "a certificate from Let's Encrypt", position);
-  const identities = new Map(pairs.map((pair) => [pair.member, identifyCertificate(pair)]));
   const isKnown = (pair: KeyPair) =>
-    identities.get(pair.member) !== undefined &&
-    (fullyRead.includes(pair) || pair.cert.kind === "provided");
+    identifyCertificate(pair) !== undefined &&
+    (fullyReadPairs.includes(pair) || pair.cert.kind === "provided");
   const isAlone = members.length === 1 && pairs[0]?.cert.kind !== "provided";
   if (isAlone || !pairs.every(isKnown)) {
     // A file on a host counts as shared, like a Secret that is not in the checked files.
@@ -89,6 +90,18 @@ export function resolveCertificateLink(
     const advice = "Mount one tls.cert and tls.key on every node, and check the files that do so.";
     return unknownLink("certificate", "certificate", advice, position);
   }
+  return compareCertificates(pairs, position, infrastructure, access);
+}
+
+/** Resolves the link when the origin of every node's certificate is known. */
+function compareCertificates(
+  pairs: readonly KeyPair[],
+  position: Position | undefined,
+  infrastructure: Infrastructure | undefined,
+  access: ClientAccess | undefined,
+): ResolvedLink {
+  const members = pairs.map(({ member }) => member);
+  const identities = new Map(pairs.map((pair) => [pair.member, identifyCertificate(pair)]));
   const { outlier, majority } = findOutlier(members, (member) => identities.get(member)) ?? {};
   const [outlierPair, majorityPair] = [outlier, majority].map((item) =>
     pairs.find(({ member }) => member === item),

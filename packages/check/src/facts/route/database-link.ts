@@ -1,4 +1,4 @@
-import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import { hasPlaceholder, hasUnknownOutput } from "../../model/deployment/launch.ts";
 import type { DeployedProgram, Infrastructure } from "../../model/route/infrastructure.ts";
 import type { ResolvedLink } from "../../model/route/resolved-route.ts";
 import { parseDsn } from "./addresses.ts";
@@ -21,8 +21,6 @@ import {
 import { isFullyVisible } from "./servers.ts";
 
 const dsnOption = "db.postgres.dsn";
-/** The start of the placeholder for a value that a script computes at startup. */
-const computedValue = "${!";
 /** The options that choose a Bitcoin network. */
 export const networks = ["mainnet", "testnet", "testnet4", "signet", "regtest", "simnet"].map(
   (name) => `bitcoin.${name}`,
@@ -91,7 +89,7 @@ export function resolveDatabaseLink(
   }
   const name = isPostgres ? "Postgres" : "etcd database";
   const hasComputedName = [...databases.values()].some((item) =>
-    item?.name.includes(computedValue),
+    hasUnknownOutput(item?.name ?? ""),
   );
   // Fencing needs one DSN per node. DSNs are secrets, so they are rarely in the checked files.
   const hasOnlyUnreadDsns =

@@ -2,7 +2,7 @@ import { hasPlaceholder, unknownValue } from "../../model/deployment/launch.ts";
 import { parseDsn } from "./addresses.ts";
 import { getValue, locateFile, type Member } from "./members.ts";
 
-/** Matches a reference to a container's variable or file that is not in the checked files. */
+/** Matches an `unknownValue` placeholder or Kubernetes' `$(NAME)`: a value that is not in the checked files. */
 const unreadValue = /\$\{\?([^}]*)\}|\$\(\w+\)/g;
 
 /** Returns two members that log in to Postgres as the same user, or none if the files show no such pair. */

@@ -1,4 +1,4 @@
-import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import { hasPlaceholder, hasUnknownOutput } from "../../model/deployment/launch.ts";
 import { type ConfEntry, enablesElection } from "../../model/deployment/lnd-settings.ts";
 import type { Uncertainty } from "../../model/policy.ts";
 import type { DeployedProgram, Infrastructure } from "../../model/route/infrastructure.ts";
@@ -131,7 +131,7 @@ function explainUnknown(
   if (!members.every(({ entries }) => enablesElection(entries)))
     return supplyOption("cluster.enable-leader-election on every node");
   if (dialed.includes(undefined)) return supplyOption(hostOption);
-  if (members.some((member) => getElectionPrefix(member).includes("${!")))
+  if (members.some((member) => hasUnknownOutput(getElectionPrefix(member))))
     return `Write ${prefixOption} and ${namespaceOption} out, instead of computing them at startup.`;
   if (findOutlier(members, getElectionPrefix) !== undefined)
     return `Supply the values of ${prefixOption} and ${namespaceOption} for every node.`;

@@ -1,4 +1,5 @@
 import { innerCommand } from "../../harness/scripts/programs/wrappers.ts";
+import { startsWithUnknownValue } from "../../model/deployment/launch.ts";
 import { findShellCall } from "../../model/deployment/parsed-probe.ts";
 import { baseName, type ProvidedFile } from "../../model/route/file-mount.ts";
 import { formatCommandSubject } from "../../model/subject.ts";
@@ -62,8 +63,9 @@ function explainFailure(
     return `has the mode ${mode}: without a leading zero that is decimal, and Kubernetes refuses it`;
   if ((mode & 0o111) === 0)
     return `${source} supplies with mode 0${mode.toString(8)}: permission denied`;
-  // Binary data is represented by a placeholder, which starts with `${?`, and needs no interpreter.
-  const lacksInterpreter = text !== undefined && !text.startsWith("#!") && !text.startsWith("${?");
+  // Binary data is represented by a placeholder and needs no interpreter.
+  const lacksInterpreter =
+    text !== undefined && !text.startsWith("#!") && !startsWithUnknownValue(text);
   return isDirect && lacksInterpreter
     ? "does not start with a #! line: exec format error"
     : undefined;

@@ -18,6 +18,7 @@ export interface Arrival extends Endpoint {
   readonly api: Api | undefined;
 }
 
+/** What happens to connections at the port where they arrive. */
 export interface Reception {
   readonly arrival: Arrival;
   /** Set if the sender has the wrong port. */
@@ -56,30 +57,28 @@ function receiveAtNode(arrival: Arrival, node: DeclaredNode): Omit<Reception, "a
   const { port, purpose, subject } = arrival;
   if (port === undefined) return {};
   const sockets = listSockets(node);
-  const atPort = sockets.filter((socket) => socket.port === port);
-  const open = atPort.find(({ scope }) => scope !== (arrival.isLoopback ? "address" : "loopback"));
-  const api = arrival.api ?? atPort[0]?.api ?? (port === apis.REST.port ? "REST" : "gRPC");
+  const portSockets = sockets.filter((socket) => socket.port === port);
+  const unreachableScope = arrival.isLoopback ? "address" : "loopback";
+  const reachableSocket = portSockets.find(({ scope }) => scope !== unreachableScope);
+  const api = arrival.api ?? portSockets[0]?.api ?? (port === apis.REST.port ? "REST" : "gRPC");
   const { option } = apis[api];
   const apiSockets = sockets.filter((socket) => socket.api === api);
-  const ports = formatList(apiSockets.flatMap((socket) => socket.port ?? []));
   // The proxy rules report a health check of the gRPC port.
-  if (open !== undefined && (open.api === api || purpose !== "traffic")) return {};
+  if (reachableSocket !== undefined && (reachableSocket.api === api || purpose !== "traffic"))
+    return {};
   const noRest = api === "REST" ? findNoRest(node) : undefined;
-  const [socket] = [...apiSockets.filter((item) => item.port === port), ...apiSockets];
+  const socket = apiSockets.find((item) => item.port === port) ?? apiSockets[0];
   const entry = noRest ?? socket?.entry;
   const certainty = entry === undefined ? rateDefaultAddress(node, api) : "certain";
   if (certainty === "unknown" || apiSockets.some((item) => item.port === undefined))
     return { unknownOption: option };
-  // If the container declares lnd's port but not the dialed one, it is the caller that is wrong.
-  const declared = arrival.host.pod?.ports.map((item) => item.port) ?? [];
-  const hasMoved = declared.includes(socket?.port ?? 0) && !declared.includes(port);
-  const isNodeAtFault =
-    socket?.port === port || socket?.entry === undefined || (port === apis[api].port && !hasMoved);
-  if (apiSockets.length > 0 && (open !== undefined || !isNodeAtFault)) {
+  const isSenderAtFault = reachableSocket !== undefined || !isNodeAtFault(arrival, api, socket);
+  if (apiSockets.length > 0 && isSenderAtFault) {
+    const ports = formatList(apiSockets.flatMap((item) => item.port ?? []));
     const problem =
-      open === undefined
+      reachableSocket === undefined
         ? `but lnd serves ${api} on port ${ports}`
-        : `which is lnd's ${open.api} port, but it is meant for ${api} on port ${ports}`;
+        : `which is lnd's ${reachableSocket.api} port, but it is meant for ${api} on port ${ports}`;
     return { defect: describeWrongPort(arrival, problem, `Use port ${apiSockets[0]?.port}.`) };
   }
   const address = `${option}=0.0.0.0:${port}`;
@@ -94,6 +93,16 @@ function receiveAtNode(arrival: Arrival, node: DeclaredNode): Omit<Reception, "a
         : { unread: `set ${option} here, or mount the lnd.conf that sets it` },
   };
   return { listenDefect };
+}
+
+/** Returns whether a closed port is the fault of the node's settings, rather than of the sender. */
+function isNodeAtFault({ host, port }: Arrival, api: Api, socket: Socket | undefined): boolean {
+  if (socket?.entry === undefined || socket.port === port) return true;
+  // If the container declares lnd's port but not the dialed one, lnd was moved on purpose.
+  const isDeclared = (wanted: number | undefined) =>
+    host.pod?.ports.some((item) => item.port === wanted);
+  const hasMoved = isDeclared(socket.port) && !isDeclared(port);
+  return port === apis[api].port && !hasMoved;
 }
 
 function describeListener(api: Api, socket: Socket | undefined, isOff: boolean, port: number) {

@@ -33,44 +33,26 @@ export function resolveHostEntry(
   if (proxies.length + leaderPools.length === 0)
     return unknown("Check one cluster at a time, together with the configuration of its proxy.");
 
-  const peerPorts = nodes.flatMap(listPeerAddresses).map(({ port }) => port);
-  const pools = proxies
-    .flatMap(({ pools: all = [] }) => lndPools(all))
-    .filter((pool) => !pool.servers.every(({ port }) => peerPorts.includes(port)));
-  const nodePools = [...pools.filter((pool) => !leadsToLeaderProxy(pool)), ...leaderPools];
+  const nodePools = [...listNodePools(proxies, nodes), ...leaderPools];
   // With a proxy on each node's host, the other pools may dial that proxy instead of lnd.
   const hasLocalHop = nodePools.some(({ servers }) => servers.some(isLocal));
   const directPools = hasLocalHop ? [] : nodePools;
-  const servers = directPools.flatMap(({ servers: poolServers, check }) =>
-    poolServers.flatMap((server) => {
-      const checkPort =
-        check.kind === "http" && check.path.startsWith("/v1/")
-          ? (server.checkPort ?? check.port)
-          : undefined;
-      return checkPort === undefined ? [server] : [server, { ...server, port: checkPort }];
-    }),
-  );
+  const servers = directPools.flatMap(listDialedServers);
   const localServers = nodePools.flatMap((pool) => pool.servers).filter(isLocal);
   const isServed = ({ port }: PooledServer) =>
     nodes.some((node) => listSockets(node).some((socket) => (socket.port ?? port) === port));
-  const unserved = [...servers, ...localServers].find(
+  const unservedServer = [...servers, ...localServers].find(
     (server) => server.port !== undefined && !isServed(server),
   );
   if (
-    unserved !== undefined &&
-    (isLocal(unserved) || !nodes.some((node) => refersToNode(node, unserved)))
+    unservedServer !== undefined &&
+    (isLocal(unservedServer) || !nodes.some((node) => refersToNode(node, unservedServer)))
   )
     return unknown(
-      `No node listens on port ${unserved.port}, which the proxy dials: correct the port, or vouch for what forwards it.`,
+      `No node listens on port ${unservedServer.port}, which the proxy dials: correct the port, or vouch for what forwards it.`,
     );
   const missed = findMissedNodes(directPools, nodes.length);
-  const closed = nodes.flatMap(
-    (node) =>
-      findClosedPort(node, servers) ??
-      findMissedSocket(node, listNodeServers(node, nodes, servers), servers) ??
-      [],
-  );
-  const isTraced =
+  const isEveryNodeMatched =
     nodes.length > 1 &&
     directPools.length > 0 &&
     nodes.every((node) => isInEveryPool(node, nodes, directPools));
@@ -78,16 +60,50 @@ export function resolveHostEntry(
     directPools.length === 0
       ? "What moves clients to the leader's host was not followed."
       : "The files do not say which of the proxy's servers is which node: name each after its cluster.id.";
-  const assumption = isTraced ? undefined : advice;
+  const assumption = isEveryNodeMatched ? undefined : advice;
   const entry = {
-    ...soundLink("entry", isTraced ? "behind a proxy" : entryLabel, undefined),
+    ...soundLink("entry", isEveryNodeMatched ? "behind a proxy" : entryLabel, undefined),
     assumption,
   };
-  const listen = soundLink("listen", "a port that the proxy cannot reach", undefined);
   return [
     missed === undefined ? entry : breakLink({ ...entry, defects: [missed] }, missed.position),
-    ...(closed[0] ? [breakLink({ ...listen, defects: closed }, closed[0].position)] : []),
+    ...resolveListenFailures(nodes, servers),
   ];
+}
+
+/** Lists the pools that dial lnd's APIs, rather than its peer port or a leader proxy. */
+function listNodePools(proxies: readonly Deployment[], nodes: readonly DeclaredNode[]) {
+  const peerPorts = nodes.flatMap(listPeerAddresses).map(({ port }) => port);
+  return proxies
+    .flatMap(({ pools = [] }) => lndPools(pools))
+    .filter((pool) => !pool.servers.every(({ port }) => peerPorts.includes(port)))
+    .filter((pool) => !leadsToLeaderProxy(pool));
+}
+
+/** Lists a pool's servers, and each again with the port of its health check if that calls lnd's REST API. */
+function listDialedServers({ servers, check }: ProxiedPool): readonly PooledServer[] {
+  if (check.kind !== "http" || !check.path.startsWith("/v1/")) return servers;
+  return servers.flatMap((server) => {
+    const port = server.checkPort ?? check.port;
+    return port === undefined ? [server] : [server, { ...server, port }];
+  });
+}
+
+/** Checks that the nodes listen where the proxy dials them. Returns no link if they do. */
+function resolveListenFailures(
+  nodes: readonly DeclaredNode[],
+  servers: readonly PooledServer[],
+): readonly ResolvedLink[] {
+  const defects = nodes.flatMap(
+    (node) =>
+      findClosedPort(node, servers) ??
+      findMissedSocket(node, listNodeServers(node, nodes, servers), servers) ??
+      [],
+  );
+  const [first] = defects;
+  if (first === undefined) return [];
+  const link = soundLink("listen", "a port that the proxy cannot reach", undefined);
+  return [breakLink({ ...link, defects }, first.position)];
 }
 
 /**

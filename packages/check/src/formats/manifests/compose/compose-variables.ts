@@ -70,9 +70,15 @@ export function interpolate(
   return result + text.slice(end);
 }
 
+const wordStart = /(?:^|[\s;&|(`])/.source;
+/** Matches `NAME=`, `NAME+=`, `for NAME` and `read -r NAME` at the start of a shell word. */
+const assignmentPattern = new RegExp(
+  String.raw`${wordStart}(?:(${identifier})\+?=|for\s+(${identifier})\b|read\s+(?:-\w+\s+)*(${identifier}))`,
+  "g",
+);
+
+/** Lists the variables that a shell script sets itself. */
 export function listAssignedVariables(script: string): readonly string[] {
-  const assignmentPattern =
-    /(?:^|[\s;&|(`])(?:([A-Za-z_]\w*)\+?=|for\s+([A-Za-z_]\w*)\b|read\s+(?:-\w+\s+)*([A-Za-z_]\w*))/g;
   return [...script.matchAll(assignmentPattern)].map(
     ([, set, loop, read]) => set ?? loop ?? read ?? "",
   );
@@ -93,13 +99,19 @@ export function findUnescapedVariables(
   });
 }
 
+const quotedValue = `"[^"]*"|'[^']*'`;
+/** Matches up to the end of the line, or up to a `#` that follows a blank. */
+const unquotedValue = String.raw`.*?(?=(?<=[ \t])#|$)`;
+/** Matches `NAME=value # comment` or `export NAME="value"`, also after a byte order mark. */
+const envLine = new RegExp(
+  String.raw`^[ \t\uFEFF]*(?:export\s+)?(${identifier})\s*=[ \t]*(${quotedValue}|${unquotedValue})`,
+  "gm",
+);
+
 /** Parses the `NAME=value` lines of a `.env` file. */
 export function readEnvFile(text: string): ReadonlyMap<string, string> {
-  const lines = text.matchAll(
-    /^[ \t\uFEFF]*(?:export\s+)?([A-Za-z_]\w*)\s*=[ \t]*("[^"]*"|'[^']*'|.*?(?=(?<=[ \t])#|$))/gm,
-  );
   return new Map(
-    [...lines].map(([, name = "", value = ""]) => [
+    [...text.matchAll(envLine)].map(([, name = "", value = ""]) => [
       name,
       value.trim().replace(/^(["'])(.*)\1$/s, "$2"),
     ]),

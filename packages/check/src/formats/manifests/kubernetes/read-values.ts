@@ -28,7 +28,7 @@ const hasProbeOrElection = ({ containers, nodes = [] }: Deployment) =>
 
 const maxDepth = 8;
 
-/** Reads the probes in Helm values. Every map with a probe counts as a container. Throws a SourceError. */
+/** Reads the probes in Helm values. A map with a probe counts as a container, unless it is in a list. Throws a SourceError. */
 export function readValues(
   source: SourceText,
   roots: readonly YamlNode[] = readYaml(source).map(({ root }) => root),
@@ -36,16 +36,16 @@ export function readValues(
   const reader = new ContainerReader(source, []);
   const pod = { ...noPod, isInLndsFile: source.isInLndsFile === true || mentionsLnd(source.text) };
   const containers: ParsedContainer[] = [];
-  const nodes: LndSettings[] = [];
+  const settings: LndSettings[] = [];
   const positions = new SourcePositions(source);
-  const visit = (node: YamlNode, path: string, depth: number) => {
-    if (node.kind !== "map" || depth > maxDepth) return;
-    if (probeFields.some(([field]) => nodeAt(node, field)?.kind === "map")) {
-      const container = tryReadContainer(reader, node, path, pod);
+  const visit = (yaml: YamlNode, path: string, depth: number) => {
+    if (yaml.kind !== "map" || depth > maxDepth) return;
+    if (probeFields.some(([field]) => nodeAt(yaml, field)?.kind === "map")) {
+      const container = tryReadContainer(reader, yaml, path, pod);
       if (container !== undefined) containers.push(container);
     }
-    nodes.push(readSettings(source, positions, node, path));
-    for (const { key, value } of node.entries)
+    settings.push(readSettings(source, positions, yaml, path));
+    for (const { key, value } of yaml.entries)
       visit(value, path === "" ? key : `${path}.${key}`, depth + 1);
   };
   for (const root of roots) visit(root, "", 0);
@@ -53,40 +53,41 @@ export function readValues(
     embeddedFiles(source).map(({ name, text }) => ({ file: name, text: text.text })),
   );
   const isStandalone =
-    files.length > 0 && ![files, ...nodes.map(({ entries }) => entries)].some(enablesElection);
+    files.length > 0 && ![files, ...settings.map(({ entries }) => entries)].some(enablesElection);
   return {
     containers: isStandalone
       ? containers.map((item) => ({ ...item, standbys: "none" }))
       : containers,
     notices: reader.notices,
-    nodes,
+    nodes: settings,
   };
 }
 
 function readSettings(
   source: SourceText,
   positions: SourcePositions,
-  node: YamlMap,
+  yaml: YamlMap,
   path: string,
 ): LndSettings {
-  const words = node.entries.flatMap(({ key, value }) =>
+  const words = yaml.entries.flatMap(({ key, value }) =>
     /(args|flags|command)$/i.test(key) && value.kind === "list" ? value.items : [],
   );
   const texts = words.flatMap((word) =>
     word.kind === "scalar" ? [scriptFromScalar(source, positions, word)] : [],
   );
   const entries = flagEntries(texts, (value) => value.includes("$"));
-  const replicas = ["replicas", "replicaCount"].flatMap((key) => textAt(node, key) ?? []);
+  const replicas = ["replicas", "replicaCount"].flatMap((key) => textAt(yaml, key) ?? []);
   const subject = path === "" ? "the chart's container" : path;
-  return { subject, entries, nodes: Number(replicas[0] ?? 1) || 1, hasOwnHostname: true };
+  const replicaCount = Number(replicas[0]) || 1;
+  return { subject, entries, nodes: replicaCount, hasOwnHostname: true };
 }
 
 /** Reads a container, or skips it if its probes are incomplete, since templates may add the rest. */
 function tryReadContainer(
   reader: ContainerReader,
-  node: YamlNode,
+  yaml: YamlNode,
   path: string,
   pod: typeof noPod,
 ): ParsedContainer | undefined {
-  return tryParse(() => reader.container(node, path === "" ? "the chart's container" : path, pod));
+  return tryParse(() => reader.container(yaml, path === "" ? "the chart's container" : path, pod));
 }

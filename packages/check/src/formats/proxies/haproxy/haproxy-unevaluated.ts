@@ -18,6 +18,11 @@ interface PoolScope {
 /** Matches the directives that ignore a server's health or replace its address. */
 const overrides =
   /^(?:force-persist|dispatch|option (?:persist|transparent)|(?:http|tcp)-request (?:\w+ )?set-dst(?:-port)?)(?= |$)/;
+/** Matches the first two words of `tcp-check connect port 80 addr 10.0.0.1`. */
+const connectToAddress = /^\S+ connect(?= (?:.* )?addr )/;
+/** Matches an `expect` that tests neither the status nor the body, such as `http-check expect hdr …`. */
+const unsupportedExpect = /^\S+ expect(?!.* r?(?:string|status|binary)(?:-lf)? )/;
+
 const joinWords = ({ words }: HaproxyLine) => words.map(({ text }) => text).join(" ");
 
 /** Lists the directives that can change a pool's routing or health, and that the rules do not evaluate. */
@@ -38,10 +43,10 @@ export function findUnevaluated(
     if (addr === undefined || addr.value === host) return [];
     return [{ name: "addr", position: file.at(addr.option.from, addr.word.to) }];
   });
-  // The test run removes these.
-  const removed = [
+  // These involve other programs or hosts, so even a test run of HAProxy has to leave them out.
+  const external = [
     ...findMatches(heads, /^program(?= )/),
-    ...findMatches(connects, /^\S+ connect(?= (?:.* )?addr )/).map((item) => ({
+    ...findMatches(connects, connectToAddress).map((item) => ({
       ...item,
       name: "addr",
     })),
@@ -54,22 +59,34 @@ export function findUnevaluated(
       remedy: "check a copy without Lua",
     })),
     ...findMatches(scope.sections.flatMap(linesWithDefaults), overrides),
-    ...findMatches(expects, /^\S+ expect(?!.* r?(?:string|status|binary)(?:-lf)? )/),
-    ...removed.map((item) => ({ ...item, isExternal: true })),
+    ...findMatches(expects, unsupportedExpect),
+    ...external.map((item) => ({ ...item, isExternal: true })),
     ...findConditions(scope.sections, file),
   ];
 }
 
+/** Returns the offsets of each `.if` and of the line with its `.endif`. Blocks can be nested. */
+function findIfBlocks(text: string): readonly { from: number; to: number }[] {
+  const blocks = [];
+  const openBlocks: number[] = [];
+  for (const match of text.matchAll(/^[ \t]*\.(if|endif)\b/gm)) {
+    const [directive, keyword] = match;
+    if (keyword === "if") {
+      openBlocks.push(match.index + directive.indexOf("."));
+      continue;
+    }
+    const from = openBlocks.pop();
+    if (from !== undefined) blocks.push({ from, to: match.index });
+  }
+  return blocks;
+}
+
+/** Lists the `.if` blocks that contain a line of these sections. */
 function findConditions(
   sections: readonly HaproxySection[],
   file: HaproxyFile,
 ): readonly UnevaluatedDirective[] {
-  const starts: number[] = [];
-  const blocks = [...file.text.matchAll(/^[ \t]*\.(if|endif)\b/gm)].flatMap((found) => {
-    if (found[1] === "if") starts.push(found.index + found[0].indexOf("."));
-    const from = found[1] === "endif" ? starts.pop() : undefined;
-    return from === undefined ? [] : [{ from, to: found.index }];
-  });
+  const blocks = findIfBlocks(file.text);
   if (blocks.length === 0) return [];
   const lines = sections
     .flatMap((section) => [section.head, ...linesWithDefaults(section)])
