@@ -123,8 +123,9 @@ function readTimings(healthcheck: Healthcheck): ProbeTimings {
   const flags = new Map(healthcheck.getFlags().map((flag) => [flag.getName(), flag.getValue()]));
   const duration = (name: string, defaultMs: number) => {
     const text = flags.get(name);
+    if (text == null) return defaultMs;
     try {
-      return text == null ? defaultMs : toMs(parseGoDuration(text)) || defaultMs;
+      return toMs(parseGoDuration(text)) || defaultMs;
     } catch {
       throw new SourceError(`--${name} takes a duration such as 30s, not ${quoteInput(text)}`);
     }
