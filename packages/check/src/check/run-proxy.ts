@@ -39,9 +39,9 @@ export async function runProxyFile(
     return skip(message);
   }
   if (!isEngine(kind)) return skip(createNotRunMessage(kind));
-  const { lintOnly } = proxyEngines[kind];
-  if (lintOnly?.pattern.test(source.text) === true)
-    return skip(`${source.file} ${lintOnly.reason}`);
+  const { onlyRead } = proxyEngines[kind];
+  if (onlyRead?.pattern.test(source.text) === true)
+    return skip(`${source.file} ${onlyRead.reason}`);
   const program = findProgramDirective(source, kind);
   if (program !== undefined && settings.runsAnything !== true) {
     const message = `${kind} in front of a cluster: ${program} runs a program, so the file is only read; --run-anything runs it`;

@@ -39,7 +39,7 @@ export async function askProxy(
   const engine = proxyEngines[kind];
   const source = toRunnableSource(main, settings);
   if (source === undefined) return notAsked("it includes a file that is missing");
-  if (engine.lintOnly?.pattern.test(source.text)) return notAsked(`it ${engine.lintOnly.reason}`);
+  if (engine.onlyRead?.pattern.test(source.text)) return notAsked(`it ${engine.onlyRead.reason}`);
   if (findProgramDirective(source, kind) !== undefined) return notAsked("it runs a program");
   const folder = createRunFolder("proxy");
   try {

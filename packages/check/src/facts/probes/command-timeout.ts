@@ -4,6 +4,7 @@ import type { ProbeResults } from "./probe-results.ts";
 
 /** The timeout of an advised command in seconds, if the probe's own timeout leaves room for it. */
 const defaultSeconds = 4;
+/** Matches mount paths that can replace `timeout`, such as `/bin` or `/usr/local/bin/timeout`. */
 const binFolderOrTimeout = /^(?:\/usr(?:\/local)?)?\/s?bin(?:\/timeout)?\/?$/;
 
 /** Returns a wrapper such as `timeout 4` that expires before `limitMs`, or at it if that is 1 s or less. */

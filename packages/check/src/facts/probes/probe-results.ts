@@ -287,12 +287,24 @@ export class ProbeResults {
   }
 }
 
+const commandStart = /(?:^|[;&|(]|\bthen )[ \t]*/.source;
+const optionalWrapper = /(?:(?:exec|nohup|sudo|gosu|su-exec)(?: +[-\w:$"]+){0,2} +)?/.source;
+const lndPath = /(?:[\w./-]*\/)?lnd/.source;
+const daemonArguments = /(?: +(?!--version|-V|--help|-h\b)[-&"$>\\]|[ \t]*$)/.source;
 /** Matches a command that starts lnd, such as `lnd --flag` or `exec gosu lnd lnd`, but not `lnd --help`. */
-const lndDaemon =
-  /(?:^|[;&|(]|\bthen )[ \t]*(?:(?:exec|nohup|sudo|gosu|su-exec)(?: +[-\w:$"]+){0,2} +)?(?:[\w./-]*\/)?lnd(?: +(?!--version|-V|--help|-h\b)[-&"$>\\]|[ \t]*$)/m;
-/** Matches `lncli unlock`, `$CLI create`, `lndinit init-wallet`, `/v1/unlockwallet` and the like. */
-const walletCommand =
-  /(?:cli\S*|\$\S+) +(?:[^\n|;&]{0,200} )?(?:unlock|create|createwatchonly|changepassword)(?![\w-])(?<!echo [^\n|;]*)|\binit-wallet\b|\b(?:unlock|init)wallet\b/i;
+const lndDaemon = new RegExp(commandStart + optionalWrapper + lndPath + daemonArguments, "m");
+/** Matches a command that unlocks or creates the wallet. */
+const walletCommand = new RegExp(
+  [
+    // `lncli unlock` or `$CLI create`, unless it is only echoed
+    /(?:cli\S*|\$\S+) +(?:[^\n|;&]{0,200} )?(?:unlock|create|createwatchonly|changepassword)(?![\w-])(?<!echo [^\n|;]*)/,
+    // `lndinit init-wallet` or `/v1/unlockwallet`
+    /\binit-wallet\b|\b(?:unlock|init)wallet\b/,
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+  "i",
+);
 
 const stripComments = (text: string) => text.replace(/^[ \t]*#.*/gm, "");
 

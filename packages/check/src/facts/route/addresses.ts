@@ -34,6 +34,7 @@ export interface PostgresTarget extends Address {
 function findQueryIndex(dsn: string): number {
   // Placeholders and IPv6 addresses can contain a URL's delimiters.
   const masked = dsn.replace(/\$\{[^}]*\}|\[[\w:]*\]/g, (text) => "0".repeat(text.length));
+  // Matches `postgres://user:pa?ss@host:5432/db` if it is followed by `?name=`.
   const beforeQuery = /^\w+:\/\/(?:[^?]*@)?(?:[^:/?@]|:(?=\d+[,/?]|\$))*(?:\/[^?]*)?(?=\?\w+=)/;
   return (beforeQuery.exec(masked)?.[0] ?? dsn).length;
 }

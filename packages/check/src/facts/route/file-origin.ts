@@ -190,16 +190,18 @@ function resolveSecretOrigin(
 
 const pathPattern = /(?:\/[\w.-]+)+/g;
 
+/** Matches a redirection, a program that creates files, or a flag such as `-o` or `--output=`. */
+const writesFile = />|\b(?:cp|mv|ln|install|tee|mkfifo|openssl|lndinit)\s|\s--?(?:o|O|out\w*)[\s=]/;
+
 const splitCommands = ({ text }: DeployedProgram) => text.replaceAll("\\\n", " ").split(/[\n;&|]/);
 
 function listWritingCommands(program: DeployedProgram): readonly string[] {
-  return splitCommands(program).filter((command) =>
-    />|\b(?:cp|mv|ln|install|tee|mkfifo|openssl|lndinit)\s|\s--?(?:o|O|out\w*)[\s=]/.test(command),
-  );
+  return splitCommands(program).filter((command) => writesFile.test(command));
 }
 
 /** Lists the paths that a program may create. Those that it only passes to lnd or reads do not count. */
 function listWrittenPaths(program: DeployedProgram): readonly string[] {
+  // Matches `--tlscertpath=/path`, `< /path` and `cat /path`.
   const readOnlyUses =
     /(?:wallet-unlock-password-file|tls(?:cert|key)path)[= ]\S+|(?:<|\bcat) *["']?\/[\w./-]+/g;
   const commands = listWritingCommands(program).map((command) => command.replace(readOnlyUses, ""));
@@ -209,6 +211,7 @@ function listWrittenPaths(program: DeployedProgram): readonly string[] {
 
 /** Lists the folders in commands such as `cp -r` or `tar`, which can create a file without naming its path. */
 function listCopyTargetFolders(program: DeployedProgram, name: string): readonly string[] {
+  // Matches `tar`, `rsync`, `cp -r`, `cp /from/*` and `cp /from/$name`.
   const copiesMany = /\b(?:tar|rsync|sync)\s|\b(?:cp|mv|ln)\s.*(?:\*|-\w*[rRa]\b|-[rRa]|\/["']?\$)/;
   const copiesFile = (command: string) =>
     /\b(?:cp|mv|ln|install)\s/.test(command) && command.includes(name);

@@ -2,9 +2,28 @@ import type { DeployedProgram } from "../../model/route/infrastructure.ts";
 import { getReplicaName, type Member } from "./members.ts";
 import { findImpossibleState } from "./unlock-guard.ts";
 
-/** Matches `lncli … unlock`, `$LNCLI unlock`, and the REST and gRPC calls that unlock the wallet. */
-const unlockCall =
-  /\blncli\b(?:\\\n|[^\n;|&])*\sunlock\b|\$\{?\w*(?:cli|CLI)\w*\}?[^\n;|&]*\sunlock\b|\/v1\/unlockwallet\b|\bUnlockWallet\b|\bunlock --stdin\b/;
+/** Matches a call that unlocks the wallet. */
+const unlockCall = new RegExp(
+  [
+    // `lncli … unlock`, possibly over several lines
+    /\blncli\b(?:\\\n|[^\n;|&])*\sunlock\b/,
+    // `$LNCLI … unlock`
+    /\$\{?\w*(?:cli|CLI)\w*\}?[^\n;|&]*\sunlock\b/,
+    // The REST and gRPC calls, and lncli under another name
+    /\/v1\/unlockwallet\b|\bUnlockWallet\b|\bunlock --stdin\b/,
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+);
+
+/** Matches `while true`, `while sleep 5` and `for ((;;))`. */
+const endlessLoop = /\bwhile\s+(?:true|:|sleep\b|\[ 1 \])|\bfor *\(\( *; *; *\)\)/;
+
+/** Matches `sleep infinity`, `sleep 99999`, `sleep 1d` and `tail -f`. */
+const endlessSleep = /\bsleep +(?:inf\w*|\d{5,}|\d+[hd])\b|\btail +-f\b/;
+
+/** Matches `< /path`, `cat /path` and `base64 -w0 /path`, and captures the path. */
+const fileRead = /(?:(?<!<)<|\bcat|\bbase64(?: -\w+)*) *["']?(\/[\w./-]+)/g;
 
 // These limits bound the work for a huge script.
 const maxCalls = 20;
@@ -31,7 +50,7 @@ export function explainEarlyEnd(
   if (runs === "init") return "runs before lnd starts";
   const index = text.search(unlockCall);
   const [before, after] = [text.slice(0, index), text.slice(index)];
-  const hasEndlessLoop = /\bwhile\s+(?:true|:|sleep\b|\[ 1 \])|\bfor *\(\( *; *; *\)\)/.test(text);
+  const hasEndlessLoop = endlessLoop.test(text);
   const restOfBlock = after.split(/\b(?:done|fi|esac)\b/)[0] ?? "";
   // Look for `break` or a successful `exit` between the call and the end of its block.
   const leavesLoop = /^[^\n]*(?:\n[^\n]*)?\b(?:break|exit 0|exit *(?:;|$))/m.test(restOfBlock);
@@ -41,7 +60,7 @@ export function explainEarlyEnd(
     return /\b(?:while|until)\b/.test(before) || /\bwait-ready\b/.test(before)
       ? undefined
       : "runs once at startup, when a standby is still waiting for the election";
-  const sleepsForever = /\bsleep +(?:inf\w*|\d{5,}|\d+[hd])\b|\btail +-f\b/.test(after);
+  const sleepsForever = endlessSleep.test(after);
   return runs === "restarted" && !sleepsForever
     ? undefined
     : "unlocks only once, and not after later failovers";
@@ -108,6 +127,6 @@ function expandLoops(text: string): string {
 
 /** Lists the files from which an unlocker reads a password. */
 export function listPasswordFiles({ text }: DeployedProgram): readonly string[] {
-  const reads = text.matchAll(/(?:(?<!<)<|\bcat|\bbase64(?: -\w+)*) *["']?(\/[\w./-]+)/g);
+  const reads = text.matchAll(fileRead);
   return [...reads].flatMap(([, path = ""]) => (/pass|pw|secret/i.test(path) ? [path] : []));
 }

@@ -11,7 +11,7 @@ export interface ProxyEngine {
   readonly fileName: string;
   readonly runsPrograms?: RegExp;
   /** Matches configurations that can be linted but not run. `reason` follows the file's name. */
-  readonly lintOnly?: { readonly pattern: RegExp; readonly reason: string };
+  readonly onlyRead?: { readonly pattern: RegExp; readonly reason: string };
   /** Whether the health checks require every node to listen on the same ports. Default: false. */
   needsSharedPorts?(source: SourceText): boolean;
   /** Finds what must change for a configuration to use the test cluster. Throws a SourceError. */

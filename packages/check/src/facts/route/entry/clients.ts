@@ -82,6 +82,7 @@ export function applyClients(
 /** Lists the addresses in variables and flags, such as `LND=lnd:10009` or `LND_HOST` with `LND_PORT`. */
 function listAddresses(program: DeployedProgram): readonly ClientAddress[] {
   const { env, text, envPositions } = program;
+  // Matches `--name=value` and `-name "value"`.
   const flags = [...text.matchAll(/(?:^|\s)(--?\w[\w.-]*)[= ]["']?([^\s"'-][^\s"']*)/g)];
   const settings = new Map([
     ...env,

@@ -11,7 +11,7 @@ const backendField =
   /(?:(?:backend|service|destination|upstream|\.to)(?:Ref)?s?(?:\.?name|\.host)?|externalName)$/i;
 /** Matches addresses such as `lnd`, `prod/lnd:8080` and `https://lnd.prod.svc:8080/v1`. */
 const serviceAddress =
-  /^(?:\w+:\/\/|([\w-]+)\/)?([a-z][\w-]*)(?:\.([\w-]+)(?:\.svc[\w.]*)?)?(?::(\w+))?(?:[:/]\S*)?$/;
+  /^(?:\w+:\/\/|(?<prefix>[\w-]+)\/)?(?<name>[a-z][\w-]*)(?:\.(?<namespace>[\w-]+)(?:\.svc[\w.]*)?)?(?::(?<port>\w+))?(?:[:/]\S*)?$/;
 
 /** Lists the possible references to Services in an object of any kind. */
 export function readReferences(root: YamlNode): readonly ServiceReference[] {
@@ -26,7 +26,7 @@ export function readReferences(root: YamlNode): readonly ServiceReference[] {
     if (node.kind === "list") return node.items.flatMap((item) => visit(item, path));
     if (node.kind === "map")
       return node.entries.flatMap(({ key, value }) => visit(value, `${path}.${key}`, node));
-    const [, prefix, name, namespace, port] = serviceAddress.exec(node.text) ?? [];
+    const { prefix, name, namespace, port } = serviceAddress.exec(node.text)?.groups ?? {};
     // A path such as `.10009` is a key of ingress-nginx's ConfigMap of TCP routes.
     const isBackend = backendField.test(path) || /^\.\d+$/.test(path);
     const isAddress = /\.svc\b|:\d{2,5}(?![\w.])/.test(node.text);

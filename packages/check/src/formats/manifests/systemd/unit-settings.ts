@@ -46,6 +46,7 @@ export function readUnitSettings(sources: readonly SourceText[]): readonly UnitS
 /** Parses a time span such as `90`, `5min 20s` or `infinity`. Returns undefined if it is invalid. */
 export function unitTimeMs(text: string): number | undefined {
   if (text === "infinity") return Number.POSITIVE_INFINITY;
+  // Units are cut to their first letter, so `5 minutes` becomes `5m`.
   const abbreviated = text.replace(
     /(?<=\d)\s*(sec(?:onds?)?|min(?:utes?)?|hr|hours?|days?)\b/g,
     (unit) => unit.trim()[0] ?? "",

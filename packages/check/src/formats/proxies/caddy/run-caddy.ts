@@ -17,7 +17,7 @@ const droppedDirectives = /^(tls|log|bind|basic_auth|basicauth)$/;
 export const caddyEngine: ProxyEngine = {
   program: { name: "caddy" },
   fileName: "Caddyfile",
-  lintOnly: {
+  onlyRead: {
     pattern: /^\s*\{\s*"/,
     reason: "is Caddy's JSON, so it is only read: check the Caddyfile",
   },

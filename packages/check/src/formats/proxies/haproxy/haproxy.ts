@@ -7,13 +7,16 @@ import { haproxyPools } from "./haproxy-pools.ts";
 import { readHaproxy } from "./read-haproxy.ts";
 import { haproxyEngine } from "./run-haproxy.ts";
 
+/** Matches `backend lnd` or `frontend api from base`, but not nginx's `listen 80;`. */
+const sectionHeader =
+  /^\s*(frontend|backend|listen)\s+\S*[^\s;{](\s+(from\s+)?[^\s;{]+)?\s*(#.*)?$/;
+
 /** The proxy format for HAProxy. */
 export const haproxy = {
   name: "haproxy",
   fileNames: /(^|\/)haproxy[^/]*\.(cfg|conf)$/,
   recognises: ({ text }) =>
-    hasLine(text, /^\s*(frontend|backend|listen)\s+\S*[^\s;{](\s+(from\s+)?[^\s;{]+)?\s*(#.*)?$/) &&
-    hasLine(text, /^\s+(server|bind|mode)\s/),
+    hasLine(text, sectionHeader) && hasLine(text, /^\s+(server|bind|mode)\s/),
   read(source) {
     const notices: Notice[] = [];
     const file = readHaproxy(source);

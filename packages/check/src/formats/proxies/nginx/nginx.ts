@@ -9,16 +9,18 @@ import { nginxPools } from "./nginx-pools.ts";
 import { nginxIncludes, readNginx } from "./read-nginx.ts";
 import { nginxEngine } from "./run-nginx.ts";
 
+/** Matches the start of a block, such as `server {` or `upstream lnd {`. */
+const blockStart = /^\s*(upstream\s+\S+|server|events|http|stream|location\s[^{]*)\s*(\{|$)/;
+
+/** Matches a directive such as `listen 80;`, also after another on the same line. */
+const commonDirective =
+  /^(?:.*[{;])?\s*(proxy_pass|grpc_pass|listen|include|worker_connections)\s[^;{}]*;/;
+
 /** nginx support, for complete configurations and for site files. */
 export const nginx = {
   name: "nginx",
   fileNames: /(^|\/)nginx[^/]*\.conf$/,
-  recognises: ({ text }) =>
-    hasLine(text, /^\s*(upstream\s+\S+|server|events|http|stream|location\s[^{]*)\s*(\{|$)/) &&
-    hasLine(
-      text,
-      /^(?:.*[{;])?\s*(proxy_pass|grpc_pass|listen|include|worker_connections)\s[^;{}]*;/,
-    ),
+  recognises: ({ text }) => hasLine(text, blockStart) && hasLine(text, commonDirective),
   read(source) {
     const file = readNginx(source);
     const notices: Notice[] = [];

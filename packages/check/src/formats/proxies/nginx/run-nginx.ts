@@ -16,7 +16,7 @@ export const nginxEngine: ProxyEngine = {
   program: { name: "nginx" },
   fileName: "nginx.conf",
   runsPrograms: /^[^#]*\b(\w+_by_lua(_\w+)?|perl(_\w+)?|js_import|js_include)\s/,
-  lintOnly: {
+  onlyRead: {
     pattern: /\$\{[A-Z][A-Z0-9_]*\}/,
     reason: "is a template, so it is only read: check the output of envsubst",
   },
