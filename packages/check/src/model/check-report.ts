@@ -215,7 +215,6 @@ export function failsCheck(result: StateVerdict | ScenarioVerdict): boolean {
   return result.isSilenced !== true && ("holds" in result ? !result.holds : breaks(result));
 }
 
-/** Returns whether a finding fails its report. */
 export function isFailure({ severity }: Finding, { isStrict }: CheckReport): boolean {
   return severity === "error" || (severity === "warning" && isStrict === true);
 }

@@ -58,7 +58,6 @@ export function isSameFinding(a: Finding, b: Finding): boolean {
   return a.rule === b.rule && a.severity === b.severity && locate(a) === locate(b);
 }
 
-/** Returns whether two ranges start at the same place. */
 export function isSamePosition(a: Position | undefined, b: Position | undefined): boolean {
   return a?.file === b?.file && a?.line === b?.line && a?.column === b?.column;
 }

@@ -48,7 +48,6 @@ export function formatExitCodes(runs: readonly ProbeRun[]): string {
   return [...new Set(exitCodes)].join(" or ") || "–";
 }
 
-/** Returns the duration of the slowest run. */
 export function slowestMs(runs: readonly ProbeRun[]): number {
   return Math.max(0, ...runs.map(({ durationMs }) => durationMs));
 }

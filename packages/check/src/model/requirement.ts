@@ -1,6 +1,5 @@
 import type { RuleId } from "./rule-id.ts";
 
-/** The requirements of a proxy's scenarios. */
 export const proxyRequirementIds = [
   "no-standby-traffic",
   "leader-responds",

@@ -6,7 +6,6 @@ import type { ReportContext } from "./report-format.ts";
 import { listSilenced } from "./silenced.ts";
 import type { Style } from "./style.ts";
 
-/** Returns the line with a folder's verdict. */
 export function summarizeFolder(
   reports: readonly CheckReport[],
   findings: readonly Finding[],

@@ -13,7 +13,6 @@ export const defaultContext: AdviceContext = {
 /** The State URL used in examples. */
 export const stateUrl = "https://localhost:8080/v1/state";
 
-/** Returns the command that a probe should run. */
 export const pickCommand = ({ commands, picksLeader }: AdviceContext) =>
   picksLeader ? commands.ready : commands.responds;
 

@@ -27,7 +27,6 @@ export function catchSourceError(
   }
 }
 
-/** Creates a single-line position for test findings. */
 export function onLine(line: number, column = 1, endColumn = 2, file = "a.yaml"): Position {
   return { file, line, column, endLine: line, endColumn };
 }

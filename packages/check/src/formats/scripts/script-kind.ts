@@ -5,7 +5,6 @@ export function hasShellShebang(text: string): boolean {
   return /^#!.*\b(sh|bash|dash|ash)\b/.test(text);
 }
 
-/** Reads shell scripts and single commands. */
 export const scriptKind: FileKind = {
   name: "script",
   recognises: ({ file, text }) =>

@@ -1,6 +1,7 @@
 import { type LndRelease, leaderSettingFlags, parseLndRelease } from "@leaderlab/lnd-sim";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { hasPlaceholder, hasUnknownOutput } from "../../model/deployment/launch.ts";
+import { listLoopbackPorts } from "../../model/deployment/listening-ports.ts";
 import { type ImageVersion, parseImageVersion } from "../../model/deployment/lnd-image.ts";
 import type {
   ConfEntry,
@@ -195,12 +196,10 @@ function findLoopbackPorts({
   entrypoint,
 }: Replica): readonly number[] | undefined {
   if (!isComplete && conf === undefined && entrypoint.scripts.length === 0) return undefined;
-  return Object.entries({ rpclisten: 10_009, restlisten: 8080 }).flatMap(([option, port]) => {
-    const addresses = entries.filter(({ name }) => name === option).map(({ value }) => value);
-    if (addresses.length === 0) return isComplete && entries.length > 0 ? [port] : [];
-    const isLocal = addresses.every((address) => /^(localhost|127\.|\[::1\])/.test(address));
-    return isLocal ? addresses.map((address) => Number(/:(\d+)$/.exec(address)?.[1] ?? port)) : [];
-  });
+  return listLoopbackPorts(
+    (option) => entries.filter(({ name }) => name === option).map(({ value }) => value),
+    isComplete && entries.length > 0,
+  );
 }
 
 /** Returns the simulated release for an image's version, or the next newer one. Undefined if none is. */

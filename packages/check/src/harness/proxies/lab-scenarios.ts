@@ -132,7 +132,6 @@ export const labScenarios = {
   },
 } as const satisfies { readonly [name: string]: LabScenario };
 
-/** The name of a scenario. */
 export type LabScenarioName = keyof typeof labScenarios;
 
 /** The names of all proxy scenarios. */

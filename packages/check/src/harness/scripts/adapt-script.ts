@@ -205,7 +205,6 @@ function leadingText({ parts: [part] }: WordNode): string {
   return part?.type === "Literal" || part?.type === "SingleQuoted" ? part.value : "";
 }
 
-/** Returns a word's text if it is a literal. */
 export function wordText(word: WordNode | null): string | undefined {
   if (word === null) return undefined;
   return word.parts.length === 1 ? leadingText(word) || undefined : undefined;

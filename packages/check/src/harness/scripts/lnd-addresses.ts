@@ -1,4 +1,3 @@
-/** lnd's default ports. */
 export const lndPorts = { rest: 8080, rpc: 10_009, peers: 9735 } as const;
 
 const lndWords = /\blncli\b|\blnd\b|\blnd[-_]|lightning|\/v1\/(?:state|getinfo)\b|\.macaroon\b/i;
@@ -28,7 +27,6 @@ export function identifyLndPort(
   return portName ?? (isAboutLnd && otherRpcPorts.test(String(port)) ? "rpc" : undefined);
 }
 
-/** Returns whether a URL points to lnd's REST API. */
 export function isLndUrl({ hostname, port, pathname }: URL, isAboutLnd: boolean): boolean {
   if (identifyLndPort(hostname, Number(port), isAboutLnd) === "rest") return true;
   return lndPaths.test(pathname) && isAboutLnd;

@@ -10,7 +10,6 @@ export interface UpdateResult {
 /** What happened to an evicted pod. */
 export type DrainOutcome = "evicted" | "hangs";
 
-/** The results of one scenario. */
 export interface ScenarioResult {
   readonly lanes: readonly Lane[];
   readonly outageMs: number;

@@ -23,7 +23,6 @@ export interface PortMismatch {
 
 const listeners = ["gRPC", "REST", "peers"] as const;
 
-/** Returns the listener that is bound to a port. */
 export function findListener(ports: ListeningPorts, port: number): Listener | undefined {
   return listeners.find((listener) => ports[listener]?.includes(port));
 }
@@ -45,4 +44,14 @@ export function describeListener(listener: Listener, ports: readonly number[]): 
     return listener === "peers" ? "lnd accepts no peers" : `lnd has no ${listener} port`;
   const activity = listener === "peers" ? "accepts peers" : `serves ${listener}`;
   return `lnd ${activity} on port ${[...new Set(ports)].join(" and ")}`;
+}
+
+/** Lists the RPC ports that lnd binds to localhost only, which is its default unless `hasDefaults` is false. */
+export function listLoopbackPorts(getValues: (option: string) => string[], hasDefaults: boolean) {
+  return Object.entries({ rpclisten: 10_009, restlisten: 8080 }).flatMap(([option, port]) => {
+    const addresses = getValues(option);
+    if (addresses.length === 0) return hasDefaults ? [port] : [];
+    const isLocal = addresses.every((address) => /^(localhost|127\.|\[::1\])/.test(address));
+    return isLocal ? addresses.map((address) => Number(/:(\d+)$/.exec(address)?.[1] ?? port)) : [];
+  });
 }

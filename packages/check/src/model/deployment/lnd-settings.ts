@@ -102,7 +102,6 @@ export function findLastEntry(entries: readonly ConfEntry[], name: string): Conf
   return entries.findLast((entry) => entry.name === name);
 }
 
-/** Returns whether the options enable leader election. */
 export function enablesElection(entries: readonly ConfEntry[]): boolean {
   const value = findLastEntry(entries, "cluster.enable-leader-election")?.value;
   return value !== undefined && /^(1|t|true|)$/i.test(value);

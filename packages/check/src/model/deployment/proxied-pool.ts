@@ -63,7 +63,6 @@ export type PoolCheck =
   | { readonly kind: "grpc"; readonly position: Position; readonly port?: number }
   | HttpCheck;
 
-/** An HTTP health check. */
 export interface HttpCheck {
   readonly kind: "http";
   readonly position: Position;
@@ -165,7 +164,6 @@ export interface ProxiedPool {
   readonly saysLeaderProxy?: boolean;
   /** The source text of the pool and its frontends, which is searched for mentions of lnd. */
   readonly ownText?: string;
-  /** The text of the whole file. */
   readonly fileText?: string;
   /** Any of these makes a pass inconclusive. Default: none. */
   readonly unevaluated?: readonly UnevaluatedDirective[];

@@ -92,7 +92,6 @@ export interface Workload extends KubernetesObject {
   readonly proxyPorts: readonly string[];
 }
 
-/** A port of a Service. */
 export interface ServicePort {
   readonly name: string | undefined;
   readonly port: number;
@@ -102,7 +101,6 @@ export interface ServicePort {
   readonly position: Position;
 }
 
-/** A Kubernetes Service. */
 export interface Service extends KubernetesObject {
   readonly selector: ReadonlyMap<string, string>;
   readonly isHeadless: boolean;
@@ -120,7 +118,6 @@ export interface LabelExpression {
   readonly values: readonly string[];
 }
 
-/** A PodDisruptionBudget. */
 export interface DisruptionBudget extends KubernetesObject {
   readonly selector: ReadonlyMap<string, string>;
   /** Undefined if the budget has no selector at all. */

@@ -35,7 +35,6 @@ export class SourcePositions {
     return Math.min(start + column - 1, this.#length);
   }
 
-  /** Returns the start and end offsets of a position. */
   offsetsOf(position: Position): readonly [start: number, end: number] {
     return [
       this.offsetOf(position.line, position.column),

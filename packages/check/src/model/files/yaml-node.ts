@@ -15,7 +15,6 @@ export interface YamlScalar {
   readonly range: readonly [start: number, end: number];
 }
 
-/** A YAML sequence. */
 export interface YamlList {
   readonly kind: "list";
   readonly items: readonly YamlNode[];

@@ -57,5 +57,4 @@ export function cleanPath(path: string): string {
 export const resolvePath = (folder: string, path: string) =>
   cleanPath(path.startsWith("/") ? path : `${folder}/${path}`);
 
-/** Returns the last part of a path. */
 export const baseName = (path: string) => path.slice(path.lastIndexOf("/") + 1);

@@ -19,7 +19,6 @@ export interface PolicyPeer {
   readonly position: Position;
 }
 
-/** An item of `ports`. */
 export interface PolicyPort {
   readonly protocol: string;
   /** A number, or the name of a port of the destination. Undefined for every port. */

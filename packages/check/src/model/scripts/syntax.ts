@@ -69,7 +69,6 @@ export interface Pipeline {
   readonly range: Range;
 }
 
-/** One clause of `case`. */
 export interface CaseClause {
   readonly patterns: readonly Word[];
   readonly body: Block;

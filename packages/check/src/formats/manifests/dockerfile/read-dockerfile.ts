@@ -20,7 +20,6 @@ import { scriptFromFile } from "../../../model/scripts/script-text.ts";
 import { dockerTimings, toStartPeriod } from "./docker-timings.ts";
 import { parseExecForm, readFinalStage, type Stage, toOffsets } from "./final-stage.ts";
 
-/** Reads the HEALTHCHECK of a Dockerfile. */
 export const dockerfileKind: FileKind = {
   name: "dockerfile",
   recognises: ({ text }) =>

@@ -1,4 +1,5 @@
 import type { ProcessSpec } from "../../../model/deployment/launch.ts";
+import { listLoopbackPorts } from "../../../model/deployment/listening-ports.ts";
 import { findShellCall } from "../../../model/deployment/parsed-probe.ts";
 import { isWatchdogPath } from "../../../model/deployment/watchdog.ts";
 import {
@@ -59,10 +60,6 @@ export function onlyRunsScript(
   return isScriptReadable && ![text, ...scripts].some((item) => /(^|[\s/;&])lnd(\s|$)/m.test(item));
 }
 
-/**
- * Returns the ports on which lnd listens on localhost only. That is the default, which applies if
- * the container has flags but no configuration file.
- */
 export function findLoopbackPorts(container: YamlNode): readonly number[] {
   const words = commandWords(container).filter((word) => word.startsWith("--"));
   const mounts = itemsAt(container, "volumeMounts").map((mount) =>
@@ -71,13 +68,10 @@ export function findLoopbackPorts(container: YamlNode): readonly number[] {
   const hasConfigFile = [...words, ...mounts].some((text) =>
     /configfile|lnd\.conf|\.lnd\b/.test(text),
   );
-  const defaults = { rpclisten: 10_009, restlisten: 8080 };
-  return Object.entries(defaults).flatMap(([flag, port]) => {
-    const addresses = words.flatMap((word) => new RegExp(`^--${flag}=(.*)`).exec(word)?.[1] ?? []);
-    if (addresses.length === 0) return hasConfigFile || words.length === 0 ? [] : [port];
-    const isLocal = addresses.every((address) => /^(localhost|127\.|\[::1\])/.test(address));
-    return isLocal ? addresses.map((address) => Number(/:(\d+)$/.exec(address)?.[1] ?? port)) : [];
-  });
+  return listLoopbackPorts(
+    (flag) => words.flatMap((word) => new RegExp(`^--${flag}=(.*)`).exec(word)?.[1] ?? []),
+    !hasConfigFile && words.length > 0,
+  );
 }
 
 /**

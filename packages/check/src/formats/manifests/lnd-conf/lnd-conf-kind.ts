@@ -5,7 +5,6 @@ import { hasLine } from "../../../model/files/has-line.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { readConf } from "./read-conf.ts";
 
-/** Reads lnd's configuration file. */
 export const lndConfKind: FileKind = {
   name: "lnd.conf",
   recognises: ({ text }) =>

@@ -35,7 +35,6 @@ function routesToCluster(cluster: string, node: YamlNode | undefined): boolean {
 const tcpFilters = (cluster: string, root: YamlNode) =>
   filterConfigs(root, ".TcpProxy").filter(({ config }) => routesToCluster(cluster, config));
 
-/** Returns the tcp_proxy filters that use a cluster. */
 export function tcpProxiesTo(cluster: string, root: YamlNode): readonly YamlNode[] {
   return tcpFilters(cluster, root).map(({ config }) => config);
 }

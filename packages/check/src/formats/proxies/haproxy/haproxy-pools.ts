@@ -255,7 +255,6 @@ function readIdleLimits(
   return [...new Map(all.map((limit) => [locate(limit), limit])).values()];
 }
 
-/** Returns the frontends that use a backend. */
 export function findFrontends(
   backend: HaproxySection,
   file: HaproxyFile,

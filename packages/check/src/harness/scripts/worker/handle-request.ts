@@ -8,7 +8,6 @@ import type { CallNode, ParseResult, RunResult, ScriptSource, ShellRequest } fro
 /** The most recently parsed script. Requests for one script arrive in a row, one for each state. */
 let cached: { readonly key: string; readonly script: RunnableScript } | undefined;
 
-/** Parses or runs a script in the calling thread. */
 export async function handleRequest(
   request: ShellRequest,
   callNode: CallNode,
