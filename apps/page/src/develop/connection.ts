@@ -91,7 +91,7 @@ export function describeInstance({ name, state, isLeader }: NodeConnection): str
     WAITING_TO_START: isLeader ? "starting" : "standby",
     LOCKED: "locked",
   };
-  return `${name}: ${state === null ? "stopped" : (roles[state] ?? "starting")}`;
+  return `${name}: ${state === null ? "down" : (roles[state] ?? "starting")}`;
 }
 
 /** Spells out `master`, which would otherwise read as a role. */

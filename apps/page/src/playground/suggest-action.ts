@@ -52,7 +52,7 @@ export function suggestAction(
     (isSplit ? unsafe.find((node) => hasNoKey(node) && isElected(node)) : undefined) ??
     unsafe.findLast((node) => !isElected(node)) ??
     unsafe[0];
-  if (victim) return kill(victim, hasNoKey(victim) ? "it has lost its key" : "it may lose its key");
+  if (victim) return kill(victim, "to recover without split brain");
   const repair = suggestRepair(state);
   if (repair) return { ...repair, effect: "" };
   const isSettling =

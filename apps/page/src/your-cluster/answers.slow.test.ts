@@ -5,6 +5,7 @@ import {
   answerFailover,
   answerProbe,
   answerSplitBrain,
+  describeConflict,
   weighLease,
 } from "./answers.ts";
 import { type ClusterForm, exampleForm } from "./cluster-link.ts";
@@ -53,4 +54,14 @@ test("the answer on split brain names the worse fault, and the safeguards that a
 
 test("another lease has the downtime and the safe etcd outage that `timing` prints for it", async () => {
   assert.deepEqual(weighLease(await read({}), 30), { downtimeMs: 33_500, safeOutageMs: 12_000 });
+});
+
+test("a conflict is named as `timing` names it, also one that remains once the check is on", async () => {
+  for (const [conf, ttlSeconds, expected] of [
+    ["", 65, /^These settings conflict: .* 65 s, but .* 65 s/],
+    ["", 66, /^These settings do not conflict/],
+    ["healthcheck.leader.attempts=0", 60, /^With 1 attempt, these settings conflict/],
+  ] as const) {
+    assert.match(describeConflict(await read({ conf }), ttlSeconds).text, expected);
+  }
 });

@@ -1,6 +1,8 @@
 import {
   lndStates,
   minWatchdogTtlSeconds,
+  noticeMs,
+  noticesInTime,
   seconds,
   splitBrainOutageMs,
   type TimingSettings,
@@ -51,9 +53,21 @@ export function answerProbe(probe: ProbeVerdict | undefined): Answer {
   return { lead: "Yes", rest: ": it passes only on a leader that serves.", isProblem: false };
 }
 
+/** Plain words for those of `check`'s states that are not lnd's own. */
+const stateLabels: Readonly<Record<string, string>> = {
+  "nothing-listening": "lnd is down",
+  hanging: "lnd hangs",
+  "stopped-leader": "frozen leader",
+  "tls-changed": "new certificate",
+  garbage: "invalid reply",
+  slow: "slow reply",
+};
+
 /** Returns the states to show: lnd's own, and any other in which the probe is wrong. */
-export function selectStates({ states }: ProbeVerdict): ProbeVerdict["states"] {
-  return states.filter(({ state, isWrong }) => isWrong || lndStates.some((own) => own === state));
+export function selectStates({ states }: ProbeVerdict) {
+  return states
+    .filter(({ state, isWrong }) => isWrong || lndStates.some((own) => own === state))
+    .map((row) => ({ ...row, state: stateLabels[row.state] ?? row.state }));
 }
 
 /** Answers "How long is a failover?" with the bounds of `timing`. */
@@ -114,4 +128,24 @@ export function weighLease(settings: TimingSettings, ttlSeconds: number) {
     /** A shorter etcd outage causes no split brain. */
     safeOutageMs: Math.max(1000, splitBrainOutageMs(changed)),
   };
+}
+
+/**
+ * Says whether a lease outlasts the leader check, as `timing` does. A check that is turned off is
+ * judged with the one attempt that the fix asks for.
+ */
+export function describeConflict(settings: TimingSettings, ttlSeconds: number) {
+  const { attempts } = settings.leaderCheck;
+  const election = {
+    ttlSeconds,
+    leaderCheck: { ...settings.leaderCheck, attempts: attempts || 1 },
+  };
+  const subject = attempts > 0 ? "These settings" : "With 1 attempt, these settings";
+  const notice = seconds(noticeMs(election));
+  if (noticesInTime(election)) {
+    const text = `${subject} do not conflict: a leader notices within ${notice} that it has lost etcd.`;
+    return { text, isProblem: false };
+  }
+  const text = `${subject} conflict: the lease expires after ${ttlSeconds} s, but a leader may need ${notice} to notice. Lengthen the lease, or shorten healthcheck.leader.interval.`;
+  return { text, isProblem: true };
 }

@@ -1,11 +1,11 @@
-import { noticeMs, noticesInTime, seconds, type TimingSettings } from "@leaderlab/lnd-timing";
+import { seconds, type TimingSettings } from "@leaderlab/lnd-timing";
 import { useState } from "preact/hooks";
 import { recommendedCheckSeconds, recommendedTtlSeconds } from "../../src/course/curriculum.ts";
-import { weighLease } from "../../src/your-cluster/answers.ts";
+import { describeConflict, weighLease } from "../../src/your-cluster/answers.ts";
 
 const minTtlSeconds = 2;
 const bars = [
-  ["downtimeMs", "A crash causes downtime of up to"],
+  ["downtimeMs", "After a crash, no node serves for up to"],
   ["safeOutageMs", "An etcd outage causes no split brain if under"],
 ] as const;
 
@@ -19,7 +19,7 @@ export function LeaseSlider({ settings }: { settings: TimingSettings }) {
   ];
   const scaleMs = weighLease(settings, maxTtlSeconds).downtimeMs;
   const markPosition = (recommendedTtlSeconds - minTtlSeconds) / (maxTtlSeconds - minTtlSeconds);
-  const hasConflict = !noticesInTime({ ...settings, ttlSeconds });
+  const conflict = describeConflict(settings, ttlSeconds);
   return (
     <section class="answer" data-part="lease">
       <h2>A longer lease rides out longer etcd outages, and makes every failover slower</h2>
@@ -60,13 +60,7 @@ export function LeaseSlider({ settings }: { settings: TimingSettings }) {
           </>
         ))}
       </div>
-      {hasConflict && settings.leaderCheck.attempts > 0 && (
-        <p class="bad">
-          These settings conflict: the lease expires after {ttlSeconds} s, but a leader may need{" "}
-          {seconds(noticeMs(settings))} to notice. Lengthen the lease, or shorten
-          healthcheck.leader.interval.
-        </p>
-      )}
+      <p class={conflict.isProblem ? "bad" : "quiet"}>{conflict.text}</p>
     </section>
   );
 }

@@ -29,14 +29,14 @@ export function PayDialog({ invoice, error, payer, onPayer, onClose }: PayDialog
   const action = useLabAction(error);
   const { bind, decoded, satoshis, preimage, pay, expire } = usePayment(invoice);
   const from = lab.parties.includes(payer) ? payer : "";
-  const payers = [["", lab.peers.length > 0 ? "any peer" : "a customer"] as const, ...lab.parties];
+  const payers = [["", lab.peers.length > 0 ? "any node" : "a customer"] as const, ...lab.parties];
   const fix = action.error && suggestFix(action.error, { from, to: decoded?.payee, satoshis }, lab);
   const retry = ({ path, body, from }: PaymentFix) =>
     action.run(() => request(path, body).then(() => pay(from)));
   return (
     <LabDialog
       title={invoice === "" ? "Paste an invoice" : "Pay an invoice"}
-      hint="Pay it as your app’s customer."
+      hint="Have a node pay it, as a customer would."
       onClose={onClose}
     >
       <Form class="row" onSubmit={() => action.run(() => pay(from))}>

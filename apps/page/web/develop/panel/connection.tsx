@@ -95,7 +95,7 @@ export function ConnectionDetails({ node, settings, bind }: ConnectProps) {
     (each) => [each.name, describeConnection(each, connections.nodes)] as const,
   );
   const lifetime =
-    connections.dir === null ? "changes when the lab restarts" : "stays valid across restarts";
+    connections.dir === null ? "valid until the lab stops" : "stays valid across restarts";
   const [scheme] = node.restUrl.split(":");
   const snippet = snippets[language].replace("node:https", `node:${scheme}`);
   return (
