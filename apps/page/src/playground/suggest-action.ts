@@ -52,7 +52,8 @@ export function suggestAction(
     (isSplit ? unsafe.find((node) => hasNoKey(node) && isElected(node)) : undefined) ??
     unsafe.findLast((node) => !isElected(node)) ??
     unsafe[0];
-  if (victim) return kill(victim, "to recover without split brain");
+  if (victim)
+    return kill(victim, isSplit ? "to end the split brain" : "to recover without split brain");
   const repair = suggestRepair(state);
   if (repair) return { ...repair, effect: "" };
   const isSettling =

@@ -90,7 +90,8 @@ function hideGeneratedPod(report: CheckReport): CheckReport {
 
 function parseUrl(text: string): URL | string {
   const example = "https://localhost:8080/v1/state";
-  if (!URL.canParse(text)) return `--url takes a URL such as ${example}, not ${quoteInput(text)}`;
+  if (!URL.canParse(text) || !text.includes(":/"))
+    return `--url takes a URL such as ${example}, not ${quoteInput(text)}`;
   const url = new URL(text);
   if (url.protocol === "http:" || url.protocol === "https:") return url;
   return `--url takes http:// or https://, such as ${example}, not ${url.protocol}//`;

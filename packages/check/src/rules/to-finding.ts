@@ -25,7 +25,6 @@ export function toFinding(match: RuleMatch & Pick<NamedMatch, "rule" | "name">):
 /** Returns whether a match depends on an unread input, and so is reported as a notice. */
 export const isUnjudged = ({ impact }: NamedMatch) => classifyImpact(impact) === "unjudged";
 
-/** Formats a match that is not judged. */
 export function toUnjudged(match: NamedMatch): Notice {
   const { rule, message, position } = toFinding(match);
   return { rule, message, ...(position && { position }) };

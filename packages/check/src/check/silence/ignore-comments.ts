@@ -111,8 +111,7 @@ function findCoveredLines(lines: readonly string[], index: number): IgnoreCommen
   return [index + 1, last + 1];
 }
 
-/** Returns whether a comment silences a finding. */
-export function covers(
+export function silences(
   { rule, position, lines: [first, last] }: IgnoreComment,
   { rule: findingRule, position: at }: Finding,
 ): boolean {

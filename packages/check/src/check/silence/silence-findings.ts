@@ -1,6 +1,6 @@
 import type { CheckReport } from "../../model/check-report.ts";
 import type { RuleId } from "../../model/rule-id.ts";
-import { covers, type IgnoreComment } from "./ignore-comments.ts";
+import { type IgnoreComment, silences } from "./ignore-comments.ts";
 
 /** Moves the findings that a comment or an ignored rule covers from `findings` to `silenced`. */
 export function silenceFindings<Report extends Pick<CheckReport, "findings" | "silenced">>(
@@ -11,7 +11,7 @@ export function silenceFindings<Report extends Pick<CheckReport, "findings" | "s
   const findings = [];
   const silenced = [...(report.silenced ?? [])];
   for (const finding of report.findings) {
-    const reason = comments.find((comment) => covers(comment, finding))?.reason;
+    const reason = comments.find((comment) => silences(comment, finding))?.reason;
     const { edits: _edits, ...rest } = finding;
     if (reason !== undefined) silenced.push({ ...rest, reason });
     else if (ignore.includes(finding.rule)) silenced.push(rest);

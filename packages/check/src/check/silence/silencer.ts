@@ -7,10 +7,10 @@ import { SubjectTree } from "../../model/subject.ts";
 import { limitSurvivals } from "../limit-survivals.ts";
 import {
   type CommentNotice,
-  covers,
   type IgnoreComment,
   normalizePath,
   readIgnoreComments,
+  silences,
 } from "./ignore-comments.ts";
 import { silenceFailures } from "./silence-failures.ts";
 import { silenceFindings } from "./silence-findings.ts";
@@ -121,7 +121,7 @@ export class Silencer {
     return silenced.some((finding) => {
       const isSilencedByCopy =
         isRendered && finding.rule === comment.rule && finding.reason === comment.reason;
-      return covers(comment, finding) || isSilencedByCopy;
+      return silences(comment, finding) || isSilencedByCopy;
     });
   }
 }

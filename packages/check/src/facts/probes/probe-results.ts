@@ -11,6 +11,7 @@ import { findTargetHost, isLocalHost } from "../../harness/scripts/target-host.t
 import { type EvaluatedWait, evaluateWaits } from "../../harness/scripts/waits/evaluate-waits.ts";
 import { findWaits } from "../../harness/scripts/waits/find-waits.ts";
 import { ScriptOutline } from "../../harness/scripts/waits/script-outline.ts";
+import { anyOf } from "../../model/any-of.ts";
 import { type HeldState, heldStates, lndStates } from "../../model/check-report.ts";
 import { mayConfigureTls } from "../../model/deployment/client-tls.ts";
 import { isWrongPort, type PortMismatch } from "../../model/deployment/listening-ports.ts";
@@ -294,15 +295,13 @@ const daemonArguments = /(?: +(?!--version|-V|--help|-h\b)[-&"$>\\]|[ \t]*$)/.so
 /** Matches a command that starts lnd, such as `lnd --flag` or `exec gosu lnd lnd`, but not `lnd --help`. */
 const lndDaemon = new RegExp(commandStart + optionalWrapper + lndPath + daemonArguments, "m");
 /** Matches a command that unlocks or creates the wallet. */
-const walletCommand = new RegExp(
+const walletCommand = anyOf(
   [
     // `lncli unlock` or `$CLI create`, unless it is only echoed
     /(?:cli\S*|\$\S+) +(?:[^\n|;&]{0,200} )?(?:unlock|create|createwatchonly|changepassword)(?![\w-])(?<!echo [^\n|;]*)/,
     // `lndinit init-wallet` or `/v1/unlockwallet`
     /\binit-wallet\b|\b(?:unlock|init)wallet\b/,
-  ]
-    .map(({ source }) => source)
-    .join("|"),
+  ],
   "i",
 );
 

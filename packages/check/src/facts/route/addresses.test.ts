@@ -29,6 +29,9 @@ test("a placeholder such as @INDEX@ stays in the user or the host, and never exp
     ["postgres://lnd_@index@:secret@db/lnd", "lnd_@index@ db 5432 lnd"],
     ["postgres://lnd_@POD-INDEX@@db/lnd", "lnd_@POD-INDEX@ db 5432 lnd"],
     ["postgres://lnd:secret@@HOST@:1/lnd", "lnd @host@ 1 lnd"],
+    ["postgres://lnd:abc@@tail@db/lnd", "lnd db 5432 lnd"],
+    ["postgres://lnd:secret@db/lnd_@ENV@", "lnd db 5432 lnd_@ENV@"],
+    ["postgres://lnd:secret@db-@N@:1/lnd", "lnd db-@n@ 1 lnd"],
     ["postgres://lnd@@HOST@:1/lnd", "lnd @host@ 1 lnd"],
   ] as const)
     assert.equal(summarize(dsn), expected, dsn);

@@ -40,10 +40,10 @@ function findQueryIndex(dsn: string): number {
 }
 
 /**
- * Matches `USER:PASSWORD@`, and captures the user. Both may contain an @, so the match ends at the
- * last one that is not part of a placeholder for the host, as in `lnd@@HOST@`.
+ * Matches `USER:PASSWORD@`, and captures the user. Both may contain an @, so the match ends where
+ * every later @ belongs to a placeholder, as in `db-@N@/lnd`.
  */
-const userInfo = String.raw`([^:]*)(?::.*)?(?<!@@[\w-]+)@(?![\w-]+@)`;
+const userInfo = String.raw`([^:]*?)(?::.*?)?@(?=(?:[^@]|@[\w-]+@(?![\w@]))*$)`;
 /** Matches a placeholder such as `${HOST:?unset}`, which may contain a URL's delimiters. */
 const variable = String.raw`\$\{[^}]*\}`;
 /** Matches `postgres://USER:PASSWORD@HOST:PORT/DATABASE?QUERY`, and captures all but the password. */
@@ -52,11 +52,14 @@ const dsnUrl = new RegExp(
   "s",
 );
 
+const maxDsnLength = 4096;
+
 /** Parses a DSN that is a URL or has `name=value` pairs. Returns undefined for anything else, such as a placeholder. */
 export function parseDsn(
   dsn: string,
   env: ReadonlyMap<string, string>,
 ): PostgresTarget | undefined {
+  if (dsn.length > maxDsnLength) return undefined;
   const queryIndex = findQueryIndex(dsn);
   const url = dsnUrl.exec(dsn.slice(0, queryIndex));
   if (url === null && !/(?:^|\s)(?:host|dbname)\s*=/.test(dsn)) return undefined;

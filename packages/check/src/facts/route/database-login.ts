@@ -1,6 +1,6 @@
 import { hasPlaceholder, unknownValue } from "../../model/deployment/launch.ts";
 import { parseDsn } from "./addresses.ts";
-import { getValue, locateFile, type Member } from "./members.ts";
+import { getEntry, getValue, locateFile, type Member } from "./members.ts";
 
 /** Matches an `unknownValue` placeholder or Kubernetes' `$(NAME)`: a value that is not in the checked files. */
 const unreadValue = /\$\{\?([^}]*)\}|\$\(\w+\)/g;
@@ -22,8 +22,10 @@ export function identifyLogin(member: Member): string | undefined {
   const login = target === undefined ? dsn : target.user;
   if (login === undefined) return undefined;
   const { program, node } = member;
-  // Compose fills in `${NAME}` once for all services. Other placeholders may differ between nodes.
-  const remainder = node.workload?.kind === "service" ? login.replace(/\$\{\w[^}]*\}/g, "") : login;
+  // Compose fills in its own file's `${NAME}` once for all services. Other placeholders may differ.
+  const file = getEntry(member, "db.postgres.dsn")?.position.file;
+  const isInCompose = node.workload?.kind === "service" && file === node.launch?.position.file;
+  const remainder = isInCompose ? login.replace(/\$\{\w[^}]*\}/g, "") : login;
   if (hasPlaceholder(program ? remainder.replace(unreadValue, "") : remainder)) return undefined;
   // Unread values are equal if they come from the same Secret key, shared file or workload.
   return login.replace(unreadValue, (whole, name = whole) => {

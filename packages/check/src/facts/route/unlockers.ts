@@ -1,20 +1,17 @@
+import { anyOf } from "../../model/any-of.ts";
 import type { DeployedProgram } from "../../model/route/infrastructure.ts";
 import { getReplicaName, type Member } from "./members.ts";
 import { findImpossibleState } from "./unlock-guard.ts";
 
 /** Matches a call that unlocks the wallet. */
-const unlockCall = new RegExp(
-  [
-    // `lncli … unlock`, possibly over several lines
-    /\blncli\b(?:\\\n|[^\n;|&])*\sunlock\b/,
-    // `$LNCLI … unlock`
-    /\$\{?\w*(?:cli|CLI)\w*\}?[^\n;|&]*\sunlock\b/,
-    // The REST and gRPC calls, and lncli under another name
-    /\/v1\/unlockwallet\b|\bUnlockWallet\b|\bunlock --stdin\b/,
-  ]
-    .map(({ source }) => source)
-    .join("|"),
-);
+const unlockCall = anyOf([
+  // `lncli … unlock`, possibly over several lines
+  /\blncli\b(?:\\\n|[^\n;|&])*\sunlock\b/,
+  // `$LNCLI … unlock`
+  /\$\{?\w*(?:cli|CLI)\w*\}?[^\n;|&]*\sunlock\b/,
+  // The REST and gRPC calls, and lncli under another name
+  /\/v1\/unlockwallet\b|\bUnlockWallet\b|\bunlock --stdin\b/,
+]);
 
 /** Matches `while true`, `while sleep 5` and `for ((;;))`. */
 const endlessLoop = /\bwhile\s+(?:true|:|sleep\b|\[ 1 \])|\bfor *\(\( *; *; *\)\)/;

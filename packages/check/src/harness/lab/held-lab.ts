@@ -14,13 +14,11 @@ export interface HeldLabOptions {
   readonly random: Random;
 }
 
-/** Options for `HeldLab.node`. */
 export interface HeldNodeOptions {
   /** The response delay in the `slow` state, in milliseconds. Default: 1000, the kubelet's timeout. */
   readonly slowMs?: number;
 }
 
-/** Options for `HeldLab.hold`. */
 export interface HoldOptions extends HeldNodeOptions {
   /** The ports to listen on. A port of 0 picks a free one, which is the default. */
   readonly ports?: HeldPorts;

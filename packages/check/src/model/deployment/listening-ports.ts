@@ -46,11 +46,11 @@ export function describeListener(listener: Listener, ports: readonly number[]): 
   return `lnd ${activity} on port ${[...new Set(ports)].join(" and ")}`;
 }
 
-/** Lists the RPC ports that lnd binds to localhost only, which is its default unless `hasDefaults` is false. */
-export function listLoopbackPorts(getValues: (option: string) => string[], hasDefaults: boolean) {
+/** Lists the RPC ports that lnd binds to localhost only. An unset option counts only if `isComplete`. */
+export function listLoopbackPorts(getValues: (option: string) => string[], isComplete: boolean) {
   return Object.entries({ rpclisten: 10_009, restlisten: 8080 }).flatMap(([option, port]) => {
     const addresses = getValues(option);
-    if (addresses.length === 0) return hasDefaults ? [port] : [];
+    if (addresses.length === 0) return isComplete ? [port] : [];
     const isLocal = addresses.every((address) => /^(localhost|127\.|\[::1\])/.test(address));
     return isLocal ? addresses.map((address) => Number(/:(\d+)$/.exec(address)?.[1] ?? port)) : [];
   });

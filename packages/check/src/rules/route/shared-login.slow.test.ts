@@ -67,3 +67,15 @@ test("Compose gives a variable one value for all services, so a login from it is
   const { text } = await checkFolder({ "compose.yaml": `services:${service(1)}${service(2)}` });
   assert.match(text, /note ROUTE007/);
 });
+
+test("a variable in a mounted lnd.conf is not one that Compose fills in", async () => {
+  const service = (number: number) => `
+  lnd-${number}:
+    image: lightninglabs/lnd:v0.20.0-beta
+    entrypoint: /render-and-start.sh
+    environment: { PG_USER: lnd_${number} }
+    volumes: ["./lnd.conf:/root/.lnd/lnd.conf"]`;
+  const conf = toConf(1, `postgres://\${PG_USER}@pg/lnd`).replace(/cluster.id.*/, "");
+  const files = { "compose.yaml": `services:${service(1)}${service(2)}`, "lnd.conf": conf };
+  assert.doesNotMatch((await checkFolder(files)).text, /ROUTE007/);
+});

@@ -52,7 +52,6 @@ export function findChooser(
   return hasPoolPerNode && isDedicatedTo(first)(traced) ? "none" : "pool";
 }
 
-/** Returns the connections that a pool makes. */
 export function listPoolArrivals({ pool, servers, api }: TracedPool): readonly Arrival[] {
   const { subject } = pool;
   // A port that another container declares is not meant for lnd.
