@@ -18,7 +18,7 @@ export interface SavedRun {
 }
 
 /** Downloads text as a file. */
-export function download(name: string, type: string, text: string): void {
+function download(name: string, type: string, text: string): void {
   const url = URL.createObjectURL(new Blob([text], { type }));
   const link = document.createElement("a");
   link.href = url;

@@ -4,8 +4,9 @@ import { assertSizeLimit, maxPlainChars } from "../model/files/source-limit.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Finding } from "../model/finding.ts";
 import { type Analysis, analyzeDeployment } from "../results/analyze-deployment.ts";
+import { toFinding } from "../rules/to-finding.ts";
 import { embedsScript, lintEmbeddedFiles } from "./lint-embedded.ts";
-import type { FileResults, LintFileSettings } from "./linted-file.ts";
+import type { FileResults, LintedFile, LintFileSettings } from "./linted-file.ts";
 
 /** The results for a file, before its rule violations are formatted as findings. */
 export interface AnalyzedFile extends Analysis, FileResults {
@@ -37,4 +38,10 @@ export async function analyzeFile(
     notices: [...outer.notices, ...notices],
     judged: outer.judged + judged,
   };
+}
+
+/** Formats the violations of an analyzed file as findings. */
+export function toLintedFile(analyzed: AnalyzedFile): LintedFile {
+  const { facts: _facts, violations, embedded, ...results } = analyzed;
+  return { ...results, findings: [...violations.map(toFinding), ...embedded] };
 }

@@ -1,7 +1,6 @@
 import { is } from "@leaderlab/options";
 import type { SourceText } from "../model/files/source-text.ts";
-import { toFinding } from "../rules/to-finding.ts";
-import { type AnalyzedFile, analyzeFile } from "./analyze-file.ts";
+import { analyzeFile, toLintedFile } from "./analyze-file.ts";
 import { validateSource } from "./check-settings.ts";
 import type { LintedFile, LintFileSettings } from "./linted-file.ts";
 
@@ -20,10 +19,4 @@ export async function judgeFile(
   validateSource(source, "judgeFile: the first argument");
   is.object(settings, "judgeFile: the settings");
   return toLintedFile(await analyzeFile(source, settings));
-}
-
-/** Formats the violations of an analyzed file as findings. */
-export function toLintedFile(analyzed: AnalyzedFile): LintedFile {
-  const { facts: _facts, violations, embedded, ...results } = analyzed;
-  return { ...results, findings: [...violations.map(toFinding), ...embedded] };
 }
