@@ -91,7 +91,7 @@ function testVerdicts(site: Site): void {
     await announced(page, "The answer: Three.");
     const keyless = page.locator("[data-look=keyless]").filter({ visible: true });
     const current = page.locator(".moments [aria-current]");
-    assert.match((await current.textContent()) ?? "", /^7\+139\.\d s/);
+    assert.match((await current.textContent()) ?? "", /^7\+138\.9 s/);
     await page.getByText("in 7 of 10 runs").waitFor();
     await button(page, "Share this result").waitFor();
     assert.equal(await page.evaluate("localStorage.length"), 0, "the question is still open");
