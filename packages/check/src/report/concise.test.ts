@@ -47,7 +47,7 @@ test("an overlap is blamed on lnd only if lnd had split brain, and not after a f
   for (const readyMs of [0, 40_000])
     assert.doesNotMatch(
       render({ scenarios: [overlap("kill", readyMs, 0)] }),
-      /were ready|had split brain/,
+      /were ready|split brain lasted/,
     );
 });
 

@@ -36,7 +36,7 @@ export function describeOverlap(reports: readonly CheckReport[]): readonly strin
   return [
     splitBrain === undefined
       ? `Several nodes were ready for ${duration}, within the probe's normal lag.`
-      : `Simulated without a watchdog, lnd had split brain for ${duration}. That is not the probe's fault: see leaderlab timing.`,
+      : `In a run with no watchdog, split brain lasted ${duration}. The probe is not at fault: see leaderlab timing.`,
   ];
 }
 
