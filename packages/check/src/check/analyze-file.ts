@@ -40,7 +40,6 @@ export async function analyzeFile(
   };
 }
 
-/** Formats the violations of an analyzed file as findings. */
 export function toLintedFile(analyzed: AnalyzedFile): LintedFile {
   const { facts: _facts, violations, embedded, ...results } = analyzed;
   return { ...results, findings: [...violations.map(toFinding), ...embedded] };

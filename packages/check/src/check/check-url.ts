@@ -33,7 +33,8 @@ export async function checkUrl(text: string, options: CheckOptions = {}): Promis
   const url = parseUrl(text);
   if (typeof url === "string")
     return { target: isHarmless(text) ? text : "--url", contract, ...emptyResult, problems: [url] };
-  const target = redactText(text);
+  // The parser escapes a password's spaces, which would otherwise hide it from the redactor.
+  const target = redactText(url.password === "" ? text : url.href);
   if (url.pathname === "/" && url.search === "") {
     if (settings.isLintOnly || settings.hasNoScenarios) {
       const flag = settings.isLintOnly ? "--lint-only" : "--no-scenarios";
