@@ -18,7 +18,7 @@ import { isHostService } from "./hosts/host-files.ts";
 
 interface Mount {
   readonly project: SourceText;
-  /** Set if the file configures a proxy that cannot be started here. Says why. */
+  /** Explains why the file's proxy cannot be started here, if it cannot. */
   readonly skipNotice?: Notice | undefined;
   /** For a proxy's main configuration, the result of resolving its includes inside the container. */
   readonly expanded?: ExpandedConfig | undefined;

@@ -7,7 +7,7 @@ import { casesOf } from "../report/report-case.ts";
 import { type Contract, ContractError, inconclusive } from "./contract.ts";
 import { reportSetupOnce } from "./report-once.ts";
 
-/** A manifest, a folder of manifests or a chart. Cases that get the same object share one check. */
+/** A manifest, a folder of manifests or a chart. It is checked once for all cases that use this object. */
 export interface ManifestSubject {
   readonly path: string;
 }

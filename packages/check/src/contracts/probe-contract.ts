@@ -13,7 +13,7 @@ import { casesOf, type ReportCase } from "../report/report-case.ts";
 import { type Contract, ContractError, inconclusive } from "./contract.ts";
 import { reportSetupOnce } from "./report-once.ts";
 
-/** The probe under test. Cases that get the same object share one check. */
+/** The probe under test. It is checked once for all cases that use this object. */
 export type ProbeSubject = { readonly command: string } | { readonly url: string };
 
 /** Options for `probeContract`. */

@@ -76,7 +76,7 @@ export function describeClusters(
   };
 }
 
-/** Returns a notice for each workload with an election that is too large to simulate. */
+/** Returns a notice for each lnd workload that is too large to simulate. */
 function findUnsimulatedClusters(
   { kubernetes }: Deployment,
   { clusters }: JointFacts,

@@ -30,7 +30,7 @@ export function checkLndFlags({ lndFlags, dir, network }: LabSettings, folder: s
       );
     }
   }
-  const parsed = parseLndConfig([`--lnddir=${folder}`, "--bitcoin.regtest", ...lndFlags]);
+  const parsed = parseFlags(lndFlags, folder);
   if (parsed.outcome === "config") return parsed.config;
   throw new OptionError(
     `lnd rejects its flags: ${hideArguments(parsed.stderr.at(-1) ?? "it exits at once with them", lndFlags)}`,
@@ -39,7 +39,7 @@ export function checkLndFlags({ lndFlags, dir, network }: LabSettings, folder: s
 
 /** Returns a notice for each of these lnd flags that is accepted, but has no effect here. */
 export function listFlagNotices(flags: readonly string[], folder: string): readonly string[] {
-  const parsed = parseLndConfig([`--lnddir=${folder}`, "--bitcoin.regtest", ...flags]);
+  const parsed = parseFlags(flags, folder);
   return parsed.outcome === "config" ? parsed.notices : [];
 }
 
@@ -58,4 +58,8 @@ export function isSetByLab(flag: string): boolean {
 export function withExternalIp(flags: readonly string[], index: number): readonly string[] {
   if (flags.some((flag) => flag.startsWith("--external"))) return flags;
   return [...flags, `--externalip=127.0.0.1:${9735 + index}`];
+}
+
+function parseFlags(flags: readonly string[], folder: string) {
+  return parseLndConfig([`--lnddir=${folder}`, "--bitcoin.regtest", ...flags]);
 }

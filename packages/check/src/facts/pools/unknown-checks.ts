@@ -31,7 +31,7 @@ export function listUnevaluated(pools: readonly ProxiedPool[]): readonly Unjudge
   }));
 }
 
-/** Returns a notice if a health check cannot be evaluated, as when another program answers it. */
+/** Returns a notice if a health check cannot be evaluated, such as one that targets another program. */
 export function listUnknownCheckNotices({ pool }: PoolFacts): readonly Notice[] {
   const { check, subject } = pool;
   const { position } = check;

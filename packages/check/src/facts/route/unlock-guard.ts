@@ -19,7 +19,7 @@ const grepTest = new RegExp(
 const caseClause = new RegExp(
   String.raw`\bcase ${stateValue} in\s(?:(?:(?!\besac\b)[^])*;;)?\s*${stateName}\)(?:(?!;;|;&|\besac\b)[^])*$`,
 );
-/** How many characters before a call are searched for its guard. */
+/** How far before an unlock call to look for its condition, in characters. */
 const maxGuardLength = 2000;
 
 /** Returns the state name that guards the call at `index` if lnd has no such state, such as `LOCKD`. */
