@@ -55,11 +55,11 @@ Most built-in scenarios named \`etcd-…\` show what such clients see when a mem
 |---|---|---|
 | \`lnd-1\` | A leader resigns. | its certificate and macaroons, but not the database |
 | \`etcd\` | It refuses new calls at once, and exits after 7 s if a client has a stream open. Every member gets the signal. | all keys, leases and users |
-| \`etcd-2\` | The same, and a leader first transfers its leadership. | its disk; it cannot start again while a member that knew it is running |
+| \`etcd-2\` | The same, and a leader first transfers its leadership. | its disk, after which it cannot start while the other members remember it |
 | \`postgres\` | A fast shutdown (SIGINT) ends every session. | all tables |
 
 A step that does not apply, such as \`resume\` without a pause, fails on a node, and is [inconclusive](scenario-results.md#inconclusive-runs) on etcd or Postgres.
-A wiped process stays down until a \`start\`. The lab creates the first wallet, but none after the database is wiped.
+A wiped process stays down until a \`start\`. After you wipe the database, the lab does not create a new wallet.
 
 ## Admin actions
 
@@ -96,11 +96,11 @@ A pattern in \`await\` or in an [expectation](scenario-results.md#expectations) 
 
 ${table(["kind", "fields"], eventRows())}
 
-- \`callEnded\` ends a \`call\` or \`unlock\` step, and \`etcdAnswered\` an \`etcd\` step; \`repeatFor\` records each change of the result. Their \`code\` is gRPC's, such as \`OK\` or \`UNAVAILABLE\`. A call that is still waiting when the run ends is cancelled.
+- \`callEnded\` has the result of a \`call\` or \`unlock\` step, and \`etcdAnswered\` that of an \`etcd\` step. Their \`code\` is gRPC's, such as \`OK\` or \`UNAVAILABLE\`. With \`repeatFor\`, each change of the result is an event.
 - In \`killed\`, \`killedBy\` is \`watchdog\` if the node's watchdog did it, and \`reason\` then says why.
 - In \`etcdAnswered\`, \`found\` is the current value if \`expects\` did not match, and \`isFencedOff\` means that the lock of \`fencedBy\` was gone.
-- A key that a step removes is a \`leaseExpired\` with \`removedBy\`: \`revokeLease\`, \`deleteKey\` or \`wipe\`. Passwords never appear in events.
-- A \`failover\` counts from when the leader was killed, began to stop or lost its lease. After a pause or a partition, clients can be down for longer than that, so the line that \`up\` prints counts from the fault.
+- When a step removes an election key, the event is \`leaseExpired\`, and \`removedBy\` is \`revokeLease\`, \`deleteKey\` or \`wipe\`. Passwords never appear in events.
+- A \`failover\` counts from when the leader was killed, began to stop or lost its lease. After a pause or a partition, clients can be down for longer than that.
 - \`isDryRun\` marks the page's own [dry runs](lab.md#downtime).
 `;
 }
