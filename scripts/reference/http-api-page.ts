@@ -34,7 +34,7 @@ export function renderHttpApi(): string {
 
 ${generatedBy("write-reference.ts")}
 
-\`leaderlab up\` serves this API at \`http://127.0.0.1:5170\`. \`leaderlab etcd --control PORT\` serves those for etcd, its members, programs, faults and time.
+\`leaderlab up\` serves this API at \`http://127.0.0.1:5170\`. \`leaderlab etcd --control PORT\` serves only the routes for etcd, its members, programs, faults and time.
 This page lists the routes. The running lab describes their parameters and responses at \`/openapi.json\`.
 
 \`\`\`
@@ -63,8 +63,8 @@ A body is a JSON object, whatever its \`Content-Type\`. Only \`PUT /api/etcd/dum
 These accept an unknown field beside their own, but print a warning and send a \`Warning\` header: ${codeList(tolerantPaths)}.
 They still refuse one that looks misspelled, such as \`push\` for \`pushed\`.
 
-A route that takes no body is never refused for one. Query parameters in a JSON body apply, as in the query string. A body that is
-invalid, or contradicts the query string, is ignored as a whole, with a \`Warning\` header.
+If a route takes no body, you may send its query parameters as a JSON body instead. The route ignores a body that is
+invalid or contradicts the query string, and sends a \`Warning\` header.
 
 ## Routes
 
