@@ -68,11 +68,11 @@ leaves out lnd's background work.
 | a shutdown, from SIGTERM to the resignation | 17 | none |
 
 A takeover writes, so it fails under NOSPACE. The leader check starts at RPC_ACTIVE, 100 calls before the end. SIGTERM ends the keep-alives at once, but a starting
-node notices it only between steps. A node with a quick start can skip most of the reads while its database answers within 5 ms.
+node notices it only between steps. A node without \`--sim.kdf-time\` skips most of the reads if its database answers within 5 ms.
 
-Scenarios and lessons make every call. \`sim\`, \`check\` and the searches of \`timing\` and "Your cluster" **abridge** a startup: once a step's first read has succeeded over a steady link,
-a delay of one round trip each replaces the others. The searches do so only where the run then reproduces with every call, to within 5 ms. In \`sim\` and \`check\`, a fault that begins during
-such a delay is noticed by the next step, an RPC fault can miss the skipped reads, and several etcd members add no time for their quorum.
+Scenarios and lessons make every call. To save CPU time, \`sim\`, \`check\`, \`timing\` and "Your cluster" **abridge** a startup: they replace most reads with a delay of the same length.
+In \`sim\` and \`check\`, a node therefore notices a fault only at its next step, an RPC fault can miss the skipped reads, and etcd's quorum adds no time.
+The other two abridge only where a run with every call gives the same result, to within 5 ms.
 
 ### How streams end
 
@@ -82,8 +82,8 @@ such a delay is noticed by the next step, an RPC fault can miss the skipped read
 | an error | \`SendPaymentV2\` and \`TrackPaymentV2\` unless they have sent the outcome, \`TrackPayments\`, \`SubscribeHtlcEvents\`, \`HtlcModifier\`, and the chain notifier's |
 | the connection closes | the others, and every stream after a kill |
 
-This follows a recording of 23 streams over gRPC, REST and WebSocket. Real lnd races its own exit, and lost
-30 of 205 last frames there. Ours always sends them, so test your app with \`kill\` too.
+This follows a recording of 23 streams over gRPC, REST and WebSocket. Real lnd sometimes exits before it has sent a stream's last frame
+(30 of 205 in the recording). Ours always sends it, so test your app with \`kill\` too.
 
 ### Payments
 

@@ -3,7 +3,7 @@ import type { Differences } from "./differences.ts";
 /** Where our etcd differs from etcd 3.6.16, on purpose or because something is missing. */
 export const etcdDifferences: Differences = {
   Storage:
-    "Data is in memory. `--snapshot-on-exit` saves it on a graceful stop, and a kill loses everything since. Only with that flag is `--data-dir` locked against a second server. A real etcd's data (3.5 or 3.6) is loaded and never modified, but refused if its WAL is ahead of its database, as after a kill.",
+    "Data is in memory. `--snapshot-on-exit` saves it on a graceful stop, and a kill loses every change since the start. Only with that flag is `--data-dir` locked against a second server. A real etcd's data (3.5 or 3.6) is loaded and never modified, but refused if its WAL is ahead of its database, as after a kill.",
   Quota:
     "V8's heap caps it: at 2.8 GiB with a 4 GiB heap, and about 56 MiB with `--max-old-space-size=96`. Writes beyond it fail with `database space exceeded`. `dbSize` and `dbSizeInUse` are computed, and are within a few per cent of etcd's.",
   Snapshots:
@@ -11,7 +11,7 @@ export const etcdDifferences: Differences = {
   "One member":
     "It leads from the start, without an election. Learners never catch up, so MemberPromote fails. Adding a second voter fails with UNIMPLEMENTED; etcd accepts it and blocks writes until it starts. MoveLeader accepts only the member itself.",
   "Several members":
-    "With `--members`, they share one process, heap, certificate and saved state, and every start bootstraps a new cluster. They have no peer ports, so the peer TLS flags have no effect, and `--name`, `--initial-cluster` and Unix sockets are refused. An added member gets the next free name, and runs only once a program starts it. A wiped member's bootstrap check reaches its peers even across a partition.",
+    "With `--members`, they share one process, heap, certificate and saved state, and every start bootstraps a new cluster. They have no peer ports, so the peer TLS flags have no effect, and `--name`, `--initial-cluster` and Unix sockets are refused. An added member gets the next free name, and runs only once a program starts it. A wiped member learns that it has already been bootstrapped even if it is partitioned from its peers.",
   "Requests in a cluster":
     "A committed write that exceeds a member's quota raises its NOSPACE alarm and succeeds; etcd stores it too, but may report an error. A new leader delays LeaseTimeToLive until its first commit; etcd may respond from its old state. A lagging member catches up before it checks a newer token; etcd returns `user name is empty` if it has not applied `auth enable`. Removing the last voter is refused even with `--strict-reconfig-check=false`.",
   "Extra limits":
@@ -26,9 +26,9 @@ export const etcdDifferences: Differences = {
   Observers:
     "An election's observer continues even if a compaction removes revisions that it has not read yet; etcd then ends its stream.",
   "Requests that crash etcd":
-    "Four requests crash etcd, the first only when its key is next read. Here, a compaction at a revision that deleted a key and put it again succeeds, and the other three get an error: a transaction that deletes an open range and puts one of its keys with `ignore_value` or `ignore_lease`, an alarm with an unknown action, and an invalid peer URL for a member that has not started.",
+    "Three requests that crash etcd get an error here: a transaction that deletes an open range and puts one of its keys with `ignore_value` or `ignore_lease`, an alarm with an unknown action, and an invalid peer URL for a member that has not started. A compaction at a revision that deleted a key and put it again succeeds here; etcd crashes when that key is next read.",
   "gRPC framing":
-    "A call without a DATA frame gets a response; etcd leaves it open. grpc-go's measuring pings are acknowledged up to 250 ms late.",
+    "A call without a DATA frame gets a response; etcd leaves it open. The pings with which grpc-go estimates bandwidth are acknowledged up to 250 ms late.",
   "gRPC over TLS":
     "Percent-encoded paths are not decoded. A header above 64 KiB stalls its connection; etcd accepts 1 MiB. A call after the client's GOAWAY is served; etcd ignores it. A stop aborts open calls; etcd ends them without a status. An HTTP-only address negotiates HTTP/1.1.",
   TLS: "A rejected client is disconnected after the handshake, without an alert. `--client-crl-file` applies to the client's certificate, not its chain. Invalid certificate files are reported before `ready to serve client requests`.",

@@ -5,9 +5,9 @@ export const lndDifferences: Differences = {
   Peers:
     "There is no peer protocol, so nodes reach only other simulated nodes. ConnectPeer [ignores the host](reference/payments.md#connect-peers).",
   "Two leaders":
-    "Of two leaders with one wallet, the one that last started or paid has the peers; real nodes keep taking them from each other, with a backoff. Only payments write late, and peers have no links: a partition of `NODE:etcd` also keeps the node from noticing that they hung up.",
+    "If two leaders share a wallet, the peers connect to the one that last started or paid. Real nodes keep taking the peers from each other, with a backoff. An old leader makes late writes only for payments. Peer connections have no links of their own, so a partition of `NODE:etcd` also keeps the node from noticing that its peers have disconnected.",
   "Watchdog and fence":
-    "The simulated [watchdog](reference/watchdog.md#in-a-lab) has no setting for its start timeout. After a freeze, lnd always runs for 0.5 s before the kill; in a paused virtual machine it can run [much longer](reference/watchdog.md#limits). While the watchdog waits for etcd, the node says `WAITING_TO_START`, and exits with 1 if it is stopped; the script has no lnd yet, and exits with 0. The simulated fence waits 3 s for the old leader only if the lab has a watchdog too, and the real one always does.",
+    "The simulated [watchdog](reference/watchdog.md#in-a-lab) has no setting for its start timeout. After a freeze, lnd always runs for 0.5 s before the kill; in a paused virtual machine it can run [much longer](reference/watchdog.md#limits). While the watchdog waits for etcd, a simulated node reports `WAITING_TO_START`, and exits with 1 if it is stopped. The real script has not started lnd at that point, and exits with 0. The simulated fence waits 3 s for the old leader only if the lab has a watchdog too, and the real one always does.",
   "Chain backend":
     "A lab's nodes share its chain. A standalone node behaves as with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino, it stays in RPC_ACTIVE.",
   "An old chain tip":
@@ -29,7 +29,7 @@ export const lndDifferences: Differences = {
   Startup:
     "Nodes in labs, tests and version 1 scenarios start much faster than lnd, unless they have `--sim.kdf-time=2.4s`. In predictions and in `leaderlab lnd` with an election, they have [lnd's costs](#startup-costs). With `--noseedbackup`, the first key derivation comes before UNLOCKED instead of after it.",
   "etcd lost during a start":
-    "Once its wallet is loaded, a starting node gives up at the first 30 s timeout, with a shorter message. lnd can keep going for more than three.",
+    "Once its wallet is loaded, a starting node gives up at the first 30 s timeout, with a shorter message. lnd can keep going through more than three such timeouts.",
   "Health checks":
     "Only the leader check runs. With an interval of 0 it runs continuously; by its source, lnd panics.",
   Wallet:
@@ -56,9 +56,9 @@ export const paymentDifferences: Differences = {
   "Offline nodes":
     "An HTLC is resolved only while its payer and payee (or their successors) run, or on chain. A channel to an offline peer is never disabled in the graph; lnd disables it after 20 minutes.",
   "Repeated forwards":
-    "An HTLC is offered to the interceptor again only while its outgoing HTLC is pending. Without an interceptor, a reconnect never fails one that is close to its expiry. Every version offers HTLCs on chain as lnd does since 0.20.2 and 0.21.1. If the payer restarts after a repeat was failed or settled, the outgoing HTLC stays pending, whatever the payee does.",
+    "An interceptor gets [a repeat](reference/payments.md#repeated-forwards) of an HTLC only while the outgoing HTLC is pending. Without an interceptor, a reconnect never fails an HTLC that is close to its expiry. Every version offers HTLCs on chain, which lnd does in this way only since 0.20.2 and 0.21.1. If the interceptor fails or settles a repeat and the payer then restarts, the outgoing HTLC stays pending, whatever the payee does.",
   "After a force close":
-    "The peer takes HTLCs until the close is final or it disconnects. lnd disconnects a minute after the first unanswered one, and may leave later ones in flight.",
+    "The other side still accepts payments for the channel until the close is final or it disconnects. lnd disconnects a minute after the first unanswered HTLC, and may leave later ones in flight.",
   "After a restart":
     "Mission control is rebuilt from the stored payments, so it forgets deleted ones. Payment indexes continue; lnd skips to the next thousand.",
   Limits: "A payment has at most 1,100 attempts, and an invoice at most 2,000 HTLCs.",
