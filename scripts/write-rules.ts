@@ -38,7 +38,7 @@ leaderlab check --ignore TIME003 deploy     # silences a rule
 
 ## Severity
 
-One policy decides the severity of every finding, and the first row that applies wins. Each rule below lists its usual one.
+A finding's severity depends on the harm that it does, and the first row that applies decides. Each rule below lists its usual severity.
 
 | the consequence | is |
 |---|---|
