@@ -1,7 +1,7 @@
 import type { Command, CommandLine } from "../../apps/cli/src/command-line/command-line.ts";
 import type { Flags } from "../../apps/cli/src/command-line/flag.ts";
 import { groupFlags } from "../../apps/cli/src/command-line/format-help.ts";
-import { helpSections, listCommands } from "../../apps/cli/src/command-table.ts";
+import { listCommands, topics } from "../../apps/cli/src/command-table.ts";
 import { labCommands } from "../../apps/cli/src/lab/lab-commands.ts";
 import { codeBlock, generatedBy, groupBy, table, toMarkdown } from "./markdown.ts";
 
@@ -40,12 +40,11 @@ export async function renderCommands(): Promise<string> {
   const labLines = lines.filter(({ name }) => name in labCommands);
   const otherLines = lines.filter((line) => !labLines.includes(line));
   const dropIns = commands.filter(({ line }) => line === undefined);
-  const index = Object.entries(helpSections).map(([section, topics]) => {
-    const inSection = commands.filter(({ topic = "" }) => topic in topics);
-    const links = otherLines
-      .filter((line) => inSection.some(({ name }) => name === line.name))
+  const index = Object.entries(topics).flatMap(([topic, heading]) => {
+    const links = commands
+      .filter((entry) => entry.topic === topic && entry.line && otherLines.includes(entry.line))
       .map(({ name }) => `[${name}](#${name})`);
-    return `- ${section}: ${links.join(", ")}`;
+    return links.length > 0 ? [`- ${heading}: ${links.join(", ")}`] : [];
   });
   const shared = findSharedFlags(otherLines);
   return `# Commands

@@ -80,5 +80,5 @@ export function formatCommandHint(word: string): string | undefined {
   const ways = Object.entries(hint.ways).map(
     ([purpose, command]) => `${purpose}:\n  ${program} ${command}\n`,
   );
-  return `${ways.join("")}\n--dir FOLDER selects a stored lab. \`leaderlab help\` lists all commands.\n`;
+  return `${ways.join("")}\n--dir FOLDER selects a stored lab. \`leaderlab help --all\` lists all commands.\n`;
 }

@@ -7,7 +7,7 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { type CommandLine, mapSpellings } from "./command-line/command-line.ts";
 import { type Flags, listVisibleFlags } from "./command-line/flag.ts";
 import { groupFlags } from "./command-line/format-help.ts";
-import { type CommandEntry, commands, listCommands } from "./command-table.ts";
+import { type CommandEntry, commands } from "./command-table.ts";
 import { interceptRequests } from "./testing/fake-lab.ts";
 import { runAt } from "./testing/fake-terminal.ts";
 import { tempFolder } from "./testing/fixtures.ts";
@@ -50,19 +50,6 @@ const valueKinds: readonly (readonly [kind: string, placeholders: RegExp])[] = [
 ];
 
 describe("every command", () => {
-  test("is on one line of a help that fits on a screen, or is an old spelling", async () => {
-    const { stdout } = await runAt(["--help"]);
-    const lines = stdout.trimEnd().split("\n");
-    assert.ok(lines.length <= 30, `the help has ${lines.length} lines`);
-    assert.deepEqual(
-      lines.filter(({ length }) => length > 80),
-      [],
-    );
-    const listed = lines.flatMap((text) => /^ .* {2}(\S.*)$/.exec(text)?.[1]?.split(/, ?/) ?? []);
-    const names = listCommands().map(({ name }) => name);
-    assert.deepEqual(listed.filter(Boolean).sort(), names.sort());
-  });
-
   test("with many flags lists each once, in groups of at most ten", () => {
     for (const { name, line } of own) {
       const grouped = Object.values(line.groups ?? {}).flat();

@@ -1,36 +1,21 @@
 import type { Command } from "./command-line/command-line.ts";
 import type { LabCommandName } from "./lab/lab-commands.ts";
 
-/** The sections of `leaderlab --help`, each with the labels of its lines by topic. */
-export const helpSections = {
-  "Develop without a real lnd": {
-    lab: "Run a lab",
-    dropIn: "Drop-in programs",
-    peers: "Peers and channels",
-    payments: "Pay and be paid",
-    chain: "Control the chain",
-    upgrade: "Try an lnd upgrade",
-  },
-  "Learn how clusters behave": {
-    nodes: "Control nodes and etcd",
-    faults: "Inject faults",
-    observe: "Invariants and the clock",
-    simulate: "Simulate incidents",
-    timing: "Find the worst outage",
-    race: "Test your own election",
-  },
-  "Test probes and proxies": {
-    check: "Check a deployment",
-    routing: "Route to the leader",
-    states: "Hold nodes in any state",
-  },
-  "Set up": { setup: "This machine and shell" },
+/** The headings of `leaderlab help --all`. */
+export const topics = {
+  lab: "Run a lab",
+  payments: "Pay and be paid",
+  network: "Change the network and the chain",
+  nodes: "Stop and start nodes",
+  faults: "Inject faults",
+  simulate: "Simulate a cluster, without a running lab",
+  check: "Check probes, proxies and deployments",
+  programs: "Test your own program",
+  dropIn: "Stand in for a real program, with its flags",
+  setup: "Set up",
 } as const;
 
-type Section = keyof typeof helpSections;
-
-/** A line of `leaderlab --help`. */
-export type Topic = { [Name in Section]: keyof (typeof helpSections)[Name] }[Section];
+type Topic = keyof typeof topics;
 
 /**
  * An entry in the command table. Commands are loaded lazily, so that a probe that runs every second
@@ -38,13 +23,13 @@ export type Topic = { [Name in Section]: keyof (typeof helpSections)[Name] }[Sec
  */
 export interface CommandEntry {
   /**
-   * The command's line in the help. A `dropIn` imitates a real program, and keeps its flags, output
-   * and exit codes.
+   * The command's heading in the help. A `dropIn` imitates a real program, and keeps its flags,
+   * output and exit codes.
    */
   readonly topic?: Topic;
   /** Marks an old spelling, which works but is left out of help, completion and docs. */
   readonly replacedBy?: string;
-  /** One sentence for shell completion and the docs. */
+  /** What the command does, in one line of the help. Shell completion shows it too. */
   readonly summary?: string;
   /** Whether the command gives a verdict. Exit code 1 then means `fail` and nothing else. */
   readonly hasVerdict?: boolean;
@@ -56,116 +41,175 @@ export interface CommandEntry {
 const loadLabCommand = (name: LabCommandName) => async (): Promise<Command> =>
   (await import("./commands/lab.ts")).labCommand(name);
 
-const labCommand = (name: LabCommandName, topic: Topic): CommandEntry => ({
+const labCommand = (name: LabCommandName, topic: Topic, summary: string): CommandEntry => ({
   topic,
+  summary,
   load: loadLabCommand(name),
 });
 
-/** All commands, by name. */
+/** All commands, by name, in the order of the help. */
 export const commands = {
   up: {
     topic: "lab",
-    summary: "Runs a lab: etcd, several lnd nodes and a web page in one process.",
+    summary: "Starts a lab: simulated lnd nodes and a web page.",
     load: async () => (await import("./commands/up.ts")).runUp,
   },
-  etcd: {
-    topic: "dropIn",
-    summary: "An etcd-compatible server in memory.",
-    load: async () => (await import("./commands/etcd.ts")).runEtcd,
+  status: {
+    ...labCommand("status", "lab", "Shows a lab's nodes, leader and channels."),
+    verdictFlag: "--strict",
+  },
+  calls: labCommand("calls", "lab", "Lists the RPC calls that your app has made."),
+  time: labCommand("time", "lab", "Shows, pauses or advances a lab's clock."),
+  down: labCommand("down", "lab", "Stops the whole lab."),
+  pay: labCommand("pay", "payments", "Pays your app's invoice, as a customer would."),
+  "create-invoice": labCommand(
+    "create-invoice",
+    "payments",
+    "Creates an invoice for your app to pay.",
+  ),
+  "lookup-invoice": labCommand("lookup-invoice", "payments", "Shows whether an invoice was paid."),
+  "settle-invoice": labCommand("settle-invoice", "payments", "Lets a held payment succeed."),
+  "cancel-invoice": labCommand("cancel-invoice", "payments", "Cancels an open or held invoice."),
+  "expire-invoice": labCommand("expire-invoice", "payments", "Expires an open invoice now."),
+  "fail-next-payment": labCommand(
+    "fail-next-payment",
+    "payments",
+    "Makes the next payment fail, or get stuck.",
+  ),
+  "add-peer": labCommand("add-peer", "network", "Adds a peer to the network."),
+  "remove-peer": labCommand("remove-peer", "network", "Removes a peer, and closes its channels."),
+  "set-node": labCommand(
+    "set-node",
+    "network",
+    "Changes a node's alias, lnd version or lnd flags.",
+  ),
+  "open-channel": labCommand("open-channel", "network", "Opens a channel between two nodes."),
+  "close-channel": labCommand("close-channel", "network", "Closes a channel."),
+  fund: labCommand("fund", "network", "Sends on-chain coins to a node or an address."),
+  mine: labCommand("mine", "network", "Mines blocks."),
+  "set-fee-rate": labCommand("set-fee-rate", "network", "Sets the chain's fee estimate."),
+  kill: labCommand("kill", "nodes", "Kills one node of a lab, like kill -9."),
+  stop: labCommand("stop", "nodes", "Stops one node, a peer or etcd. The lab keeps running."),
+  start: labCommand("start", "nodes", "Starts a node, peer or etcd that was stopped or killed."),
+  restart: labCommand("restart", "nodes", "Restarts one node."),
+  pause: labCommand("pause", "nodes", "Freezes one node, like SIGSTOP."),
+  resume: labCommand("resume", "nodes", "Lets a frozen node continue."),
+  fault: labCommand("fault", "faults", "Injects a fault into a lab, such as a partition."),
+  faults: labCommand("faults", "faults", "Lists the faults that are active now."),
+  heal: labCommand("heal", "faults", "Ends active faults."),
+  points: labCommand("points", "faults", "Lists the points in your app's work where lnd can fail."),
+  "fail-at": labCommand(
+    "fail-at",
+    "faults",
+    "Makes lnd fail when your app next reaches such a point.",
+  ),
+  "withhold-replies": labCommand(
+    "withhold-replies",
+    "faults",
+    "Makes a node execute one method's calls without replying.",
+  ),
+  invariants: {
+    ...labCommand("invariants", "faults", "Checks that a lab has kept lnd's and etcd's guarantees."),
+    hasVerdict: true,
+  },
+  link: {
+    topic: "faults",
+    summary: "Runs a TCP proxy with faults between any two programs.",
+    load: async () => (await import("./commands/link.ts")).runLink,
+  },
+  scenario: {
+    topic: "simulate",
+    hasVerdict: true,
+    summary: "Plays a scripted incident, such as an etcd outage.",
+    load: async () => (await import("./commands/scenario.ts")).runScenarioCommand,
+  },
+  sim: {
+    topic: "simulate",
+    hasVerdict: true,
+    summary: "Simulates hours of random faults, and records any failure.",
+    load: async () => (await import("./commands/sim.ts")).runSim,
+  },
+  replay: {
+    topic: "simulate",
+    hasVerdict: true,
+    summary: "Reruns a recording from sim, or shows one on a web page.",
+    load: async () => (await import("./commands/replay.ts")).runReplay,
+  },
+  timing: {
+    topic: "simulate",
+    hasVerdict: true,
+    summary: "Calculates the longest outage and split brain.",
+    load: async () => (await import("./commands/timing.ts")).runTiming,
+  },
+  check: {
+    topic: "check",
+    hasVerdict: true,
+    summary: "Checks that probes and proxies find the leader.",
+    load: async () => (await import("./commands/check.ts")).runCheck,
+  },
+  explain: {
+    topic: "check",
+    summary: "Explains one of check's rules, and how to follow it.",
+    load: async () => (await import("./commands/explain.ts")).runExplain,
+  },
+  fix: {
+    topic: "check",
+    hasVerdict: true,
+    summary: "Prints a patch that corrects the probes in a file.",
+    load: async () => (await import("./commands/fix.ts")).runFix,
+  },
+  generate: {
+    topic: "check",
+    summary: "Writes a proxy or Kubernetes configuration for a cluster.",
+    load: async () => (await import("./commands/generate.ts")).runGenerate,
+  },
+  proxy: {
+    topic: "check",
+    summary: "Runs a proxy that connects clients to the leader.",
+    load: async () => (await import("./commands/proxy.ts")).runProxy,
+  },
+  "serve-lab": {
+    topic: "check",
+    summary: "Holds nodes in fixed states, for your own probe tests.",
+    load: async () => (await import("./commands/serve-lab.ts")).runServeLab,
+  },
+  drill: {
+    topic: "check",
+    hasVerdict: true,
+    summary: "Fails over your real cluster, and reports what clients saw.",
+    load: async () => (await import("./commands/drill.ts")).runDrill,
+  },
+  upgrade: {
+    topic: "programs",
+    hasVerdict: true,
+    summary: "Runs your tests on two lnd versions, and compares them.",
+    load: async () => (await import("./commands/upgrade.ts")).runUpgrade,
+  },
+  race: {
+    topic: "programs",
+    hasVerdict: true,
+    summary: "Tests your own leader election or lock under faults.",
+    load: async () => (await import("./commands/race.ts")).runRace,
   },
   lnd: {
     topic: "dropIn",
-    summary: "A simulated lnd.",
+    summary: "Runs one simulated lnd.",
     load: async () => (await import("./commands/lnd.ts")).runLnd,
+  },
+  etcd: {
+    topic: "dropIn",
+    summary: "Runs an etcd-compatible server in memory.",
+    load: async () => (await import("./commands/etcd.ts")).runEtcd,
   },
   lncli: {
     topic: "dropIn",
-    summary: "A client for a simulated or real lnd.",
+    summary: "Calls a simulated or real lnd.",
     load: async () => (await import("./lncli/run-lncli.ts")).runLncliCommand,
   },
   "bitcoin-cli": {
     topic: "dropIn",
     summary: "Mines and sends coins on a lab's chain.",
     load: async () => (await import("./bitcoin-cli/run-bitcoin-cli.ts")).runBitcoinCliCommand,
-  },
-  check: {
-    topic: "check",
-    hasVerdict: true,
-    summary: "Checks that probes, proxies and deployments find the leader.",
-    load: async () => (await import("./commands/check.ts")).runCheck,
-  },
-  fix: {
-    topic: "check",
-    hasVerdict: true,
-    summary: "Fixes the probes of a manifest, a compose file or a script, and prints the patch.",
-    load: async () => (await import("./commands/fix.ts")).runFix,
-  },
-  explain: {
-    topic: "check",
-    summary: "Explains one of check's rules, with a fix and examples.",
-    load: async () => (await import("./commands/explain.ts")).runExplain,
-  },
-  drill: {
-    topic: "check",
-    hasVerdict: true,
-    summary: "Fails your running cluster over once per node, and checks what its clients see.",
-    load: async () => (await import("./commands/drill.ts")).runDrill,
-  },
-  generate: {
-    topic: "routing",
-    summary: "Generates a proxy or Kubernetes configuration that routes to the leader.",
-    load: async () => (await import("./commands/generate.ts")).runGenerate,
-  },
-  proxy: {
-    topic: "routing",
-    summary: "A proxy in front of an lnd cluster that connects clients to the leader only.",
-    load: async () => (await import("./commands/proxy.ts")).runProxy,
-  },
-  scenario: {
-    topic: "simulate",
-    hasVerdict: true,
-    summary: "Runs a scripted sequence of faults and checks the expected outcome.",
-    load: async () => (await import("./commands/scenario.ts")).runScenarioCommand,
-  },
-  race: {
-    topic: "race",
-    hasVerdict: true,
-    summary: "Tests whether two copies of your program can work at once, despite their election.",
-    load: async () => (await import("./commands/race.ts")).runRace,
-  },
-  upgrade: {
-    topic: "upgrade",
-    hasVerdict: true,
-    summary: "Runs a program's tests on two versions of lnd, and lists what the upgrade breaks.",
-    load: async () => (await import("./commands/upgrade.ts")).runUpgrade,
-  },
-  sim: {
-    topic: "simulate",
-    hasVerdict: true,
-    summary: "Simulates hours of a cluster with random faults in seconds, and checks it.",
-    load: async () => (await import("./commands/sim.ts")).runSim,
-  },
-  replay: {
-    topic: "simulate",
-    hasVerdict: true,
-    summary: "Reruns a recorded simulation, and compares the two event by event.",
-    load: async () => (await import("./commands/replay.ts")).runReplay,
-  },
-  timing: {
-    topic: "timing",
-    hasVerdict: true,
-    summary: "Calculates the worst-case outage and split-brain window.",
-    load: async () => (await import("./commands/timing.ts")).runTiming,
-  },
-  "serve-lab": {
-    topic: "states",
-    summary: "Holds nodes in given states on given ports, for tests in any language.",
-    load: async () => (await import("./commands/serve-lab.ts")).runServeLab,
-  },
-  link: {
-    topic: "faults",
-    summary: "Injects faults between any two programs, such as a real lnd and a real etcd.",
-    load: async () => (await import("./commands/link.ts")).runLink,
   },
   doctor: {
     topic: "setup",
@@ -175,7 +219,7 @@ export const commands = {
   },
   completion: {
     topic: "setup",
-    summary: "Prints a script that completes commands and flags in bash, zsh and fish.",
+    summary: "Prints a completion script for bash, zsh or fish.",
     load: async (): Promise<Command> =>
       (await import("./commands/completion.ts")).completionCommand(listCommands()),
   },
@@ -184,40 +228,8 @@ export const commands = {
     summary: "Prints leaderlab's version.",
     load: async () => (await import("./commands/version.ts")).runVersion,
   },
-  kill: labCommand("kill", "nodes"),
-  stop: labCommand("stop", "nodes"),
-  start: labCommand("start", "nodes"),
-  restart: labCommand("restart", "nodes"),
-  pause: labCommand("pause", "nodes"),
-  resume: labCommand("resume", "nodes"),
-  fault: labCommand("fault", "faults"),
-  faults: labCommand("faults", "faults"),
-  heal: labCommand("heal", "faults"),
-  points: labCommand("points", "faults"),
-  "fail-at": labCommand("fail-at", "faults"),
-  "withhold-replies": labCommand("withhold-replies", "faults"),
-  invariants: { ...labCommand("invariants", "observe"), hasVerdict: true },
-  time: labCommand("time", "observe"),
-  mine: labCommand("mine", "chain"),
-  fund: labCommand("fund", "chain"),
-  "set-fee-rate": labCommand("set-fee-rate", "chain"),
-  pay: labCommand("pay", "payments"),
-  "create-invoice": labCommand("create-invoice", "payments"),
-  "lookup-invoice": labCommand("lookup-invoice", "payments"),
-  "settle-invoice": labCommand("settle-invoice", "payments"),
-  "cancel-invoice": labCommand("cancel-invoice", "payments"),
-  "expire-invoice": labCommand("expire-invoice", "payments"),
-  "fail-next-payment": labCommand("fail-next-payment", "payments"),
   "stop-peer": { replacedBy: "stop PEER", load: loadLabCommand("stop-peer") },
   "start-peer": { replacedBy: "start PEER", load: loadLabCommand("start-peer") },
-  status: { ...labCommand("status", "lab"), verdictFlag: "--strict" },
-  down: labCommand("down", "lab"),
-  calls: labCommand("calls", "lab"),
-  "add-peer": labCommand("add-peer", "peers"),
-  "remove-peer": labCommand("remove-peer", "peers"),
-  "set-node": labCommand("set-node", "peers"),
-  "open-channel": labCommand("open-channel", "peers"),
-  "close-channel": labCommand("close-channel", "peers"),
   "etcd-stop": { replacedBy: "stop etcd", load: loadLabCommand("etcd-stop") },
   "etcd-start": { replacedBy: "start etcd", load: loadLabCommand("etcd-start") },
 } satisfies { readonly [name: string]: CommandEntry };

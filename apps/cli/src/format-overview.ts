@@ -1,24 +1,52 @@
-import { helpWidth } from "./command-line/format-help.ts";
-import { helpSections, listCommands } from "./command-table.ts";
-import { wrapColumns } from "./terminal/wrap-columns.ts";
+import { type commands, findCommand, listCommands, topics } from "./command-table.ts";
 
-/** The column where the commands of a topic start. */
-const commandColumn = 28;
+/** The commands that a new user needs first, for each of the three uses. */
+const commonCommands: { readonly [heading: string]: readonly (keyof typeof commands)[] } = {
+  "Develop an app": ["up", "pay", "create-invoice", "status", "down"],
+  "Learn how a cluster fails": ["kill", "fault", "scenario", "timing"],
+  "Check probes and proxies": ["check", "generate", "drill"],
+};
+
+const usage = "Usage: leaderlab <command> [flags]";
 
 /** Formats the output of `leaderlab --help`. */
 export function formatOverview(): string {
-  const commands = listCommands();
-  const sections = Object.entries(helpSections).map(([heading, topics]) => {
-    const lines = Object.entries(topics).map(([topic, label]) => {
-      const names = commands.filter((entry) => entry.topic === topic).map(({ name }) => name);
-      return wrapColumns(`  ${label}`.padEnd(commandColumn) + names.join(", "), helpWidth);
-    });
-    return [heading, ...lines].join("\n");
-  });
-  return `Usage: leaderlab <command> [flags]
+  return `leaderlab runs a simulated lnd, alone or as a cluster, that fails on demand.
 
-${sections.join("\n\n")}
+${usage}
 
-Start with \`leaderlab up\`. \`leaderlab help <command>\` shows a command's flags.
+Examples
+  leaderlab up --dir .lab            Start a funded node for your app.
+  leaderlab scenario killed-leader   Watch a standby take over.
+  leaderlab check ./my-chart         Check a deployment's probes and proxy.
+
+${formatSections(Object.entries(commonCommands))}
+
+\`leaderlab help --all\` describes every command.
+\`leaderlab help <command>\` shows a command's flags.
 `;
+}
+
+/** Formats the output of `leaderlab help --all`. */
+export function formatAllCommands(): string {
+  const sections = Object.entries(topics).map(([topic, heading]): Section => {
+    const entries = listCommands().filter((entry) => entry.topic === topic);
+    return [heading, entries.map(({ name }) => name)];
+  });
+  return `${usage}
+
+${formatSections(sections)}
+
+\`leaderlab help <command>\` shows a command's flags.
+`;
+}
+
+type Section = readonly [heading: string, names: readonly string[]];
+
+function formatSections(sections: readonly Section[]): string {
+  const width = Math.max(...sections.flatMap(([, names]) => names.map(({ length }) => length)));
+  const formatRow = (name: string) => `  ${name.padEnd(width)}  ${findCommand(name)?.summary}`;
+  return sections
+    .map(([heading, names]) => [heading, ...names.map(formatRow)].join("\n"))
+    .join("\n\n");
 }

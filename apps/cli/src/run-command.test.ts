@@ -10,9 +10,9 @@ import { createFakeTerminal, runAt, startAt } from "./testing/fake-terminal.ts";
 test("a mistyped command or flag is refused with the one that was probably meant", async () => {
   const refused = {
     chekc:
-      'leaderlab: unknown command "chekc"; did you mean check? `leaderlab help` lists all commands\n',
+      'leaderlab: unknown command "chekc"; did you mean check? `leaderlab help --all` lists all commands\n',
     "--verison":
-      'leaderlab: unknown flag "--verison"; did you mean version? `leaderlab help` lists all commands\n',
+      'leaderlab: unknown flag "--verison"; did you mean version? `leaderlab help --all` lists all commands\n',
     "check -lint-only x":
       "leaderlab check: unknown flag -lint-only; did you mean --lint-only? `leaderlab check --help` lists all flags\n",
     "up --nodes=two":
@@ -63,9 +63,9 @@ test("a mistyped flag of etcd or lnd is refused in their words, and then the rig
 test("without a command, the last line says what is missing", async () => {
   assert.match(
     (await runAt([])).stderr,
-    /^Usage: leaderlab .*\n\nleaderlab: a command is required\n$/s,
+    /^leaderlab runs .*\n\nleaderlab: a command is required\n$/s,
   );
-  const unknown = /^Usage: leaderlab .*\n\nleaderlab: unknown command "nosuch"\n$/s;
+  const unknown = /^leaderlab runs .*\n\nleaderlab: unknown command "nosuch"\n$/s;
   assert.match((await runAt(["nosuch"])).stderr, unknown);
 });
 
@@ -102,7 +102,7 @@ test("each spelling of --version and --help exits with 0; a missing command with
   }
   for (const flag of ["--help", "-h", "help"]) {
     const { stdout, ending } = await runAt([flag]);
-    assert.match(stdout, /^Usage: leaderlab <command> \[flags\]\n\nDevelop without a real lnd/);
+    assert.match(stdout, /^leaderlab runs .*\n\nUsage: leaderlab <command> \[flags\]\n/);
     assert.deepEqual(ending, { code: 0 });
   }
   assert.deepEqual((await runAt([])).ending, { code: 2 });
@@ -162,7 +162,7 @@ test("the script for fish has each flag with its values and the first sentence o
   const of = (command: string) =>
     `complete -c leaderlab -n '__fish_seen_subcommand_from ${command}'`;
   for (const line of [
-    "complete -c leaderlab -n __fish_use_subcommand -f -a kill",
+    "complete -c leaderlab -n __fish_use_subcommand -f -a down -d 'Stops the whole lab.'",
     `${of("up")} -l db -x -a 'etcd postgres' -d 'etcd or postgres: where the nodes store their state.'`,
     `${of("upgrade")} -l quiet -s q -d 'Hide the program\\'s output, which otherwise goes to stderr.'`,
     `${of("sim")} -l seed -r -d 'The seed.'`,

@@ -1,7 +1,7 @@
 import { quoteInput } from "@leaderlab/options";
 import { InputError } from "./command-line/usage-error.ts";
 import { findCommand, listCommands } from "./command-table.ts";
-import { formatOverview } from "./format-overview.ts";
+import { formatAllCommands, formatOverview } from "./format-overview.ts";
 import { reportError } from "./report-error.ts";
 import { createEscapingTerminal } from "./terminal/escaping-terminal.ts";
 import { createMaskingTerminal } from "./terminal/masking-terminal.ts";
@@ -52,9 +52,10 @@ export async function runCommand(
     return runCommand(args.includes("--json") ? ["version", "--json"] : ["version"], rawTerminal);
   }
   const subject = name === "help" ? parseInvocation(args).name : undefined;
-  if (subject !== undefined) return runCommand([subject, "--help"], rawTerminal);
+  if (subject !== undefined && subject !== "--all")
+    return runCommand([subject, "--help"], rawTerminal);
   if (name === "--help" || name === "-h" || name === "help") {
-    terminal.out(formatOverview());
+    terminal.out(args.includes("--all") ? formatAllCommands() : formatOverview());
     return { code: 0 };
   }
   try {
@@ -77,7 +78,7 @@ async function rejectUnknownCommand(name: string | undefined, terminal: Terminal
   const hint = name === undefined ? "" : didYouMean(name.replace(/^-+/, ""), names);
   if (hint === "") terminal.err(`${formatOverview()}\n`);
   if (name === undefined) throw new InputError("a command is required");
-  const advice = hint && `${hint} \`leaderlab help\` lists all commands`;
+  const advice = hint && `${hint} \`leaderlab help --all\` lists all commands`;
   throw new InputError(
     `unknown ${name.startsWith("-") ? "flag" : "command"} ${quoteInput(name, "in the first argument")}${advice}`,
   );
