@@ -12,6 +12,7 @@ export const listedVersions = [
   "0.4.0",
   "0.5.0",
   "0.6.0",
+  "0.7.0",
 ] as const;
 export type OlderVersion = (typeof listedVersions)[number];
 
@@ -27,6 +28,7 @@ const fileNames: Readonly<Record<OlderVersion, string>> = {
   "0.4.0": "0.4.0",
   "0.5.0": "0.5.0",
   "0.6.0": "0.6.0",
+  "0.7.0": "0.7.0",
 };
 
 /** A version's public surface: exported values by module, flags by command, and playground API routes. */
