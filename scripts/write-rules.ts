@@ -48,7 +48,7 @@ ${parts.join("\n")}`;
 }
 
 const weightNames = {
-  unjudged: "not judged. The report says how to supply it, and a comment can vouch for it",
+  unjudged: "not judged. The report says how to supply the missing input",
   note: "a note",
   warning: "a warning",
   error: "an error",
@@ -59,7 +59,7 @@ const severityNames = { error: "Error", warning: "Warning", note: "Note" };
 function section(id: RuleId): string {
   const { title, severity, reason, advice } = ruleTable[id];
   // The terminal prints the advice as plain text, so its lncli commands have no backticks.
-  const text = (advice || reason).replace(/timeout \d+ lncli .*?(?=\)|\.(?: |$))/g, "`$&`");
+  const text = (advice || reason).replace(/lncli (?:state|getinfo) .*?(?=\)|\.(?: |$))/g, "`$&`");
   return `### ${id}: ${title}\n\n${severityNames[severity]}. ${toMarkdown(text)}\n`;
 }
 

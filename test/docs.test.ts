@@ -6,9 +6,10 @@ import type { Command } from "../apps/cli/src/command-line/command-line.ts";
 import { listVisibleFlags } from "../apps/cli/src/command-line/flag.ts";
 import { commands } from "../apps/cli/src/command-table.ts";
 import { runAt } from "../apps/cli/src/testing/fake-terminal.ts";
-import { contentsPath, parseContents } from "../scripts/manual/contents.ts";
+import { contentsPath, isGuide, parseContents } from "../scripts/manual/contents.ts";
 import { listExamples } from "../scripts/manual/example-links.ts";
 import { referencePages } from "../scripts/write-reference.ts";
+import { assertShows } from "./harness/sample-output.ts";
 import { temporaryFolder } from "./harness/temporary-folder.ts";
 import { projectFiles, root } from "./tidy/source-files.ts";
 
@@ -59,12 +60,34 @@ test("the table of contents, which is the site's sidebar, lists every page of th
   assert.ok(read("README.md").includes(`(${contentsPath})`), "the README links to it");
 });
 
-test("the README quotes the measured times to a funded cluster", () => {
-  const [section = ""] = /## Starting a lab.*?\n## /s.exec(read("docs/performance.md")) ?? [];
-  const times = section.match(/(?<=\|) [\d.]+ s(?= \|)/g) ?? [];
-  const [real, , cold] = times.map((time) => time.trim());
-  for (const time of [`take ${real}`, `in **${cold}**`])
-    assert.ok(read("README.md").includes(time), `README.md lacks "${time}"`);
+test("the table of contents lists each guide by its title", () => {
+  const guides = parseContents(read(contentsPath))
+    .flatMap((section) => section.pages)
+    .filter(({ path }) => isGuide(path));
+  assert.deepEqual(
+    guides.map(({ title }) => `# ${title}`),
+    guides.map(({ path }) => read(path).split("\n")[0]),
+  );
+});
+
+/** Returns the table rows that have more or fewer cells than their table's header. */
+function findRaggedRows(text: string): readonly string[] {
+  // GitHub splits cells at every unescaped bar, even inside backticks.
+  const countCells = (row: string) => row.trim().split(/(?<!\\)\|/).length;
+  const tables = withoutCode(text).match(/^ *\|.*(?:\n.*\S.*)*/gm) ?? [];
+  return tables.flatMap((table) => {
+    const [header = "", ...rows] = table.split("\n");
+    return rows.filter((row) => countCells(row) !== countCells(header));
+  });
+}
+
+test("every row of a table has as many cells as its header", () => {
+  const sample = "| a | b |\n|---|---|\n| 1 \\| 2 | 3 |\n| `1 | 2` | 3 |\n| 1 |\ntext\n\ntext\n";
+  assert.deepEqual(findRaggedRows(sample), ["| `1 | 2` | 3 |", "| 1 |", "text"]);
+  assert.deepEqual(
+    pages.flatMap(({ path, text }) => findRaggedRows(text).map((row) => `${path}: ${row}`)),
+    [],
+  );
 });
 
 test("every file in examples/ is included by a page", () => {
@@ -94,25 +117,18 @@ test("every flag in a documented command line exists, in its preferred spelling"
   assert.deepEqual(unknown, []);
 });
 
-/** Returns the lines of the sample output that follows a command on a page. `…` marks an omission. */
-function readSampleOutput(page: string, command: string): readonly string[] {
+/** Returns the sample output that follows a command on a page. */
+function readSampleOutput(page: string, command: string): string {
   const text = read(page);
   assert.ok(text.includes(command), `${page} does not have ${command}`);
-  const blocks = [...text.slice(text.indexOf(command)).matchAll(/\n\n```\n(.*?)\n```/gs)];
-  const parts = (blocks[0]?.[1] ?? "").split(/[\n…]/).filter((part) => part.trim() !== "");
-  assert.notDeepEqual(parts, []);
-  return parts;
-}
-
-function assertPrints(stdout: string, parts: readonly string[]): void {
-  for (const part of parts) assert.ok(stdout.includes(part), `${part}\nis not in\n${stdout}`);
+  return /\n\n```\n(.*?)\n```/s.exec(text.slice(text.indexOf(command)))?.[1] ?? "";
 }
 
 test("the outage in docs/guides/scenarios.md prints what the page shows, and so does its fix", async () => {
   const [page, example] = ["docs/guides/scenarios.md", "examples/scenarios/last-night.yaml"];
   const outage = await runAt(["scenario", "run", join(root, example)]);
   assert.deepEqual(outage.ending, { code: 1 });
-  assertPrints(outage.stdout, readSampleOutput(page, "scenario run last-night.yaml\n"));
+  assertShows(outage.stdout, readSampleOutput(page, "scenario run last-night.yaml\n"));
 
   using folder = temporaryFolder();
   const fixed = join(folder.path, "last-night.yaml");
@@ -122,7 +138,7 @@ test("the outage in docs/guides/scenarios.md prints what the page shows, and so 
 
   // The first run is the worst, and the other 19 would take too long here.
   const search = await runAt(["scenario", "run", fixed, "--phases", "1"]);
-  assertPrints(search.stdout, readSampleOutput(page, "--phases 20").slice(0, 2));
+  assertShows(search.stdout, readSampleOutput(page, "--phases 20").split("\n", 2).join("\n"));
 });
 
 test("the example of scripted etcd clients passes", async () => {
@@ -138,7 +154,7 @@ test("timing prints what docs/guides/timing.md shows for its lnd.conf", async ()
     [limits, limits.split(" ")],
   ] as const) {
     const { stdout } = await runAt(["timing", path, "--simulate=0", ...flags]);
-    assertPrints(
+    assertShows(
       stdout.replace(path, "lnd.conf"),
       readSampleOutput("docs/guides/timing.md", command),
     );

@@ -39,14 +39,24 @@ export function findExamples(files = projectFiles()): readonly Example[] {
 
 /**
  * Extracts the code blocks that name a runner, such as "```js node:test". A tag with a dot is a
- * file name, not a runner.
+ * file name, not a runner. If the page fixes an example with a diff, the result has that fix.
  */
 export function extractExamples({ path, text }: SourceFile): readonly Example[] {
   return [...text.matchAll(/^```(?:ts|js) ([^\s.]+)\n(.*?)^```$/gms)].map((match) => {
-    const [, runner = "", code = ""] = match;
+    const [, runner = "", written = ""] = match;
+    const diff = /^```diff\n(.*?)^```$/ms.exec(text.slice(match.index))?.[1];
+    const code = diff === undefined ? written : applyDiff(written, diff);
     const name = `${path}:${text.slice(0, match.index).split("\n").length}`;
     return { name, runner, code, stem: `examples/${name.replace(/\W+/g, "-")}` };
   });
+}
+
+/** Replaces a diff's removed lines with its added lines, if `code` has them. */
+export function applyDiff(code: string, diff: string): string {
+  const [removed = "", added = ""] = [/^-(.*\n)/gm, /^\+(.*\n)/gm].map((pattern) =>
+    [...diff.matchAll(pattern)].map(([, line]) => line).join(""),
+  );
+  return removed === "" ? code : code.replace(removed, () => added);
 }
 
 /**

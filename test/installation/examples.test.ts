@@ -11,6 +11,7 @@ import { type Example, findExamples, writeExamples } from "../embedding/document
 import { needs, parts } from "../harness/required-part.ts";
 import type { InstalledCopy } from "./installed-copy.ts";
 import { installWithExamples, runExamples } from "./installed-examples.ts";
+import { testReadme } from "./readme.ts";
 
 const examples = findExamples();
 const oldExamples = listOldExamples();
@@ -74,7 +75,13 @@ test("the examples of every release are strict TypeScript, with the types of all
   assert.equal(code, 0, output);
 });
 
-// An installation is expensive, so the compatibility tests share this one.
-for (const register of [testOldPrograms, testOldCommandLines, testOldLabCommands, testOldRoutes]) {
+// An installation is expensive, so the README and the compatibility tests share this one.
+for (const register of [
+  testReadme,
+  testOldPrograms,
+  testOldCommandLines,
+  testOldLabCommands,
+  testOldRoutes,
+]) {
   register(() => copy, { ...needed, timeout });
 }

@@ -81,7 +81,7 @@ export function YourClusterScreen({ hash }: { hash: string }) {
               ? "a Postgres that stays reachable"
               : "that lnd keeps its data in etcd"}
             , and neither the watchdog nor the fence. <a href="#lesson=frozen">A lesson</a> shows
-            the fence, and the manual's “From one node to a cluster” installs both.
+            the fence, and the manual's “Turn your node into a cluster” installs both.
           </p>
         )}
       </main>

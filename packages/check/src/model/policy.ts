@@ -46,7 +46,7 @@ const describeConsequences = (kind: string) =>
 export const policy: readonly PolicyRow[] = [
   {
     weight: "unjudged",
-    text: "Anything that rests on a file, flag, address or image that was not read",
+    text: "Anything that depends on a file, flag, address or image that was not read",
     applies: ({ uncertainty }) => uncertainty !== undefined && "unread" in uncertainty,
   },
   {
@@ -56,7 +56,7 @@ export const policy: readonly PolicyRow[] = [
   },
   {
     weight: "warning",
-    text: "Lasting harm only under a condition that the files do not settle, which the finding names",
+    text: "Lasting harm, but only under a condition that the files do not determine. The finding names that condition",
     applies: ({ uncertainty }) => uncertainty !== undefined,
   },
   {
@@ -66,7 +66,7 @@ export const policy: readonly PolicyRow[] = [
   },
   {
     weight: "error",
-    text: `Your own standard: ${describeConsequences("breach")}, with \`--command\`, \`--url\`, \`--contract\`, \`--role\` or a contract of the library`,
+    text: `A failed requirement of yours: ${describeConsequences("breach")}, with \`--command\`, \`--url\`, \`--contract\`, \`--role\` or a contract of the library`,
     applies: (impact) => isKind("breach", impact),
   },
 ];

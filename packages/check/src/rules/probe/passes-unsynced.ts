@@ -9,7 +9,7 @@ export const passesUnsynced: CheckRule = {
   reason:
     "lnd is in SERVER_ACTIVE before it has caught up with its chain: it then misses channels that were closed, and payments fail. Only GetInfo says whether it is synced. This rule applies to the contract synced.",
   advice: ({ commands }) =>
-    `Ask for both: ${commands.getinfo} | grep -q '"synced_to_chain": *true'.`,
+    `Check that the node is synced: ${commands.getinfo} | grep -q '"synced_to_chain": *true'.`,
   example: {
     wrong: "lncli state | grep -q SERVER_ACTIVE",
     right: `lncli getinfo | grep -q '"synced_to_chain": *true'`,

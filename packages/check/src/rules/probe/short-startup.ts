@@ -9,7 +9,7 @@ export const shortStartup: CheckRule = {
   id: "PROBE007",
   family: "probe",
   impact: { consequence: "no-recovery" },
-  title: "a startup budget that is shorter than a standby's wait",
+  title: "a startup probe that gives up while a standby is still waiting",
   reason:
     "A startup probe may fail failureThreshold times, periodSeconds apart; then the container is killed. A standby may wait for its election forever, so a startup probe that waits for SERVER_ACTIVE kills it when the budget ends, however long it is.",
   advice: ({ commands }) =>

@@ -8,7 +8,7 @@ export const stopsAtRpcActive: CheckRule = {
   id: "PROBE014",
   family: "probe",
   impact: { consequence: "no-recovery" },
-  title: "a wait for RPC_ACTIVE that does not end at SERVER_ACTIVE",
+  title: "a wait that accepts RPC_ACTIVE, but not SERVER_ACTIVE",
   reason:
     "lnd is in RPC_ACTIVE while it syncs to the chain, and then stays in SERVER_ACTIVE. A node that is already synced can pass through between two polls, and a loop that waits for RPC_ACTIVE then never ends.",
   advice: adviseCheck,

@@ -9,7 +9,7 @@ export const outdatedLeader: CheckRule = {
     consequence: "no-recovery",
     uncertainty: { condition: "your update procedure does not delete the leader's pod" },
   },
-  title: "a rolling update that leaves the leader's pod",
+  title: "a rolling update that never replaces the leader's pod",
   reason:
     "The update replaces every standby, and then waits for one of them to be ready. That only happens when the old leader is gone.",
   advice:

@@ -13,7 +13,7 @@ export const partitionOverlap: CheckRule = {
   reason:
     "A leader that loses etcd notices at its next health check, and its shutdown then waits up to 65 s for etcd, or longer if it has channels. Its lease can expire after two thirds of the TTL. The figure is the worst run of the search that `leaderlab timing` uses, with lnd's data in etcd.",
   advice:
-    "A longer cluster.leader-session-ttl shortens it, but slows down failover after a crash. A shorter healthcheck.leader.interval also shortens it, but causes more needless failovers after short outages. `leaderlab timing --max-overlap` suggests values.",
+    "A longer cluster.leader-session-ttl shortens the overlap, but slows down failover after a crash. A shorter healthcheck.leader.interval also shortens it, but causes more needless failovers after short outages. `leaderlab timing --max-overlap` suggests values.",
   example: {
     wrong: "cluster.leader-session-ttl=180",
     right: "cluster.leader-session-ttl=180\nhealthcheck.leader.interval=45s",

@@ -60,7 +60,8 @@ export const labRoutes = [
     },
   }),
   route("POST /api/peers", {
-    summary: "Adds a peer with a new wallet. A stored lab keeps it, and funds it above height 0.",
+    summary:
+      "Adds a peer with a new wallet. A stored lab keeps it, and funds it unless the chain is empty.",
     body: z.object({
       name: z.string('a name, such as "bob"').describe("Made of a-z, 0-9, _ and -."),
       ...nodeSettings,

@@ -1,0 +1,44 @@
+import assert from "node:assert/strict";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { type TestOptions, test } from "node:test";
+import { applyDiff } from "../embedding/documented-examples.ts";
+import { assertShows } from "../harness/sample-output.ts";
+import { root } from "../tidy/source-files.ts";
+import type { InstalledCopy } from "./installed-copy.ts";
+
+const readme = readFileSync(join(root, "README.md"), "utf8");
+const blocks = [...readme.matchAll(/^```(\w*).*\n([\s\S]*?)^```$/gm)].map(
+  ([, language = "", text = ""]) => ({ language, text }),
+);
+const readBlock = (language: string) =>
+  blocks.find((block) => block.language === language)?.text ?? assert.fail(language);
+
+/**
+ * Registers a test that follows the README in an installed package, and compares each command's
+ * output with the block below it. The npm commands have tests of their own.
+ */
+export function testReadme(getCopy: () => InstalledCopy, options: TestOptions): void {
+  test("the README's commands print what it shows", options, async (t) => {
+    const copy = getCopy();
+    const folder = join(copy.folder, "readme");
+    const run = (command: string) => copy.runIn(folder, "sh", "-c", command);
+    mkdirSync(folder);
+    const code = readBlock("js");
+    assert.notEqual(applyDiff(code, readBlock("diff")), code, "the fix must apply to the test");
+    writeFileSync(join(folder, /Save this as `(.*?)`/.exec(readme)?.[1] ?? assert.fail()), code);
+    const down = /`(npx .* down .*?)`/.exec(readme)?.[1] ?? assert.fail();
+    t.after(async () => assert.match((await run(down)).output, /has stopped/));
+
+    const exitCodes: (number | null)[] = [];
+    for (const [index, { language, text }] of blocks.entries()) {
+      if (language !== "sh" || text.startsWith("npm ")) continue;
+      const { code, output } = await run(text);
+      // A new lab picks other ports if the default ones are in use.
+      const maskPorts = (lines: string) => lines.replace(/:\d{4,5} +/g, ":PORT ");
+      assertShows(maskPorts(output), maskPorts(blocks[index + 1]?.text ?? ""));
+      exitCodes.push(code);
+    }
+    assert.deepEqual(exitCodes, [0, 1, 0, 1]);
+  });
+}
