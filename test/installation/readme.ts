@@ -26,8 +26,8 @@ export function testReadme(getCopy: () => InstalledCopy, options: TestOptions): 
     mkdirSync(folder);
     const code = readBlock("js");
     assert.notEqual(applyDiff(code, readBlock("diff")), code, "the fix must apply to the test");
-    writeFileSync(join(folder, /Save this as `(.*?)`/.exec(readme)?.[1] ?? assert.fail()), code);
-    const down = /`(npx .* down .*?)`/.exec(readme)?.[1] ?? assert.fail();
+    writeFileSync(join(folder, /save the test as `(.*?)`/.exec(readme)?.[1] ?? assert.fail()), code);
+    const down = /`(npx [^`]* down .*?)`/.exec(readme)?.[1] ?? assert.fail();
     t.after(async () => assert.match((await run(down)).output, /has stopped/));
 
     const exitCodes: (number | null)[] = [];

@@ -51,7 +51,7 @@ describe("the standard flows", { concurrency: 2 }, () => {
       const { code, output } = await runFlow(flow);
       const [summary = ""] = /^.*: Your app survived .* other faults, .*/m.exec(output) ?? [];
       assert.ok(code === 0 && summary !== "", output);
-      assert.doesNotMatch(output, /Turned off|Late/);
+      assert.doesNotMatch(output, /not turned on|Late/);
       if (flow === "withdrawal") assertShown("failover.md", summary);
     });
   }

@@ -31,7 +31,7 @@ export const labCommands = {
   ),
   stop: createNodeCommand(
     "stop",
-    "Stops a node gracefully, like SIGTERM. A leader resigns; a standby's key stays until its lease expires.\n\nNODE may also be a peer, whose channels become inactive, a member such as etcd-1, or etcd, which stops abruptly and keeps its data.",
+    "Stops a node gracefully, like SIGTERM. The lab keeps running; `leaderlab down` stops all of it. In a cluster, a leader resigns, and a standby's key stays until its lease expires.\n\nNODE may also be a peer, whose channels become inactive. Or it may be etcd, or one member such as etcd-1, which stops abruptly and keeps its data.",
   ),
   start: createNodeCommand(
     "start",

@@ -42,7 +42,7 @@ test("a pass names the faults that were off", async () => {
   assert.equal(
     (await sweepWithdrawal({})).message,
     `Your app survived 4 failovers and 1 other fault, at 2 of its 2 points.
-  Turned off: reboot (the errors of a restarting lnd), stall (a payment that outlasts your app's timeouts), crash (a crash of your app).
+  Optional faults that were not turned on: reboot (the errors of a restarting lnd), stall (a payment that outlasts your app's timeouts), crash (a crash of your app).
   Not tested: outages much longer than 0.1 s, a second fault, and split brain.`,
   );
 });
@@ -56,7 +56,7 @@ test("a failure tells its story, and has its fault, point and findings as fields
   App saw:   SendPaymentV2 was disconnected.
   App then:  TrackPaymentV2 failed with NOT_FOUND "payment isn't initiated".
   Result:    check failed: got 0, expected -500
-  Waited:    10 s. If your app catches up later, raise patience or supply restart.
+  Waited:    10 s. If your app catches up later, raise the option \`patience\`, or set \`restart\`.
   Usual fix: ${usualFixes.trackPayment}
 To replay it, set the option \`only\` to "disconnect before:SendPaymentV2".`,
   );

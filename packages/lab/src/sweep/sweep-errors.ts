@@ -88,7 +88,7 @@ function describeGroup(
   const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);
   const waited = restart
     ? `${formatSeconds(patienceMs)}, and as long again after a restart.`
-    : `${formatSeconds(patienceMs)}. If your app catches up later, raise patience or supply restart.`;
+    : `${formatSeconds(patienceMs)}. If your app catches up later, raise the option \`patience\`, or set \`restart\`.`;
   const rows: [string, string | false][] = [
     [description.fault.kind === "crash" ? "Fault:" : "lnd:", description.cause],
     ["App saw:", description.appSaw],

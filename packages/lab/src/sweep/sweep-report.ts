@@ -53,7 +53,7 @@ export function createReport(
       list(({ hasRefusedNothing }) => hasRefusedNothing),
     ),
     ...note(
-      "Turned off",
+      "Optional faults that were not turned on",
       offKinds.map((kind) => `${kind} (${optionalFaults[kind]})`),
     ),
     ...note("Not tested", [

@@ -10,7 +10,7 @@ export const tooEarly: CheckRule = {
   impact: { consequence: "delay" },
   title: "RPC_ACTIVE is treated like SERVER_ACTIVE",
   reason:
-    "A leader goes from NON_EXISTING or LOCKED through UNLOCKED and RPC_ACTIVE to SERVER_ACTIVE. Only then do calls about channels and payments work; a leader whose wallet is never unlocked stays LOCKED forever. No other node could serve those clients, so this fails a check only if you ask for a contract. If the probe should pass in any state of a leader, check it with --contract leader.",
+    "A leader goes from NON_EXISTING or LOCKED through UNLOCKED and RPC_ACTIVE to SERVER_ACTIVE. Only then do calls about channels and payments work; a leader whose wallet is never unlocked stays LOCKED forever. No other node could serve those clients, so in a file this is only a note. It is an error with --command, --url, --contract or --role. If the probe should pass in any state of a leader, check it with --contract leader.",
   advice: "Accept only SERVER_ACTIVE.",
   example: {
     wrong: "until lncli state | grep -qE 'RPC_ACTIVE|SERVER_ACTIVE'; do sleep 1; done",
