@@ -43,6 +43,11 @@ test("the leaders of etcd, of the proxy and of the nodes are named, and so is th
     ],
     [{ kind: "windowOpened", window: "noLeader", nodes: [] }, "bad: no node serves"],
     [{ kind: "windowOpened", window: "overlap", nodes: ["a", "b"] }, "bad: a and b serve at once"],
+    // The nodes of a closed window need not all have served for all of it.
+    [
+      { kind: "windowClosed", window: "overlap", nodes: ["a", "b", "c"], durationMs: 1500 },
+      "plain: over after 1.50 s: a split brain that involved a, b, c",
+    ],
     [
       { kind: "windowClosed", window: "leaderWithoutKey", nodes: ["a"], durationMs: 1500 },
       "plain: over after 1.50 s: a acts as leader although its election key is gone",

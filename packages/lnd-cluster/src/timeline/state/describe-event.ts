@@ -190,17 +190,20 @@ function describeTime(
 }
 
 function describeWindow({
+  kind,
   window,
   nodes,
 }: {
+  readonly kind: "windowOpened" | "windowClosed";
   readonly window: WindowName;
   readonly nodes: readonly string[];
 }): string {
   const names = nodes.join(" and ");
   if (window === "noLeader") return "no node serves";
-  return window === "overlap"
+  if (window !== "overlap") return `${names} acts as leader although its election key is gone`;
+  return kind === "windowOpened"
     ? `${names} serve at once`
-    : `${names} acts as leader although its election key is gone`;
+    : `a split brain that involved ${nodes.join(", ")}`;
 }
 
 function line(words: string, tone: EventTone = "plain"): EventWords {
