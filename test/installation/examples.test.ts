@@ -43,7 +43,7 @@ const listRunners = (chosen: readonly Example[]) =>
   );
 
 for (const runner of listRunners(examples)) {
-  test(`the examples for ${runner} run as they are written`, {
+  test(`the examples for ${runner} pass`, {
     ...needed,
     timeout,
   }, async () => {

@@ -14,9 +14,15 @@ const blocks = [...readme.matchAll(/^```(\w*).*\n([\s\S]*?)^```$/gm)].map(
 const readBlock = (language: string) =>
   blocks.find((block) => block.language === language)?.text ?? assert.fail(language);
 
+const findInReadme = (pattern: RegExp) =>
+  pattern.exec(readme)?.[1] ?? assert.fail(`the README has nothing that matches ${pattern}`);
+
+/** A new lab picks other ports if the default ones are in use. */
+const maskPorts = (text: string) => text.replace(/:\d{4,5} +/g, ":PORT ");
+
 /**
  * Registers a test that follows the README in an installed package, and compares each command's
- * output with the block below it. The npm commands have tests of their own.
+ * output with the block below it. The npm commands and the course have tests of their own.
  */
 export function testReadme(getCopy: () => InstalledCopy, options: TestOptions): void {
   test("the README's commands print what it shows", options, async (t) => {
@@ -24,21 +30,26 @@ export function testReadme(getCopy: () => InstalledCopy, options: TestOptions): 
     const folder = join(copy.folder, "readme");
     const run = (command: string) => copy.runIn(folder, "sh", "-c", command);
     mkdirSync(folder);
-    const code = readBlock("js");
-    assert.notEqual(applyDiff(code, readBlock("diff")), code, "the fix must apply to the test");
-    writeFileSync(join(folder, /save the test as `(.*?)`/.exec(readme)?.[1] ?? assert.fail()), code);
-    const down = /`(npx [^`]* down .*?)`/.exec(readme)?.[1] ?? assert.fail();
+    const source = readBlock("js");
+    assert.notEqual(applyDiff(source, readBlock("diff")), source, "the fix must apply to the test");
+    writeFileSync(join(folder, findInReadme(/save the test as `(.*?)`/)), source);
+    const down = findInReadme(/`(npx [^`]* down .*?)`/);
     t.after(async () => assert.match((await run(down)).output, /has stopped/));
+    assert.match((await run(findInReadme(/^(npx .* help)$/m))).output, /Usage: leaderlab/);
 
     const exitCodes: (number | null)[] = [];
     for (const [index, { language, text }] of blocks.entries()) {
       if (language !== "sh" || text.startsWith("npm ")) continue;
       const { code, output } = await run(text);
-      // A new lab picks other ports if the default ones are in use.
-      const maskPorts = (lines: string) => lines.replace(/:\d{4,5} +/g, ":PORT ");
       assertShows(maskPorts(output), maskPorts(blocks[index + 1]?.text ?? ""));
       exitCodes.push(code);
     }
+    // `up` and the scenario succeed. The shop's test and the probe's check fail.
     assert.deepEqual(exitCodes, [0, 1, 0, 1]);
+
+    const added = await run("npx --no leaderlab lncli --dir .lab addinvoice 1000");
+    const pay = findInReadme(/`(npx [^`]* pay .*?)`/);
+    const paid = await run(pay.replace("INVOICE", /lnbcrt\w+/.exec(added.output)?.[0] ?? ""));
+    assert.match(paid.output, /alice paid lnd 1,000 sat/);
   });
 }

@@ -83,7 +83,8 @@ export default {
   base,
   outDir,
   title: "leaderlab",
-  description: "Run, break, study and test a leader-elected lnd cluster on a laptop, offline",
+  description:
+    "A simulated lnd, alone or as a leader-elected cluster, that fails when you tell it to",
   head: [["link", { rel: "icon", type: "image/svg+xml", href: `${base}icon.svg` }]],
   appearance: false,
   metaChunk: true,
