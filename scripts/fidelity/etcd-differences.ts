@@ -11,17 +11,17 @@ export const etcdDifferences: Differences = {
   "One member":
     "It leads from the start, without an election. Learners never catch up, so MemberPromote fails. Adding a second voter fails with UNIMPLEMENTED; etcd accepts it and blocks writes until it starts. MoveLeader accepts only the member itself.",
   "Several members":
-    "With `--members`, they share one process, heap, certificate and saved state, and every start bootstraps a new cluster. They have no peer ports, so the peer TLS flags have no effect, and `--name`, `--initial-cluster` and Unix sockets are refused. An added member gets the next free name, and runs only once a program starts it. A wiped member learns that it has already been bootstrapped even if it is partitioned from its peers.",
+    "With `--members`, they share one process, heap, certificate and saved state, and every start bootstraps a new cluster. They have no peer ports, so the peer TLS flags have no effect, and `--name`, `--initial-cluster` and Unix sockets are refused. A member that you add gets the next free name, such as etcd-4, and stays down until you start it. A wiped member learns that it has already been bootstrapped even if it is partitioned from its peers.",
   "Requests in a cluster":
-    "A committed write that exceeds a member's quota raises its NOSPACE alarm and succeeds; etcd stores it too, but may report an error. A new leader delays LeaseTimeToLive until its first commit; etcd may respond from its old state. A lagging member catches up before it checks a newer token; etcd returns `user name is empty` if it has not applied `auth enable`. Removing the last voter is refused even with `--strict-reconfig-check=false`.",
+    "A committed write that exceeds a member's quota raises its NOSPACE alarm and succeeds; etcd stores it too, but may report an error. A new leader delays LeaseTimeToLive until its first commit; etcd may respond from its old state. A lagging member catches up before it validates a recent auth token; a real member that has not yet applied `auth enable` returns `user name is empty`. Removing the last voter is refused even with `--strict-reconfig-check=false`.",
   "Extra limits":
     "A member with 100,000 writes or 256 MiB in progress (less with a small heap) returns `too many requests`, and a leader with that much uncommitted data drops proposals. Transactions nest at most 256 deep, and a JSON body has at most 1,000,000 values.",
   "Graceful stop":
-    "After SIGTERM, open calls continue for up to 1 s. etcd takes 7 s if a client has an open stream, and 1 s if one is merely connected.",
+    "After SIGTERM, `leaderlab etcd` lets open calls continue for up to 1 s. Real etcd takes 7 s if a client has an open stream, and 1 s if one is merely connected.",
   Timing:
     "Leases and simple tokens expire exactly on time; in etcd, a lease is up to 0.5 s late, and a token up to 1 s. A watch gets past events at once, not at the next 100 ms tick, and progress notifications have no jitter.",
   Authentication:
-    "A token with a future index is rejected; etcd waits for that index. RSA keys for JWT need 2048 bits. A login fails if users or roles change during 100 password comparisons in a row. With `--client-cert-auth` and no Accept header, the gateway acts without a user; etcd's acts as the user of the server's certificate.",
+    "A token with a future index is rejected; etcd waits for that index. RSA keys for JWT need 2048 bits. With `--client-cert-auth` and no Accept header, the gateway acts without a user; etcd's acts as the user of the server's certificate.",
   Sorting: "Ties are ordered by key; in etcd, their order is undefined above 12 results.",
   Observers:
     "An election's observer continues even if a compaction removes revisions that it has not read yet; etcd then ends its stream.",

@@ -5,7 +5,7 @@ export const lndDifferences: Differences = {
   Peers:
     "There is no peer protocol, so nodes reach only other simulated nodes. ConnectPeer [ignores the host](reference/payments.md#connect-peers).",
   "Two leaders":
-    "If two leaders share a wallet, the peers connect to the one that last started or paid. Real nodes keep taking the peers from each other, with a backoff. An old leader makes late writes only for payments. Peer connections have no links of their own, so a partition of `NODE:etcd` also keeps the node from noticing that its peers have disconnected.",
+    "If two leaders share a wallet, the peers connect to the one that last started or paid. Real nodes keep taking the peers from each other, with a backoff. An old leader makes late writes only for payments. You cannot inject faults between a node and its peers. Instead, a node that is partitioned from etcd also fails to notice that its peers have disconnected.",
   "Watchdog and fence":
     "The simulated [watchdog](reference/watchdog.md#in-a-lab) has no setting for its start timeout. After a freeze, lnd always runs for 0.5 s before the kill; in a paused virtual machine it can run [much longer](reference/watchdog.md#limits). While the watchdog waits for etcd, a simulated node reports `WAITING_TO_START`, and exits with 1 if it is stopped. The real script has not started lnd at that point, and exits with 0. The simulated fence waits 3 s for the old leader only if the lab has a watchdog too, and the real one always does.",
   "Chain backend":
@@ -15,7 +15,7 @@ export const lndDifferences: Differences = {
   "A failover at a point":
     "[`fail-at` and a sweep](reference/sweep.md#points) skip the wait for the lease and the successor's startup, so the outage lasts about 0.1 s unless you set `outage`. A real cluster is down for seconds or minutes.",
   "Other faults at a point":
-    "A [`reboot`](reference/sweep.md#faults) answers with lnd's startup errors, but the node keeps running, and its port never closes. After a `disconnect`, lnd always knows that the caller has gone, and a second request never overtakes the first. Real lnd guarantees neither, which can [cost a payment](guides/failover.md#when-a-refund-is-safe). The fault is not played for `SettleInvoice` and `CancelInvoice`, which real lnd also finishes without their caller.",
+    "A [`reboot`](reference/sweep.md#faults) answers with lnd's startup errors, but the node keeps running, and its port never closes. After a `disconnect`, the simulated node always notices that the caller has gone, and carries out the interrupted call before your app's retry. Real lnd guarantees neither, which can [cost a payment](guides/failover.md#when-a-refund-is-safe). That fault is not injected into `SettleInvoice` and `CancelInvoice`, which real lnd also finishes without their caller.",
   "Chain notifier":
     "RegisterConfirmationsNtfn and RegisterSpendNtfn stay open after their event. lnd ends them with status OK 144 blocks later.",
   Databases:
@@ -23,21 +23,21 @@ export const lndDifferences: Differences = {
   "Calls to etcd":
     "Outside the start, the shutdown and GetInfo, a node makes fewer reads than lnd, over three connections instead of six.",
   Postgres:
-    "Transactions have fewer statements than lnd's, so a restart of Postgres under traffic shuts a node down with a different probability. `nativesql_kv` holds all of native SQL's invoices and payments, and the graph stays in `channeldb_kv`. The built-in Postgres (PGlite) runs one transaction at a time.",
+    "Transactions have fewer statements than lnd's, so a restart of Postgres under traffic shuts a node down with a different probability. With `--db.use-native-sql`, invoices and payments are in one key-value table, `nativesql_kv`, instead of lnd's relational tables, and the graph stays in `channeldb_kv`. The built-in Postgres (PGlite) runs one transaction at a time.",
   "Postgres DSNs":
     "Kerberos and OAuth are not supported. `channel_binding=require` acts like `prefer`, and `sslsni` and the protocol versions have no effect. A URL may list several IPv6 addresses, which lnd 0.21 refuses. Errors hide the password, and those about certificates are shorter.",
   Startup:
-    "Nodes in labs, tests and version 1 scenarios start much faster than lnd, unless they have `--sim.kdf-time=2.4s`. In predictions and in `leaderlab lnd` with an election, they have [lnd's costs](#startup-costs). With `--noseedbackup`, the first key derivation comes before UNLOCKED instead of after it.",
+    "Nodes in labs, tests and version 1 scenarios start much faster than lnd, unless they have `--sim.kdf-time=2.4s`. In `timing`, `check`, `sim`, version 2 scenarios and `leaderlab lnd` with leader election, they take [as long as lnd](#startup-costs). With `--noseedbackup`, the first key derivation comes before UNLOCKED instead of after it.",
   "etcd lost during a start":
     "Once its wallet is loaded, a starting node gives up at the first 30 s timeout, with a shorter message. lnd can keep going through more than three such timeouts.",
   "Health checks":
-    "Only the leader check runs. With an interval of 0 it runs continuously; by its source, lnd panics.",
+    "Only the leader check runs. With an interval of 0, it runs continuously. Judging by its source, real lnd would panic.",
   Wallet:
     "Passwords are hashed at a lower scrypt cost than lnd's. InitWallet refuses an extended key and watch-only accounts, and an existing seed does not rescan the chain. The only account besides the default one is `imported`, for ImportTapscript. Coin leases, labels, imported scripts and changes to the node announcement are kept by the lab, not in the database.",
   Signer:
     "Schnorr signatures are valid, but not byte for byte lnd's. Without `key_loc`, SignOutputRaw finds only the keys of the wallet's addresses and about the last 250 derived keys. DeriveSharedKey searches 200 keys of a family. Some errors, such as for a malformed transaction, are worded differently.",
   Files:
-    "A node does not write lnd's log files, and GetDebugInfo returns the last 1,000 lines. In a stored lab's cluster, its `db.backend` is `shared`, which lnd does not have. It [never overwrites a real node's files](reference/simulated-lnd.md#a-nodes-files).",
+    "A node does not write lnd's log files, and GetDebugInfo returns the last 1,000 lines. In a stored lab's cluster, it reports `db.backend` as `shared`, a value that lnd does not have. A node [never overwrites a real node's files](reference/simulated-lnd.md#a-nodes-files).",
   gRPC: "Only the first 64 KiB of a message are read before the state and macaroon checks. A client that offers only HTTP/1.1 is rejected during the TLS handshake, not after it.",
   REST: "A body has at most 1,000,000 JSON values. Of several invalid query parameters, the error names the first, not a random one. `--http-header-timeout` applies only to a connection's first request. SubscribeState ends without the error line that lnd often sends.",
   "Integer overflow":
@@ -56,7 +56,7 @@ export const paymentDifferences: Differences = {
   "Offline nodes":
     "An HTLC is resolved only while its payer and payee (or their successors) run, or on chain. A channel to an offline peer is never disabled in the graph; lnd disables it after 20 minutes.",
   "Repeated forwards":
-    "An interceptor gets [a repeat](reference/payments.md#repeated-forwards) of an HTLC only while the outgoing HTLC is pending. Without an interceptor, a reconnect never fails an HTLC that is close to its expiry. Every version offers HTLCs on chain, which lnd does in this way only since 0.20.2 and 0.21.1. If the interceptor fails or settles a repeat and the payer then restarts, the outgoing HTLC stays pending, whatever the payee does.",
+    "An interceptor gets [a repeat](reference/payments.md#repeated-forwards) of an HTLC only while the outgoing HTLC is pending. Without an interceptor, a reconnect never fails an HTLC that is close to its expiry. Every simulated version offers pending HTLCs to the interceptor again after a force close; real lnd behaves this way only since 0.20.2 and 0.21.1. If the interceptor fails or settles a repeat and the payer then restarts, the outgoing HTLC stays pending, whatever the payee does.",
   "After a force close":
     "The other side still accepts payments for the channel until the close is final or it disconnects. lnd disconnects a minute after the first unanswered HTLC, and may leave later ones in flight.",
   "After a restart":
@@ -73,7 +73,7 @@ export const channelDifferences: Differences = {
     "A close above the funder's fee limit is refused, and the channel stays open; in lnd the negotiation breaks off. With rbf-coop-close, only the closing side publishes a transaction; in lnd its peer does too, if it can pay the fee. Between different lnd versions, the closing side decides when the close is final.",
   "Force closes":
     "Taproot commitments are spent by key path, so their claims show no preimage. A node that has settled an HTLC waits for its offline peer even past the expiry; lnd force closes shortly before. When a dust HTLC fails, the rest of its route fails too; in lnd the invoice stays `ACCEPTED`.",
-  Sweeps:
+  "On-chain sweeps":
     "They confirm in the next block, so their fee rate never rises, and `--sweeper.*` has no effect. Nodes react to each block before the next is mined; a real node's sweep during `generate 150` needs one more block.",
   Backups:
     "They contain no keys, so they restore only channels of the same lab, and a real lnd cannot use them.",
@@ -87,9 +87,9 @@ export const bitcoindDifferences: Differences = {
     "There are no peers, no ZMQ and no cookie file, and `addnode` has no effect. A real lnd cannot use the chain as a backend, and Core Lightning is untested.",
   Fees: "The estimate for every target is the lab's fee rate, 1 sat/vbyte by default; bitcoind has none on regtest. The minimum relay fee is 1 sat/vbyte, not 0.1. A block takes up to 2,000 transactions, oldest first.",
   Wallets:
-    'The wallet `""` owns the blocks that the lab mines, at first 5,000 BTC or more, and serves every request until you create another. `listwallets` omits it, so that a set-up script goes on to create its own. With `--empty`, it serves only `getnewaddress` and `-generate` until it has an address or coins. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused.',
+    'The wallet `""` owns the blocks that the lab mines, at first 5,000 BTC or more, and serves every request until you create another. `listwallets` omits it, so that a set-up script goes on to create its own. With `--empty`, calls that name no wallet fail with `No wallet is loaded` until this wallet has coins, or an address from `getnewaddress` or `-generate`. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused.',
   Faucet:
-    "On an empty chain, `leaderlab fund` first mines 100 blocks. If mature coins fall short, it and the default wallet spend immature rewards, which makes that block invalid for other programs. Mine 100 blocks before you take 50 BTC or more.",
+    "On an empty chain, `leaderlab fund` first mines 100 blocks. If there are too few mature coins, `fund` and the default wallet spend immature block rewards. Software that validates blocks will reject the resulting block. Mine 100 blocks before you take 50 BTC or more.",
   "Raw transactions":
     "`sendrawtransaction` and lnd's PublishTransaction run scripts, but refuse OP_CODESEPARATOR, reserved opcodes, taproot annexes and more than 250 signatures in an input. `sendrawtransaction` also refuses version 3. Only sweeps and rbf-coop-close transactions can be replaced. Signature operations do not count towards the size.",
   Results:

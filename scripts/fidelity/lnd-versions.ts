@@ -8,7 +8,7 @@ export function renderLndVersions(): string {
   const election = Object.values(electionChanges).filter(({ isSimulated }) => isSimulated);
   const notSimulated = Object.values(versionChanges).filter(({ isSimulated }) => !isSimulated);
   return `Choose a version from 0.17 to 0.21 with \`up --lnd-version\`, \`startLab({ lndVersion })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
-Patch numbers count, and a version without one means 0.17.5, 0.18.5, 0.19.3, 0.20.1 or 0.21.0.
+You can name a patch release, such as 0.18.2. A version without a patch number means 0.17.5, 0.18.5, 0.19.3, 0.20.1 or 0.21.0.
 The facts come from lnd's release notes and source; no old release was run. \`lncli\` and the database's format are those of master in every version.
 
 A method that a version lacks fails with UNIMPLEMENTED, and its REST route with 404, or 501 if the path exists with another verb.
@@ -24,7 +24,7 @@ ${renderChanges(election)}
 
 ### Changes that are not simulated
 
-Apart from flags and fields, all simulated versions behave alike here, so check these by hand when you upgrade.
+leaderlab has the flags and fields that came with these changes, but does not simulate the change in behaviour. Check them yourself when you upgrade.
 
 ${renderChanges(notSimulated)}`;
 }

@@ -5,20 +5,20 @@ export const scenarioDifferences: Differences = {
   "In memory":
     "There is no TLS, REST, client streaming or bolt. Passwords get a plain hash, so wallets are not protected, and a seed's words are useless elsewhere. An `admin` step has the server's own permissions, and etcd checks a password in no time. Postgres is a model of its locks and transactions.",
   "The simulated network":
-    "Its latency is 0.5 ± 0.25 ms each way, unless `network` sets another. Up to a latency of 1 ms, a keep-alive on an idle connection without faults is answered at once.",
+    "Its latency is 0.5 ± 0.25 ms each way, unless you pass `startCluster` the option `network`. Up to a latency of 1 ms, a keep-alive on an idle connection without faults is answered at once.",
   "On sockets":
-    "While `advance` skips through a calm cluster, etcd's own timers stand still, so no auth token expires and no progress notification is sent. An etcd member exits at once after SIGTERM; in memory it keeps open streams for 7 s, as etcd does. `tableLock` is refused, because the built-in Postgres has one session.",
+    "When `advance` fast-forwards a healthy cluster, etcd's own timers do not run, so auth tokens do not expire and no progress notifications are sent. An etcd member exits at once after SIGTERM; in memory it keeps open streams for 7 s, as etcd does. `tableLock` is refused, because the built-in Postgres has one session.",
   etcd: "Without `--real`, `etcdFlags` may set only `--auth-token-ttl`, `--quota-backend-bytes` and `--max-txn-ops`. With an external etcd, `etcdFlags`, `admin` steps and signals to `etcd` are refused.",
   Postgres:
     "Without `--real`, it starts and stops instantly, so clients never see `the database system is starting up`, and its links take no faults.",
   "With `--real`":
-    "The nodes have no chain, so there are no peers, channels or payments. Also refused are `fence`, `watchdog`, `clockDrift`, `rpcDelay`, `rpcError`, `loss`, `reorder`, `duplicate`, faults on the link of a scripted etcd client, patterns for `deposedWrite`, `knobsTurned` and `stoodStill`, more than 20 nodes, an `lndVersion` other than the binary's, and flags that could name a file, address or network outside the run. Only the invariants `electedInOrder`, `firstInLineLeads` and `proxyReachesLeader` are checked. The `etcd-…` scenarios describe etcd 3.6; 3.4 has no pre-vote by default, and returns some other codes.",
+    "The nodes have no chain, so there are no peers, channels or payments. Also refused are `fence`, `watchdog`, `clockDrift`, `rpcDelay`, `rpcError`, `loss`, `reorder`, `duplicate`, faults on the link of a scripted etcd client, patterns for `deposedWrite`, `knobsTurned` and `stoodStill`, more than 20 nodes, an `lndVersion` other than the binary's, and flags that could name a file, address or network outside the run. Only three [invariants](reference/scenario-results.md#invariants) are checked: the elected node has the oldest key, the node with the oldest key gets elected, and the proxy reaches only a serving node. The `etcd-…` scenarios describe etcd 3.6; 3.4 has no pre-vote by default, and returns some other codes.",
   "With `--compare`":
     "The simulated runs vary key derivation from 1.0 to 4.2 s, a process's start from 0.1 to 2 s, the delay after an `await` up to 0.3 s, and one-way latency from 0.1 to 1 ms. A slower machine shows as a difference in every takeover.",
   "Worst cases":
     '`timing`, `check` and "Your cluster" assume that Postgres is nearby and stays reachable. `check` assumes the takeover of a node without channels, and simulates rollouts with the data in etcd. The search for the worst moment moves only a scenario\'s first fault.',
   "Your cluster":
-    "In its runs, a node that exits is restarted, and an invoice goes to the next ready node every 2 s. A probe that `check` cannot run is assumed to be right. The limits are a round trip of 500 ms, a fault of 900 s, a takeover of 3,600 s, and 600 s for each of lnd's times.",
+    "In its runs, a node that exits is restarted, and an invoice goes to the next ready node every 2 s. A probe that `check` cannot run is assumed to be right. It accepts at most 500 ms for a round trip to etcd, 900 s for a fault, 3,600 s for a takeover, and 600 s for the TTL and for the leader check's interval, timeout and backoff.",
 };
 
 /** How `leaderlab check` models Kubernetes. */

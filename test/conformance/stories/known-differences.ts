@@ -22,7 +22,7 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
   apps: [
     {
       reason:
-        "The estimate is the same for every target. The recording's fee source quotes 2 sat/vbyte for three blocks, to give commitments leaderlab's rate.",
+        "The fee estimate is the same for every confirmation target. In the recording, it was 2 sat/vbyte for a target of three blocks.",
       steps: ["deposits/quote"],
     },
   ],

@@ -26,7 +26,7 @@ export const electionChanges = {
   ),
   structuredElectionLog: simulated(
     "0.19",
-    "The election's log lines have the ID and the elector as attributes, not in the sentence.",
+    "The election's log lines are structured: they end in `cluster_id=ID` or `elector=etcd`.",
   ),
   etcdClient: notSimulated(
     "0.19",

@@ -30,7 +30,7 @@ export const refusalChanges = {
     "0.18.3",
     "An unknown section in lnd.conf stops the start. Before, lnd warned and ignored the rest of the file.",
   ),
-  bumpFeeTarget: notSimulated("0.18.5", "chooses the first fee rate and is no longer a deadline", {
+  bumpFeeTarget: notSimulated("0.18.5", "uses it for the initial fee rate, not the deadline", {
     methods: walletKit("BumpFee"),
     when: "with target_conf",
   }),
