@@ -1,5 +1,5 @@
 import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { type Example, findExamples } from "../embedding/documented-examples.ts";
 import { projectFiles, type SourceFile } from "../tidy/source-files.ts";
 
@@ -33,7 +33,8 @@ export function findHelpers(code: string, files: readonly SourceFile[]): readonl
   const helpers = new Set<SourceFile>();
   for (const text of texts) {
     for (const file of files) {
-      const isNamed = text.includes(file.path.slice(file.path.lastIndexOf("/")));
+      const name = basename(file.path);
+      const isNamed = text.includes(`/${name}`) || text.includes(`"${name}"`);
       if (!isNamed || helpers.has(file) || !file.path.startsWith("examples/")) continue;
       helpers.add(file);
       texts.push(file.text);
