@@ -24,6 +24,7 @@ Drop-in programs are exempt.
   \`pay\` exits with 1 for an invalid invoice too. See also [verdicts](troubleshooting.md#verdicts).
 - Errors go to standard error. With \`--json\`, standard output also gets \`{"kind":"error","error":"…","exitCode":2}\`, unless it already has the report.
 - Ctrl-C or SIGTERM ends a command within 2 s, even if nothing reads its output. \`race\` can wait 5 s for a copy that ignores SIGTERM.
+  \`drill\` waits up to a minute for \`--stop\` to finish, and then runs \`--restore\`.
 - An error [names the position of bad input](troubleshooting.md#secrets-in-errors), and repeats it only if it is harmless.
 - Control characters in values from etcd, files and requests are printed as escapes, except in a piped or redirected patch.
 - A DURATION has a unit: \`250ms\`, \`30s\`, \`1m30s\`, \`24h\`. An AMOUNT is in satoshis, or in bitcoin as in \`0.5btc\`.`;
@@ -42,8 +43,8 @@ export async function renderCommands(): Promise<string> {
   const dropIns = commands.filter(({ line }) => line === undefined);
   const index = Object.entries(topics).flatMap(([topic, heading]) => {
     const links = commands
-      .filter((entry) => entry.topic === topic && entry.line && otherLines.includes(entry.line))
-      .map(({ name }) => `[${name}](#${name})`);
+      .filter((entry) => entry.topic === topic && entry.line !== undefined)
+      .map(({ name }) => `[${name}](#${name in labCommands ? "lab-commands" : name})`);
     return links.length > 0 ? [`- ${heading}: ${links.join(", ")}`] : [];
   });
   const shared = findSharedFlags(otherLines);
@@ -54,7 +55,6 @@ ${generatedBy("write-reference.ts")}
 \`leaderlab help COMMAND\` has more details and examples. In a project or a clone, run \`npx --no leaderlab …\`.
 
 ${index.join("\n")}
-- Control a running lab: [lab commands](#lab-commands)
 - Stand in for etcd, lnd, lncli or bitcoin-cli: [drop-in programs](#drop-in-programs)
 
 ${conventions}
@@ -76,7 +76,7 @@ These keep the originals' flags, output and exit codes. \`--help\` lists the fla
 \`lncli\` and \`bitcoin-cli\` also take a lab's \`--dir\`.
 
 ${table(
-  ["command", "what it is"],
+  ["command", "what it does"],
   dropIns.map(({ name, summary = "" }) => [`\`${name}\``, summary]),
 )}
 

@@ -58,7 +58,7 @@ A body is a JSON object, whatever its \`Content-Type\`. Only \`PUT /api/etcd/dum
 | no body, \`{}\`, \`null\`, \`[]\` or \`""\` | It has no fields. |
 | any other body that is not a JSON object, such as \`blocks=6\` | 400 |
 | a field that the route does not take | 400, except as below |
-| a body field only in its query string | 400 |
+| a field in the query string instead of the body | 400 |
 
 These accept an unknown field beside their own, but print a warning and send a \`Warning\` header: ${codeList(tolerantPaths)}.
 They still refuse one that looks misspelled, such as \`push\` for \`pushed\`.

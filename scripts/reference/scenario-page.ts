@@ -41,6 +41,11 @@ After \`stop\` or \`kill\`, a node stays down until a \`start\`, even with \`sup
 ### etcd clients
 
 An \`etcd\` step sends its request as the client that \`by\` names, to the member that \`at\` names. It does not wait for the response, so use \`await\`.
+
+- \`deadline\` is the timeout of each attempt: 30 s by default, or 24 h for a \`lock\`. \`attempts\` is the maximum number of attempts, 1 by default.
+- A \`put\` with \`expects\` writes only if the key still has that value. Otherwise, \`found\` in the \`etcdAnswered\` event has the actual value.
+- A \`put\` with \`fencedBy\` writes only if the client still holds that lock. Otherwise, the event has \`isFencedOff: true\`.
+
 Most built-in scenarios named \`etcd-…\` show what such clients see when a member dies, hangs or is partitioned.
 
 <details><summary>A paused worker whose write is fenced off</summary>
@@ -55,7 +60,7 @@ Most built-in scenarios named \`etcd-…\` show what such clients see when a mem
 |---|---|---|
 | \`lnd-1\` | A leader resigns. | its certificate and macaroons, but not the database |
 | \`etcd\` | It refuses new calls at once, and exits after 7 s if a client has a stream open. Every member gets the signal. | all keys, leases and users |
-| \`etcd-2\` | The same, and a leader first transfers its leadership. | its disk, after which it cannot start while the other members remember it |
+| \`etcd-2\` | The same, and a leader first transfers its leadership. With \`--runtime sockets\`, a member does not wait for open streams. | its disk, after which it cannot start while the other members remember it |
 | \`postgres\` | A fast shutdown (SIGINT) ends every session. | all tables |
 
 A step that does not apply, such as \`resume\` without a pause, fails on a node, and is [inconclusive](scenario-results.md#inconclusive-runs) on etcd or Postgres.
@@ -98,10 +103,12 @@ ${table(["kind", "fields"], eventRows())}
 
 - \`callEnded\` has the result of a \`call\` or \`unlock\` step, and \`etcdAnswered\` that of an \`etcd\` step. Their \`code\` is gRPC's, such as \`OK\` or \`UNAVAILABLE\`. With \`repeatFor\`, each change of the result is an event.
 - In \`killed\`, \`killedBy\` is \`watchdog\` if the node's watchdog did it, and \`reason\` then says why.
-- In \`etcdAnswered\`, \`found\` is the current value if \`expects\` did not match, and \`isFencedOff\` means that the lock of \`fencedBy\` was gone.
+- \`campaigning\` means that a node has a lease and has begun its campaign, and \`queued\` that its election key has appeared in etcd.
+- \`deposedWrite\` means that a node wrote to the database after it lost its election key.
+- \`changeSeen\` is an update from the \`watch\` of an \`etcd\` step. \`proxyTurned\` means that the proxy switched nodes, and \`knobsTurned\` that a node's \`--sim.*\` settings changed.
 - When a step removes an election key, the event is \`leaseExpired\`, and \`removedBy\` is \`revokeLease\`, \`deleteKey\` or \`wipe\`. Passwords never appear in events.
 - A \`failover\` counts from when the leader was killed, began to stop or lost its lease. After a pause or a partition, clients can be down for longer than that.
-- \`isDryRun\` marks the page's own [dry runs](lab.md#downtime).
+- \`isDryRun\` marks the page's own [dry runs](lab.md#downtime), and \`invoicesPaused\` means that they have paused.
 `;
 }
 

@@ -101,7 +101,7 @@ export const commands = {
   "fail-at": labCommand(
     "fail-at",
     "faults",
-    "Makes lnd fail when your app next reaches such a point.",
+    "Makes lnd fail when your app next reaches a given point.",
   ),
   "withhold-replies": labCommand(
     "withhold-replies",
@@ -109,7 +109,11 @@ export const commands = {
     "Makes a node execute one method's calls without replying.",
   ),
   invariants: {
-    ...labCommand("invariants", "faults", "Checks that a lab has kept lnd's and etcd's guarantees."),
+    ...labCommand(
+      "invariants",
+      "faults",
+      "Checks that a lab has kept lnd's and etcd's guarantees.",
+    ),
     hasVerdict: true,
   },
   link: {
@@ -155,7 +159,7 @@ export const commands = {
   fix: {
     topic: "check",
     hasVerdict: true,
-    summary: "Prints a patch that corrects the probes in a file.",
+    summary: "Prints a patch that fixes a file's probes or proxy.",
     load: async () => (await import("./commands/fix.ts")).runFix,
   },
   generate: {
@@ -176,7 +180,7 @@ export const commands = {
   drill: {
     topic: "check",
     hasVerdict: true,
-    summary: "Fails over your real cluster, and reports what clients saw.",
+    summary: "Fails over a staging cluster, and reports what clients saw.",
     load: async () => (await import("./commands/drill.ts")).runDrill,
   },
   upgrade: {

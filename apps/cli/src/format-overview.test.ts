@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { scenarioNames } from "@leaderlab/experiments/scenarios";
 import { readCommandLine } from "./command-line/command-line.ts";
 import { findCommand, listCommands } from "./command-table.ts";
 import { runAt } from "./testing/fake-terminal.ts";
@@ -27,10 +28,11 @@ test("the examples in --help are valid command lines", async () => {
     const [name, ...args] = example.split(" ");
     const line = (await findCommand(name)?.load())?.line ?? assert.fail(example);
     assert.notEqual(readCommandLine(line, args), "help", example);
+    if (name === "scenario") assert.ok(scenarioNames().includes(args[0] ?? ""), example);
   }
 });
 
-test("help --all describes every command once, each in its own words", async () => {
+test("help --all lists every command once, with a distinct summary", async () => {
   for (const flag of ["help", "--help", "-h"]) {
     const { rows } = await readHelp(flag, "--all");
     assert.deepEqual(

@@ -79,7 +79,7 @@ const flags = {
   }),
   url: repeatedFlag({
     placeholder: "URL",
-    help: "With a path: a node's httpGet probe. Without: your running proxy, on whose backend addresses the simulated nodes listen.",
+    help: "A URL with a path is checked as an httpGet probe. A URL without one is your running proxy, and simulated nodes start at its backend addresses (see --node).",
     read: anyString,
   }),
   node: repeatedFlag({
@@ -95,7 +95,7 @@ const flags = {
   contract: checkContractFlag,
   "as-cluster": flag({
     placeholder: "N",
-    help: "Check each single node as one of N, to show what leader election would break.",
+    help: "Check each standalone node as if it were in a cluster of N, to show what would break if you enabled leader election.",
     read: integerBetween(2, 12),
   }),
   "etcd-latency": etcdLatencyFlag(),
@@ -109,7 +109,9 @@ const flags = {
     help: "A Helm value. Repeatable.",
     read: anyString,
   }),
-  strict: toggle("For CI: warnings fail, and a part that was not read is inconclusive."),
+  strict: toggle(
+    "For CI: warnings fail. The result is also inconclusive if the path from clients to the leader, or a single node's options, cannot be checked in full.",
+  ),
   ignore: ignoreFlag,
   kind: kindFlag(fileKinds),
   role: choice({
@@ -151,7 +153,9 @@ const flags = {
   "run-anything": toggle(
     "Allow on this machine: probes that call a program the virtual shell lacks, whole scripts with --shell, and proxy configurations that run programs.",
   ),
-  "no-scenarios": toggle("Skip probe and proxy scenarios, but not deployment scenarios."),
+  "no-scenarios": toggle(
+    "Skip the scenarios for probes and proxies. Startup, rollouts and drains are still simulated.",
+  ),
   seed: flag({
     placeholder: "N",
     help: "The scenarios' seed. Default: 1.",
@@ -180,7 +184,7 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
     "[flags] --command 'lncli state | grep -q SERVER_ACTIVE'",
     "[flags] --url https://localhost:8080/v1/state",
   ],
-  about: `Checks that a probe or proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, compose file, proxy configuration, script or other --kind; - is standard input. For a FOLDER, the report has each cluster's route, what it survives, the findings and a summary; --verbose adds the runs behind them. Charts, kustomizations and compose projects are loaded by helm, kustomize or docker compose, offline. Commands and scripts run in a virtual shell isolated from this machine; --shell and --run-anything also run them in a real one.`,
+  about: `Checks that a probe or proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, compose file, proxy configuration, script or other --kind; - is standard input. For a FOLDER, the report shows how clients reach each cluster's leader, which failures the cluster survives, and the findings. --verbose adds the simulated runs. Charts, kustomizations and compose projects are loaded by helm, kustomize or docker compose, offline. Commands and scripts run in a virtual shell isolated from this machine; --shell and --run-anything also run them in a real one.`,
   flags,
   groups: {
     Everyday: ["command", "url", "strict", "verbose", "ignore", "format", "output"],

@@ -6,13 +6,13 @@ import { UsageError } from "../command-line/usage-error.ts";
 /** The roles that a probe can have. */
 export const roles = ["readiness", "liveness", "startup", "waiter"] as const;
 
-const contractHelp =
-  "Which states get traffic: serving (SERVER_ACTIVE), or leader (any state while leading, as in lnd's guide)";
+const contractHelp = "Which node should get traffic: serving (SERVER_ACTIVE)";
+const leaderHelp = "leader (the elected node in any state, as in lnd's guide)";
 
 /** The `--contract` flag of commands that work on proxies. */
 export const contractFlag = choice({
   placeholder: "NAME",
-  help: `${contractHelp}.`,
+  help: `${contractHelp} or ${leaderHelp}.`,
   names: ["serving", "leader"],
   initial: "serving",
 });
@@ -20,7 +20,7 @@ export const contractFlag = choice({
 /** The `--contract` flag of commands that work on probes, which also accepts `synced`. */
 export const checkContractFlag = choice({
   placeholder: "NAME",
-  help: `${contractHelp}; synced: serving and synced to the chain. With this flag, any breach is an error. Default: serving.`,
+  help: `${contractHelp}, ${leaderHelp} or synced (serving and synced to the chain). With this flag, a wrong result is an error even if it does little harm. Default: serving.`,
   names: ["serving", "leader", "synced"],
 });
 

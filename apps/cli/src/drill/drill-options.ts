@@ -65,7 +65,7 @@ const flags = {
   }),
   restore: flag({
     placeholder: "COMMAND",
-    help: "A shell command that brings $LEADER back, if nothing else does. Resuming a frozen node tests the fence. Without a fence that can corrupt its channels, so kill and restart it. It also runs after a failure or Ctrl-C.",
+    help: "A shell command that brings $LEADER back, if nothing else does. It also runs after a failure or Ctrl-C. If you have the fence, resume a frozen node to test it. If not, kill and restart the node, because resuming it can corrupt its channels.",
     read: readCommand,
   }),
   timeout: flag({

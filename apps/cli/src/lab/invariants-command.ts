@@ -12,7 +12,7 @@ const flags = { verbose: toggle("List every invariant.") };
 /** Implements `leaderlab invariants`, which reports on the invariants of a running lab. */
 export const invariantsCommand: LabCommand<typeof flags> = {
   about:
-    "Checks the lab's invariants. It also lists the periods in which two nodes served, none did, or a leader had no key, which happen with real lnd too.",
+    "Checks the lab's invariants: the guarantees that lnd and etcd must keep under any fault, such as electing nodes in queue order. It also lists the periods in which two nodes served, none did, or a leader had no key, which happen with real lnd too.",
   notes:
     "Exit code 0: every exercised invariant holds; 1: one was violated; 2: none has been exercised yet, or the lab cannot be reached.",
   flags,

@@ -77,7 +77,7 @@ The flags replace the node's own earlier ones. An empty value, as in --lnd-versi
 };
 
 const forceFlags = {
-  force: toggle("Force close if payments are in flight or a side is offline."),
+  force: toggle("Force close, but only if payments are in flight or a side is offline."),
 };
 
 const toQuery = ({ force }: FlagValues<typeof forceFlags>) => (force ? "?force=true" : "");

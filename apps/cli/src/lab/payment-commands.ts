@@ -27,7 +27,9 @@ const payFlags = {
     help: "The payer. Default: the peer best placed to reach the payee.",
     read: anyString,
   }),
-  wait: toggle("Pay as soon as your node serves: after a failover, before most apps resubscribe."),
+  wait: toggle(
+    "Wait until your node serves, then pay at once. After a failover, that is before most apps have resubscribed.",
+  ),
   amount: flag({
     placeholder: "AMOUNT",
     help: "The old spelling of AMOUNT.",

@@ -6,7 +6,7 @@ import type { LabCommand } from "./lab-command.ts";
 /** Implements `leaderlab points`. */
 export const pointsCommand: LabCommand = {
   about:
-    "Lists the points that your app has passed, oldest first. A point is a moment at which `fail-at` can inject a fault. The list starts over with each `fail-at`.",
+    "Lists the points that your app has passed: the moments in its traffic at which `fail-at` can inject a fault. The oldest comes first. The list starts over with each `fail-at`.",
   flags: {},
   examples: [""],
   async run({ api, args }) {

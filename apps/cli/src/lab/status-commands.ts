@@ -28,7 +28,7 @@ function rejectArguments(args: readonly string[]): void {
 
 const statusFlags = {
   strict: toggle(
-    "Wait for your app to catch up. Exit code 0: it missed nothing; 1: it missed a change; 2: nothing to judge, or no running node.",
+    "Wait for your app to catch up. Exit code 0: it missed nothing; 1: it missed a change; 2: there is nothing to check, or no node is running.",
   ),
   verbose: toggle("With --strict: also show the paths and nodes."),
 };
@@ -36,7 +36,7 @@ const statusFlags = {
 /** Implements `leaderlab status`. */
 export const statusCommand: LabCommand<typeof statusFlags> = {
   about:
-    "Shows whether the lab is running, its nodes and channels, the log folder, what your app was never told, and hints about its failed calls. Without --strict, it exits with 1 only if the lab is not running.",
+    "Shows the lab's state, nodes, channels and log folder, the invoice and payment updates that your app missed, and hints about your app's failed calls. Without --strict, it exits with 1 only if the lab is not running.",
   flags: statusFlags,
   examples: ["--dir .lab", "--strict --dir .lab"],
   async run({ api, args, style, columns, flags: { strict, verbose } }) {

@@ -24,7 +24,7 @@ export interface ChosenVersion {
 export function versionFlag(purpose: string) {
   return flag({
     placeholder: "VERSION",
-    help: `${purpose}: ${versionChoices}; patch numbers (0.18.2) count.`,
+    help: `${purpose}: ${versionChoices}. You can name a patch release, such as 0.18.2.`,
     read(text, name): ChosenVersion {
       const release = parseLndRelease(text);
       if (release !== undefined) {

@@ -97,7 +97,7 @@ const flags = {
   }),
   "etcd-prefix": flag({
     placeholder: "P",
-    help: "lnd's --cluster.etcd-election-prefix. Default: /leader/, as in lnd.",
+    help: "lnd's --cluster.etcd-election-prefix. For a lab, pass cluster-leader. Default: /leader/, as in lnd.",
     read: anyString,
   }),
   "etcd-namespace": flag({

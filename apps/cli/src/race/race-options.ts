@@ -95,7 +95,7 @@ const flags = {
   }),
   faults: flag({
     placeholder: "KINDS",
-    help: `Comma-separated faults: ${formatFaultNames(raceFaultKinds)}. To pass, each one you name must take effect or be skipped. Default: all but deleteKey.`,
+    help: `Comma-separated faults: ${formatFaultNames(raceFaultKinds)}. The race cannot pass if a fault that you name has no effect. Skipped faults are exempt. Default: all but deleteKey.`,
     read: parseFaultNames,
   }),
   seed: flag({
@@ -120,7 +120,7 @@ const flags = {
     read: (text, name) => parseMs(`--${name}`, text, "s"),
   }),
   "allow-freeze-overlap": toggle(
-    "Accept a copy that works on for up to one TTL after a freeze, as client-go's leader does by design. Only fencing prevents that.",
+    "Allow a paused copy to keep working for up to one TTL after it resumes, as client-go's leader does by design. Only fencing prevents that.",
   ),
   "start-timeout": flag({
     placeholder: "DURATION",
@@ -147,7 +147,7 @@ const flags = {
 export const raceCommandLine: CommandLine<typeof flags, RaceCommandOptions> = {
   name: "race",
   forms: ["[flags] -- PROGRAM [ARG ...]", "--real-lnd PATH [flags] [-- LNDFLAG ...]"],
-  about: `Runs copies of any program that elects a leader through etcd or your --backend, injects faults, and reports when two copies work at once for 50 ms or more, or none works for longer than --gap although one could. Each copy gets its own etcd address in ETCD_ENDPOINTS. Its arguments can contain ${placeholders.join(", ")}, and {port-2} to {port-9} for further ports.\nA POST to the URL in LAB_WORK also counts as work. Its body can name a job's run and carry a fencing token, {"job": "backup-12:00", "token": 17}, so that duplicate runs and stale tokens are reported.`,
+  about: `Runs several copies of a program that elects a leader through etcd or --backend, and injects faults. A copy is working while it acts as the leader. The race fails if two copies work at once for 50 ms or more, or if all are idle for longer than --gap while one is able to lead. Each copy gets its own etcd address in ETCD_ENDPOINTS. Its arguments can contain ${placeholders.join(", ")}, and {port-2} to {port-9} for further ports.\nA POST to the URL in LAB_WORK also counts as work. Its body can name a job's run and carry a fencing token, {"job": "backup-12:00", "token": 17}, so that duplicate runs and stale tokens are reported.`,
   flags,
   groups: {
     "Detecting work": ["begins", "ends", "http", "key"],

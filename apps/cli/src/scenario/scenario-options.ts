@@ -76,13 +76,13 @@ const flags = {
   "lnd-version": versionFlag("Override every node's lnd version"),
   phases: flag({
     placeholder: "N",
-    help: "Search for the worst downtime, split brain and misrouted traffic in N runs, varying the leader's tenure, the first fault's timing, whether clients are calling, and the seed. Simulation only.",
+    help: "Run the scenario N times, and report the worst downtime, split brain and misrouted traffic. The runs differ in how long the leader has led, when the first fault starts, whether clients are calling, and the seed. Simulation only.",
     read: integerBetween(1, 200),
   }),
   "etcd-latency": etcdLatencyFlag("Needs --phases. "),
   "save-worst": saveWorstFlag("Needs --phases. "),
   list: toggle("List the built-in scenarios, as `scenario list` does."),
-  verbose: toggle("Print every event and expectation of a run, not only its story."),
+  verbose: toggle("Print every event and expectation, not only the summary."),
   json: toggle(
     "Print JSON: the list as one object, and a run as one object per event, then its verdict.",
   ),

@@ -112,7 +112,7 @@ export const simCommandLine: CommandLine<typeof flags, SimOptions> = {
   name: "sim",
   forms: ["[flags]"],
   about:
-    'Simulates etcd and lnd nodes in memory, on a virtual clock, with random faults from a seed. The same seed and flags give the same timeline on any machine. A run that violates an lnd or etcd invariant is minimized and saved for "leaderlab replay".',
+    'Simulates etcd and lnd nodes in memory, on a virtual clock, with random faults from a seed. The same seed and flags give the same timeline on any machine. A run that violates an invariant (a guarantee that lnd or etcd must keep under any fault) is minimized and saved for "leaderlab replay".',
   flags,
   groups: {
     Runs: ["seed", "runs", "for", "profile", "timeout"],

@@ -154,7 +154,7 @@ const flags = {
   }),
   simulate: flag({
     placeholder: "N",
-    help: "Search with N runs of each incident, the likely worst first, and report as --verbose does; 0 simulates only the suggestion.",
+    help: "Simulate each kind of failure N times, starting with the timing that is likely to be worst. Any N above 0 implies --verbose. With 0, only the suggested settings are simulated.",
     initial: `${defaultSeeds}`,
     read: integerBetween(0, maxSeeds),
   }),
@@ -170,7 +170,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
   name: "timing",
   forms: ["[flags] [lnd.conf|MANIFEST ...]"],
   about:
-    "Calculates how long a failover and a split brain can last. With --verbose, --json or --save-worst, it also searches simulations for both worst cases. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Every suggestion names its costs, is verified by the search unless too slow, and passes `leaderlab check`. Flags override files; missing settings have lnd's defaults.",
+    "Calculates how long a failover and a split brain can last. With --verbose, --json or --save-worst, it also searches simulations for both worst cases. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Each suggestion lists its trade-offs and passes `leaderlab check`. It is also simulated, unless that would take too long. Flags override files; missing settings have lnd's defaults.",
   flags,
   groups: {
     Everyday: ["ttl", "max-outage", "max-overlap", "verbose"],

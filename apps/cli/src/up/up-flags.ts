@@ -177,7 +177,7 @@ export const upFlags = {
     read: anyString,
   }),
   "direct-payments": toggle(
-    "Let nodes pay each other any amount until a channel opens. The default with --peer, or with neither --dir nor --bitcoind-port. A stored lab remembers it.",
+    "Let nodes pay each other any amount until a channel opens. On by default, unless you pass --dir or --bitcoind-port. --peer turns it on too, except with --empty or --channel. A stored lab remembers it.",
   ),
   "mine-every": flag({
     placeholder: "DURATION",
@@ -209,7 +209,9 @@ export const upFlags = {
     read: anyString,
   }),
   "no-web": toggle("Serve the API without the page. Lab commands still work."),
-  verbose: toggle("Also show the lessons, logs, chain and TTL, and every event of the start."),
+  verbose: toggle(
+    "Also print the URLs of the course and bitcoind, the log folder, the TTL and every startup event.",
+  ),
   json: toggle("Print the output as one JSON object per line."),
   timeline: flag({
     placeholder: "FILE",

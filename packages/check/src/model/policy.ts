@@ -5,11 +5,14 @@ export type Consequence = keyof typeof consequences;
 
 const consequences = {
   "standby-traffic": { kind: "lasting", text: "clients keep reaching a standby or a dead node" },
-  "split-brain": { kind: "lasting", text: "two nodes lead for longer than lnd itself causes" },
+  "split-brain": {
+    kind: "lasting",
+    text: "a split brain lasts longer than lnd's own behaviour explains",
+  },
   "no-recovery": { kind: "lasting", text: "a node, a rollout or a service never recovers" },
-  breach: { kind: "breach", text: "a result breaks the contract that you asked for" },
+  breach: { kind: "breach", text: "A wrong result from a probe or proxy" },
   delay: { kind: "bounded", text: "a delay or an outage that ends by itself" },
-  unavoidable: { kind: "bounded", text: "a weakness that no setting of that program removes" },
+  unavoidable: { kind: "bounded", text: "a limitation that cannot be configured away" },
 } as const;
 
 /** Why a consequence is uncertain. */
@@ -51,7 +54,7 @@ export const policy: readonly PolicyRow[] = [
   },
   {
     weight: "note",
-    text: `Bounded harm: ${describeConsequences("bounded")}`,
+    text: `Bounded harm, unless the last row applies: ${describeConsequences("bounded")}`,
     applies: (impact) => isKind("bounded", impact),
   },
   {
@@ -66,7 +69,7 @@ export const policy: readonly PolicyRow[] = [
   },
   {
     weight: "error",
-    text: `A failed requirement of yours: ${describeConsequences("breach")}, with \`--command\`, \`--url\`, \`--contract\`, \`--role\` or a contract of the library`,
+    text: `${describeConsequences("breach")}, if you pass \`--command\`, \`--url\`, \`--contract\` or \`--role\`, or use \`leaderlab/contract\`. The exception is a script that stops waiting for lnd a little early, which gets a note`,
     applies: (impact) => isKind("breach", impact),
   },
 ];

@@ -35,7 +35,7 @@ const step = z
     after: spanSchema.exactOptional().describe("how long to wait before this step"),
     await: eventPatternSchema
       .exactOptional()
-      .describe("waits for an event, including past ones since the last await"),
+      .describe("waits for an event; one that has happened since the previous `await` also counts"),
     within: spanSchema.exactOptional().describe("how long to wait for it; default 2m"),
     start: target.exactOptional(),
     terminate: target.exactOptional().describe("like SIGTERM; does not wait for the exit"),
@@ -136,7 +136,7 @@ export const scenarioSchema = z.strictObject({
     .literal([1, 2], { error: "must be 1 or 2; upgrade leaderlab to read a later version" })
     .exactOptional()
     .describe(
-      "use 2, in which nodes take as long to start as real lnd; in 1, the default, a takeover is about 2.7 s shorter",
+      "use 2, which simulates lnd's real startup time. With 1 (the default), takeovers are about 2.7 s too fast",
     ),
   scenario: z
     .string()
@@ -203,7 +203,9 @@ export const scenarioSchema = z.strictObject({
   supervised: z
     .boolean()
     .default(false)
-    .describe("nodes that exit on their own, after terminate or by their watchdog are restarted"),
+    .describe(
+      "restarts a node after it exits by itself, after a `terminate` step, or after its watchdog kills it",
+    ),
   restartDelay: periodSchema
     .exactOptional()
     .describe("how long the supervisor waits before a restart; default 5s"),
@@ -215,7 +217,7 @@ export const scenarioSchema = z.strictObject({
   invoices: periodSchema
     .exactOptional()
     .describe(
-      "a client adds an invoice at this interval, through the proxy, or else on the ready nodes in turn, or without probes on a serving node",
+      "a client adds an invoice at this interval. It calls the proxy if `proxy` is set, or else the ready nodes in turn if `probes` is set, or else a serving node",
     ),
   peers: z
     .array(peerNameSchema)

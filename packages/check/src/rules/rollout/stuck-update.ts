@@ -11,7 +11,7 @@ export const stuckUpdate: CheckRule = {
   reason:
     "A rolling update waits for each new pod to be ready. If only the leader is ready, a new pod is a standby: it waits for the old leader's lease, and the old leader's pod stays until the new one is ready.",
   advice:
-    "For a StatefulSet, set podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}; then delete the standbys' pods, and the leader's last. For a Deployment of one pod, set strategy: {type: Recreate}.",
+    "For a StatefulSet, set podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}; then delete the standbys' pods, and the leader's one session TTL later. For a Deployment of one pod, set strategy: {type: Recreate}.",
   example: {
     wrong: "kind: Deployment\nspec: {replicas: 1}",
     right: "kind: Deployment\nspec: {replicas: 1, strategy: {type: Recreate}}",

@@ -15,7 +15,7 @@ export const updateOutage: CheckRule = {
   reason:
     "If all pods are replaced within one session TTL, the new pods wait in the election queue behind the old pods' keys, which remain until their leases expire. That takes up to one TTL, 90 s by default.",
   advice:
-    "Use a StatefulSet with podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}, and replace the standbys first and the leader's pod at least one session TTL later. Where standbys are ready, set minReadySeconds to the session TTL plus 10 instead.",
+    "Use a StatefulSet with podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}, and replace the standbys first and the leader's pod at least one session TTL later. If your readiness probe also passes on standbys, set minReadySeconds to the session TTL plus 10 instead.",
   example: {
     wrong: "updateStrategy: {rollingUpdate: {maxUnavailable: 100%}}",
     right: "updateStrategy: {type: OnDelete}",

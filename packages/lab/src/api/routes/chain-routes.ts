@@ -38,7 +38,8 @@ export const chainRoutes = [
     handle: ({ counterparty }, { blocks, ...options }) => counterparty.mine(blocks, options),
   }),
   route("POST /api/chain/fund", {
-    summary: "Pays satoshis to a node or an address, and mines a block unless confirmed is false.",
+    summary:
+      "Pays satoshis to a node or an address, and mines a block unless `confirmed` is false.",
     body: z.object({ to: z.string(), satoshis: amount, confirmed: z.boolean().default(true) }),
     unknownFields: "warn",
     refusesNull: true,
@@ -80,7 +81,7 @@ export const chainRoutes = [
   }),
   route("POST /api/payments", {
     summary:
-      "Makes one node pay a new invoice from another. With invoice instead of to, it is the same as /api/invoices/pay.",
+      "Makes one node pay a new invoice from another. If you send `invoice` instead of `to`, it is the same as /api/invoices/pay.",
     body: z.object({
       from: nodeName.describe("A peer, a node, or lnd for whichever node leads."),
       to: nodeName,

@@ -41,7 +41,7 @@ const invoiceRoute = (action: "lookup" | "settle" | "cancel" | "expire", summary
 export const counterpartyRoutes = [
   route("POST /api/payments/fail-next", {
     summary:
-      "Makes the next payment fail, by default with no_route. With stuck, it stays in flight until its invoice or its hash is settled or canceled.",
+      "Makes the next payment fail, by default with `no_route`. If `reason` is `stuck`, it stays in flight until its invoice or its hash is settled or canceled.",
     body: z.object({ reason: z.string().optional() }),
     reply: object({ code: text }),
     handle: ({ counterparty }, { reason }) => counterparty.failNextPayment(reason),

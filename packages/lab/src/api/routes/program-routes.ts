@@ -7,7 +7,8 @@ import { type ApiContext, route } from "./route.ts";
 /** The routes that give a program its own etcd endpoints, so that faults can target it alone. */
 export const programRoutes = [
   route("GET /api/programs", {
-    summary: "The programs that have their own etcd addresses.",
+    summary:
+      "The etcd clients registered with `POST /api/programs`. Each has its own endpoints, so that a fault can target it alone.",
     reply: listOf(ref("Program")),
     handle: ({ programs }) => listPrograms(programs),
   }),

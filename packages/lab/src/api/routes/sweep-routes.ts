@@ -35,7 +35,8 @@ export const sweepRoutes = [
     },
   }),
   route("POST /api/sweeps", {
-    summary: "Starts a sweep, whose steps the client then takes one by one.",
+    summary:
+      "Starts a sweep, whose steps the client then takes one by one. Set `canSetUp`, `canRestart` and `canCrash` if the client can set up, restart and crash your app.",
     body: z.object({
       patienceMs: milliseconds.describe("How long your app may take to catch up. Default 10000."),
       outageMs,
@@ -60,7 +61,8 @@ export const sweepRoutes = [
   }),
   route("POST /api/sweeps/{sweep}/next", {
     params,
-    summary: "Takes the sweep's next step. After 10 s without one, the action is wait.",
+    summary:
+      "Takes the sweep's next step. If none is ready within 10 s, the reply's `action` is `wait`.",
     reply: ref("SweepStep"),
     errors: [404],
     handle(context) {
