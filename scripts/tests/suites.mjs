@@ -222,8 +222,9 @@ function listClusterArea() {
       // These measure how soon the watchdog kills.
       quietSuite("etcd 3.6", watchdogMembers, on36),
       quietSuite("etcd 3.4", watchdogMembers, { ...on34, LEADERLAB_ETCDCTL: "etcdctl" }),
-      // This test's clients and nodes share an event loop, so a busy machine stretches every takeover.
+      // These tests' clients and nodes share an event loop, so a busy machine stretches every takeover.
       quietSuite("", named("packages/lnd-cluster/src/cluster", "proxy-failovers.slow")),
+      quietSuite("", named("test/e2e", "scenarios")),
       // On a busy machine, the leader misses HAProxy's health checks.
       quietSuite("", named("test/e2e", "drill")),
     ],
