@@ -13,3 +13,9 @@ test("a running proxy is not checked if nothing may run, or without scenarios", 
     assert.match(problems.join(), new RegExp(`leave out ${flag},`));
   }
 });
+
+test("a sound probe's URL passes --strict, because it has no image that could be unread", async () => {
+  const options = { role: "liveness", isLintOnly: true, isStrict: true } as const;
+  const { problems, findings } = await checkUrl("https://localhost:8080/v1/state", options);
+  assert.deepEqual({ problems, findings }, { problems: [], findings: [] });
+});

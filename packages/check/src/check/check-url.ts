@@ -83,7 +83,8 @@ function hideGeneratedPod(report: CheckReport): CheckReport {
       ...withoutPosition(finding),
       subject: probeName,
     })),
-    notices: report.notices.map(withoutPosition),
+    // ROUTE003's notice would ask for the entrypoint of an image that the user never named.
+    notices: report.notices.filter(({ rule }) => rule !== "ROUTE003").map(withoutPosition),
     tables: report.tables.map((table) => ({ ...table, probe: probeName })),
     scenarios: report.scenarios.map((scenario) => ({ ...scenario, subject: probeName })),
   };
