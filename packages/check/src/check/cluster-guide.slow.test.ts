@@ -9,24 +9,34 @@ import { applyTextEdits } from "../testing/sound-clusters.ts";
 const read = (path: string) =>
   readFileSync(new URL(`../../../../${path}`, import.meta.url), "utf8");
 
+const guide = read("docs/guides/one-node-to-cluster.md");
+const [comment] = /^# leaderlab-ignore .*\n/m.exec(guide) ?? assert.fail("no comment");
+const conf = read("examples/cluster/lnd.conf");
+const nodes = generateDefaults.nodes.slice(0, 2);
+
+/** Returns the guide's files. `first` goes before the first node's settings. */
+const createFiles = (shared: string, first = "") => ({
+  "lnd-1/lnd.conf": first + shared,
+  "lnd-2/lnd.conf": applyTextEdits(shared, [
+    ["id=lnd-1", "id=lnd-2"],
+    ["lnd_1@", "lnd_2@"],
+    ["10.0.0.6:", "10.0.0.7:"],
+  ]),
+  "haproxy.cfg": generateHaproxy({ ...generateDefaults, nodes }),
+});
+
 test("the cluster guide's layout passes --strict only with the guide's comment", async () => {
-  const guide = read("docs/guides/one-node-to-cluster.md");
-  const [comment] = /^# leaderlab-ignore .*\n/m.exec(guide) ?? assert.fail("no comment");
-  const conf = read("examples/cluster/lnd.conf");
-  const nodes = generateDefaults.nodes.slice(0, 2);
-  const files = {
-    "lnd-1/lnd.conf": conf,
-    "lnd-2/lnd.conf": applyTextEdits(conf, [
-      ["id=lnd-1", "id=lnd-2"],
-      ["lnd_1@", "lnd_2@"],
-      ["10.0.0.6:", "10.0.0.7:"],
-    ]),
-    "haproxy.cfg": generateHaproxy({ ...generateDefaults, nodes }),
-  };
-  const without = await checkFolder(files, { isStrict: true });
+  const without = await checkFolder(createFiles(conf), { isStrict: true });
   assert.equal(without.outcome, "could-not-run");
   assert.match(without.text, /lnd-1\/lnd.conf:1:1: the election link is not verified/);
-  const vouched = { ...files, "lnd-1/lnd.conf": comment + conf };
-  const { outcome, text } = await checkFolder(vouched, { isStrict: true });
+  const { outcome, text } = await checkFolder(createFiles(conf, comment), { isStrict: true });
+  assert.equal(outcome, "holds", text);
+});
+
+test("it also passes if the shared certificate names every node", async () => {
+  const names = nodes.map(({ name, host }) => `tlsextraip=${host}\ntlsextradomain=${name}\n`);
+  const heading = "[Application Options]\n";
+  const shared = applyTextEdits(conf, [[heading, heading + names.join("")]]);
+  const { outcome, text } = await checkFolder(createFiles(shared, comment), { isStrict: true });
   assert.equal(outcome, "holds", text);
 });

@@ -46,7 +46,7 @@ export function resolveHostEntry(
   );
   if (
     unservedServer !== undefined &&
-    (isLocal(unservedServer) || !nodes.some((node) => refersToNode(node, unservedServer)))
+    (isLocal(unservedServer) || !refersTo(unservedServer, nodes.flatMap(listNodeNames)))
   )
     return unknown(
       `No node listens on port ${unservedServer.port}, which the proxy dials: correct the port, or vouch for what forwards it.`,
@@ -151,13 +151,23 @@ function findClosedPort(
   };
 }
 
-function refersToNode({ entries, subject }: DeclaredNode, { name, host }: PooledServer): boolean {
+/** A setting that can identify a node, such as its `cluster.id`. Each part of its path counts as one. */
+interface NodeName {
+  readonly name: string;
+  readonly value: string;
+}
+
+function listNodeNames({ entries, subject }: DeclaredNode): readonly NodeName[] {
+  return [
+    ...entries.filter(({ name }) => /^(?:cluster\.id|tlsextra\w+|(?:rpc|rest|)listen)$/.test(name)),
+    ...subject.split(/[ /]|\.conf$/).map((value) => ({ name: "subject", value })),
+  ].filter(({ value }) => value !== "");
+}
+
+function refersTo({ name, host }: PooledServer, names: readonly NodeName[]): boolean {
   const normalize = (item: string) => item.toLowerCase().replace(/:\d+$|[-_]/g, "");
-  const values = entries
-    .filter((entry) => /^(?:cluster\.id|tlsextra\w+|(?:rpc|rest|)listen)$/.test(entry.name))
-    .map(({ value }) => value);
-  const names = [...values, ...subject.split(/[ /]|\.conf$/)].filter(Boolean).map(normalize);
-  return [name, host, host.replace(/\..*/, "")].some((item) => names.includes(normalize(item)));
+  const serverNames = [name, host, host.replace(/\..*/, "")].map(normalize);
+  return names.some(({ value }) => serverNames.includes(normalize(value)));
 }
 
 /** Reports a node that does not listen where the proxy dials it. If its servers are unknown, every host is tried. */
@@ -194,16 +204,24 @@ function findMissedSocket(
   };
 }
 
+/**
+ * Lists the servers that refer to a node and to no other. A setting that several nodes have, such
+ * as an address in a shared certificate, does not count.
+ */
 function listNodeServers(
   node: DeclaredNode,
   nodes: readonly DeclaredNode[],
   servers: readonly PooledServer[],
 ) {
-  return servers.filter(
-    (server) =>
-      refersToNode(node, server) &&
-      nodes.every((other) => other === node || !refersToNode(other, server)),
-  );
+  const listOwnNames = (owner: DeclaredNode) => {
+    const otherNames = nodes.filter((other) => other !== owner).flatMap(listNodeNames);
+    return listNodeNames(owner).filter(({ name, value }) =>
+      otherNames.every((other) => other.name !== name || other.value !== value),
+    );
+  };
+  const ownNames = listOwnNames(node);
+  const foreignNames = nodes.filter((other) => other !== node).flatMap(listOwnNames);
+  return servers.filter((server) => refersTo(server, ownNames) && !refersTo(server, foreignNames));
 }
 
 function isInEveryPool(
