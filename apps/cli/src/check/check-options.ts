@@ -110,7 +110,7 @@ const flags = {
     read: anyString,
   }),
   strict: toggle(
-    "For CI: warnings fail. The result is also inconclusive if the path from clients to the leader, or a single node's options, cannot be checked in full.",
+    "For CI: warnings fail. The result is also inconclusive if a part of a cluster is reported as not judged, or a single node's options cannot all be read.",
   ),
   ignore: ignoreFlag,
   kind: kindFlag(fileKinds),

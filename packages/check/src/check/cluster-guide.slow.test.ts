@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { test } from "node:test";
+import { describe, test } from "node:test";
 import { generateDefaults } from "../formats/generate/generate-options.ts";
 import { generateHaproxy } from "../formats/proxies/haproxy/generate-haproxy.ts";
 import { checkFolder } from "../testing/check-folder.ts";
@@ -33,10 +33,27 @@ test("the cluster guide's layout passes --strict only with the guide's comment",
   assert.equal(outcome, "holds", text);
 });
 
-test("it also passes if the shared certificate names every node", async () => {
+describe("if the shared certificate names every node", () => {
   const names = nodes.map(({ name, host }) => `tlsextraip=${host}\ntlsextradomain=${name}\n`);
   const heading = "[Application Options]\n";
-  const shared = applyTextEdits(conf, [[heading, heading + names.join("")]]);
-  const { outcome, text } = await checkFolder(createFiles(shared, comment), { isStrict: true });
-  assert.equal(outcome, "holds", text);
+  const files = createFiles(applyTextEdits(conf, [[heading, heading + names.join("")]]), comment);
+  const checkProxy = (edit: (text: string) => string) =>
+    checkFolder({ ...files, "haproxy.cfg": edit(files["haproxy.cfg"]) }, { isStrict: true });
+
+  test("the layout still passes", async () => {
+    const { outcome, text } = await checkProxy((proxy) => proxy);
+    assert.equal(outcome, "holds", text);
+  });
+
+  test("a server at an address that the certificate lacks is not verified", async () => {
+    const { text } = await checkProxy((proxy) => proxy.replaceAll("10.0.0.2:", "10.0.0.9:"));
+    assert.match(text, /the entry link is not verified/);
+  });
+
+  test("a wrong port is named, also on servers that have other names", async () => {
+    const { text } = await checkProxy((proxy) =>
+      proxy.replace(/server lnd-(\d) ([\d.]+):8080/g, "server rest$1 $2:8081"),
+    );
+    assert.match(text, /No node listens on port 8081/);
+  });
 });

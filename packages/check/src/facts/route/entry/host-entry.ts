@@ -44,10 +44,14 @@ export function resolveHostEntry(
   const unservedServer = [...servers, ...localServers].find(
     (server) => server.port !== undefined && !isServed(server),
   );
-  if (
-    unservedServer !== undefined &&
-    (isLocal(unservedServer) || !refersTo(unservedServer, nodes.flatMap(listNodeNames)))
-  )
+  // `findMissedSocket` tests a node's own servers, or all of them if it has none.
+  const isTested = (server: PooledServer) =>
+    refersTo(server, nodes.flatMap(listNodeNames)) &&
+    nodes.some((node) => {
+      const own = listNodeServers(node, nodes, servers);
+      return own.length === 0 || own.includes(server);
+    });
+  if (unservedServer !== undefined && (isLocal(unservedServer) || !isTested(unservedServer)))
     return unknown(
       `No node listens on port ${unservedServer.port}, which the proxy dials: correct the port, or vouch for what forwards it.`,
     );
@@ -213,14 +217,14 @@ function listNodeServers(
   nodes: readonly DeclaredNode[],
   servers: readonly PooledServer[],
 ) {
-  const listOwnNames = (owner: DeclaredNode) => {
-    const otherNames = nodes.filter((other) => other !== owner).flatMap(listNodeNames);
-    return listNodeNames(owner).filter(({ name, value }) =>
-      otherNames.every((other) => other.name !== name || other.value !== value),
+  const subtract = (names: readonly NodeName[], others: readonly NodeName[]) =>
+    names.filter(({ name, value }) =>
+      others.every((other) => other.name !== name || other.value !== value),
     );
-  };
-  const ownNames = listOwnNames(node);
-  const foreignNames = nodes.filter((other) => other !== node).flatMap(listOwnNames);
+  const names = listNodeNames(node);
+  const otherNames = nodes.filter((other) => other !== node).flatMap(listNodeNames);
+  const ownNames = subtract(names, otherNames);
+  const foreignNames = subtract(otherNames, names);
   return servers.filter((server) => refersTo(server, ownNames) && !refersTo(server, foreignNames));
 }
 
@@ -231,14 +235,16 @@ function isInEveryPool(
 ): boolean {
   const allServers = directPools.flatMap(({ servers }) => servers);
   const nodeServers = listNodeServers(node, nodes, allServers);
-  // An address that only this node's certificate has is probably the one to dial.
-  const addresses = node.entries.filter(
-    ({ name, value }) =>
-      name === "tlsextraip" &&
-      nodes.every((other) => other === node || other.entries.every((item) => item.value !== value)),
-  );
+  const certified = node.entries.flatMap(({ name, value }) => (name === "tlsextraip" ? value : []));
+  const isUnique = (address: string) =>
+    nodes.every((other) => other === node || other.entries.every(({ value }) => value !== address));
+  const unique = certified.filter(isUnique);
+  const listsServers = allServers.some(({ host }) => certified.includes(host));
+  // The address to dial is probably one that only this node's certificate has. Failing that, a
+  // certificate that lists some of the servers should list this node's too.
+  const expected = unique.length > 0 || !listsServers ? unique : certified;
   const isElsewhere = ({ host }: PooledServer) =>
-    isIpAddress(host) && addresses.length > 0 && addresses.every(({ value }) => value !== host);
+    isIpAddress(host) && expected.length > 0 && !expected.includes(host);
   return (
     !nodeServers.some(isElsewhere) &&
     new Set(nodeServers.map(({ host }) => host)).size === 1 &&
