@@ -14,7 +14,7 @@ test("the script completes commands, flags and values in bash", needsBash, async
     const ask = `COMP_WORDS=(${typed}); COMP_CWORD=${words.length - 1}; _leaderlab; echo "\${COMPREPLY[*]}"`;
     return spawnSync("bash", ["-c", `${stdout}\n${ask}`], { encoding: "utf8" }).stdout.trim();
   };
-  assert.equal(completed("leaderlab", "se"), "serve-lab set-fee-rate settle-invoice set-node");
+  assert.equal(completed("leaderlab", "se"), "settle-invoice set-node set-fee-rate serve-lab");
   assert.equal(completed("leaderlab", "check", "--no"), "--node --no-scenarios");
   assert.equal(completed("leaderlab", "check", "--format", "j"), "json junit");
   assert.equal(completed("leaderlab", "fault", "blackhole", "--li"), "--link");
