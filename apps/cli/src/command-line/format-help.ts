@@ -2,7 +2,7 @@ import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { type Flag, type Flags, listVisibleFlags, toggle } from "./flag.ts";
 
 /** The width of all help texts, in columns. */
-export const helpWidth = 80;
+const helpWidth = 80;
 /** The column where flag descriptions start. A longer flag gets its description on the next line. */
 const textColumn = 23;
 
