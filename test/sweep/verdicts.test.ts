@@ -275,3 +275,24 @@ test("the failover guide has every usual fix", () => {
   for (const fix of Object.values(usualFixes))
     assert.ok(guide.replaceAll("`", "").includes(fix), fix);
 });
+
+test("a lookup counts although it reached a single node before its wallet was open", async () => {
+  await using lab = await startLab();
+  const { played } = await lab.sweep({
+    ...quietAndPatient,
+    only: "kill unpaid",
+    // The outage is long enough for a lookup to arrive while the node is still starting.
+    outage: "1s",
+    async run() {
+      const { r_hash, payment_request } = await callRest(lab, "/v1/invoices", { value: 1000 });
+      const path = `/v1/invoice/${Buffer.from(r_hash, "base64").toString("hex")}`;
+      const isSettled = async () => (await callRest(lab, path).catch(nothing))?.state === "SETTLED";
+      await Promise.all([
+        lab.counterparty.pay(payment_request),
+        poll(createRealClock(), isSettled, { timeoutMs: 120_000, intervalMs: 50 }),
+      ]);
+    },
+    check: nothing,
+  });
+  assert.deepEqual(played, ["kill unpaid"]);
+});

@@ -85,7 +85,7 @@ export function createLightningServer(
     endStreams: () => shutdown.endOpenStreams(),
     routerOptions: () => ({
       interceptors: [
-        (call) => services?.deliveries && observeCall(call, services.deliveries, node),
+        (call) => observeCall(call, () => services?.deliveries, node),
         ...counters.map((counter) => counter.interceptor),
         ...saveBeforeReplies(lightning),
       ],

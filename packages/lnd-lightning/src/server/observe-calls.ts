@@ -142,10 +142,14 @@ const finalStateErrors = new Set(
   ),
 );
 
-/** Returns the interceptor for a call to a node, or undefined if the call tells the app nothing. */
+/**
+ * Returns the interceptor for a call to a node, or undefined if the call tells the app nothing.
+ * `getLog` has no log until the wallet is open. A delayed call can arrive before that, and still be
+ * served.
+ */
 export function observeCall(
   call: Call,
-  log: DeliveryLog,
+  getLog: () => DeliveryLog | undefined,
   context: NodeContext,
 ): Interceptor | undefined {
   const { name: method, kind: callKind } = call.method;
@@ -155,7 +159,7 @@ export function observeCall(
   const { config, trackReply = (_peer, onSent) => onSent() } = context;
   const node = config.cluster.id;
   const note: NoteState = (...state) => {
-    const onSent = log.noteReply(...state);
+    const onSent = getLog()?.noteReply(...state);
     if (onSent && !call.signal.aborted) trackReply(call.peer, onSent);
   };
   let hash: string | undefined;
@@ -164,16 +168,16 @@ export function observeCall(
     request(message) {
       const request = message as Message;
       hash = getHash?.(request);
-      if (role === "send" && hash) log.claim(kind, hash);
-      if (role === "read") log.noteRead(kind, hash);
+      if (role === "send" && hash) getLog()?.claim(kind, hash);
+      if (role === "read") getLog()?.noteRead(kind, hash);
       if (callKind === "serverStream" && role !== "other") {
         const settleIndex = Number(request.settle_index ?? 0);
-        noteEnd = log.noteStream({ kind, method, node, settleIndex }, hash);
+        noteEnd = getLog()?.noteStream({ kind, method, node, settleIndex }, hash);
       }
       return "pass";
     },
     response(message) {
-      if (getClaim) log.claim(kind, getClaim(message as Message, hash ?? ""));
+      if (getClaim) getLog()?.claim(kind, getClaim(message as Message, hash ?? ""));
       for (const update of readStateUpdates(method, message)) {
         const progress = getProgress(update);
         if (progress !== undefined) note(kind, update.hash, progress);
@@ -184,7 +188,7 @@ export function observeCall(
     end(error) {
       if (hash && error && finalStateErrors.has(error.message)) note(kind, hash, finalProgress);
       if (role === "send" && hash && error && isRefusal(error.code, error.message))
-        log.release(hash);
+        getLog()?.release(hash);
       noteEnd?.(error?.code ?? "OK", error?.message ?? "");
     },
   };
