@@ -10,6 +10,7 @@ import {
   isRefusal,
 } from "../deliveries/tracked-item.ts";
 import { sha256Hex } from "../htlc/amp.ts";
+import { maxRequestLength } from "../payment-request/payment-request.ts";
 import { peekPaymentHash } from "../payment-request/request-fields.ts";
 import { readStateUpdates, type StateUpdate } from "./state-updates.ts";
 
@@ -48,6 +49,8 @@ const toHex = (bytes: Uint8Array | string = "") =>
 
 function readPaymentHash({ payment_request, payment_hash, payment_hash_string }: Message): string {
   if (!payment_request) return toHex(payment_hash) || (payment_hash_string ?? "").toLowerCase();
+  // This runs before the macaroon is checked, and the handler refuses a longer request anyway.
+  if (payment_request.length > maxRequestLength) return "";
   try {
     return toHex(peekPaymentHash(payment_request.toLowerCase()));
   } catch {
@@ -144,8 +147,9 @@ const finalStateErrors = new Set(
 
 /**
  * Returns the interceptor for a call to a node, or undefined if the call tells the app nothing.
- * `getLog` has no log until the wallet is open. A delayed call can arrive before that, and still be
- * served.
+ * `getLog` returns undefined until the wallet is open, and always if deliveries are not tracked. A
+ * held call can arrive before then and still be served. If `sim.rpc-delay` holds it, only its
+ * responses are recorded.
  */
 export function observeCall(
   call: Call,

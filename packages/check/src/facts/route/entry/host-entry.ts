@@ -63,7 +63,7 @@ export function resolveHostEntry(
   const advice =
     directPools.length === 0
       ? "What moves clients to the leader's host was not followed."
-      : "The files do not say which of the proxy's servers is which node: name each after its cluster.id.";
+      : "The files do not say which of the proxy's servers is which node: name each after its cluster.id. If the node sets tlsextraip, that should have the server's address.";
   const assumption = isEveryNodeMatched ? undefined : advice;
   const entry = {
     ...soundLink("entry", isEveryNodeMatched ? "behind a proxy" : entryLabel, undefined),
