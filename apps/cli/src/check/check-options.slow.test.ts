@@ -9,5 +9,5 @@ test("the help names the parts of a folder's report, including routes and what a
   assert.match(stdout, /^clients → /m);
   assert.match(stdout, /^Does .* survive/m);
   const help = (await runAt(["check", "--help"])).stdout.replaceAll(/\s+/g, " ");
-  assert.match(help, /FOLDER[^.]* route[^.]* survives[^.]* findings and a summary/);
+  assert.match(help, /FOLDER[^.]* how clients reach[^.]* survives[^.]* findings/);
 });
