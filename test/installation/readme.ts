@@ -17,7 +17,7 @@ const readBlock = (language: string) =>
 const findInReadme = (pattern: RegExp) =>
   pattern.exec(readme)?.[1] ?? assert.fail(`the README has nothing that matches ${pattern}`);
 
-/** A new lab picks other ports if the default ones are in use. */
+/** Masks port numbers, because a new lab picks other ports if the default ones are in use. */
 const maskPorts = (text: string) => text.replace(/:\d{4,5} +/g, ":PORT ");
 
 /**

@@ -14,7 +14,7 @@ const [comment] = /^# leaderlab-ignore .*\n/m.exec(guide) ?? assert.fail("no com
 const conf = read("examples/cluster/lnd.conf");
 const nodes = generateDefaults.nodes.slice(0, 2);
 
-/** Returns the guide's files. `first` goes before the first node's settings. */
+/** Builds the guide's files from one lnd.conf. `first` is prepended to lnd-1's copy. */
 const createFiles = (shared: string, first = "") => ({
   "lnd-1/lnd.conf": first + shared,
   "lnd-2/lnd.conf": applyTextEdits(shared, [

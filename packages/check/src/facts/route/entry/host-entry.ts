@@ -155,7 +155,7 @@ function findClosedPort(
   };
 }
 
-/** A setting that can identify a node, such as its `cluster.id`. Each part of its path counts as one. */
+/** An option that can identify a node, such as `cluster.id`, or a segment of its file's path. */
 interface NodeName {
   readonly name: string;
   readonly value: string;
