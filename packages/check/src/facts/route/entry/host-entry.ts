@@ -11,6 +11,7 @@ import type { PooledServer, ProxiedPool } from "../../../model/deployment/proxie
 import { isGrpcPort } from "../../../model/deployment/proxied-pool.ts";
 import type { LinkDefect, ResolvedLink } from "../../../model/route/resolved-route.ts";
 import { breakLink, soundLink, unknownLink } from "../create-link.ts";
+import { isInEveryPool, type MatchedNode, matchServers, refersToAnyNode } from "./match-servers.ts";
 import { apis, isListenerKnown, listPeerAddresses, listSockets } from "./sockets.ts";
 
 const entryLabel = "how clients reach them";
@@ -44,14 +45,12 @@ export function resolveHostEntry(
   const unservedServer = [...servers, ...localServers].find(
     (server) => server.port !== undefined && !isServed(server),
   );
-  // `findMissedSocket` tests a node's own servers, or all of them if it has none.
-  const isTested = (server: PooledServer) =>
-    refersTo(server, nodes.flatMap(listNodeNames)) &&
-    nodes.some((node) => {
-      const own = listNodeServers(node, nodes, servers);
-      return own.length === 0 || own.includes(server);
-    });
-  if (unservedServer !== undefined && (isLocal(unservedServer) || !isTested(unservedServer)))
+  const matched = matchServers(nodes, servers);
+  const listenFailures = resolveListenFailures(matched, servers);
+  // A server that no node mentions may be something that forwards to lnd, so it is not a defect.
+  const isDefect = (server: PooledServer) =>
+    listenFailures.length > 0 && !isLocal(server) && refersToAnyNode(server, nodes);
+  if (unservedServer !== undefined && !isDefect(unservedServer))
     return unknown(
       `No node listens on port ${unservedServer.port}, which the proxy dials: correct the port, or vouch for what forwards it.`,
     );
@@ -59,7 +58,7 @@ export function resolveHostEntry(
   const isEveryNodeMatched =
     nodes.length > 1 &&
     directPools.length > 0 &&
-    nodes.every((node) => isInEveryPool(node, nodes, directPools));
+    matched.every((node) => isInEveryPool(node, directPools));
   const advice =
     directPools.length === 0
       ? "What moves clients to the leader's host was not followed."
@@ -71,7 +70,7 @@ export function resolveHostEntry(
   };
   return [
     missed === undefined ? entry : breakLink({ ...entry, defects: [missed] }, missed.position),
-    ...resolveListenFailures(nodes, servers),
+    ...listenFailures,
   ];
 }
 
@@ -95,14 +94,12 @@ function listDialedServers({ servers, check }: ProxiedPool): readonly PooledServ
 
 /** Checks that the nodes listen where the proxy dials them. Returns no link if they do. */
 function resolveListenFailures(
-  nodes: readonly DeclaredNode[],
-  servers: readonly PooledServer[],
+  matched: readonly MatchedNode[],
+  allServers: readonly PooledServer[],
 ): readonly ResolvedLink[] {
-  const defects = nodes.flatMap(
-    (node) =>
-      findClosedPort(node, servers) ??
-      findMissedSocket(node, listNodeServers(node, nodes, servers), servers) ??
-      [],
+  const defects = matched.flatMap(
+    ({ node, servers }) =>
+      findClosedPort(node, allServers) ?? findMissedSocket(node, servers, allServers) ?? [],
   );
   const [first] = defects;
   if (first === undefined) return [];
@@ -155,25 +152,6 @@ function findClosedPort(
   };
 }
 
-/** An option that can identify a node, such as `cluster.id`, or a segment of its file's path. */
-interface NodeName {
-  readonly name: string;
-  readonly value: string;
-}
-
-function listNodeNames({ entries, subject }: DeclaredNode): readonly NodeName[] {
-  return [
-    ...entries.filter(({ name }) => /^(?:cluster\.id|tlsextra\w+|(?:rpc|rest|)listen)$/.test(name)),
-    ...subject.split(/[ /]|\.conf$/).map((value) => ({ name: "subject", value })),
-  ].filter(({ value }) => value !== "");
-}
-
-function refersTo({ name, host }: PooledServer, names: readonly NodeName[]): boolean {
-  const normalize = (item: string) => item.toLowerCase().replace(/:\d+$|[-_]/g, "");
-  const serverNames = [name, host, host.replace(/\..*/, "")].map(normalize);
-  return names.some(({ value }) => serverNames.includes(normalize(value)));
-}
-
 /** Reports a node that does not listen where the proxy dials it. If its servers are unknown, every host is tried. */
 function findMissedSocket(
   node: DeclaredNode,
@@ -206,48 +184,4 @@ function findMissedSocket(
     position: (findLastEntry(node.entries, option) ?? node.launch)?.position,
     uncertainty: { condition: "nothing forwards that address to lnd" },
   };
-}
-
-/**
- * Lists the servers that refer to a node and to no other. A setting that several nodes have, such
- * as an address in a shared certificate, does not count.
- */
-function listNodeServers(
-  node: DeclaredNode,
-  nodes: readonly DeclaredNode[],
-  servers: readonly PooledServer[],
-) {
-  const subtract = (names: readonly NodeName[], others: readonly NodeName[]) =>
-    names.filter(({ name, value }) =>
-      others.every((other) => other.name !== name || other.value !== value),
-    );
-  const names = listNodeNames(node);
-  const otherNames = nodes.filter((other) => other !== node).flatMap(listNodeNames);
-  const ownNames = subtract(names, otherNames);
-  const foreignNames = subtract(otherNames, names);
-  return servers.filter((server) => refersTo(server, ownNames) && !refersTo(server, foreignNames));
-}
-
-function isInEveryPool(
-  node: DeclaredNode,
-  nodes: readonly DeclaredNode[],
-  directPools: readonly ProxiedPool[],
-): boolean {
-  const allServers = directPools.flatMap(({ servers }) => servers);
-  const nodeServers = listNodeServers(node, nodes, allServers);
-  const certified = node.entries.flatMap(({ name, value }) => (name === "tlsextraip" ? value : []));
-  const isUnique = (address: string) =>
-    nodes.every((other) => other === node || other.entries.every(({ value }) => value !== address));
-  const unique = certified.filter(isUnique);
-  const listsServers = allServers.some(({ host }) => certified.includes(host));
-  // The address to dial is probably one that only this node's certificate has. Failing that, a
-  // certificate that lists some of the servers should list this node's too.
-  const expected = unique.length > 0 || !listsServers ? unique : certified;
-  const isElsewhere = ({ host }: PooledServer) =>
-    isIpAddress(host) && expected.length > 0 && !expected.includes(host);
-  return (
-    !nodeServers.some(isElsewhere) &&
-    new Set(nodeServers.map(({ host }) => host)).size === 1 &&
-    directPools.every((pool) => pool.servers.some((server) => nodeServers.includes(server)))
-  );
 }
