@@ -294,6 +294,10 @@ export class DeliveryTracker {
   readonly logs = new Map<string, DeliveryLog>();
   #clock: Pick<Clock, "unixNow" | "timeZone"> | undefined;
 
+  get isRecording(): boolean {
+    return this.#clock !== undefined;
+  }
+
   /** Starts to record. `clock` is the app's, which pausing or speeding up the lab does not affect. */
   start(clock: Pick<Clock, "unixNow" | "timeZone">): void {
     this.#clock ??= clock;

@@ -85,7 +85,10 @@ export function createLightningServer(
     endStreams: () => shutdown.endOpenStreams(),
     routerOptions: () => ({
       interceptors: [
-        (call) => observeCall(call, () => services?.deliveries, node),
+        (call) =>
+          lightning?.deliveries?.isRecording
+            ? observeCall(call, () => services?.deliveries, node)
+            : undefined,
         ...counters.map((counter) => counter.interceptor),
         ...saveBeforeReplies(lightning),
       ],

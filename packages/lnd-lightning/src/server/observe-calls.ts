@@ -147,9 +147,8 @@ const finalStateErrors = new Set(
 
 /**
  * Returns the interceptor for a call to a node, or undefined if the call tells the app nothing.
- * `getLog` returns undefined until the wallet is open, and always if deliveries are not tracked. A
- * held call can arrive before then and still be served. If `sim.rpc-delay` holds it, only its
- * responses are recorded.
+ * `getLog` returns undefined until the wallet is open. A held call can arrive before then and still
+ * be served. If `sim.rpc-delay` holds it, only its responses are recorded.
  */
 export function observeCall(
   call: Call,
