@@ -41,7 +41,10 @@ export function testReadme(getCopy: () => InstalledCopy, options: TestOptions): 
     for (const [index, { language, text }] of blocks.entries()) {
       if (language !== "sh" || text.startsWith("npm ")) continue;
       const { code, output } = await run(text);
-      assertShows(maskPorts(output), maskPorts(blocks[index + 1]?.text ?? ""));
+      const sample = maskPorts(blocks[index + 1]?.text ?? "");
+      // Node's test reporters put their own indentation and prefixes before an error's lines.
+      const isTestRun = text.startsWith("node --test");
+      assertShows(maskPorts(output), isTestRun ? sample.replace(/^/gm, "…") : sample);
       exitCodes.push(code);
     }
     // `up` and the scenario succeed. The shop's test and the probe's check fail.
