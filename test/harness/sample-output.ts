@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 
 /**
  * Fails unless `output` has every line of a page's sample, in order and with the same indentation.
- * `…` marks an omission.
+ * `…` marks an omission, which at the start of a line includes the indentation.
  */
 export function assertShows(output: string, sample: string): void {
   const parts = `\n${sample}`

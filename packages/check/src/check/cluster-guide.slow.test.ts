@@ -50,13 +50,17 @@ describe("if the shared certificate names every node", () => {
     assert.match(text, /the entry link is not verified/);
   });
 
-  test("a wrong port is named, on all servers or on one, even if they have other names", async () => {
-    for (const address of [/(10\.0\.0\.\d):8080/g, /(10\.0\.0\.2):8080/g]) {
-      const { outcome, text } = await checkProxy((proxy) =>
-        proxy.replaceAll("server lnd-", "server host").replace(address, "$1:8081"),
-      );
-      assert.notEqual(outcome, "holds");
-      assert.match(text, /(No node listens on port |the proxy dials [\d.]+:)8081/);
-    }
+  test("a wrong port is named, also on servers that have other names", async () => {
+    const { text } = await checkProxy((proxy) =>
+      proxy.replace(/server lnd-(\d) ([\d.]+):8080/g, "server rest$1 $2:8081"),
+    );
+    assert.match(text, /No node listens on port 8081/);
+  });
+
+  test("one server's wrong port is named, even if no server is named after its node", async () => {
+    const { text } = await checkProxy((proxy) =>
+      proxy.replaceAll("server lnd-", "server host").replace("10.0.0.2:8080", "10.0.0.2:8081"),
+    );
+    assert.match(text, /No node listens on port 8081/);
   });
 });

@@ -11,7 +11,7 @@ import type { PooledServer, ProxiedPool } from "../../../model/deployment/proxie
 import { isGrpcPort } from "../../../model/deployment/proxied-pool.ts";
 import type { LinkDefect, ResolvedLink } from "../../../model/route/resolved-route.ts";
 import { breakLink, soundLink, unknownLink } from "../create-link.ts";
-import { isInEveryPool, type MatchedNode, matchServers, refersToAnyNode } from "./match-servers.ts";
+import { isInEveryPool, matchServers, type NodeMatch, refersToAnyNode } from "./match-servers.ts";
 import { apis, isListenerKnown, listPeerAddresses, listSockets } from "./sockets.ts";
 
 const entryLabel = "how clients reach them";
@@ -45,24 +45,24 @@ export function resolveHostEntry(
   const unservedServer = [...servers, ...localServers].find(
     (server) => server.port !== undefined && !isServed(server),
   );
-  const matched = matchServers(nodes, servers);
-  const listenFailures = resolveListenFailures(matched, servers);
-  // A server that no node mentions may be something that forwards to lnd, so it is not a defect.
-  const isDefect = (server: PooledServer) =>
-    listenFailures.length > 0 && !isLocal(server) && refersToAnyNode(server, nodes);
-  if (unservedServer !== undefined && !isDefect(unservedServer))
-    return unknown(
-      `No node listens on port ${unservedServer.port}, which the proxy dials: correct the port, or vouch for what forwards it.`,
-    );
+  const matches = matchServers(nodes, servers);
+  // Only a server that may be a node is checked for defects. Another one may forward its port to lnd.
+  const mayBeNode = (server: PooledServer) =>
+    !isLocal(server) &&
+    refersToAnyNode(server, nodes) &&
+    matches.some(({ candidates }) => candidates.flat().includes(server));
+  if (unservedServer !== undefined && !mayBeNode(unservedServer))
+    return unknown(describeUnservedPort(unservedServer));
+  const listenFailures = resolveListenFailures(matches, servers);
   const missed = findMissedNodes(directPools, nodes.length);
   const isEveryNodeMatched =
     nodes.length > 1 &&
     directPools.length > 0 &&
-    matched.every((node) => isInEveryPool(node, directPools));
-  const advice =
-    directPools.length === 0
-      ? "What moves clients to the leader's host was not followed."
-      : "The files do not say which of the proxy's servers is which node: name each after its cluster.id. If the node sets tlsextraip, that should have the server's address.";
+    matches.every((match) => isInEveryPool(match, directPools));
+  const advice = explainUnverifiedEntry(
+    directPools,
+    listenFailures.length === 0 ? unservedServer : undefined,
+  );
   const assumption = isEveryNodeMatched ? undefined : advice;
   const entry = {
     ...soundLink("entry", isEveryNodeMatched ? "behind a proxy" : entryLabel, undefined),
@@ -72,6 +72,20 @@ export function resolveHostEntry(
     missed === undefined ? entry : breakLink({ ...entry, defects: [missed] }, missed.position),
     ...listenFailures,
   ];
+}
+
+/** Explains why the entry link is not verified. `unserved` is a server whose port to mention. */
+function explainUnverifiedEntry(
+  pools: readonly ProxiedPool[],
+  unserved: PooledServer | undefined,
+): string {
+  if (pools.length === 0) return "What moves clients to the leader's host was not followed.";
+  if (unserved !== undefined) return describeUnservedPort(unserved);
+  return "The files do not say which of the proxy's servers is which node: name each after its cluster.id. If the node sets tlsextraip, that should have the server's address.";
+}
+
+function describeUnservedPort({ port }: PooledServer): string {
+  return `No node listens on port ${port}, which the proxy dials: correct the port, or vouch for what forwards it.`;
 }
 
 /** Lists the pools that dial lnd's APIs, rather than its peer port or a leader proxy. */
@@ -94,12 +108,11 @@ function listDialedServers({ servers, check }: ProxiedPool): readonly PooledServ
 
 /** Checks that the nodes listen where the proxy dials them. Returns no link if they do. */
 function resolveListenFailures(
-  matched: readonly MatchedNode[],
-  allServers: readonly PooledServer[],
+  matches: readonly NodeMatch[],
+  servers: readonly PooledServer[],
 ): readonly ResolvedLink[] {
-  const defects = matched.flatMap(
-    ({ node, servers }) =>
-      findClosedPort(node, allServers) ?? findMissedSocket(node, servers, allServers) ?? [],
+  const defects = matches.flatMap(
+    (match) => findClosedPort(match.node, servers) ?? findMissedSocket(match) ?? [],
   );
   const [first] = defects;
   if (first === undefined) return [];
@@ -152,12 +165,8 @@ function findClosedPort(
   };
 }
 
-/** Reports a node that does not listen where the proxy dials it. If its servers are unknown, every host is tried. */
-function findMissedSocket(
-  node: DeclaredNode,
-  nodeServers: readonly PooledServer[],
-  all: readonly PooledServer[],
-): LinkDefect | undefined {
+/** Reports a node if each of its candidate hosts is dialed at an address where it does not listen. */
+function findMissedSocket({ node, candidates }: NodeMatch): LinkDefect | undefined {
   const sockets = listSockets(node);
   const isOpen = ({ host, port }: PooledServer) =>
     port === undefined ||
@@ -168,11 +177,7 @@ function findMissedSocket(
           socket.host === host ||
           ![host, socket.host ?? ""].every(isIpAddress)),
     );
-  const hosts =
-    nodeServers.length > 0
-      ? [nodeServers]
-      : all.map(({ host }) => all.filter((item) => item.host === host));
-  const missed = hosts.map((servers) => servers.find((server) => !isOpen(server)));
+  const missed = candidates.map((servers) => servers.find((server) => !isOpen(server)));
   const [server] = missed.every(Boolean) ? missed : [];
   if (server === undefined || node.effective?.replicas[0]?.unreadOptions === "possible")
     return undefined;

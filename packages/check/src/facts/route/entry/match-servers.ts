@@ -3,11 +3,13 @@ import { isIpAddress } from "../../../model/deployment/host.ts";
 import type { PooledServer, ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
 
 /** A node on a plain host, and the proxy's servers that refer to it. */
-export interface MatchedNode {
+export interface NodeMatch {
   readonly node: DeclaredNode;
   /** The servers that refer to this node and to no other. Empty if the files do not say. */
   readonly servers: readonly PooledServer[];
-  /** Whether the node's certificate suggests another address than one of its servers has. */
+  /** The groups of servers that may be this node: `servers` if known, otherwise one group per host. */
+  readonly candidates: readonly (readonly PooledServer[])[];
+  /** Whether one of its servers has an IP address other than those expected from `tlsextraip`. */
   readonly hasAddressConflict: boolean;
 }
 
@@ -24,30 +26,30 @@ interface NodeName {
 export function matchServers(
   nodes: readonly DeclaredNode[],
   allServers: readonly PooledServer[],
-): readonly MatchedNode[] {
+): readonly NodeMatch[] {
+  const byHost = allServers.map(({ host }) => allServers.filter((item) => item.host === host));
   return nodes.map((node) => {
-    const names = listNodeNames(node);
-    const otherNames = nodes.filter((other) => other !== node).flatMap(listNodeNames);
+    const others = nodes.filter((other) => other !== node);
+    const [names, otherNames] = [listNodeNames(node), others.flatMap(listNodeNames)];
     const ownNames = subtract(names, otherNames);
     const foreignNames = subtract(otherNames, names);
     const servers = allServers.filter(
       (server) => refersTo(server, ownNames) && !refersTo(server, foreignNames),
     );
-    // The address to dial is probably one that only this node's certificate has. Failing that, a
-    // certificate that lists some of the servers should list this node's too.
-    const [unique, certified] = [listCertifiedIps(ownNames), listCertifiedIps(names)];
-    const listsServers = allServers.some(({ host }) => certified.includes(host));
-    const expected = unique.length === 0 && listsServers ? certified : unique;
-    const hasAddressConflict =
-      expected.length > 0 &&
-      servers.some(({ host }) => isIpAddress(host) && !expected.includes(host));
-    return { node, servers, hasAddressConflict };
+    const expected = listExpectedIps(node, others, allServers);
+    const isElsewhere = ({ host }: PooledServer) => isIpAddress(host) && !expected.includes(host);
+    return {
+      node,
+      servers,
+      candidates: servers.length > 0 ? [servers] : byHost,
+      hasAddressConflict: expected.length > 0 && servers.some(isElsewhere),
+    };
   });
 }
 
 /** Whether every pool has a server for the node, all on one host that its certificate agrees with. */
 export function isInEveryPool(
-  { servers, hasAddressConflict }: MatchedNode,
+  { servers, hasAddressConflict }: NodeMatch,
   pools: readonly ProxiedPool[],
 ): boolean {
   return (
@@ -57,7 +59,7 @@ export function isInEveryPool(
   );
 }
 
-/** Whether a server's name or address appears in any node's settings, shared or not. */
+/** Whether a server's name or address matches any node's `NodeName`, even a shared one. */
 export function refersToAnyNode(server: PooledServer, nodes: readonly DeclaredNode[]): boolean {
   return refersTo(server, nodes.flatMap(listNodeNames));
 }
@@ -69,8 +71,20 @@ function listNodeNames({ entries, subject }: DeclaredNode): readonly NodeName[] 
   ].filter(({ value }) => value !== "");
 }
 
-function listCertifiedIps(names: readonly NodeName[]): readonly string[] {
-  return names.flatMap(({ name, value }) => (name === "tlsextraip" ? value : []));
+/**
+ * Lists the addresses at which a node is probably dialed: those in its certificate that no other
+ * node mentions. If there are none, lists all of them, provided that the proxy dials at least one.
+ */
+function listExpectedIps(
+  node: DeclaredNode,
+  others: readonly DeclaredNode[],
+  allServers: readonly PooledServer[],
+): readonly string[] {
+  const certified = node.entries.flatMap(({ name, value }) => (name === "tlsextraip" ? value : []));
+  const mentioned = others.flatMap(({ entries }) => entries.map(({ value }) => value));
+  const unique = certified.filter((address) => !mentioned.includes(address));
+  const certifiesAnyServer = allServers.some(({ host }) => certified.includes(host));
+  return unique.length === 0 && certifiesAnyServer ? certified : unique;
 }
 
 function subtract(names: readonly NodeName[], others: readonly NodeName[]): readonly NodeName[] {
