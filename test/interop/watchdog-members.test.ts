@@ -74,7 +74,8 @@ async function setUp(t: TestContext, role: "leader" | "follower") {
       const delayMs = Math.round(clock.now() - revokedMs);
       t.diagnostic(`killed after ${delayMs} ms`);
       assert.ok(delayMs < 2000, `killed after ${delayMs} ms:\n${node.output}`);
-      assert.equal(node.killReason, "its lease is gone");
+      // During a fault, etcd may not confirm the revocation in the half second after the key's deletion.
+      assert.match(node.killReason ?? "", /^its (lease|key) is gone$/);
     });
   return { etcd, sick, healthy, grant, start, createKey, campaign, revoke, withBusybox };
 }
@@ -165,5 +166,6 @@ describe("the watchdog on three members", options, () => {
     const unrenewed = await grant(5);
     await waitFor("5 s", async () => (await etcd.readRemaining(unrenewed)) === undefined);
     for (const node of nodes) await revoke(node.node.name, node);
+    assert.ok(nodes.some(({ node }) => node.killReason === "its lease is gone"));
   });
 });
