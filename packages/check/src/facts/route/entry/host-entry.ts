@@ -74,7 +74,7 @@ export function resolveHostEntry(
   ];
 }
 
-/** Explains why the entry link is not verified. `unserved` is a server whose port to mention. */
+/** Explains why the entry link is not verified. `unserved` has a port that no node listens on. */
 function explainUnverifiedEntry(
   pools: readonly ProxiedPool[],
   unserved: PooledServer | undefined,
@@ -165,7 +165,7 @@ function findClosedPort(
   };
 }
 
-/** Reports a node if each of its candidate hosts is dialed at an address where it does not listen. */
+/** Reports a node that does not listen where the proxy dials it. If its host is unknown, all are tried. */
 function findMissedSocket({ node, candidates }: NodeMatch): LinkDefect | undefined {
   const sockets = listSockets(node);
   const isOpen = ({ host, port }: PooledServer) =>

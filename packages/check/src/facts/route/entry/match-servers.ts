@@ -47,7 +47,7 @@ export function matchServers(
   });
 }
 
-/** Whether every pool has a server for the node, all on one host that its certificate agrees with. */
+/** Whether the node has a server in every pool, all on one host and with no address conflict. */
 export function isInEveryPool(
   { servers, hasAddressConflict }: NodeMatch,
   pools: readonly ProxiedPool[],
