@@ -166,6 +166,6 @@ describe("the watchdog on three members", options, () => {
     const unrenewed = await grant(5);
     await waitFor("5 s", async () => (await etcd.readRemaining(unrenewed)) === undefined);
     for (const node of nodes) await revoke(node.node.name, node);
-    assert.ok(nodes.some(({ node }) => node.killReason === "its lease is gone"));
+    for (const { node } of nodes) assert.equal(node.killReason, "its lease is gone");
   });
 });
