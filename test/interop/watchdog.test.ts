@@ -22,6 +22,7 @@ import {
   pathWithEtcdctl,
   watchdogScript,
 } from "../real-cluster/guarded-process.ts";
+import { waitFor } from "../real-cluster/wait-for.ts";
 
 const clock = createRealClock();
 const killed = { code: 137, signal: null };
@@ -49,6 +50,13 @@ function watchForStall(t: TestContext, limitMs: number): () => Promise<boolean> 
     await clock.sleep(20, t.signal);
     return delays.max / 1e6 >= limitMs;
   };
+}
+
+/** Returns the process IDs of lnd and the guard, which are the script's last two children. */
+function findChildren({ pid }: GuardedProcess) {
+  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim().split(" ");
+  const [guard = assert.fail(), lnd = assert.fail()] = children.map(Number).reverse();
+  return { lnd, guard };
 }
 
 /** Starts an etcd, and returns functions that start guarded nodes on it. */
@@ -100,20 +108,43 @@ async function setUp(t: TestContext, isSecure = false) {
   const campaign = async (id: string, options?: NodeOptions) => {
     const node = await start(id, options);
     const { key, lease } = await node.awaitKey();
-    const children = readFileSync(`/proc/${node.pid}/task/${node.pid}/children`, "utf8");
-    const [guard = assert.fail(), lnd = assert.fail()] = children
-      .trim()
-      .split(" ")
-      .map(Number)
-      .reverse();
-    return { node, key, lease, lnd, guard };
+    return { node, key, lease, ...findChildren(node) };
   };
   const etcdctl = new Etcdctl({ endpoint: url, signal: t.signal });
-  return { start, campaign, etcd, etcdctl, etcdPort, tls };
+  return { start, campaign, etcd, etcdctl, etcdPort, url, tls };
 }
 
 /** At a TTL of 60 s, the watchdog kills 4 s before the lease expires. */
 const toleratedStallMs = 3000;
+
+/**
+ * Creates a node's key and revokes it while the guard is stalled, so that only the watch sees it.
+ * `prepare` runs once the watch is open, and gets etcd's URL.
+ */
+async function assertKillsForBriefKey(
+  t: TestContext,
+  env: Record<string, string> = {},
+  prepare?: (url: string) => Promise<void>,
+) {
+  const { start, etcdctl, url } = await setUp(t);
+  const hasStalled = watchForStall(t, toleratedStallMs);
+  const node = await start("lnd-1", { wrapper: ["sh", "-c", "exec sleep 600"], env });
+  await waitFor("the watch", async () => {
+    const metrics = await (await fetch(`${url}/metrics`)).text();
+    return /^etcd_debugging_mvcc_watcher_total 1$/m.test(metrics);
+  });
+  const { guard } = findChildren(node);
+  process.kill(guard, "SIGSTOP");
+  await prepare?.(url);
+  await clock.sleep(200, t.signal); // The stall must outlast the timeout of a `read`.
+  const lease = (await etcdctl.say("lease", "grant", "600")).split(" ")[1] ?? "";
+  await etcdctl.say("put", `/leader//${lease}`, "lnd-1", `--lease=${lease}`);
+  await etcdctl.say("lease", "revoke", lease);
+  process.kill(guard, "SIGCONT");
+  const reason = await node.line(/killed lnd/);
+  if (!(await hasStalled())) assert.match(reason, /its (lease|key) is gone/);
+}
+
 /** The timeout is for all tests together. */
 const options = { ...needs(parts.etcdctl, parts.bash), timeout: 900_000, concurrency: 4 };
 
@@ -166,18 +197,16 @@ describe("the watchdog", options, () => {
     assert.match(leader.node.output, /killed lnd: its key is gone/);
   });
 
-  test("kills a node whose lease is revoked right after its key appears", async (t) => {
-    const { campaign, start, etcdctl } = await setUp(t);
-    const wrapper = ["sh", "-c", "echo started; exec sleep 600"];
-    const node = await start("lnd-1", { wrapper });
-    await node.line(/^started/);
-    // This gives the watch time to open.
-    await campaign("lnd-2");
-    const lease = (await etcdctl.say("lease", "grant", "600")).split(" ")[1] ?? "";
-    await etcdctl.say("put", `/leader//${lease}`, "lnd-1", `--lease=${lease}`);
-    await etcdctl.say("lease", "revoke", lease);
-    await node.line(/killed lnd: its (lease|key) is gone/);
-  });
+  test("misses no event while its guard is stalled", (t) => assertKillsForBriefKey(t));
+
+  test("misses no event if TMOUT is set", (t) => assertKillsForBriefKey(t, { TMOUT: "0.1" }));
+
+  test("misses no event after a key that is not valid UTF-8", (t) =>
+    assertKillsForBriefKey(t, { LC_ALL: "C.UTF-8" }, async (url) => {
+      const body = JSON.stringify({ key: btoa("/leader//\xc3"), value: btoa("lnd-2") });
+      for (const method of ["put", "deleterange"])
+        assert.ok((await fetch(`${url}/v3/kv/${method}`, { method: "POST", body })).ok);
+    }));
 
   test("follows its own key, not an earlier or later one with the same ID", async (t) => {
     const { campaign, etcdctl } = await setUp(t);
