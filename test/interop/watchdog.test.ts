@@ -118,7 +118,7 @@ async function setUp(t: TestContext, isSecure = false) {
 const toleratedStallMs = 3000;
 
 /**
- * Creates a node's key and revokes it while the guard is stalled, so that only the watch sees it.
+ * Creates a node's key and revokes its lease while the guard is stalled, so only the watch sees it.
  * `prepare` runs once the watch is open, and gets etcd's URL.
  */
 async function assertKillsForBriefKey(
@@ -135,12 +135,15 @@ async function assertKillsForBriefKey(
   });
   const { guard } = findChildren(node);
   process.kill(guard, "SIGSTOP");
-  await prepare?.(url);
-  await clock.sleep(200, t.signal); // The stall must outlast the timeout of a `read`.
-  const lease = (await etcdctl.say("lease", "grant", "600")).split(" ")[1] ?? "";
-  await etcdctl.say("put", `/leader//${lease}`, "lnd-1", `--lease=${lease}`);
-  await etcdctl.say("lease", "revoke", lease);
-  process.kill(guard, "SIGCONT");
+  try {
+    await prepare?.(url);
+    await clock.sleep(200, t.signal); // The stall must outlast the timeout of a `read`.
+    const lease = (await etcdctl.say("lease", "grant", "600")).split(" ")[1] ?? "";
+    await etcdctl.say("put", `/leader//${lease}`, "lnd-1", `--lease=${lease}`);
+    await etcdctl.say("lease", "revoke", lease);
+  } finally {
+    process.kill(guard, "SIGCONT");
+  }
   const reason = await node.line(/killed lnd/);
   if (!(await hasStalled())) assert.match(reason, /its (lease|key) is gone/);
 }
@@ -197,11 +200,13 @@ describe("the watchdog", options, () => {
     assert.match(leader.node.output, /killed lnd: its key is gone/);
   });
 
-  test("misses no event while its guard is stalled", (t) => assertKillsForBriefKey(t));
+  test("kills a node whose key comes and goes while the guard is stalled", (t) =>
+    assertKillsForBriefKey(t));
 
-  test("misses no event if TMOUT is set", (t) => assertKillsForBriefKey(t, { TMOUT: "0.1" }));
+  test("sees a key come and go if TMOUT is set", (t) =>
+    assertKillsForBriefKey(t, { TMOUT: "0.1" }));
 
-  test("misses no event after a key that is not valid UTF-8", (t) =>
+  test("sees a key come and go after one that is not valid UTF-8", (t) =>
     assertKillsForBriefKey(t, { LC_ALL: "C.UTF-8" }, async (url) => {
       const body = JSON.stringify({ key: btoa("/leader//\xc3"), value: btoa("lnd-2") });
       for (const method of ["put", "deleterange"])
