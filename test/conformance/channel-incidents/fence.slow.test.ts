@@ -69,14 +69,14 @@ test("the recordings were made with the fence and the watchdog as they ship, or 
   ];
   assert.deepEqual(listHashes("fence.sql"), [fenceOf050, shipped["fence.sql"]]);
   assert.deepEqual(listHashes("watchdog.sh"), [watchdogOf060]);
-  const current = readRuns("watchdog.jsonl").filter(
-    ({ programs }) => programs["watchdog.sh"] !== watchdogOf060,
+  const plays = readRuns("watchdog.jsonl");
+  assert.ok(plays.length > 0);
+  const current = plays.filter(({ programs }) =>
+    Object.entries(shipped).every(([name, hash]) => programs[name] === hash),
   );
-  assert.ok(current.length > 0);
-  for (const { incident, programs } of current)
-    assert.deepEqual(
-      programs,
-      { ...programs, ...shipped },
+  for (const { incident } of plays)
+    assert.ok(
+      current.some((run) => run.incident === incident),
       `Play ${incident} again: see test/real-cluster.`,
     );
 });
