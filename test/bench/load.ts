@@ -33,8 +33,8 @@ export interface LoadProgram {
   readonly command: readonly [string, ...string[]];
 }
 
-/** Only a workload that hangs reaches this timeout. */
-const timeoutMs = 120_000;
+/** Only a workload that hangs reaches this timeout. A million puts can take the real etcd minutes. */
+const timeoutMs = 600_000;
 
 /**
  * Builds the Go load generator into `folder`, or falls back to npm's etcd3 if Go is not installed.
