@@ -32,7 +32,7 @@ export async function measureEveryday(isQuick: boolean): Promise<string> {
   return `## Everyday tasks
 
 Measured by \`npm run bench -- --everyday\` on ${cpus().length} cores with ${measuredWith}:
-medians of 5 runs, and of 300 payments.
+medians of 5 runs, or of at least 300 payments. The idle lab is measured once, two minutes after its start.
 Calls of lnd go over gRPC with TLS, and include the client's work in the same process.
 
 | task | result |

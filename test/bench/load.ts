@@ -33,7 +33,7 @@ export interface LoadProgram {
   readonly command: readonly [string, ...string[]];
 }
 
-/** Only a workload that hangs reaches this timeout. A million puts can take the real etcd minutes. */
+/** Only a workload that hangs reaches this timeout. The real etcd needs minutes for a million puts. */
 const timeoutMs = 600_000;
 
 /**

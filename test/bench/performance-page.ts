@@ -51,6 +51,7 @@ The load comes from ${load}, ${seconds} s per case. **Each rate comes from the r
 of ${repetitions} rounds on fresh servers. Start time and memory are medians, but a million keys are measured once.
 Machine: ${cpus().length} cores and ${gib} GiB, shared by server and load; ${measuredWith}${missing}.
 
+The picture inverts the ratios of time and memory, so a longer bar is always better.
 **With more cores the ratios fall**: our etcd uses one core, and the real one uses all of them.
 A lab makes a few hundred calls a second, far below either limit. Rounds scatter widely, so read a ratio near 1 as a tie.
 The client creates watchers one round trip at a time, so that row measures latency, much of it the client's and the kernel's.

@@ -80,8 +80,8 @@ async function measureIdle(dir: string, seconds: number): Promise<ResultRow> {
       .split(" ");
     return Number(fields[11]) + Number(fields[12]);
   };
-  // Let the garbage collection after startup finish.
-  await clock.sleep(seconds * 500);
+  // Let the garbage collection after startup finish. It can come more than a minute later.
+  await clock.sleep(seconds * 2000);
   const before = readTicks();
   await clock.sleep(seconds * 1000);
   const percent = (readTicks() - before) / seconds;
