@@ -33,7 +33,7 @@ export interface LoadProgram {
   readonly command: readonly [string, ...string[]];
 }
 
-/** Only a workload that hangs reaches this timeout. The real etcd needs minutes for a million puts. */
+/** Long enough for the slowest workload, a million puts on the real etcd. */
 const timeoutMs = 600_000;
 
 /**

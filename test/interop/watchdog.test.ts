@@ -18,6 +18,7 @@ import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import {
   GuardedProcess,
+  listChildren,
   listDescendants,
   pathWithEtcdctl,
   watchdogScript,
@@ -54,8 +55,7 @@ function watchForStall(t: TestContext, limitMs: number): () => Promise<boolean> 
 
 /** Returns the process IDs of lnd and the guard, which are the script's last two children. */
 function findChildren({ pid }: GuardedProcess) {
-  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim().split(" ");
-  const [guard = assert.fail(), lnd = assert.fail()] = children.map(Number).reverse();
+  const [guard = assert.fail(), lnd = assert.fail()] = listChildren(pid).reverse();
   return { lnd, guard };
 }
 

@@ -11,14 +11,19 @@ export const watchdogScript =
 
 export const pathWithEtcdctl = [dirname(parts.etcdctl.program), process.env["PATH"]].join(":");
 
-/** Lists a process's descendants in depth-first order. */
-export function listDescendants(pid: number): number[] {
+/** Lists a process's children, oldest first. */
+export function listChildren(pid: number): number[] {
   try {
     const children = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").match(/\d+/g) ?? [];
-    return children.map(Number).flatMap((child) => [child, ...listDescendants(child)]);
+    return children.map(Number);
   } catch {
     return []; // It has just exited.
   }
+}
+
+/** Lists a process's descendants in depth-first order. */
+export function listDescendants(pid: number): number[] {
+  return listChildren(pid).flatMap((child) => [child, ...listDescendants(child)]);
 }
 
 /** A command under the watchdog. */

@@ -74,7 +74,10 @@ export function resolveHostEntry(
   ];
 }
 
-/** Explains why the entry link is not verified. `unserved` has a port that no node listens on. */
+/**
+ * Explains why the entry link is not verified.
+ * @param unserved A proxy server whose port no node listens on, if there is one.
+ */
 function explainUnverifiedEntry(
   pools: readonly ProxiedPool[],
   unserved: PooledServer | undefined,
@@ -165,7 +168,10 @@ function findClosedPort(
   };
 }
 
-/** Reports a node that does not listen where the proxy dials it. If its host is unknown, all are tried. */
+/**
+ * Reports a node that does not listen on the address that the proxy dials. If the node's host is
+ * unknown, it is reported only if there is a mismatch on every candidate host.
+ */
 function findMissedSocket({ node, candidates }: NodeMatch): LinkDefect | undefined {
   const sockets = listSockets(node);
   const isOpen = ({ host, port }: PooledServer) =>
