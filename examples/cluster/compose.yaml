@@ -5,7 +5,7 @@ services:
     # lnd's image has bash, but no client for etcd. Use your own version of lnd.
     build:
       dockerfile_inline: |
-        FROM lightninglabs/lnd:v0.21.0-beta
+        FROM lightninglabs/lnd:v0.21.2-beta
         COPY --from=quay.io/coreos/etcd:v3.6.5 /usr/local/bin/etcdctl /usr/local/bin/
         COPY watchdog.sh /usr/local/bin/
     # The script is the container's first process, so lnd ends with it.

@@ -121,7 +121,7 @@ function buildContainer(
 ): string {
   return `${storage.initContainers ?? ""}      containers:
       - name: lnd
-        image: docker.io/lightninglabs/lnd:v0.21.0-beta
+        image: docker.io/lightninglabs/lnd:v0.21.2-beta
         ${containerSecurity}
         # A standby needs as much as the leader, because it can take over at any time. A node without channels
         # peaks at about 430 MiB. Raise these to your leader's peak. Reaching a memory limit kills lnd, so none is set.
