@@ -17,6 +17,8 @@ services:
       - /etc/lnd:/etc/lnd:ro
       # This node's own lnd directory, which has its certificate and channel.backup.
       - /home/lnd/.lnd:/root/.lnd
+      # The watchdog's lease file, which must outlive the container.
+      - /run/lnd:/run/lnd
     # lnd exits with code 0 when it loses the leadership.
     restart: always
     stop_grace_period: 5m

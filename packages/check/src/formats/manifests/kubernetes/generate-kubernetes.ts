@@ -48,9 +48,7 @@ export function generateKubernetes({
 # At the first start there is no wallet. Create it once, in the pod that says NON_EXISTING, with the same password:
 #   kubectl exec -it lnd-0 -- lncli --network=${network} --rpcserver=localhost:${grpcPort} create
 # Then remove --wallet-unlock-allow-create below, apply this file again, and replace the pods as follows.
-# After a change, delete the standbys' pods, and 3 minutes later the leader's: until then the old standbys' keys in
-# the election queue would delay the next leader. For the same reason, leave 3 minutes between drains of machines.
-# The pods have no persistent disk, so their channel.backup is lost with them. After each new channel, export a backup
+${storage.replacementComment}# The pods have no persistent disk, so their channel.backup is lost with them. After each new channel, export a backup
 # through the Service lnd, and store it outside the cluster: lncli exportchanbackup --all --output_file FILE
 ${storage.header}# \`leaderlab drill\` refuses mainnet, so rehearse with \`leaderlab generate kubernetes${fence === undefined ? "" : " --fence"} --bitcoin-network signet\`.
 #
@@ -72,7 +70,7 @@ spec:
     metadata:
       labels: { app: lnd }
     spec:
-      # Time for a leader to resign when it is stopped.
+      # Time for lnd to shut down, and for its key to leave the election.
       terminationGracePeriodSeconds: 60
 ${podSecurity}${fence === undefined ? sharedProcesses : ""}      # When a machine fails or is drained, the others must have a standby.
       topologySpreadConstraints:
@@ -147,9 +145,7 @@ ${storage.flags}        - --db.etcd.host=etcd:2379
         - --cluster.enable-leader-election
         - --cluster.leader-elector=etcd
         - --cluster.etcd-election-prefix=${electionPrefix}
-${storage.timingComment}        - --cluster.leader-session-ttl=180
-        - --healthcheck.leader.interval=45s
-        # Two nodes with the same id would both believe that they lead; a pod's name is unique.
+${storage.timing}        # Two nodes with the same id would both believe that they lead; a pod's name is unique.
         - --cluster.id=$(POD_NAME)
         - --wallet-unlock-password-file=/secrets/wallet-password
         # Remove this flag as soon as the wallet exists. Whenever lnd finds no wallet, it lets anyone who reaches gRPC
@@ -221,7 +217,7 @@ ${checkResponds}          initialDelaySeconds: 30
           periodSeconds: 10
           timeoutSeconds: 10
           failureThreshold: 6
-          # A frozen leader ignores SIGTERM. Kill it, and with it its connections, before its lease expires.
+          # A frozen leader ignores SIGTERM. Kill it soon, and with it its connections.
           terminationGracePeriodSeconds: 30
 `;
 }

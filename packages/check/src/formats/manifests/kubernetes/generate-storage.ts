@@ -5,7 +5,8 @@ import { containerSecurity, podSecurity } from "./generate-security.ts";
 export interface StorageYaml {
   readonly header: string;
   readonly flags: string;
-  readonly timingComment: string;
+  readonly replacementComment: string;
+  readonly timing: string;
   readonly initContainers?: string;
   readonly command?: string;
   readonly env?: string;
@@ -26,10 +27,15 @@ export const etcdStorage: StorageYaml = {
         # lnd has no option for etcd's CA, so mount a private one, and name its file in the variable SSL_CERT_FILE.
         - --db.backend=etcd
 `,
-  timingComment: `        # With lnd's defaults, a leader that loses etcd can serve next to its successor for over a minute. With these
+  replacementComment: `# After a change, delete the standbys' pods, and 3 minutes later the leader's: until then the old standbys' keys in
+# the election queue would delay the next leader. For the same reason, leave 3 minutes between drains of machines.
+`,
+  timing: `        # With lnd's defaults, a leader that loses etcd can serve next to its successor for over a minute. With these
         # values it is shutting down by then, but with channels that can hang: kill it before you repair the network.
         # The cost: failover after a crash takes up to 3 minutes instead of 1.5, and a short etcd outage is a third more
         # likely to restart the leader. \`leaderlab timing\` compares other values.
+        - --cluster.leader-session-ttl=180
+        - --healthcheck.leader.interval=45s
 `,
 };
 
@@ -66,8 +72,12 @@ export function buildFencedStorage(files: FenceFiles, replicas: number): Storage
         # etcd holds only the election. For TLS, remove disabletls, use https in ETCDCTL_ENDPOINTS, and name a private
         # CA's file in the variables SSL_CERT_FILE and ETCDCTL_CACERT.
 `,
-    timingComment: `        # A failover after a crash takes up to 3 minutes. In return, the watchdog waits for an unreachable etcd for at
-        # least 100 s before it kills lnd. \`leaderlab timing\` compares other values.
+    replacementComment: `# After a change, delete the standbys' pods. Once the new ones log \`watchdog: following\`, delete the leader's.
+`,
+    timing: `        # The TTL is the longest wait for a successor after a machine is lost. With a shorter one, a briefer outage of
+        # etcd gets lnd killed. \`leaderlab timing\` compares other values.
+        - --cluster.leader-session-ttl=45
+        - --healthcheck.leader.interval=20s
 `,
     initContainers: `      # The watchdog needs etcdctl, which lnd's image lacks. etcd's image has no cp, so it borrows a static one.
       initContainers:
@@ -88,6 +98,8 @@ ${smallContainer}        command: [/tools/cp, /usr/local/bin/etcdctl, /tools/etc
         # These two must match lnd's flags.
         - { name: WATCHDOG_ID, value: $(POD_NAME) }
         - { name: WATCHDOG_PREFIX, value: ${electionPrefix} }
+        # Turns on the handover: once lnd is dead, the watchdog revokes its lease. That is safe only with the fence.
+        - { name: WATCHDOG_LEASE_FILE, value: /home/lnd/.lnd/watchdog.lease }
         # List every member of lnd's etcd by its own address, not one Service. The watchdog asks each address
         # separately, so only then can it do without a member that is down, cut off or hung.
         - name: ETCDCTL_ENDPOINTS
