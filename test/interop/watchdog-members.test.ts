@@ -36,13 +36,21 @@ async function setUp(t: TestContext, role: "leader" | "follower") {
 
   // lnd's image has BusyBox's commands.
   const busybox = execFileSync("which", [parts.busybox.program], { encoding: "utf8" }).trim();
-  for (const name of ["timeout", "sleep"]) symlinkSync(busybox, join(folder.path, name));
+  // Debian's build lacks flock.
+  for (const name of ["timeout", "sleep", "awk", "cat", "head", "ls", "stat"])
+    symlinkSync(busybox, join(folder.path, name));
   const withBusybox = { PATH: `${folder.path}:${pathWithEtcdctl}` };
+
+  const standIn = join(folder.path, "lnd");
+  symlinkSync("/bin/bash", standIn);
 
   /** Starts a stand-in for lnd, which has no key yet. */
   const start = async (moreEnv = {}) => {
-    const command = ["sh", "-c", "echo started; exec sleep 600"];
-    const node = new GuardedProcess(`lnd-${nodes.length}`, command, { ...env, ...moreEnv });
+    const id = `lnd-${nodes.length}`;
+    const connect = `exec 5<> /dev/tcp/127.0.0.1/${new URL(healthy.url).port}`;
+    const command = [standIn, "-c", `${connect}; echo started; exec sleep 600`];
+    const handover = { WATCHDOG_LEASE_FILE: join(folder.path, `${id}.lease`) };
+    const node = new GuardedProcess(id, command, { ...env, ...handover, ...moreEnv });
     nodes.push(node);
     await node.line(/^started$/);
     return node;
@@ -105,6 +113,14 @@ describe("the watchdog on three members", options, () => {
         await revoke("a node on that member", own);
         const newcomer = await campaign(healthy, shortTtl);
         const late = await campaign(healthy, longTtl, withBusybox);
+        await t.test("the lease of a crashed node is revoked within 2 s", async () => {
+          const { node, lease } = await campaign(healthy, longTtl, withBusybox);
+          const crashedMs = clock.now();
+          process.kill(node.findChildren().lnd, "SIGKILL");
+          await node.line(/^watchdog: revoked/);
+          assert.ok(clock.now() - crashedMs < 2000, node.output);
+          assert.equal(await etcd.readRemaining(lease), undefined);
+        });
         const write = await sick.etcdctl.run(["put", "--command-timeout=2s", "any", "value"]);
         assert.notEqual(write.code, 0, "the fault has no effect");
         await waitFor("1.5 TTLs", async () => (await etcd.readRemaining(unrenewed)) === undefined);

@@ -1,42 +1,23 @@
 /** Runs examples/cluster/watchdog.sh around `leaderlab lnd` processes, on our etcd. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { describe, type TestContext, test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { startStandaloneLink } from "@leaderlab/lnd-cluster/links";
 import { runToEnd, TestProcess } from "../harness/child-process.ts";
-import { startEtcdProcess } from "../harness/etcd-target.ts";
-import { Etcdctl } from "../harness/etcdctl.ts";
-import { freePort } from "../harness/free-port.ts";
-import { keyPair } from "../harness/key-pair.ts";
-import { leaderlabBin } from "../harness/leaderlab.ts";
-import { newPeer } from "../harness/lnd-command.ts";
 import { needs, parts } from "../harness/required-part.ts";
-import { temporaryFolder } from "../harness/temporary-folder.ts";
 import {
-  GuardedProcess,
-  listChildren,
   listDescendants,
   pathWithEtcdctl,
   watchdogScript,
 } from "../real-cluster/guarded-process.ts";
 import { waitFor } from "../real-cluster/wait-for.ts";
+import { setUpGuardedNodes } from "./guarded-nodes.ts";
 
 const clock = createRealClock();
 const killed = { code: 137, signal: null };
-
-interface NodeOptions {
-  /** The default is so long that only the test ends a lease. */
-  readonly ttl?: number;
-  readonly port?: number;
-  readonly flags?: readonly string[];
-  /** A command that runs lnd's command line. */
-  readonly wrapper?: readonly string[];
-  readonly env?: Readonly<Record<string, string>>;
-}
 
 /**
  * Returns a function that tells whether the machine has stalled for `limitMs` since this call. The
@@ -53,67 +34,6 @@ function watchForStall(t: TestContext, limitMs: number): () => Promise<boolean> 
   };
 }
 
-/** Returns the process IDs of lnd and the guard, which are the script's last two children. */
-function findChildren({ pid }: GuardedProcess) {
-  const [guard = assert.fail(), lnd = assert.fail()] = listChildren(pid).reverse();
-  return { lnd, guard };
-}
-
-/** Starts an etcd, and returns functions that start guarded nodes on it. */
-async function setUp(t: TestContext, isSecure = false) {
-  const folder = temporaryFolder();
-  const processes: TestProcess[] = [];
-  t.after(async () => {
-    await Promise.all(processes.map((one) => one.kill("SIGKILL")));
-    folder[Symbol.dispose]();
-  });
-  const [etcdPort, tls] = [await freePort(), await keyPair(folder.path, "lnd")];
-  const toUrl = (port: number) => `http${isSecure ? "s" : ""}://127.0.0.1:${port}`;
-  const url = toUrl(etcdPort);
-  const etcdFlags = [`--listen-client-urls=${url}`, `--advertise-client-urls=${url}`];
-  if (isSecure) {
-    etcdFlags.push(`--cert-file=${tls.certFile}`, `--key-file=${tls.keyFile}`);
-    etcdFlags.push(`--trusted-ca-file=${tls.certFile}`, "--client-cert-auth", "--bcrypt-cost=4");
-  }
-  const etcd = await startEtcdProcess(etcdFlags, { cwd: folder.path });
-  processes.push(etcd);
-
-  /** Starts lnd under the watchdog. Its `ended` resolves once every process of both is gone. */
-  const start = async (id: string, options: NodeOptions = {}) => {
-    const {
-      ttl = 600,
-      port = etcdPort,
-      flags = ["--db.etcd.disabletls"],
-      wrapper = [],
-      env,
-    } = options;
-    const { restPort, rpcPort } = await newPeer();
-    const node = new GuardedProcess(
-      id,
-      [
-        ...wrapper,
-        ...[process.execPath, leaderlabBin, "lnd", `--lnddir=${join(folder.path, `${restPort}`)}`],
-        ...["--bitcoin.regtest", "--bitcoin.node=nochainbackend", "--nolisten"],
-        ...[`--restlisten=127.0.0.1:${restPort}`, `--rpclisten=127.0.0.1:${rpcPort}`],
-        ...["--cluster.enable-leader-election", `--cluster.id=${id}`],
-        ...[`--cluster.leader-session-ttl=${ttl}`, `--db.etcd.host=127.0.0.1:${port}`, ...flags],
-      ],
-      { ETCDCTL_ENDPOINTS: toUrl(port), WATCHDOG_START_TIMEOUT: "200", ...env },
-    );
-    processes.push(node);
-    return node;
-  };
-
-  /** Starts a node, and waits until the watchdog has found its key. */
-  const campaign = async (id: string, options?: NodeOptions) => {
-    const node = await start(id, options);
-    const { key, lease } = await node.awaitKey();
-    return { node, key, lease, ...findChildren(node) };
-  };
-  const etcdctl = new Etcdctl({ endpoint: url, signal: t.signal });
-  return { start, campaign, etcd, etcdctl, etcdPort, url, tls };
-}
-
 /** At a TTL of 60 s, the watchdog kills 4 s before the lease expires. */
 const toleratedStallMs = 3000;
 
@@ -126,14 +46,14 @@ async function assertKillsForBriefKey(
   env: Record<string, string> = {},
   prepare?: (url: string) => Promise<void>,
 ) {
-  const { start, etcdctl, url } = await setUp(t);
+  const { start, etcdctl, url } = await setUpGuardedNodes(t);
   const hasStalled = watchForStall(t, toleratedStallMs);
   const node = await start("lnd-1", { wrapper: ["sh", "-c", "exec sleep 600"], env });
   await waitFor("the watch", async () => {
     const metrics = await (await fetch(`${url}/metrics`)).text();
     return /^etcd_debugging_mvcc_watcher_total 1$/m.test(metrics);
   });
-  const { guard } = findChildren(node);
+  const { guard } = node.findChildren();
   process.kill(guard, "SIGSTOP");
   try {
     await prepare?.(url);
@@ -153,7 +73,7 @@ const options = { ...needs(parts.etcdctl, parts.bash), timeout: 900_000, concurr
 
 describe("the watchdog", options, () => {
   test("kills a partitioned leader before its successor is elected", async (t) => {
-    const { campaign, etcdPort } = await setUp(t);
+    const { campaign, etcdPort } = await setUpGuardedNodes(t);
     await using link = await startStandaloneLink({
       name: { from: "lnd-1", to: "etcd" },
       listen: { host: "127.0.0.1", port: 0 },
@@ -173,7 +93,7 @@ describe("the watchdog", options, () => {
   });
 
   test("kills a stopped lnd before its successor is elected, but not one that renews", async (t) => {
-    const { campaign } = await setUp(t);
+    const { campaign } = await setUpGuardedNodes(t);
     const hasStalled = watchForStall(t, toleratedStallMs);
     const leader = await campaign("lnd-1", { ttl: 60 });
     const standby = await campaign("lnd-2", { ttl: 40 });
@@ -186,7 +106,7 @@ describe("the watchdog", options, () => {
   });
 
   test("kills a standby whose lease is revoked, and a leader whose key is deleted", async (t) => {
-    const { campaign, etcdctl } = await setUp(t);
+    const { campaign, etcdctl } = await setUpGuardedNodes(t);
     const [leader, standby] = [await campaign("lnd-1"), await campaign("lnd-2")];
     await etcdctl.say("lease", "revoke", standby.lease);
     assert.deepEqual(await standby.node.ended, killed);
@@ -206,6 +126,13 @@ describe("the watchdog", options, () => {
   test("sees a key come and go if TMOUT is set", (t) =>
     assertKillsForBriefKey(t, { TMOUT: "0.1" }));
 
+  test("sees a key come and go if a variable would change etcdctl's output", (t) =>
+    assertKillsForBriefKey(t, {
+      ETCDCTL_WRITE_OUT: "json",
+      ETCDCTL_HEX: "true",
+      ETCDCTL_API: "2",
+    }));
+
   test("sees a key come and go after one that is not valid UTF-8", (t) =>
     assertKillsForBriefKey(t, { LC_ALL: "C.UTF-8" }, async (url) => {
       const body = JSON.stringify({ key: btoa("/leader//\xc3"), value: btoa("lnd-2") });
@@ -214,7 +141,7 @@ describe("the watchdog", options, () => {
     }));
 
   test("follows its own key, not an earlier or later one with the same ID", async (t) => {
-    const { campaign, etcdctl } = await setUp(t);
+    const { campaign, etcdctl } = await setUpGuardedNodes(t);
     const [first, second, third] = [await campaign("a"), await campaign("a"), await campaign("a")];
     await etcdctl.say("lease", "revoke", second.lease);
     assert.deepEqual(await second.node.ended, killed);
@@ -225,7 +152,7 @@ describe("the watchdog", options, () => {
   });
 
   test("passes on SIGTERM, and lnd resigns", async (t) => {
-    const { campaign } = await setUp(t);
+    const { campaign } = await setUpGuardedNodes(t);
     const { node } = await campaign("lnd-1");
     await node.line(/Elected as leader/);
     await node.kill("SIGTERM");
@@ -233,7 +160,7 @@ describe("the watchdog", options, () => {
   });
 
   test("takes lnd with it, whether the script or its guard dies", async (t) => {
-    const { campaign } = await setUp(t);
+    const { campaign } = await setUpGuardedNodes(t);
     for (const victim of ["script", "guard"]) {
       const { node, guard } = await campaign(victim);
       process.kill(victim === "guard" ? guard : node.pid, "SIGKILL");
@@ -243,7 +170,7 @@ describe("the watchdog", options, () => {
   });
 
   test("does not let lnd run unseen", async (t) => {
-    const { start } = await setUp(t);
+    const { start } = await setUpGuardedNodes(t);
     const env = { WATCHDOG_ID: "lnd-3", WATCHDOG_START_TIMEOUT: "3" };
     const misled = await start("lnd-2", { env });
     const hasStalled = watchForStall(t, toleratedStallMs);
@@ -255,7 +182,7 @@ describe("the watchdog", options, () => {
   });
 
   test("starts lnd only once etcd answers, and not at all after a stop", async (t) => {
-    const { start, etcd } = await setUp(t);
+    const { start, etcd } = await setUpGuardedNodes(t);
     process.kill(etcd.pid, "SIGSTOP");
     const wrapper = ["sh", "-c", 'echo started; exec "$@"', "-"];
     const [patient, stopped] = [await start("a", { wrapper }), await start("b", { wrapper })];
@@ -269,7 +196,7 @@ describe("the watchdog", options, () => {
   });
 
   test("kills although its log is blocked, and logs that afterwards", async (t) => {
-    const { etcdctl, etcdPort } = await setUp(t);
+    const { etcdctl, etcdPort } = await setUpGuardedNodes(t);
     // `yes` stands in for lnd, and fills the pipe. Its reader resumes once `yes` has died.
     const pipeline = `bash "$0" sh -c 'echo $$; exec yes' 2>&1 |
       { read -r pid; echo started; while kill -0 $pid; do sleep 0.1; done; grep watchdog:; }`;
@@ -284,7 +211,7 @@ describe("the watchdog", options, () => {
   });
 
   test("leaves no process behind if its log is closed", async (t) => {
-    const { etcdPort } = await setUp(t);
+    const { etcdPort } = await setUpGuardedNodes(t);
     // Every process inherits descriptor 5, so this one ends only when all have.
     const command = `exec bash "$0" sh -c 'echo started; exec sleep 600' 5>&1 2> >(true)`;
     await using node = new TestProcess(["bash", "-c", command, watchdogScript], {
@@ -310,7 +237,7 @@ describe("the watchdog", options, () => {
   });
 
   test("works with TLS, a user and a namespace, and shows no password", async (t) => {
-    const { campaign, etcdctl, tls } = await setUp(t, true);
+    const { campaign, etcdctl, tls } = await setUpGuardedNodes(t, true);
     const { certFile, keyFile } = tls;
     const say = (line: string) =>
       etcdctl.say(

@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -12,7 +13,7 @@ export const watchdogScript =
 export const pathWithEtcdctl = [dirname(parts.etcdctl.program), process.env["PATH"]].join(":");
 
 /** Lists a process's children, oldest first. */
-export function listChildren(pid: number): number[] {
+function listChildren(pid: number): number[] {
   try {
     const children = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").match(/\d+/g) ?? [];
     return children.map(Number);
@@ -28,11 +29,33 @@ export function listDescendants(pid: number): number[] {
 
 /** A command under the watchdog. */
 export class GuardedProcess extends TestProcess {
-  constructor(id: string, command: readonly string[], env: Readonly<Record<string, string>>) {
-    super(["bash", watchdogScript, ...command], {
+  readonly script: string;
+
+  constructor(
+    id: string,
+    command: readonly string[],
+    env: Readonly<Record<string, string>>,
+    script = watchdogScript,
+  ) {
+    super(["bash", script, ...command], {
       name: id,
       env: { PATH: pathWithEtcdctl, WATCHDOG_ID: id, ...env },
     });
+    this.script = script;
+  }
+
+  /** Returns the process IDs of lnd and the guard, which are the script's last two children. */
+  findChildren(): { lnd: number; guard: number } {
+    const [guard = assert.fail(), lnd = assert.fail()] = listChildren(this.pid).reverse();
+    return { lnd, guard };
+  }
+
+  /** Kills the script, its guard and lnd, and lets none of them react. */
+  async killAll(): Promise<void> {
+    const { lnd, guard } = this.findChildren();
+    for (const signal of ["SIGSTOP", "SIGKILL"])
+      for (const pid of [this.pid, -guard, lnd]) process.kill(pid, signal);
+    await this.ended;
   }
 
   /** The reason that the watchdog has logged for a kill, if any. */

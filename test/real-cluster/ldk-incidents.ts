@@ -1,21 +1,39 @@
-import { createSystemRandom } from "@leaderlab/clock";
-import { ChannelCluster, type Environment } from "./channel-cluster.ts";
+import type { ChannelCluster } from "./channel-cluster.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
 import type { RealLnd } from "./real-lnd.ts";
-import { clock } from "./wait-for.ts";
 
-interface LdkIncident {
+export interface LdkIncident {
+  /** Whether the cluster forwards the payments, and has a watchtower. */
+  readonly forwards?: boolean;
+  /** Whether both nodes start with the earlier release's files, and restart with the current ones. */
+  readonly upgrades?: boolean;
   /** Runs once, before the first round. */
   prepare?(etcd: EtcdCluster): Promise<void>;
+  /** Runs at the start of each round. */
+  precede?(cluster: ChannelCluster, etcd: EtcdCluster): Promise<void>;
   /** Makes the leader lose its leadership. */
-  inject(leader: RealLnd, etcd: EtcdCluster): Promise<unknown>;
+  inject(leader: RealLnd, etcd: EtcdCluster): unknown;
 }
 
-const revoke: LdkIncident["inject"] = async (leader, etcd) =>
-  etcd.say("lease", "revoke", (await leader.process.awaitKey()).lease);
+const revoke = async (node: RealLnd, etcd: EtcdCluster) =>
+  etcd.say("lease", "revoke", (await node.process.awaitKey()).lease);
+const stop = (node: RealLnd) => process.kill(node.process.pid, "SIGTERM");
+const signalLnd = (node: RealLnd, signal: NodeJS.Signals) =>
+  process.kill(node.process.findChildren().lnd, signal);
 
-/** Faults to inject while the leader exchanges payments with an LDK peer. */
+/** Faults to inject while payments pass between the leader and an LDK peer. */
 export const ldkIncidents: Readonly<Record<string, LdkIncident>> = {
+  "ldk-crashed": { inject: (leader) => signalLnd(leader, "SIGKILL") },
+  "ldk-stopped": { inject: stop },
+  "ldk-rolling-restart": {
+    async precede({ standby }) {
+      await standby.process.kill("SIGTERM");
+      await standby.start(standby.process.script);
+    },
+    inject: stop,
+  },
+  "ldk-machine-lost": { inject: (leader) => leader.process.killAll() },
+  "ldk-own-member-down": { inject: ({ member }) => member.inject("down") },
   "ldk-revoked": { inject: revoke },
   "ldk-revoked-member-cut-off": {
     async prepare(etcd) {
@@ -24,53 +42,24 @@ export const ldkIncidents: Readonly<Record<string, LdkIncident>> = {
     },
     inject: revoke,
   },
-  "ldk-own-member-down": { inject: ({ member }) => member.inject("down") },
-  "ldk-stopped": { inject: async (leader) => process.kill(leader.process.pid, "SIGTERM") },
+  "ldk-upgraded": {
+    upgrades: true,
+    async precede({ leader, standby }, etcd) {
+      if (standby.process.script !== leader.process.script || standby.processes.length > 1) return;
+      await revoke(standby, etcd);
+      await standby.process.ended;
+      await standby.start();
+    },
+    // The first round ends the upgrade, and later ones show that the handover works.
+    inject: (leader, etcd) => (leader.processes.length === 1 ? revoke : stop)(leader, etcd),
+  },
+  "forwarder-stopped": { forwards: true, inject: stop },
+  "forwarder-disconnected": {
+    forwards: true,
+    async inject(leader) {
+      for (const { pub_key } of await leader.read("/v1/peers", "peers"))
+        await leader.call(`/v1/peers/${pub_key}`, undefined, 6000, "DELETE");
+      signalLnd(leader, "SIGTERM");
+    },
+  },
 };
-
-/** Plays an incident `count` times, and returns what each round did to the channel. */
-export async function playRounds(incident: LdkIncident, count: number, environment: Environment) {
-  const { etcd } = environment;
-  const cluster = await ChannelCluster.start(environment);
-  await incident.prepare?.(etcd);
-  const rounds = [];
-  while (rounds.length < count) {
-    if (!cluster.hasChannel) await cluster.openChannel();
-    const round = await playRound(incident, cluster, etcd);
-    console.error(`round ${rounds.push(round)}: ${JSON.stringify(round)}`);
-  }
-  return { rounds };
-}
-
-async function playRound(incident: LdkIncident, cluster: ChannelCluster, etcd: EtcdCluster) {
-  const { leader, standby, ldk } = cluster;
-  const old = leader.process;
-  const earlierCloses = ldk.closeReasons.length;
-  let [injectedMs, exitedMs, servedMs] = [0, 0, 0];
-  const payments = await cluster.amidPayments(async () => {
-    await clock.sleep(2000 + 1000 * createSystemRandom().nextFloat());
-    await incident.inject(leader, etcd);
-    injectedMs = clock.now();
-    await old.line(/^watchdog: killed lnd/).catch(() => {});
-    exitedMs = clock.now();
-    await standby.awaitActive();
-    servedMs = clock.now();
-  });
-  const { code } = await old.ended;
-  [cluster.leader, cluster.standby] = [standby, leader];
-  await cluster.payBothWays();
-  if (!leader.member.isHealthy) await leader.member.restart();
-  await etcd.awaitQuorum();
-  await leader.start();
-  const toSeconds = (atMs: number) => Math.round((atMs - injectedMs) / 10) / 100;
-  return {
-    closed: !cluster.hasChannel,
-    reason: ldk.closeReasons.slice(earlierCloses),
-    payments,
-    "old leader's exit code": code,
-    "killed because": old.killReason,
-    "fenced while running": /SQLSTATE (42501|57P01)/.test(old.output),
-    "seconds until it ended": toSeconds(exitedMs),
-    "seconds until the successor served": toSeconds(servedMs),
-  };
-}

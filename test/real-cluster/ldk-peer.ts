@@ -1,15 +1,17 @@
 import { withTimeout } from "@leaderlab/clock";
 import { TestProcess } from "../harness/child-process.ts";
 import type { Btcd } from "../harness/real-btcd.ts";
+import type { Wallet } from "./lnd-client.ts";
 import { programs } from "./programs.ts";
 import { clock, retry } from "./wait-for.ts";
 
 /** Drives the program in test/parts/ldk-peer. */
-export class LdkPeer extends TestProcess {
+export class LdkPeer extends TestProcess implements Wallet {
   readonly address: string;
   readonly #btcd: Btcd;
   #height = 0;
   #lastId = 0;
+  #payments = 0;
 
   constructor(port: number, btcd: Btcd) {
     super([programs.ldkPeer, `${port}`], { input: "open" });
@@ -49,11 +51,17 @@ export class LdkPeer extends TestProcess {
     return this.#read(`invoice ${this.#lastId}`);
   }
 
-  /** Returns whether the payment has succeeded within 6 s. */
   async pay(invoice: string): Promise<boolean> {
+    this.#payments++;
     this.write(`pay ${++this.#lastId} ${invoice}`);
     const status = withTimeout(clock, 6000, this.#read(`payment ${this.#lastId}`));
     return (await status.catch(() => "IN_FLIGHT")) === "SUCCEEDED";
+  }
+
+  async countInFlight(): Promise<number> {
+    return (
+      this.#payments - new Set(this.#readAll("payment").map((line) => parseInt(line, 10))).size
+    );
   }
 
   async #read(label: string): Promise<string> {

@@ -15,15 +15,15 @@ export const programs = {
 const hash = (code: string) => createHash("sha256").update(code.trim()).digest("hex").slice(0, 12);
 
 /** Hashes the two safeguards without their comments. */
-export function hashSafeguards() {
+export function hashSafeguards(script = watchdogScript) {
   return {
     "fence.sql": hash(fenceSql.replace(/\s*--.*/g, "")),
-    "watchdog.sh": hash(readFileSync(watchdogScript, "utf8").replace(/\s*(?<!\S)# .*/g, "")),
+    "watchdog.sh": hash(readFileSync(script, "utf8").replace(/\s*(?<!\S)# .*/g, "")),
   };
 }
 
 /** Returns the versions that a recording names. */
-export function readVersions() {
+export function readVersions(script: string) {
   const read = (program: string, flag = "--version") =>
     /\d+\.\d+\S*/.exec(execFileSync(program, [flag], { encoding: "utf8" }))?.[0];
   return {
@@ -31,6 +31,6 @@ export function readVersions() {
     etcd: read(parts.etcd.program),
     etcdctl: read(parts.etcdctl.program, "version"),
     postgres: read(parts.postgres.program),
-    ...hashSafeguards(),
+    ...hashSafeguards(script),
   };
 }

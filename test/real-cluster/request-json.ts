@@ -7,6 +7,8 @@ import { clock } from "./wait-for.ts";
 export type Json = ReturnType<typeof JSON.parse>;
 
 interface RequestOptions {
+  /** Default: POST if there is a body, and otherwise GET. */
+  readonly method?: string | undefined;
   readonly body?: object | undefined;
   readonly headers: Readonly<Record<string, string>>;
   readonly timeoutMs: number;
@@ -14,8 +16,7 @@ interface RequestOptions {
 
 /** Calls a server on loopback, and returns its JSON reply, or undefined if there is none in time. */
 export function requestJson(port: number, path: string, options: RequestOptions): Promise<Json> {
-  const { body, headers, timeoutMs } = options;
-  const method = body === undefined ? "GET" : "POST";
+  const { body, headers, timeoutMs, method = body === undefined ? "GET" : "POST" } = options;
   const call = async (signal: AbortSignal) => {
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       const target = { host: "127.0.0.1", port, path, rejectUnauthorized: false, agent: false };

@@ -1,0 +1,51 @@
+import { TestProcess } from "../harness/child-process.ts";
+import { freePort } from "../harness/free-port.ts";
+import { LndClient } from "./lnd-client.ts";
+import { programs } from "./programs.ts";
+import type { Json } from "./request-json.ts";
+import { waitFor } from "./wait-for.ts";
+
+/** A single real lnd that also runs a watchtower. */
+export class LndPeer extends LndClient implements AsyncDisposable {
+  #process: TestProcess | undefined;
+
+  static async start(folder: string, chainFlags: readonly string[]): Promise<LndPeer> {
+    const peer = new LndPeer(folder);
+    peer.#process = new TestProcess([
+      programs.lnd,
+      ...[...(await peer.listFlags("lnd")), ...chainFlags, "--noseedbackup"],
+      ...["--watchtower.active", `--watchtower.listen=127.0.0.1:${await freePort()}`],
+      // Otherwise it would avoid its only route after an interrupted payment.
+      "--routerrpc.apriori.penaltyhalflife=1ms",
+    ]);
+    return peer;
+  }
+
+  /** Becomes the watchtower of `client`. */
+  async watchOver(client: LndClient): Promise<void> {
+    const pubkey = await this.read("/v2/watchtower/server", "pubkey");
+    const [address] = await this.read("/v2/watchtower/server", "listeners");
+    await client.call("/v2/watchtower/client", { pubkey, address });
+  }
+
+  /** Names its only channel in its invoices. lnd does that by itself only if the peer is public. */
+  async routeThroughItsPeer(): Promise<void> {
+    const channel = await waitFor("the channel", async () =>
+      (await this.read("/v1/channels", "channels")).find(({ active }: Json) => active),
+    );
+    const policy = { fee_base_msat: 1000, fee_proportional_millionths: 1, cltv_expiry_delta: 80 };
+    const hop = { node_id: channel.remote_pubkey, chan_id: channel.chan_id, ...policy };
+    this.routeHints = [{ hop_hints: [hop] }];
+  }
+
+  /** Counts the payments that it has made or received. */
+  async countSettled(): Promise<number> {
+    const invoices: Json[] = await this.read("/v1/invoices?num_max_invoices=100000", "invoices");
+    const received = invoices.filter(({ state }) => state === "SETTLED").length;
+    return received + (await this.countPayments("SUCCEEDED"));
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#process?.kill("SIGKILL");
+  }
+}

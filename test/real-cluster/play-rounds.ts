@@ -1,0 +1,114 @@
+import { createSystemRandom } from "@leaderlab/clock";
+import { ChannelCluster, type Environment } from "./channel-cluster.ts";
+import type { EtcdCluster } from "./etcd-cluster.ts";
+import { watchdogScript } from "./guarded-process.ts";
+import type { LdkIncident } from "./ldk-incidents.ts";
+import { clock } from "./wait-for.ts";
+
+/** In every third round, the leader is the control. */
+const controlInterval = 3;
+
+/**
+ * Plays an incident `count` times. Returns what each round did to the channel, by the old leader's
+ * watchdog. `earlierScript` is an earlier release's, to use as a control or to upgrade from.
+ */
+export async function playRounds(
+  incident: LdkIncident,
+  count: number,
+  environment: Environment,
+  earlierScript = watchdogScript,
+) {
+  const { etcd } = environment;
+  const { forwards, upgrades } = incident;
+  const chooseScript = (round: number) =>
+    (upgrades ? round < 2 : (round + 1) % controlInterval === 0) ? earlierScript : watchdogScript;
+  const scripts = [chooseScript(0), chooseScript(1)] as const;
+  const cluster = await ChannelCluster.start(environment, { scripts, forwards });
+  await incident.prepare?.(etcd);
+  const results = new Map<string, { rounds: object[] }>();
+  let before: Record<string, number> = {};
+  for (let index = 0; index < count; index++) {
+    if (!cluster.hasChannel) await cluster.openChannel();
+    const { script } = cluster.leader.process;
+    const failover = await playRound(incident, cluster, etcd);
+    const totals = await countLosses(cluster);
+    const losses = Object.entries(totals).map(([name, sum]) => [name, sum - (before[name] ?? 0)]);
+    const round = { ...failover, ...Object.fromEntries(losses) };
+    before = totals;
+    console.error(`round ${index + 1}: ${JSON.stringify(round)}`);
+    results.set(script, { rounds: [...(results.get(script)?.rounds ?? []), round] });
+    // The old leader leads again in two rounds.
+    await cluster.standby.start(chooseScript(index + 2));
+  }
+  return results;
+}
+
+async function playRound(incident: LdkIncident, cluster: ChannelCluster, etcd: EtcdCluster) {
+  await incident.precede?.(cluster, etcd);
+  const { leader, standby, ldk } = cluster;
+  const old = leader.process;
+  const earlierCloses = ldk.closeReasons.length;
+  let seconds: number[] = [];
+  const payments = await cluster.amidPayments(async () => {
+    await clock.sleep(2000 + 1000 * createSystemRandom().nextFloat());
+    const injectedMs = clock.now();
+    const readSeconds = () => Math.round((clock.now() - injectedMs) / 10) / 100;
+    const times = Promise.all([
+      old.line(/^watchdog: (killed lnd|revoked)/).then(readSeconds, readSeconds),
+      standby.process.line(/Elected as leader/).then(readSeconds),
+    ]);
+    await incident.inject(leader, etcd);
+    seconds = await times;
+    await standby.awaitActive();
+    seconds.push(readSeconds());
+    [cluster.leader, cluster.standby] = [standby, leader];
+    await cluster.payBothWays();
+    seconds.push(readSeconds());
+  });
+  const { code } = await old.ended;
+  if (!leader.member.isHealthy) await leader.member.restart();
+  await etcd.awaitQuorum();
+  const [ended, elected, served, paid] = seconds;
+  return {
+    closed: !cluster.hasChannel,
+    reason: ldk.closeReasons.slice(earlierCloses),
+    payments,
+    "old leader's exit code": code,
+    "killed because": old.killReason,
+    "fenced while running": /SQLSTATE (42501|57P01)/.test(old.output),
+    "seconds until it ended": ended,
+    "seconds until the successor was elected": elected,
+    "seconds until the successor served": served,
+    "seconds until it had paid and been paid": cluster.hasChannel ? paid : undefined,
+  };
+}
+
+/** Counts what all rounds so far have left stuck or unrecorded. */
+async function countLosses(cluster: ChannelCluster): Promise<Record<string, number>> {
+  const { leader, standby, lndPeer } = cluster;
+  const { lnd, ldk, htlcs } = await cluster.countStuckPayments();
+  const stuck = { "stuck on lnd": lnd, "stuck on LDK": ldk, "stuck HTLCs": htlcs };
+  if (lndPeer === undefined) return stuck;
+  const history = await leader.read("/v1/switch", "forwarding_events", { num_max_events: 50_000 });
+  const forwarded = await lndPeer.countSettled();
+  const logs = [...leader.processes, ...standby.processes].map(({ output }) => output).join("\n");
+  return {
+    ...stuck,
+    forwarded,
+    "missing from the forwarding history": forwarded - history.length,
+    ...countBackups(logs),
+  };
+}
+
+/** Counts the revoked channel states that have reached the watchtower, and the gaps between them. */
+function countBackups(logs: string) {
+  const heights = new Map<string, Set<number>>();
+  for (const [, channel = "", height] of logs.matchAll(/uploaded backup\((\w+), (\d+)\)/g))
+    heights.set(channel, (heights.get(channel) ?? new Set()).add(Number(height)));
+  let [uploaded, gaps] = [0, 0];
+  for (const set of heights.values()) {
+    uploaded += set.size;
+    gaps += Math.max(...set) + 1 - set.size;
+  }
+  return { "states backed up": uploaded, "states not backed up": gaps };
+}
