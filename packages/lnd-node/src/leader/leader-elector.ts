@@ -98,8 +98,10 @@ export function createEtcdElector(options: EtcdElectorOptions): LeaderElector {
     },
     async isLeader(signal) {
       if (election === undefined) return false;
-      const { kv } = await election.leader(signal);
-      return equalBytes(kv.value, toBytes(id));
+      // As in `resign`, only the signal may end the wait.
+      let attempt = election.leader(signal);
+      while (await timesOut(attempt, signal)) attempt = election.leader(signal);
+      return equalBytes((await attempt).kv.value, toBytes(id));
     },
     stopRenewing: () => void session?.orphan(),
     async close() {
