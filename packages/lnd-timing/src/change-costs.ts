@@ -1,6 +1,12 @@
-import { computeTimings, failedCheckDurations, seconds, timingOf } from "./compute-timings.ts";
+import {
+  computeTimings,
+  describeLeaseLoss,
+  failedCheckDurations,
+  seconds,
+  timingOf,
+} from "./compute-timings.ts";
 import type { ElectionSettings } from "./election-settings.ts";
-import { splitBrainOutageMs } from "./outage-threshold.ts";
+import { describeOutageHarm, toleratedOutageMs } from "./outage-threshold.ts";
 import type { TimingSettings } from "./timing-settings.ts";
 
 /**
@@ -41,7 +47,7 @@ function compareWorstCases(before: TimingSettings, after: TimingSettings) {
   const [oldTimings, newTimings] = [computeTimings(before), computeTimings(after)];
   return (
     [
-      ["outageAfterCrash", "the outage after a crash"],
+      ["outageAfterCrash", `the outage after ${describeLeaseLoss(after)}`],
       ["overlapCut", "split brain during a partition"],
       ["overlapPaused", "split brain after a pause"],
     ] as const
@@ -70,10 +76,10 @@ export function listCosts(before: TimingSettings, after: TimingSettings): readon
       ({ subject, oldMs, newMs }) =>
         `${subject} can last ${seconds(newMs)} instead of ${seconds(oldMs)}`,
     );
-  const [oldOutageMs, newOutageMs] = [splitBrainOutageMs(before), splitBrainOutageMs(after)];
+  const [oldOutageMs, newOutageMs] = [toleratedOutageMs(before), toleratedOutageMs(after)];
   const shorterOutage =
     newOutageMs < oldOutageMs
-      ? `an etcd outage of ${seconds(Math.max(1000, newOutageMs))} can cause split brain, instead of one of ${seconds(oldOutageMs)}`
+      ? `an etcd outage of ${seconds(newOutageMs)} can ${describeOutageHarm(after)}, instead of one of ${seconds(oldOutageMs)}`
       : undefined;
   return [explainNeedlessFailovers(before, after), ...longerTimings, shorterOutage].filter(
     (cost) => cost !== undefined,

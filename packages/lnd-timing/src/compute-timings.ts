@@ -6,8 +6,12 @@ import {
   type TimingSettings,
   takeoverRange,
 } from "./timing-settings.ts";
+import { assumesFence, getWatchdogSchedule, guardTimes, hasHandover } from "./watchdog.ts";
 
-/** The durations that `computeTimings` returns. */
+/**
+ * The durations that `computeTimings` returns. With the handover, `outageAfterStop` also covers a
+ * crash of lnd, and `outageAfterCrash` is a crash of its machine.
+ */
 export type TimingName =
   | "leaseEnd"
   | "outageAfterStop"
@@ -40,7 +44,8 @@ export interface Timing {
  * that clocks do not drift. They do not cover two cases:
  * - Nodes that share a `--cluster.id` can lead at the same time indefinitely.
  * - After an etcd outage longer than `splitBrainOutageMs`, a standby can lead without a key and every
- * leader exits at its next check, so without a supervisor no leader remains.
+ * leader exits at its next check, so without a supervisor no leader remains. The watchdog prevents
+ * the first, but needs a supervisor too.
  */
 export function computeTimings(settings: TimingSettings): readonly Timing[] {
   return [...leaseTimings(settings), ...detectionTimings(settings), ...overlapTimings(settings)];
@@ -87,40 +92,83 @@ function leaseTimings(settings: TimingSettings): readonly Timing[] {
   const readyMs = probe.periodMs * probe.successThreshold + probe.timeoutMs;
   const lease = `TTL ${seconds(ttlMs)} + etcd's expiry tick ${seconds(fixedTimes.expiryTickMs)}${etcdLatencyMs > 0 ? ` + a keep-alive in transit ${seconds(etcdLatencyMs / 2)}` : ""}`;
   const takeoverText = `takeover ${seconds(takeover.maxMs)}`;
+  // The sessions of a lost or frozen machine stay open, so the fence waits for them.
+  const fenceMs = assumesFence(settings) ? guardTimes.fenceGraceMs : 0;
+  const crashMs = latestMs + fenceMs + takeover.maxMs;
+  const crashText = `${lease}${fenceMs > 0 ? ` + the fence's wait ${seconds(fenceMs)}` : ""} + ${takeoverText}`;
+  const afterStop: Timing = {
+    name: "outageAfterStop",
+    title: "outage after a graceful stop",
+    minMs: takeover.minMs,
+    maxMs: latestMs + takeover.maxMs,
+    formula:
+      `stop ${seconds(fixedTimes.stopMs + etcdRoundTrips(settings).stop * etcdLatencyMs)} + ${takeoverText} if the next candidate is alive; a stopped follower's key ` +
+      `blocks the candidates behind it for ${lease}`,
+  };
+  const handsOver = hasHandover(settings);
   return [
     {
       name: "leaseEnd",
-      title: "a dead leader's key expires",
+      title: handsOver ? "a lost machine's key expires" : "a dead leader's key expires",
       minMs: earliestMs,
       maxMs: latestMs,
       formula: `${lease}; in the best case the last keep-alive was ${seconds(keepAliveMs(settings))} ago`,
     },
-    {
-      name: "outageAfterStop",
-      title: "outage after a graceful stop",
-      minMs: takeover.minMs,
-      maxMs: latestMs + takeover.maxMs,
-      formula:
-        `stop ${seconds(fixedTimes.stopMs + etcdRoundTrips(settings).stop * etcdLatencyMs)} + ${takeoverText} if the next candidate is alive; a stopped follower's key ` +
-        `blocks the candidates behind it for ${lease}`,
-    },
+    handsOver ? handoverTiming(settings) : afterStop,
     {
       name: "outageAfterCrash",
-      title: "outage after a crash, kill -9 or pause of the leader",
+      title: handsOver
+        ? "outage after the leader's machine is lost, frozen or cut off"
+        : "outage after a crash, kill -9 or pause of the leader",
       minMs: earliestMs + takeover.minMs,
-      maxMs: latestMs + takeover.maxMs,
-      formula: `${lease} + ${takeoverText}`,
+      maxMs: crashMs,
+      formula: crashText,
     },
     {
       name: "outageSeen",
-      title: "no node is marked ready after a crash, because the readiness probe lags",
+      title: `no node is marked ready after ${describeLeaseLoss(settings)}, because the readiness probe lags`,
       minMs: earliestMs + takeover.minMs,
-      maxMs: latestMs + takeover.maxMs + readyMs,
+      maxMs: crashMs + readyMs,
       formula:
-        `${lease} + ${takeoverText} + ready after ${probe.successThreshold} × period ${seconds(probe.periodMs)} ` +
+        `${crashText} + ready after ${probe.successThreshold} × period ${seconds(probe.periodMs)} ` +
         `+ timeout ${seconds(probe.timeoutMs)}`,
     },
   ];
+}
+
+/** Names the failure after which the successor waits for the lease, as in "after a crash". */
+export function describeLeaseLoss(settings: TimingSettings): string {
+  return hasHandover(settings) ? "the loss of a machine" : "a crash";
+}
+
+/** The watchdog connects to etcd, reads the keys, and sends the revocation. */
+const handoverRoundTrips = 3;
+
+function handoverTiming(settings: TimingSettings): Timing {
+  const takeover = takeoverRange(settings);
+  const revokeMs = guardTimes.handoverMs + handoverRoundTrips * (settings.etcdLatencyMs ?? 0);
+  return {
+    name: "outageAfterStop",
+    title: "outage after a planned stop or a crash of lnd",
+    minMs: takeover.minMs,
+    maxMs: revokeMs + takeover.maxMs,
+    formula: `the watchdog revokes the lease ${seconds(revokeMs)} + takeover ${seconds(takeover.maxMs)}`,
+  };
+}
+
+/**
+ * Returns how long after losing etcd a node is killed by its watchdog. Both ends are Infinity
+ * without one.
+ */
+export function watchdogKillRange(
+  settings: Pick<TimingSettings, "ttlSeconds" | "etcdLatencyMs" | "watchdog">,
+) {
+  if (!settings.watchdog) return { minMs: Infinity, maxMs: Infinity };
+  const { marginMs, intervalMs } = getWatchdogSchedule(settings.ttlSeconds);
+  const maxMs = grantedTtlMs(settings) - marginMs;
+  // The watchdog may not have seen the last renewal yet, and etcd rounds a TTL down to seconds.
+  const staleMs = keepAliveMs(settings) + intervalMs + 3 * roundTripMs(settings) + 1000;
+  return { minMs: Math.max(0, maxMs - staleMs), maxMs };
 }
 
 /**
@@ -135,8 +183,9 @@ export function failedCheckDurations({ leaderCheck }: Pick<TimingSettings, "lead
   return { unreachableMs: attempts * timeoutMs + backoffsMs, deposedMs: backoffsMs };
 }
 
-function detectionTimings(settings: TimingSettings): readonly Timing[] {
-  const { leaderCheck, probe, etcdLatencyMs = 0 } = settings;
+/** Returns how long lnd's own health check takes to notice a lost key and a partition. */
+function checkTimings(settings: TimingSettings): readonly [deposed: Timing, cut: Timing] {
+  const { leaderCheck, etcdLatencyMs = 0 } = settings;
   const { intervalMs, attempts, timeoutMs, backoffMs } = leaderCheck;
   const checkDurations = failedCheckDurations(settings);
   const interval = `check interval ${seconds(intervalMs)}`;
@@ -144,7 +193,6 @@ function detectionTimings(settings: TimingSettings): readonly Timing[] {
   const responses =
     etcdLatencyMs > 0 ? ` + ${attempts} × round trip ${seconds(etcdLatencyMs)}` : "";
   const disabledNote = attempts <= 0 ? "0 attempts: the leader never checks" : undefined;
-  const failedProbesText = `${probe.failureThreshold} × period ${seconds(probe.periodMs)}`;
   return [
     {
       name: "detectDeposed",
@@ -162,6 +210,41 @@ function detectionTimings(settings: TimingSettings): readonly Timing[] {
       formula:
         disabledNote ?? `${interval} + ${attempts} × timeout ${seconds(timeoutMs)}${backoffs}`,
     },
+  ];
+}
+
+/** Like `checkTimings`, but the watchdog kills the leader unless its own check is quicker. */
+function watchdogTimings(settings: TimingSettings): readonly Timing[] {
+  const { etcdLatencyMs = 0, ttlSeconds } = settings;
+  const [, cut] = checkTimings(settings);
+  const kill = watchdogKillRange(settings);
+  const { marginMs } = getWatchdogSchedule(ttlSeconds);
+  const killsFirst = kill.maxMs <= cut.maxMs;
+  return [
+    {
+      name: "detectDeposed",
+      title: "the watchdog kills a deposed leader, if it can reach etcd",
+      minMs: 0,
+      maxMs: guardTimes.resignGraceMs + etcdLatencyMs,
+      formula: `the time to exit after resigning ${seconds(guardTimes.resignGraceMs)}${etcdLatencyMs > 0 ? ` + round trip ${seconds(etcdLatencyMs)}` : ""}`,
+    },
+    {
+      ...cut,
+      ...(killsFirst && {
+        title: "the watchdog kills a leader that is cut off from etcd",
+        maxMs: kill.maxMs,
+        formula: `TTL ${seconds(grantedTtlMs(settings))} minus the watchdog's margin ${seconds(marginMs)}`,
+      }),
+      minMs: Math.min(cut.minMs, kill.minMs),
+    },
+  ];
+}
+
+function detectionTimings(settings: TimingSettings): readonly Timing[] {
+  const { probe } = settings;
+  const failedProbesText = `${probe.failureThreshold} × period ${seconds(probe.periodMs)}`;
+  return [
+    ...(settings.watchdog ? watchdogTimings(settings) : checkTimings(settings)),
     {
       name: "detectProbe",
       title: "the probe marks a failing node as not ready",
@@ -172,8 +255,9 @@ function detectionTimings(settings: TimingSettings): readonly Timing[] {
   ];
 }
 
-function overlapTimings(settings: TimingSettings): readonly Timing[] {
-  const { probe, leaderCheck, etcdLatencyMs = 0 } = settings;
+/** Returns the longest split brain after a pause and in a partition, for lnd on its own. */
+function unguardedOverlaps(settings: TimingSettings) {
+  const { leaderCheck, etcdLatencyMs = 0 } = settings;
   const checkDurations = failedCheckDurations(settings);
   const { intervalMs, attempts } = leaderCheck;
   const successorReadyMs =
@@ -191,34 +275,56 @@ function overlapTimings(settings: TimingSettings): readonly Timing[] {
       fixedTimes.stopMs -
       successorReadyMs,
   );
-  const probeDelayMs = probe.failureThreshold * probe.periodMs + probe.timeoutMs;
   const successorText = `minus at least ${seconds(successorReadyMs)} until its successor serves`;
   const timeout = seconds(fixedTimes.databaseTimeoutMs);
   const databaseText =
     settings.database === "postgres"
       ? ""
       : `on a database read ${timeout}, on clients' calls ${timeout} and `;
+  return {
+    paused: {
+      maxMs: pausedMs,
+      formula: "until the old leader's next check (see above) + its shutdown",
+    },
+    cut: {
+      maxMs: partitionedMs,
+      formula: `until the old leader notices (see above) + its shutdown, which hangs ${databaseText}on resigning ${seconds(fixedTimes.resignTimeoutMs)}, ${successorText}`,
+    },
+  };
+}
+
+const guardedOverlaps = {
+  paused: {
+    maxMs: guardTimes.wakeUpMs,
+    formula: "until the watchdog wakes too; longer if the clock of a virtual machine stood still",
+  },
+  cut: { maxMs: 0, formula: "the watchdog kills the old leader before its lease expires" },
+};
+
+function overlapTimings(settings: TimingSettings): readonly Timing[] {
+  const { probe, watchdog } = settings;
+  const { paused, cut } = watchdog ? guardedOverlaps : unguardedOverlaps(settings);
+  const longestMs = Math.max(paused.maxMs, cut.maxMs);
+  const probeDelayMs = probe.failureThreshold * probe.periodMs + probe.timeoutMs;
   return [
     {
       name: "overlapPaused",
-      title: "two leaders after a pause, or after an etcd outage",
+      title: `two leaders after a pause${watchdog ? "" : ", or after an etcd outage"}`,
       minMs: 0,
-      maxMs: pausedMs,
-      formula: "until the old leader's next check (see above) + its shutdown",
+      ...paused,
     },
     {
       name: "overlapCut",
       title: "two leaders while the old one is cut off from etcd",
       minMs: 0,
-      maxMs: partitionedMs,
-      formula: `until the old leader notices (see above) + its shutdown, which hangs ${databaseText}on resigning ${seconds(fixedTimes.resignTimeoutMs)}, ${successorText}`,
+      ...cut,
     },
     {
       name: "overlapSeen",
       title: "two nodes are marked ready, because the readiness probe lags",
       minMs: 0,
-      maxMs: Math.max(pausedMs, partitionedMs) + probeDelayMs,
-      formula: `the longest time with two leaders ${seconds(Math.max(pausedMs, partitionedMs))} + probe failure detection ${seconds(probeDelayMs)}`,
+      maxMs: longestMs + probeDelayMs,
+      formula: `the longest time with two leaders ${seconds(longestMs)} + probe failure detection ${seconds(probeDelayMs)}`,
     },
   ];
 }

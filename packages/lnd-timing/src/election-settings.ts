@@ -1,10 +1,16 @@
 import { parseDuration } from "@leaderlab/clock";
-import { failedCheckDurations, grantedTtlMs, seconds } from "./compute-timings.ts";
+import {
+  failedCheckDurations,
+  grantedTtlMs,
+  seconds,
+  watchdogKillRange,
+} from "./compute-timings.ts";
 import { sessionTtlSeconds } from "./leader-defaults.ts";
 import type { TimingSettings } from "./timing-settings.ts";
+import { minWatchdogTtlSeconds } from "./watchdog.ts";
 
-/** The lnd settings that determine whether a deposed leader notices in time. */
-export type ElectionSettings = Pick<TimingSettings, "ttlSeconds" | "leaderCheck">;
+/** The settings that determine whether a deposed leader notices in time. */
+export type ElectionSettings = Pick<TimingSettings, "ttlSeconds" | "leaderCheck" | "watchdog">;
 
 /**
  * Whether a leader that is partitioned from etcd detects the partition within one TTL. If it does
@@ -15,29 +21,37 @@ export function noticesInTime(settings: ElectionSettings): boolean {
   return noticeMs(settings) < grantedTtlMs(settings);
 }
 
-/** Returns the longest time that a leader needs to notice that it is partitioned from etcd. */
-export function noticeMs({ leaderCheck }: Pick<ElectionSettings, "leaderCheck">): number {
-  return leaderCheck.intervalMs + failedCheckDurations({ leaderCheck }).unreachableMs;
+/** Returns the longest time until a leader, or its watchdog, notices a partition from etcd. */
+export function noticeMs(
+  settings: ElectionSettings | Pick<ElectionSettings, "leaderCheck">,
+): number {
+  const checkMs = settings.leaderCheck.intervalMs + failedCheckDurations(settings).unreachableMs;
+  return "watchdog" in settings ? Math.min(checkMs, watchdogKillRange(settings).maxMs) : checkMs;
 }
 
 /** The minimum usable health check timeout. Even a nearby etcd needs this long to respond. */
 const minTimeoutMs = 10;
 
+type CheckSettings = Pick<TimingSettings, "leaderCheck" | "etcdLatencyMs" | "watchdog"> &
+  Partial<Pick<TimingSettings, "ttlSeconds">>;
+
 /**
- * Explains why no leader could stay up with these health check settings. Returns undefined if they
- * are usable.
+ * Explains why no leader could pass its own health check or the watchdog's with these settings.
+ * Returns undefined if they are usable.
  */
-export function explainBadCheck(settings: Pick<TimingSettings, "leaderCheck" | "etcdLatencyMs">) {
+export function explainBadCheck(settings: CheckSettings) {
   const found = findBadCheck(settings);
   return found && `${found.option} ${found.reason}`;
 }
 
-/** Returns the health check option with which no leader could stay up, if there is one. */
-export function findBadCheck({
-  leaderCheck,
-  etcdLatencyMs = 0,
-}: Pick<TimingSettings, "leaderCheck" | "etcdLatencyMs">) {
+/** Returns the option with which no leader could stay up, if there is one. */
+export function findBadCheck(settings: CheckSettings) {
+  const { leaderCheck, etcdLatencyMs = 0, watchdog, ttlSeconds = Infinity } = settings;
   const { intervalMs, attempts, timeoutMs } = leaderCheck;
+  if (watchdog && ttlSeconds < minWatchdogTtlSeconds) {
+    const reason = `must be at least ${minWatchdogTtlSeconds}: otherwise the watchdog kills lnd`;
+    return { option: "cluster.leader-session-ttl", reason };
+  }
   if (intervalMs <= 0)
     return { option: "healthcheck.leader.interval", reason: "must be more than 0" };
   if (attempts <= 0 || timeoutMs >= minTimeoutMs + etcdLatencyMs) return undefined;

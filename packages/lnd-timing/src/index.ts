@@ -14,6 +14,7 @@ export {
 } from "./change-costs.ts";
 export {
   computeTimings,
+  describeLeaseLoss,
   failedCheckDurations,
   grantedTtlMs,
   keepAliveMs,
@@ -41,7 +42,7 @@ export {
   noticesInTime,
   parseElectionOptions,
 } from "./election-settings.ts";
-export { leaderDefaults, minWatchdogTtlSeconds, sessionTtlSeconds } from "./leader-defaults.ts";
+export { leaderDefaults, sessionTtlSeconds } from "./leader-defaults.ts";
 export { lndCosts, predictionFlags } from "./lnd-costs.ts";
 export {
   type LndState,
@@ -51,9 +52,11 @@ export {
   trafficContracts,
 } from "./lnd-states.ts";
 export {
+  describeOutageHarm,
   explainAdviceLimit,
   explainSplitBrainOutage,
   splitBrainOutageMs,
+  toleratedOutageMs,
 } from "./outage-threshold.ts";
 export { type SerialChecks, takenOutMs } from "./proxy-detection.ts";
 export {
@@ -76,3 +79,12 @@ export {
   takeoverUpTo,
 } from "./timing-settings.ts";
 export { getsTraffic, statesWithTraffic } from "./traffic-contract.ts";
+export {
+  assumesFence,
+  getWatchdogSchedule,
+  guardTimes,
+  handoverFlags,
+  handoverOptions,
+  hasHandover,
+  minWatchdogTtlSeconds,
+} from "./watchdog.ts";

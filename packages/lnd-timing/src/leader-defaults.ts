@@ -13,9 +13,3 @@ const clientTtlSeconds = 60;
 export function sessionTtlSeconds(setting: number): number {
   return setting > 0 ? setting : clientTtlSeconds;
 }
-
-/**
- * The shortest TTL that a lab accepts with the watchdog. lnd renews after a third of the TTL, so a
- * much shorter lease comes within the watchdog's margin although nothing is wrong.
- */
-export const minWatchdogTtlSeconds = 10;

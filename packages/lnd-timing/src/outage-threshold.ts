@@ -1,20 +1,44 @@
-import { grantedTtlMs, keepAliveMs, seconds } from "./compute-timings.ts";
+import { grantedTtlMs, keepAliveMs, seconds, watchdogKillRange } from "./compute-timings.ts";
 import type { TimingSettings } from "./timing-settings.ts";
+import { getWatchdogSchedule } from "./watchdog.ts";
+
+type OutageSettings = Pick<TimingSettings, "ttlSeconds" | "etcdLatencyMs" | "watchdog">;
 
 /** grpc-go's default connection backoff. The first delay has no jitter. */
 const backoff = { initialMs: 1000, multiplier: 1.6, maxMs: 120_000, jitter: 0.2 } as const;
 
 /**
  * Returns the shortest etcd outage that can cause split brain, in milliseconds, rounded down to a
- * whole second.
+ * whole second. It is Infinity with the watchdog, which kills a node that has lost its key.
+ */
+export function splitBrainOutageMs(settings: OutageSettings): number {
+  return settings.watchdog ? Infinity : sessionLossOutageMs(settings);
+}
+
+/**
+ * Returns the length from which an etcd outage can cause split brain or, with the watchdog, get
+ * nodes killed. It is in milliseconds, rounded down to a whole second, and at least one.
+ */
+export function toleratedOutageMs(settings: OutageSettings): number {
+  // After the outage, the watchdog still has to read the lease.
+  const readMs = getWatchdogSchedule(settings.ttlSeconds).intervalMs;
+  const killMs = Math.floor((watchdogKillRange(settings).minMs - readMs) / 1000) * 1000;
+  return Math.max(1000, Math.min(sessionLossOutageMs(settings), killMs));
+}
+
+/** Names what an etcd outage of `toleratedOutageMs` can do, as in "it can cause split brain". */
+export function describeOutageHarm({ watchdog }: OutageSettings): string {
+  return watchdog ? "make the watchdog kill nodes" : "cause split brain";
+}
+
+/**
+ * Returns the shortest etcd outage after which a node can stop renewing its lease.
  *
  * etcd's client gives up its session one TTL after the last keep-alive, which may already be a third
  * of a TTL old when etcd stops. If the last refused dial is followed by a backoff that ends after
  * that deadline, the node stops renewing its lease. lnd doesn't notice, and can lead without a key.
  */
-export function splitBrainOutageMs(
-  settings: Pick<TimingSettings, "ttlSeconds" | "etcdLatencyMs">,
-): number {
+function sessionLossOutageMs(settings: OutageSettings): number {
   const deadlineMs = grantedTtlMs(settings) - keepAliveMs(settings);
   if (backoff.initialMs >= deadlineMs) return 0;
   // The earliest and latest time of each dial, measured from the start of the outage.
@@ -32,20 +56,19 @@ export function splitBrainOutageMs(
   }
 }
 
-/** Explains, with numbers, how short an etcd outage is enough for split brain. */
-export function explainSplitBrainOutage(
-  settings: Pick<TimingSettings, "ttlSeconds" | "etcdLatencyMs">,
-): string {
+/** Explains, with numbers, how short an etcd outage is enough for split brain, or for a kill that prevents it. */
+export function explainSplitBrainOutage(settings: OutageSettings): string {
+  const cause = settings.watchdog
+    ? "gRPC's reconnect backoff can outlast a node's lease"
+    : "gRPC's reconnect backoff can outlast a standby's lease, and lnd doesn't notice that it has expired, so the standby can become a second leader";
   return (
-    `an etcd outage of ${seconds(Math.max(1000, splitBrainOutageMs(settings)))} or more can cause split brain, although the TTL is ` +
-    `${seconds(grantedTtlMs(settings))}: gRPC's reconnect backoff can outlast a standby's lease, and lnd doesn't notice that it has expired, so the standby can become a second leader`
+    `an etcd outage of ${seconds(toleratedOutageMs(settings))} or more can ${describeOutageHarm(settings)}, although the TTL is ` +
+    `${seconds(grantedTtlMs(settings))}: ${cause}`
   );
 }
 
 /** Says up to which length of an etcd outage the advice to use these settings holds. */
-export function explainAdviceLimit(
-  settings: Pick<TimingSettings, "ttlSeconds" | "etcdLatencyMs">,
-): string {
-  const limit = seconds(Math.max(1000, splitBrainOutageMs(settings)));
-  return `this holds for etcd outages below ${limit}, and a longer one can cause split brain`;
+export function explainAdviceLimit(settings: OutageSettings): string {
+  const limit = seconds(toleratedOutageMs(settings));
+  return `this holds for etcd outages below ${limit}, and a longer one can ${describeOutageHarm(settings)}`;
 }

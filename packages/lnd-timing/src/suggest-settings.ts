@@ -7,6 +7,7 @@ import {
   partitionedShutdownMs,
   type TimingSettings,
 } from "./timing-settings.ts";
+import { minWatchdogTtlSeconds } from "./watchdog.ts";
 
 /** Upper limits that the settings should guarantee. */
 export interface TimingTarget {
@@ -48,7 +49,11 @@ export function suggestSettings(current: TimingSettings, target: TimingTarget): 
     periodMs: Math.min(current.probe.periodMs, fastestProbe.periodMs),
     timeoutMs: Math.min(current.probe.timeoutMs, fastestProbe.timeoutMs),
   };
-  const bases = candidateChecks(current.leaderCheck).flatMap((checks) =>
+  // The watchdog decides when a leader stops, so a faster health check would gain nothing.
+  const checkGroups = current.watchdog
+    ? [[current.leaderCheck]]
+    : candidateChecks(current.leaderCheck);
+  const bases = checkGroups.flatMap((checks) =>
     [current, { ...current, probe }].flatMap((base) =>
       checks.map((leaderCheck) => ({ ...base, leaderCheck })),
     ),
@@ -101,10 +106,12 @@ function withEachTtl(
 ): readonly TimingSettings[] {
   const withTtl = (ttlSeconds: number) => ({ ...settings, ttlSeconds });
   const detectionSeconds = noticeMs(settings) / 1000;
-  const minTtl = Math.max(
-    fixedTimes.minTtlSeconds,
-    Math.ceil(detectionSeconds) + Math.ceil(detectionSeconds / 4),
-  );
+  const minTtl = settings.watchdog
+    ? minWatchdogTtlSeconds
+    : Math.max(
+        fixedTimes.minTtlSeconds,
+        Math.ceil(detectionSeconds) + Math.ceil(detectionSeconds / 4),
+      );
   const ttls = noticesInTime(settings) ? [settings.ttlSeconds] : [];
   // Each extra second of TTL adds a second to the outage.
   const marginMs =
@@ -128,18 +135,26 @@ function explainUnmetTarget(
   const cases = fastestSettings.map(worstCaseOf);
   const minimum = (name: "outageMs" | "overlapMs", candidates = cases) =>
     Math.min(...candidates.map((candidate) => candidate[name]));
+  const { outageLimit, overlapLimit } = current.watchdog
+    ? {
+        outageLimit: `the watchdog needs a TTL of ${minWatchdogTtlSeconds} s, and a successor must start to serve`,
+        overlapLimit: "a leader that was paused serves until its watchdog wakes too",
+      }
+    : {
+        outageLimit: `etcd grants no TTL below ${fixedTimes.minTtlSeconds} s, a leader must notice within the TTL, and its successor must start to serve`,
+        overlapLimit: "a leader that was paused serves until its next check",
+      };
   const remarks: string[] = [];
   if (maxOutageMs < minimum("outageMs")) {
     remarks.push(
       `an outage of at most ${seconds(maxOutageMs)} is not possible: the shortest that settings can ensure is ` +
-        `${seconds(minimum("outageMs"))}, because etcd grants no TTL below ${fixedTimes.minTtlSeconds} s, a leader ` +
-        "must notice within the TTL, and its successor must start to serve",
+        `${seconds(minimum("outageMs"))}, because ${outageLimit}`,
     );
   }
   if (maxOverlapMs < minimum("overlapMs")) {
     remarks.push(
       `two leaders for at most ${seconds(maxOverlapMs)} is not possible: the shortest that settings can ensure is ` +
-        `${seconds(minimum("overlapMs"))}, because a leader that was paused serves until its next check`,
+        `${seconds(minimum("overlapMs"))}, because ${overlapLimit}`,
     );
   }
   if (remarks.length > 0) return remarks;
@@ -177,7 +192,7 @@ function toSuggestion(
     settings.ttlSeconds < safeTtlSeconds
       ? [`with this TTL a node loses leadership if etcd does not respond for ${seconds(marginMs)}`]
       : [];
-  if (changes.length > 0 && maxOverlapMs === undefined) {
+  if (changes.length > 0 && maxOverlapMs === undefined && !settings.watchdog) {
     remarks.push(
       `these settings still allow split brain for up to ${seconds(worstCaseOf(settings).overlapMs)}. Pass --max-overlap to limit it`,
     );

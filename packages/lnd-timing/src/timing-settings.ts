@@ -14,6 +14,13 @@ export interface TimingSettings {
   readonly etcdLatencyMs?: number;
   /** Where lnd keeps its data. Postgres is taken to be nearby and reachable. Default: etcd. */
   readonly database?: "etcd" | "postgres";
+  /** Whether lnd runs under the watchdog. Postgres is then taken to be fenced. Default: false. */
+  readonly watchdog?: boolean;
+  /**
+   * Whether the watchdog revokes the lease of an lnd that has exited. It counts only with Postgres.
+   * `leaderCheck` must include the timeout that the watchdog then sets. Default: false.
+   */
+  readonly handover?: boolean;
 }
 
 /** The health check with which a leader verifies in etcd that it still leads. */

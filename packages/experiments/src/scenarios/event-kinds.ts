@@ -82,7 +82,7 @@ export const eventFields: EventFields = {
   invoiceAdded: attempt,
   invoiceFailed: { ...attempt, reason: string },
   invoicesPaused: {},
-  killed: { ...node, killedBy: string, reason: string },
+  killed: { ...node, killedBy: string, reason: string, handover: boolean },
   knobsTurned: { ...node, changes: object },
   leadershipLost: node,
   fenced: node,
@@ -140,7 +140,7 @@ const fieldValues: Readonly<Record<string, readonly string[]>> = {
   action: adminActionSchema.options.map(({ shape }) => shape.action.value),
   method: [...nodeCallSchema.shape.method.options, "UnlockWallet"],
   killedBy: ["watchdog"],
-  removedBy: ["revokeLease", "deleteKey", "wipe"],
+  removedBy: ["revokeLease", "deleteKey", "wipe", "watchdog"],
   request: ["put", "get", "watch", "lock"],
   status: ["pending", "open", "closing", "closed"],
 };

@@ -50,6 +50,12 @@ export function findMistakes(scenario: ParsedScenario): readonly Mistake[] {
         ? `it can kill a healthy node whose TTL is ${scenario.ttl}; set \`ttl: ${minWatchdogTtlSeconds}s\` or more`
         : undefined,
     ),
+    ...toMistakes(
+      ["handover"],
+      scenario.handover && !(scenario.watchdog && scenario.fence)
+        ? "it is part of the watchdog, and is safe only with the fence; set `watchdog: true` and `fence: true`"
+        : undefined,
+    ),
     ...steps.flatMap((step, index) => findStepMistakes(step, ["steps", index], scenario)),
   ];
 }

@@ -37,6 +37,7 @@ export function scenarioCluster(
     ...(scenario.database !== undefined && { database: scenario.database }),
     ...(scenario.fence && { fence: true }),
     ...(scenario.watchdog && { watchdog: true }),
+    ...(scenario.handover && { handover: true }),
     ...(scenario.proxy && { proxy: { timings: { checkIntervalMs: 2000 } } }),
     lndFlags: (index) => scenarioFlags(scenario, toNodeName(index)),
     ...(peers.length > 0 && { createLightning: createChainNetwork }),

@@ -172,6 +172,12 @@ export const scenarioSchema = z.strictObject({
     .describe(
       "a node is killed when it loses its election key, or just before its lease can expire; needs a ttl of 10s or more",
     ),
+  handover: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      "the watchdog revokes a node's lease once lnd has exited, so `kill` is a crash of lnd and `pause` the loss of its machine; needs watchdog and fence",
+    ),
   lndVersion: lndVersions
     .exactOptional()
     .describe(

@@ -63,3 +63,24 @@ test("the bounds are as tight with the data in Postgres, also if etcd is far awa
   for (const settings of isThorough ? seeds.map(drawSettings) : [{ ...far, probe: defaultProbe }])
     await assertTight({ ...settings, database: "postgres" }, isThorough ? 7 : 1);
 });
+
+const guarded = {
+  ttlSeconds: 45,
+  leaderCheck: { intervalMs: 20_000, attempts: 1, timeoutMs: 5000, backoffMs: 5000 },
+  probe: defaultProbe,
+  takeover: defaultTakeover,
+  watchdog: true,
+};
+
+test("the bounds are as tight with the watchdog", async () => {
+  await assertTight(guarded, isThorough ? 7 : 2);
+  const leaderCheck = { ...guarded.leaderCheck, attempts: 0 };
+  await assertTight({ ...guarded, leaderCheck, database: "postgres" }, isThorough ? 7 : 2);
+});
+
+test("the bounds are as tight with the handover, also if etcd is far away", async () => {
+  const leaderCheck = { ...guarded.leaderCheck, timeoutMs: 3_600_000 };
+  const settings = { ...guarded, leaderCheck, database: "postgres", handover: true } as const;
+  for (const etcdLatencyMs of [0, 200])
+    await assertTight({ ...settings, etcdLatencyMs }, isThorough ? 7 : 2);
+});

@@ -6,6 +6,7 @@ import {
   failedCheckDurations,
   fixedTimes,
   grantedTtlMs,
+  handoverOptions,
   keepAliveMs,
   type TimingSettings,
   timingOf,
@@ -48,8 +49,11 @@ export function readElectionSettings(scenario: Scenario): ElectionSettings {
   const flags = [`--cluster.leader-session-ttl=${ttl}`, ...(lndFlags?.(0) ?? [])];
   const flagValues = Object.fromEntries(flags.map((flag) => flag.slice(2).split("=")));
   try {
-    const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(undefined, flagValues);
-    return { ttlSeconds: sessionTtlSeconds, leaderCheck };
+    const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(undefined, {
+      ...flagValues,
+      ...(scenario.handover && handoverOptions),
+    });
+    return { ttlSeconds: sessionTtlSeconds, leaderCheck, watchdog: scenario.watchdog ?? false };
   } catch (error) {
     throw new ScenarioError((error as Error).message);
   }

@@ -1,6 +1,8 @@
 import {
+  assumesFence,
   electionOptions,
   grantedTtlMs,
+  hasHandover,
   kdfTimeFor,
   lndCosts,
   type TimingSettings,
@@ -41,6 +43,9 @@ export function searchSettings(
     ...incident,
     ttl: toSpan(grantedTtlMs(settings)),
     ...(settings.database === "postgres" && { database: "postgres" }),
+    ...(assumesFence(settings) && { fence: true }),
+    ...(settings.watchdog && { watchdog: true }),
+    ...(hasHandover(settings) && { handover: true }),
     lnd: { "*": flags.map(([name, value]) => `--${name}=${value}`) },
     steps: [{ await: { kind: "state", state: "SERVER_ACTIVE" } }, ...incident.steps],
     expect: [],

@@ -1,6 +1,8 @@
 import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import {
   computeTimings,
+  explainBadCheck,
+  hasHandover,
   longestShutdownMs,
   type TimingName,
   type TimingSettings,
@@ -71,11 +73,12 @@ interface TimedIncident {
 
 /** Returns a function that measures the time from the fault to the first such event. */
 const timeUntil =
-  (kind: TimelineEvent["kind"]) =>
+  (...kinds: TimelineEvent["kind"][]) =>
   ({ events, faultMs }: SearchRun) => {
-    const found = events.find((event) => event.kind === kind && event.atMs >= faultMs);
+    const found = events.find((event) => kinds.includes(event.kind) && event.atMs >= faultMs);
     return found && found.atMs - faultMs;
   };
+const timeUntilNoticed = timeUntil("leadershipLost", "killed");
 const splitBrain = ({ harm }: SearchRun) => harm.twoLeadersMs;
 
 /** Returns a step that waits until a timing has certainly ended. */
@@ -83,7 +86,7 @@ const outlast = (settings: TimingSettings, name: TimingName, extraMs = 0) => ({
   after: toSpan(upperBoundMs(settings, name) + extraMs + 1000),
 });
 
-const incidents: Readonly<Record<string, TimedIncident>> = {
+const commonIncidents = {
   crash: {
     title: "The leader crashes",
     nodes: 2,
@@ -110,7 +113,7 @@ const incidents: Readonly<Record<string, TimedIncident>> = {
       { admin: { action: "revokeLease", node: "lnd-1" } },
       outlast(settings, "detectDeposed"),
     ],
-    timings: { detectDeposed: timeUntil("leadershipLost") },
+    timings: { detectDeposed: timeUntilNoticed },
   },
   pause: {
     title: "The leader is paused until its successor serves",
@@ -131,9 +134,36 @@ const incidents: Readonly<Record<string, TimedIncident>> = {
       { inject: { kind: "blackhole", link: "lnd-1:etcd" } },
       outlast(settings, "detectCut", longestShutdownMs),
     ],
-    timings: { detectCut: timeUntil("leadershipLost"), overlapCut: splitBrain },
+    timings: { detectCut: timeUntilNoticed, overlapCut: splitBrain },
+  },
+} as const satisfies Record<string, TimedIncident>;
+
+/** With the watchdog, the worst crash is that of the machine, which the fence also waits for. */
+const lostMachine: TimedIncident = {
+  ...commonIncidents.crash,
+  title: "The leader's machine is lost",
+  steps: (settings) => [
+    { pause: "lnd-1" },
+    { ...outlast(settings, "outageAfterCrash"), kill: "lnd-1" },
+  ],
+};
+
+/** With the handover, the leader serves on while the standby revokes its lease. */
+const plannedStop: TimedIncident = {
+  ...commonIncidents.stop,
+  timings: {
+    outageAfterStop: ({ events }) =>
+      events.findLast((event) => event.kind === "failover")?.durationMs,
   },
 };
+
+function listIncidents(settings: TimingSettings): readonly [id: string, TimedIncident][] {
+  return Object.entries({
+    ...commonIncidents,
+    ...(settings.watchdog && { crash: lostMachine }),
+    ...(hasHandover(settings) && { stop: plannedStop }),
+  });
+}
 
 /** What `searchTimings` found. */
 export interface SearchedTimings extends SimulatedTimings {
@@ -143,9 +173,9 @@ export interface SearchedTimings extends SimulatedTimings {
 
 /**
  * Measures failover timings with the search for the worst case. The leader crashes, stops behind a
- * stopped standby, loses its lease, is paused and is partitioned. Each seed adds one run of each
- * incident, and the first is aimed at the worst moment. The results are deterministic for the same
- * settings and seeds.
+ * stopped standby, loses its lease, is paused and is partitioned. With the watchdog, it loses its
+ * machine. Each seed adds one run of each incident, and the first is aimed at the worst moment. The
+ * results are deterministic for the same settings and seeds.
  */
 export async function simulateTimings(
   settings: TimingSettings,
@@ -161,7 +191,7 @@ export async function searchTimings(
   { seeds, isOver = () => false }: SimulateTimingsOptions,
   names: readonly SimulatedName[] = simulatedTimings,
 ): Promise<SearchedTimings> {
-  const searches = Object.entries(incidents).flatMap(([id, incident]) => {
+  const searches = listIncidents(settings).flatMap(([id, incident]) => {
     const timings = names.filter((name) => name in incident.timings);
     const isFeasible = ["outageAfterCrash" as const, ...timings].every((name) =>
       canSimulate(settings, name),
@@ -204,6 +234,7 @@ function createSearch(id: string, incident: TimedIncident, settings: TimingSetti
  * within seconds.
  */
 export function canSimulate(settings: TimingSettings, name: TimingName): boolean {
+  if (settings.watchdog && explainBadCheck(settings) !== undefined) return false;
   const ms = upperBoundMs(settings, name);
   const { attempts, intervalMs } = settings.leaderCheck;
   return ms <= maxSimulatedMs && (attempts === 0 || (ms + slackMs) / intervalMs <= maxChecks);

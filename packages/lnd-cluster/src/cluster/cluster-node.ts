@@ -12,6 +12,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import { is } from "@leaderlab/options";
 import type { RpcClient } from "@leaderlab/rpc/client";
+import { Handover } from "../runtimes/handover.ts";
 import { toConnectAddress } from "../runtimes/listen-address.ts";
 import { type NodeFlagsOptions, nodeFlags } from "../runtimes/node-flags.ts";
 import type { NodeProcess } from "../runtimes/node-process.ts";
@@ -28,6 +29,8 @@ export class ClusterNode extends ConnectableNode {
   readonly name: string;
   /** @internal Hooks into the app's new calls to this node, across its restarts. */
   createCallHook: CreateCallHook | undefined;
+  /** @internal Undefined unless the node's watchdog hands over. */
+  readonly handover: Handover | undefined;
   readonly #deps: ClusterNodeDeps;
   #flags: NodeFlagsOptions;
   protected config: LndConfig;
@@ -48,6 +51,7 @@ export class ClusterNode extends ConnectableNode {
     this.name = flags.name;
     this.#deps = deps;
     this.#flags = flags;
+    this.handover = flags.hasHandover ? new Handover() : undefined;
     this.config = deps.host.readConfig(nodeFlags(flags));
     this.#overrides = this.config.knobs;
     const options = { node: flags.name, clock: deps.clock, limits: deps.history };
@@ -164,6 +168,7 @@ export class ClusterNode extends ConnectableNode {
     while (this.#transition.pending) await this.#transition.pending;
     if (this.isUp) throw new NodeStateError(`${this.name} is already running`);
     const { host, timeline, watchdogEndpoints: endpoints } = this.#deps;
+    const kill = (reason: string) => this.#killByWatchdog(reason);
     this.#status = "running";
     this.#isElected = false;
     this.#isResigning = false;
@@ -181,7 +186,7 @@ export class ClusterNode extends ConnectableNode {
           createCallHook: (call) => this.createCallHook?.(call),
         },
         fence: this.#deps.fence,
-        watchdog: endpoints && { endpoints, kill: (reason) => this.#killByWatchdog(reason) },
+        watchdog: endpoints && { endpoints, kill, handover: this.handover },
         log: this.#deps.monitor?.log,
         onEvent: (event) => this.#report(event),
       });
@@ -206,12 +211,13 @@ export class ClusterNode extends ConnectableNode {
     this.config = this.#deps.host.readConfig(this.flags);
   }
 
-  /** Kills the process, like SIGKILL, even during a hung shutdown. Its lease is left to expire. */
+  /** Kills the process, like SIGKILL, even during a hung shutdown. It does not resign. */
   async kill(): Promise<void> {
     while (this.#transition.pending) await this.#transition.pending;
     this.#requireProcess("kill", "running", "stopping");
     this.#staysDown = true;
-    await this.#kill({ kind: "killed", node: this.name });
+    const handsOver = this.handover !== undefined && !this.isPaused;
+    await this.#kill({ kind: "killed", node: this.name, ...(handsOver && { handover: true }) });
   }
 
   #killByWatchdog(reason: string): void {

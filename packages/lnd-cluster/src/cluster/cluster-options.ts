@@ -125,6 +125,7 @@ export const clusterOptionTable: OptionTable<AllClusterOptions> = {
   database: is.renamedTo("db", { newNameWins: true }),
   fence: is.boolean,
   watchdog: is.boolean,
+  handover: is.boolean,
   ttl: wholeSeconds,
   sessionTtlSeconds: is.renamedTo("ttl", { newNameWins: true }),
   electionPrefix: is.string,

@@ -80,11 +80,13 @@ export class ElectionObserver {
 
   /** A deletion counts as a lease expiry unless the holder resigned. */
   #recordKeyChange(change: "added" | "updated" | "removed", { lease, id }: ElectionKey): void {
-    const { timeline } = this.#deps;
+    const { timeline, nodes } = this.#deps;
     const node = this.#leaseHolders.get(lease) ?? id;
     if (change === "added") timeline.append({ kind: "queued", node, lease });
     if (change !== "removed") return;
-    const removedBy = this.#keyRemovals.get(lease);
+    const { handover } = nodes.find(({ name }) => name === node) ?? {};
+    const removedBy =
+      this.#keyRemovals.get(lease) ?? (handover?.hasRevoked(lease) ? "watchdog" : undefined);
     if (removedBy !== undefined) timeline.append({ kind: "leaseExpired", node, lease, removedBy });
     else if (!this.#hasResigned(node, lease))
       timeline.append({ kind: "leaseExpired", node, lease });

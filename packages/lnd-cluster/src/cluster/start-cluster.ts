@@ -8,7 +8,7 @@ import {
   type LightningNetwork,
 } from "@leaderlab/lnd-sim";
 import { DatabaseFence } from "@leaderlab/lnd-sim/postgres";
-import { minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
+import { guardTimes, minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
 import type { HistoryLimits } from "@leaderlab/rpc";
 import type { StartedDatabase } from "../database/start-database.ts";
 import { selectsEtcdLink } from "../faults/link-name.ts";
@@ -63,6 +63,11 @@ export interface CommonClusterOptions {
    */
   readonly watchdog?: boolean;
   /**
+   * Makes the watchdog revoke a node's lease once lnd has exited, so that only a paused or
+   * partitioned leader delays its successor. It needs `watchdog` and `fence`. Default: false.
+   */
+  readonly handover?: boolean;
+  /**
    * The election's lease TTL, in seconds or as a duration such as "90s". Default: 3, so that
    * failovers are quick, or 10 with `watchdog` (lnd's default is 90).
    */
@@ -112,9 +117,6 @@ export const walletPassword = "leaderlab";
 export const defaultElectionPrefix = "cluster-leader";
 const getTtlSeconds = ({ ttl, watchdog }: CommonClusterOptions) =>
   Number(ttl ?? (watchdog ? minWatchdogTtlSeconds : 3));
-
-/** How long examples/cluster/fence.sql waits for the old leader's sessions to end. */
-const fenceGraceMs = 3000;
 
 /** Runtime-specific settings. */
 export interface RuntimeSettings {
@@ -224,13 +226,18 @@ function checkWatchdog(ttlSeconds: number, database: DatabaseChoice): void {
   }
 }
 
-function chooseStorage({ db, fence, watchdog }: CommonClusterOptions) {
+function chooseStorage({ db, fence, watchdog, handover }: CommonClusterOptions) {
+  if (handover && !(watchdog && fence)) {
+    throw new TypeError(
+      "startCluster: the handover is part of the watchdog, and is safe only with the fence. Pass watchdog: true and fence: true.",
+    );
+  }
   if (fence && db === "etcd") {
     throw new TypeError('startCluster: data in etcd cannot be fenced. Remove db: "etcd".');
   }
   if (!fence) return { backend: db ?? "etcd", fence: undefined };
   // Only a watchdog makes use of the wait, and programs without one count on a quick takeover.
-  const graceMs = watchdog ? fenceGraceMs : 0;
+  const graceMs = watchdog ? guardTimes.fenceGraceMs : 0;
   return { backend: "postgres", fence: new DatabaseFence({ graceMs }) } as const;
 }
 
@@ -359,6 +366,7 @@ function createNode(
     rpcAddress: host.rpcAddress,
     restAddress: host.restAddress,
     furtherFlags: getNodeFlags(options, index),
+    hasHandover: options.handover ?? false,
   };
   const member = members[index % endpoints.length]?.name;
   return new ClusterNode(flags, {

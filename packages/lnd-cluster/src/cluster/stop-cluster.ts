@@ -47,6 +47,7 @@ export async function stopCluster(deps: StopClusterDeps): Promise<void> {
   await restartAndResumeAll(deps);
   await attempt(() => stopNodes(runtime, nodes));
   for (const node of nodes) if (node.isUp) await attempt(() => node.kill());
+  for (const node of nodes) node.handover?.cancel();
   await attempt(() => runtime.finish(watchEnded));
   await attempt(() => deps.postgres?.stop());
   await attempt(() => deps.etcd?.close());

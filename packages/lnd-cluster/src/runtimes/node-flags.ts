@@ -1,3 +1,5 @@
+import { handoverFlags } from "@leaderlab/lnd-timing";
+
 /** An etcd endpoint that nodes connect to. */
 export interface EtcdEndpoint {
   /** The host and port, such as `127.0.0.1:2379`. */
@@ -40,8 +42,10 @@ export interface NodeFlagsOptions {
   readonly sessionTtlSeconds: number;
   readonly rpcAddress: string;
   readonly restAddress: string;
-  /** Extra lnd flags. They come last, so they take precedence. */
+  /** Extra lnd flags, which take precedence over the settings above. */
   readonly furtherFlags?: readonly string[];
+  /** @internal Whether the watchdog appends the flags of the handover. Default: false. */
+  readonly hasHandover?: boolean;
 }
 
 /** Returns the lnd flags for a node. They would also run it as a standalone process. */
@@ -61,6 +65,7 @@ export function nodeFlags(options: NodeFlagsOptions): readonly string[] {
       ? []
       : [`--wallet-unlock-password-file=${options.passwordFile}`, "--wallet-unlock-allow-create"]),
     ...(options.furtherFlags ?? []),
+    ...(options.hasHandover ? handoverFlags : []),
   ];
 }
 

@@ -1,15 +1,22 @@
-import { abortable } from "@leaderlab/clock";
+import { abortable, type Clock, type HostClock, untilResumed } from "@leaderlab/clock";
 import {
+  type HostEnvironment,
   type HostedNodeParts,
   type LndConfig,
   type LndNode,
   type Log,
   type NodeEvent,
+  type NodeExit,
   silentLog,
   startHostedNode,
 } from "@leaderlab/lnd-sim";
 import type { DatabaseFence } from "@leaderlab/lnd-sim/postgres";
+import type { Handover } from "./handover.ts";
 import { type GuardedProcess, Watchdog } from "./watchdog.ts";
+import type { EtcdAccess } from "./watchdog-member.ts";
+
+/** How the watchdog exits after it has killed lnd for a planned stop. */
+const plannedExit: NodeExit = { code: 0 };
 
 /** One run of lnd: a simulated node, or a real process that is observed from outside. */
 export interface NodeProcess
@@ -27,7 +34,11 @@ export interface NodeProcess
 }
 
 /** What a host gives each simulated process. */
-export type SimulatedEnvironment = Pick<HostedNodeParts, "clock" | "random" | "machine">;
+export interface SimulatedEnvironment extends Pick<HostedNodeParts, "random" | "machine"> {
+  readonly clock: HostClock;
+  /** Starts another process on the same host. The caller must end its clock. */
+  spawn(): Pick<SimulatedEnvironment, "clock" | "machine">;
+}
 
 /** Options for `Host.start`. */
 export interface StartNodeOptions {
@@ -40,7 +51,9 @@ export interface StartNodeOptions {
   /** @internal The fence in front of the database of a simulated node. Default: none. */
   readonly fence?: DatabaseFence | undefined;
   /** @internal Gives a simulated node a watchdog. Default: none. */
-  readonly watchdog?: Pick<GuardedProcess, "endpoints" | "kill"> | undefined;
+  readonly watchdog?:
+    | (Pick<GuardedProcess, "endpoints" | "kill"> & { readonly handover?: Handover | undefined })
+    | undefined;
   /** The log of a simulated node. Default: it is discarded. */
   readonly log?: Log | undefined;
   readonly onEvent: (event: NodeEvent) => void;
@@ -48,31 +61,62 @@ export interface StartNodeOptions {
 
 /** Starts a simulated node in this process. */
 export function startSimulatedNode(
-  environment: SimulatedEnvironment,
+  { spawn, ...environment }: SimulatedEnvironment,
   options: StartNodeOptions,
 ): Promise<NodeProcess> {
   const { config, simulation, fence, log = silentLog, onEvent } = options;
-  const start = (machine: SimulatedEnvironment["machine"]) =>
-    startHostedNode(config, { ...environment, ...simulation, machine, log, onEvent });
+  const start = (machine: HostEnvironment, report = onEvent) =>
+    startHostedNode(config, { ...environment, ...simulation, machine, log, onEvent: report });
   const machine = { ...environment.machine, fence };
   if (options.watchdog === undefined) return start(machine);
 
   const { etcd } = config.db;
-  const clock = machine.heartbeatClock ?? environment.clock;
-  let guarded: LndNode | undefined;
-  const watchdog = new Watchdog({
-    ...options.watchdog,
+  const { endpoints, kill, handover } = options.watchdog;
+  const toAccess = (clock: Clock, host: HostEnvironment): EtcdAccess => ({
     clock,
+    endpoints,
     prefix: `${etcd.namespace}${config.cluster.etcdElectionPrefix}`,
-    connect: (endpoint) => machine.connectEtcd(etcd, [endpoint], clock),
-    getLease: () => guarded?.candidacy?.leaseId,
+    connect: (endpoint) => host.connectEtcd(etcd, [endpoint], clock),
   });
-  const beforeElection = (signal: AbortSignal) => abortable(watchdog.start(), signal);
-  return start({ ...machine, beforeElection }).then(
+  const access = toAccess(machine.heartbeatClock ?? environment.clock, machine);
+  let guarded: LndNode | undefined;
+  const watchdog = new Watchdog({ ...access, kill, getLease: () => guarded?.candidacy?.leaseId });
+  const beforeElection = (signal: AbortSignal) =>
+    abortable(watchdog.start(handover && (() => handover.revoke(access))), signal);
+
+  /** Revokes the lease from another process, because lnd's clock and connections end with it. */
+  const handOver = async ({ candidacy }: LndNode) => {
+    // A machine that is powered off while it is frozen never runs its watchdog again.
+    if (environment.clock.isPaused) return handover?.forget();
+    if (handover === undefined) return;
+    if (candidacy !== undefined) handover.record(candidacy.leaseId);
+    const { clock, machine: host } = spawn();
+    await handover.revoke(toAccess(clock, host));
+    clock.end();
+  };
+  let isPlannedKill = false;
+  const report = (event: NodeEvent) =>
+    onEvent(event.kind === "exited" && isPlannedKill ? { ...event, exit: plannedExit } : event);
+
+  return start({ ...machine, beforeElection }, report).then(
     (lnd) => {
       guarded = lnd;
-      void lnd.exited.then(() => watchdog.end());
-      return Object.assign(lnd, { watchdog });
+      const ended = lnd.exited.then(() => {
+        watchdog.end();
+        return handOver(lnd);
+      });
+      if (handover === undefined) return Object.assign(lnd, { watchdog });
+      const stopGracefully = lnd.stop;
+      const stop = async () => {
+        // A frozen watchdog acts on the signal when it wakes, unless lnd is killed first.
+        const exit = await Promise.race([untilResumed(environment.clock), lnd.exited]);
+        if (exit) return exit;
+        // lnd opens its peer port just before RPC_ACTIVE.
+        isPlannedKill = lnd.state === "RPC_ACTIVE" || lnd.state === "SERVER_ACTIVE";
+        await Promise.all([isPlannedKill ? lnd.kill() : stopGracefully(), ended]);
+        return isPlannedKill ? plannedExit : lnd.exited;
+      };
+      return Object.assign(lnd, { watchdog, stop });
     },
     (error) => {
       watchdog.end();

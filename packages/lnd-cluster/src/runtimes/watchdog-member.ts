@@ -7,6 +7,25 @@ const commandTimeoutMs = 5000;
 /** The pause before a watch that has ended is opened again. */
 const rewatchMs = 1000;
 
+/** How a watchdog reaches the election in etcd. */
+export interface EtcdAccess {
+  /** The host's clock, which stops when the host is frozen. */
+  readonly clock: Clock;
+  /** The election's key prefix, including the namespace. */
+  readonly prefix: string;
+  /** The address of every etcd member. */
+  readonly endpoints: readonly string[];
+  /** Creates a client for one member, on the host's network. */
+  connect(endpoint: string): EtcdConnection;
+}
+
+/** Returns a `WatchdogMember` for each endpoint. Aborting `signal` ends all commands. */
+export function createMembers(access: EtcdAccess, signal: AbortSignal): readonly WatchdogMember[] {
+  return access.endpoints.map(
+    (endpoint) => new WatchdogMember(access.clock, () => access.connect(endpoint), signal),
+  );
+}
+
 /** The watchdog's etcdctl commands for one etcd member. */
 export class WatchdogMember {
   readonly #clock: Clock;
@@ -16,7 +35,6 @@ export class WatchdogMember {
   #idleClient: EtcdConnection | undefined;
   #watchClient: EtcdConnection | undefined;
 
-  /** Aborting `signal` ends all commands. */
   constructor(clock: Clock, connect: () => EtcdConnection, signal: AbortSignal) {
     this.#clock = clock;
     this.#connect = connect;
@@ -24,14 +42,14 @@ export class WatchdogMember {
     signal.addEventListener("abort", () => this.#idleClient?.close(), { once: true });
   }
 
-  /** Runs a read. If that fails or times out, it reopens the watch, and returns undefined. */
-  async ask<T>(read: (client: EtcdConnection) => Promise<T> | undefined): Promise<T | undefined> {
+  /** Runs a command. If that fails or times out, it reopens the watch, and returns undefined. */
+  async ask<T>(run: (client: EtcdConnection) => Promise<T> | undefined): Promise<T | undefined> {
     if (this.#signal.aborted) return undefined;
     const clock = this.#clock;
     const client = this.#idleClient ?? this.#connect();
     this.#idleClient = undefined;
     const retry = (signal: AbortSignal) =>
-      untilAvailable({ clock, signal, repeatable: true }, async () => read(client));
+      untilAvailable({ clock, signal, repeatable: true }, async () => run(client));
     try {
       const result = await withTimeout(clock, commandTimeoutMs, retry, { signal: this.#signal });
       this.#release(client);

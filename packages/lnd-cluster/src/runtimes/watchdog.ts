@@ -1,4 +1,4 @@
-import type { Clock, Timer } from "@leaderlab/clock";
+import type { Timer } from "@leaderlab/clock";
 import {
   contenderKey,
   contenderPrefix,
@@ -7,28 +7,16 @@ import {
   prefixEnd,
   type WatchEvent,
 } from "@leaderlab/election";
-import type { EtcdConnection } from "@leaderlab/lnd-sim";
-import { WatchdogMember } from "./watchdog-member.ts";
+import { getWatchdogSchedule, guardTimes } from "@leaderlab/lnd-timing";
+import { createMembers, type EtcdAccess, type WatchdogMember } from "./watchdog-member.ts";
 
 /** The pause between two attempts to read etcd before lnd starts. */
 const startRetryMs = 2000;
 /** How long lnd has to create its key. */
 const startTimeoutMs = 30_000;
-/** How long an lnd that may have resigned gets to exit by itself. */
-const resignGraceMs = 500;
-/** How long lnd runs after a frozen host wakes. Nothing schedules the watchdog before it. */
-const wakeUpMs = 500;
 
 /** The lnd process that a watchdog guards, and the host that they share. */
-export interface GuardedProcess {
-  /** The host's clock, which stops when the host is frozen. */
-  readonly clock: Clock;
-  /** The election's key prefix, including the namespace. */
-  readonly prefix: string;
-  /** The address of every etcd member. */
-  readonly endpoints: readonly string[];
-  /** Creates a client for one member, on the host's network. */
-  connect(endpoint: string): EtcdConnection;
+export interface GuardedProcess extends EtcdAccess {
   /** Returns the process's lease, once it has one. */
   getLease(): LeaseId | undefined;
   /** Kills the process. It is called at most once. */
@@ -51,20 +39,21 @@ export class Watchdog {
 
   constructor(guarded: GuardedProcess) {
     this.#process = guarded;
-    this.#members = guarded.endpoints.map(
-      (endpoint) =>
-        new WatchdogMember(guarded.clock, () => guarded.connect(endpoint), this.#ended.signal),
-    );
+    this.#members = createMembers(guarded, this.#ended.signal);
   }
 
-  /** Waits until a member answers, and then begins to guard. lnd may start once this resolves. */
-  async start(): Promise<void> {
+  /**
+   * Waits until a member answers, awaits `prepare`, and then begins to guard. lnd may start once
+   * this resolves.
+   */
+  async start(prepare?: () => Promise<void>): Promise<void> {
     const { clock } = this.#process;
     const key = contenderPrefix(this.#process.prefix);
     const read = async (member: WatchdogMember) =>
       (await member.ask((client) => client.get({ key }))) ?? Promise.reject();
     while (!(await Promise.any(this.#members.map(read)).catch(() => false)))
       await clock.sleep(startRetryMs, this.#ended.signal);
+    if (prepare !== undefined) await prepare();
     this.#setDeadline(clock.now() + startTimeoutMs, "lnd did not create an election key");
     for (const member of this.#members)
       void member.watch({ key, rangeEnd: prefixEnd(key) }, (event) => this.#onEvent(member, event));
@@ -73,7 +62,7 @@ export class Watchdog {
 
   /** Tells the watchdog that its frozen host is about to resume. */
   noteResumed(): void {
-    this.#awakeAtMs = this.#process.clock.now() + wakeUpMs;
+    this.#awakeAtMs = this.#process.clock.now() + guardTimes.wakeUpMs;
   }
 
   /** Stops guarding, because the process has exited. */
@@ -114,20 +103,20 @@ export class Watchdog {
     const found = reply && (await member.ask((client) => client.get({ key: own.key })));
     if (found?.count === 0 && wasFollowing) return this.#onDeleted(member, own.lease);
     if (!found?.count || !reply?.grantedTtlSeconds || this.#phase === "deleted") return;
-    const marginSeconds = 2 + Math.floor(reply.grantedTtlSeconds / 30);
+    const { marginMs, intervalMs } = getWatchdogSchedule(reply.grantedTtlSeconds);
     const leftSeconds = Math.min(reply.ttlSeconds, reply.grantedTtlSeconds);
-    const atMs = askedMs + (leftSeconds - marginSeconds) * 1000;
+    const atMs = askedMs + (leftSeconds * 1000 - marginMs);
     if (this.#phase === "starting" || atMs > this.#deadline.atMs)
       this.#setDeadline(atMs, "no renewal of its lease was confirmed in time");
     this.#phase = "following";
-    this.#intervalMs = Math.floor(marginSeconds / 2) * 1000;
+    this.#intervalMs = intervalMs;
   }
 
   async #onDeleted(member: WatchdogMember, lease: LeaseId): Promise<void> {
     if (this.#phase === "deleted") return;
     const { clock } = this.#process;
     this.#phase = "deleted";
-    this.#setDeadline(clock.now() + resignGraceMs, "its key is gone");
+    this.#setDeadline(clock.now() + guardTimes.resignGraceMs, "its key is gone");
     const reply = await member.ask((client) => client.timeToLive?.(lease));
     if (reply?.grantedTtlSeconds === 0) this.#setDeadline(clock.now(), "its lease is gone");
   }

@@ -111,10 +111,12 @@ const rules: { readonly [kind: string]: Rule } = {
     injected?.spec?.kind === "etcdDown" ? injected : undefined,
   etcdStarted: (_event, { etcdStopped }) => etcdStopped,
   faultUndone: ({ fault = "" }, { faults }) => faults.get(fault),
-  leaseExpired: (event, history) =>
-    event.removedBy === undefined
-      ? latest(getLeaseOwner(event, history).problem, history.etcdStopped, history.memberProblem)
-      : history.keyRemoval,
+  leaseExpired: (event, history) => {
+    const { problem } = getLeaseOwner(event, history);
+    if (event.removedBy === undefined)
+      return latest(problem, history.etcdStopped, history.memberProblem);
+    return event.removedBy === "watchdog" ? problem : history.keyRemoval;
+  },
   callEnded: ({ call = 0 }, { nodeCalls }) => nodeCalls.get(call),
   memberStopped: (_event, { injected }) => injected,
   memberPaused: (_event, { injected }) => injected,

@@ -84,14 +84,16 @@ export type EventBody =
     }
   | { readonly kind: "walletCreated"; readonly node: string }
   /**
-   * The process was killed without resigning, so its lease has to expire. If its watchdog did that,
-   * `killedBy` is set and `reason` says why.
+   * The process was killed without resigning. If its watchdog did that, `killedBy` is set and
+   * `reason` says why.
    */
   | {
       readonly kind: "killed";
       readonly node: string;
       readonly killedBy?: "watchdog";
       readonly reason?: string;
+      /** Set if something else killed it, and its watchdog will try to revoke the lease. */
+      readonly handover?: true;
     }
   /** The process was paused, as by SIGSTOP. */
   | { readonly kind: "paused"; readonly node: string }
@@ -175,8 +177,8 @@ export type AdminActionName =
   | "enableAuth"
   | "disableAuth";
 
-/** The steps that remove an election key. */
-export type KeyRemoval = "revokeLease" | "deleteKey" | "wipe";
+/** What removed an election key: a step, or the node's watchdog in a handover. */
+export type KeyRemoval = "revokeLease" | "deleteKey" | "wipe" | "watchdog";
 
 /** A call that a scenario's `call` or `unlock` step made. */
 interface NodeCallFields {

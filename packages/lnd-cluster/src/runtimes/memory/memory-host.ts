@@ -92,6 +92,11 @@ export class MemoryHost implements Host, NetworkHost {
     this.#clock = createHostClock(clock, { driftPartsPerMillion, skewMs });
     const bootIndex = this.#bootCount++;
     return {
+      spawn: () => {
+        const processClock = createHostClock(clock);
+        const jitter = forkRandom(seed, `handover ${bootIndex} of ${this.name}`);
+        return { clock: processClock, machine: this.#createEnvironment(processClock, jitter) };
+      },
       clock: this.#clock,
       random: forkRandom(seed, `life ${bootIndex} of ${this.name}`),
       machine: this.#createEnvironment(

@@ -64,8 +64,12 @@ export class SocketsHost extends DiskHost implements Host {
       ...reportingCounters(options.config.release?.api),
     ];
     const simulation = { ...options.simulation, counters };
+    const spawn = () => ({
+      clock: createHostClock(this.#options.clock),
+      machine: this.machine.environment,
+    });
     return startSimulatedNode(
-      { clock, random, machine: protectedMachine },
+      { clock, random, machine: protectedMachine, spawn },
       { ...options, simulation },
     );
   }

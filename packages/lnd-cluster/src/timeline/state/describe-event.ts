@@ -140,6 +140,7 @@ function describeNode(event: NodeEvent): EventWords | undefined {
     case "walletCreated":
       return line("wallet created");
     case "killed":
+      if (event.handover) return line("killed without resigning", "bad");
       return event.killedBy === undefined
         ? line("killed without resigning, so its lease has to expire", "bad")
         : line(`killed by its watchdog: ${event.reason}`, "bad");
@@ -156,6 +157,7 @@ function describeNode(event: NodeEvent): EventWords | undefined {
     case "fenced":
       return line("refused by the database, which another node has opened; stopping", "good");
     case "leaseExpired":
+      if (event.removedBy === "watchdog") return line("lease revoked by its watchdog");
       return line(event.removedBy === undefined ? "lease expired" : "lost its election key", "bad");
     case "callSent":
       return line(`a client calls ${event.method}`, "dim");
