@@ -161,6 +161,12 @@ describe("a real API server", needs(parts.etcd, parts.kubeApiserver, parts.kubec
     await assert.rejects(namespace.createPods(), /forbidden: violates PodSecurity/);
   });
 
+  test('admits the pod of the drill\'s Job under "restricted"', async () => {
+    const namespace = await createNamespace("restricted");
+    await namespace.apply(read("examples/drill/job.yaml"));
+    assert.equal(await namespace.createPods(), 1);
+  });
+
   test("accepts the example with simulated nodes", async () => {
     const namespace = await createNamespace("baseline");
     await namespace.apply(read("examples/kubernetes.yaml"));
