@@ -131,7 +131,13 @@ test("an invalid duration, file or flag is refused with what to write instead", 
 test("a probe flag overrides the manifest, even with its default value", () => {
   const probe = { periodMs: 2000, timeoutMs: 5000, failureThreshold: 1, successThreshold: 1 };
   const { toTimedNode } = readFlagValues(timingCommandLine, new Map([["probe.period", ["10s"]]]));
-  const node = { name: "lnd", options: {}, version: undefined };
+  const node = {
+    name: "lnd",
+    options: {},
+    version: undefined,
+    hasWatchdog: false,
+    hasHandover: false,
+  };
   const { settings } = toTimedNode({ ...node, probe: { ...probe, initialDelayMs: 0 } });
   assert.deepEqual(settings.probe, { ...probe, periodMs: 10_000 });
 });

@@ -1,16 +1,19 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, test } from "node:test";
 import { generateDefaults } from "../formats/generate/generate-options.ts";
 import { generateHaproxy } from "../formats/proxies/haproxy/generate-haproxy.ts";
-import { checkFolder } from "../testing/check-folder.ts";
+import { overallOutcome } from "../report/conclusion.ts";
+import { formatReports } from "../report/index.ts";
+import { checkFolder, writeFolder } from "../testing/check-folder.ts";
 import { applyTextEdits } from "../testing/sound-clusters.ts";
+import { checkPaths } from "./project/check-paths.ts";
 
 const read = (path: string) =>
   readFileSync(new URL(`../../../../${path}`, import.meta.url), "utf8");
 
-const guide = read("docs/guides/one-node-to-cluster.md");
-const [comment] = /^# leaderlab-ignore .*\n/m.exec(guide) ?? assert.fail("no comment");
+const comment = "# leaderlab-ignore ROUTE003: each node uses its own member of one etcd cluster\n";
 const conf = read("examples/cluster/lnd.conf");
 const nodes = generateDefaults.nodes.slice(0, 2);
 
@@ -25,7 +28,36 @@ const createFiles = (shared: string, first = "") => ({
   "haproxy.cfg": generateHaproxy({ ...generateDefaults, nodes }),
 });
 
-test("the cluster guide's layout passes --strict only with the guide's comment", async () => {
+test("the hosts' files pass --strict together with fence.sql, and get no finding", async (t) => {
+  const [unit, env] = [read("examples/cluster/lnd.service"), read("examples/cluster/watchdog.env")];
+  const folder = await writeFolder(t, {
+    ...createFiles(conf),
+    "lnd-1/lnd.service": unit,
+    "lnd-2/lnd.service": unit,
+    "lnd-1/watchdog.env": env,
+    "lnd-2/watchdog.env": applyTextEdits(env, [["ID=lnd-1", "ID=lnd-2"]]),
+    "fence.sql": read("examples/cluster/fence.sql"),
+  });
+  const paths = ["lnd-1", "lnd-2", "haproxy.cfg"];
+  for (const [names, isStrict, outcome] of [
+    [paths, false, "holds"],
+    [paths, true, "could-not-run"],
+    [[...paths, "fence.sql"], true, "holds"],
+    [["fence.sql"], false, "could-not-run"],
+  ] as const) {
+    const reports = await checkPaths(
+      names.map((name) => join(folder, name)),
+      { isStrict, isLintOnly: true },
+    );
+    assert.equal(overallOutcome(reports), outcome, formatReports(reports, "table"));
+    assert.deepEqual(
+      reports.flatMap(({ findings }) => findings),
+      [],
+    );
+  }
+});
+
+test("without watchdog.env, which lists etcd's members, --strict needs a comment", async () => {
   const without = await checkFolder(createFiles(conf), { isStrict: true });
   assert.equal(without.outcome, "could-not-run");
   assert.match(without.text, /lnd-1\/lnd.conf:1:1: the election link is not verified/);

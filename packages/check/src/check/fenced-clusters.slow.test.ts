@@ -1,10 +1,9 @@
 import assert from "node:assert/strict";
-import { mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { symlink } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "node:test";
 import { overallOutcome } from "../report/conclusion.ts";
-import { checkFolder } from "../testing/check-folder.ts";
+import { checkFolder, writeFolder } from "../testing/check-folder.ts";
 import { applyTextEdits, type TextEdit } from "../testing/sound-clusters.ts";
 import { checkPaths } from "./project/check-paths.ts";
 
@@ -218,13 +217,11 @@ test("a watchdog with another id is said to kill lnd after its start timeout", a
 });
 
 test("the search for an EnvironmentFile follows no symbolic links", async (t) => {
-  const folder = await mkdtemp(join(tmpdir(), "leaderlab-hosts-"));
-  t.after(() => rm(folder, { recursive: true }));
-  for (const [file, text] of Object.entries(hosts)) {
-    const path = join(folder, file.endsWith(".env") ? "env" : "", file);
-    await mkdir(dirname(path), { recursive: true });
-    await writeFile(path, text);
-  }
+  const files = Object.entries(hosts).map(([file, text]) => [
+    file.endsWith(".env") ? `env/${file}` : file,
+    text,
+  ]);
+  const folder = await writeFolder(t, Object.fromEntries(files));
   await symlink(".", join(folder, "current"));
   const reports = await checkPaths([folder], { isStrict: true, isLintOnly: true });
   assert.equal(overallOutcome(reports), "holds");

@@ -5,6 +5,7 @@ import { type DeclaredNode, listFlagErrors } from "../model/deployment/declared-
 import type { Deployment } from "../model/deployment/deployment.ts";
 import { joinDeployments } from "../model/deployment/join-deployments.ts";
 import { lndPools, markLeaderProxies } from "../model/deployment/lnd-pools.ts";
+import { hasWatchdog } from "../model/deployment/lnd-settings.ts";
 import { noObjects } from "../model/deployment/workload.ts";
 import type { LintSettings } from "../model/file-kind.ts";
 import type { Notice } from "../model/finding.ts";
@@ -76,7 +77,10 @@ export async function establishFacts(
     hostNode,
     ...(together ?? (await establishJointFacts(deployment, probes, settings))),
   };
-  const nodes = lndNodes.map((node) => readNodeFacts(node, settings.etcdLatencyMs));
+  const starters = hostNode ? [hostNode] : listOuterNodes(outer, settings);
+  const nodes = lndNodes.map((node) =>
+    readNodeFacts(inheritGuard(node, starters), settings.etcdLatencyMs),
+  );
   // The flags of a node next to an embedded lnd.conf can override its timings.
   const soundTimings = outer?.nodes?.length ? [] : listSoundTimings(nodes);
   const listTables = () =>
@@ -118,6 +122,20 @@ export async function establishFacts(
     unit: unit && (await observeUnit(unit, listTables())),
     pools: await observePools(lndPools(pools), toNodeFlags(lndNodes[0]?.entries ?? [])),
   };
+}
+
+/** Lists the nodes that may load an embedded file: those of its manifest, or else of all checked files. */
+function listOuterNodes(outer: Deployment | undefined, { together }: LintSettings) {
+  if (outer === undefined) return [];
+  if (outer.nodes?.length) return outer.nodes;
+  return together?.routes?.flatMap(({ group }) => group.nodes) ?? [];
+}
+
+/** Puts an lnd.conf under the watchdog, if all nodes that may load it run under one. */
+function inheritGuard(node: DeclaredNode, starters: readonly DeclaredNode[]): DeclaredNode {
+  const guard = starters.every(hasWatchdog) ? starters[0]?.effective?.guard : undefined;
+  if (node.isFile !== true || node.effective === undefined || guard === undefined) return node;
+  return { ...node, effective: { ...node.effective, guard } };
 }
 
 /** Completes a systemd unit with an lnd.conf from elsewhere in the checked folder. */

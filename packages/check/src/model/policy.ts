@@ -10,6 +10,7 @@ const consequences = {
     text: "a split brain lasts longer than lnd's own behaviour explains",
   },
   "no-recovery": { kind: "lasting", text: "a node, a rollout or a service never recovers" },
+  "late-write": { kind: "lasting", text: "an old leader's write closes a channel" },
   breach: { kind: "breach", text: "A wrong result from a probe or proxy" },
   delay: { kind: "bounded", text: "a delay or an outage that ends by itself" },
   unavoidable: { kind: "bounded", text: "a limitation that cannot be configured away" },

@@ -52,6 +52,7 @@ const ids = [
   "START007",
   "START008",
   "START009",
+  "START010",
   "ROUTE001",
   "ROUTE002",
   "ROUTE003",
@@ -59,6 +60,7 @@ const ids = [
   "ROUTE005",
   "ROUTE006",
   "ROUTE007",
+  "ROUTE008",
 ] as const;
 
 /** The stable ID of a rule. IDs are never reused. */

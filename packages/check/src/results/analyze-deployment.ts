@@ -1,4 +1,5 @@
 import { establishFacts, type Facts } from "../facts/establish-facts.ts";
+import { findHandover } from "../facts/route/handover-fence.ts";
 import type { DeclaredNode } from "../model/deployment/declared-node.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import type { LndSettings } from "../model/deployment/lnd-settings.ts";
@@ -53,6 +54,7 @@ export async function analyzeDeployment(
       ...notices,
       ...probes.notices,
       ...listPostgresNotices(nodes, settings.etcdLatencyMs),
+      ...listUnverifiedFences(facts),
       ...pools.notices,
     ],
     unjudged: [
@@ -79,6 +81,19 @@ function isJudgedNode({ isFile, entries, effective }: DeclaredNode): boolean {
   return isFile === true
     ? entries.length > 0
     : enablesElection(entries) || effective?.election === "no";
+}
+
+/** Returns a notice for each handover whose fence the files neither show nor rule out. */
+function listUnverifiedFences({ routes, deployment, settings }: Facts): readonly Notice[] {
+  if (settings.fence !== undefined) return [];
+  return routes.flatMap(({ group }): readonly Notice[] => {
+    const handover = findHandover(group.nodes, deployment.infrastructure, undefined);
+    if (handover === undefined || handover.whyUnfenced !== undefined) return [];
+    const { position } = handover;
+    const message =
+      "the fence, without which the watchdog's handover can close a channel: check fence.sql together with these files";
+    return [{ message, rule: "ROUTE008", ...(position && { position }) }];
+  });
 }
 
 /**

@@ -44,8 +44,10 @@ import { notListening } from "./route/not-listening.ts";
 import { separateDatabases } from "./route/separate-databases.ts";
 import { separateElections } from "./route/separate-elections.ts";
 import { sharedLogin } from "./route/shared-login.ts";
+import { unfencedHandover } from "./route/unfenced-handover.ts";
 import { unreachedNodes } from "./route/unreached-nodes.ts";
 import type { CheckRule } from "./rule.ts";
+import { ignoredHandover } from "./start/ignored-handover.ts";
 import { killedBySystemd } from "./start/killed-by-systemd.ts";
 import { missingHealthcheck } from "./start/missing-healthcheck.ts";
 import { notExecutable } from "./start/not-executable.ts";
@@ -110,6 +112,7 @@ export const allRules: readonly CheckRule[] = [
   killedBySystemd,
   notRestarted,
   swallowedSigterm,
+  ignoredHandover,
   refusedOption,
   startDeadlock,
   notExecutable,
@@ -122,6 +125,7 @@ export const allRules: readonly CheckRule[] = [
   lockedLeader,
   changingCertificate,
   sharedLogin,
+  unfencedHandover,
   // This one is last, because it reports only what no other rule explains.
   neverPasses,
 ];

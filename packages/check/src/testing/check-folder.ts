@@ -1,8 +1,23 @@
-import { posix } from "node:path";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join, posix } from "node:path";
+import type { TestContext } from "node:test";
 import { checkFiles } from "../check/check-files.ts";
 import { type CheckOptions, readSettings } from "../check/check-settings.ts";
 import { overallOutcome } from "../report/conclusion.ts";
 import { formatReports } from "../report/index.ts";
+
+/** Writes files into a new folder that lasts as long as the test, and returns its path. */
+export async function writeFolder(t: TestContext, files: Record<string, string>): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), "leaderlab-check-"));
+  t.after(() => rm(folder, { recursive: true }));
+  for (const [file, text] of Object.entries(files)) {
+    await mkdir(dirname(join(folder, file)), { recursive: true });
+    await writeFile(join(folder, file), text);
+  }
+  return folder;
+}
+
 /** Lints in-memory files as if they were a folder. `files` maps each path to its text. */
 export async function checkFolder(files: Record<string, string>, options: CheckOptions = {}) {
   const sources = Object.entries(files).map(([file, text]) => ({ file, text, isInFolder: true }));

@@ -58,7 +58,10 @@ export async function loadPaths(
           if (isFolder) blank.push(file);
           // An empty file that was passed by name is usually the output of a failed command.
           else fail(file, new Error(describeEmptyInput(file)));
-        } else if (!isFolder) sources.set(file, source);
+        } else if (file.endsWith(".sql") && mayConcernFence(source.text))
+          // SQL gets no verdict of its own, so it is optional even if it was passed by name.
+          sources.set(file, { ...source, isInFolder: true, depth });
+        else if (!isFolder) sources.set(file, source);
         else if (!sources.has(file)) sources.set(file, { ...source, isInFolder: true, depth });
       }
     } catch (error) {

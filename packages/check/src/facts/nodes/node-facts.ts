@@ -11,7 +11,11 @@ import {
 } from "@leaderlab/lnd-timing";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
-import { enablesElection, findLastEntry } from "../../model/deployment/lnd-settings.ts";
+import {
+  enablesElection,
+  findLastEntry,
+  hasWatchdog,
+} from "../../model/deployment/lnd-settings.ts";
 import { searchPartition } from "../cached-simulations.ts";
 
 export interface ElectionFacts {
@@ -78,10 +82,10 @@ export function findShortestTtl(nodes: readonly DeclaredNode[]): number {
   return ttls.length === 0 ? leaderDefaults.ttlSeconds : Math.min(...ttls);
 }
 
-/** Lists the nodes whose timings are known and consistent. */
+/** Lists the nodes that rely on their leader check, and whose timings are known and consistent. */
 export function listSoundTimings(nodes: readonly NodeFacts[]): readonly SoundTimings[] {
   return nodes.flatMap(({ node, election }) => {
-    if (election?.timings === undefined || !election.hasLeaderCheck) return [];
+    if (election?.timings === undefined || !election.hasLeaderCheck || hasWatchdog(node)) return [];
     const { timings, enabled } = election;
     const ttl = findLastEntry(node.entries, "cluster.leader-session-ttl");
     // A missing TTL means the default only if the whole configuration was read.

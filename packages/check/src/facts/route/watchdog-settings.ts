@@ -1,3 +1,4 @@
+import { minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
 import type { WatchdogLaunch } from "../../model/deployment/watchdog.ts";
@@ -8,7 +9,6 @@ import type { Defect } from "./create-link.ts";
 import { dialServer } from "./dial-server.ts";
 import { getValue, type Member } from "./members.ts";
 
-const minTtlSeconds = 10;
 const defaultStartTimeout = "30";
 
 /** Finds a misconfiguration in a member's watchdog. `prefix` is lnd's election prefix. */
@@ -30,13 +30,13 @@ export function checkWatchdog(
     );
   const mismatch = checkKey(member, watchdog, prefix);
   if (mismatch !== undefined) return mismatch;
-  if (Number(getValue(member, "cluster.leader-session-ttl")) < minTtlSeconds)
+  if (Number(getValue(member, "cluster.leader-session-ttl")) < minWatchdogTtlSeconds)
     return createDefect(
       member,
-      `kills an lnd whose session TTL is below ${minTtlSeconds} s`,
+      `kills an lnd whose session TTL is below ${minWatchdogTtlSeconds} s`,
       "Raise cluster.leader-session-ttl.",
     );
-  if (watchdog.isLndDetached || /(?:^|\/)(?:sudo|runuser)$/.test(argv[0] ?? ""))
+  if (watchdog.isLndDetached)
     return createDefect(
       member,
       `kills only ${argv[0]}, which runs lnd as a child process`,

@@ -17,6 +17,7 @@ import {
 } from "../../model/deployment/lnd-settings.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import type { Notice } from "../../model/finding.ts";
+import { summarizeGuard } from "./describe-watchdog.ts";
 import { findConfigErrors, loadConfig } from "./find-config-errors.ts";
 import { hasReaper } from "./has-reaper.ts";
 import { resolveShutdown } from "./resolve-shutdown.ts";
@@ -89,6 +90,7 @@ export async function resolveNode(
     version,
     release,
     flags: [...versionFlags, ...toTimingFlags(entries, versionFlags)],
+    guard: summarizeGuard(replicas.map(({ watchdog }) => watchdog)),
     configErrors,
     loopbackPorts: findLoopbackPorts(replica),
     shutdown,

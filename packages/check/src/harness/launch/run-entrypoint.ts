@@ -21,6 +21,7 @@ import type { StartupResult } from "../scripts/startup-run.ts";
 import { IsolatedScript } from "../scripts/worker/isolated-script.ts";
 import { ScriptAbortedError } from "../scripts/worker/shell-worker.ts";
 import { adaptEntrypoint, isVariableName } from "./adapt-entrypoint.ts";
+import { decideHandover } from "./describe-watchdog.ts";
 import { findChildLnd, unwrap } from "./lnd-process.ts";
 
 /** What a container has done by the time that it starts lnd. */
@@ -77,11 +78,14 @@ export async function runEntrypoint(
     hasUnknownEnv,
   };
   const inner = await runProcess(watchdog, outer.files);
-  const isLndDetached = (await findChildLnd(inner.scripts[0] ?? "", inner.isInline)) !== undefined;
+  const isLndDetached =
+    /^(?:sudo|runuser)$/.test(baseName(watchdog.argv[0] ?? "")) ||
+    (await findChildLnd(inner.scripts[0] ?? "", inner.isInline)) !== undefined;
+  const handover = decideHandover(watchdog, { ...collectFiles(process), ...outer.files });
   return {
     ...outer,
     ...inner,
-    watchdog: { ...watchdog, isLndDetached },
+    watchdog: { ...watchdog, isLndDetached, handover },
     scripts: [...outer.scripts, ...inner.scripts],
     isInline: (guardedCommand ? inner : outer).isInline,
     unknownWriter: outer.unknownWriter ?? inner.unknownWriter,

@@ -1,3 +1,4 @@
+import { handoverFlags } from "@leaderlab/lnd-timing";
 import { singleQuote } from "@leaderlab/options";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { flagEntries } from "../../model/deployment/flag-entries.ts";
@@ -15,6 +16,7 @@ import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
 import { findShellCall } from "../../model/deployment/parsed-probe.ts";
 import type { WatchdogLaunch } from "../../model/deployment/watchdog.ts";
 import type { Notice } from "../../model/finding.ts";
+import { decideHandover } from "./describe-watchdog.ts";
 import type { ConfFile, Flag } from "./read-options.ts";
 import { isLndOption, readConfEntries, splitFlags, traceConf } from "./read-options.ts";
 import { type EntrypointResult, runEntrypoint } from "./run-entrypoint.ts";
@@ -69,7 +71,10 @@ export async function startReplica(
     ...(launch.scripts ?? []).map((text) => ({ text })),
     ...[main, ...init].flatMap(listFiles),
   ];
-  const { args, flags } = readFlags(node, entrypoint, origins, launch);
+  const watchdog = entrypoint.watchdog ?? findImageWatchdog(node, main);
+  const { args, flags: ownFlags } = readFlags(node, entrypoint, origins, launch);
+  const appended = watchdog?.handover === "on" ? handoverFlags : [];
+  const flags = [...ownFlags, ...splitFlags(appended, [], launch.position)];
   const startup = { launch, main, entrypoint, origins, args, flags };
   const resolved = resolveConf(startup);
   const { conf, volume } = resolved;
@@ -94,7 +99,7 @@ export async function startReplica(
     env: withPostgresEnv(main, entrypoint),
     entrypoint,
     origins,
-    watchdog: entrypoint.watchdog ?? findImageWatchdog(node, main),
+    watchdog,
   };
 }
 
@@ -231,9 +236,9 @@ function findImageWatchdog(
   main: ProcessSpec,
 ): WatchdogLaunch | undefined {
   const isConfigured = main.env.has("WATCHDOG_ID") || main.env.has("WATCHDOG_PREFIX");
-  return launch?.isPartial && !isUnit && isConfigured
-    ? { ...main, isLndDetached: false }
-    : undefined;
+  if (!launch?.isPartial || isUnit || !isConfigured) return undefined;
+  const guarded = { ...main, argv: ["lnd"] };
+  return { ...guarded, isLndDetached: false, handover: decideHandover(guarded, {}) };
 }
 
 function withPostgresEnv(main: ProcessSpec, entrypoint: EntrypointResult) {

@@ -1,7 +1,7 @@
 import type { LndRelease } from "@leaderlab/lnd-sim";
 import type { Notice, Position } from "../finding.ts";
 import type { ImageVersion } from "./lnd-image.ts";
-import type { WatchdogLaunch } from "./watchdog.ts";
+import type { Guard, WatchdogLaunch } from "./watchdog.ts";
 
 /** One lnd option, from an lnd.conf or a command line. */
 export interface ConfEntry {
@@ -68,6 +68,7 @@ export interface EffectiveConfig {
   /** The release that is simulated for that version. Undefined means the latest. */
   readonly release?: LndRelease | undefined;
   readonly flags: readonly string[];
+  readonly guard: Guard;
   readonly configErrors: readonly ConfigError[];
   /** The ports on which lnd listens on loopback only. Undefined if they are not known. */
   readonly loopbackPorts?: readonly number[] | undefined;
@@ -101,6 +102,9 @@ export interface StartedReplica {
 export function findLastEntry(entries: readonly ConfEntry[], name: string): ConfEntry | undefined {
   return entries.findLast((entry) => entry.name === name);
 }
+
+/** Returns whether every replica of a node runs under a watchdog that can kill it. */
+export const hasWatchdog = ({ effective }: LndSettings) => effective?.guard.hasWatchdog === true;
 
 export function enablesElection(entries: readonly ConfEntry[]): boolean {
   const value = findLastEntry(entries, "cluster.enable-leader-election")?.value;

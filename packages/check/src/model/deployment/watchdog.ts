@@ -21,6 +21,24 @@ export interface WatchdogLaunch {
   readonly env: ReadonlyMap<string, string>;
   readonly hasUnknownEnv?: boolean;
   readonly mayInheritEnv?: boolean;
-  /** Whether the command is a script that starts lnd without `exec`. */
+  /** Whether the command runs lnd as its child, as sudo or a script without `exec` does. */
   readonly isLndDetached: boolean;
+  readonly handover: Handover;
+}
+
+/**
+ * Whether the watchdog revokes the lease of an lnd that has exited. It is asked to, but does not, if
+ * its command is not lnd's binary (`wrapped`), or if it is an older script (`unsupported`).
+ */
+export type Handover = "on" | "off" | "wrapped" | "unsupported";
+
+/** The variable that asks for the handover. */
+export const leaseFileVariable = "WATCHDOG_LEASE_FILE";
+
+/** What protects a node besides lnd's own leader check. */
+export interface Guard {
+  /** Whether the watchdog can kill it. */
+  readonly hasWatchdog: boolean;
+  /** Whether that watchdog also hands over. */
+  readonly hasHandover: boolean;
 }

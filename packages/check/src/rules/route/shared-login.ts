@@ -1,5 +1,5 @@
-import { findDatabase } from "../../facts/route/database-link.ts";
 import { findSharedLogin, identifyLogin } from "../../facts/route/database-login.ts";
+import { isSuperuser } from "../../facts/route/handover-fence.ts";
 import { getEntry, listMembers, type Member } from "../../facts/route/members.ts";
 import type { Fence } from "../../model/deployment/fence.ts";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
@@ -56,9 +56,7 @@ function checkFencedLogin(
 ) {
   const login = identifyLogin(member);
   if (login === undefined || hasPlaceholder(login)) return undefined;
-  const admin =
-    findDatabase(member, infrastructure)?.dialed?.server?.env.get("POSTGRES_USER") ?? "postgres";
-  if ([admin, ...fence.superusers].includes(login))
+  if (isSuperuser(member, infrastructure, fence))
     return {
       message: `${member.name} logs in to Postgres as a superuser, which the fence cannot lock out`,
       advice: "Give it an ordinary login of its own.",

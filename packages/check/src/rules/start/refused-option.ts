@@ -5,6 +5,7 @@ import {
   lndFlagRows,
   parseLndRelease,
 } from "@leaderlab/lnd-sim";
+import { handoverOptions } from "@leaderlab/lnd-timing";
 import { nearest } from "@leaderlab/options";
 import type { ConfigError, EffectiveConfig } from "../../model/deployment/lnd-settings.ts";
 import { isSamePosition } from "../../model/finding.ts";
@@ -16,6 +17,9 @@ const knownOptions = new Set(
 
 /** Options that exist only in lnd's development builds. */
 const testOptions = /^(?:dev|hodl)\.|^protocol\.(?:anchors|script-enforced-lease)$/;
+
+const appendedOptionAdvice =
+  "The watchdog passes this option for the handover. Upgrade lnd, or remove WATCHDOG_LEASE_FILE.";
 
 /** START006: lnd's own configuration loader has rejected the node's options. */
 export const refusedOption: CheckRule = {
@@ -40,7 +44,11 @@ export const refusedOption: CheckRule = {
           timings.some(({ position }) => isSamePosition(position, error.position));
         // TIME001 reports invalid election timings in more detail.
         if (isBadTiming && election !== undefined) continue;
-        yield { ...explainConfigError(error, effective), ...atOption(error) };
+        const isAppended =
+          effective.guard.hasHandover &&
+          Object.hasOwn(handoverOptions, error.unknownOption?.name ?? "");
+        const advice = isAppended ? appendedOptionAdvice : undefined;
+        yield { advice, ...explainConfigError(error, effective), ...atOption(error) };
       }
     },
   },

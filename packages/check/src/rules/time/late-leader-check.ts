@@ -11,6 +11,7 @@ import type { ElectionFacts } from "../../facts/nodes/node-facts.ts";
 import {
   type ConfEntry,
   findLastEntry,
+  hasWatchdog,
   type LndSettings,
 } from "../../model/deployment/lnd-settings.ts";
 import { atOption, type CheckRule, type RuleMatch } from "../rule.ts";
@@ -22,7 +23,7 @@ export const lateLeaderCheck: CheckRule = {
   impact: { consequence: "split-brain" },
   title: "the session TTL can expire before the leader health check fails",
   reason:
-    "A leader regularly checks whether it still leads, and stops when all attempts have failed. If its lease expires before that, the next node becomes leader while the old one is still serving (split brain), and has not even begun to shut down. Settings that pass this rule shorten split brain; TIME004 reports what remains.",
+    "A leader regularly checks whether it still leads, and stops when all attempts have failed. If its lease expires before that, the next node becomes leader while the old one is still serving (split brain), and has not even begun to shut down. Settings that pass this rule shorten split brain; TIME004 reports what remains. The watchdog kills a leader before its lease expires, so a node under it passes with any valid settings.",
   advice:
     "Set cluster.leader-session-ttl above healthcheck.leader.interval + timeout × attempts + backoff × (attempts − 1); a longer TTL slows down failover after a crash, and more frequent checks cause needless failovers after short outages. `leaderlab timing` suggests compatible values.",
   example: {
@@ -34,6 +35,7 @@ export const lateLeaderCheck: CheckRule = {
       if (election === undefined) return;
       const { hasLeaderCheck, enabled, invalidOption, timings } = election;
       if (!hasLeaderCheck) {
+        if (hasWatchdog(node)) return;
         yield {
           message:
             "lnd before 0.18.3 never checks whether it still leads: a leader that loses etcd keeps running next to its successor",
@@ -73,7 +75,8 @@ function* checkTimings(
     const badOption = checks.find(({ name }) => name === badCheck.option) ?? anchor;
     // This message quotes no value, so it can be shown for a Secret too.
     yield { message, position: badOption.position };
-  } else yield { message, ...atOption(anchor), ...suggestFix(timings, node, anchor) };
+  } else if (!hasWatchdog(node))
+    yield { message, ...atOption(anchor), ...suggestFix(timings, node, anchor) };
 }
 
 /**

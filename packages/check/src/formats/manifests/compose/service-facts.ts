@@ -25,7 +25,8 @@ export function runsLnd(
   if (/(?:^|\/)lnd$/.test(program) || runsUnderWatchdog) return true;
   // Matches `lnd --flag` or `exec /bin/lnd "$@"` inside a script.
   const lndWithArguments = /(?:^|\s)(?:exec\s+)?(?:\S*\/)?lnd\s+(?:\\\s+)?"?(?:--|\$)/;
-  if (argv.some((word) => lndWithArguments.test(word))) return true;
+  const lndUnderWatchdog = /watchdog\S*\s+(?:\S*\/)?lnd\s*$/m;
+  if (argv.some((word) => lndWithArguments.test(word) || lndUnderWatchdog.test(word))) return true;
   const startsScript =
     /\.sh$/.test(program) &&
     argv.every((word) => !/\blncli\b/.test(word)) &&

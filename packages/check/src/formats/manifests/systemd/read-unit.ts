@@ -38,7 +38,8 @@ export const systemdKind: FileKind = {
 const lndCommand = /^[-@:+!]*(?:.*[\s/'"])?lnd(?::\S+)?(?:\s|$|['"])/s;
 
 /** Matches the line of a start script that runs lnd. */
-const lndExec = /^[ \t]*(?:exec +)?(?:(?:\S*bash )?\S*watchdog\S*[\s\\]+)?(?:\S*\/)?lnd +["$\\-]/m;
+const lndExec =
+  /^[ \t]*(?:exec +)?(?:(?:\S*bash )?\S*watchdog\S*[\s\\]+)?(?:\S*\/)?lnd(?: +["$\\-]| *$)/m;
 
 /** Reads a service unit: the lnd that it starts, its flags, and any commands that wait for lnd. */
 export function readUnit(

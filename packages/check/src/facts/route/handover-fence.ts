@@ -1,0 +1,62 @@
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import type { Fence } from "../../model/deployment/fence.ts";
+import { leaseFileVariable } from "../../model/deployment/watchdog.ts";
+import type { Position } from "../../model/finding.ts";
+import type { Infrastructure } from "../../model/route/infrastructure.ts";
+import { findDatabase } from "./database-link.ts";
+import { findSharedLogin, identifyLogin } from "./database-login.ts";
+import { getValue, listMembers, locateOption, type Member } from "./members.ts";
+
+/** A cluster's handover, which is safe only with the fence. */
+export interface ClusterHandover {
+  /** The first member whose watchdog hands over. */
+  readonly member: Member;
+  /** False if the lease file's name is a variable that was not read, and may be empty. */
+  readonly isCertain: boolean;
+  /** Why the cluster cannot have a working fence. Undefined if the files do not rule one out. */
+  readonly whyUnfenced: string | undefined;
+  readonly position: Position | undefined;
+}
+
+/** Returns the handover of a cluster, or undefined if none of its nodes hands over. */
+export function findHandover(
+  nodes: readonly DeclaredNode[],
+  infrastructure: Infrastructure | undefined,
+  fence: Fence | undefined,
+): ClusterHandover | undefined {
+  const members = listMembers(nodes, infrastructure);
+  const member = members.find(({ watchdog }) => watchdog?.handover === "on");
+  if (member === undefined) return undefined;
+  return {
+    member,
+    isCertain: !/^\$[{(][^})]*[})]$/.test(member.watchdog?.env.get(leaseFileVariable) ?? ""),
+    whyUnfenced:
+      getValue(member, "db.backend") === "etcd"
+        ? "its data is in etcd"
+        : explainUnfencedLogin(members, infrastructure, fence),
+    position: locateOption(member, "db.backend"),
+  };
+}
+
+function explainUnfencedLogin(
+  members: readonly Member[],
+  infrastructure: Infrastructure | undefined,
+  fence: Fence | undefined,
+): string | undefined {
+  const [one, other] = findSharedLogin(members);
+  if (one && other) return `${one.name} and ${other.name} have the same Postgres login`;
+  const superuser = members.find((member) => isSuperuser(member, infrastructure, fence));
+  return superuser && `${superuser.name} logs in to Postgres as a superuser`;
+}
+
+/** Returns whether the files show that a member's Postgres login is a superuser. */
+export function isSuperuser(
+  member: Member,
+  infrastructure: Infrastructure | undefined,
+  fence: Fence | undefined,
+): boolean {
+  const login = identifyLogin(member);
+  const admin =
+    findDatabase(member, infrastructure)?.dialed?.server?.env.get("POSTGRES_USER") ?? "postgres";
+  return login !== undefined && [admin, ...(fence?.superusers ?? [])].includes(login);
+}

@@ -1,0 +1,30 @@
+import type { ProcessSpec } from "../../model/deployment/launch.ts";
+import type { Guard, Handover, WatchdogLaunch } from "../../model/deployment/watchdog.ts";
+import { findGuardedCommand, leaseFileVariable } from "../../model/deployment/watchdog.ts";
+import { baseName } from "../../model/route/file-mount.ts";
+import type { StartupResult } from "../scripts/startup-run.ts";
+
+/**
+ * Applies the script's own conditions for the handover to its command and variables. `files` are
+ * those that it can read. Without the script among them, it is taken to be the current one. Whether
+ * the lease file opens and etcd lets the watchdog write shows only at run time.
+ */
+export function decideHandover(
+  { argv: [program = ""], env }: Pick<ProcessSpec, "argv" | "env">,
+  files: StartupResult["files"],
+): Handover {
+  if (!env.get(leaseFileVariable)) return "off";
+  const scripts = Object.entries(files).filter(([path, text]) =>
+    findGuardedCommand([path, "lnd"], () => text),
+  );
+  if (scripts.some(([, text]) => !text.includes(leaseFileVariable))) return "unsupported";
+  return baseName(program) === "lnd" && !files[program]?.startsWith("#!") ? "on" : "wrapped";
+}
+
+/** Returns what protects every one of a node's replicas. */
+export function summarizeGuard(watchdogs: readonly (WatchdogLaunch | undefined)[]): Guard {
+  return {
+    hasWatchdog: watchdogs.every((watchdog) => watchdog?.isLndDetached === false),
+    hasHandover: watchdogs.every((watchdog) => watchdog?.handover === "on"),
+  };
+}
