@@ -102,11 +102,11 @@ A pattern in \`await\` or in an [expectation](scenario-results.md#expectations) 
 ${table(["kind", "fields"], eventRows())}
 
 - \`callEnded\` has the result of a \`call\` or \`unlock\` step, and \`etcdAnswered\` that of an \`etcd\` step. Their \`code\` is gRPC's, such as \`OK\` or \`UNAVAILABLE\`. With \`repeatFor\`, each change of the result is an event.
-- In \`killed\`, \`killedBy\` is \`watchdog\` if the node's watchdog did it, and \`reason\` then says why.
+- In \`killed\`, \`killedBy\` is \`watchdog\` if the node's watchdog did it, and \`reason\` then says why. Otherwise \`handover\` is \`true\` if the watchdog will try to revoke the lease.
 - \`campaigning\` means that a node has a lease and has begun its campaign, and \`queued\` that its election key has appeared in etcd.
 - \`deposedWrite\` means that a node wrote to the database after it lost its election key.
 - \`changeSeen\` is an update from the \`watch\` of an \`etcd\` step. \`proxyTurned\` means that the proxy switched nodes, and \`knobsTurned\` that a node's \`--sim.*\` settings changed.
-- When a step removes an election key, the event is \`leaseExpired\`, and \`removedBy\` is \`revokeLease\`, \`deleteKey\` or \`wipe\`. Passwords never appear in events.
+- When a step removes an election key, the event is \`leaseExpired\`, and \`removedBy\` is \`revokeLease\`, \`deleteKey\` or \`wipe\`. After a handover it is \`watchdog\`. Passwords never appear in events.
 - A \`failover\` counts from when the leader was killed, began to stop or lost its lease. After a pause or a partition, clients can be down for longer than that.
 - \`isDryRun\` marks the page's own [dry runs](lab.md#downtime), and \`invoicesPaused\` means that they have paused.
 `;

@@ -118,3 +118,32 @@ for (const name of ["lnd", "lnd-1"]) {
     assert.ok(kinds.lastIndexOf("etcdStarted") < kinds.indexOf("stopping"));
   });
 }
+
+const guards = { nodes: 2, fence: true, watchdog: true, clock: "virtual" } as const;
+
+test("a stored lab remembers the handover, with which a failover waits for no lease", async () => {
+  using folder = temporaryFolder();
+  await (await startLab({ dir: folder.path, ...guards, ttl: "1h" })).stop();
+  await (await startLab({ dir: folder.path, handover: true, clock: "virtual" })).stop();
+  await using lab = await startLab({ dir: folder.path, clock: "virtual" });
+  for (const action of ["kill", "stop"] as const) {
+    const old = await lab.waitForLeader();
+    await old[action]();
+    assert.notEqual((await lab.waitForLeader()).name, old.name);
+    await old.start();
+  }
+  const { events } = lab.timeline;
+  const removals = events.flatMap((event) =>
+    event.kind === "leaseExpired" ? event.removedBy : [],
+  );
+  assert.deepEqual(removals, ["watchdog", "watchdog"]);
+  await lab.counterparty.pay(await addInvoice(lab, 1000), { wait: true });
+});
+
+test("the handover is refused without the watchdog or the fence", async () => {
+  using folder = temporaryFolder();
+  for (const options of [{ fence: false }, { watchdog: false, dir: folder.path }]) {
+    const message = /Pass `watchdog: true` and `fence: true` too/;
+    await assert.rejects(startLab({ ...guards, handover: true, ...options }), { message });
+  }
+});

@@ -27,7 +27,7 @@ import { withholdRepliesCommand } from "./withhold-replies-command.ts";
 export const labCommands = {
   kill: createNodeCommand(
     "kill",
-    "Kills a node, like kill -9. It cannot resign, so its lease has to expire.",
+    "Kills a node, like kill -9. It cannot resign, so without --handover its lease has to expire.",
   ),
   stop: createNodeCommand(
     "stop",

@@ -39,6 +39,7 @@ export interface BannerInfo {
   readonly isEmbeddedPostgres: boolean;
   readonly hasFence?: boolean;
   readonly hasWatchdog?: boolean;
+  readonly hasHandover?: boolean;
   readonly electionPrefix: string;
   /** Whether keyboard shortcuts are available, which requires a TTY. */
   readonly hasKeys: boolean;
@@ -124,7 +125,11 @@ function chosenRows(info: BannerInfo): Row[] {
   if (info.hasFence)
     rows.push(["Fence", "on", "the database serves only the node that opened it last"]);
   if (info.hasWatchdog)
-    rows.push(["Guard", "watchdog", "kills a node that has lost its election key, or is about to"]);
+    rows.push([
+      "Guard",
+      info.hasHandover ? "watchdog with handover" : "watchdog",
+      "kills a node that has lost its election key, or is about to",
+    ]);
   if (proxy !== null) {
     const restUrl = `${nodes[0]?.restUrl.split(":")[0]}://${proxy.restAddress}`;
     rows.push([

@@ -130,6 +130,7 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
     isEmbeddedPostgres,
     hasFence: lab.settings.hasFence,
     hasWatchdog: lab.settings.hasWatchdog,
+    hasHandover: lab.settings.hasHandover,
     electionPrefix,
     lightning: cluster.lightning,
     nodes,

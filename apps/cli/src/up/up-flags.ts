@@ -77,6 +77,9 @@ export const upFlags = {
   watchdog: toggle(
     "Kill a node when it loses its election key, or just before its lease can expire. --ttl is then at least 10s. A stored lab remembers it.",
   ),
+  handover: toggle(
+    "The watchdog revokes a node's lease once lnd has exited. Needs --watchdog and --fence. A stored lab remembers it.",
+  ),
   postgres: repeatedFlag({
     placeholder: "DSN",
     help: "Use an external Postgres, not the in-memory one; implies --db postgres. Repeat to give each node its own login to the same database.",

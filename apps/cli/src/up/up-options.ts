@@ -42,7 +42,17 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
       "lightning-network",
     ],
     Chain: ["empty", "mine-every", "fee-rate", "bitcoind-auth", "no-bitcoind"],
-    Cluster: ["ttl", "proxy", "etcd-members", "db", "fence", "watchdog", "no-election", "speed"],
+    Cluster: [
+      "ttl",
+      "proxy",
+      "etcd-members",
+      "db",
+      "fence",
+      "watchdog",
+      "handover",
+      "no-election",
+      "speed",
+    ],
     "Your own etcd or Postgres": [
       "etcd",
       "etcd-user",

@@ -18,7 +18,8 @@ export interface FailoverStep {
 export interface FailoverStory {
   readonly fault: keyof typeof faultCaptions;
   readonly steps: readonly [fault: FailoverStep, ...effects: FailoverStep[]];
-  readonly hasResigned: boolean;
+  /** How the old leader's key went, or is expected to go. */
+  readonly keyLoss: keyof typeof keyLossTitles;
   /** The downtime, if any invoice failed. `failedMs` identifies its outage. */
   readonly failure:
     | {
@@ -43,6 +44,8 @@ export interface RunHistory {
 const maxInFlightMs = 500;
 
 const faultNouns = { kill: "kill", stop: "stop", pause: "freeze", cut: "partition" };
+
+const keyLossTitles = { expired: "Lease expired", resigned: "Resigned", revoked: "Lease revoked" };
 
 const faultCaptions = {
   kill: { title: "Killed", detail: "partway through its lease" },
@@ -82,14 +85,14 @@ export function findFailover(run: RunHistory, atMs: number): FailoverStory | und
     atMs: event.atMs,
     detail: `${formatDuration(event.atMs - cause.atMs)} after the ${faultNouns[fault]}`,
   });
-  const hasResigned = release?.kind === "resigned";
+  const keyLoss = readKeyLoss(release);
   const effects: FailoverStep[] = [];
   if (release)
     effects.push({
       number: 2,
       node,
       part: "key",
-      title: hasResigned ? "Resigned" : "Lease expired",
+      title: keyLossTitles[keyLoss],
       ...timed(release),
     });
   if (release && takeover)
@@ -102,7 +105,7 @@ export function findFailover(run: RunHistory, atMs: number): FailoverStory | und
     });
   return {
     fault,
-    hasResigned,
+    keyLoss,
     steps: [
       { number: 1, atMs: cause.atMs, node, part: "process", ...faultCaptions[fault] },
       ...effects,
@@ -120,6 +123,13 @@ export function listFailureCaptions({ failure }: FailoverStory): readonly string
     text,
     duration,
   ];
+}
+
+function readKeyLoss(release: TimelineEvent | undefined): FailoverStory["keyLoss"] {
+  if (release?.kind === "resigned") return "resigned";
+  return release?.kind === "leaseExpired" && release.removedBy === "watchdog"
+    ? "revoked"
+    : "expired";
 }
 
 function readFault(event: TimelineEvent): readonly [FailoverStory["fault"], string] | undefined {

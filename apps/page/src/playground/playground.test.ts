@@ -167,3 +167,10 @@ test("badges stay at their times, unless their captions would touch or leave the
   assert.equal(place(250, 251, 252), "250> 438> 626>");
   assert.equal(place(250, 990, 995), "250> <812 840>");
 });
+
+test("a lease that the watchdog revokes is not told as an expiry", () => {
+  const revoked = { kind: "leaseExpired", node, lease: node, removedBy: "watchdog" } as const;
+  const { title, story } = tell([{ kind: "killed", node }, revoked, elected("lnd-2"), serves]);
+  assert.equal(title, "You killed lnd-1, so its watchdog revoked its lease and lnd-2 took over.");
+  assert.equal(story?.steps[1]?.title, "Lease revoked");
+});

@@ -59,24 +59,26 @@ export function tellPlayground(facts: PlaygroundFacts): Headline & { clauses?: r
   return { title, clauses, detail: describeCost(story, facts), isProblem: false };
 }
 
-function listClauses({ fault, steps, hasResigned }: FailoverStory, action: Action | undefined) {
+const keyLossClauses = {
+  expired: "its lease expired",
+  resigned: "it resigned",
+  revoked: "its watchdog revoked its lease",
+};
+
+function listClauses({ fault, steps, keyLoss }: FailoverStory, action: Action | undefined) {
   const [{ node }, release, takeover] = steps;
   const [did, was] = verbs[fault];
   const isUsers = action?.verb === fault && action.on.split(":")[0] === node;
   const clauses: Clause[] = [
     { step: 1, text: isUsers ? `You ${did} ${node}` : `${node} was ${was}` },
   ];
-  if (release)
-    clauses.push(
-      { text: ", so " },
-      { step: 2, text: hasResigned ? "it resigned" : "its lease expired" },
-    );
+  if (release) clauses.push({ text: ", so " }, { step: 2, text: keyLossClauses[keyLoss] });
   if (takeover) clauses.push({ text: " and " }, { step: 3, text: `${takeover.node} took over` });
   return [...clauses, { text: "." }];
 }
 
 function describeCost(
-  { steps, failure, hasResigned }: FailoverStory,
+  { steps, failure, keyLoss }: FailoverStory,
   { state, ttlMs }: PlaygroundFacts,
 ): string {
   const [{ node }, release, takeover] = steps;
@@ -87,10 +89,10 @@ function describeCost(
   if (!takeover) return `${cost}${describeSuccessor(state)}`;
   const threat = describeThreat(state);
   if (threat !== undefined) return cost + threat;
-  if (hasResigned)
+  if (keyLoss === "resigned")
     return `${cost}${node} deleted its own key, so nobody had to wait for its lease.`;
   // A lease is renewed after each third of its TTL, so at least 60 s of the default are left.
-  const isShorterThanDefault = failure?.isOver && ttlMs < 60_000;
+  const isShorterThanDefault = keyLoss === "expired" && failure?.isOver && ttlMs < 60_000;
   if (!isShorterThanDefault) return `${cost}${takeover.node} had the oldest remaining key.`;
   return `${cost}With lnd’s default lease of ${leaderDefaults.ttlSeconds}\u00a0s, it would be over a minute.`;
 }

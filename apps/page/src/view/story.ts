@@ -83,6 +83,7 @@ function describe(
         ? [`${event.member} was elected etcd leader`]
         : undefined;
     case "leaseExpired":
+      if (event.removedBy === "watchdog") return [`${event.node}'s watchdog revoked its lease`];
       return event.removedBy === undefined
         ? [`${event.node}'s lease expired; etcd deleted its key`, "problem"]
         : [`${event.node} lost its election key`, "problem"];

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "@leaderlab/lnd-cluster";
 import { namedScenario } from "./named-scenarios.ts";
+import { readScenario } from "./read-scenario.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
 import type { Scenario } from "./scenario.ts";
 
@@ -35,4 +36,28 @@ test("nodes that are restarted during an outage wait for etcd, instead of exitin
     expect: [{ event: { kind: "killed" } }, { never: { kind: "exited", code: 1 } }, ...neverTwo],
   });
   assert.deepEqual(states, oneLeader);
+});
+
+test("with the handover, a scenario can expect the watchdog to revoke a lease", async () => {
+  const revoked = { kind: "leaseExpired", node: "lnd-1", removedBy: "watchdog" };
+  await run({
+    fence: true,
+    handover: true,
+    startsNodes: true,
+    steps: [
+      { await: { kind: "state", state: "SERVER_ACTIVE" } },
+      { kill: "lnd-1" },
+      { after: "9s" },
+    ],
+    expect: [{ event: revoked, since: { kind: "killed" }, within: ["0s", "1s"] }],
+  });
+});
+
+test("a scenario with the handover needs the watchdog and the fence", () => {
+  const text =
+    "{ scenario: a, title: a, watchdog: true, handover: true, ttl: 45s, steps: [], expect: [] }";
+  assert.throws(
+    () => readScenario(text, "a.yaml"),
+    /handover.*set `watchdog: true` and `fence: true`/,
+  );
 });

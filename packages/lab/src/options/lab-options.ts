@@ -71,6 +71,11 @@ export interface LabOptions {
    * script does. `ttl` then defaults to 10 s, and cannot be shorter. Default: false.
    */
   readonly watchdog?: boolean;
+  /**
+   * Makes the watchdog revoke a node's lease once lnd has exited, so that only a paused or
+   * partitioned leader delays its successor. It needs `watchdog` and `fence`. Default: false.
+   */
+  readonly handover?: boolean;
   /** With false, all nodes write to Postgres at once. Default: true. */
   readonly election?: boolean;
   /** The URLs of an external etcd. Default: one in memory. */
@@ -184,6 +189,7 @@ export const labOptionTable: OptionTable<LabOptions> = {
   postgres: (value, name) => (Array.isArray(value) ? dsnList : is.string)(value, name),
   fence: is.boolean,
   watchdog: is.boolean,
+  handover: is.boolean,
   election: is.boolean,
   etcd: is.list(is.string, '["http://127.0.0.1:2379"]'),
   etcdUser: is.string,

@@ -37,6 +37,7 @@ export interface LabSettings extends DatabaseSettings {
   readonly nodes: number;
   readonly ttlSeconds: number;
   readonly hasWatchdog: boolean;
+  readonly hasHandover: boolean;
   /** The speed of the cluster's clock, as a multiple of real time. */
   readonly speed: number;
   /** External etcd endpoints. If there are none, an in-memory etcd is started. */

@@ -23,7 +23,7 @@ export interface Connection {
 /** A process in a lab. Each method does what the command of its name does. */
 export interface LabProcess {
   readonly name: string;
-  /** Kills it, like `kill -9`. A leader cannot resign, so its lease has to expire. */
+  /** Kills it, like `kill -9`. A leader cannot resign, so without `handover` its lease has to expire. */
   kill(): Promise<void>;
   /**
    * Stops it gracefully, like SIGTERM, and waits for its exit. A leader resigns. The data stays. It

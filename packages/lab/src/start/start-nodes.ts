@@ -134,6 +134,7 @@ function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
     ...(postgres && { postgres }),
     fence: options.hasFence,
     watchdog: options.hasWatchdog,
+    handover: options.hasHandover,
     ...(stored && { openDatabase: () => stored.store.openDatabase(clusterName) }),
     hosts: (index) => getHostOptions(deps, toNodeName(index), index),
     electionPrefix,

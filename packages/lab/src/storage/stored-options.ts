@@ -5,6 +5,7 @@ import { toFlagName } from "../messages/lab-message.ts";
 import { type LabOptions, labOptionTable, loopback, toOptionName } from "../options/lab-options.ts";
 import { hasNetworkOptions, type LabSettings, resolveSettings } from "../options/lab-settings.ts";
 import { buildNetworkPlan, getDefaultNetwork } from "../options/network-plan.ts";
+import { checkHandover } from "../options/watchdog-options.ts";
 import type { PortRange } from "./lab-ports.ts";
 
 /** The options that later starts inherit. Passing any option of a group replaces the whole group. */
@@ -18,6 +19,7 @@ const inheritedOptions = [
   ["proxy"],
   ["fence"],
   ["watchdog"],
+  ["handover"],
   ["bitcoindAuth"],
 ] as const;
 
@@ -64,6 +66,7 @@ export function mergeStoredOptions(
   const flags = mergeInheritedFlags(current, stored?.flags ?? {});
   const options = resolveSettings({ ...current, ...parseInheritedFlags(flags), nodes }, defaults);
   if (nodes < 2) rejectClusterOptions(options);
+  checkHandover(options.given);
   const network = { ...options.network, peers, channels };
   // Only a lab that was created with --empty ignores peer ports, and --peer does not change its payments.
   const isRequested = stored?.ignoresPeerPorts ? !given.directPayments : requested.requiresChannels;

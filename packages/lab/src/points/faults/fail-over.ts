@@ -30,7 +30,7 @@ async function causeOutage(context: FaultContext, action: "kill" | "stop"): Prom
   const held = lifecycle.cluster.nodes.filter(({ overrides }) => overrides.holdIn === null);
   for (const node of held) node.override({ holdIn: "WAITING_TO_START" });
   try {
-    const leavesLease = leader.isElected && action === "kill";
+    const leavesLease = leader.isElected && action === "kill" && !leader.handover;
     await controlProcess(lifecycle, leader, action);
     injection.cutsNewCalls = undefined;
     const restart = async () => {
