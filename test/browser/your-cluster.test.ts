@@ -50,7 +50,7 @@ describeInLooks("Your cluster", (look) => {
 
     assert.match(
       await textOf("[data-part=lease]"),
-      /Recommended: 180 s, with a check every 45 s.*33\.5 s.*12 s.*These settings conflict/,
+      /Without the watchdog: 180 s, with a check every 45 s.*33\.5 s.*12 s.*These settings conflict/,
     );
     await page.getByRole("slider").fill("90");
     await page.getByText("These settings conflict").waitFor({ state: "detached" });

@@ -5,6 +5,7 @@ import {
   noticesInTime,
   splitBrainOutageMs,
   type TimingTarget,
+  toleratedOutageMs,
   worstCaseOf,
 } from "@leaderlab/lnd-timing";
 import { wrapText } from "@leaderlab/options";
@@ -110,6 +111,7 @@ function toJson(result: NodeResult) {
     settings,
     timings: computeTimings(settings),
     splitBrainOutageMs: splitBrainOutageMs(settings),
+    toleratedOutageMs: toleratedOutageMs(settings),
     simulated: { seeds: simulated.seeds, distributions: simulated.distributions },
     ...(suggestion !== undefined && { suggestion }),
     ...(missing !== undefined && { missing }),

@@ -25,7 +25,7 @@ export async function saveWorstRun(
     throw new SaveError(`cannot save the worst run: ${error.message}`);
   });
   const command = formatCommand(["scenario", "run", path, "--seed", `${run.seed}`]);
-  terminal.err(
-    `Saved the worst run in ${path}. To repeat it (add --real to confirm it on real programs):\n  ${command}\n`,
-  );
+  // A run on real programs has no watchdog.
+  const hint = run.scenario.watchdog ? "" : " (add --real to confirm it on real programs)";
+  terminal.err(`Saved the worst run in ${path}. To repeat it${hint}:\n  ${command}\n`);
 }

@@ -2,20 +2,23 @@ import { leaderSettingFlags } from "@leaderlab/lnd-sim/leader-settings";
 import {
   computeTimings,
   defaultTakeover,
+  describeLeaseLoss,
+  describeOutageHarm,
   explainAdviceLimit,
   explainLateNotice,
   explainSplitBrainOutage,
   grantedTtlMs,
+  hasHandover,
   listCosts,
   listGains,
   noticesInTime,
   type Suggestion,
   seconds,
-  splitBrainOutageMs,
   type TimingName,
   type TimingSettings,
   type TimingTarget,
   timingOf,
+  toleratedOutageMs,
   worstCaseOf,
 } from "@leaderlab/lnd-timing";
 import { formatCommand } from "../terminal/format-command.ts";
@@ -48,7 +51,7 @@ export function renderAnswer(
     style.bold(headline),
     ...(isVerbose ? [probeLag] : []),
     describeTakeover(node.settings, isVerbose),
-    describeDatabase(node),
+    node.settings.watchdog ? describeGuards(node) : describeDatabase(node),
     ...warnOfEtcdOutage(node.settings, isVerbose),
     "",
     ...renderAdvice(node, suggestions, style, isVerbose),
@@ -70,14 +73,14 @@ function describeMissingSettings(node: TimedNode): string[] {
 
 /** Names the length of an etcd outage from which the worst cases no longer hold. */
 function warnOfEtcdOutage(settings: TimingSettings, isVerbose: boolean): string[] {
-  if (isVerbose)
+  if (isVerbose && !settings.watchdog)
     return [
       `Warning: with your current settings, ${explainSplitBrainOutage(settings)}. To see how:`,
       `  ${formatCommand(["scenario", "run", "three-leaders"])}`,
     ];
-  const outage = seconds(Math.max(1000, splitBrainOutageMs(settings)));
+  const outage = seconds(toleratedOutageMs(settings));
   return [
-    `Warning: at TTL ${seconds(grantedTtlMs(settings))}, an etcd outage of ${outage} or more can cause split brain.`,
+    `Warning: at TTL ${seconds(grantedTtlMs(settings))}, an etcd outage of ${outage} or more can ${describeOutageHarm(settings)}.`,
   ];
 }
 
@@ -91,8 +94,11 @@ function describeWorstCase({ settings }: TimedNode): [headline: string, probeLag
     maxMs("overlapCut") >= maxMs("overlapPaused")
       ? `${lasting("overlapCut")} in a partition`
       : `${lasting("overlapPaused")} after a pause`;
+  const afterExit = hasHandover(settings)
+    ? `${lasting("outageAfterStop")} after a planned stop or a crash of lnd, or `
+    : "";
   return [
-    `Worst case: no leader ${lasting("outageAfterCrash")} after a crash, and split brain ${splitBrain}.`,
+    `Worst case: no leader ${afterExit}${lasting("outageAfterCrash")} after ${describeLeaseLoss(settings)}, and split brain ${splitBrain}.`,
     `The readiness probe lags behind: it can show no ready node ${lasting("outageSeen")}, and two ${lasting("overlapSeen")}.`,
   ];
 }
@@ -108,12 +114,25 @@ function describeTakeover({ takeover }: TimingSettings, isVerbose: boolean): str
   return `${assumption}, as for a node without channels. It grows with history: measure yours with leaderlab drill, and pass --takeover.${evidence}`;
 }
 
+const postgresLimit = "If Postgres is unreachable, a start or shutdown can hang without a limit.";
+
+/** Says which safeguards the times are for. */
+function describeGuards({ settings }: TimedNode): string {
+  const limit = "A paused virtual machine can serve for longer when it wakes.";
+  if (settings.database === "postgres") {
+    const handover = hasHandover(settings) ? ", its handover" : "";
+    return `These times are for lnd with the watchdog${handover} and the fence. ${limit} ${postgresLimit}`;
+  }
+  const handover = settings.handover ? " They leave out the handover, which is unsafe there." : "";
+  return `These times are for lnd with the watchdog, and with its data in etcd, which has no fence.${handover} ${limit}`;
+}
+
 /** Says which database the times are for, and what they assume about it. */
 function describeDatabase({ backend }: TimedNode): string {
   const limit = "With channels, a partitioned leader can take minutes longer to exit.";
   if (backend === "etcd") return `lnd's data is in etcd. ${limit}`;
   if (backend === "postgres")
-    return "These times leave out any fence or watchdog; without those, both leaders can write to Postgres. If Postgres is unreachable, a start or shutdown can hang without a limit.";
+    return `These times leave out any fence or watchdog (see --watchdog and --handover); without those, both leaders can write to Postgres. ${postgresLimit}`;
   const reason =
     backend === undefined ? "db.backend is not set" : `Nodes cannot share db.backend=${backend}`;
   return `${reason}, so these times assume that lnd's data is in etcd.\n${limit}`;
@@ -155,7 +174,7 @@ function warnOfRemainingOverlap(
   { maxOverlapMs }: TimingTarget = {},
 ): readonly string[] {
   const overlapsMs = suggestions
-    .filter(({ changes }) => changes.length > 0)
+    .filter(({ changes, settings }) => changes.length > 0 && !settings.watchdog)
     .map(({ settings }) => worstCaseOf(settings).overlapMs);
   if (maxOverlapMs !== undefined || overlapsMs.length === 0) return [];
   return [

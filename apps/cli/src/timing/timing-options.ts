@@ -13,6 +13,7 @@ import {
   defaultProbe,
   defaultTakeover,
   explainBadCheck,
+  handoverOptions,
   type TimingSettings,
   type TimingTarget,
   takeoverUpTo,
@@ -111,6 +112,12 @@ const flags = {
     help: "etcd or postgres: where lnd keeps its data. Default: the file's, or else etcd.",
     read: oneOf(["etcd", "postgres"]),
   }),
+  watchdog: toggle(
+    "lnd runs under the watchdog. A manifest, compose file or unit shows that itself.",
+  ),
+  handover: toggle(
+    "The watchdog also revokes the lease of an lnd that has exited. Implies --watchdog, and Postgres with the fence.",
+  ),
   "probe.period": flag({
     placeholder: "DURATION",
     help: "The readiness probe's or proxy check's period.",
@@ -182,6 +189,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
       "healthcheck.leader.backoff",
       "db.backend",
     ],
+    Watchdog: ["watchdog", "handover"],
     "Readiness probe": [
       "probe.period",
       "probe.timeout",
@@ -192,6 +200,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
   },
   examples: [
     "--ttl 30s --max-outage 40s",
+    "--ttl 45s --handover",
     "--etcd-latency 20ms --save-worst worst.yaml",
     "--ttl 90s --simulate 200 --json",
   ],
@@ -209,6 +218,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
       },
       takeover: takeoverUpTo(maxMs),
       ...(etcdLatencyMs !== undefined && { etcdLatencyMs }),
+      ...toGuards(values.watchdog, values.handover),
     };
     if (worstRunPath !== undefined) checkOutput("--save-worst", worstRunPath, paths);
     if (worstRunPath !== undefined && values.simulate === 0)
@@ -249,19 +259,25 @@ function isDeployment(path: string): boolean {
   return /\.(?:ya?ml|json|service)$/i.test(path) || existsSync(join(path, "Chart.yaml"));
 }
 
+/** Returns the settings for a watchdog and its handover. They are left out if there is none. */
+function toGuards(hasWatchdog: boolean, hasHandover: boolean) {
+  if (hasHandover) return { watchdog: true, handover: true };
+  return hasWatchdog ? { watchdog: true } : {};
+}
+
 /** Combines a deployed node with the command line, whose flags take precedence. */
 function toTimedNode(
-  { name, options, version = "master", probe }: ConfiguredNode,
+  { name, options, version = "master", probe, hasWatchdog, hasHandover }: ConfiguredNode,
   values: Values,
   givenFlags: GivenFlags,
-  fromFlags: Pick<TimingSettings, "probe" | "takeover" | "etcdLatencyMs">,
+  fromFlags: Pick<TimingSettings, "probe" | "takeover" | "etcdLatencyMs" | "watchdog" | "handover">,
 ): TimedNode {
   const pick = (key: keyof typeof defaultProbe, flagName: keyof Values) =>
     probe === undefined || givenFlags.has(flagName) ? fromFlags.probe[key] : probe[key];
   try {
     const { sessionTtlSeconds: ttlSeconds, leaderCheck } = readLeaderSettings(
       undefined,
-      { ...options, ...leaderFlags(values) },
+      { ...options, ...leaderFlags(values), ...(hasHandover && handoverOptions) },
       parseLndRelease(version),
     );
     const timings = {
@@ -270,7 +286,8 @@ function toTimedNode(
       failureThreshold: pick("failureThreshold", "probe.failure-threshold"),
       successThreshold: pick("successThreshold", "probe.success-threshold"),
     };
-    const settings = { ...fromFlags, ttlSeconds, leaderCheck, probe: timings };
+    const guards = toGuards(hasWatchdog, hasHandover);
+    const settings = { ...fromFlags, ...guards, ttlSeconds, leaderCheck, probe: timings };
     const problem = explainBadCheck(settings);
     if (problem !== undefined) throw new Error(problem);
     const source = { name, isFile: true, isConf: false, hasProbe: probe !== undefined, options };
@@ -296,7 +313,13 @@ function configuresElection(options: Source["options"]): boolean {
 /** Adds the database to the settings, and notes which of them are defaults. */
 function completeNode(settings: TimingSettings, source: Source, values: Values): TimedNode {
   const { name, isConf, options, hasProbe } = source;
-  const backend = values["db.backend"] ?? options["db.backend"]?.toString();
+  const impliedBackend = values.handover ? "postgres" : undefined;
+  const backend = values["db.backend"] ?? options["db.backend"]?.toString() ?? impliedBackend;
+  if (values.handover && backend !== "postgres") {
+    throw new UsageError(
+      "--handover is safe only with the fence, which needs db.backend=postgres; pass --watchdog instead",
+    );
+  }
   const given = { ...options, ...leaderFlags(values) };
   const hasDefaultProbe = !hasProbe && isDeepStrictEqual(settings.probe, defaultProbe);
   return {
@@ -312,14 +335,13 @@ function completeNode(settings: TimingSettings, source: Source, values: Values):
   };
 }
 
+/** Returns the lnd options that the command line sets, directly or through `--handover`. */
 function leaderFlags(values: Values): Record<string, string> {
-  return Object.fromEntries(
-    leaderSettingFlags.flatMap((name) => {
-      const value =
-        values[name] ?? (name === "cluster.leader-session-ttl" ? values.ttl : undefined);
-      return typeof value === "string" ? [[name, value] as const] : [];
-    }),
-  );
+  const given = leaderSettingFlags.flatMap((name) => {
+    const value = values[name] ?? (name === "cluster.leader-session-ttl" ? values.ttl : undefined);
+    return typeof value === "string" ? [[name, value] as const] : [];
+  });
+  return { ...Object.fromEntries(given), ...(values.handover && handoverOptions) };
 }
 
 function leaderSettings(path: string | undefined, values: Values) {

@@ -125,3 +125,63 @@ test("percentiles are shown only if the runs differ", () => {
     /3 runs: always 2 s\n.*3 runs: min 1 s · p50 2 s · p99 2 s · max 2 s\n/s,
   );
 });
+
+const recommended = `db.backend=postgres
+cluster.enable-leader-election=true
+cluster.leader-session-ttl=45
+healthcheck.leader.interval=20s
+`;
+
+async function runTiming(...argv: string[]): Promise<string> {
+  const { stdout, stderr } = await runAt(["timing", write("guarded.conf", recommended), ...argv]);
+  return (stdout + stderr).replace(/\s+/g, " ");
+}
+
+test("with the handover, a crash of lnd differs from the loss of a machine", async () => {
+  const text = await runTiming("--handover");
+  assert.match(
+    text,
+    /^Worst case: .* 3\.5 s .* crash of lnd.* 51\.5 s .* machine.* 0\.5 s after a pause/,
+  );
+  assert.match(text, /with the watchdog, its handover and the fence\./);
+  assert.match(text, /outage of 17 s or more can make the watchdog kill nodes.* do not conflict/);
+  const [json] = JSON.parse(await runTiming("--handover", "--json", "--simulate=0"));
+  assert.equal(json.settings.leaderCheck.timeoutMs, 3_600_000);
+  assert.deepEqual([json.splitBrainOutageMs, json.toleratedOutageMs], [null, 17_000]);
+});
+
+test("a guarded cluster gets no longer TTL, and none that its watchdog refuses", async () => {
+  const slowCheck = "--healthcheck.leader.interval=60s";
+  assert.match(await runTiming(slowCheck), /These settings conflict/);
+  assert.match(
+    await runTiming(slowCheck, "--watchdog"),
+    /^Worst .* 51\.5 s after a crash.* do not conflict/,
+  );
+  assert.match(await runTiming("--handover", "--max-overlap=1s"), /The target holds/);
+  assert.match(
+    await runTiming("--handover", "--max-outage=50s"),
+    /instead: \[cluster\] cluster\.leader-session-ttl=32 Cost: .* kill nodes.* Gain: .* loss of a machine/,
+  );
+  assert.match(await runTiming("--handover", "--max-outage=15s"), /watchdog needs a TTL of 10 s/);
+  assert.match(await runTiming("--watchdog", "--ttl=9"), /ttl must be at least 10/);
+  assert.match(await runTiming("--handover", "--db.backend=etcd"), /safe only with the fence/);
+});
+
+test("the watchdog and the handover of a manifest need no flag", async () => {
+  const manifest = write("lnd.yaml", (await runAt(["generate", "kubernetes", "--fence"])).stdout);
+  const { stdout } = await runAt(["timing", manifest]);
+  assert.match(
+    stdout.replace(/\s+/g, " "),
+    /^Worst case: .* 3\.5 s .* crash of lnd.* do not conflict/,
+  );
+});
+
+test("a guarded cluster's worst run is saved with its safeguards, and passes", async () => {
+  const path = join(folder, "guarded.yaml");
+  assert.doesNotMatch(
+    await runTiming("--handover", "--simulate=2", `--save-worst=${path}`),
+    /--real/,
+  );
+  assert.match(readFileSync(path, "utf8"), /^fence: true\nwatchdog: true\nhandover: true$/m);
+  assert.deepEqual((await runAt(["scenario", "run", path])).ending, { code: 0 });
+});

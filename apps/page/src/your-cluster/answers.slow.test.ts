@@ -65,3 +65,10 @@ test("a conflict is named as `timing` names it, also one that remains once the c
     assert.match(describeConflict(await read({ conf }), ttlSeconds).text, expected);
   }
 });
+
+test("on Postgres, the answers add the times that `timing --handover` prints", async () => {
+  const settings = await read({ conf: "db.backend=postgres\ncluster.leader-session-ttl=45" });
+  assert.match(format(answerFailover(settings)), /handover.* 3\.5 s, and a lost machine 51\.5 s\./);
+  assert.match(format(answerSplitBrain(settings)), /then lasts up to 0\.5 s after a freeze\.$/);
+  assert.doesNotMatch(format(answerFailover(await read({}))), /handover/);
+});

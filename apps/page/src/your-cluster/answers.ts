@@ -1,12 +1,13 @@
 import {
+  hasHandover,
   lndStates,
   minWatchdogTtlSeconds,
   noticeMs,
   noticesInTime,
   seconds,
-  splitBrainOutageMs,
   type TimingSettings,
   takeoverRange,
+  toleratedOutageMs,
 } from "@leaderlab/lnd-timing";
 import { defaultProbe } from "../view/probe-request.ts";
 import type { ProbeVerdict } from "./judge-probe.ts";
@@ -78,9 +79,23 @@ export function answerFailover(settings: TimingSettings): Answer {
   const probeLag = seconds(upperBoundMs(settings, "outageSeen") - outageMs);
   return {
     lead: `Up to ${seconds(outageMs)} after a crash`,
-    rest: ` (${leaseEnd} until the lease expires, and ${takeover} to take over), and then up to ${probeLag} until a probe notices.`,
+    rest: ` (${leaseEnd} until the lease expires, and ${takeover} to take over), and then up to ${probeLag} until a probe notices.${describeHandover(settings)}`,
     isProblem: false,
   };
+}
+
+/** Returns the same cluster with every safeguard, which an lnd.conf cannot show, if it can have them. */
+function withHandover(settings: TimingSettings): TimingSettings | undefined {
+  const guarded = { ...settings, watchdog: true, handover: true };
+  return hasHandover(guarded) && settings.ttlSeconds >= minWatchdogTtlSeconds ? guarded : undefined;
+}
+
+function describeHandover(settings: TimingSettings): string {
+  const guarded = withHandover(settings);
+  if (guarded === undefined) return "";
+  const afterExit = seconds(upperBoundMs(guarded, "outageAfterStop"));
+  const afterLoss = seconds(upperBoundMs(guarded, "outageAfterCrash"));
+  return ` With the watchdog's handover and the fence, a planned stop or a crash of lnd costs up to ${afterExit}, and a lost machine ${afterLoss}.`;
 }
 
 /** Answers "Can two nodes lead at once, and what prevents that?" with the bounds of `timing`. */
@@ -109,7 +124,9 @@ export function answerSplitBrain(settings: TimingSettings): Answer {
   };
 }
 
-function describeSafeguards({ ttlSeconds, database }: TimingSettings): string {
+function describeSafeguards(settings: TimingSettings): string {
+  const { ttlSeconds, database } = settings;
+  const guarded = withHandover(settings);
   const watchdog = "Run lnd under the watchdog, which kills a node that loses its key";
   const fence =
     database === "postgres" ? ", with the fence in Postgres to refuse its late writes" : "";
@@ -117,7 +134,10 @@ function describeSafeguards({ ttlSeconds, database }: TimingSettings): string {
     ttlSeconds < minWatchdogTtlSeconds
       ? ` It needs a lease of ${minWatchdogTtlSeconds} s or more.`
       : "";
-  return `${watchdog}${fence}.${lease}`;
+  const rest = guarded
+    ? ` Split brain then lasts up to ${seconds(findWorstFault(guarded).splitBrainMs)} after a freeze.`
+    : "";
+  return `${watchdog}${fence}.${lease}${rest}`;
 }
 
 /** Returns what a lease costs and what it buys, with the other settings unchanged, in milliseconds. */
@@ -126,7 +146,7 @@ export function weighLease(settings: TimingSettings, ttlSeconds: number) {
   return {
     downtimeMs: upperBoundMs(changed, "outageAfterCrash"),
     /** A shorter etcd outage causes no split brain. */
-    safeOutageMs: Math.max(1000, splitBrainOutageMs(changed)),
+    safeOutageMs: toleratedOutageMs(changed),
   };
 }
 

@@ -41,7 +41,8 @@ export function LeaseSlider({ settings }: { settings: TimingSettings }) {
             <option value={recommendedTtlSeconds} />
           </datalist>
           <small class="lease-mark quiet" style={{ "--position": `${100 * markPosition}%` }}>
-            Recommended: {recommendedTtlSeconds} s, with a check every {recommendedCheckSeconds} s
+            Without the watchdog: {recommendedTtlSeconds} s, with a check every{" "}
+            {recommendedCheckSeconds} s
           </small>
         </div>
         {bars.map(([name, caption]) => (

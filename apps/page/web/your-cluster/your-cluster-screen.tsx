@@ -80,8 +80,9 @@ export function YourClusterScreen({ hash }: { hash: string }) {
             {cluster.settings.database === "postgres"
               ? "a Postgres that stays reachable"
               : "that lnd keeps its data in etcd"}
-            , and neither the watchdog nor the fence. <a href="#lesson=frozen">A lesson</a> shows
-            the fence, and the manual's “Turn your node into a cluster” installs both.
+            , and neither the watchdog nor the fence unless they say so.{" "}
+            <a href="#lesson=frozen">A lesson</a> shows the fence, and the manual's “Turn your node
+            into a cluster” installs both.
           </p>
         )}
       </main>
