@@ -83,10 +83,7 @@ function describe(
         ? [`${event.member} was elected etcd leader`]
         : undefined;
     case "leaseExpired":
-      if (event.removedBy === "watchdog") return [`${event.node}'s watchdog revoked its lease`];
-      return event.removedBy === undefined
-        ? [`${event.node}'s lease expired; etcd deleted its key`, "problem"]
-        : [`${event.node} lost its election key`, "problem"];
+      return describeKeyLoss(event.node, event.removedBy);
     case "elected":
       return [`${event.node} won the election`];
     case "state":
@@ -248,6 +245,13 @@ const healingCaptions: Partial<Record<FaultSpec["kind"], string>> = {
   rpcDelay: "Latency removed",
   bandwidth: "Bandwidth limit removed",
 };
+
+function describeKeyLoss(node: string, removedBy: string | undefined): Description {
+  if (removedBy === "watchdog") return [`${node}'s watchdog revoked its lease`];
+  return removedBy === undefined
+    ? [`${node}'s lease expired; etcd deleted its key`, "problem"]
+    : [`${node} lost its election key`, "problem"];
+}
 
 function describeHealing(spec: FaultSpec | undefined): Description | undefined {
   // etcd's start has its own line.
