@@ -61,7 +61,7 @@ describe("the watchdog's handover", options, () => {
     };
     const [first, standby] = [await campaign("a", "a"), await campaign("b", "b")];
     assert.match(first.output, /^watchdog: the handover is on$/m);
-    await standby.kill("SIGTERM");
+    assert.equal((await standby.kill("SIGTERM")).code, 0);
     const [second, third] = [await campaign("b", "b2"), await campaign("c", "c")];
     await first.kill("SIGTERM");
     await second.line(/Elected as leader/);
@@ -140,7 +140,7 @@ describe("the watchdog's handover", options, () => {
     const twins = [await start("a", "first"), await start("a", "second")];
     const leases = [await createKey("a"), await createKey("a")];
     for (const node of twins) {
-      await node.line(/the handover is off: .* another process with the ID a/);
+      await node.line(/the handover is off: another process has joined .* with the ID a/);
       await crash(node);
     }
     for (const lease of leases) assert.equal(await isAlive(lease), true);
@@ -151,7 +151,7 @@ describe("the watchdog's handover", options, () => {
     const { node, lease } = await campaign("a");
     await node.killAll();
     await createKey("a");
-    await (await start("a")).line(/left the lease \w+ to expire/);
+    await (await start("a")).line(/left the lease to expire, because another key/);
     assert.equal(await isAlive(lease), true);
   });
 
@@ -162,7 +162,7 @@ describe("the watchdog's handover", options, () => {
         net.connect(server.address().port, "127.0.0.1", () => { ${idle} }));`;
     const node = await start("a", "a", program);
     const lease = await createKey("a");
-    await node.line(/the handover is off: .* another process with the ID a/);
+    await node.line(/the handover is off: lnd is not connected to etcd/);
     await crash(node);
     assert.equal(await isAlive(lease), true);
   });
@@ -181,6 +181,51 @@ describe("the watchdog's handover", options, () => {
       await crash(node);
       assert.equal(await isAlive(lease), true);
     }
+  });
+
+  test("is on only if lnd has the watchdog's ID and prefix, in its flags or lnd.conf", async (t) => {
+    const { nodes, withFile } = await setUp(t);
+    const conf = join(nodes.folder, "lnd.conf");
+    writeFileSync(conf, '; db.etcd.namespace=x\r\n cluster.etcd-election-prefix = "/vote"\r\n');
+    const cases: [string, string[], Record<string, string>][] = [
+      ["off", [], { WATCHDOG_ID: "other" }],
+      ["off", ["--db.etcd.namespace", "prod"], {}],
+      ["on", ["--db.etcd.namespace", "prod"], { WATCHDOG_NAMESPACE: "prod" }],
+      ["off", ["-C", conf], {}],
+      ["on", [`--configfile=${conf}`], { WATCHDOG_PREFIX: "/vote" }],
+      ["on", [`--configfile=${conf}`, "--cluster.etcd-election-prefix=/leader/"], {}],
+    ];
+    for (const [index, [state, flags, moreEnv]] of cases.entries()) {
+      const env = { ...withFile(`${index}`).env, ...moreEnv };
+      const node = await nodes.start("a", { flags, env, program: idle });
+      const expected = state === "on" ? /is on$/ : /is off: lnd's flags and lnd.conf do not match/;
+      assert.match(await node.line(/handover/), expected, `case ${index}`);
+      await node.kill();
+    }
+  });
+
+  test("kills on a planned stop although it found the key after lnd's peer port", async (t) => {
+    const { nodes, createKey, awaitRecord, start } = await setUp(t);
+    const program = `const net = require("net");
+      const listen = (then) => net.createServer().listen(0, "127.0.0.1", then);
+      process.on("SIGUSR2", () => listen(() => console.log("accepts peers")));
+      listen(() => net.connect(${nodes.etcdPort}, "127.0.0.1", () => { ${idle} }).resume());`;
+    const node = await start("a", "a", program);
+    // The guard counts the ports between two lease checks, and each check reads from etcd.
+    const countReads = async () =>
+      Number(
+        /^etcd_mvcc_range_total (\d+)/m.exec(
+          await (await fetch(`${nodes.url}/metrics`)).text(),
+        )?.[1],
+      );
+    const reads = await countReads();
+    await waitFor("three checks", async () => (await countReads()) > reads + 3);
+    process.kill(node.findChildren().lnd, "SIGUSR2");
+    await node.line(/^accepts peers/);
+    await createKey("a");
+    await awaitRecord("a");
+    await node.kill("SIGTERM");
+    assert.match(node.output, /stopped lnd with SIGKILL/);
   });
 
   test("is off if it can't write the lease file, or that is some other file", async (t) => {

@@ -48,7 +48,8 @@ async function setUp(t: TestContext, role: "leader" | "follower") {
   const start = async (moreEnv = {}) => {
     const id = `lnd-${nodes.length}`;
     const connect = `exec 5<> /dev/tcp/127.0.0.1/${new URL(healthy.url).port}`;
-    const command = [standIn, "-c", `${connect}; echo started; exec sleep 600`];
+    const script = `${connect}; echo started; exec sleep 600`;
+    const command = [standIn, "-c", script, `--cluster.id=${id}`];
     const handover = { WATCHDOG_LEASE_FILE: join(folder.path, `${id}.lease`) };
     const node = new GuardedProcess(id, command, { ...env, ...handover, ...moreEnv });
     nodes.push(node);

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createSystemRandom } from "@leaderlab/clock";
+import { poll } from "@leaderlab/clock";
+import pg from "pg";
 import { startRealPostgres } from "../harness/real-postgres.ts";
 import type { Environment } from "./channel-cluster.ts";
 import { createFencedDatabase, query } from "./fenced-database.ts";
@@ -18,6 +19,18 @@ const describeSchema = `SELECT string_agg(line, E'\\n' ORDER BY line) AS text FR
     FROM information_schema.columns WHERE table_schema = 'public'
   UNION ALL SELECT indexdef FROM pg_indexes WHERE schemaname = 'public') AS lines`;
 
+/** Polls without a pause until lnd has reached a schema version, and returns the one that it saw. */
+async function awaitMigration(dsn: string, version: number): Promise<number | undefined> {
+  const client = new pg.Client(dsn);
+  await client.connect();
+  const read = async () => {
+    const result = await client.query("TABLE schema_migrations").catch(() => undefined);
+    const found = Number(result?.rows[0]?.version);
+    return found >= version && found;
+  };
+  return poll(clock, read, { timeoutMs: 60_000, intervalMs: 0 }).finally(() => client.end());
+}
+
 /**
  * Interrupts lnd's native SQL migrations of a new database, twice by a kill for each planned stop.
  * If lnd then can't start, it follows the manual, and compares the schema with an undisturbed one.
@@ -28,14 +41,14 @@ export async function playKilledMigration({ folder, etcd, defer }: Environment, 
   const createNode = async (name: string) => {
     const { admin, nodes } = await createFencedDatabase(dsn, name);
     const flags = ["--bitcoin.node=nochainbackend", "--db.use-native-sql"];
-    flags.push(`--db.postgres.dsn=${nodes[0]}`, `--cluster.etcd-election-prefix=/leader//${name}`);
+    flags.push(`--db.postgres.dsn=${nodes[0]}`);
     const node = defer(new RealLnd({ name, folder, etcd, member: etcd.members[0], flags }));
     /** Starts lnd, and returns its error if it does not open the database. */
     const open = async () => {
-      const process = await node.launch();
-      const isOpen = await process.line(/Database\(s\) now open/).catch(() => false);
-      await process.kill("SIGTERM");
-      return isOpen ? undefined : (/unable to .*/i.exec(process.output)?.[0] ?? process.output);
+      const guarded = await node.launch();
+      const isOpen = await guarded.line(/Database\(s\) now open/).catch(() => false);
+      await guarded.kill("SIGTERM");
+      return isOpen ? undefined : (/unable to .*/i.exec(guarded.output)?.[0] ?? guarded.output);
     };
     return { node, admin, open, readSchema: async () => (await query(admin, describeSchema))[0] };
   };
@@ -43,18 +56,22 @@ export async function playKilledMigration({ folder, etcd, defer }: Environment, 
   const reference = await createNode("undisturbed");
   await reference.open();
   const expected = await reference.readSchema();
-  const steps = reference.node.process.output.match(/Migrating SQL schema to version \d+/g) ?? [];
+  const [latest] = await query(reference.admin, "TABLE schema_migrations");
   const rounds = [];
   for (let index = 0; index < count; index++) {
     const { node, admin, open, readSchema } = await createNode(`round_${index}`);
-    const process = await node.launch();
-    const step = steps[Math.floor(index / 3) % steps.length];
-    await process.line(new RegExp(`${step}$`));
-    await clock.sleep(30 * createSystemRandom().nextFloat());
+    const guarded = await node.launch();
+    const { lnd } = await guarded
+      .line(/Opening the main database/)
+      .then(() => guarded.findChildren());
+    const version = await awaitMigration(
+      admin,
+      1 + (Math.floor(index / 3) % Number(latest?.["version"])),
+    );
     const isPlanned = index % 3 === 2;
-    if (isPlanned) await process.kill("SIGTERM");
-    else globalThis.process.kill(process.findChildren().lnd, "SIGKILL");
-    await process.ended;
+    if (isPlanned) await guarded.kill("SIGTERM");
+    else process.kill(lnd, "SIGKILL");
+    await guarded.ended;
     const errors = [];
     let error = await open();
     for (const repair of repairs) {
@@ -64,7 +81,7 @@ export async function playKilledMigration({ folder, etcd, defer }: Environment, 
       error = await open();
     }
     const hasSchema = (await readSchema())?.["text"] === expected?.["text"];
-    const round = { step, isPlanned, errors, starts: error === undefined, hasSchema };
+    const round = { version, isPlanned, errors, starts: error === undefined, hasSchema };
     console.error(`round ${rounds.push(round)}: ${JSON.stringify(round)}`);
   }
   return { rounds };

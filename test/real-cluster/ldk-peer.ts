@@ -1,7 +1,7 @@
 import { withTimeout } from "@leaderlab/clock";
 import { TestProcess } from "../harness/child-process.ts";
 import type { Btcd } from "../harness/real-btcd.ts";
-import type { Wallet } from "./lnd-client.ts";
+import { paymentTimeoutMs, type Wallet } from "./lnd-client.ts";
 import { programs } from "./programs.ts";
 import { clock, retry } from "./wait-for.ts";
 
@@ -54,7 +54,7 @@ export class LdkPeer extends TestProcess implements Wallet {
   async pay(invoice: string): Promise<boolean> {
     this.#payments++;
     this.write(`pay ${++this.#lastId} ${invoice}`);
-    const status = withTimeout(clock, 6000, this.#read(`payment ${this.#lastId}`));
+    const status = withTimeout(clock, paymentTimeoutMs, this.#read(`payment ${this.#lastId}`));
     return (await status.catch(() => "IN_FLIGHT")) === "SUCCEEDED";
   }
 

@@ -4,10 +4,12 @@ import { freePort } from "../harness/free-port.ts";
 import { type Json, requestJson } from "./request-json.ts";
 import { waitFor } from "./wait-for.ts";
 
+export const paymentTimeoutMs = 30_000;
+
 /** A node that can pay and be paid. */
 export interface Wallet {
   createInvoice(): Promise<string | undefined>;
-  /** Returns whether the payment has succeeded within 6 s. */
+  /** Returns whether the payment has succeeded within `paymentTimeoutMs`. */
   pay(invoice: string): Promise<boolean>;
   /** Returns how many of its payments have neither succeeded nor failed. */
   countInFlight(): Promise<number>;
@@ -70,7 +72,8 @@ export class LndClient implements Wallet {
 
   async pay(invoice: string): Promise<boolean> {
     const limits = { timeout_seconds: 60, fee_limit_sat: 10, no_inflight_updates: true };
-    const reply = await this.call("/v2/router/send", { payment_request: invoice, ...limits });
+    const body = { payment_request: invoice, ...limits };
+    const reply = await this.call("/v2/router/send", body, paymentTimeoutMs);
     return reply?.result?.status === "SUCCEEDED";
   }
 

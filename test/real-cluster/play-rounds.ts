@@ -3,6 +3,7 @@ import { ChannelCluster, type Environment } from "./channel-cluster.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
 import { watchdogScript } from "./guarded-process.ts";
 import type { LdkIncident } from "./ldk-incidents.ts";
+import type { Json } from "./request-json.ts";
 import { clock } from "./wait-for.ts";
 
 /** In every third round, the leader is the control. */
@@ -90,12 +91,14 @@ async function countLosses(cluster: ChannelCluster): Promise<Record<string, numb
   const stuck = { "stuck on lnd": lnd, "stuck on LDK": ldk, "stuck HTLCs": htlcs };
   if (lndPeer === undefined) return stuck;
   const history = await leader.read("/v1/switch", "forwarding_events", { num_max_events: 50_000 });
+  // A successor can record a forward a second time.
+  const recorded = new Set(history.map((one: Json) => `${one.chan_id_in}:${one.incoming_htlc_id}`));
   const forwarded = await lndPeer.countSettled();
   const logs = [...leader.processes, ...standby.processes].map(({ output }) => output).join("\n");
   return {
     ...stuck,
     forwarded,
-    "missing from the forwarding history": forwarded - history.length,
+    "missing from the forwarding history": forwarded - recorded.size,
     ...countBackups(logs),
   };
 }
