@@ -12,7 +12,7 @@ import { DrillEnd, fail } from "./model.ts";
 import { listNames, type Monitor } from "./monitor.ts";
 
 /** lnd resigns before it closes its ports, so it may answer for this long after the next election. */
-const handoverMs = 1000;
+const resignOverlapMs = 1000;
 /** A node that is silent for less than this may only be behind a bad link. */
 export const outageGraceMs = 5000;
 
@@ -40,7 +40,7 @@ export interface Election {
  */
 export function findSuccessor(election: Election): Term | undefined {
   const { nodes, leader, terms, candidates, knownMs, graceMs } = election;
-  const rivals = listPairs(terms).find(([a, b]) => measureOverlapMs(a, b) > handoverMs);
+  const rivals = listPairs(terms).find(([a, b]) => measureOverlapMs(a, b) > resignOverlapMs);
   if (rivals !== undefined) {
     const names = listNames(nodes.filter((node) => rivals.some((term) => term.node === node)));
     throw fail("election", `${names} were elected at the same time`, causes.twoElected);
@@ -84,7 +84,7 @@ function checkStandby(standby: Monitor, election: Election): void {
   const [next] = terms;
   const never = Number.POSITIVE_INFINITY;
   const untilMs = Math.min(
-    (next?.first.receivedMs ?? never) + handoverMs,
+    (next?.first.receivedMs ?? never) + resignOverlapMs,
     terms.find(({ node }) => node === standby)?.first.sentMs ?? never,
   );
   const outages = listOutages(standby.since(startMs)).filter(({ first }) => first.sentMs < untilMs);

@@ -247,6 +247,25 @@ test("a late leader check is reported once, before the operator is asked", async
   }
 });
 
+const handoverConfig = { "db.backend": "postgres", "healthcheck.leader.timeout": "1h0m0s" };
+
+test("a handover passes without a warning, although it elects between two probes", async () => {
+  const lab = new FakeDeployment(3);
+  lab.electionMs = 50;
+  for (const node of lab.nodes) node.config = handoverConfig;
+  const report = await lab.drill();
+  assert.equal(report.status, "pass");
+  assert.deepEqual(listMessages(report, "warning"), []);
+  assert.equal(report.failovers.filter(({ electionMs }) => electionMs < 1000).length, 3);
+  assert.match(report.notTested.join(), /that the watchdog runs/);
+});
+
+test("the handover's timeout is a warning if the data is in etcd", async () => {
+  const lab = new FakeDeployment();
+  for (const node of lab.nodes) node.config = { ...handoverConfig, "db.backend": "etcd" };
+  assert.match(listMessages(await lab.drill(), "warning").join(), /^[^,]*handover.*ROUTE008\)$/);
+});
+
 test("a command that stops nothing ends the drill at the timeout, whether or not it exits", async () => {
   for (const result of [undefined, new Promise(() => {})]) {
     const lab = new FakeDeployment();

@@ -116,12 +116,12 @@ async function confirm(observer: Observer, before: Inspection): Promise<Inspecti
 }
 
 /** A standby does not show its settings, so every inspection is judged. Each warning is reported once. */
-function createWarningReporter({ options }: Observer): (inspection: Inspection) => void {
+function createWarningReporter({ options, notTested }: Observer): (inspection: Inspection) => void {
   const reported = new Set<string>();
   return (inspection) => {
     for (const warning of [
       judgeInactiveChannels(inspection.channels),
-      judgeLeaderCheck(inspection),
+      judgeLeaderCheck(inspection, notTested),
     ]) {
       if (warning === undefined || reported.has(warning.message)) continue;
       reported.add(warning.message);
