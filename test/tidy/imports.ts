@@ -118,7 +118,6 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
     "lncli",
     "leader-proxy",
     "lnd-cluster",
-    "experiments",
     "secrets",
   ],
   drill: ["clock", "files", "leader-proxy", "lnd-timing", "options", "proto", "secrets"],

@@ -1,4 +1,3 @@
-import type { TimingSettings } from "@leaderlab/lnd-timing";
 import type { ComposeResult, PlannedService } from "../harness/services/simulate-compose.ts";
 import type { SupervisorResult } from "../harness/services/simulate-supervisor.ts";
 import type { SupervisorPlan } from "../harness/services/supervised-node.ts";
@@ -47,11 +46,3 @@ export const simulateSupervisor = memoize(
   async (plan: SupervisorPlan): Promise<SupervisorResult> =>
     (await import("../harness/services/simulate-supervisor.ts")).simulateSupervisor(plan),
 );
-
-/** Returns the longest split brain that the search finds for a partitioned leader, in milliseconds. */
-export const searchPartition = memoize(async (settings: TimingSettings): Promise<number> => {
-  const { searchTimings } = await import("@leaderlab/experiments/worst-case");
-  // `overlapCut` is how long two nodes serve at once after the leader is partitioned from etcd.
-  const { worst } = await searchTimings(settings, { seeds: 1 }, ["overlapCut"]);
-  return worst.overlapCut?.ms ?? 0;
-});

@@ -117,7 +117,7 @@ export async function establishFacts(
       ...(hostNode ? [hostNode] : []),
       ...joint.routes.flatMap(({ group }) => group.nodes),
     ]),
-    partition: await findPartitionOverlap(soundTimings),
+    partition: findPartitionOverlap(soundTimings),
     compose: project && (await observeCompose(project, listTables())),
     unit: unit && (await observeUnit(unit, listTables())),
     pools: await observePools(lndPools(pools), toNodeFlags(lndNodes[0]?.entries ?? [])),

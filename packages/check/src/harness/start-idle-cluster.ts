@@ -1,6 +1,7 @@
 import type { Cluster } from "@leaderlab/lnd-cluster";
 import { startMemoryClusterWith } from "@leaderlab/lnd-cluster/memory";
 import { leaderDefaults, predictionFlags } from "@leaderlab/lnd-timing";
+import type { ClusterPlan } from "../model/cluster/cluster-plan.ts";
 
 /**
  * Creates an in-memory cluster whose nodes are not started yet. They have lnd's default timings
@@ -10,10 +11,11 @@ export function startIdleCluster(
   nodes: number,
   seed = 1,
   lndFlags: (index: number) => readonly string[] = () => [],
-  etcdLatencyMs = 0,
+  { etcdLatencyMs = 0, guard }: Pick<ClusterPlan, "etcdLatencyMs" | "guard"> = {},
 ): Promise<Cluster> {
   return startMemoryClusterWith({
     runtime: "memory",
+    ...guard,
     seed,
     nodes,
     startsNodes: false,

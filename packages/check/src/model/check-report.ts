@@ -105,6 +105,8 @@ export interface ScenarioVerdict {
   readonly holds: boolean;
   /** Whether it fails because of a silenced finding, and so does not fail the check. */
   readonly isSilenced?: boolean;
+  /** Whether a probe's nodes were simulated under the watchdog. */
+  readonly hasWatchdog?: boolean;
   /** The requirements that were checked, each with whether it was met. */
   readonly demands: readonly Requirement[];
   readonly measures: readonly Measure[];

@@ -26,7 +26,9 @@ export function describeCoverage(report: CheckReport): readonly string[] {
 export function describeOverlap(reports: readonly CheckReport[]): readonly string[] {
   const longestFirst = reports
     .flatMap(({ scenarios }) => scenarios)
-    .flatMap(({ scenario, measures }) => measures.map((measure) => ({ scenario, ...measure })))
+    .flatMap(({ scenario, hasWatchdog, measures }) =>
+      measures.map((measure) => ({ scenario, hasWatchdog, ...measure })),
+    )
     .filter((measure) => measure.value > 0 && isWithinLimit(measure))
     .toSorted((a, b) => b.value - a.value);
   const splitBrain = longestFirst.find(({ name }) => name === splitBrainMeasure);
@@ -36,7 +38,7 @@ export function describeOverlap(reports: readonly CheckReport[]): readonly strin
   return [
     splitBrain === undefined
       ? `Several nodes were ready for ${duration}, within the probe's normal lag.`
-      : `In a run with no watchdog, split brain lasted ${duration}. The probe is not at fault: see leaderlab timing.`,
+      : `In a run with ${longest.hasWatchdog ? "the" : "no"} watchdog, split brain lasted ${duration}. The probe is not at fault: see leaderlab timing.`,
   ];
 }
 

@@ -1,5 +1,6 @@
 import { establishFacts, type Facts } from "../facts/establish-facts.ts";
 import { findHandover } from "../facts/route/handover-fence.ts";
+import { findClusterGuard } from "../model/cluster/cluster-guard.ts";
 import type { DeclaredNode } from "../model/deployment/declared-node.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import type { LndSettings } from "../model/deployment/lnd-settings.ts";
@@ -97,13 +98,13 @@ function listUnverifiedFences({ routes, deployment, settings }: Facts): readonly
 }
 
 /**
- * Returns a notice if a node uses Postgres and etcd has latency. Rollouts are simulated with the
- * data in etcd, so their times would be too long.
+ * Returns a notice if a node uses Postgres and etcd has latency. Without the watchdog, rollouts are
+ * simulated with the data in etcd, so their times would be too long.
  */
 function listPostgresNotices(nodes: readonly LndSettings[], etcdLatencyMs = 0): readonly Notice[] {
   if (etcdLatencyMs === 0) return [];
   const entry = nodes
-    .filter(({ entries }) => enablesElection(entries))
+    .filter((node) => enablesElection(node.entries) && !findClusterGuard([node])?.fence)
     .map(({ entries }) => findLastEntry(entries, "db.backend"))
     .find((backend) => backend?.value === "postgres");
   const message =

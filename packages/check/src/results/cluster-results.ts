@@ -41,6 +41,11 @@ const scenarios = {
     id: "pod-eviction",
     requirement: "every pod is evicted, and then one is ready",
   },
+  crash: {
+    name: "crash of the leader's lnd",
+    id: "pod-failover",
+    requirement: "another pod serves and is ready",
+  },
   failover: {
     name: "kill of the leader's pod",
     id: "pod-failover",
@@ -141,21 +146,32 @@ export function summarizeSurvival(
       (key) => findViolation(key, "warning", violations)?.message ?? [],
     )[0];
     const outage = formatDuration(scenarioResult.outageMs);
-    const worstCase =
-      question === "drain" && result.poolDrain !== undefined
-        ? `, or ${formatDuration(result.poolDrain.outageMs)} if all machines are drained in a row`
-        : "";
-    const detail = warning ?? `clients have no node for ${outage}${worstCase}`;
+    const detail =
+      warning ?? `clients have no node for ${outage}${describeWorstCase(question, result)}`;
     return { question, holds: true, detail };
   };
   return {
     subject: describeCluster(cluster),
     answers: [
-      summarize("failover", result.failover, "failover"),
+      summarize("failover", result.crash ?? result.failover, "crash", "failover"),
       ...(hasUpdates(cluster) ? [summarize("rollout", result.update, "start", "update")] : []),
       summarize("drain", result.leaderDrain, "standbyDrain", "leaderDrain", "poolDrain"),
     ],
   };
+}
+
+function describeWorstCase(
+  question: SurvivalAnswer["question"],
+  { crash, failover, leaderDrain, poolDrain }: ClusterResult,
+): string {
+  if (question === "drain" && poolDrain !== undefined) {
+    const isLonger = poolDrain.outageMs > (leaderDrain?.outageMs ?? 0);
+    const outage = isLonger ? `or ${formatDuration(poolDrain.outageMs)}` : "and no longer";
+    return `, ${outage} if all machines are drained in a row`;
+  }
+  if (question === "failover" && crash !== undefined && failover !== undefined)
+    return ` after a crash, or ${formatDuration(failover.outageMs)} if its machine is lost`;
+  return "";
 }
 
 /** Pods of a bare ReplicaSet and standalone pods are never updated. */
@@ -168,12 +184,15 @@ const describeCluster = ({ workloads }: PlannedCluster) =>
 /** Returns why a scenario failed, or undefined if it passed or only had warnings. */
 function findProblem(
   key: ScenarioKey,
-  { start, failover, poolDrain }: ClusterResult,
+  result: ClusterResult,
   violations: readonly Violation[],
 ): Pick<Requirement, "detail" | "rule"> | undefined {
+  const { start, poolDrain } = result;
   if (start.ready === 0) return { detail: "no pod ever became ready" };
-  if (key === "failover") {
-    return failover?.hasRecovered === false ? { detail: "no other pod became ready" } : undefined;
+  if (key === "failover" || key === "crash") {
+    return result[key]?.hasRecovered === false
+      ? { detail: "no other pod became ready" }
+      : undefined;
   }
   if (key === "poolDrain" && poolDrain?.hasRecovered === false)
     return { detail: "the cluster does not recover if all machines are drained in a row" };

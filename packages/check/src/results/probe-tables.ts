@@ -3,6 +3,7 @@ import { buildTruthTable } from "../facts/probes/build-truth-table.ts";
 import { getStandbyMode, type ProbeFacts } from "../facts/probes/probe-facts.ts";
 import type { ProbeResults } from "../facts/probes/probe-results.ts";
 import type { StateVerdict } from "../model/check-report.ts";
+import { findClusterGuard } from "../model/cluster/cluster-guard.ts";
 import type { ProbedContainer } from "../model/deployment/probe.ts";
 import { classifyImpact } from "../model/policy.ts";
 import { isError, type Violation } from "../rules/rule.ts";
@@ -73,13 +74,16 @@ function listContainers(
     const containerProbes = listed.filter((probe) => probe.container === container);
     if (containerProbes.length === 0) return [];
     const { name, image, env } = container;
-    const lndFlags = containerProbes[0]?.node?.effective?.flags ?? [];
+    const node = containerProbes[0]?.node;
+    const lndFlags = node?.effective?.flags ?? [];
+    const guard = node && findClusterGuard([node]);
     const standbys = getStandbyMode(container, joint.routes);
     return {
       name,
       ...(image !== undefined && { image }),
       ...(env !== undefined && { env }),
       ...(lndFlags.length > 0 && { lndFlags }),
+      ...(guard && { guard }),
       probes: containerProbes.map(({ declared }) => declared.probe),
       ...(standbys !== undefined && { standbys }),
     };

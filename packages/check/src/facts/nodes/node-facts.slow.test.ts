@@ -11,9 +11,9 @@ async function findRule(rule: string, lines: readonly string[], etcdLatencyMs = 
 
 const readSeconds = (message = "") => Number(/for ([\d.]+) s$/.exec(message)?.[1]);
 
-test("lnd's defaults get a note with the worst split brain, and advice that removes it at a cost", async () => {
+test("lnd's defaults get a note with the worst split brain of `timing`, and advice that removes it at a cost", async () => {
   const { message, advice = "" } = (await findRule("TIME004", [])) ?? assert.fail();
-  assert.ok(readSeconds(message) > 63 && readSeconds(message) < 70, message);
+  assert.equal(readSeconds(message), 67.2);
   assert.match(advice, /The cost: the outage after a crash can last/);
   const [line = ""] = /cluster\.leader-session-ttl=\d+/.exec(advice) ?? [];
   assert.equal(await findRule("TIME004", [line]), undefined);

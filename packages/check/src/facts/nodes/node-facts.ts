@@ -16,7 +16,6 @@ import {
   findLastEntry,
   hasWatchdog,
 } from "../../model/deployment/lnd-settings.ts";
-import { searchPartition } from "../cached-simulations.ts";
 
 export interface ElectionFacts {
   /** The `cluster.enable-leader-election` option. */
@@ -42,7 +41,7 @@ export interface SoundTimings {
   readonly option: ConfEntry;
 }
 
-/** The longest split brain that the search found for a partitioned leader. */
+/** The longest split brain that a partitioned leader can cause. */
 export interface PartitionFacts extends SoundTimings {
   readonly overlapMs: number;
 }
@@ -95,21 +94,19 @@ export function listSoundTimings(nodes: readonly NodeFacts[]): readonly SoundTim
   });
 }
 
-/** Simulates partitions until one node shows split brain. The search is too slow to repeat for the others. */
-export async function findPartitionOverlap(
-  nodes: readonly SoundTimings[],
-): Promise<PartitionFacts | undefined> {
+/** Finds the first node whose partition can cause split brain. */
+export function findPartitionOverlap(nodes: readonly SoundTimings[]): PartitionFacts | undefined {
   for (const sound of nodes) {
     const database = findLastEntry(sound.node.entries, "db.backend")?.value ?? "etcd";
     if (database !== "etcd" && database !== "postgres") continue;
     const timings: TimingSettings = { ...sound.timings, database };
-    const overlapMs = canOverlap(timings) ? await searchPartition(timings) : 0;
+    const overlapMs = getOverlapMs(timings);
     if (overlapMs > 0) return { ...sound, timings, overlapMs };
   }
   return undefined;
 }
 
-/** Returns whether the computed worst case of a partition includes split brain. */
-export function canOverlap(settings: TimingSettings): boolean {
-  return timingOf(computeTimings(settings), "overlapCut").maxMs > 0;
+/** Returns the longest split brain in a partition, as `leaderlab timing` reports it. */
+export function getOverlapMs(settings: TimingSettings): number {
+  return timingOf(computeTimings(settings), "overlapCut").maxMs;
 }

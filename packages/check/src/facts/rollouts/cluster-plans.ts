@@ -1,4 +1,5 @@
 import type { HeldState } from "../../model/check-report.ts";
+import { findClusterGuard } from "../../model/cluster/cluster-guard.ts";
 import type { PlannedProbe } from "../../model/cluster/cluster-plan.ts";
 import type { PlannedCluster } from "../../model/cluster/evaluated-cluster.ts";
 import {
@@ -112,6 +113,7 @@ function planCluster(
       version,
       contract,
       workloads: planned,
+      guard: findClusterGuard(workloads.flatMap(({ lndNodes }) => lndNodes)),
       budgets: budgets.map((budget) => ({
         workloads: listSelectedIndexes(budget),
         ...(budget.minAvailable !== undefined && { minAvailable: budget.minAvailable }),

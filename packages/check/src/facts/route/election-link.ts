@@ -1,4 +1,6 @@
+import { findClusterGuard } from "../../model/cluster/cluster-guard.ts";
 import { hasPlaceholder, hasUnknownOutput } from "../../model/deployment/launch.ts";
+import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
 import { type ConfEntry, enablesElection } from "../../model/deployment/lnd-settings.ts";
 import type { Uncertainty } from "../../model/policy.ts";
 import type { DeployedProgram, Infrastructure } from "../../model/route/infrastructure.ts";
@@ -66,9 +68,9 @@ export function resolveElectionLink(
     checkPrefixes(members) ??
     (areBothEtcdsKnown ? explainSeparateEtcds(members, etcdSplit, getEtcdKey) : undefined);
   if (defect !== undefined) return brokenLink("election", defect);
-  const text = describeElection(first);
-  const position = locateOption(first, prefixOption, hostOption);
   const nodes = [...new Set(members.map(({ node }) => node))];
+  const text = describeElection(first) + describeGuard(nodes);
+  const position = locateOption(first, prefixOption, hostOption);
   const sharedIds = [
     ...nodes.flatMap((node) => findReplicatedId(node) ?? []),
     ...findRepeatedIds(nodes),
@@ -120,6 +122,12 @@ function describeElection(member: Member): string {
     ? "one election"
     : `election "${quoteValue(prefix, getPrefix(member))}"`;
   return host === undefined ? name : `${name} at ${describeHost(host)}`;
+}
+
+function describeGuard(nodes: readonly LndSettings[]): string {
+  const guard = findClusterGuard(nodes);
+  if (guard === undefined) return "";
+  return guard.handover ? " with the watchdog's handover" : " with the watchdog";
 }
 
 const describeHost = (host: ConfEntry) => (host.isSecret ? "etcd" : quoteValue(host));

@@ -71,7 +71,7 @@ export class ControlPlane implements AsyncDisposable {
     const owners = listNodeOwners(plan);
     const getFlags = (index: number) => plan.workloads[owners[index] ?? 0]?.flags ?? [];
     const { etcdLatencyMs = 0 } = plan;
-    const cluster = await startIdleCluster(owners.length, options.seed, getFlags, etcdLatencyMs);
+    const cluster = await startIdleCluster(owners.length, options.seed, getFlags, plan);
     // The fault delays each direction, so it gets half of the round trip.
     const latencyMs = etcdLatencyMs / 2;
     if (latencyMs > 0) await cluster.fault({ kind: "latency", link: "*:etcd", latencyMs });

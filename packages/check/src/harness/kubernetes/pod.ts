@@ -112,9 +112,17 @@ export class Pod {
     const isHookInterrupted =
       Number.isFinite(stopDelayMs) && stopDelayMs > 0 && stopDelayMs >= graceMs;
     const killMs = isHookInterrupted ? graceMs + 2000 : graceMs;
-    this.#graceTimer = clock.setTimer(killMs, () => void this.#kill());
+    this.#graceTimer = clock.setTimer(killMs, () => void this.kill());
     this.#stop();
     this.update();
+  }
+
+  /** Kills all of its processes, including any watchdog, so that nothing hands over. */
+  async kill(): Promise<void> {
+    const { node } = this;
+    // The simulated watchdog dies with lnd only if their machine is frozen.
+    if (node.handover !== undefined && node.isUp && !node.isPaused) await node.pause();
+    if (node.isUp) await node.kill();
   }
 
   close(): void {
@@ -140,10 +148,6 @@ export class Pod {
       void this.node.stop().catch(() => {});
   }
 
-  async #kill(): Promise<void> {
-    if (this.node.isUp) await this.node.kill();
-  }
-
   /**
    * Creates a container's kubelet. Only the first container runs lnd; the others only affect
    * readiness.
@@ -160,7 +164,7 @@ export class Pod {
       control: {
         start: () => isLnd && this.#start(),
         stop: () => isLnd && this.#stop(),
-        kill: () => isLnd && void this.#kill(),
+        kill: () => isLnd && void this.kill(),
       },
       onChange: () => queueMicrotask(() => this.update()),
       onRestart: (probe) => isLnd && onRestart(this, probe),

@@ -31,8 +31,11 @@ export async function simulateCluster(plan: ClusterPlan): Promise<ClusterResult>
   const leader = controlPlane.leader ?? standby;
   const leaderDrain = leader === undefined ? undefined : await run.drain(leader);
   await run.settle();
-  const failover = standby && (await run.failover());
-  const results = { start, update, standbyDrain, leaderDrain, failover };
+  const crash =
+    standby && plan.guard?.handover ? await run.failover(({ node }) => node.kill()) : undefined;
+  if (crash !== undefined) await run.settle();
+  const failover = standby && (await run.failover((pod) => pod.kill()));
+  const results = { start, update, standbyDrain, leaderDrain, ...(crash && { crash }), failover };
   const canDrain = [standbyDrain, leaderDrain].every((drain) => drain?.outcome === "evicted");
   if (!canDrain || !failover?.hasRecovered) return { ...results, poolDrain: undefined };
   await run.settle();
@@ -41,8 +44,10 @@ export async function simulateCluster(plan: ClusterPlan): Promise<ClusterResult>
 
 class ClusterRun {
   readonly #controlPlane: ControlPlane;
-  /** How long a stopped standby stays in the election queue. */
+  /** How long a dead node can stay in the election queue. */
   readonly #staleKeyMs: number;
+  /** How long an operator waits between replacing the standbys and replacing the leader. */
+  readonly #updatePauseMs: number;
   /** A scenario is considered stuck if no pod changes for this long. */
   readonly #idleTimeoutMs: number;
 
@@ -50,6 +55,7 @@ class ClusterRun {
     this.#controlPlane = controlPlane;
     const { workloads } = controlPlane.plan;
     this.#staleKeyMs = getStaleKeySeconds(controlPlane.plan) * 1000;
+    this.#updatePauseMs = controlPlane.plan.guard?.handover ? 0 : this.#staleKeyMs;
     const replaceTimesMs = workloads.map(
       (item) => slowestProbeMs(item) + item.minReadyMs + item.graceMs,
     );
@@ -97,7 +103,7 @@ class ClusterRun {
       const control = workloads[owner]?.control;
       if (control === undefined || control.kind === "plain") continue;
       if (owner === leader?.owner && updateOrder.length > 1)
-        await controlPlane.advance(this.#staleKeyMs);
+        await controlPlane.advance(this.#updatePauseMs);
       controlPlane.apply(owner);
       if (control.update === "OnDelete") await this.#deletePodsManually(owner);
       const minOrdinal = "partition" in control ? control.partition : 0;
@@ -120,12 +126,13 @@ class ClusterRun {
     return { ...this.#scenarioResult(fromMs), replacedAllAtOnce, workloads: results };
   }
 
-  /** Deletes the standbys' pods, waits for their election keys to expire, and deletes the leader's. */
+  /** Deletes the standbys' pods, waits until their election keys are gone, and deletes the leader's. */
   async #deletePodsManually(owner: number): Promise<void> {
     const controlPlane = this.#controlPlane;
     const ownedPods = controlPlane.pods.filter((pod) => pod.owner === owner).toSorted(leaderLast);
     for (const pod of ownedPods) {
-      if (pod.node.isElected && ownedPods.length > 1) await controlPlane.advance(this.#staleKeyMs);
+      if (pod.node.isElected && ownedPods.length > 1)
+        await controlPlane.advance(this.#updatePauseMs);
       pod.delete();
       await this.#until(() =>
         controlPlane.pods.some(({ name, node }) => name === pod.name && node.isUp),
@@ -165,10 +172,10 @@ class ClusterRun {
     return this.#until(() => pod.isGone);
   }
 
-  async failover() {
+  async failover(kill: (leader: Pod) => Promise<void>) {
     const controlPlane = this.#controlPlane;
     const { leader, nowMs } = controlPlane;
-    await leader?.node.kill();
+    if (leader !== undefined) await kill(leader);
     const hasRecovered = await this.#until(() =>
       controlPlane.pods.some(
         (pod) => pod !== leader && controlPlane.shouldGetTraffic(pod) && isReady(pod),

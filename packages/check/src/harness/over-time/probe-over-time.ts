@@ -47,7 +47,8 @@ export async function probeOverTime(
     if (scenarios !== undefined && !scenarios.includes(scenario.name)) continue;
     signal?.throwIfAborted();
     const podName = (_owner: number, ordinal: number) => `lnd-${ordinal + 1}`;
-    await using controlPlane = await ControlPlane.start(plan, { seed, podName });
+    const guard = scenario.isUneventful ? undefined : container.guard;
+    await using controlPlane = await ControlPlane.start({ ...plan, guard }, { seed, podName });
     controlPlane.apply(0);
     await controlPlane.advance(settleMs + createSeededRandom(seed).nextFloat() * maxJitterMs);
     const { leader } = controlPlane;
@@ -59,9 +60,8 @@ export async function probeOverTime(
     if (leader !== undefined && extraTtlMs > 0) await controlPlane.advance(2 * extraTtlMs);
     const firstLeader = leader?.name ?? "no node";
     const period = { fromMs, toMs: controlPlane.nowMs };
-    verdicts.push(
-      evaluateRun({ scenario, container, controlPlane, firstLeader, wasReady, ...period }),
-    );
+    const run = { scenario, container, controlPlane, firstLeader, wasReady, ...period };
+    verdicts.push({ ...evaluateRun(run), ...(guard && { hasWatchdog: true }) });
   }
   return verdicts;
 }

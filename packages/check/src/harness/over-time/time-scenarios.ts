@@ -8,6 +8,8 @@ export interface TimeScenario {
   readonly name: string;
   readonly about: string;
   readonly hasFailover: boolean;
+  /** Whether no fault occurs. A watchdog would then only poll, which is slow to simulate. */
+  readonly isUneventful?: boolean;
   /** Runs the scenario on a settled cluster, and advances the clock to the end of the observation. */
   run(controlPlane: ControlPlane, leader: ClusterNode): Promise<void>;
 }
@@ -88,6 +90,7 @@ export const timeScenarios: readonly TimeScenario[] = [
     name: "long wait",
     about: "Nothing happens for 100 minutes: two nodes wait.",
     hasFailover: false,
+    isUneventful: true,
     run: (controlPlane) => controlPlane.advance(100 * minute),
   },
 ];

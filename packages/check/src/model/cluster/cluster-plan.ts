@@ -1,6 +1,7 @@
 import type { CheckContract, HeldState, TruthTable } from "../check-report.ts";
 import type { ProbeRole, ProbeTimings } from "../deployment/probe.ts";
 import type { DisruptionBudget, Service, Workload } from "../deployment/workload.ts";
+import type { ClusterGuard } from "./cluster-guard.ts";
 import type { KubernetesVersion } from "./kubernetes-version.ts";
 
 /** A probe together with its results. */
@@ -48,6 +49,8 @@ export interface ClusterPlan {
   readonly workloads: readonly PlannedWorkload[];
   readonly budgets: readonly PlannedBudget[];
   readonly services: readonly PlannedService[];
+  /** Default: the nodes have no watchdog. */
+  readonly guard?: ClusterGuard | undefined;
   /** The round trip between the nodes and etcd, in milliseconds. Default: 0. */
   readonly etcdLatencyMs?: number | undefined;
 }

@@ -33,7 +33,9 @@ export interface ClusterResult {
   /** Undefined if there was no standby. */
   readonly standbyDrain: (ScenarioResult & { readonly outcome: DrainOutcome }) | undefined;
   readonly leaderDrain: (ScenarioResult & { readonly outcome: DrainOutcome }) | undefined;
-  /** The result of killing the leader with SIGKILL. It has recovered if another pod became ready. */
+  /** The result of a crash of the leader's lnd alone. It is simulated only with the handover. */
+  readonly crash?: ClusterResult["failover"];
+  /** The result of killing the leader's whole pod. It has recovered if another pod became ready. */
   readonly failover: (ScenarioResult & { readonly hasRecovered: boolean }) | undefined;
   /**
    * The result of draining every Kubernetes node in turn, as a node pool's upgrade does. `hasRecovered` is

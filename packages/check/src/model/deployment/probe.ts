@@ -1,4 +1,5 @@
 import { defaultProbe, type ProbeSettings } from "@leaderlab/lnd-timing";
+import type { ClusterGuard } from "../cluster/cluster-guard.ts";
 import type { Position } from "../finding.ts";
 
 /**
@@ -56,5 +57,7 @@ export interface ProbedContainer {
   readonly standbys?: "none" | "ready";
   /** The flags for its node's version and election timings. Default: lnd's defaults. */
   readonly lndFlags?: readonly string[];
+  /** @internal Undefined if its node has no watchdog. */
+  readonly guard?: ClusterGuard;
   readonly probes: readonly Probe[];
 }

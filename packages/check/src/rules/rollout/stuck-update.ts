@@ -1,3 +1,4 @@
+import type { ClusterPlan } from "../../model/cluster/cluster-plan.ts";
 import type { FieldValues, Workload } from "../../model/deployment/workload.ts";
 import type { CheckRule } from "../rule.ts";
 import { atObject, parallelFields } from "./objects.ts";
@@ -26,7 +27,10 @@ export const stuckUpdate: CheckRule = {
           ...atObject(workload),
           scenarios: ["update"],
           message: `a rolling update never finishes: ${pods} the old version, because a new pod is not ready before it leads`,
-          advice: control.kind === "Deployment" ? deploymentAdvice(replicas) : statefulSetAdvice,
+          advice:
+            control.kind === "Deployment"
+              ? deploymentAdvice(replicas)
+              : statefulSetAdvice(cluster.plan),
           // The leader can be in any of the workloads, so the fix applies to all of them.
           edits: cluster.workloads.flatMap((item) => item.write(unblockRolloutFields(item))),
         };
@@ -35,8 +39,8 @@ export const stuckUpdate: CheckRule = {
   },
 };
 
-const statefulSetAdvice =
-  "Set podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}. Then delete the standbys' pods, and the leader's one session TTL later.";
+const statefulSetAdvice = ({ guard }: ClusterPlan) =>
+  `Set podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}. Then delete the standbys' pods, and the leader's ${guard?.handover ? "last" : "one session TTL later"}.`;
 
 const deploymentAdvice = (replicas: number) =>
   replicas === 1

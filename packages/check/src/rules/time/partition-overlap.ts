@@ -1,5 +1,5 @@
 import { explainAdviceLimit, listCosts, seconds, type TimingSettings } from "@leaderlab/lnd-timing";
-import { canOverlap } from "../../facts/nodes/node-facts.ts";
+import { getOverlapMs } from "../../facts/nodes/node-facts.ts";
 import { atOption, type CheckRule } from "../rule.ts";
 
 const maxTtlSeconds = 3600;
@@ -11,7 +11,7 @@ export const partitionOverlap: CheckRule = {
   impact: { consequence: "unavoidable" },
   title: "a partitioned leader keeps serving next to its successor",
   reason:
-    "A leader that loses etcd notices at its next health check, and its shutdown then waits up to 65 s for etcd, or longer if it has channels. Its lease can expire after two thirds of the TTL. The figure is the worst run of the search that `leaderlab timing` uses, with lnd's data in etcd.",
+    "A leader that loses etcd notices at its next health check, and its shutdown then waits up to 65 s for etcd, or longer if it has channels. Its lease can expire after two thirds of the TTL. The figure is the worst case that `leaderlab timing` reports. The watchdog prevents this split brain.",
   advice:
     "A longer cluster.leader-session-ttl shortens the overlap, but slows down failover after a crash. A shorter healthcheck.leader.interval also shortens it, but causes more needless failovers after short outages. `leaderlab timing --max-overlap` suggests values.",
   example: {
@@ -24,7 +24,7 @@ export const partitionOverlap: CheckRule = {
       const { node, timings, option, overlapMs } = partition;
       yield {
         about: { name: node.subject },
-        message: `in the worst simulated partition from etcd, the leader keeps serving next to its successor for ${seconds(Math.round(overlapMs / 100) * 100)}`,
+        message: `in a partition from etcd, the leader can keep serving next to its successor for ${seconds(overlapMs)}`,
         advice: adviseTtl(timings),
         ...atOption(option),
       };
@@ -36,7 +36,7 @@ export const partitionOverlap: CheckRule = {
 function adviseTtl(current: TimingSettings): string | undefined {
   for (let ttlSeconds = current.ttlSeconds + 1; ttlSeconds <= maxTtlSeconds; ttlSeconds++) {
     const changed = { ...current, ttlSeconds };
-    if (canOverlap(changed)) continue;
+    if (getOverlapMs(changed) > 0) continue;
     return `To rule it out in a partition, though not after a pause or if channels delay the shutdown, set cluster.leader-session-ttl=${ttlSeconds}. The cost: ${listCosts(current, changed).join("; ")}. The limit: ${explainAdviceLimit(changed)}.`;
   }
   return undefined;

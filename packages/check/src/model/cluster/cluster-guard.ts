@@ -1,0 +1,30 @@
+import { assumesFence, handoverFlags, hasHandover } from "@leaderlab/lnd-timing";
+import { findLastEntry, hasWatchdog, type LndSettings } from "../deployment/lnd-settings.ts";
+
+/** The options that give a simulated cluster its watchdog, fence and handover. */
+export interface ClusterGuard {
+  readonly watchdog: true;
+  readonly fence: boolean;
+  readonly handover: boolean;
+}
+
+/**
+ * Returns how to simulate these nodes, with the same assumptions as `leaderlab timing`. Returns
+ * undefined unless all of them run under the watchdog.
+ */
+export function findClusterGuard(nodes: readonly LndSettings[]): ClusterGuard | undefined {
+  if (nodes.length === 0 || !nodes.every(hasWatchdog)) return undefined;
+  const isPostgres = nodes.every(
+    ({ entries }) => findLastEntry(entries, "db.backend")?.value === "postgres",
+  );
+  const settings = {
+    watchdog: true,
+    handover: nodes.every(startsWithHandover),
+    database: isPostgres ? "postgres" : "etcd",
+  } as const;
+  return { watchdog: true, fence: assumesFence(settings), handover: hasHandover(settings) };
+}
+
+/** An lnd that is too old for the handover's flags does not start, and `flags` then lacks them. */
+const startsWithHandover = ({ effective }: LndSettings) =>
+  effective?.guard.hasHandover && handoverFlags.every((flag) => effective.flags.includes(flag));
