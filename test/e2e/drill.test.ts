@@ -148,6 +148,15 @@ test("leaders that their watchdog kills in a partition pass the drill", withHapr
   assert.doesNotMatch(output, /split brain|fenced/);
 });
 
+test("a handover after a planned stop passes, and waits for no lease", withHaproxy, async (t) => {
+  const flags = ["--watchdog", "--fence", "--handover", "--ttl=180"];
+  const { args, control } = await deploy(t, "SERVER_ACTIVE", flags);
+  const { code, output } = await run([...args, `--stop=${control("restart")}`, "--timeout=90s"]);
+  assert.equal(code, 0, output);
+  assert.match(output, /that the watchdog runs/);
+  assert.doesNotMatch(output, /TIME001|split brain/);
+});
+
 test(
   "a health check that accepts a standby fails before anything is stopped",
   withHaproxy,
