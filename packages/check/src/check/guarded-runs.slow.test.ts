@@ -59,6 +59,15 @@ test("a pod that is killed after its grace period hands nothing over", async () 
   assert.ok(getSeconds(reports, "drain of the leader's machine") > 60, text);
 });
 
+test("a TTL that the watchdog refuses is one error, and fails no other scenario", async () => {
+  const ttl = "- --cluster.leader-session-ttl=5\n            - --bitcoin.signet";
+  const { mistakes, text } = await check(
+    applyTextEdits(handoverManifest, [["- --bitcoin.signet", ttl]]),
+  );
+  assert.deepEqual(mistakes, ["error ROUTE003 lnd.yaml"]);
+  assert.doesNotMatch(text, /no pod ever became ready/);
+});
+
 test("the advice for a rollout waits for no TTL if the nodes hand over", async () => {
   const toRolling = (manifest: string) =>
     applyTextEdits(manifest, [["  updateStrategy: {type: OnDelete}\n", ""]]);

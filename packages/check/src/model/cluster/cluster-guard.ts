@@ -1,5 +1,11 @@
-import { assumesFence, handoverFlags, hasHandover } from "@leaderlab/lnd-timing";
+import {
+  assumesFence,
+  handoverFlags,
+  hasHandover,
+  minWatchdogTtlSeconds,
+} from "@leaderlab/lnd-timing";
 import { findLastEntry, hasWatchdog, type LndSettings } from "../deployment/lnd-settings.ts";
+import { getSessionTtl } from "./session-ttl.ts";
 
 /** The options that give a simulated cluster its watchdog, fence and handover. */
 export interface ClusterGuard {
@@ -14,6 +20,9 @@ export interface ClusterGuard {
  */
 export function findClusterGuard(nodes: readonly LndSettings[]): ClusterGuard | undefined {
   if (nodes.length === 0 || !nodes.every(hasWatchdog)) return undefined;
+  // The watchdog would kill these nodes at every start. ROUTE003 reports that once.
+  if (nodes.some(({ effective }) => getSessionTtl(effective?.flags) < minWatchdogTtlSeconds))
+    return undefined;
   const isPostgres = nodes.every(
     ({ entries }) => findLastEntry(entries, "db.backend")?.value === "postgres",
   );
