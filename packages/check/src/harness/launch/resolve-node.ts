@@ -45,7 +45,6 @@ export async function resolveNode(
   const version = parseImageVersion(launch.image);
   const release = findRelease(version);
   const versionFlags = toVersionFlags(release);
-
   const configured = detectElection(
     replica,
     launch.looksStandalone === true || isSingleNode,

@@ -5,14 +5,8 @@ import {
   minWatchdogTtlSeconds,
 } from "@leaderlab/lnd-timing";
 import { findLastEntry, hasWatchdog, type LndSettings } from "../deployment/lnd-settings.ts";
+import type { ClusterGuard } from "../deployment/watchdog.ts";
 import { getSessionTtl } from "./session-ttl.ts";
-
-/** The options that give a simulated cluster its watchdog, fence and handover. */
-export interface ClusterGuard {
-  readonly watchdog: true;
-  readonly fence: boolean;
-  readonly handover: boolean;
-}
 
 /**
  * Returns how to simulate these nodes, with the same assumptions as `leaderlab timing`. Returns

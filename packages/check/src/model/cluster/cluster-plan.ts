@@ -1,7 +1,7 @@
 import type { CheckContract, HeldState, TruthTable } from "../check-report.ts";
 import type { ProbeRole, ProbeTimings } from "../deployment/probe.ts";
+import type { ClusterGuard } from "../deployment/watchdog.ts";
 import type { DisruptionBudget, Service, Workload } from "../deployment/workload.ts";
-import type { ClusterGuard } from "./cluster-guard.ts";
 import type { KubernetesVersion } from "./kubernetes-version.ts";
 
 /** A probe together with its results. */

@@ -1,6 +1,6 @@
 import { defaultProbe, type ProbeSettings } from "@leaderlab/lnd-timing";
-import type { ClusterGuard } from "../cluster/cluster-guard.ts";
 import type { Position } from "../finding.ts";
+import type { ClusterGuard } from "./watchdog.ts";
 
 /**
  * What a probe's result controls: traffic (readiness), restarts (liveness), when the other probes

@@ -42,3 +42,10 @@ export interface Guard {
   /** Whether that watchdog also hands over. */
   readonly hasHandover: boolean;
 }
+
+/** The options that give a simulated cluster its watchdog, fence and handover. */
+export interface ClusterGuard {
+  readonly watchdog: true;
+  readonly fence: boolean;
+  readonly handover: boolean;
+}
