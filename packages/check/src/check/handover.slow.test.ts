@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { checkFolder, writeFolder } from "../testing/check-folder.ts";
 import { guardedManifest, handoverManifest, watchdogScript } from "../testing/guarded-clusters.ts";
@@ -36,8 +37,9 @@ const toManifest = (...edits: TextEdit[]) => ({
 });
 const olderScript = watchdogScript.replace("WATCHDOG_LEASE_FILE", "");
 
+/** Reads the nodes that the first of the files starts. */
 const readNodes = async (t: TestContext, files: Record<string, string>) =>
-  readConfiguredNodes(await writeFolder(t, files));
+  readConfiguredNodes(join(await writeFolder(t, files), Object.keys(files)[0] ?? ""));
 
 for (const [name, expected, files] of [
   ["a pod without the watchdog", "neither", { "lnd.yaml": soundManifest }],

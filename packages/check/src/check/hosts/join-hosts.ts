@@ -104,8 +104,7 @@ function resolveRoute(
   return { ...route, links };
 }
 
-/** Returns the node that each lnd.conf describes, together with its unit. */
-export async function resolveHosts(files: readonly HostFile[]) {
+async function resolveHosts(files: readonly HostFile[]) {
   const confs = files.filter(({ node }) => node.isFile === true);
   const units = files.filter(({ node }) => node.isFile !== true);
   // Leave out configurations without cluster options, such as a signer's or a watchtower's.
