@@ -29,6 +29,7 @@ const otherLabs: readonly LabOptions[] = [
   { nodes: 1 },
   { nodes: 3, clock: "virtual", lag: 1 },
   { fence: true, watchdog: true },
+  { fence: true, watchdog: true, handover: true },
   { db: "etcd", etcdMembers: 3 },
 ];
 for (const options of otherLabs) {

@@ -44,8 +44,8 @@ export interface Timing {
  * that clocks do not drift. They do not cover two cases:
  * - Nodes that share a `--cluster.id` can lead at the same time indefinitely.
  * - After an etcd outage longer than `splitBrainOutageMs`, a standby can lead without a key and every
- * leader exits at its next check, so without a supervisor no leader remains. The watchdog prevents
- * the first, but needs a supervisor too.
+ * leader exits at its next check, so without a supervisor no leader remains. The watchdog kills
+ * such nodes instead, and needs a supervisor too.
  */
 export function computeTimings(settings: TimingSettings): readonly Timing[] {
   return [...leaseTimings(settings), ...detectionTimings(settings), ...overlapTimings(settings)];
