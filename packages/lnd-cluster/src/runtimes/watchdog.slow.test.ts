@@ -166,3 +166,13 @@ test("the fence delays a takeover by 3 s for a frozen leader, and not for a kill
 test("a TTL within the watchdog's reach is refused", async () => {
   await assert.rejects(startMemoryCluster({ watchdog: true, ttl: 9 }), /Pass ttl: 10 or more/);
 });
+
+test("a member that is killed before it serves drops the watchdogs' waiting requests", async () => {
+  await using cluster = await start({ etcdMembers: 3, ttl: 60 });
+  for (const member of ["etcd-1", "etcd-2", "etcd-3"]) await memberFaults.down(cluster, member);
+  await cluster.process("etcd-1").start();
+  await cluster.advance("8s");
+  await memberFaults.down(cluster, "etcd-1");
+  await cluster.advance("1s");
+  assert.deepEqual(listKills(cluster), []);
+});

@@ -77,6 +77,7 @@ export class EtcdClientConnection {
 
   #hasKeepAlives = false;
   #isDraining = false;
+  #isClosed = false;
 
   constructor(etcd: EtcdBackend, endpoint: ConnectionEnd) {
     this.#etcd = etcd;
@@ -98,6 +99,7 @@ export class EtcdClientConnection {
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#endpoint.close();
     this.#etcd.removeClient(this);
     for (const stream of this.#watches.values()) stream.close();
@@ -111,7 +113,12 @@ export class EtcdClientConnection {
 
   #onRequest(request: EtcdRequest): unknown {
     const { untilServing } = this.#etcd;
-    if (untilServing !== undefined) return untilServing.then(() => void this.#onRequest(request));
+    if (untilServing !== undefined) {
+      // The wait also ends if the member is killed, and repeating it would then spin forever.
+      return untilServing.then(() => {
+        if (!this.#isClosed || this.#etcd.untilServing === undefined) this.#onRequest(request);
+      });
+    }
     if (request.method === "cancel") return this.#cancel(request.call);
     if (this.#isDraining && request.method !== "LeaseKeepAlive") {
       return this.#reply({ call: request.call, refused: drainingError });
