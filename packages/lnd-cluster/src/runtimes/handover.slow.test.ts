@@ -128,3 +128,11 @@ test("the handover is refused without the watchdog or the fence", async () => {
     await assert.rejects(started, /Pass watchdog: true and fence: true/);
   }
 });
+
+test("a planned stop gives up on a silent etcd after 5 s", async () => {
+  await using cluster = await start();
+  await cluster.link("lnd-1", "etcd").partition();
+  const startMs = cluster.clock.now();
+  await cluster.finish(cluster.node("lnd-1").stop());
+  assert.equal(Math.round((cluster.clock.now() - startMs) / 1000), 5);
+});

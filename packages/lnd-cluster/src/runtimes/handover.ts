@@ -48,14 +48,15 @@ export class Handover {
     const attempt = new AbortController();
     this.#attempt = attempt;
     const members = createMembers(access, attempt.signal);
-    const askAll = <T>(command: (client: EtcdConnection) => Promise<T>) =>
+    const askAll = <T>(command: (client: EtcdConnection, signal: AbortSignal) => Promise<T>) =>
       Promise.any(members.map(async (member) => (await member.ask(command)) ?? Promise.reject()));
     const key = contenderPrefix(access.prefix);
+    const range = { key, rangeEnd: prefixEnd(key) };
     try {
-      const { kvs } = await askAll((client) => client.get({ key, rangeEnd: prefixEnd(key) }));
+      const { kvs } = await askAll((client, signal) => client.get(range, signal));
       if (isNewestOfItsId(contenderKey(key, lease), kvs)) {
         this.#revokedLease = lease;
-        await askAll((client) => client.revoke(lease).then(() => true));
+        await askAll((client, signal) => client.revoke(lease, signal).then(() => true));
       }
       this.forget();
     } catch {

@@ -42,14 +42,19 @@ export class WatchdogMember {
     signal.addEventListener("abort", () => this.#idleClient?.close(), { once: true });
   }
 
-  /** Runs a command. If that fails or times out, it reopens the watch, and returns undefined. */
-  async ask<T>(run: (client: EtcdConnection) => Promise<T> | undefined): Promise<T | undefined> {
+  /**
+   * Runs a command, whose `signal` aborts at the time limit. If the command fails, this reopens the
+   * watch, and returns undefined.
+   */
+  async ask<T>(
+    run: (client: EtcdConnection, signal: AbortSignal) => Promise<T> | undefined,
+  ): Promise<T | undefined> {
     if (this.#signal.aborted) return undefined;
     const clock = this.#clock;
     const client = this.#idleClient ?? this.#connect();
     this.#idleClient = undefined;
     const retry = (signal: AbortSignal) =>
-      untilAvailable({ clock, signal, repeatable: true }, async () => run(client));
+      untilAvailable({ clock, signal, repeatable: true }, async () => run(client, signal));
     try {
       const result = await withTimeout(clock, commandTimeoutMs, retry, { signal: this.#signal });
       this.#release(client);
