@@ -44,11 +44,12 @@ export const ldkIncidents: Readonly<Record<string, LdkIncident>> = {
   },
   "ldk-upgraded": {
     upgrades: true,
-    async precede({ leader, standby }, etcd) {
-      if (standby.process.script !== leader.process.script || standby.processes.length > 1) return;
-      await revoke(standby, etcd);
-      await standby.process.ended;
+    async precede({ standby }, etcd) {
+      if (standby.processes.length > 1) return;
+      const { lease } = await standby.process.awaitKey();
+      await standby.process.kill("SIGTERM");
       await standby.start();
+      await etcd.say("lease", "revoke", lease);
     },
     // The first round ends the upgrade, and later ones show that the handover works.
     inject: (leader, etcd) => (leader.processes.length === 1 ? revoke : stop)(leader, etcd),
