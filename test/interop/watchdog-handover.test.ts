@@ -8,7 +8,8 @@ import type { GuardedProcess } from "../real-cluster/guarded-process.ts";
 import { waitFor } from "../real-cluster/wait-for.ts";
 import { setUpGuardedNodes } from "./guarded-nodes.ts";
 
-const idle = `console.log("started " + process.argv.at(-1)); setInterval(() => {}, 1000);`;
+/** Prints its last argument, and stays alive without a TCP socket. */
+const idle = `console.log("started " + process.argv.at(-1)); require("dgram").createSocket("udp4").bind(0, "127.0.0.1");`;
 
 async function setUp(t: TestContext) {
   const nodes = await setUpGuardedNodes(t);
