@@ -39,7 +39,7 @@ test("the generated manifest passes --strict without a finding", async () => {
   const files = { "lnd.yaml": generateKubernetes({ ...generateDefaults, fence }) };
   const { reports, outcome, text } = await checkFolder(files, { isStrict: true });
   assert.deepEqual([outcome, reports[0]?.findings], ["holds", []], text);
-  assert.match(text, /and no longer if all machines are drained in a row/);
+  assert.match(text, / s, even if all machines are drained in a row/);
 });
 
 test("without the handover, drains in a row cost a TTL, also under the watchdog", async () => {

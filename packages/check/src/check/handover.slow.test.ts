@@ -49,6 +49,11 @@ for (const [name, expected, files] of [
   ["a pod with an older script", "the watchdog", toManifest(["${WATCHDOG_LEASE_FILE", "${OTHER"])],
   ["a unit with an EnvironmentFile", "the handover", toHost("/opt/watchdog.sh /opt/lnd")],
   ["a unit without a lease file", "the watchdog", toHost("watchdog.sh lnd", "WATCHDOG_ID=lnd-1")],
+  [
+    "a unit whose prefix lacks lnd's last slash",
+    "the watchdog",
+    toHost("watchdog.sh lnd", `${variables}WATCHDOG_PREFIX=/leader`),
+  ],
   ["a unit with only the variables", "neither", toHost("/opt/lnd")],
   ["a unit that runs lnd through sudo", "neither", toHost("watchdog.sh sudo lnd")],
   ["a unit that runs lnd through nice", "the watchdog", toHost("watchdog.sh nice lnd")],
@@ -121,4 +126,35 @@ test("lnd before 0.18.3 refuses the flag that the handover appends", async () =>
   const { mistakes, text } = await checkFolder(toManifest(["v0.20.0", "v0.18.2"]));
   assert.ok(mistakes.includes("error START006 lnd.yaml"), text);
   assert.match(text.replace(/\s+/g, " "), /healthcheck.leader.timeout.*WATCHDOG_LEASE_FILE/);
+});
+
+test("two containers cannot share a lease file", async () => {
+  const toService = (id: string, volume: string) => `
+  ${id}:
+    image: example/lnd:v0.21.2-beta
+    entrypoint: [watchdog.sh, lnd, --db.backend=postgres, "--db.postgres.dsn=postgres://${id}@db.example/lnd"]
+    command: [--cluster.enable-leader-election, --cluster.id=${id}, --db.etcd.host=etcd.example:2379]
+    environment: {WATCHDOG_ID: ${id}, WATCHDOG_LEASE_FILE: /run/lnd/lease, ETCDCTL_ENDPOINTS: "etcd.example:2379"}
+    volumes: ["${volume}"]`;
+  for (const [one, other, isShared] of [
+    ["/run/lnd:/run/lnd", "/run/lnd:/run/lnd", true],
+    ["run:/run/lnd", "run:/run/lnd", true],
+    ["/run/a:/run/lnd", "/run/b:/run/lnd", false],
+    ["/run/lnd", "/run/lnd", false],
+  ] as const) {
+    const { text } = await checkFolder({
+      "compose.yaml": `services:${toService("a", one)}${toService("b", other)}\nvolumes: {run: {}}`,
+    });
+    const warning = /warning ROUTE003.*watchdog of a shares its lease file with b/;
+    assert.equal(warning.test(text.replace(/\s+/g, " ")), isShared, text);
+  }
+});
+
+test("a wider prefix is START010 only if lnd's own prefix is known", async () => {
+  const { "lnd.conf": _, ...unit } = toHost(
+    "watchdog.sh lnd --cluster.enable-leader-election",
+    `${variables}WATCHDOG_PREFIX=/leader`,
+  );
+  assert.match((await checkFolder({ ...unit, "lnd.conf": conf })).text, /START010/);
+  assert.doesNotMatch((await checkFolder(unit)).text, /START010/);
 });

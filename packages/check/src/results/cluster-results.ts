@@ -166,7 +166,7 @@ function describeWorstCase(
 ): string {
   if (question === "drain" && poolDrain !== undefined) {
     const isLonger = poolDrain.outageMs > (leaderDrain?.outageMs ?? 0);
-    const outage = isLonger ? `or ${formatDuration(poolDrain.outageMs)}` : "and no longer";
+    const outage = isLonger ? `or ${formatDuration(poolDrain.outageMs)}` : "even";
     return `, ${outage} if all machines are drained in a row`;
   }
   if (question === "failover" && crash !== undefined && failover !== undefined)

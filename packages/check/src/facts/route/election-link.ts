@@ -1,7 +1,11 @@
 import { findClusterGuard } from "../../model/cluster/cluster-guard.ts";
 import { hasPlaceholder, hasUnknownOutput } from "../../model/deployment/launch.ts";
-import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
-import { type ConfEntry, enablesElection } from "../../model/deployment/lnd-settings.ts";
+import {
+  type ConfEntry,
+  enablesElection,
+  getElectionPrefix,
+  type LndSettings,
+} from "../../model/deployment/lnd-settings.ts";
 import type { Uncertainty } from "../../model/policy.ts";
 import type { DeployedProgram, Infrastructure } from "../../model/route/infrastructure.ts";
 import type { ResolvedLink } from "../../model/route/resolved-route.ts";
@@ -31,10 +35,6 @@ const prefixOption = "cluster.etcd-election-prefix";
 const namespaceOption = "db.etcd.namespace";
 
 const getPrefix = (member: Member) => getValue(member, prefixOption) ?? "/leader/";
-
-/** Returns the etcd key prefix under which a member campaigns. lnd prepends the namespace as it is. */
-export const getElectionPrefix = (member: Member) =>
-  (getValue(member, namespaceOption) ?? "") + getPrefix(member);
 
 /** Resolves the first address in `db.etcd.host`. Returns undefined if the option is not set. */
 export function dialEtcd(member: Member, infrastructure: Infrastructure | undefined) {
@@ -82,7 +82,7 @@ export function resolveElectionLink(
       sharedIds,
     };
   const watchdogDefect = findInMembers(members, (member) =>
-    checkWatchdog(member, getElectionPrefix(member), infrastructure),
+    checkWatchdog(member, members, infrastructure),
   );
   const unread =
     watchdogDefect?.uncertainty && "unread" in watchdogDefect.uncertainty

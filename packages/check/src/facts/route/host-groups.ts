@@ -1,11 +1,15 @@
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
-import { enablesElection, type LndSettings } from "../../model/deployment/lnd-settings.ts";
+import {
+  enablesElection,
+  getElectionPrefix,
+  type LndSettings,
+} from "../../model/deployment/lnd-settings.ts";
 import type { SharedId } from "../../model/route/resolved-route.ts";
 import { findRepeatedIds } from "../nodes/shared-ids.ts";
 import { parseDsn } from "./addresses.ts";
 import { findDatabase, networks } from "./database-link.ts";
 import { type Dialed, dialServer } from "./dial-server.ts";
-import { dialEtcd, getElectionPrefix } from "./election-link.ts";
+import { dialEtcd } from "./election-link.ts";
 import { getEntry, getValue, isEnabled, listMembers, type Member } from "./members.ts";
 
 /** Nodes on plain hosts that are taken to be one cluster. */

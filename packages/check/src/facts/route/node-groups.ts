@@ -1,10 +1,11 @@
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import { getElectionPrefix } from "../../model/deployment/lnd-settings.ts";
 import type { NodeGroup } from "../../model/route/resolved-route.ts";
 import { formatClusterSubject, getOwner } from "../../model/subject.ts";
 import { findDatabase, identifyDatabase } from "./database-link.ts";
-import { dialEtcd, getElectionPrefix } from "./election-link.ts";
+import { dialEtcd } from "./election-link.ts";
 import { listMembers } from "./members.ts";
 
 interface Candidate {

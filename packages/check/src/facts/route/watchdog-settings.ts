@@ -1,20 +1,26 @@
 import { minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
-import type { WatchdogLaunch } from "../../model/deployment/watchdog.ts";
+import { getElectionPrefix } from "../../model/deployment/lnd-settings.ts";
+import {
+  getWatchedPrefix,
+  hasWiderPrefix,
+  leaseFileVariable,
+  type WatchdogLaunch,
+} from "../../model/deployment/watchdog.ts";
 import type { Uncertainty } from "../../model/policy.ts";
 import type { Infrastructure } from "../../model/route/infrastructure.ts";
 import { parseEtcdHost } from "./addresses.ts";
 import type { Defect } from "./create-link.ts";
 import { dialServer } from "./dial-server.ts";
-import { getValue, type Member } from "./members.ts";
+import { getValue, locateFile, type Member } from "./members.ts";
 
 const defaultStartTimeout = "30";
 
-/** Finds a misconfiguration in a member's watchdog. `prefix` is lnd's election prefix. */
+/** Finds a misconfiguration in a member's watchdog. `members` is its whole cluster. */
 export function checkWatchdog(
   member: Member,
-  prefix: string,
+  members: readonly Member[],
   infrastructure: Infrastructure | undefined,
 ): Defect | undefined {
   const { watchdog, program } = member;
@@ -28,7 +34,7 @@ export function checkWatchdog(
       "refuses its WATCHDOG_START_TIMEOUT, so lnd is never started",
       "Set it to a number of seconds, without a unit.",
     );
-  const mismatch = checkKey(member, watchdog, prefix);
+  const mismatch = checkKey(member, watchdog);
   if (mismatch !== undefined) return mismatch;
   if (Number(getValue(member, "cluster.leader-session-ttl")) < minWatchdogTtlSeconds)
     return createDefect(
@@ -59,18 +65,39 @@ export function checkWatchdog(
       "Copy etcdctl into the image.",
     );
   const endpoints = env.get("ETCDCTL_ENDPOINTS");
-  if (endpoints === undefined && hasUnknownEnv) return undefined;
+  if (endpoints === undefined && hasUnknownEnv) return checkLeaseFile(member, members);
   const problems = (endpoints ?? "localhost:2379")
     .split(",")
     .map((url) => dialServer(member, "etcd", parseEtcdHost(url), infrastructure).problem);
   const [problem] = problems.every(Boolean) ? problems : [];
-  if (problem === undefined) return undefined;
+  if (problem === undefined) return checkLeaseFile(member, members);
   return createDefect(
     member,
     `cannot reach etcd, so lnd is never started: ${problem.message}`,
     "Set ETCDCTL_ENDPOINTS to the members of lnd's etcd.",
     problem.uncertainty ?? getUnsetUncertainty(watchdog, "ETCDCTL_ENDPOINTS"),
   );
+}
+
+/** lnd holds a lock on its lease file, and a watchdog that cannot get that lock exits. */
+function checkLeaseFile(member: Member, members: readonly Member[]): Defect | undefined {
+  const id = identifySharedLeaseFile(member);
+  const other =
+    id && members.find((item) => item !== member && identifySharedLeaseFile(item) === id);
+  if (!other) return undefined;
+  return createDefect(
+    member,
+    `shares its lease file with ${other.name}, so only one of them starts lnd`,
+    `Give each node its own ${leaseFileVariable}.`,
+    { condition: "they run on the same machine" },
+  );
+}
+
+function identifySharedLeaseFile(member: Member): string | undefined {
+  const { handover, env } = member.watchdog ?? {};
+  const path = env?.get(leaseFileVariable) ?? "";
+  const mount = handover === "on" && !hasPlaceholder(path) ? locateFile(member, path) : undefined;
+  return mount?.kind === "volume" && mount.isShared ? mount.id : undefined;
 }
 
 const createDefect = (
@@ -105,7 +132,8 @@ function getUnsetUncertainty(
   return mayInheritEnv ? { condition: `the image does not set ${name}` } : undefined;
 }
 
-function checkKey(member: Member, watchdog: WatchdogLaunch, prefix: string): Defect | undefined {
+function checkKey(member: Member, watchdog: WatchdogLaunch): Defect | undefined {
+  const prefix = getElectionPrefix(member);
   const { env } = watchdog;
   const { program } = member;
   // On a plain host the name is not known, and systemd calls it %H.
@@ -121,14 +149,12 @@ function checkKey(member: Member, watchdog: WatchdogLaunch, prefix: string): Def
     {
       option: "election prefix",
       names: ["WATCHDOG_PREFIX", ...(hasNamespace ? ["WATCHDOG_NAMESPACE"] : [])],
-      watchdogValue:
-        (env.get("WATCHDOG_NAMESPACE") ?? "") + (env.get("WATCHDOG_PREFIX") || "/leader/"),
+      watchdogValue: getWatchedPrefix(watchdog),
       lndValue: prefix,
     },
   ];
   for (const { option, names, watchdogValue, lndValue } of settings) {
-    // The watchdog lists every key below its prefix and a slash.
-    const coversPrefix = lndValue === prefix && lndValue.startsWith(`${watchdogValue}/`);
+    const coversPrefix = lndValue === prefix && hasWiderPrefix(watchdog, prefix);
     const usesSameVariable = lndValue?.includes(`${names[0]}}`);
     if (watchdogValue === lndValue || coversPrefix || usesSameVariable) continue;
     const isUnknown =

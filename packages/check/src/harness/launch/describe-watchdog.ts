@@ -1,6 +1,11 @@
 import type { ProcessSpec } from "../../model/deployment/launch.ts";
+import { type ConfEntry, getElectionPrefix } from "../../model/deployment/lnd-settings.ts";
 import type { Guard, Handover, WatchdogLaunch } from "../../model/deployment/watchdog.ts";
-import { findGuardedCommand, leaseFileVariable } from "../../model/deployment/watchdog.ts";
+import {
+  findGuardedCommand,
+  hasWiderPrefix,
+  leaseFileVariable,
+} from "../../model/deployment/watchdog.ts";
 import { baseName } from "../../model/route/file-mount.ts";
 import type { StartupResult } from "../scripts/startup-run.ts";
 
@@ -19,6 +24,19 @@ export function decideHandover(
   );
   if (scripts.some(([, text]) => !text.includes(leaseFileVariable))) return "unsupported";
   return baseName(program) === "lnd" && !files[program]?.startsWith("#!") ? "on" : "wrapped";
+}
+
+/**
+ * Turns the handover off if the watchdog guards lnd through a wider prefix, because the script then
+ * cannot tell whose key it has found. With any other mismatch it kills lnd, which ROUTE003 reports.
+ */
+export function matchPrefix(
+  watchdog: WatchdogLaunch,
+  entries: readonly ConfEntry[],
+): WatchdogLaunch {
+  return watchdog.handover === "on" && hasWiderPrefix(watchdog, getElectionPrefix({ entries }))
+    ? { ...watchdog, handover: "wider-prefix" }
+    : watchdog;
 }
 
 /** Returns what protects every one of a node's replicas. */

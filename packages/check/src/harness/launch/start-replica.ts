@@ -16,7 +16,7 @@ import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
 import { findShellCall } from "../../model/deployment/parsed-probe.ts";
 import type { WatchdogLaunch } from "../../model/deployment/watchdog.ts";
 import type { Notice } from "../../model/finding.ts";
-import { decideHandover } from "./describe-watchdog.ts";
+import { decideHandover, matchPrefix } from "./describe-watchdog.ts";
 import type { ConfFile, Flag } from "./read-options.ts";
 import { isLndOption, readConfEntries, splitFlags, traceConf } from "./read-options.ts";
 import { type EntrypointResult, runEntrypoint } from "./run-entrypoint.ts";
@@ -71,11 +71,8 @@ export async function startReplica(
     ...(launch.scripts ?? []).map((text) => ({ text })),
     ...[main, ...init].flatMap(listFiles),
   ];
-  const watchdog = entrypoint.watchdog ?? findImageWatchdog(node, main);
   const { args, flags: ownFlags } = readFlags(node, entrypoint, origins, launch);
-  const appended = watchdog?.handover === "on" ? handoverFlags : [];
-  const flags = [...ownFlags, ...splitFlags(appended, [], launch.position)];
-  const startup = { launch, main, entrypoint, origins, args, flags };
+  const startup = { launch, main, entrypoint, origins, args, flags: ownFlags };
   const resolved = resolveConf(startup);
   const { conf, volume } = resolved;
 
@@ -86,6 +83,13 @@ export async function startReplica(
   const [absent] = [...absentFiles, ...(entrypoint.absentFiles ?? [])];
   if (absent !== undefined)
     unverified.push({ message: describeAbsent(absent), position: launch.position });
+
+  const declared = entrypoint.watchdog ?? findImageWatchdog(node, main);
+  const isPrefixKnown = isComplete || conf !== undefined;
+  const watchdog =
+    declared && isPrefixKnown ? matchPrefix(declared, listEntries(conf, ownFlags)) : declared;
+  const appended = watchdog?.handover === "on" ? handoverFlags : [];
+  const flags = [...ownFlags, ...splitFlags(appended, [], launch.position)];
 
   return {
     flags,

@@ -103,6 +103,11 @@ export function findLastEntry(entries: readonly ConfEntry[], name: string): Conf
   return entries.findLast((entry) => entry.name === name);
 }
 
+/** Returns the etcd key prefix under which a node campaigns. lnd prepends the namespace as it is. */
+export const getElectionPrefix = ({ entries }: Pick<LndSettings, "entries">) =>
+  (findLastEntry(entries, "db.etcd.namespace")?.value ?? "") +
+  (findLastEntry(entries, "cluster.etcd-election-prefix")?.value || "/leader/");
+
 /** Returns whether every replica of a node runs under a watchdog that can kill it. */
 export const hasWatchdog = ({ effective }: LndSettings) => effective?.guard.hasWatchdog === true;
 

@@ -28,12 +28,21 @@ export interface WatchdogLaunch {
 
 /**
  * Whether the watchdog revokes the lease of an lnd that has exited. It is asked to, but does not, if
- * its command is not lnd's binary (`wrapped`), or if it is an older script (`unsupported`).
+ * its command is not lnd's binary (`wrapped`), if it is an older script (`unsupported`), or if it
+ * watches more than lnd's election (`wider-prefix`).
  */
-export type Handover = "on" | "off" | "wrapped" | "unsupported";
+export type Handover = "on" | "off" | "wrapped" | "unsupported" | "wider-prefix";
 
 /** The variable that asks for the handover. */
 export const leaseFileVariable = "WATCHDOG_LEASE_FILE";
+
+/** Returns the prefix whose keys the watchdog lists. It appends a slash, as lnd does. */
+export const getWatchedPrefix = ({ env }: WatchdogLaunch) =>
+  (env.get("WATCHDOG_NAMESPACE") ?? "") + (env.get("WATCHDOG_PREFIX") || "/leader/");
+
+/** Returns whether the watchdog finds the keys under `prefix`, although its own prefix is shorter. */
+export const hasWiderPrefix = (watchdog: WatchdogLaunch, prefix: string) =>
+  prefix.startsWith(`${getWatchedPrefix(watchdog)}/`);
 
 /** What protects a node besides lnd's own leader check. */
 export interface Guard {

@@ -10,6 +10,12 @@ testAdvice("START010", [
     follow: { says: ["exec watchdog.sh lnd"], edit: handoverManifest },
   },
   {
+    variant: "a prefix that only contains lnd's",
+    file: "lnd.yaml",
+    text: applyTextEdits(handoverManifest, [["prefix=leader", "prefix=leader/"]]),
+    follow: { says: ["WATCHDOG_PREFIX"], edit: handoverManifest },
+  },
+  {
     variant: "an older script",
     file: "lnd.yaml",
     text: applyTextEdits(handoverManifest, [["${WATCHDOG_LEASE_FILE", "${OTHER"]]),
