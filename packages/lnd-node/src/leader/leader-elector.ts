@@ -13,6 +13,9 @@ import {
 /** lnd's timeout for connecting to etcd. */
 export const dialTimeoutMs = 10_000;
 
+/** The etcd client ends a request after 30 s. A much earlier DEADLINE_EXCEEDED is etcd's answer. */
+const minClientTimeoutMs = 25_000;
+
 /** A node's interface to the leader election. Mirrors: lnd cluster.LeaderElector. */
 export interface LeaderElector {
   /** Grants a lease, keeps it alive, and resolves with its id. Waits while etcd is unavailable. */
@@ -98,10 +101,14 @@ export function createEtcdElector(options: EtcdElectorOptions): LeaderElector {
     },
     async isLeader(signal) {
       if (election === undefined) return false;
-      // As in `resign`, only the signal may end the wait.
-      let attempt = election.leader(signal);
-      while (await timesOut(attempt, signal)) attempt = election.leader(signal);
-      return equalBytes((await attempt).kv.value, toBytes(id));
+      for (;;) {
+        const sentMs = clock.now();
+        const attempt = election.leader(signal);
+        // As in `resign`, the client's own timeout must not end the wait.
+        if ((await timesOut(attempt, signal)) && clock.now() - sentMs >= minClientTimeoutMs)
+          continue;
+        return equalBytes((await attempt).kv.value, toBytes(id));
+      }
     },
     stopRenewing: () => void session?.orphan(),
     async close() {
