@@ -5,6 +5,7 @@ import { StateHistory } from "@leaderlab/lnd-cluster/state";
 import { listAvailableActions } from "./available-actions.ts";
 import { buildFault, isFaultType } from "./faults.ts";
 import { cut, leads, members, type Script, stateAfter, waits } from "./testing/timelines.ts";
+import { getSafeguards } from "./view/safeguards.ts";
 
 test("a member of etcd is cut off and reconnected, frozen, killed and started with the keys of a node", async () => {
   await using cluster = await startCluster({
@@ -57,4 +58,16 @@ test("killing the member that leads etcd is announced as an election", () => {
   const effectOn = (name: string) => listAvailableActions(stateAfter(members(3)), name)[0]?.effect;
   assert.deepEqual(["etcd-1", "etcd-2"].map(effectOn), ["forces an election", "like a power cut"]);
   assert.equal(deedsFor("etcd-1"), "K kill etcd-1, C cut *:etcd-1, F pause etcd-1");
+});
+
+test("with the handover, the buttons promise no power cut, resignation or leftover key", async () => {
+  const guards = { fence: true, watchdog: true, handover: true };
+  await using cluster = await startCluster({ runtime: "memory", seed: 1, ...guards });
+  await cluster.advance("20s");
+  const safeguards = getSafeguards(cluster.snapshot().safeguards);
+  const state = { ...new StateHistory(cluster.timeline.events).last, safeguards };
+  for (const name of ["lnd-1", "lnd-2"]) {
+    const [kill, stop] = listAvailableActions(state, name);
+    assert.deepEqual([kill?.effect, stop?.effect], ["like a crash of lnd", "a planned stop"]);
+  }
 });

@@ -71,7 +71,11 @@ export function listEtcdActions(state: DisplayedState): readonly AvailableAction
 }
 
 /** Only a leader resigns, and a fault may keep its request from succeeding. */
-function describeStop({ appearance, queuePosition }: NodeView, { faults }: ClusterState): string {
+function describeStop(
+  { appearance, queuePosition }: NodeView,
+  { faults, safeguards }: DisplayedState,
+): string {
+  if (safeguards?.handover) return "a planned stop";
   if (appearance === "waits") return "its key stays in line";
   const canResign = appearance === "leads" && queuePosition > 0 && faults.length === 0;
   return canResign ? "resigns first" : "like SIGTERM";
@@ -85,7 +89,7 @@ function nodeActions(node: NodeView, state: DisplayedState): readonly FaultButto
     {
       action: { verb: "kill", on: name },
       caption: `Kill ${name}`,
-      effect: "like a power cut",
+      effect: state.safeguards?.handover && !isFrozen ? "like a crash of lnd" : "like a power cut",
       key: "K",
     },
     {

@@ -27,11 +27,11 @@ import { withholdRepliesCommand } from "./withhold-replies-command.ts";
 export const labCommands = {
   kill: createNodeCommand(
     "kill",
-    "Kills a node, like kill -9. It cannot resign, so without --handover its lease has to expire.",
+    "Kills a node, like kill -9. It cannot resign, so without up --handover its lease has to expire.",
   ),
   stop: createNodeCommand(
     "stop",
-    "Stops a node gracefully, like SIGTERM. The lab keeps running; `leaderlab down` stops all of it. In a cluster, a leader resigns, and a standby's key stays until its lease expires.\n\nNODE may also be a peer, whose channels become inactive. Or it may be etcd, or one member such as etcd-1, which stops abruptly and keeps its data.",
+    "Stops a node gracefully, like SIGTERM. The lab keeps running; `leaderlab down` stops all of it. In a cluster, a leader resigns, and a standby's key stays until its lease expires. With up --handover, the watchdog kills a serving node instead, and revokes any node's lease.\n\nNODE may also be a peer, whose channels become inactive. Or it may be etcd, or one member such as etcd-1, which stops abruptly and keeps its data.",
   ),
   start: createNodeCommand(
     "start",

@@ -4,14 +4,17 @@ import type { ClusterState } from "@leaderlab/lnd-cluster/state";
 export interface Safeguards {
   readonly fence: boolean;
   readonly watchdog: boolean;
+  /** Set only if the watchdog revokes the lease of an lnd that has exited. */
+  readonly handover?: boolean;
 }
 
 /** Reads the safeguards of a scenario or a lab. One that is not set is off. */
 export function getSafeguards({
   fence = false,
   watchdog = false,
+  handover,
 }: { readonly [Name in keyof Safeguards]?: boolean | undefined } = {}): Safeguards {
-  return { fence, watchdog };
+  return { fence, watchdog, ...(handover && { handover }) };
 }
 
 const nameList = new Intl.ListFormat("en-GB");

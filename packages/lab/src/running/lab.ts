@@ -27,7 +27,8 @@ export interface LabProcess {
   kill(): Promise<void>;
   /**
    * Stops it gracefully, like SIGTERM, and waits for its exit. A leader resigns. The data stays. It
-   * is killed if that takes 60 s. A paused node must be resumed or killed instead.
+   * is killed if that takes 60 s. A paused node must be resumed or killed instead. With `handover`,
+   * the watchdog kills a serving node, and revokes any node's lease.
    */
   stop(): Promise<void>;
   /**

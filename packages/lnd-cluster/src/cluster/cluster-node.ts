@@ -262,7 +262,10 @@ export class ClusterNode extends ConnectableNode {
     timeline.append({ kind: "wiped", process: this.name });
   }
 
-  /** Stops the process gracefully, like SIGTERM, and waits for it to exit. A leader resigns. */
+  /**
+   * Stops the process gracefully, like SIGTERM, and waits for it to exit. A leader resigns. With
+   * `handover`, the watchdog kills a serving node instead, and revokes any node's lease.
+   */
   stop(): Promise<NodeExit> {
     return this.#finish(this.#stop());
   }

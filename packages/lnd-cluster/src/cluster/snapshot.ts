@@ -112,8 +112,12 @@ export interface ClusterSnapshot {
    * controlled.
    */
   readonly isOwnEtcd: boolean;
-  /** Whether the fence and the watchdog are simulated. */
-  readonly safeguards?: { readonly fence: boolean; readonly watchdog: boolean };
+  /** Whether the fence and the watchdog are simulated. `handover` is set only if it is on. */
+  readonly safeguards?: {
+    readonly fence: boolean;
+    readonly watchdog: boolean;
+    readonly handover?: boolean;
+  };
   readonly nodes: readonly NodeSnapshot[];
   /** The Lightning nodes outside the cluster. Absent if there are none. */
   readonly peers?: readonly PeerSnapshot[];

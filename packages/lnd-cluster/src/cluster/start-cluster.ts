@@ -191,7 +191,11 @@ export async function startClusterOn(
       lightning,
       electionPrefix: prefix,
       sessionTtlSeconds,
-      safeguards: { fence: fence !== undefined, watchdog: options.watchdog ?? false },
+      safeguards: {
+        fence: fence !== undefined,
+        watchdog: options.watchdog ?? false,
+        ...(options.handover && { handover: true }),
+      },
       watchesElection,
       checks,
     });

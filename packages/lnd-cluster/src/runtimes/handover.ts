@@ -40,10 +40,13 @@ export class Handover {
     this.#attempt.abort();
   }
 
-  /** Revokes the recorded lease, if any. After a failure, the record stays for the next attempt. */
-  async revoke(access: EtcdAccess): Promise<void> {
+  /**
+   * Revokes the recorded lease, if any. After a failure, it resolves with false, and the record
+   * stays for the next attempt.
+   */
+  async revoke(access: EtcdAccess): Promise<boolean> {
     const lease = this.#lease;
-    if (lease === undefined) return;
+    if (lease === undefined) return true;
     this.cancel();
     const attempt = new AbortController();
     this.#attempt = attempt;
@@ -59,8 +62,10 @@ export class Handover {
         await askAll((client, signal) => client.revoke(lease, signal).then(() => true));
       }
       this.forget();
+      return true;
     } catch {
       if (!attempt.signal.aborted) this.#revokedLease = undefined;
+      return false;
     } finally {
       attempt.abort();
     }

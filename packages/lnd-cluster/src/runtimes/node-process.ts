@@ -15,7 +15,7 @@ import type { Handover } from "./handover.ts";
 import { type GuardedProcess, Watchdog } from "./watchdog.ts";
 import type { EtcdAccess } from "./watchdog-member.ts";
 
-/** How the watchdog exits after it has killed lnd for a planned stop. */
+/** How the watchdog exits after a planned stop with the handover, however lnd has ended. */
 const plannedExit: NodeExit = { code: 0 };
 
 /** One run of lnd: a simulated node, or a real process that is observed from outside. */
@@ -94,9 +94,9 @@ export function startSimulatedNode(
     await handover.revoke(toAccess(clock, host));
     clock.end();
   };
-  let isPlannedKill = false;
+  let isPlannedStop = false;
   const report = (event: NodeEvent) =>
-    onEvent(event.kind === "exited" && isPlannedKill ? { ...event, exit: plannedExit } : event);
+    onEvent(event.kind === "exited" && isPlannedStop ? { ...event, exit: plannedExit } : event);
 
   return start({ ...machine, beforeElection }, report).then(
     (lnd) => {
@@ -111,10 +111,11 @@ export function startSimulatedNode(
         // A frozen watchdog acts on the signal when it wakes, unless lnd is killed first.
         const exit = await Promise.race([untilResumed(environment.clock), lnd.exited]);
         if (exit) return exit;
+        isPlannedStop = true;
         // lnd opens its peer port just before RPC_ACTIVE.
-        isPlannedKill = lnd.state === "RPC_ACTIVE" || lnd.state === "SERVER_ACTIVE";
-        await Promise.all([isPlannedKill ? lnd.kill() : stopGracefully(), ended]);
-        return isPlannedKill ? plannedExit : lnd.exited;
+        const acceptsPeers = lnd.state === "RPC_ACTIVE" || lnd.state === "SERVER_ACTIVE";
+        await Promise.all([acceptsPeers ? lnd.kill() : stopGracefully(), ended]);
+        return plannedExit;
       };
       return Object.assign(lnd, { watchdog, stop });
     },

@@ -10,7 +10,7 @@ import {
 import { getWatchdogSchedule, guardTimes } from "@leaderlab/lnd-timing";
 import { createMembers, type EtcdAccess, type WatchdogMember } from "./watchdog-member.ts";
 
-/** The pause between two attempts to read etcd before lnd starts. */
+/** The pause between two attempts to reach etcd before lnd starts. */
 const startRetryMs = 2000;
 /** How long lnd has to create its key. */
 const startTimeoutMs = 30_000;
@@ -43,17 +43,17 @@ export class Watchdog {
   }
 
   /**
-   * Waits until a member answers, awaits `prepare`, and then begins to guard. lnd may start once
-   * this resolves.
+   * Waits until a member answers and `prepare` succeeds, and then begins to guard. lnd may start
+   * once this resolves.
    */
-  async start(prepare?: () => Promise<void>): Promise<void> {
+  async start(prepare?: () => Promise<boolean>): Promise<void> {
     const { clock } = this.#process;
     const key = contenderPrefix(this.#process.prefix);
     const read = async (member: WatchdogMember) =>
       (await member.ask((client) => client.get({ key }))) ?? Promise.reject();
-    while (!(await Promise.any(this.#members.map(read)).catch(() => false)))
+    const readAny = () => Promise.any(this.#members.map(read)).catch(() => false);
+    while (!(await readAny()) || (prepare !== undefined && !(await prepare())))
       await clock.sleep(startRetryMs, this.#ended.signal);
-    if (prepare !== undefined) await prepare();
     this.#setDeadline(clock.now() + startTimeoutMs, "lnd did not create an election key");
     for (const member of this.#members)
       void member.watch({ key, rangeEnd: prefixEnd(key) }, (event) => this.#onEvent(member, event));

@@ -71,7 +71,7 @@ export const schemas = {
     },
     {
       atMs: { ...number, description: "The time on the timeline." },
-      safeguards: object({ fence: boolean, watchdog: boolean }),
+      safeguards: object({ fence: boolean, watchdog: boolean }, { handover: boolean }),
       peers: listOf({ $ref: "#/components/schemas/Peer" }),
       node: {
         ...text,
