@@ -43,12 +43,12 @@ export async function playKilledMigration({ folder, etcd, defer }: Environment, 
     const flags = ["--bitcoin.node=nochainbackend", "--db.use-native-sql"];
     flags.push(`--db.postgres.dsn=${nodes[0]}`);
     const node = defer(new RealLnd({ name, folder, etcd, member: etcd.members[0], flags }));
-    /** Starts lnd, and returns its error if it does not open the database. */
+    /** Starts lnd, and returns its log if it does not open the database. */
     const open = async () => {
       const guarded = await node.launch();
       const isOpen = await guarded.line(/Database\(s\) now open/).catch(() => false);
       await guarded.kill("SIGTERM");
-      return isOpen ? undefined : (/unable to .*/i.exec(guarded.output)?.[0] ?? guarded.output);
+      return isOpen ? undefined : guarded.output;
     };
     return { node, admin, open, readSchema: async () => (await query(admin, describeSchema))[0] };
   };
@@ -76,7 +76,9 @@ export async function playKilledMigration({ folder, etcd, defer }: Environment, 
     let error = await open();
     for (const repair of repairs) {
       if (error === undefined) break;
-      errors.push(/Dirty database version \d+|[^ ]+ already exists/.exec(error)?.[0] ?? error);
+      errors.push(
+        /Dirty database version \d+|ERROR: .* already exists/.exec(error)?.[0] ?? error.slice(-500),
+      );
       await query(admin, repair);
       error = await open();
     }

@@ -8,14 +8,6 @@ type OutageSettings = Pick<TimingSettings, "ttlSeconds" | "etcdLatencyMs" | "wat
 const backoff = { initialMs: 1000, multiplier: 1.6, maxMs: 120_000, jitter: 0.2 } as const;
 
 /**
- * Returns the shortest etcd outage that can cause split brain, in milliseconds, rounded down to a
- * whole second. It is Infinity with the watchdog, which kills a node that has lost its key.
- */
-export function splitBrainOutageMs(settings: OutageSettings): number {
-  return settings.watchdog ? Infinity : sessionLossOutageMs(settings);
-}
-
-/**
  * Returns the length from which an etcd outage can cause split brain or, with the watchdog, get
  * nodes killed. It is in milliseconds, rounded down to a whole second, and at least one.
  */
@@ -23,7 +15,7 @@ export function toleratedOutageMs(settings: OutageSettings): number {
   // After the outage, the watchdog still has to read the lease.
   const readMs = getWatchdogSchedule(settings.ttlSeconds).intervalMs;
   const killMs = Math.floor((watchdogKillRange(settings).minMs - readMs) / 1000) * 1000;
-  return Math.max(1000, Math.min(sessionLossOutageMs(settings), killMs));
+  return Math.max(1000, Math.min(splitBrainOutageMs(settings), killMs));
 }
 
 /** Names what an etcd outage of `toleratedOutageMs` can do, as in "it can cause split brain". */
@@ -32,13 +24,14 @@ export function describeOutageHarm({ watchdog }: OutageSettings): string {
 }
 
 /**
- * Returns the shortest etcd outage after which a node can stop renewing its lease.
+ * Returns the shortest etcd outage that can cause split brain without the watchdog, in milliseconds,
+ * rounded down to a whole second.
  *
  * etcd's client gives up its session one TTL after the last keep-alive, which may already be a third
  * of a TTL old when etcd stops. If the last refused dial is followed by a backoff that ends after
  * that deadline, the node stops renewing its lease. lnd doesn't notice, and can lead without a key.
  */
-function sessionLossOutageMs(settings: OutageSettings): number {
+export function splitBrainOutageMs(settings: OutageSettings): number {
   const deadlineMs = grantedTtlMs(settings) - keepAliveMs(settings);
   if (backoff.initialMs >= deadlineMs) return 0;
   // The earliest and latest time of each dial, measured from the start of the outage.

@@ -147,7 +147,7 @@ test("with the handover, a crash of lnd differs from the loss of a machine", asy
   assert.match(text, /outage of 17 s or more can make the watchdog kill nodes.* do not conflict/);
   const [json] = JSON.parse(await runTiming("--handover", "--json", "--simulate=0"));
   assert.equal(json.settings.leaderCheck.timeoutMs, 3_600_000);
-  assert.deepEqual([json.splitBrainOutageMs, json.toleratedOutageMs], [null, 17_000]);
+  assert.deepEqual([json.splitBrainOutageMs, json.toleratedOutageMs], [17_000, 17_000]);
 });
 
 test("a guarded cluster gets no longer TTL, and none that its watchdog refuses", async () => {

@@ -23,7 +23,7 @@ export const shortOutage: CheckRule = {
   check: {
     *deployment({ soundTimings }) {
       for (const { node, timings, option } of soundTimings) {
-        if (splitBrainOutageMs(timings) >= shortOutageMs) continue;
+        if (timings.watchdog || splitBrainOutageMs(timings) >= shortOutageMs) continue;
         yield {
           about: { name: node.subject },
           message: explainSplitBrainOutage(timings),
