@@ -70,7 +70,7 @@ describe("the watchdog's handover", options, () => {
     await third.line(/Elected as leader/);
   });
 
-  test("lengthens the timeout of lnd's leader check, and only then", async (t) => {
+  test("lengthens the timeout of lnd's leader check only while it is on", async (t) => {
     const { nodes, start } = await setUp(t);
     assert.match((await start("a")).output, /^started --healthcheck.leader.timeout=1h$/m);
     const plain = await nodes.start("b", { program: idle });

@@ -1,7 +1,7 @@
 /** Runs examples/cluster/watchdog.sh on three real etcd members, one of which fails. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { symlinkSync } from "node:fs";
+import { statSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, type TestContext, test } from "node:test";
 import { needs, parts } from "../harness/required-part.ts";
@@ -43,6 +43,7 @@ async function setUp(t: TestContext, role: "leader" | "follower") {
 
   const standIn = join(folder.path, "lnd");
   symlinkSync("/bin/bash", standIn);
+  const toLeaseFile = (id: string) => join(folder.path, `${id}.lease`);
 
   /** Starts a stand-in for lnd, which has no key yet. */
   const start = async (moreEnv = {}) => {
@@ -50,7 +51,7 @@ async function setUp(t: TestContext, role: "leader" | "follower") {
     const connect = `exec 5<> /dev/tcp/127.0.0.1/${new URL(healthy.url).port}`;
     const script = `${connect}; echo started; exec sleep 600`;
     const command = [standIn, "-c", script, `--cluster.id=${id}`];
-    const handover = { WATCHDOG_LEASE_FILE: join(folder.path, `${id}.lease`) };
+    const handover = { WATCHDOG_LEASE_FILE: toLeaseFile(id) };
     const node = new GuardedProcess(id, command, { ...env, ...handover, ...moreEnv });
     nodes.push(node);
     await node.line(/^started$/);
@@ -86,7 +87,18 @@ async function setUp(t: TestContext, role: "leader" | "follower") {
       // During a fault, etcd may not confirm the revocation in the half second after the key's deletion.
       assert.match(node.killReason ?? "", /^its (lease|key) is gone$/);
     });
-  return { etcd, sick, healthy, grant, start, createKey, campaign, revoke, withBusybox };
+  return {
+    etcd,
+    sick,
+    healthy,
+    grant,
+    start,
+    createKey,
+    campaign,
+    revoke,
+    withBusybox,
+    toLeaseFile,
+  };
 }
 
 const options = {
@@ -99,7 +111,8 @@ describe("the watchdog on three members", options, () => {
   for (const role of ["leader", "follower"] as const) {
     for (const fault of memberFaults) {
       test(`etcd's ${role} fails: ${fault}`, async (t) => {
-        const { etcd, sick, healthy, grant, campaign, revoke, withBusybox } = await setUp(t, role);
+        const { etcd, sick, healthy, grant, campaign, revoke, withBusybox, toLeaseFile } =
+          await setUp(t, role);
         const [live, ownLive] = [await campaign(healthy, shortTtl), await campaign(sick, shortTtl)];
         const [early, own] = [await campaign(healthy, longTtl), await campaign(sick, longTtl)];
         const remainingAtKill = ownLive.node.line(/killed lnd/).then(
@@ -114,14 +127,19 @@ describe("the watchdog on three members", options, () => {
         await revoke("a node on that member", own);
         const newcomer = await campaign(healthy, shortTtl);
         const late = await campaign(healthy, longTtl, withBusybox);
-        await t.test("the lease of a crashed node is revoked within 2 s", async () => {
-          const { node, lease } = await campaign(healthy, longTtl, withBusybox);
-          const crashedMs = clock.now();
-          process.kill(node.findChildren().lnd, "SIGKILL");
-          await node.line(/^watchdog: revoked/);
-          assert.ok(clock.now() - crashedMs < 2000, node.output);
-          assert.equal(await etcd.readRemaining(lease), undefined);
-        });
+        await t.test(
+          "a crashed node's lease is revoked without a wait for that member",
+          async () => {
+            const { node, lease } = await campaign(healthy, longTtl, withBusybox);
+            await waitFor("its record", () => statSync(toLeaseFile(node.name)).size > 0);
+            const crashedMs = clock.now();
+            process.kill(node.findChildren().lnd, "SIGKILL");
+            await node.line(/^watchdog: revoked/);
+            // A call to a sick member times out after 5 s.
+            assert.ok(clock.now() - crashedMs < 5000, node.output);
+            assert.equal(await etcd.readRemaining(lease), undefined);
+          },
+        );
         const write = await sick.etcdctl.run(["put", "--command-timeout=2s", "any", "value"]);
         assert.notEqual(write.code, 0, "the fault has no effect");
         await waitFor("1.5 TTLs", async () => (await etcd.readRemaining(unrenewed)) === undefined);

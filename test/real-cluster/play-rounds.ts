@@ -55,6 +55,7 @@ async function playRound(incident: LdkIncident, cluster: ChannelCluster, etcd: E
     const injectedMs = clock.now();
     const readSeconds = () => Math.round((clock.now() - injectedMs) / 10) / 100;
     const times = Promise.all([
+      // The old leader has ended by the time that its watchdog logs this, or exits.
       old.line(/^watchdog: (killed lnd|revoked)/).then(readSeconds, readSeconds),
       standby.process.line(/Elected as leader/).then(readSeconds),
     ]);
