@@ -14,7 +14,7 @@ import { is } from "@leaderlab/options";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import { Handover } from "../runtimes/handover.ts";
 import { toConnectAddress } from "../runtimes/listen-address.ts";
-import { type NodeFlagsOptions, nodeFlags } from "../runtimes/node-flags.ts";
+import { type NodeFlagsOptions, nodeFlags, pinPorts } from "../runtimes/node-flags.ts";
 import type { NodeProcess } from "../runtimes/node-process.ts";
 import type { NodeStatus } from "../timeline/node-status.ts";
 import type { EventBody } from "../timeline/timeline-event.ts";
@@ -196,19 +196,13 @@ export class ClusterNode extends ConnectableNode {
     } finally {
       endTransition();
     }
-    this.#pinPorts(this.#lnd);
+    const pinned = pinPorts(this.#flags, this.#lnd);
+    if (pinned !== undefined) {
+      this.#flags = pinned;
+      this.config = host.readConfig(this.flags);
+    }
     const { member } = this.#deps;
     timeline.append({ kind: "nodeStarted", node: this.name, ...(member && { member }) });
-  }
-
-  /** Pins the ports that the OS assigned, so that the node restarts on the same ones. */
-  #pinPorts(lnd: NodeProcess): void {
-    const flags = this.#flags;
-    const [rpcAddress = flags.rpcAddress] = lnd.rpcAddresses;
-    const [restAddress = flags.restAddress] = lnd.restAddresses;
-    if (rpcAddress === flags.rpcAddress && restAddress === flags.restAddress) return;
-    this.#flags = { ...this.#flags, rpcAddress, restAddress };
-    this.config = this.#deps.host.readConfig(this.flags);
   }
 
   /** Kills the process, like SIGKILL, even during a hung shutdown. It does not resign. */

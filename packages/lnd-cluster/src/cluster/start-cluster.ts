@@ -191,11 +191,7 @@ export async function startClusterOn(
       lightning,
       electionPrefix: prefix,
       sessionTtlSeconds,
-      safeguards: {
-        fence: fence !== undefined,
-        watchdog: options.watchdog ?? false,
-        ...(options.handover && { handover: true }),
-      },
+      safeguards: listSafeguards(options),
       watchesElection,
       checks,
     });
@@ -217,6 +213,10 @@ export async function startClusterOn(
 function exposeCore(core: Etcd, options: CommonClusterOptions, settings: RuntimeSettings): Etcd {
   options.onEtcdCore?.(core);
   return settings.wrapEtcd?.(core) ?? core;
+}
+
+function listSafeguards({ fence = false, watchdog = false, handover }: CommonClusterOptions) {
+  return { fence, watchdog, ...(handover && { handover }) };
 }
 
 function checkWatchdog(ttlSeconds: number, database: DatabaseChoice): void {

@@ -48,6 +48,20 @@ export interface NodeFlagsOptions {
   readonly hasHandover?: boolean;
 }
 
+/**
+ * Returns the options with the ports that the OS assigned, so that the node restarts on the same
+ * ones. Returns undefined if they are already there.
+ */
+export function pinPorts(
+  options: NodeFlagsOptions,
+  bound: Readonly<Record<"rpcAddresses" | "restAddresses", readonly string[]>>,
+): NodeFlagsOptions | undefined {
+  const [rpcAddress = options.rpcAddress] = bound.rpcAddresses;
+  const [restAddress = options.restAddress] = bound.restAddresses;
+  if (rpcAddress === options.rpcAddress && restAddress === options.restAddress) return undefined;
+  return { ...options, rpcAddress, restAddress };
+}
+
 /** Returns the lnd flags for a node. They would also run it as a standalone process. */
 export function nodeFlags(options: NodeFlagsOptions): readonly string[] {
   return [
