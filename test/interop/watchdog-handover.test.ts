@@ -49,6 +49,12 @@ function crash(node: GuardedProcess) {
   return node.ended;
 }
 
+/** The script logs the handover just before it forks lnd and the guard, where a signal can miss them. */
+async function stopOnceStarted(node: GuardedProcess) {
+  await node.line(/^started/);
+  await node.kill("SIGTERM");
+}
+
 /** The timeout is for all tests together. */
 const options = { ...needs(parts.etcdctl, parts.bash), timeout: 900_000, concurrency: 3 };
 
@@ -201,7 +207,7 @@ describe("the watchdog's handover", options, () => {
       const node = await nodes.start("a", { flags, env, program: idle });
       const expected = state === "on" ? /is on$/ : /is off: lnd's flags and lnd.conf do not match/;
       assert.match(await node.line(/handover/), expected, `case ${index}`);
-      await node.kill();
+      await stopOnceStarted(node);
     }
   });
 
@@ -254,10 +260,9 @@ describe("the watchdog's handover", options, () => {
     const expected = { read: /is off: etcd does not let this user write/, readwrite: /is on/ };
     for (const [name, pattern] of Object.entries(expected)) {
       const env = { ...withFile(name).env, ETCDCTL_USER: `${name}:x` };
-      assert.match(
-        await (await nodes.start(name, { env, program: idle })).line(/handover/),
-        pattern,
-      );
+      const node = await nodes.start(name, { env, program: idle });
+      assert.match(await node.line(/handover/), pattern);
+      await stopOnceStarted(node);
     }
   });
 });
