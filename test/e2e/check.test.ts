@@ -59,7 +59,7 @@ test(
     assert.equal(command.code, 1, command.output);
     assert.match(command.output, /error PROBE001/);
     assert.match(command.output, /warning PROBE003/);
-    assert.match(command.output, /✗ {2}SERVER_ACTIVE +not ready +ready +1\b/);
+    assert.match(command.output, /effect: not ready in SERVER_ACTIVE and 4 more states/);
     assert.equal(file.code, 1, file.output);
     assert.doesNotMatch(file.output, /on this machine/, "nothing of the file runs here");
     const [report] = JSON.parse(readFileSync(json, "utf8")).reports;

@@ -27,11 +27,11 @@ test("a probe passes in ten lines that mention split brain, and --verbose has it
   assert.match(await run(...argv, "--verbose"), /^✓ {2}LOCKED.*^✓ graceful stop/ms);
 });
 
-test("a failure shows only the rows and measures that are wrong", async () => {
+test("a failure shows its consequences in one line, and no table", async () => {
   const text = await run("check", "--command", "lncli state");
-  assert.match(text, /^✗ {2}LOCKED .*^✗ {2}kill +5 min > 0 ms$/ms);
+  assert.match(text, /^ {2}effect: ready in WAITING_TO_START and 5 more states; several nodes/m);
   assert.match(text, / {2}lncli state \| grep -q SERVER_ACTIVE/);
-  assert.doesNotMatch(text, /✓|≤/);
+  assert.doesNotMatch(text, /✓|≤| > |exit code/);
 });
 
 test("--verbose shows the tables of a folder too", async () => {

@@ -123,10 +123,7 @@ test("clusters with the same name get different headings", async () => {
     "prod/lnd.yaml": soundManifest,
     "test/lnd.yaml": soundManifest.replaceAll("pay", "test"),
   });
-  assert.deepEqual(text.match(/^Does .*/gm), [
-    "Does StatefulSet lnd in prod/lnd.yaml survive …",
-    "Does StatefulSet lnd in test/lnd.yaml survive …",
-  ]);
+  assert.deepEqual(text.match(/^.*(?=\nclients →)/gm), ["prod/lnd.yaml", "test/lnd.yaml"]);
 });
 
 test("a strict check of a cluster with one pod is inconclusive", async () => {

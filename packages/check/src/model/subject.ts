@@ -10,6 +10,10 @@ export const formatClusterSubject = (owners: readonly string[]) => owners.join("
 /** Formats the subject of a container's command, probe or hook. */
 export const formatCommandSubject = (container: string, field: string) => `${container}, ${field}`;
 
+/** Returns whether a subject is a container itself, or one of its commands, probes or hooks. */
+export const isInContainer = (subject: string, container: string) =>
+  subject === container || subject.startsWith(formatCommandSubject(container, ""));
+
 /** Records how a deployment's subjects nest: a probe is in a container, which is in a workload. */
 export class SubjectTree {
   readonly #parents = new Map<string, string>();

@@ -51,14 +51,59 @@ test("an overlap is blamed on lnd only if lnd had split brain, and not after a f
     );
 });
 
-test("a failed scenario is left out only if a finding says all of it", () => {
+test("a scenario's table appears only if no finding explains the failure", () => {
   const demands = [
     { id: "pods-start", name: "N", holds: false, detail: "M", rule: finding.rule },
   ] as const;
-  const failed = (ms: number) => [{ ...overlap("kill", ms, 0), holds: false, demands }];
-  assert.match(render({ scenarios: failed(0) }), /✗ kill: M/);
-  assert.doesNotMatch(render({ scenarios: failed(0), findings: [finding] }), /over time/);
-  assert.match(render({ scenarios: failed(40_000), findings: [finding] }), /40 s > 30 s/);
+  const scenarios = [{ ...overlap("kill", 0, 0), holds: false, demands }];
+  assert.match(render({ scenarios }), /over time\n {2}✗ kill: M/);
+  assert.doesNotMatch(render({ scenarios, findings: [finding] }), /over time|kill/);
+});
+
+test("a failure that no finding accounts for gets one line, with its worst value", () => {
+  const scenarios = [overlap("kill", 40_000, 0), overlap("stop", 50_000, 0)].map((item) => ({
+    ...item,
+    holds: false,
+  }));
+  assert.deepEqual(render({ scenarios, findings: [finding] }).match(/.*ready.*/g), [
+    "Also seen in S: several nodes ready for 50 s (stop)",
+  ]);
+});
+
+test("a probe that fails on a serving node shows its output", () => {
+  const runs = [
+    { variant: "", outcome: "failure", exitCode: 60, durationMs: 0, output: "curl: (60) SSL" },
+  ] as const;
+  const rows = [{ state: "SERVER_ACTIVE", verdict: "no", expected: "yes", runs }] as const;
+  const text = render({ findings: [finding], tables: [{ probe: "S", role: "readiness", rows }] });
+  assert.match(text, /^ {2}effect: not ready in SERVER_ACTIVE, .*curl: \(60\) SSL/m);
+});
+
+test("errors come first, and a mistake that several places share is explained once", () => {
+  const at = (line: number): Finding => ({ ...finding, advice: "A", position: onLine(line) });
+  const findings: Finding[] = [
+    { ...at(1), severity: "warning", rule: "ROUTE006" },
+    ...[2, 3, 4].map(at),
+    { ...at(5), message: "N" },
+  ];
+  assert.deepEqual(render({ findings }).match(/^(a\.yaml| {2}also).*/gm), [
+    "a.yaml:2:1: error PROBE001: M",
+    "  also at a.yaml:3:1, a.yaml:4:1",
+    "a.yaml:5:1: error PROBE001: N",
+    "a.yaml:1:1: warning ROUTE006: M",
+  ]);
+});
+
+test("a note takes one line in a pass, and is only counted in a failure", () => {
+  const note: Finding = { ...finding, severity: "note", rule: "PROBE012", advice: "A" };
+  assert.match(render({ findings: [note] }), /^S: note PROBE012: M\n\nFor advice .*--verbose/);
+  const failure = render({ findings: [note, finding] });
+  assert.doesNotMatch(failure, /PROBE012/);
+  assert.match(failure, /For 1 note and the full report, pass --verbose/);
+  assert.match(
+    render({ findings: [note, finding] }, { isConcise: false }),
+    /PROBE012: M\n {2}do: A/,
+  );
 });
 
 test("failing rows have a time only if they took any, and claim no scenarios", () => {

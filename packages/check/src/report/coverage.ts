@@ -4,15 +4,15 @@ import { isWithinLimit } from "./report-case.ts";
 import { visibleText } from "./visible-text.ts";
 
 /** Summarizes the roles and scenarios that ran, for reports that omit the passing rows. */
-export function describeCoverage(report: CheckReport): readonly string[] {
-  const { tables, scenarios, contract, survivals = [] } = report;
+export function describeCoverage(reports: readonly CheckReport[]): readonly string[] {
   // A cluster's report already lists the disruptions that were simulated.
-  if (survivals.length > 0) return [];
-  const roles = [...new Set(tables.map(({ role }) => role))];
+  const others = reports.filter(({ survivals = [] }) => survivals.length === 0);
+  const roles = reports.flatMap(({ tables }) => tables.map(({ role }) => role));
+  const scenarios = others.flatMap((report) => report.scenarios);
   const names = [...new Set(scenarios.map(({ scenario }) => visibleText(scenario)))];
   const sentences = [
     ...(roles.length > 0
-      ? [`Run as ${formatList(roles)} on simulated nodes (--contract ${contract}).`]
+      ? [`Run as ${formatList(roles)} on simulated nodes (--contract ${reports[0]?.contract}).`]
       : []),
     ...(names.length > 0 ? [`Scenarios: ${names.join("; ")}.`] : []),
   ];
@@ -40,13 +40,4 @@ export function describeOverlap(reports: readonly CheckReport[]): readonly strin
       ? `Several nodes were ready for ${duration}, within the probe's normal lag.`
       : `In a run with ${longest.hasWatchdog ? "the" : "no"} watchdog, split brain lasted ${duration}. The probe is not at fault: see leaderlab timing.`,
   ];
-}
-
-/** Suggests `--verbose` if it would show more. */
-export function suggestVerbose(reports: readonly CheckReport[]): readonly string[] {
-  return reports.some(
-    ({ tables, scenarios, notices }) => tables.length + scenarios.length + notices.length > 0,
-  )
-    ? ["For the full report, pass --verbose."]
-    : [];
 }

@@ -8,7 +8,7 @@ export interface ReportContext {
   readonly hasColor: boolean;
   /** Whether `table` prints only findings and one summary, as it does for folders. Default: false. */
   readonly isBrief?: boolean;
-  /** @internal Whether `table` leaves out the states and scenarios that pass. Default: false. */
+  /** @internal Whether `table` leaves the tables and the details of notes to `--verbose`. Default: false. */
   readonly isConcise?: boolean;
   /** @internal The number of columns that `table` should fit in. Default: lines are not wrapped. */
   readonly width?: number | undefined;

@@ -25,9 +25,11 @@ export function listMissingParts({ links }: Route): readonly string[] {
   );
 }
 
-/** Renders a route for a terminal, wrapped between its links. */
-export function routeLines(route: Route, style: Style): readonly string[] {
-  const missing = listMissingParts(route).map((line) => style.wrap(`  ${visibleText(line)}`));
+/** Renders a route for a terminal, wrapped between its links, and the advice for its unknown links. */
+export function routeLines(route: Route, style: Style, showsAdvice = true): readonly string[] {
+  const missing = (showsAdvice ? listMissingParts(route) : []).map((line) =>
+    style.wrap(`  ${visibleText(line)}`),
+  );
   if (route.isPartial === true) return [style.wrap(formatRoute(route)), ...missing];
   const indent = " ".repeat(firstHop.length);
   const tones = { sound: (text: string) => text, broken: style.bad, unknown: style.warn };

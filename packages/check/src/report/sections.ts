@@ -1,0 +1,150 @@
+import { displayWidth, formatTable, pluralize } from "@leaderlab/options";
+import {
+  type CheckReport,
+  isSkipped,
+  outcomeOf,
+  type Survival,
+  type TruthTable,
+} from "../model/check-report.ts";
+import type { Notice } from "../model/finding.ts";
+import { formatPosition, slowestMs } from "../model/format.ts";
+import {
+  conclusionOf,
+  describePass,
+  markPass,
+  overallOutcome,
+  summarizePass,
+} from "./conclusion.ts";
+import { routeLines } from "./route-text.ts";
+import { describeSilencing } from "./silenced.ts";
+import { stateTable } from "./state-table.ts";
+import type { Style } from "./style.ts";
+import { shortText, visibleText } from "./visible-text.ts";
+
+/** Joins lines into a section of a terminal report. Without lines, there is no section. */
+export const toSection = (lines: readonly string[]) =>
+  lines.length === 0 ? [] : [lines.join("\n")];
+
+/** Renders the routes of a report's clusters, and what each cluster survives. */
+export function clusterSection(
+  { routes = [], survivals = [] }: CheckReport,
+  style: Style,
+  showsAdvice = true,
+): readonly string[] {
+  return toSection([
+    ...routes.flatMap((route) => routeLines(route, style, showsAdvice)),
+    ...survivals.flatMap((survival) => survivalLines(survival, style)),
+  ]);
+}
+
+function survivalLines({ subject, answers }: Survival, style: Style): readonly string[] {
+  const rows = answers.map(({ question, holds, isUnknown, detail }, index) => [
+    holds ? style.good("✓") : isUnknown ? style.warn("?") : style.bad("✗"),
+    `a ${question}`,
+    !holds && detail === answers[index - 1]?.detail ? "the same" : visibleText(detail),
+  ]);
+  return [
+    style.wrap(`Does ${visibleText(subject)} survive …`),
+    ...formatTable([], rows).map((row) => style.wrap(`  ${row}`, "✓  a failover  ".length)),
+  ];
+}
+
+export function noticeLines(notices: readonly Notice[], style: Style): readonly string[] {
+  return notices.map(({ message, position }) => {
+    const location = position === undefined ? "" : `${visibleText(formatPosition(position))}: `;
+    return style.dim(style.wrap(`${location}not checked: ${visibleText(message)}`));
+  });
+}
+
+export function silencingSection(reports: readonly CheckReport[], style: Style): readonly string[] {
+  return toSection(
+    describeSilencing(reports).map((line) => style.dim(style.wrap(visibleText(line)))),
+  );
+}
+
+/** Renders something that could not be done. `location` comes before the problem's text. */
+export function problemLine(
+  problem: string,
+  { isUnjudged }: CheckReport,
+  style: Style,
+  location = "",
+): string {
+  const label = isUnjudged === true ? "Not judged" : "Could not run";
+  return style.wrap(style.bad(`${label}: ${location}${visibleText(problem)}`));
+}
+
+/** Returns the problems that a report's conclusion does not show. */
+export const listOtherProblems = (report: CheckReport) =>
+  report.problems.slice(outcomeOf(report) === "broken" ? 0 : 1);
+
+export function truthTableLines(
+  table: TruthTable,
+  { contract }: CheckReport,
+  style: Style,
+  hidesZeroTimes = false,
+): readonly string[] {
+  const { head, rows } = stateTable(table, contract);
+  const showsTime = !hidesZeroTimes || rows.some(({ runs }) => slowestMs(runs) > 0);
+  const cells = rows.map(({ isBroken, state, verdict, others }) => [
+    isBroken ? style.bad("✗") : style.good("✓"),
+    state,
+    isBroken ? style.bad(verdict) : verdict,
+    ...(showsTime ? others : others.slice(0, -1)),
+  ]);
+  const [first = "", ...rest] = formatTable(["", ...head], cells);
+  const outputColumn = Math.max(...[first, ...rest].map(displayWidth)) + 2;
+  const rowLines = rows.flatMap(({ state, runs }, index) => {
+    const line = rest[index] ?? "";
+    const output = shortText((runs.find((run) => run.output !== "")?.output ?? "").trim(), 60);
+    if (output === "") return line;
+    if (outputColumn + displayWidth(output) <= style.width)
+      return line + " ".repeat(outputColumn - displayWidth(line)) + style.dim(output);
+    // Output that does not fit gets its own line, unless it only repeats the state.
+    return output.includes(`"${state}"`) ? line : [line, `     ${style.dim(output)}`];
+  });
+  const mixedVerdictLines = table.rows
+    .filter(({ verdict }) => verdict === "mixed")
+    .map(({ state, runs }) => {
+      const outcomes = runs.map(({ variant, outcome }) => `${visibleText(variant)}: ${outcome}`);
+      return `  ${state}: ${outcomes.join(", ")}`;
+    });
+  return [
+    style.wrap(`${visibleText(table.probe)}, as ${table.role}`),
+    style.dim(first),
+    ...rowLines,
+    ...mixedVerdictLines.map((line) => style.wrap(line)),
+  ];
+}
+
+export function renderEnding(remarks: readonly string[], verdict: string, style: Style): string {
+  return style.wrap([...remarks, ...(remarks.length > 0 ? [""] : []), verdict].join("\n"));
+}
+
+export function conclusionLine(report: CheckReport, style: Style): string {
+  const conclusion = conclusionOf(report);
+  if (isSkipped(report)) return style.dim(`– ${conclusion}`);
+  return outcomeOf(report) === "holds"
+    ? markPass(summarizePass(report), [report], style)
+    : style.bad(`✗ ${conclusion}`);
+}
+
+export function renderSummary(reports: readonly CheckReport[], style: Style): string {
+  if (overallOutcome(reports) === "holds") {
+    const line = `${describePass(reports)}: ${pluralize(reports.length, "target")} checked.`;
+    return markPass(line, reports, style);
+  }
+  const verdicts = { broken: "failed", "could-not-run": "could not be checked" };
+  const clauses = Object.entries(verdicts).flatMap(([outcome, verdict]) => {
+    const { length } = reports.filter((report) => outcomeOf(report) === outcome);
+    return length > 0 ? [`${length} of ${pluralize(reports.length, "target")} ${verdict}`] : [];
+  });
+  return style.bad(`✗ ${clauses.join(", and ")}.`);
+}
+
+export function unrelatedSection(reports: readonly CheckReport[], style: Style): readonly string[] {
+  const { length } = reports.filter(({ isUnrelated }) => isUnrelated === true);
+  const verb = length === 1 ? "has" : "have";
+  return length === 0
+    ? []
+    : [style.dim(`${pluralize(length, "file")} ${verb} nothing to do with lnd`)];
+}
