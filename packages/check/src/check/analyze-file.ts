@@ -1,4 +1,5 @@
 import { detectFileKind, readsYaml } from "../formats/file-kinds.ts";
+import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import { assertSizeLimit, maxPlainChars } from "../model/files/source-limit.ts";
 import type { SourceText } from "../model/files/source-text.ts";
@@ -7,6 +8,7 @@ import { type Analysis, analyzeDeployment } from "../results/analyze-deployment.
 import { toFinding } from "../rules/to-finding.ts";
 import { embedsScript, lintEmbeddedFiles } from "./lint-embedded.ts";
 import type { FileResults, LintedFile, LintFileSettings } from "./linted-file.ts";
+import { listHealthFlags, listSkippedProbes } from "./skipped-probes.ts";
 
 /** The results for a file, before its rule violations are formatted as findings. */
 export interface AnalyzedFile extends Analysis, FileResults {
@@ -29,13 +31,16 @@ export async function analyzeFile(
     settings.role !== undefined &&
     (kind.name === "script" || (readsYaml(kind) && embedsScript(source)));
   const outer = await analyzeDeployment(kind.read(source, settings), settings);
-  const analyzed = { kind: kind.name, ...outer, ...(hasRole && { hasRole }) };
+  const ownNotices = [...outer.notices, ...listHealthFlags(source)];
+  const analyzed = { kind: kind.name, ...outer, notices: ownNotices, ...(hasRole && { hasRole }) };
   if (!readsYaml(kind)) return { ...analyzed, embedded: [] };
   const { findings, notices, judged } = await lintEmbeddedFiles(source, outer);
+  const hasProbes = !(kind.name in proxyFormats) && kind.name !== "kustomization";
+  const skipped = hasProbes ? listSkippedProbes(source, outer.facts.deployment) : [];
   return {
     ...analyzed,
     embedded: findings,
-    notices: [...outer.notices, ...notices],
+    notices: [...ownNotices, ...notices, ...skipped],
     judged: outer.judged + judged,
   };
 }

@@ -32,6 +32,7 @@ import { emptyResult, type RunResults } from "./run-results.ts";
 import { readIgnoreComments } from "./silence/ignore-comments.ts";
 import { silenceFindings } from "./silence/silence-findings.ts";
 import type { DraftReport } from "./silence/silencer.ts";
+import { listSkippedProbes } from "./skipped-probes.ts";
 import { withEvidence } from "./with-evidence.ts";
 import { withFixes } from "./with-fixes.ts";
 
@@ -114,9 +115,11 @@ async function createReport(
     const problems = [describeSourceError(error)];
     // Folders usually contain files in unsupported formats. Only report those that concern lnd.
     const isRelevant = source.isInFolder === true ? mayDeployLnd(source, settings) : isAboutLnd;
-    return kind === undefined && !isRelevant
-      ? { ...emptyReport, isUnrelated: true }
-      : { ...emptyReport, problems };
+    if (kind !== undefined || isRelevant) return { ...emptyReport, problems };
+    const skipped = /\.(?:ya?ml|json)$/.test(source.file) ? listSkippedProbes(source) : [];
+    return skipped.length > 0
+      ? { ...emptyReport, notices: skipped, isEmpty: true }
+      : { ...emptyReport, isUnrelated: true };
   }
   const notices =
     role === undefined || analyzed.hasRole ? analyzed.notices : [...analyzed.notices, roleNotice];
@@ -161,6 +164,7 @@ function toLintSettings(settings: CheckSettings) {
   return {
     contract,
     isContractRequired: settings.contract !== undefined || role !== undefined,
+    isContractNamed: settings.contract !== undefined,
     kind,
     role,
     timeoutMs,

@@ -193,9 +193,11 @@ function skipEmptyFiles(
     if (!(report.isEmpty || isOptional) || report.target === "-") return report;
     const { problems, isUnjudged: _isUnjudged, ...rest } = report;
     const notices = [
-      ...report.notices.map(({ message, position }) => ({
+      ...report.notices.map(({ message, position, rule }) => ({
         message,
         ...(position && { position }),
+        // A probe that was skipped still keeps `--strict` from passing.
+        ...(rule === "PROBE020" && !isScript && { rule }),
       })),
       ...problems.map((message) => ({ message })),
     ];

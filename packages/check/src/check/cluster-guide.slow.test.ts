@@ -28,7 +28,7 @@ const createFiles = (shared: string, first = "") => ({
   "haproxy.cfg": generateHaproxy({ ...generateDefaults, nodes }),
 });
 
-test("the hosts' files pass --strict together with fence.sql, and get no finding", async (t) => {
+test("the hosts' files pass --strict together with the fence's SQL, and get no finding", async (t) => {
   const [unit, env] = [read("examples/cluster/lnd.service"), read("examples/cluster/watchdog.env")];
   const folder = await writeFolder(t, {
     ...createFiles(conf),
@@ -37,12 +37,14 @@ test("the hosts' files pass --strict together with fence.sql, and get no finding
     "lnd-1/watchdog.env": env,
     "lnd-2/watchdog.env": applyTextEdits(env, [["ID=lnd-1", "ID=lnd-2"]]),
     "fence.sql": read("examples/cluster/fence.sql"),
+    "nodes.sql": "SELECT lnd_fence.add_node('lnd_1');\nSELECT lnd_fence.add_node('lnd_2');\n",
   });
   const paths = ["lnd-1", "lnd-2", "haproxy.cfg"];
   for (const [names, isStrict, outcome] of [
     [paths, false, "holds"],
     [paths, true, "could-not-run"],
-    [[...paths, "fence.sql"], true, "holds"],
+    [[...paths, "fence.sql"], true, "could-not-run"],
+    [[...paths, "nodes.sql", "fence.sql"], true, "holds"],
     [["fence.sql"], false, "could-not-run"],
   ] as const) {
     const reports = await checkPaths(

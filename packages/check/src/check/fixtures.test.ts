@@ -32,8 +32,9 @@ for (const { id, description, kind, source, role, problems, containers, notices 
   test(`${id} is read as ${kind}: ${description}`, () => {
     assert.equal(detectFileKind(source).name, kind);
     assert.ok(containers.flatMap(({ probes }) => probes).some((probe) => probe.role === role));
+    // A fixture has a probe, but not its node's configuration.
     assert.deepEqual(
-      notices.filter(({ message }) => !message.includes("entrypoint")),
+      notices.filter(({ rule }) => rule !== "ROUTE003"),
       [],
     );
     for (const { position } of problems) assert.equal(position?.file, source.file);

@@ -9,7 +9,13 @@ import { mentionsLnd } from "../model/files/mentions-lnd.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import { SourcePositions } from "../model/files/source-positions.ts";
 import type { SourceText } from "../model/files/source-text.ts";
-import type { Edit, Finding, Notice, Position } from "../model/finding.ts";
+import {
+  type Edit,
+  type Finding,
+  type Notice,
+  type Position,
+  startsWithin,
+} from "../model/finding.ts";
 import { type Analysis, analyzeDeployment } from "../results/analyze-deployment.ts";
 import { ruleTable } from "../rules/rule-table.ts";
 import { toFinding } from "../rules/to-finding.ts";
@@ -50,6 +56,11 @@ export async function lintEmbeddedFiles(
     };
     const linted = await lintEmbedded(inner, embeddedSettings, deployment);
     if (linted === undefined) continue;
+    const isSilent = linted.judged + linted.notices.length === 0;
+    if (isSilent && probeName.test(file.name) && !isRunByProbe(range, deployment)) {
+      const message = `${file.name}, because no probe in this file runs it: check it with --role`;
+      notices.push({ message, position: range });
+    }
     const redacted = file.isSecret ? hideSecretContent(linted, file.name) : linted;
     const found = toOuterFile(file, inner, redacted);
     findings.push(...found.findings);
@@ -64,11 +75,13 @@ export async function lintEmbeddedFiles(
   return { findings, notices, judged };
 }
 
-function startsWithin({ file, line, column }: Position, range: Position): boolean {
-  const isAfterStart = line > range.line || (line === range.line && column >= range.column);
-  const isBeforeEnd = line < range.endLine || (line === range.endLine && column < range.endColumn);
-  return file === range.file && isAfterStart && isBeforeEnd;
-}
+/** Matches the names that scripts for probes usually have. */
+const probeName = /probe|read(?:y|iness)|live|health/i;
+
+const isRunByProbe = (range: Position, { containers }: Deployment) =>
+  containers
+    .flatMap(({ probes }) => probes)
+    .some(({ script }) => script && startsWithin(script.text.position([0, 0]), range));
 
 /** Returns whether a YAML file holds a script about lnd. */
 export const embedsScript = (source: SourceText) =>

@@ -18,6 +18,8 @@ export interface LintSettings {
   readonly contract: CheckContract;
   /** Whether the user asked for the contract, so that any breach of it is an error. Default: false. */
   readonly isContractRequired?: boolean | undefined;
+  /** @internal Whether the user named the contract itself, and not only a probe or its role. Default: false. */
+  readonly isContractNamed?: boolean | undefined;
   /** The shell that provides `/bin/sh` where the probe runs. Default: the image's shell. */
   readonly shell?: Shell | undefined;
   /**

@@ -61,3 +61,9 @@ export function isSameFinding(a: Finding, b: Finding): boolean {
 export function isSamePosition(a: Position | undefined, b: Position | undefined): boolean {
   return a?.file === b?.file && a?.line === b?.line && a?.column === b?.column;
 }
+
+export function startsWithin({ file, line, column }: Position, range: Position): boolean {
+  const isAfterStart = line > range.line || (line === range.line && column >= range.column);
+  const isBeforeEnd = line < range.endLine || (line === range.endLine && column < range.endColumn);
+  return file === range.file && isAfterStart && isBeforeEnd;
+}

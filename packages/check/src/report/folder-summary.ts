@@ -6,6 +6,9 @@ import type { ReportContext } from "./report-format.ts";
 import { listSilenced } from "./silenced.ts";
 import type { Style } from "./style.ts";
 
+export const isSkippedScript = (report: CheckReport) =>
+  isSkipped(report) && report.isEmpty === true && report.evidence?.kind === "script";
+
 export function summarizeFolder(
   reports: readonly CheckReport[],
   findings: readonly Finding[],
@@ -21,9 +24,7 @@ export function summarizeFolder(
     findings.filter(({ severity }) => severity === name).length;
   const inconclusiveCount = sum((report) => Number(outcomeOf(report) === "could-not-run"));
   const judgedCount = checked.length - inconclusiveCount;
-  const skippedScripts = reports.filter(
-    (report) => isSkipped(report) && report.isEmpty && report.evidence?.kind === "script",
-  ).length;
+  const skippedScripts = reports.filter(isSkippedScript).length;
   const skippedFiles = reports.length - checked.length - skippedScripts;
   const evidence = formatCounts([
     [sum(({ probes }) => probes.length), "probe"],

@@ -25,6 +25,15 @@ import { shortText, visibleText } from "./visible-text.ts";
 export const toSection = (lines: readonly string[]) =>
   lines.length === 0 ? [] : [lines.join("\n")];
 
+const maxListed = 3;
+
+/** Lists the first items and counts the rest, as in `a, b, c and 2 more places`. */
+export function formatFirst(items: readonly string[], noun: string): string {
+  const shown = items.slice(0, maxListed).join(", ");
+  const omitted = items.length - maxListed;
+  return omitted > 0 ? `${shown} and ${pluralize(omitted, `more ${noun}`)}` : shown;
+}
+
 /** Renders the routes of a report's clusters, and what each cluster survives. */
 export function clusterSection(
   { routes = [], survivals = [] }: CheckReport,

@@ -1,16 +1,14 @@
-import { pluralize } from "@leaderlab/options";
 import type { CheckReport } from "../model/check-report.ts";
 import { type Finding, isSameFinding } from "../model/finding.ts";
 import { type Effect, listEffects } from "./effects.ts";
 import { compareSeverity, findingHeadline, locateFinding, renderFinding } from "./finding-text.ts";
 import { groupBy } from "./group-by.ts";
 import type { ReportContext } from "./report-format.ts";
-import { toSection } from "./sections.ts";
+import { formatFirst, toSection } from "./sections.ts";
 import type { Style } from "./style.ts";
 import { visibleText } from "./visible-text.ts";
 
 const maxEffects = 2;
-const maxOtherLocations = 3;
 
 /** Returns the findings of several reports, errors first and without duplicates. */
 export function collectFindings(reports: readonly CheckReport[]): readonly Finding[] {
@@ -39,7 +37,9 @@ export function renderMistakes(
     const repeats = others.filter(({ message }) => message === first.message);
     const ownEffects = effects.filter(({ cause }) => cause && isDuplicate(cause, first));
     const details = [
-      ...(repeats.length > 0 ? [`also at ${listLocations(repeats)}`] : []),
+      ...(repeats.length > 0
+        ? [`also at ${formatFirst(repeats.map(locateFinding), "place")}`]
+        : []),
       ...(ownEffects.length > 0 ? [`${style.bold("effect:")} ${joinEffects(ownEffects)}`] : []),
     ];
     const variants = others.filter((other) => !repeats.includes(other));
@@ -56,12 +56,6 @@ export function renderMistakes(
     style.wrap(`Also seen in ${visibleText(subject)}: ${joinEffects(items)}`),
   );
   return [...sections, ...toSection(lines)];
-}
-
-function listLocations(findings: readonly Finding[]): string {
-  const shown = findings.slice(0, maxOtherLocations).map(locateFinding).join(", ");
-  const omitted = findings.length - maxOtherLocations;
-  return omitted > 0 ? `${shown} and ${pluralize(omitted, "more place")}` : shown;
 }
 
 function joinEffects(effects: readonly Effect[]): string {

@@ -6,16 +6,17 @@ import {
   isSkipped,
   outcomeOf,
 } from "../model/check-report.ts";
-import type { Finding } from "../model/finding.ts";
+import type { Finding, Notice } from "../model/finding.ts";
 import { conclusionOf, hasConcerns, overallOutcome, summarizePass } from "./conclusion.ts";
 import { describeCoverage, describeOverlap } from "./coverage.ts";
 import { isSummarized, summaryLines } from "./finding-text.ts";
-import { summarizeFolder } from "./folder-summary.ts";
+import { isSkippedScript, summarizeFolder } from "./folder-summary.ts";
 import type { ReportContext } from "./report-format.ts";
 import { scenarioTables } from "./scenario-tables.ts";
 import {
   clusterSection,
   conclusionLine,
+  formatFirst,
   listOtherProblems,
   noticeLines,
   problemLine,
@@ -79,7 +80,7 @@ export function renderShortReport(
       ),
     ),
     ...silencingSection(reports, style),
-    ...(isConcise ? renderNotices(checked, isFocused, style) : []),
+    ...(isConcise ? renderNotices(reports, isFocused, style) : []),
     ...checked.flatMap((report) => renderProblems(report, isFolder, checked.length > 1, style)),
     renderEnding(remarks, verdict, style),
   ];
@@ -136,8 +137,7 @@ function renderNotices(
   isFocused: boolean,
   style: Style,
 ): readonly string[] {
-  const notices = reports
-    .flatMap((report) => report.notices)
+  const notices = [...reports.flatMap(listNotices), ...describeSkippedScripts(reports)]
     .filter(({ isUnjudged }) => !isFocused || isUnjudged === true)
     .toSorted((a, b) => Number(b.rule !== undefined) - Number(a.rule !== undefined));
   const lines = [...new Set(noticeLines(notices, style))];
@@ -146,6 +146,21 @@ function renderNotices(
     ...lines.slice(0, maxNotices),
     ...(omitted > 0 ? [style.dim(`… and ${pluralize(omitted, "more part")} not checked`)] : []),
   ]);
+}
+
+/** Of a file that was parsed and then skipped, only what may be a probe is worth a line. */
+function listNotices(report: CheckReport): readonly Notice[] {
+  const { notices, evidence, isUnrelated } = report;
+  if (isUnrelated === true) return [];
+  return isSkipped(report) && evidence !== undefined
+    ? notices.filter(({ rule }) => rule !== undefined)
+    : notices;
+}
+
+function describeSkippedScripts(reports: readonly CheckReport[]): readonly Notice[] {
+  const scripts = reports.filter(isSkippedScript).map(formatTarget);
+  const message = `${formatFirst(scripts, "script")}: if a script is a probe, pass it with --role`;
+  return scripts.length === 0 ? [] : [{ message }];
 }
 
 function renderProblems(

@@ -1,5 +1,4 @@
 import { establishFacts, type Facts } from "../facts/establish-facts.ts";
-import { findHandover } from "../facts/route/handover-fence.ts";
 import { findClusterGuard } from "../model/cluster/cluster-guard.ts";
 import type { DeclaredNode } from "../model/deployment/declared-node.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
@@ -12,6 +11,7 @@ import type { Violation } from "../rules/rule.ts";
 import { runRules } from "../rules/run-rules.ts";
 import { isUnjudged, toUnjudged } from "../rules/to-finding.ts";
 import { describeClusters } from "./cluster-results.ts";
+import { listUnverifiedFences } from "./fence-results.ts";
 import { describePools } from "./pool-results.ts";
 import { describeProbes } from "./probe-tables.ts";
 import { describeRoutes } from "./route-results.ts";
@@ -82,19 +82,6 @@ function isJudgedNode({ isFile, entries, effective }: DeclaredNode): boolean {
   return isFile === true
     ? entries.length > 0
     : enablesElection(entries) || effective?.election === "no";
-}
-
-/** Returns a notice for each handover whose fence the files neither show nor rule out. */
-function listUnverifiedFences({ routes, deployment, settings }: Facts): readonly Notice[] {
-  if (settings.fence !== undefined) return [];
-  return routes.flatMap(({ group }): readonly Notice[] => {
-    const handover = findHandover(group.nodes, deployment.infrastructure, undefined);
-    if (handover === undefined || handover.whyUnfenced !== undefined) return [];
-    const { position } = handover;
-    const message =
-      "the fence, without which the watchdog's handover can close a channel: check fence.sql together with these files";
-    return [{ message, rule: "ROUTE008", ...(position && { position }) }];
-  });
 }
 
 /**

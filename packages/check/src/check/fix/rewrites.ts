@@ -2,7 +2,8 @@ import { findQueriedNode } from "../../facts/probes/advised-commands.ts";
 import type { CalledCommand } from "../../facts/probes/called-command.ts";
 import { buildCorrectCheck, findExtraField } from "../../facts/probes/correct-check.ts";
 import { findListeningPorts, withListeningPorts } from "../../facts/probes/find-listening-ports.ts";
-import { ProbeResults, precedesUnlock } from "../../facts/probes/probe-results.ts";
+import { ProbeResults } from "../../facts/probes/probe-results.ts";
+import { listWalletStates } from "../../facts/probes/wallet-commands.ts";
 import { resolveDeployment } from "../../harness/launch/resolve-deployment.ts";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import { isLocalHost } from "../../harness/scripts/target-host.ts";
@@ -105,7 +106,7 @@ function replaceLoopConditions(probe: ProbeResults, check: string): readonly (Ed
   return (probe.block?.items ?? []).flatMap((item) => {
     if (item.kind !== "loop" || !queriesLnd(probe, item.condition)) return [];
     // Before the script unlocks the wallet, waiting for a serving node would never end.
-    if (precedesUnlock(script.text.text, item.range)) return [];
+    if (listWalletStates(script.text.text, item.range).length > 0) return [];
     if (findExtraField(script.text.text.slice(...item.condition.range)) !== undefined) return [];
     const range = getRange(item.condition);
     return range === undefined

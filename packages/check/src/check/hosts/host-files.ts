@@ -125,7 +125,10 @@ export function findUnit(
     // The configuration may be in another folder, or be renamed when it is installed.
     return listNearest(unit, sameName.length > 0 ? sameName : confs).includes(conf);
   };
-  const nearest = listNearest(conf, units).filter(mayUseConf);
+  const candidates = listNearest(conf, units).filter(mayUseConf);
+  // A Compose file finds its lnd.conf by itself, so it does not make the choice of a unit ambiguous.
+  const systemdUnits = candidates.filter(({ node }) => node.isUnit === true);
+  const nearest = systemdUnits.length > 0 ? systemdUnits : candidates;
   const commandFiles = new Set(nearest.map(({ node }) => node.launch?.position.file));
   return commandFiles.size === 1 ? nearest : [];
 }

@@ -13,6 +13,7 @@ import { loadPaths } from "./load-paths.ts";
 import type { HelmOptions } from "./render-job.ts";
 import type { LoadedSources } from "./render-sources.ts";
 import { createSiblingLister, createSiblingReader } from "./sibling-reader.ts";
+import { isEnvFile, isFenceSql, NamedEnvFiles } from "./support-files.ts";
 import { traceValues } from "./trace-values.ts";
 
 /** Options for `checkPaths`. The clock and the random source default to the real ones. */
@@ -58,10 +59,14 @@ export async function checkLoaded(
     folders,
     onRefused: (message: string) => void fileBySymlinkError.set(message, file),
   });
+  const namedEnvFiles = settings.kind === undefined ? sources.filter(isEnvFile) : [];
+  const envFiles = new NamedEnvFiles(namedEnvFiles);
+  const createReader = (file: string) =>
+    envFiles.extend(createSiblingReader(file, getSymlinkPolicy(file)));
   const reports = await checkTogether(
-    sources,
+    sources.filter((source) => !namedEnvFiles.includes(source)),
     settings,
-    (file) => silencer.track(file, createSiblingReader(file, getSymlinkPolicy(file))),
+    (file) => silencer.track(file, createReader(file)),
     (file) => createSiblingLister(file, getSymlinkPolicy(file)),
   );
   for (const { message } of failures) fileBySymlinkError.delete(message);
@@ -70,6 +75,9 @@ export async function checkLoaded(
     const inputs = sources.find(({ file }) => file === report.target)?.renderedFrom;
     return inputs === undefined ? report : traceValues(report, inputs, helm);
   });
+  const sql = sources.filter(isFenceSql);
+  const results = finished.filter(({ target }) => !sql.some(({ file }) => file === target));
+  const unused = [...envFiles.listUnused(), ...(results.every(isSkipped) ? sql : [])];
   const named = sources.filter(({ isInFolder, renderedFrom }) => !isInFolder && !renderedFrom);
   return [
     ...[...failures, ...symlinkFailures].map(({ target, message }) => ({
@@ -78,7 +86,13 @@ export async function checkLoaded(
       problems: [message],
     })),
     ...skipped.map((target) => ({ ...empty, target, isUnrelated: true })),
-    ...referToCharts(finished, new Set(named.map(({ file }) => file))),
+    ...unused.map(({ file }) => ({
+      ...empty,
+      target: file,
+      isEmpty: true,
+      notices: [{ message: `${file}, because no checked deployment uses it` }],
+    })),
+    ...referToCharts(results, new Set(named.map(({ file }) => file))),
   ];
 }
 

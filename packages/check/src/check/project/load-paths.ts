@@ -13,6 +13,7 @@ import { dirname, relative } from "./host-path.ts";
 import { explainUnsafeLink, findRoot } from "./outward-links.ts";
 import type { LoadedSources, LoadFailure, RenderOptions } from "./render-sources.ts";
 import { renderSources } from "./render-sources.ts";
+import { isFenceSql } from "./support-files.ts";
 
 /** Matches symbolic links that may be part of a deployment. Others, such as a virtualenv's, are ignored. */
 const deploymentNamePattern = /\.(?:ya?ml|conf|cfg)$|(?:^|[/\\])lnd[^/\\]*$/i;
@@ -58,7 +59,7 @@ export async function loadPaths(
           if (isFolder) blank.push(file);
           // An empty file that was passed by name is usually the output of a failed command.
           else fail(file, new Error(describeEmptyInput(file)));
-        } else if (file.endsWith(".sql") && mayConcernFence(source.text))
+        } else if (isFenceSql(source))
           // SQL gets no verdict of its own, so it is optional even if it was passed by name.
           sources.set(file, { ...source, isInFolder: true, depth });
         else if (!isFolder) sources.set(file, source);

@@ -1,9 +1,11 @@
 import { findProbedNode } from "../../harness/launch/resolve-deployment.ts";
+import { lndPorts } from "../../harness/scripts/lnd-addresses.ts";
 import { isLocalHost } from "../../harness/scripts/target-host.ts";
 import type { CheckContract } from "../../model/check-report.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import type { ParsedContainer } from "../../model/deployment/parsed-probe.ts";
+import { formatAction } from "../../model/format.ts";
 import { fitTimeout } from "./command-timeout.ts";
 import { buildQuery, chooseCondition, findExtraField } from "./correct-check.ts";
 import { type LncliVerb, listLncliFlags } from "./lncli-flags.ts";
@@ -52,9 +54,30 @@ function buildAdvisedQuery(
   // Reuse the probe's client, unless the image lacks it.
   const probeQuery =
     probe?.missingPrograms.length === 0 ? buildQuery(probe, node, verb) : undefined;
-  const isLocal = probe?.hosts.every(isLocalHost) ?? true;
+  const isLocal = probe === undefined || probe.hosts.every(isLocalHost);
   const query =
-    probeQuery ?? ["lncli", ...(isLocal ? listLncliFlags(node, verb) : []), verb].join(" ");
+    probeQuery ??
+    ["lncli", ...(isLocal ? listLncliFlags(node, verb) : listRemoteFlags(probe, verb)), verb].join(
+      " ",
+    );
   const lineContinuation = /\s*\\\r?\n\s*/g;
   return fitTimeout(query.replace(lineContinuation, " "), node, probe);
+}
+
+/** Matches 10009 and the usual gRPC ports of further nodes, such as 10010 and 11009. */
+const rpcPort = /(?<=[:/ =])(?:1001\d|1\d009)\b/;
+
+/** Lists the flags with which lncli reaches the one other host that a probe names. */
+function listRemoteFlags({ hosts, parsed }: ProbeResults, verb: LncliVerb): readonly string[] {
+  const [host = "", ...others] = hosts;
+  const { action } = parsed.probe;
+  const text = parsed.script?.text.text ?? formatAction(action);
+  // A host that the text does not spell out is only a guess.
+  if (others.length > 0 || !/^[\w.-]+$/.test(host) || !text.includes(host)) return [];
+  const port = rpcPort.exec(text)?.[0] ?? lndPorts.rpc;
+  return [
+    `--rpcserver=${host}:${port}`,
+    "--tlscertpath=<tlscertpath>",
+    ...(verb === "getinfo" ? ["--macaroonpath=<macaroonpath>"] : []),
+  ];
 }

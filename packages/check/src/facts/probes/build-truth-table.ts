@@ -2,6 +2,7 @@ import { getsTraffic } from "@leaderlab/lnd-timing";
 import type { HeldState, ProbeRun, TruthTable } from "../../model/check-report.ts";
 import { getExpectedResults } from "../../model/deployment/expectations.ts";
 import { combineRuns } from "../../model/format.ts";
+import { mayPassEarly } from "./early-states.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
 const maxOutputLength = 1000;
@@ -13,17 +14,16 @@ export function buildTruthTable(probe: ProbeResults): TruthTable | undefined {
   if (script?.isDaemon || probe.startsLnd || wait?.waitsForFiles || wait?.isDetached)
     return undefined;
   const expectations = getExpectedResults(role, probe.settings.contract);
-  // getinfo answers shortly before lnd serves, which PROBE010 reports as a warning.
-  const mayPassEarly =
+  const isExcused =
     script !== undefined &&
-    probe.findStateQuery() === undefined &&
+    mayPassEarly(probe) &&
     probe.gatesOnLeader &&
     probe.settings.contract !== "leader";
   const rows = expectations.map(({ state, expected: contractExpectation }) => {
     // A script that unlocks the wallet may accept any of a leader's states.
     const acceptsEither = probe.unlocksWallet
       ? getsTraffic(state, "leader")
-      : mayPassEarly && state === "RPC_ACTIVE";
+      : isExcused && state === "RPC_ACTIVE";
     const expected = acceptsEither ? "either" : contractExpectation;
     const runs = ([2, 1] as const).flatMap((spaces) => toProbeRun(probe, state, spaces) ?? []);
     return { state, expected, runs, verdict: combineRuns(runs) };

@@ -39,12 +39,16 @@ export const findExtraField = (script = "") => extraField.exec(script)?.[0];
 /** Returns the condition to recommend for a wait or readiness probe, without weakening the original. */
 export function chooseCondition(contract: CheckContract, probe?: ProbeResults): Condition {
   if (probe === undefined) return contractConditions[contract];
-  const accepted = leaderStates.filter(
-    (state) => state === "SERVER_ACTIVE" || probe.verdict(state) === "yes",
-  );
   // Waiting for a wallet that the script has yet to open would never end.
-  if (probe.precedesUnlock && (accepted.includes("LOCKED") || accepted.includes("NON_EXISTING")))
+  if (probe.walletStates.length > 0) {
+    const accepted = leaderStates.filter(
+      (state) =>
+        state === "SERVER_ACTIVE" ||
+        probe.walletStates.includes(state) ||
+        probe.verdict(state) === "yes",
+    );
     return { verb: "state", filter: grepForStates(accepted) };
+  }
   if (probe.script?.text.includes("synced_to_chain") && probe.verdict("syncing") !== "yes")
     return contractConditions.synced;
   // A script that starts lnd uses it next, so it needs a serving node under any contract.
@@ -143,7 +147,7 @@ function buildHttpQuery(
   const href = findUrl(args)?.href;
   if (href === undefined || !/^[\w:/.-]+$/.test(href)) return undefined;
   const url = new URL(href.replace(/\/$/, ""));
-  if (probe.verdict("SERVER_ACTIVE") === "no") {
+  if (probe.verdict("SERVER_ACTIVE") !== "yes") {
     url.protocol = node !== undefined && isEnabled(node, "no-rest-tls") ? "http" : "https";
     if (probe.missedPort !== undefined)
       url.port = `${probe.parsed.listening?.REST?.[0] ?? url.port}`;

@@ -7,12 +7,19 @@ export const startingStates: readonly HeldState[] = statesWithTraffic("leader").
   (state) => !getsTraffic(state, "serving"),
 );
 
+/**
+ * Returns whether a probe is excused for passing in RPC_ACTIVE, because it does not query the state
+ * and so cannot tell it from SERVER_ACTIVE. A contract that the user named excuses no probe.
+ */
+export const mayPassEarly = (probe: ProbeResults) =>
+  probe.settings.isContractNamed !== true && probe.findStateQuery() === undefined;
+
 /** Lists the states before SERVER_ACTIVE in which an otherwise correct leader check passes. */
 export function listEarlyStates(probe: ProbeResults): readonly HeldState[] {
   const needsServing =
     probe.gatesOnLeader && probe.settings.contract !== "leader" && !probe.unlocksWallet;
   const findsLeader =
     probe.verdict("WAITING_TO_START") !== "yes" && probe.verdict("SERVER_ACTIVE") === "yes";
-  if (!needsServing || !findsLeader || probe.findStateQuery() === undefined) return [];
+  if (!needsServing || !findsLeader || mayPassEarly(probe)) return [];
   return startingStates.filter((state) => probe.verdict(state) === "yes");
 }

@@ -1,3 +1,4 @@
+import { scriptStartsLnd } from "../../harness/launch/starts-lnd.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import { isIpAddress } from "../../model/deployment/host.ts";
@@ -18,7 +19,6 @@ const toolImages =
 /** Matches a server program such as `socat`, but not a file such as `nginx.conf`. Also matches `nc -l`. */
 const serverCommand =
   /\b(?:socat|httpd|nginx|haproxy|envoy|caddy|stunnel|ssh|iptables|nft|python3?|node|litd|supervisord|leaderlab|port-forward)\b(?<![.=-]\w+)(?![.=-])|\b(?:nc|ncat|netcat)\b[^\n|;&]* --?\w*l/;
-const lndCommand = /(?:^|[\s/])lnd(?: +-|\s*$)/m;
 /** The default ports of lnd's Prometheus exporter and watchtower, and of a Tor in its container. */
 const otherDefaultPorts = [8989, 9911, 9050, 9051];
 
@@ -53,7 +53,7 @@ export function findListeningPorts(
     // With no command, or only flags, the image's entrypoint decides what runs.
     const usesEntrypoint = /^(?:-|$)/.test(text);
     const isUnknownProgram = isPartial || !toolImages.test(image) || usesEntrypoint;
-    return isUnknownProgram || lndCommand.test(text);
+    return isUnknownProgram || scriptStartsLnd(text.replace(/^\S*sh -\w*c /, ""));
   };
   if (!neighbors.some(({ subject }) => subject === container) || neighbors.some(mayListen))
     return undefined;

@@ -1,17 +1,18 @@
 import { toNodeFlags } from "../../harness/lab/node-flags.ts";
 import { getSharedNodePool } from "../../harness/lab/node-pool.ts";
+import { scriptStartsLnd } from "../../harness/launch/starts-lnd.ts";
 import {
   type NetworkOutcome,
   runNetworkProbeInAllStates,
 } from "../../harness/run/network-probe.ts";
 import { scriptMentionsLnd } from "../../harness/scripts/lnd-addresses.ts";
+import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
 import type { ProbeVerdict } from "../../harness/scripts/script-verdict.ts";
 import { findTargetHost, isLocalHost } from "../../harness/scripts/target-host.ts";
 import { type EvaluatedWait, evaluateWaits } from "../../harness/scripts/waits/evaluate-waits.ts";
 import { findWaits } from "../../harness/scripts/waits/find-waits.ts";
 import { ScriptOutline } from "../../harness/scripts/waits/script-outline.ts";
-import { anyOf } from "../../model/any-of.ts";
 import { type HeldState, heldStates, lndStates } from "../../model/check-report.ts";
 import { mayConfigureTls } from "../../model/deployment/client-tls.ts";
 import { isWrongPort, type PortMismatch } from "../../model/deployment/listening-ports.ts";
@@ -19,10 +20,12 @@ import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
 import { explainUnreachable, type ParsedProbe } from "../../model/deployment/parsed-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import type { Position } from "../../model/finding.ts";
-import type { Block, Range } from "../../model/scripts/syntax.ts";
+import type { Block } from "../../model/scripts/syntax.ts";
 import { type CalledCommand, isLndQuery, listCalledCommands } from "./called-command.ts";
+import { findIgnoredStatus, type IgnoredStatus } from "./ignored-status.ts";
 import { findMissingPrograms, type MissingProgram } from "./missing-programs.ts";
 import { findOldJqStates } from "./old-jq.ts";
+import { listWalletStates, opensWallet, stripComments } from "./wallet-commands.ts";
 
 /** Returns a probe's environment. If it may configure CA certificates, `SSL_CERT_DIR` is added. */
 function getScriptEnv({ env, mayHaveTlsConfig, script, runInstructions = "" }: ParsedProbe) {
@@ -49,8 +52,11 @@ export class ProbeResults {
   missingPrograms: readonly MissingProgram[] = [];
   /** The states in which lnd prints nothing, and the probe passes only with jq 1.6. */
   oldJqStates: readonly HeldState[] = [];
-  /** Whether it is a wait after which the script unlocks or creates the wallet. */
-  readonly precedesUnlock: boolean;
+  /** What makes it pass although its query fails, such as `|| true`. */
+  ignoredStatus: IgnoredStatus | undefined;
+  /** The states from which the script goes on to unlock or create the wallet, once this wait has ended. */
+  readonly walletStates: readonly HeldState[] = [];
+  readonly startsLnd: boolean;
   readonly #source: string;
   readonly #outcomes: ReadonlyMap<HeldState, NetworkOutcome>;
 
@@ -69,7 +75,7 @@ export class ProbeResults {
     }
     const command = probe.action.kind === "exec" ? probe.action.command.join(" ") : "";
     this.#source = stripComments(script?.text.text ?? command);
-    this.precedesUnlock = wait !== undefined && precedesUnlock(script?.text.text ?? "", wait.range);
+    this.startsLnd = scriptStartsLnd(this.#source);
     this.wait = wait;
     this.parsed = parsed;
     this.isSingleNode = isSingleNode;
@@ -82,6 +88,9 @@ export class ProbeResults {
     this.#outcomes = new Map();
     this.script = results;
     this.commands = listCalledCommands(parsed, results);
+    const query = this.commands.find(({ name }) => lndClients.has(name));
+    const range = wait?.range ?? (probe.role === "waiter" ? query?.range : undefined);
+    if (range !== undefined) this.walletStates = listWalletStates(script?.text.text ?? "", range);
     const { syntaxError } = results;
     if (syntaxError === undefined) return;
     const { message, offset } = syntaxError;
@@ -127,6 +136,9 @@ export class ProbeResults {
     const results = new ProbeResults(parsed, settings, script, isSingleNode);
     results.missingPrograms = await findMissingPrograms(parsed, script, options);
     results.oldJqStates = await findOldJqStates(parsed, script);
+    results.ignoredStatus = await findIgnoredStatus(parsed, script, settings.contract, (text) =>
+      ScriptEvaluation.read(action.command, { ...options, text }),
+    );
     return results;
   }
 
@@ -158,6 +170,12 @@ export class ProbeResults {
         const waitOptions = { ...options, text: evaluation.text };
         part.missingPrograms = await findMissingPrograms(part.parsed, evaluation, waitOptions);
         part.oldJqStates = await findOldJqStates(parsed, evaluation);
+        part.ignoredStatus = await findIgnoredStatus(
+          part.parsed,
+          evaluation,
+          settings.contract,
+          read,
+        );
       }
       if (parts.length > 0 || (scope === "waits" && whole.syntaxError === undefined)) return parts;
     }
@@ -218,10 +236,6 @@ export class ProbeResults {
     return hasRetried && this.verdict("WAITING_TO_START") === "yes";
   }
 
-  get startsLnd(): boolean {
-    return lndDaemon.test(this.#source);
-  }
-
   get hosts(): readonly string[] {
     const { action } = this.parsed.probe;
     if (action.kind !== "exec") return [(action.kind === "http" && action.host) || "localhost"];
@@ -239,7 +253,7 @@ export class ProbeResults {
     const awaited = this.role === "waiter" ? this.passingStates() : [];
     if (awaited.length > 0 && awaited.every((state) => /LOCKED|NON_EXISTING/.test(state)))
       return true;
-    return walletCommand.test(this.#source);
+    return opensWallet(this.#source);
   }
 
   /** Whether the script watches lnd in a loop that is not meant to end. */
@@ -286,31 +300,6 @@ export class ProbeResults {
     // The last of several waits decides when a script continues.
     return this.role === "waiter" ? found.at(-1) : found[0];
   }
-}
-
-const commandStart = /(?:^|[;&|(]|\bthen )[ \t]*/.source;
-const optionalWrapper = /(?:(?:exec|nohup|sudo|gosu|su-exec)(?: +[-\w:$"]+){0,2} +)?/.source;
-const lndPath = /(?:[\w./-]*\/)?lnd/.source;
-const daemonArguments = /(?: +(?!--version|-V|--help|-h\b)[-&"$>\\]|[ \t]*$)/.source;
-/** Matches a command that starts lnd, such as `lnd --flag` or `exec gosu lnd lnd`, but not `lnd --help`. */
-const lndDaemon = new RegExp(commandStart + optionalWrapper + lndPath + daemonArguments, "m");
-/** Matches a command that unlocks or creates the wallet. */
-const walletCommand = anyOf(
-  [
-    // `lncli unlock` or `$CLI create`, unless it is only echoed
-    /(?:cli\S*|\$\S+) +(?:[^\n|;&]{0,200} )?(?:unlock|create|createwatchonly|changepassword)(?![\w-])(?<!echo [^\n|;]*)/,
-    // `lndinit init-wallet` or `/v1/unlockwallet`
-    /\binit-wallet\b|\b(?:unlock|init)wallet\b/,
-  ],
-  "i",
-);
-
-const stripComments = (text: string) => text.replace(/^[ \t]*#.*/gm, "");
-
-/** Returns whether a script first unlocks or creates the wallet after this part of it. */
-export function precedesUnlock(script: string, [, end]: Range): boolean {
-  const unlocks = (text: string) => walletCommand.test(stripComments(text));
-  return !unlocks(script.slice(0, end)) && unlocks(script.slice(end));
 }
 
 function findPortMissedByKubelet({ probe, listening }: ParsedProbe): PortMismatch | undefined {

@@ -1,8 +1,9 @@
 import type { LndLaunch } from "../../model/deployment/launch.ts";
 import { baseName } from "../../model/route/file-mount.ts";
 import { literalText } from "../../model/scripts/syntax.ts";
-import { findChildLnd, listCommands, unwrap } from "./lnd-process.ts";
+import { findChildLnd, listCommands } from "./lnd-process.ts";
 import { type EntrypointResult, findScript } from "./run-entrypoint.ts";
+import { unwrap } from "./starts-lnd.ts";
 
 /** The maximum number of scripts to follow through a chain of `exec` calls. */
 const maxDepth = 5;

@@ -1,16 +1,8 @@
 import { findGuardedCommand } from "../../model/deployment/watchdog.ts";
-import { baseName } from "../../model/route/file-mount.ts";
 import { literalText, type Range } from "../../model/scripts/syntax.ts";
-import { innerCommand } from "../scripts/programs/wrappers.ts";
-import { startsDaemon } from "../scripts/startup-run.ts";
 import { walkCommands } from "../scripts/syntax/walk-commands.ts";
 import { IsolatedScript } from "../scripts/worker/isolated-script.ts";
-
-/** Removes wrappers such as `tini --` and `gosu lnd`, which exec their command or forward signals to it. */
-export function unwrap(argv: readonly string[]): readonly string[] {
-  const inner = innerCommand(baseName(argv[0] ?? ""), argv.slice(1));
-  return inner === undefined || inner.length === 0 ? argv : unwrap(inner.map((word) => word ?? ""));
-}
+import { startsLnd, unwrap } from "./starts-lnd.ts";
 
 /** Like `findChildLnd`, unless the script has a trap that can forward SIGTERM. */
 export async function findUnsignalledLnd(
@@ -24,9 +16,8 @@ export async function findUnsignalledLnd(
 export async function findChildLnd(text: string, isInline: boolean): Promise<Range | undefined> {
   if (!/\blnd\b/.test(text)) return undefined;
   return (await listCommands(text, isInline)).find(({ words, replacesShell }) => {
-    const [program = "", ...args] = unwrap(words.map((word) => literalText(word) ?? ""));
-    const isLnd = baseName(program) === "lnd" && startsDaemon(args);
-    return !replacesShell && (isLnd || findGuardedCommand([program, ...args]) !== undefined);
+    const argv = unwrap(words.map((word) => literalText(word) ?? ""));
+    return !replacesShell && (startsLnd(argv) || findGuardedCommand(argv) !== undefined);
   })?.range;
 }
 

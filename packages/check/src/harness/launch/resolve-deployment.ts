@@ -48,7 +48,7 @@ export async function resolveDeployment(
     containers: deployment.containers.map((container) =>
       resolveStandbys(container, launched, settings),
     ),
-    notices: [...deployment.notices, ...unread],
+    notices: [...deployment.notices, ...unread, ...listDoubtfulElections(launched, unread)],
     unjudged: [
       ...(deployment.unjudged ?? []),
       ...clustered.flatMap((node) => node.effective?.unverified ?? []),
@@ -78,6 +78,31 @@ function listUnreadSources({ effective, launch, isFile }: DeclaredNode): readonl
     ),
     ...(hasUnreadEntrypoint ? [{ message, position: launch.position, rule } as const] : []),
   ];
+}
+
+/**
+ * Returns a notice for each node of which the files do not show whether it is part of a cluster,
+ * unless another notice already names what was not read. A lone node without options is not one.
+ */
+function listDoubtfulElections(
+  nodes: readonly DeclaredNode[],
+  unread: readonly Notice[],
+): readonly Notice[] {
+  const doubtful = nodes.filter(({ effective }) => effective?.electionDoubt !== undefined);
+  const replicas = doubtful.reduce((sum, { nodes: count = 1 }) => sum + count, 0);
+  return doubtful.flatMap((node): readonly Notice[] => {
+    const { effective, launch } = node;
+    const isUnfinished = effective?.electionDoubt === "unfinished";
+    const isReported =
+      effective?.unreadOptionSources.length !== 0 ||
+      unread.some(({ position }) => position === launch?.position);
+    if (launch === undefined || isReported || (!isUnfinished && replicas < 2)) return [];
+    const cause = isUnfinished
+      ? "what writes its lnd.conf could not be followed to the end"
+      : "its lnd.conf is not in the checked files";
+    const message = `whether ${getOwner(node)} is part of a cluster, because ${cause}: check a copy that mounts the finished lnd.conf`;
+    return [{ message, position: launch.position, rule: "ROUTE003" }];
+  });
 }
 
 /** Returns the node that a container's probes query: its own, the one in its pod, or the only one. */

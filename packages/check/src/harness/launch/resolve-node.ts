@@ -75,10 +75,7 @@ export async function resolveNode(
     election === "yes"
       ? await resolveShutdown(launch, replica.entrypoint, replica.origins)
       : { shutdown: { delayMs: 0 }, unverified: [] };
-  const keyOptions = ["cluster.etcd-election-prefix", "db.etcd.host", "db.etcd.namespace"];
-  const keyParts = isForcedCluster
-    ? [node.subject]
-    : keyOptions.map((name) => findLastEntry(entries, name)?.value ?? "");
+  const keyParts = isForcedCluster ? [node.subject] : listElectionKeyParts(entries);
   const unreadOptionSources = [
     ...(replicas.find((item) => item.unverified.length > 0)?.unverified ?? []),
     ...findUnknownValues(entries, nodes),
@@ -96,6 +93,7 @@ export async function resolveNode(
     hasReaper: await hasReaper(launch, replica.entrypoint),
     replicas: isForcedCluster ? [] : replicas.map((item) => toStartedReplica(item, node)),
     unreadOptionSources,
+    electionDoubt: election === "yes" ? undefined : findElectionDoubt(replica, node),
     unverified: [
       ...unreadOptionSources,
       ...findExcessiveTtl(entries),
@@ -105,6 +103,11 @@ export async function resolveNode(
   };
   return { ...node, entries, nodes, effective, ...(isForcedCluster && { hasOwnHostname: true }) };
 }
+
+const listElectionKeyParts = (entries: readonly ConfEntry[]) =>
+  ["cluster.etcd-election-prefix", "db.etcd.host", "db.etcd.namespace"].map(
+    (name) => findLastEntry(entries, name)?.value ?? "",
+  );
 
 function toStartedReplica(replica: Replica, node: DeclaredNode): StartedReplica {
   const { subject, isFile, launch } = node;
@@ -139,6 +142,11 @@ function detectElection(
   const hasFlags = nodes <= 1 && flags.some(({ entry }) => isNodeOption(entry));
   const areOptionsVisible = unverified.length === 0 && (conf !== undefined || hasFlags);
   return areOptionsVisible || (looksStandalone && nodes <= 1) ? "no" : "unknown";
+}
+
+function findElectionDoubt(replica: Replica, node: DeclaredNode): EffectiveConfig["electionDoubt"] {
+  if (replica.hasUnfinishedConf) return "unfinished";
+  return detectElection(replica, false, node.nodes) === "unknown" ? "unseen" : undefined;
 }
 
 function markPerNodeValues({ entries }: Replica, other: Replica): readonly ConfEntry[] {

@@ -22,7 +22,8 @@ import { IsolatedScript } from "../scripts/worker/isolated-script.ts";
 import { ScriptAbortedError } from "../scripts/worker/shell-worker.ts";
 import { adaptEntrypoint, isVariableName } from "./adapt-entrypoint.ts";
 import { decideHandover } from "./describe-watchdog.ts";
-import { findChildLnd, unwrap } from "./lnd-process.ts";
+import { findChildLnd } from "./lnd-process.ts";
+import { unwrap } from "./starts-lnd.ts";
 
 /** What a container has done by the time that it starts lnd. */
 export interface EntrypointResult extends StartupResult {
@@ -32,6 +33,8 @@ export interface EntrypointResult extends StartupResult {
   readonly isInline: boolean;
   /** A program that is not simulated, and may have written lnd.conf because it was passed its path. */
   readonly unknownWriter?: string | undefined;
+  /** Whether the script failed in the virtual shell, or called a program that is not simulated. */
+  readonly isIncomplete?: boolean;
   readonly watchdog?: WatchdogLaunch;
   /** The files that it needed, but that its ConfigMaps and Secrets do not contain. */
   readonly absentFiles?: readonly string[];
@@ -110,14 +113,12 @@ async function runProcess(
 
   try {
     const { run, ...inputs } = await runWithFiles(script, process, files);
-    const writer = run.programs.find(
-      (item) =>
-        item.name !== "lnd" &&
-        !isWatchdogPath(item.name) &&
-        !programs.has(item.name) &&
-        item.args.some((arg) => /lnd[\w.-]*\.conf/.test(arg)),
+    const unknown = run.programs.filter(
+      ({ name }) => name !== "lnd" && !isWatchdogPath(name) && !programs.has(name),
     );
-    return { ...notStarted, ...run.startup, ...inputs, unknownWriter: writer?.name };
+    const writer = unknown.find(({ args }) => args.some((arg) => /lnd[\w.-]*\.conf/.test(arg)));
+    const isIncomplete = unknown.length > 0 || run.exitCode !== 0;
+    return { ...notStarted, ...run.startup, ...inputs, unknownWriter: writer?.name, isIncomplete };
   } catch (error) {
     if (error instanceof ShellSyntaxError || error instanceof ScriptAbortedError) return notStarted;
     throw error;

@@ -31,6 +31,8 @@ export interface Replica {
   readonly isComplete: boolean;
   /** Whether a third-party image or an init container may supply an lnd.conf, although none is visible. */
   readonly mayHaveHiddenConf: boolean;
+  /** Whether a script or an init container writes lnd.conf, or may do so, and could not be followed. */
+  readonly hasUnfinishedConf: boolean;
   readonly unverified: readonly Notice[];
   readonly env: ReadonlyMap<string, string>;
   readonly entrypoint: EntrypointResult;
@@ -43,6 +45,8 @@ interface ResolvedConf {
   readonly path: string;
   /** The content of lnd.conf, or undefined if it is absent or unknown. */
   readonly text: string | undefined;
+  /** Whether a script left it empty, which means that the command that writes it failed here. */
+  readonly isLeftBlank: boolean;
   readonly conf: ConfFile | undefined;
   readonly volume: Volume | undefined;
 }
@@ -65,7 +69,7 @@ export async function startReplica(
   ordinal: number,
 ): Promise<Replica> {
   const { init = [], main } = launch.processes(ordinal);
-  const { files, unknownWriter, absentFiles } = await runInitContainers(init, main);
+  const { files, unknownWriter, absentFiles, unfinished } = await runInitContainers(init, main);
   const entrypoint = await runEntrypoint(main, files);
   const origins = [
     ...(launch.scripts ?? []).map((text) => ({ text })),
@@ -99,6 +103,10 @@ export async function startReplica(
     mayHaveHiddenConf:
       conf === undefined &&
       (!isOfficialImage(launch.image) || init.some((process) => mountsVolume(process, volume))),
+    hasUnfinishedConf:
+      resolved.isLeftBlank ||
+      (resolved.path in files && unfinished.some((process) => mountsVolume(process, volume))) ||
+      init.some((process) => process.argv.length === 0 && mountsVolume(process, volume)),
     unverified,
     env: withPostgresEnv(main, entrypoint),
     entrypoint,
@@ -115,12 +123,13 @@ function resolveConf(startup: Startup): ResolvedConf {
   const path = findConfPath(flags, main);
   const mounted = main.readFile(path);
   const found = entrypoint.files[path] ?? mounted?.text.text;
-  let text = found !== undefined && !isUnknownText(found) ? found : undefined;
+  const isLeftBlank = mounted === undefined && found?.trim() === "";
+  let text = found === undefined || isLeftBlank || isUnknownText(found) ? undefined : found;
   // An unread entrypoint may take lnd.conf from any mounted file or variable.
   if (isPartial(startup)) text ??= guessConf(origins, main);
   const sources = mounted ? [mounted, ...origins] : origins;
   const conf = text === undefined ? undefined : traceConf(text, sources, launch.position);
-  return { path, text, conf, volume: findVolume(main.volumes, path) };
+  return { path, text, isLeftBlank, conf, volume: findVolume(main.volumes, path) };
 }
 
 /** Returns a notice for each reason why some of lnd's options may be unknown. */
@@ -197,6 +206,7 @@ async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec
   const volumeFiles = new Map<string, string>();
   let unknownWriter: string | undefined;
   const absentFiles: string[] = [];
+  const unfinished: ProcessSpec[] = [];
   const getSharedFiles = ({ volumes }: ProcessSpec) => {
     const files: Record<string, string> = {};
     for (const { id, path } of volumes) {
@@ -219,6 +229,7 @@ async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec
     const argv = needsShell ? ["sh", "-c", process.argv.map(singleQuote).join(" ")] : process.argv;
     const result = await runEntrypoint({ ...process, argv }, getSharedFiles(process));
     unknownWriter ??= result.unknownWriter;
+    if (result.isIncomplete !== false) unfinished.push(process);
     absentFiles.push(...(result.absentFiles ?? []));
     for (const [path, text] of Object.entries(result.files)) {
       const volume = findVolume(process.volumes, path);
@@ -226,7 +237,7 @@ async function runInitContainers(init: readonly ProcessSpec[], main: ProcessSpec
         volumeFiles.set(volume.id + path.slice(volume.path.length), text);
     }
   }
-  return { files: getSharedFiles(main), unknownWriter, absentFiles };
+  return { files: getSharedFiles(main), unknownWriter, absentFiles, unfinished };
 }
 
 function mountsVolume({ volumes }: ProcessSpec, volume: Volume | undefined): boolean {

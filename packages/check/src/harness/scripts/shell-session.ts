@@ -31,7 +31,13 @@ import {
 } from "./programs/program.ts";
 import { programs } from "./programs/program-table.ts";
 import type { ScriptRun } from "./script-run.ts";
-import { filterUnknown, type StartupResult, snapshotFiles, startsDaemon } from "./startup-run.ts";
+import {
+  escapeUnknown,
+  filterUnknown,
+  type StartupResult,
+  snapshotFiles,
+  startsDaemon,
+} from "./startup-run.ts";
 import { ScopeTimeoutError, VirtualTime } from "./virtual-time.ts";
 
 /** A placeholder command that `#prepare` replaces with the parsed script, or with one of its jobs. */
@@ -197,7 +203,7 @@ export class ShellSession {
     const execute: Command["execute"] = async (args, context) => {
       const placeholder = this.#isStartup && (await filterUnknown(name, args, context));
       if (placeholder) return programResult(0, placeholder);
-      const result = (await context.origCommand?.(args)) ?? programResult(127);
+      const result = (await context.origCommand?.(escapeUnknown(name, args))) ?? programResult(127);
       if (hasOldJq && name === "jq" && (await hasNoJqInput(args, context))) return programResult(0);
       const option = rejectsOption(result);
       if (option === undefined) return result;

@@ -53,3 +53,9 @@ export async function filterUnknown(
   // Append the arguments to the name: `jq .lnd0` turns `${?file}` into `${?file.lnd0}`.
   return `${input.trim().slice(0, -1)}.${args.join("").replace(/\W/g, "")}}\n`;
 }
+
+/** Escapes the slashes of the placeholders in sed's arguments, so that `s/A/$(cat /secret)/` stays valid. */
+export function escapeUnknown(name: string, args: string[]): string[] {
+  const escapeSlashes = (placeholder: string) => placeholder.replaceAll("/", "\\/");
+  return name === "sed" ? args.map((arg) => arg.replace(/\$\{[?!][^}]*\}/g, escapeSlashes)) : args;
+}

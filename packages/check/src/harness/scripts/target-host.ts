@@ -1,6 +1,7 @@
 import { internalPrograms } from "./adapt-script.ts";
 import type { ProgramRun } from "./machine.ts";
 import { lndClients } from "./programs/lnd-clients.ts";
+import { readWaitArguments } from "./programs/ports.ts";
 import { innerCommand } from "./programs/wrappers.ts";
 
 /**
@@ -28,7 +29,7 @@ export function findTargetHost(
     const queriesLnd = inner?.some((word) => /lncli|\/v1\/|\b10009\b/.test(word ?? "")) === true;
     return queriesLnd ? [name, ...args.slice(0, -inner.length)].join(" ") : undefined;
   }
-  const text = args.join(" ");
+  const text = (name.startsWith("wait-for") ? readWaitArguments(args) : args).join(" ");
   if (name === "lncli" || (name === "lndinit" && args.includes("wait-ready"))) {
     const address =
       /-rpcserver[= ](\S+)/.exec(text)?.[1] ?? env?.get("LNCLI_RPCSERVER") ?? "localhost";

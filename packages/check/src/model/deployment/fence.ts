@@ -3,8 +3,8 @@ import { stripSqlComments } from "./sql-comments.ts";
 
 /** What the checked files say about the fence of `examples/cluster/fence.sql`. */
 export interface Fence {
-  /** The logins that are passed to `add_node`. Empty unless all of them are literals. */
-  readonly logins: readonly string[];
+  /** The logins that are passed to `add_node`. Undefined unless all of them are literals. */
+  readonly logins: readonly string[] | undefined;
   readonly superusers: readonly string[];
 }
 
@@ -13,7 +13,8 @@ const superuserStatement =
   /\b(?:CREATE|ALTER) (?:USER|ROLE) "?([\w-]{1,63})(?:(?!(?:CREATE|ALTER) )[^;]){0,500}\sSUPERUSER\b(?![:=])/gi;
 
 /** Matches a call of `add_node` and any literal login, but not its definition or a message about it. */
-const addNodeCall = /(?<!FUNCTION |Run: SELECT )lnd_fence\.add_node\(\s*(?:'"?([\w-]+)"?'\s*\))?/g;
+const addNodeCall =
+  /(?<!(?:FUNCTION |Run: SELECT )lnd_fence\.)\badd_node"?\s*\(\s*(?:'"?([\w-]+)"?'\s*\))?/gi;
 
 /** Searches files of any kind for the fence's SQL, outside comments. Returns undefined if none has it. */
 export function readFence(sources: readonly SourceText[]): Fence | undefined {
@@ -25,7 +26,7 @@ export function readFence(sources: readonly SourceText[]): Fence | undefined {
   const logins = calls.flatMap(([, login]) => login ?? []);
   const superusers = [...text.matchAll(superuserStatement)];
   return {
-    logins: logins.length === calls.length ? logins : [],
+    logins: logins.length === calls.length ? logins : undefined,
     superusers: superusers.flatMap(([, login]) => login ?? []),
   };
 }

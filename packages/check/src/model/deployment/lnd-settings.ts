@@ -80,6 +80,11 @@ export interface EffectiveConfig {
   /** What could not be read or is not simulated. In a cluster, any entry makes a pass inconclusive. */
   readonly unverified: readonly Notice[];
   readonly unreadOptionSources: readonly Notice[];
+  /**
+   * Why an election that was not found may still be on: what writes lnd.conf could not be followed
+   * (`unfinished`), or the files show too few of its options (`unseen`).
+   */
+  readonly electionDoubt?: "unfinished" | "unseen" | undefined;
 }
 
 /** One replica of a node at the moment when its lnd starts. */

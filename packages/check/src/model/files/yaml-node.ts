@@ -132,3 +132,10 @@ export function toPlainValue(node: YamlNode): unknown {
   if (node.kind === "list") return node.items.map(toPlainValue);
   return Object.fromEntries(node.entries.map(({ key, value }) => [key, toPlainValue(value)]));
 }
+
+/** Joins the values in a node with spaces, so that an exec probe reads like a command line. */
+export function joinScalars(node: YamlNode): string {
+  if (node.kind === "scalar") return String(node.value);
+  const children = node.kind === "list" ? node.items : node.entries.map(({ value }) => value);
+  return children.map(joinScalars).join(" ");
+}

@@ -1,6 +1,6 @@
 import { isLndQuery } from "../../facts/probes/called-command.ts";
 import { findExtraField } from "../../facts/probes/correct-check.ts";
-import { startingStates } from "../../facts/probes/early-states.ts";
+import { mayPassEarly, startingStates } from "../../facts/probes/early-states.ts";
 import type { ProbeResults } from "../../facts/probes/probe-results.ts";
 import { parseLncli } from "../../harness/scripts/programs/lncli.ts";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
@@ -18,6 +18,15 @@ function lacksMacaroon(probe: ProbeResults): boolean {
       args.some((arg) => /\/v1\/(?!state)/.test(arg)) &&
       !args.some((arg) => /macaroon|^@/i.test(arg)),
   );
+}
+
+/** Says why a readiness probe that passes in RPC_ACTIVE does not fail the check. */
+function explainExcuse(probe: ProbeResults): string {
+  const isExcused =
+    probe.role === "readiness" && mayPassEarly(probe) && probe.verdict("RPC_ACTIVE") === "yes";
+  return isExcused
+    ? ". It cannot tell RPC_ACTIVE from SERVER_ACTIVE, so that is an error only with --contract serving"
+    : "";
 }
 
 /** PROBE010: getinfo needs a macaroon and an unlocked wallet, and can succeed before SERVER_ACTIVE. */
@@ -62,7 +71,7 @@ export const getinfo: CheckRule = {
       yield {
         message: alwaysFails
           ? `${request} is sent without a macaroon, so lnd refuses it in every state`
-          : `${request} needs a macaroon and an open wallet, and may succeed before SERVER_ACTIVE`,
+          : `${request} needs a macaroon and an open wallet, and may succeed before SERVER_ACTIVE${explainExcuse(probe)}`,
         ...(alwaysFails && { impact: { consequence: "no-recovery" } as const }),
         position: isHttp
           ? (probe.parsed.fields.get("httpGet.path") ?? probe.position)

@@ -3,6 +3,7 @@ import { internalPrograms } from "../../harness/scripts/adapt-script.ts";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import { adviseReady } from "../advice.ts";
 import type { CheckRule } from "../rule.ts";
+import { blameIgnoredStatus } from "./ignored-status.ts";
 import { passesOnOpenPort } from "./wrong-states.ts";
 
 /** PROBE022: a single node has no standbys, but it answers long before it can be used. */
@@ -22,7 +23,8 @@ export const passesWhileLocked: CheckRule = {
   explainsState: passesOnOpenPort,
   isFixedAsNote: true,
   check: {
-    *probe({ probe }) {
+    *probe(input) {
+      const { probe } = input;
       if (probe.wait?.waitsForFiles) {
         if (probe.verdict("LOCKED") !== "yes") return;
         const message =
@@ -53,7 +55,7 @@ export const passesWhileLocked: CheckRule = {
           "it gives up after a few attempts, and then continues although lnd does not serve";
       else if (request !== undefined && command === request)
         message = `it ${verb} on lnd's error reply, as when the wallet is locked`;
-      yield { message, position: probe.locate(command) };
+      yield blameIgnoredStatus(input, { message, position: probe.locate(command) });
     },
   },
 };

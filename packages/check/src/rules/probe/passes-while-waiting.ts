@@ -3,6 +3,7 @@ import type { ProbeResults } from "../../facts/probes/probe-results.ts";
 import { internalPrograms } from "../../harness/scripts/adapt-script.ts";
 import { adviseCheck } from "../advice.ts";
 import type { CheckRule } from "../rule.ts";
+import { blameIgnoredStatus } from "./ignored-status.ts";
 import { passesInAllStates } from "./status-only.ts";
 import { passesOnOpenPort } from "./wrong-states.ts";
 
@@ -24,7 +25,8 @@ export const passesWhileWaiting: CheckRule = {
   },
   explainsState: passesOnOpenPort,
   check: {
-    *probe({ probe, standbys }) {
+    *probe(input) {
+      const { probe, standbys } = input;
       if (standbys !== "waiting") return;
       if (!probe.gatesOnLeader || probe.verdict("WAITING_TO_START") !== "yes") return;
       // PROBE022 warns about a wait for files, which the script may only need to read.
@@ -36,7 +38,10 @@ export const passesWhileWaiting: CheckRule = {
       if (probe.continuesAfterRetries) {
         const message = "it gives up after a few attempts, and then continues without a leader";
         const query = stateQuery ?? probe.commands.find((command) => isLndQuery(command, "info"));
-        yield { message, position: probe.locate(query, query?.pipeline) };
+        yield blameIgnoredStatus(input, {
+          message,
+          position: probe.locate(query, query?.pipeline),
+        });
         return;
       }
       const isStatusOnly =
@@ -48,13 +53,13 @@ export const passesWhileWaiting: CheckRule = {
         probe.commands.find(
           ({ name }) => portCheckPrograms.test(name) || processCheckPrograms.test(name),
         );
-      yield {
+      yield blameIgnoredStatus(input, {
         message: `${describeCondition(probe)} while lnd waits for its election: this passes on every standby`,
         position:
           action.kind === "tcp"
             ? (probe.parsed.fields.get("tcpSocket.port") ?? probe.position)
             : probe.locate(command, command?.pipeline),
-      };
+      });
     },
   },
 };

@@ -1,6 +1,7 @@
 import { isLndQuery } from "../../facts/probes/called-command.ts";
 import { evaluatedStates, type ProbeResults } from "../../facts/probes/probe-results.ts";
 import type { CheckRule } from "../rule.ts";
+import { blameIgnoredStatus } from "./ignored-status.ts";
 import { passesOnOpenPort } from "./wrong-states.ts";
 
 /** PROBE002: /v1/state returns 200 in every state, and `lncli state` exits with 0. */
@@ -18,7 +19,8 @@ export const statusOnly: CheckRule = {
   },
   explainsState: passesOnOpenPort,
   check: {
-    *probe({ probe, standbys }) {
+    *probe(input) {
+      const { probe, standbys } = input;
       if (standbys !== "waiting") return;
       if (!probe.gatesOnLeader || !passesInAllStates(probe) || probe.continuesAfterRetries) return;
       const { action } = probe.parsed.probe;
@@ -33,10 +35,10 @@ export const statusOnly: CheckRule = {
       }
       const stateQuery = probe.commands.find((command) => isLndQuery(command, "state"));
       if (stateQuery === undefined) return;
-      yield {
+      yield blameIgnoredStatus(input, {
         message: `it passes whichever state ${stateQuery.name} reports, also on a standby`,
         position: probe.locate(stateQuery),
-      };
+      });
     },
   },
 };

@@ -1,5 +1,6 @@
 import { listPatterns } from "../../facts/pools/pool-facts.ts";
 import { listEarlyStates, startingStates } from "../../facts/probes/early-states.ts";
+import { adviseReady } from "../advice.ts";
 import type { CheckRule } from "../rule.ts";
 import { shouldPass } from "./wrong-states.ts";
 
@@ -19,14 +20,17 @@ export const tooEarly: CheckRule = {
   explainsState: (row) => !shouldPass(row) && startingStates.includes(row.state),
   isFixedAsNote: true,
   check: {
-    *probe({ probe, standbys }) {
+    *probe(input) {
+      const { probe, standbys } = input;
       const states = listEarlyStates(probe);
       const isRequired = probe.settings.isContractRequired === true;
       if (standbys === "ready" || states.length === 0) return;
+      const query = probe.findStateQuery();
       yield {
         message: `${probe.role === "waiter" ? "it continues" : "it passes"} in ${states.join(", ")}, before lnd serves`,
         impact: isRequired && probe.role !== "waiter" ? { consequence: "breach" } : undefined,
-        position: probe.locate(probe.findStateQuery(), probe.findStateQuery()?.pipeline),
+        advice: query === undefined ? adviseReady(input) : undefined,
+        position: probe.locate(query, query?.pipeline),
       };
     },
     *pool({ pool, passingStates = [] }, { facts }) {

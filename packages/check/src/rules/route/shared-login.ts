@@ -62,7 +62,8 @@ function checkFencedLogin(
       advice: "Give it an ordinary login of its own.",
       impact: defeatsFence,
     };
-  if (fence.logins.length === 0 || fence.logins.includes(login)) return undefined;
+  // Without any call of add_node, the files only lack that step, which `listUnverifiedFences` reports.
+  if (!fence.logins?.length || fence.logins.includes(login)) return undefined;
   return {
     message: `the Postgres login of ${member.name} is not registered with the fence, so that node cannot take over`,
     advice: "Call lnd_fence.add_node for it.",

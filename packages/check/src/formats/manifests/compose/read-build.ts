@@ -1,3 +1,4 @@
+import { startsLnd } from "../../../harness/launch/starts-lnd.ts";
 import { readSiblingScript } from "../../../harness/scripts/script-file.ts";
 import { findVolume, type ProcessSpec } from "../../../model/deployment/launch.ts";
 import { isOfficialImage } from "../../../model/deployment/lnd-image.ts";
@@ -16,10 +17,6 @@ export interface BuiltProcess extends Pick<ProcessSpec, "argv" | "env"> {
   readonly dockerfile: string;
   readonly files: Pick<ProcessSpec, "paths" | "readFile">;
 }
-
-/** Matches a command line or a script that starts lnd. */
-const startsLnd =
-  /^(?:\S*\/)?lnd(?:\s|$)|(?:\bexec (?:\S+ ){0,2}|^[ \t]*|-c )(?:\S*\/)?lnd +["$\\-]/m;
 
 /**
  * Fills in a service's `entrypoint` and `command` from its Dockerfile. Returns undefined if the
@@ -58,7 +55,8 @@ export function readBuiltProcess(
     return folders.map((folder) => resolvePath(`/${folder}`, word)).find(readFile) ?? word;
   });
   const texts = [argv.join(" "), ...argv.map((word) => readFile(word)?.text.text ?? "")];
-  if (!texts.some((text) => startsLnd.test(text)) && !argv.some(isWatchdogPath)) return undefined;
+  const runsLnd = startsLnd(argv, (path) => readFile(path)?.text.text);
+  if (!runsLnd && !argv.some(isWatchdogPath)) return undefined;
   const destinations = copies.map(({ destination }) => destination);
   const confs = destinations.filter(isLndConf);
   const hasUnreadConf =

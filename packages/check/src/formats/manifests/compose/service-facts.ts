@@ -1,3 +1,4 @@
+import { startsLnd } from "../../../harness/launch/starts-lnd.ts";
 import { readSiblingScript } from "../../../harness/scripts/script-file.ts";
 import type { MountedFile, ProcessSpec, Volume } from "../../../model/deployment/launch.ts";
 import { findVolume } from "../../../model/deployment/launch.ts";
@@ -22,11 +23,7 @@ export function runsLnd(
   const runsUnderWatchdog = argv.some((_, at) =>
     /lnd|entrypoint|start|\b(?:ba)?sh$/.test(findGuardedCommand(argv.slice(at))?.[0] ?? ""),
   );
-  if (/(?:^|\/)lnd$/.test(program) || runsUnderWatchdog) return true;
-  // Matches `lnd --flag` or `exec /bin/lnd "$@"` inside a script.
-  const lndWithArguments = /(?:^|\s)(?:exec\s+)?(?:\S*\/)?lnd\s+(?:\\\s+)?"?(?:--|\$)/;
-  const lndUnderWatchdog = /watchdog\S*\s+(?:\S*\/)?lnd\s*$/m;
-  if (argv.some((word) => lndWithArguments.test(word) || lndUnderWatchdog.test(word))) return true;
+  if (runsUnderWatchdog || startsLnd(argv)) return true;
   const startsScript =
     /\.sh$/.test(program) &&
     argv.every((word) => !/\blncli\b/.test(word)) &&

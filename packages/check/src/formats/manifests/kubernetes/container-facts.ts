@@ -1,3 +1,4 @@
+import { scriptStartsLnd, startsLnd } from "../../../harness/launch/starts-lnd.ts";
 import type { ProcessSpec } from "../../../model/deployment/launch.ts";
 import { listLoopbackPorts } from "../../../model/deployment/listening-ports.ts";
 import { findShellCall } from "../../../model/deployment/parsed-probe.ts";
@@ -31,12 +32,15 @@ export function readImage(container: YamlNode): { readonly image?: string } {
 /** Returns whether an init container is a sidecar, which keeps running beside the other containers. */
 export const isSidecar = (container: YamlNode) => textAt(container, "restartPolicy") === "Always";
 
-/** Returns whether a container runs lnd, judging by its image or its name. */
+/** Returns whether a container runs lnd, judging by its command, its image or its name. */
 export function isLnd(container: YamlNode): boolean {
   const image = readImage(container).image?.split("/").at(-1) ?? "";
   const companionPattern =
     /lnd[-_](backup|exporter|metrics|monitor|operator|controller|manager|ui|web)/;
+  const words = readContainerCommand(container).map(({ text }) => text);
   return (
+    startsLnd(words) ||
+    words.some((word) => word.startsWith("--cluster.enable-leader-election")) ||
     (/(?:^|[^a-z])lnd(?:[^a-z]|$)/.test(image) && !companionPattern.test(image)) ||
     /^lnd(?:-\d+)?$/.test(textAt(container, "name") ?? "")
   );
@@ -57,7 +61,7 @@ export function onlyRunsScript(
   const isScriptReadable =
     scripts.length > 0 ||
     (findShellCall(words) !== undefined && !/(?:entrypoint|start|run)[\w-]*\.sh\b/.test(text));
-  return isScriptReadable && ![text, ...scripts].some((item) => /(^|[\s/;&])lnd(\s|$)/m.test(item));
+  return isScriptReadable && !startsLnd(words) && !scripts.some((item) => scriptStartsLnd(item));
 }
 
 export function findLoopbackPorts(container: YamlNode): readonly number[] {

@@ -15,6 +15,7 @@ import type { SourceText } from "../../../model/files/source-text.ts";
 import {
   findEntry,
   itemsAt,
+  joinScalars,
   nodeAt,
   textAt,
   type YamlNode,
@@ -333,11 +334,4 @@ function locateHandler(
 function targetsLocalhost(field: YamlNode): boolean {
   const host = textAt(field, "tcpSocket", "host") ?? textAt(field, "httpGet", "host") ?? "";
   return /^(localhost|127\.|::1)/.test(host);
-}
-
-/** Joins the values in a node with spaces, so that an exec probe reads like a command line. */
-function joinScalars(node: YamlNode): string {
-  if (node.kind === "scalar") return String(node.value);
-  const children = node.kind === "list" ? node.items : node.entries.map(({ value }) => value);
-  return children.map(joinScalars).join(" ");
 }

@@ -1,3 +1,4 @@
+import { findLndImage, startsLnd } from "../../../harness/launch/starts-lnd.ts";
 import {
   createSiblingLookup,
   type FindScript,
@@ -34,13 +35,6 @@ export const systemdKind: FileKind = {
   read: readUnit,
 };
 
-/** Matches a command that runs lnd, as a program or as a container image. */
-const lndCommand = /^[-@:+!]*(?:.*[\s/'"])?lnd(?::\S+)?(?:\s|$|['"])/s;
-
-/** Matches the line of a start script that runs lnd. */
-const lndExec =
-  /^[ \t]*(?:exec +)?(?:(?:\S*bash )?\S*watchdog\S*[\s\\]+)?(?:\S*\/)?lnd(?: +["$\\-]| *$)/m;
-
 /** Reads a service unit: the lnd that it starts, its flags, and any commands that wait for lnd. */
 export function readUnit(
   source: SourceText,
@@ -59,9 +53,12 @@ export function readUnit(
     const installed = locateInstalledFile(source, path, (item) => readFile(item)?.startsWith("#!"));
     return findSibling(path) ?? readSiblingScript(source, installed ?? "", readFile);
   };
-  const startsLnd = (word: string) => word.startsWith("/") && lndExec.test(find(word)?.text ?? "");
-  const words = execStart?.value.split(/\s+/) ?? [];
-  const isLnd = lndCommand.test(execStart?.value ?? "") || words.some(startsLnd);
+  const environment = readUnitEnvironment(settings, (path) => {
+    const installed = locateInstalledFile(source, path, (item) => readFile(item) !== undefined);
+    return readHostFile(path, readFile(installed ?? baseName(path)));
+  });
+  const argv = (execStart && readUnitCommand(execStart, environment)?.argv) ?? [];
+  const isLnd = startsLnd(argv, (path) => (path.startsWith("/") ? find(path)?.text : undefined));
   const waitCommands = settings.filter(({ name, value }) => {
     const concernsLnd = isAboutLnd(value) || /wait\S*lnd|lnd\S*wait/.test(value);
     const isStartHook = /^Exec(Start(Pre|Post)|Condition)$/.test(name);
@@ -69,10 +66,6 @@ export function readUnit(
     return concernsLnd && (isStartHook || isWaitLoop);
   });
 
-  const environment = readUnitEnvironment(settings, (path) => {
-    const installed = locateInstalledFile(source, path, (item) => readFile(item) !== undefined);
-    return readHostFile(path, readFile(installed ?? baseName(path)));
-  });
   const containers = waitCommands.flatMap((item) =>
     readWaitCommand(item, describeSetting(settings, item), { environment, unjudged, find }),
   );
@@ -190,10 +183,8 @@ function readNode(
   const words = readUnitCommand(execStart, environment)?.argv ?? [];
   if (!isLnd) return { subject: "ExecStart", isUnit: true, entries };
   // With `docker run … IMAGE FLAGS`, lnd's flags follow the image.
-  const imageIndex = /(?:^|\/)(?:docker|podman)$/.test(words[0] ?? "")
-    ? words.findLastIndex((word) => /(?:^|\/)lnd(?:[:@]\S+)?$/.test(word) && !word.startsWith("-"))
-    : -1;
-  const argv = imageIndex < 0 ? words : ["lnd", ...words.slice(imageIndex + 1)];
+  const imageIndex = findLndImage(words);
+  const argv = imageIndex === undefined ? words : ["lnd", ...words.slice(imageIndex + 1)];
   const readFile = (path: string) => {
     const text = find(path);
     return text && (/\.(?:conf|sh|env)$/.test(path) || text.text.startsWith("#!"))
@@ -214,7 +205,7 @@ function readNode(
   };
   const launch: LndLaunch = {
     position: execStart.position,
-    image: words[imageIndex],
+    image: words[imageIndex ?? -1],
     // The values of specifiers and the host's other files are unknown, and may add options.
     isPartial: true,
     unmodelled: findUnmodelledSettings(settings),

@@ -51,10 +51,22 @@ export const connectToPort: ShellProgram = (call) => {
   return connect(call, host, port);
 };
 
+/** Returns a wait tool's own arguments, with wait-for-it's `-h HOST -p PORT` written as `HOST:PORT`. */
+export function readWaitArguments(args: readonly string[]): readonly string[] {
+  const own = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;
+  const text = own.join(" ");
+  const [host, port] = [/(?:^| )(?:-h |--host[= ])(\S+)/, /(?:^| )(?:-p |--port[= ])(\S+)/].map(
+    (flag) => flag.exec(text),
+  );
+  if (!host || !port) return own;
+  const others = text.replace(host[0], "").replace(port[0], "").match(/\S+/g) ?? [];
+  return [`${host[1]}:${port[1]}`, ...others];
+}
+
 /** Simulates wait-for-it, dockerize and similar tools, which wait for a port until a timeout. */
 export const waitForPort: ShellProgram = async (call) => {
   const { machine } = call;
-  const args = call.args.includes("--") ? call.args.slice(0, call.args.indexOf("--")) : call.args;
+  const args = readWaitArguments(call.args);
   const addresses = [...args.join(" ").matchAll(/([\w.-]+):(\d+)/g)];
   const isLndAddress = ([, host = "", port]: RegExpExecArray) =>
     identifyLndPort(host, Number(port), machine.isAboutLnd) !== undefined;

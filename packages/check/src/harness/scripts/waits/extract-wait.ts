@@ -19,8 +19,8 @@ interface Frame {
   readonly after: readonly ShellCommand[];
   /** Whether the script tests the exit code, as in `if` or before `||`. */
   readonly isTested: boolean;
-  /** Whether the script continues regardless of the exit code, as after `|| true`. */
-  readonly isIgnored: boolean;
+  /** What lets the script continue regardless of the exit code, such as `|| true`. May be empty. */
+  readonly fallback: Piece;
   /** The commands that `&&` joins to it. */
   readonly conditions: readonly ShellCommand[];
 }
@@ -104,14 +104,15 @@ function findPreamble(
 }
 
 function renderFrame(
-  { command, after, isTested, isIgnored, conditions }: Frame,
+  { command, after, isTested, fallback, conditions }: Frame,
   preamble: readonly ShellCommand[],
   isKept: (statement: ShellCommand) => boolean,
 ): readonly Piece[] {
   const body = [
     ...preamble.flatMap(({ range }) => [range, "\n"]),
     command.range,
-    isIgnored ? " || :\n" : "\n",
+    fallback,
+    "\n",
     // Other statements become `:`, so that a run that reaches one exits with 0.
     ...after.flatMap((item) => [isKept(item) ? item.range : ":", "\n"]),
   ];
@@ -149,9 +150,20 @@ function describeFrame(command: ShellCommand, outline: ScriptOutline): Frame {
     before,
     after,
     isTested,
-    isIgnored: ignoringStatement !== undefined,
+    fallback: ignoringStatement ? renderFallback(command, ignoringStatement, outline) : "",
     conditions,
   };
+}
+
+/** Keeps a plain `|| true` as it is written, so that a finding can quote it. Anything else gets a stand-in. */
+function renderFallback(
+  command: ShellCommand,
+  statement: ShellCommand,
+  outline: ScriptOutline,
+): Piece {
+  const range = [command.range[1], statement.range[1]] as const;
+  const isPlain = /^\s*\|\|\s*(?:true|:|echo [^$`|&]*)$/.test(outline.source({ range }));
+  return isPlain ? range : " || { :; }";
 }
 
 /** Returns the `||` or `if` that tests a command, if it does no more than print a message. */

@@ -1,0 +1,69 @@
+import { embeddedFiles } from "../formats/embedded-files.ts";
+import type { Deployment } from "../model/deployment/deployment.ts";
+import { SourcePositions } from "../model/files/source-positions.ts";
+import type { SourceText } from "../model/files/source-text.ts";
+import { yamlRoots } from "../model/files/yaml-document.ts";
+import { joinScalars, nodeAt, type YamlEntry, type YamlNode } from "../model/files/yaml-node.ts";
+import { type Notice, type Position, startsWithin } from "../model/finding.ts";
+
+/** Matches keys such as `readinessProbe`, `customLivenessProbe` and `health_check`. */
+const probeKey = /probe|health[-_]?check/i;
+/** Matches what only a query of lnd has. Its ports do not count, since other programs use them too. */
+const lndQuery =
+  /\blncli\b|\/v1\/(?:state|getinfo)\b|SERVER_ACTIVE|lnrpc\.|[_-]lnd\.(?:sh|py|js)\b/;
+const maxNotices = 20;
+
+/**
+ * Lists whatever looks like a probe of lnd in a YAML file, but is not among those that were read
+ * from it. This needs no knowledge of the format, so it also covers custom resources and misplaced
+ * or misspelled fields.
+ */
+export function listSkippedProbes(
+  source: SourceText,
+  { containers = [], pools = [], project }: Partial<Deployment> = {},
+): readonly Notice[] {
+  if (!probeKey.test(source.text) || !/lnd|lncli|lightning/i.test(source.text)) return [];
+  const read: readonly Position[] = [
+    ...containers.flatMap(({ probes }) => probes.flatMap(({ probe }) => probe.position ?? [])),
+    ...pools.flatMap(({ check }) => check.position ?? []),
+    ...embeddedFiles(source).map(({ text }) => text.position([0, 0])),
+  ];
+  // Compose merges a healthcheck from several files, and only reads `x-` fields through anchors.
+  const isReadByCompose = ({ key, value }: YamlEntry) =>
+    project !== undefined &&
+    (/^(?:x-|labels$)/.test(key) || (key === "healthcheck" && nodeAt(value, "test") !== undefined));
+  const isSkipped = ({ key, value }: YamlEntry) =>
+    probeKey.test(key) &&
+    lndQuery.test(joinScalars(value)) &&
+    !read.some((position) => startsWithin(position, value.position));
+  const visit = (node: YamlNode): readonly YamlEntry[] => {
+    if (node.kind === "scalar") return [];
+    if (node.kind === "list") return node.items.flatMap(visit);
+    return node.entries
+      .filter((entry) => !isReadByCompose(entry))
+      .flatMap((entry) => (isSkipped(entry) ? [entry] : visit(entry.value)));
+  };
+  return [...new Set(yamlRoots(source).flatMap(visit))]
+    .slice(0, maxNotices)
+    .map(({ key, keyPosition }) => toNotice(key, keyPosition));
+}
+
+/** Lists the health checks of lnd that a `docker run` sets, as in a unit, a workflow or a script. */
+export function listHealthFlags(source: SourceText): readonly Notice[] {
+  const flag = "--health-cmd";
+  if (!source.text.includes(flag)) return [];
+  const positions = new SourcePositions(source);
+  return [...source.text.matchAll(/^([^#\n]*?)--health-cmd[= ](.*)/gm)]
+    .filter(([, , command = ""]) => lndQuery.test(command))
+    .slice(0, maxNotices)
+    .map(({ index, 1: before = "" }) => {
+      const start = index + before.length;
+      return toNotice(flag, positions.between(start, start + flag.length));
+    });
+}
+
+const toNotice = (name: string, position: Position): Notice => ({
+  message: `${name}, which looks like a probe of lnd: correct it if it is misspelled or misplaced, or else check it with --command or --url`,
+  position,
+  rule: "PROBE020",
+});

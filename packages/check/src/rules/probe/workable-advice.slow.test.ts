@@ -1,0 +1,75 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { checkCommand } from "../../check/check-command.ts";
+import { judgeFile } from "../../check/judge-file.ts";
+import { outcomeOf } from "../../model/check-report.ts";
+
+const lint = (command: string, options = {}) =>
+  checkCommand(command, { isLintOnly: true, ...options });
+
+async function findInScript(script: string) {
+  const source = { file: "start.sh", text: `#!/bin/bash\nset -e\n${script}\n` };
+  return (await judgeFile(source, { contract: "serving" })).findings;
+}
+
+test("words that hide a probe's result are named, and removing them mends it", async () => {
+  const probe = "lncli state | grep -q SERVER_ACTIVE";
+  for (const words of ["|| true", "|| :", "|| exit 0", "|| echo waiting"]) {
+    const [finding] = (await lint(`${probe} ${words}`)).findings;
+    assert.ok(finding?.message.startsWith(`\`${words}\` hides`), finding?.message);
+    assert.equal(finding?.advice, `Remove \`${words}\`.`);
+  }
+  assert.equal(outcomeOf(await lint(probe)), "holds");
+  const [twoMistakes] = (await lint("nc -z localhost 10009; exit 0")).findings;
+  assert.match(twoMistakes?.advice ?? "", /^Remove `exit 0`\. Check the state/);
+  const [wait] = await findInScript("wait-for-it lnd:10009 || true\nexec app");
+  assert.match(wait?.advice ?? "", /^Remove `\|\| true`/);
+});
+
+test("a || true that changes nothing is not blamed", async () => {
+  const [finding] = (await lint("date || true; lncli state")).findings;
+  assert.match(finding?.message ?? "", /passes whichever state/);
+});
+
+test("a wait before an unlock is advised to end while lnd waits for that unlock", async () => {
+  const loop = "until lncli getinfo; do sleep 1; done";
+  for (const [script, state] of [
+    [`${loop}\nlncli unlock`, /-e LOCKED/],
+    [`${loop}\nlncli create`, /-e NON_EXISTING/],
+    [`open_it() {\n  lncli unlock\n}\n${loop}\nopen_it`, /-e LOCKED/],
+    [`lncli unlock\n${loop}`, /grep -q SERVER_ACTIVE/],
+  ] as const) {
+    const [finding] = await findInScript(script);
+    const advised = /: (lncli .*)\.$/.exec(finding?.advice ?? "")?.[1] ?? "";
+    assert.match(advised, state, script);
+    assert.deepEqual(await findInScript(script.replace("lncli getinfo", advised)), []);
+  }
+});
+
+test("a wait that asks in plain HTTP is advised to use TLS", async () => {
+  const query = "curl -s http://localhost:8080/v1/state | grep -q SERVER_ACTIVE";
+  const [finding] = await findInScript(`until ${query}; do sleep 1; done`);
+  assert.match(finding?.advice ?? "", /https:\/\/localhost/);
+});
+
+test("each form of wait-for-it gets advice that reaches its host", async () => {
+  for (const address of ["lnd:10009", "-h lnd -p 10009", "-t 5 --port=10009 --host=lnd"]) {
+    const [finding] = await findInScript(`wait-for-it ${address}\nexec app`);
+    assert.equal(finding?.rule, "PROBE013", address);
+    assert.match(finding?.advice ?? "", /lncli --rpcserver=lnd:10009 --tlscertpath=/);
+  }
+});
+
+test("a contract that is named holds for getinfo as for any other probe", async () => {
+  for (const probe of ["lncli state | grep -q ACTIVE", "lncli getinfo"]) {
+    const { findings } = await lint(probe, { contract: "serving" });
+    const errors = findings.filter(({ severity }) => severity === "error");
+    assert.deepEqual(
+      errors.map(({ rule }) => rule),
+      ["PROBE012"],
+    );
+  }
+  const byDefault = await lint("lncli getinfo");
+  assert.equal(outcomeOf(byDefault), "holds");
+  assert.match(byDefault.findings[0]?.message ?? "", /an error only with --contract serving/);
+});
