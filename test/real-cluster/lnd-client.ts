@@ -31,6 +31,14 @@ export class LndClient implements Wallet {
     return `127.0.0.1:${this.#peerPort}`;
   }
 
+  get restPort(): number {
+    return this.#restPort;
+  }
+
+  get macaroonHex(): string {
+    return readFileSync(this.#macaroonPath, "hex");
+  }
+
   /** Chooses ports for lnd's next start, and returns the flags that keep it on loopback. */
   protected async listFlags(name: string): Promise<string[]> {
     [this.#restPort, this.#peerPort] = [await freePort(), await freePort()];
@@ -44,9 +52,7 @@ export class LndClient implements Wallet {
   /** Calls a REST route. Returns undefined if there is no reply in time. */
   call(path: string, body?: object, timeoutMs = 6000, method?: "DELETE"): Promise<Json> {
     const needsNoMacaroon = /^\/v1\/(state|genseed|initwallet)$/.test(path);
-    const headers = needsNoMacaroon
-      ? {}
-      : { "grpc-metadata-macaroon": readFileSync(this.#macaroonPath, "hex") };
+    const headers = needsNoMacaroon ? {} : { "grpc-metadata-macaroon": this.macaroonHex };
     return requestJson(this.#restPort, path, { method, body, headers, timeoutMs });
   }
 

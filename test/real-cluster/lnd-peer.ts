@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import { TestProcess } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
 import { LndClient } from "./lnd-client.ts";
@@ -7,18 +8,41 @@ import { waitFor } from "./wait-for.ts";
 
 /** A single real lnd that also runs a watchtower. */
 export class LndPeer extends LndClient implements AsyncDisposable {
+  /** The folder with its `tls.cert` and `tls.key`. */
+  readonly lndDir: string;
+  readonly #flags: readonly string[];
   #process: TestProcess | undefined;
 
-  static async start(folder: string, chainFlags: readonly string[]): Promise<LndPeer> {
-    const peer = new LndPeer(folder);
-    peer.#process = new TestProcess([
+  private constructor(folder: string, flags: readonly string[]) {
+    super(folder);
+    this.lndDir = join(folder, "lnd");
+    this.#flags = flags;
+  }
+
+  static async start(folder: string, flags: readonly string[]): Promise<LndPeer> {
+    const peer = new LndPeer(folder, flags);
+    await peer.launch();
+    return peer;
+  }
+
+  /** Starts lnd on new ports, with the data that it had. */
+  async launch(): Promise<void> {
+    this.#process = new TestProcess([
       programs.lnd,
-      ...[...(await peer.listFlags("lnd")), ...chainFlags, "--noseedbackup"],
+      ...[...(await this.listFlags("lnd")), ...this.#flags, "--noseedbackup"],
       ...["--watchtower.active", `--watchtower.listen=127.0.0.1:${await freePort()}`],
       // Otherwise it would avoid its only route after an interrupted payment.
       "--routerrpc.apriori.penaltyhalflife=1ms",
     ]);
-    return peer;
+  }
+
+  /** Sends a signal, and waits for lnd to exit. */
+  async kill(signal: NodeJS.Signals): Promise<void> {
+    await this.#process?.kill(signal);
+  }
+
+  setFrozen(isFrozen: boolean): void {
+    void this.kill(isFrozen ? "SIGSTOP" : "SIGCONT");
   }
 
   /** Becomes the watchtower of `client`. */
@@ -46,6 +70,6 @@ export class LndPeer extends LndClient implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.#process?.kill("SIGKILL");
+    await this.kill("SIGKILL");
   }
 }

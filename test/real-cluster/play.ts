@@ -1,4 +1,4 @@
-/** Plays one incident on real programs, and prints a line of JSON for each watchdog that it used. See README.md. */
+/** Plays one incident on real programs, and prints a line of JSON for each watchdog or database that it used. See README.md. */
 import { loadavg } from "node:os";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import type { Environment } from "./channel-cluster.ts";
@@ -9,6 +9,7 @@ import { ldkIncidents } from "./ldk-incidents.ts";
 import { playMaintenance } from "./maintenance.ts";
 import { playRounds } from "./play-rounds.ts";
 import { readVersions } from "./programs.ts";
+import { playRefunds } from "./refunds/play-refunds.ts";
 
 const otherIncidents: Record<string, (environment: Environment, count: number) => Promise<object>> =
   {
@@ -18,25 +19,26 @@ const otherIncidents: Record<string, (environment: Environment, count: number) =
 
 const [name = "", rounds = "1", earlierScript] = process.argv.slice(2);
 const [incident, playOther] = [ldkIncidents[name], otherIncidents[name]];
-if (
-  !(incident ?? playOther) ||
-  !/^[1-9]\d*$/.test(rounds) ||
-  (incident?.upgrades && !earlierScript)
-) {
-  const names = Object.keys({ ...ldkIncidents, ...otherIncidents }).join(", ");
-  console.error(`Usage: play.ts INCIDENT [ROUNDS [EARLIER_WATCHDOG]]\nIncidents: ${names}`);
+const names = [...Object.keys({ ...ldkIncidents, ...otherIncidents }), "refunds"];
+if (!names.includes(name) || !/^[1-9]\d*$/.test(rounds) || (incident?.upgrades && !earlierScript)) {
+  console.error(
+    `Usage: play.ts INCIDENT [ROUNDS [EARLIER_WATCHDOG]]\nIncidents: ${names.join(", ")}`,
+  );
   process.exit(2);
 }
 
-/** Plays the incident, and returns what was seen with each watchdog. */
-async function play(environment: Environment): Promise<Map<string, object | undefined>> {
-  if (incident) return playRounds(incident, Number(rounds), environment, earlierScript);
-  return new Map([[watchdogScript, await playOther?.(environment, Number(rounds))]]);
+/** Plays the incident, and returns what was seen with each watchdog or database. */
+async function play(folder: string): Promise<{ programs: unknown; seen: unknown }[]> {
+  if (name === "refunds") return playRefunds({ folder, defer }, Number(rounds));
+  const scripts = [watchdogScript, earlierScript ?? watchdogScript];
+  const versions = new Map(scripts.map((script) => [script, readVersions(script)]));
+  const environment = { folder, etcd: defer(await EtcdCluster.start(folder)), defer };
+  const results = incident
+    ? await playRounds(incident, Number(rounds), environment, earlierScript)
+    : new Map([[watchdogScript, await playOther?.(environment, Number(rounds))]]);
+  return [...results].map(([script, seen]) => ({ programs: versions.get(script), seen }));
 }
 
-const versions = new Map(
-  [watchdogScript, earlierScript ?? watchdogScript].map((script) => [script, readVersions(script)]),
-);
 const folder = temporaryFolder();
 const resources: AsyncDisposable[] = [];
 const defer: Environment["defer"] = (resource) => {
@@ -44,15 +46,14 @@ const defer: Environment["defer"] = (resource) => {
   return resource;
 };
 try {
-  const etcd = defer(await EtcdCluster.start(folder.path));
   const interrupted = new Promise<never>((_resolve, reject) => {
     for (const signal of ["SIGINT", "SIGTERM"])
       process.once(signal, () => reject(new Error(signal)));
   });
-  const results = await Promise.race([play({ folder: folder.path, etcd, defer }), interrupted]);
+  const results = await Promise.race([play(folder.path), interrupted]);
   const load = Math.round(loadavg()[0] ?? 0);
-  for (const [script, seen] of results)
-    console.log(JSON.stringify({ incident: name, programs: versions.get(script), load, seen }));
+  for (const { programs, seen } of results)
+    console.log(JSON.stringify({ incident: name, programs, load, seen }));
 } catch (error) {
   console.error(error);
   process.exitCode = 1;

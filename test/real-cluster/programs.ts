@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { fenceSql } from "../harness/fenced-postgres.ts";
 import { parts } from "../harness/required-part.ts";
 import { watchdogScript } from "./guarded-process.ts";
@@ -14,6 +15,27 @@ export const programs = {
 
 const hash = (code: string) => createHash("sha256").update(code.trim()).digest("hex").slice(0, 12);
 
+const read = (program: string, flag = "--version") =>
+  /\d+\.\d+\S*/.exec(execFileSync(program, [flag], { encoding: "utf8" }))?.[0];
+
+export const walletScript = fileURLToPath(
+  new URL("../../examples/develop/wallet.mjs", import.meta.url),
+);
+
+/** Hashes the sample wallet without its comments. */
+export function hashWallet(): string {
+  return hash(readFileSync(walletScript, "utf8").replace(/\s*(?<!\S)(\/\/ .*|\/\*\*.*\*\/)/g, ""));
+}
+
+/** Returns the versions that a recording of the sample wallet names. */
+export function readWalletVersions() {
+  return {
+    lnd: read(programs.lnd),
+    postgres: read(parts.postgres.program),
+    "wallet.mjs": hashWallet(),
+  };
+}
+
 /** Hashes the two safeguards without their comments. */
 export function hashSafeguards(script = watchdogScript) {
   return {
@@ -22,10 +44,8 @@ export function hashSafeguards(script = watchdogScript) {
   };
 }
 
-/** Returns the versions that a recording names. */
+/** Returns the versions that a recording of the cluster names. */
 export function readVersions(script: string) {
-  const read = (program: string, flag = "--version") =>
-    /\d+\.\d+\S*/.exec(execFileSync(program, [flag], { encoding: "utf8" }))?.[0];
   return {
     lnd: read(programs.lnd),
     etcd: read(parts.etcd.program),
