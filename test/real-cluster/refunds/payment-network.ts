@@ -35,7 +35,8 @@ export class PaymentNetwork {
 
   static async start({ folder, defer }: Resources, database: Database): Promise<PaymentNetwork> {
     const btcd = defer(await startBtcd(folder, programs.btcd));
-    await retry("btcd", () => btcd.call("generate", 140));
+    // Some versions of btcd activate segwit only at height 432.
+    await retry("btcd", () => btcd.call("generate", 440));
     const dsn = database === "bolt" ? "" : defer(await startRealPostgres(folder)).dsn;
     const chainFlags = ["--bitcoin.node=btcd", ...btcd.lndFlags];
     const flags = dsn ? ["--db.backend=postgres", `--db.postgres.dsn=${dsn}`] : [];

@@ -13,7 +13,7 @@ export interface WithdrawalPlan {
   readonly payment: (typeof paymentKinds)[number];
 }
 
-const shortExpirySeconds = 4;
+const shortExpirySeconds = 5;
 
 /** Waits until the wallet has booked an outcome, or for 30 s. */
 export async function awaitBooking(wallet: WalletProcess): Promise<Booking> {

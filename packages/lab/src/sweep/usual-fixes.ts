@@ -10,15 +10,15 @@ export const usualFixes = {
   catchUp:
     "Pass your last settle_index. lnd replays nothing for an index of 0, so also look up your open invoices after each reconnect.",
   trackPayment:
-    "Send the same invoice again until lnd answers, unless it is an AMP invoice. If it is paid, in flight or expired, call TrackPaymentV2 until the payment is final, and book its fee. NOT_FOUND is never a reason to refund.",
+    "Call TrackPaymentV2 until the payment is final, and book its fee. After a broken call, NOT_FOUND is no reason to refund: send the same invoice again, unless it is an AMP invoice.",
   spendOnce:
-    "A broken call can take effect after a lookup has found nothing, so make a second one harmless. Keep a keysend's preimage, and give every attempt of SendCoins the same outpoints.",
+    "A broken call can take effect after a lookup has found nothing, so make a second one harmless. Keep a keysend's preimage, and give every attempt of SendCoins the same outpoints, which needs lnd 0.18.3.",
   resolveHold:
     "Look the invoice up or reopen SubscribeSingleInvoice after an error, and repeat SettleInvoice or CancelInvoice until lnd answers.",
   bookOnce:
     "A broken call may have taken effect, and an update may arrive twice. Ask lnd until it answers, and book each hash once.",
   resume:
-    "Store each invoice and payment before you hand it out or send it. At startup, look up each pending invoice, and send each pending payment again, unless it is an AMP payment.",
+    "Store each invoice and payment before you hand it out or send it. At startup, look up each pending invoice, and treat each pending payment as a broken call.",
   outlastTimeout:
     "A timeout is not a failure. Keep the item pending, and ask lnd until it is final.",
   retryLookup:
