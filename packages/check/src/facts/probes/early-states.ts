@@ -1,5 +1,6 @@
 import { getsTraffic, statesWithTraffic } from "@leaderlab/lnd-timing";
 import type { HeldState } from "../../model/check-report.ts";
+import { isLndQuery } from "./called-command.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
 /** The states of a leader that does not serve yet. */
@@ -20,6 +21,9 @@ export function listEarlyStates(probe: ProbeResults): readonly HeldState[] {
     probe.gatesOnLeader && probe.settings.contract !== "leader" && !probe.unlocksWallet;
   const findsLeader =
     probe.verdict("WAITING_TO_START") !== "yes" && probe.verdict("SERVER_ACTIVE") === "yes";
-  if (!needsServing || !findsLeader || mayPassEarly(probe)) return [];
+  const queriesLnd = probe.commands.some(
+    (command) => isLndQuery(command, "state") || isLndQuery(command, "info"),
+  );
+  if (!needsServing || !findsLeader || !queriesLnd || mayPassEarly(probe)) return [];
   return startingStates.filter((state) => probe.verdict(state) === "yes");
 }
