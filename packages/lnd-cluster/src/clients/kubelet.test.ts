@@ -77,14 +77,14 @@ test("an answer that comes at the timeout or later is a failure", async () => {
   assert.deepEqual(quick.log, ["1 ready"]);
 });
 
-test("a call that takes longer than a period skips ticks", async () => {
+test("a call that takes longer than a period is followed by the next at once", async () => {
   const { clock, asked } = contained({
     role: "readiness",
     timings: { periodMs: 1000, timeoutMs: 2500 },
     answer: () => ({ isSuccess: false, durationMs: Number.POSITIVE_INFINITY }),
   });
   await clock.advance(9000);
-  assert.deepEqual(asked, [0, 3000, 6000, 9000]);
+  assert.deepEqual(asked, [0, 2500, 5000, 7500]);
 });
 
 test("no probe runs before the initial delay, which counts from each start", async () => {

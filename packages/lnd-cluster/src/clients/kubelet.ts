@@ -6,12 +6,12 @@ import { type ProbeAnswer, ProbeWorker, type ProbeWorkerParts } from "./probe-wo
 export type TimedProbe = Pick<ProbeWorkerParts, "role" | "timings">;
 
 /** The operations that the kubelet performs on a container. */
-export interface ContainerControl {
+export interface ContainerControl<TProbe = TimedProbe> {
   start(): void;
-  /** Sends SIGTERM. The caller reports the exit with `Kubelet.onExit`. */
-  stop(): void;
-  /** Sends SIGKILL, after the grace period. */
-  kill(): void;
+  /** Sends SIGTERM, because `probe` has failed. The caller reports the exit with `Kubelet.onExit`. */
+  stop(probe: TProbe): void;
+  /** Sends SIGKILL, after the grace period. Leave it out if `stop` enforces that period itself. */
+  kill?(): void;
 }
 
 /** Options for a `Kubelet`. */
@@ -23,7 +23,7 @@ export interface KubeletOptions<TProbe extends TimedProbe> {
   /** Runs a probe. A returned promise must not reject. */
   answer(probe: TProbe): ProbeAnswer | Promise<{ readonly isSuccess: boolean }>;
   /** Default: the container is only probed. */
-  readonly control?: ContainerControl;
+  readonly control?: ContainerControl<TProbe>;
   /** `terminationGracePeriodSeconds`, in milliseconds. Default: 30000. */
   readonly graceMs?: number;
   /** Called when the container's readiness changes. */
@@ -133,8 +133,8 @@ export class Kubelet<TProbe extends TimedProbe = TimedProbe> {
     const { clock, control, graceMs = defaultGraceMs } = this.#options;
     this.#options.onRestart?.(probe);
     this.#graceTimer?.cancel();
-    this.#graceTimer = clock.setTimer(graceMs, () => control?.kill());
-    control?.stop();
+    this.#graceTimer = clock.setTimer(graceMs, () => control?.kill?.());
+    control?.stop(probe);
   }
 
   #reportReadiness(): void {

@@ -74,7 +74,7 @@ test("a probe runs from the initial delay on, while a container runs and the pro
   }
 });
 
-test("an answer at the timeout is a failure, and a slow call skips ticks", async () => {
+test("an answer at the timeout is a failure, and a slow call is followed by the next at once", async () => {
   for (const [durationMs, verdict] of [
     [49, "+149"],
     [50, "-150"],
@@ -91,7 +91,7 @@ test("an answer at the timeout is a failure, and a slow call skips ticks", async
       timings: { timeoutMs: 500 },
     });
     await clock.advance(450);
-    assert.deepEqual(calls, [0, 200, 400]);
+    assert.deepEqual(calls, [0, 101, 202, 303, 404]);
   }
 });
 

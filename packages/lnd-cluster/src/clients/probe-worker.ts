@@ -8,6 +8,8 @@ export interface ProbeAnswer {
    * How long the attempt takes, in milliseconds. Infinity means that it hangs until the timeout.
    */
   readonly durationMs: number;
+  /** @internal How long the attempt continues after it has timed out. Default: 0. */
+  readonly overrunMs?: number;
 }
 
 /** Options for a `ProbeWorker`. */
@@ -40,8 +42,9 @@ export interface ProbeWorkerParts {
 
 /**
  * Runs a probe periodically, like the kubelet's prober worker. The schedule is not reset when the
- * container restarts, and a slow attempt skips ticks. After reaching the failure threshold,
- * liveness and startup probes are suspended until a new container starts.
+ * container restarts. An attempt that outlasts the period is followed by the next one at once.
+ * After reaching the failure threshold, liveness and startup probes are suspended until a new
+ * container starts.
  */
 export class ProbeWorker {
   readonly #options: ProbeWorkerParts;
@@ -78,17 +81,18 @@ export class ProbeWorker {
     this.#consecutiveResults = 0;
   }
 
-  #scheduleTick(dueMs: number): void {
+  #scheduleTick(dueMs: number, busyMs = 0): void {
     const { clock } = this.#options;
-    this.#timer = clock.setTimer(dueMs - clock.now(), () => this.#tick(dueMs));
+    this.#timer = clock.setTimer(Math.max(busyMs, dueMs - clock.now()), () => this.#tick(dueMs));
   }
 
-  /** Runs the probe if it is due. The next tick is the first one after the call has ended. */
+  /** Runs the probe if it is due. Like Go's ticker, it keeps one of the ticks that a call misses. */
   #tick(dueMs: number): void {
     const { clock, timings } = this.#options;
     const { initialDelayMs, timeoutMs, periodMs } = timings;
-    const scheduleNext = (tookMs: number): void => {
-      this.#scheduleTick(dueMs + Math.max(1, Math.ceil(tookMs / periodMs)) * periodMs);
+    const scheduleNext = (busyMs: number): void => {
+      const ticks = Math.floor((clock.now() + busyMs - dueMs) / periodMs);
+      this.#scheduleTick(dueMs + Math.max(1, ticks) * periodMs, busyMs);
     };
     const startedMs = this.#options.startedMs();
     const isInInitialDelay = startedMs === undefined || clock.now() - startedMs < initialDelayMs;
@@ -102,12 +106,12 @@ export class ProbeWorker {
       void result.then(({ isSuccess }) => {
         if (this.#isStopped) return;
         if (generation === this.#generation) this.#recordResult(isSuccess);
-        scheduleNext(clock.now() - dueMs);
+        scheduleNext(0);
       });
       return;
     }
-    const { isSuccess, durationMs } = result;
-    const tookMs = Math.min(durationMs, timeoutMs);
+    const { isSuccess, durationMs, overrunMs = 0 } = result;
+    const tookMs = durationMs < timeoutMs ? durationMs : timeoutMs + overrunMs;
     clock.setTimer(tookMs, () => {
       if (generation === this.#generation) this.#recordResult(isSuccess && durationMs < timeoutMs);
     });
