@@ -59,7 +59,10 @@ const severityNames = { error: "Error", warning: "Warning", note: "Note" };
 function section(id: RuleId): string {
   const { title, severity, reason, advice } = ruleTable[id];
   // The terminal prints the advice as plain text, so its lncli commands have no backticks.
-  const text = (advice || reason).replace(/lncli (?:state|getinfo) .*?(?=\)|\.(?: |$))/g, "`$&`");
+  const text = (advice || reason).replace(
+    /(?:timeout \d+ )?lncli (?:state|getinfo) .*?(?=\)|\.(?: |$))/g,
+    "`$&`",
+  );
   return `### ${id}: ${title}\n\n${severityNames[severity]}. ${toMarkdown(text)}\n`;
 }
 

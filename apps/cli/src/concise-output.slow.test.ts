@@ -30,7 +30,7 @@ test("a probe passes in ten lines that mention split brain, and --verbose has it
 test("a failure shows its consequences in one line, and no table", async () => {
   const text = await run("check", "--command", "lncli state");
   assert.match(text, /^ {2}effect: ready in WAITING_TO_START and 5 more states; several nodes/m);
-  assert.match(text, / {2}lncli state \| grep -q SERVER_ACTIVE/);
+  assert.match(text, / {2}timeout 1 lncli state \| grep -q SERVER_ACTIVE/);
   assert.doesNotMatch(text, /✓|≤| > |exit code/);
 });
 

@@ -2,7 +2,7 @@
  * Contract tests and checks for probes, proxies and manifests.
  *
  * @example
- * const probe = { command: "lncli state | grep -q SERVER_ACTIVE" };
+ * const probe = { command: "timeout 1 lncli state | grep -q SERVER_ACTIVE" };
  * for (const { name, run } of probeContract({ lncli }).cases) test(name, (t) => run(probe, t));
  *
  * @module

@@ -2,7 +2,7 @@
  * Everything that `leaderlab/contract` exports: checks, contracts, rules and report formats.
  *
  * @example
- * const probe = { command: "lncli state | grep -q SERVER_ACTIVE" };
+ * const probe = { command: "timeout 1 lncli state | grep -q SERVER_ACTIVE" };
  * for (const { name, run } of probeContract({ lncli }).cases) test(name, (t) => run(probe, t));
  *
  * @module

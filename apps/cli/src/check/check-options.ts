@@ -181,7 +181,7 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
   name: "check",
   forms: [
     "[flags] FILE|FOLDER ...",
-    "[flags] --command 'lncli state | grep -q SERVER_ACTIVE'",
+    "[flags] --command 'timeout 1 lncli state | grep -q SERVER_ACTIVE'",
     "[flags] --url https://localhost:8080/v1/state",
   ],
   about: `Checks that a probe or proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, compose file, proxy configuration, script or other --kind; - is standard input. For a FOLDER, the report shows how clients reach each cluster's leader, which failures the cluster survives, and the findings. --verbose adds the simulated runs. Charts, kustomizations and compose projects are loaded by helm, kustomize or docker compose, offline. Commands and scripts run in a virtual shell isolated from this machine; --shell and --run-anything also run them in a real one.`,
@@ -198,7 +198,7 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
     "--strict deploy",
     "--as-cluster 3 --values prod.yaml charts/lnd",
     "--lint-only docker-compose.yml haproxy.cfg",
-    "--command 'lncli state | grep -q SERVER_ACTIVE'",
+    "--command 'timeout 1 lncli state | grep -q SERVER_ACTIVE'",
   ],
   notes:
     "Exit code 0: no known mistake found; 1: broken; 2: inconclusive, because the check could not run or found nothing to judge.",

@@ -59,10 +59,10 @@ test("the cost of a failover follows the session TTL, the preStop hook and the w
   }
   const drain = "drain of the leader";
   assert.ok((await outage(withTtl(90), drain)) < 10);
-  assert.ok(
-    (await outage(`${withTtl(90)}, lifecycle: {preStop: {sleep: {seconds: 20}}}`, drain)) >= 20,
-  );
-  assert.ok((await outage(toShell(`lnd ${flags} | tee log`), drain)) >= 90);
+  // A terminating leader serves during its hook. One that is then killed has not resigned.
+  const withHook = `${withTtl(90)}, lifecycle: {preStop: {sleep: {seconds: 20}}}`;
+  assert.ok((await outage(withHook, drain)) < 10);
+  assert.ok((await outage(toShell(`lnd ${flags} | tee log`), drain)) >= 60);
 });
 
 test("a cluster is judged by its version, its pods' start and its budgets", async () => {

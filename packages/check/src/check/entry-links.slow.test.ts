@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { needsFix } from "../rules/needs-fix.ts";
+import { isProblem } from "../testing/is-problem.ts";
 import { checkFiles } from "./check-files.ts";
 import { readSettings } from "./check-settings.ts";
 import { planCharts } from "./project/plan-charts.ts";
@@ -44,7 +44,7 @@ async function check(name: string, ...changes: readonly Change[]) {
     // Each finding with the line that it points at.
     findings: reports
       .flatMap(({ findings }) => findings)
-      .filter(needsFix)
+      .filter(isProblem)
       .map(({ rule, severity, message, position }) => {
         const line = files.get(position?.file ?? "")?.split("\n")[(position?.line ?? 0) - 1];
         return `${rule} ${severity}: ${message} @ ${line?.trim()}`;

@@ -3,8 +3,8 @@ import { test } from "node:test";
 import { detectFileKind } from "../formats/file-kinds.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import { ruleIds } from "../model/rule-id.ts";
-import { needsFix } from "../rules/needs-fix.ts";
 import { fixtures } from "../testing/fixtures.ts";
+import { isProblem } from "../testing/is-problem.ts";
 import { execProbe, manifest } from "../testing/manifest.ts";
 import { judgeFile } from "./judge-file.ts";
 
@@ -12,7 +12,7 @@ const linted = await Promise.all(
   fixtures.map(async (fixture) => {
     const { source, contract } = fixture;
     const { findings, containers, notices } = await judgeFile(source, { contract });
-    const problems = findings.filter(needsFix);
+    const problems = findings.filter(isProblem);
     return { ...fixture, problems, containers, notices };
   }),
 );
@@ -43,7 +43,7 @@ for (const { id, description, kind, source, role, problems, containers, notices 
 
 const rulesOf = async (file: string, text: string) =>
   (await judgeFile({ file, text }, { contract: "serving" })).findings.flatMap(
-    ({ rule, severity }) => (needsFix({ rule, severity }) ? [`${rule} ${severity}`] : []),
+    ({ rule, severity }) => (isProblem({ rule, severity }) ? [`${rule} ${severity}`] : []),
   );
 const good = "lncli state | grep -q SERVER_ACTIVE";
 

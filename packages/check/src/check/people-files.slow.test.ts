@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { SourceError } from "../model/files/source-error.ts";
-import { needsFix } from "../rules/needs-fix.ts";
+import { isProblem } from "../testing/is-problem.ts";
 import { judgeFile } from "./judge-file.ts";
 
 const place = (path: string) =>
@@ -31,7 +31,7 @@ async function resultOf(file: string): Promise<string> {
   try {
     const { findings, judged, unjudged = [] } = await judgeFile(source, { contract: "serving" });
     const found = findings
-      .filter((finding) => needsFix(finding) || finding.rule === "PROXY003")
+      .filter((finding) => isProblem(finding) || finding.rule === "PROXY003")
       .map(({ rule, position }) => `${rule}:${position?.line}`);
     if (found.length > 0) return found.toSorted().join(" ");
     return judged === 0 || unjudged.length > 0 ? "not judged" : "holds";

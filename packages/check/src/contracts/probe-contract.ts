@@ -41,7 +41,7 @@ const validateSubject = is.matching(
  * trust.**
  *
  * @example
- * const probe = { command: "lncli state | grep -q SERVER_ACTIVE" };
+ * const probe = { command: "timeout 1 lncli state | grep -q SERVER_ACTIVE" };
  * for (const { name, run } of probeContract({ lncli }).cases) test(name, (t) => run(probe, t));
  */
 export function probeContract(

@@ -40,6 +40,8 @@ export interface ProbeRun {
   /** The command's exit code. Null if no command ran or it was killed at its timeout. */
   readonly exitCode: number | null;
   readonly durationMs: number;
+  /** How long the kubelet waits after the timeout, because a child process keeps the probe's output open. */
+  readonly overrunMs?: number;
   /** The command's output, or the reason for the failure. At most 1000 characters. */
   readonly output: string;
 }
@@ -89,6 +91,9 @@ export interface Measure {
   /** The highest value that the contract allows. Undefined if the value is only informational. */
   readonly limit?: number;
 }
+
+/** The name of the scenario in which the leader is frozen. */
+export const freezeScenario = "SIGSTOP";
 
 /** The `Measure.name` for the time during which several nodes were ready. */
 export const severalReadyMeasure = "more than one ready";

@@ -54,6 +54,7 @@ export async function analyzeDeployment(
     notices: [
       ...notices,
       ...probes.notices,
+      ...clusters.notices,
       ...listPostgresNotices(nodes, settings.etcdLatencyMs),
       ...listUnverifiedFences(facts),
       ...pools.notices,

@@ -69,9 +69,16 @@ export function describeClusters(
   const elected = clusters.filter(({ cluster }) => cluster.election === "yes");
   const listViolations = (cluster: PlannedCluster) =>
     violations.filter(({ input }) => input.kind === "cluster" && input.cluster === cluster);
+  const unmodelled = elected
+    .flatMap(({ cluster }) => [...cluster.workloads, ...cluster.services])
+    .flatMap((item) => item.unmodelled ?? []);
   return {
     judged: clusters.length + supportingObjects + proxiedProbes.length,
-    unjudged: findUnsimulatedClusters(deployment, joint),
+    notices: unmodelled.filter(({ isUnjudged }) => !isUnjudged),
+    unjudged: [
+      ...findUnsimulatedClusters(deployment, joint),
+      ...unmodelled.filter(({ isUnjudged }) => isUnjudged),
+    ],
     scenarios: elected.flatMap(({ cluster, run }) =>
       buildVerdicts(cluster, run, listViolations(cluster)),
     ),

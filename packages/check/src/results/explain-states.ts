@@ -132,7 +132,9 @@ function describeHang(table: TruthTable, tables: readonly TruthTable[], subjects
         consequence: "standby-traffic",
         uncertainty: { condition: "a leader hangs, and nothing restarts it" },
       };
-  const suffix = isRestarted ? ", until the liveness probe restarts it" : "";
+  const suffix = isRestarted
+    ? ", until the liveness probe has failed and its grace period is over"
+    : "";
   return { impact, message: message + suffix };
 }
 

@@ -78,12 +78,15 @@ function listContainers(
     const lndFlags = node?.effective?.flags ?? [];
     const guard = node && findClusterGuard([node]);
     const standbys = getStandbyMode(container, joint.routes);
+    const workload = deployment.kubernetes?.workloads.find((item) => item.name === container.owner);
+    const stopDelayMs = node?.effective?.shutdown.delayMs ?? 0;
     return {
       name,
       ...(image !== undefined && { image }),
       ...(env !== undefined && { env }),
       ...(lndFlags.length > 0 && { lndFlags }),
       ...(guard && { guard }),
+      ...(workload && { termination: { graceMs: workload.graceMs, stopDelayMs } }),
       probes: containerProbes.map(({ declared }) => declared.probe),
       ...(standbys !== undefined && { standbys }),
     };

@@ -1,4 +1,5 @@
 import { adviseCommands } from "../facts/probes/advised-commands.ts";
+import type { Impact } from "../model/policy.ts";
 import type { ProbeInput } from "./rule-inputs.ts";
 
 /** What advice about a probe depends on. */
@@ -29,3 +30,9 @@ export const adviseCheck = (probe: AdviceContext) =>
 
 /** The `survivalDetail` of the rules that find traffic going to standbys. */
 export const standbyTraffic = "clients also reach standbys, which cannot serve them";
+
+/** The impact of a probe that leaves a frozen leader ready. */
+export const hungLeaderImpact: Impact = {
+  consequence: "standby-traffic",
+  uncertainty: { condition: "a leader hangs" },
+};

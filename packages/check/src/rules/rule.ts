@@ -73,6 +73,8 @@ export interface CheckRule extends Omit<Rule, "advice" | "severity"> {
   readonly survivalDetail?: string;
   /** Whether it is about a probe's timing, which can fail a scenario although every state is right. */
   readonly explainsTiming?: boolean;
+  /** Whether it can be the reason why a frozen leader stays ready for too long. */
+  readonly explainsHang?: boolean;
   /** The proxy requirements that it can fail. They are silenced with it. Default: all, for a proxy rule. */
   readonly explainsRequirements?: readonly RequirementId[];
   /** Returns whether it explains a probe's wrong result in a state, which is then silenced with it. */
@@ -87,7 +89,7 @@ export const explainsRun = (violation: NamedMatch) =>
 
 /** Returns a rule's advice for a probe. Without one, it is the advice in the documentation. */
 export function getAdvice({ advice }: CheckRule, probe = defaultContext): string {
-  return typeof advice === "string" ? advice : advice(probe);
+  return typeof advice === "string" ? advice : probe.commands.withPrerequisite(advice(probe));
 }
 
 /** Returns the fields that report a match at an lnd option, which may come from a Secret. */

@@ -56,7 +56,8 @@ function toViolation(rule: CheckRule, input: RuleInput, match: RuleMatch, facts:
     input,
     impact,
     name: about.name,
-    advice: advice + dependentChanges,
+    advice:
+      ("commands" in input ? input.commands.withPrerequisite(advice) : advice) + dependentChanges,
   };
 }
 

@@ -7,6 +7,7 @@ import { getExpectedResult } from "../../model/deployment/expectations.ts";
 import { needsFix } from "../../rules/needs-fix.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { fixtures } from "../../testing/fixtures.ts";
+import { isProblem } from "../../testing/is-problem.ts";
 import { edited } from "../../testing/source-ranges.ts";
 import { judgeFile } from "../judge-file.ts";
 import { proposeFixes } from "./fix-file.ts";
@@ -29,9 +30,9 @@ test("every check that breaks a rule is fixed, or left with the reason", async (
       continue;
     }
     assert.deepEqual(unmended, [], id);
-    assert.equal(text === source.text, rules.length === 0, id);
-    assert.deepEqual([...new Set(mended.map(({ rule }) => rule))], rules);
-    assert.equal(diff === "", rules.length === 0);
+    assert.equal(text === source.text, mended.length === 0, id);
+    assert.equal(diff === "", mended.length === 0);
+    assert.deepEqual([...new Set(mended.filter(isProblem).map(({ rule }) => rule))], rules);
     const after = (await judgeFile({ ...source, text }, { contract })).findings;
     assert.deepEqual(after.filter(needsFix), [], id);
     assert.equal(
@@ -63,13 +64,21 @@ test("a patch shows what changes, with three lines around it", async () => {
     (await proposeFixes(source, { contract: "serving" })).diff,
     `--- F12.yaml
 +++ F12.yaml
-@@ -18,5 +18,4 @@
+@@ -11,6 +11,7 @@
+     metadata:
+       labels: {app: lnd}
+     spec:
++      shareProcessNamespace: true
+       containers:
+         - name: lnd
+           image: registry.example/lnd:0.21
+@@ -18,5 +19,4 @@
              exec:
                command: [pidof, lnd]
            readinessProbe:
 -            tcpSocket:
 -              port: 10009
-+            exec: {command: ["/bin/sh", "-c", "lncli state | grep -q SERVER_ACTIVE"]}
++            exec: {command: ["/bin/sh", "-c", "timeout 1 lncli state | grep -q SERVER_ACTIVE"]}
 `,
   );
 });
@@ -79,7 +88,7 @@ test("a fix keeps the script's lncli flags and wrappers", async () => {
     (await proposeFixes({ file: "x.sh", text }, { contract: "serving" })).text;
   assert.equal(
     await fixed("docker exec lnd lncli -n regtest --lnddir=/data getinfo >/dev/null\n"),
-    "docker exec lnd lncli -n regtest --lnddir=/data state | grep -q SERVER_ACTIVE\n",
+    "timeout 4 docker exec lnd lncli -n regtest --lnddir=/data state | grep -q SERVER_ACTIVE\n",
   );
   assert.equal(
     await fixed(
@@ -109,8 +118,8 @@ test("a script is rewritten to query lnd with the same client, unless it does so
   };
   const url = "https://lnd:8080/v1/state";
   await assertRows(rewritten, [
-    [`wget -q ${url} || exit 1`, [`wget -q -O - --no-check-certificate ${url} ✓`]],
-    [`curl --cacert /c.pem ${url}`, [`curl -s --cacert /c.pem ${url} ✓`]],
+    [`wget -q ${url} || exit 1`, [`wget -T 1 -q -O - --no-check-certificate ${url} ✓`]],
+    [`curl --cacert /c.pem ${url}`, [`curl --max-time 1 -s --cacert /c.pem ${url} ✓`]],
     [
       `curl --cacert 'a b' ${url}`,
       ["it asks lnd, and a rewrite needs a way to trust that node's certificate"],

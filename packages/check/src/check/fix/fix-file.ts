@@ -214,11 +214,13 @@ function listCandidates(
   findings: readonly Finding[],
   rewrite: Rewrite | undefined,
 ): readonly Candidate[] {
-  const findingEdits = findings
-    .filter((item) => item.subject === subject)
-    .flatMap(({ edits }) => edits ?? []);
+  const own = findings.filter((item) => item.subject === subject);
+  // A hang is limited in a later round, once the call that it is in has its final form.
+  const others = own.filter(({ rule }) => rule !== "PROBE017");
+  const findingEdits = (others.length > 0 ? others : own).flatMap(({ edits }) => edits ?? []);
   const findingFixes = findingEdits.length === 0 ? [] : [findingEdits];
-  const rewrites = rewrite?.candidates ?? [];
+  // A probe that only hangs keeps the states that its author chose.
+  const rewrites = others.length > 0 ? (rewrite?.candidates ?? []) : [];
   return rewrite?.isPreferred === true
     ? [...rewrites, ...findingFixes]
     : [...findingFixes, ...rewrites];

@@ -1,5 +1,6 @@
 import { findQueriedNode } from "../../facts/probes/advised-commands.ts";
 import type { CalledCommand } from "../../facts/probes/called-command.ts";
+import { findPrerequisite } from "../../facts/probes/command-timeout.ts";
 import { buildCorrectCheck, findExtraField } from "../../facts/probes/correct-check.ts";
 import { findListeningPorts, withListeningPorts } from "../../facts/probes/find-listening-ports.ts";
 import { ProbeResults } from "../../facts/probes/probe-results.ts";
@@ -47,12 +48,17 @@ function proposeRewrite(probe: ProbeResults, node: DeclaredNode | undefined): Re
     const obstacle = `it asks ${host}, and a rewrite needs a way to trust that node's certificate`;
     return { subject, candidates: [], isPreferred: false, ...(host !== undefined && { obstacle }) };
   }
+  const reaper = findPrerequisite(check, node, probe).edits;
+  if (reaper === undefined) {
+    const obstacle = "a rewrite needs `timeout`, which would leave zombies in this container";
+    return { subject, candidates: [], isPreferred: false, obstacle };
+  }
   const obstacle = findObstacle(probe);
   const edits: readonly (Edit | undefined)[] = [
     ...replaceLoopConditions(probe, check),
     ...(obstacle === undefined ? [replaceScript(probe, check), replaceHandler(probe, check)] : []),
   ];
-  const candidates = edits.flatMap((edit) => (edit === undefined ? [] : [[edit]]));
+  const candidates = edits.flatMap((edit) => (edit === undefined ? [] : [[edit, ...reaper]]));
   return {
     subject,
     candidates,

@@ -132,7 +132,7 @@ test("lncli on a Unix socket, which is not simulated, is not said to fail", asyn
 });
 
 test("a script that asks another host with curl is advised a request that works", async () => {
-  const check = `curl -s -k https://lnd:8080/v1/state ${serves}`;
+  const check = `curl --max-time 4 -s -k https://lnd:8080/v1/state ${serves}`;
   for (const request of [
     "curl -sf http://lnd:8080/v1/state",
     "curl -s https://lnd:8080/v1/state",

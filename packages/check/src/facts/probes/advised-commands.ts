@@ -6,7 +6,7 @@ import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import type { ParsedContainer } from "../../model/deployment/parsed-probe.ts";
 import { formatAction } from "../../model/format.ts";
-import { fitTimeout } from "./command-timeout.ts";
+import { findPrerequisite, joinLines, limitQuery } from "./command-timeout.ts";
 import { buildQuery, chooseCondition, findExtraField } from "./correct-check.ts";
 import { type LncliVerb, listLncliFlags } from "./lncli-flags.ts";
 import type { ProbeResults } from "./probe-results.ts";
@@ -18,6 +18,8 @@ export interface AdvisedCommands {
   readonly ready: string;
   /** Passes whenever lnd responds. */
   readonly responds: string;
+  /** Appends to an advice what its container needs, so that the command in it leaves no zombies. */
+  withPrerequisite(advice: string): string;
 }
 
 /** Builds the commands in the style of `probe`. Without `node`, they assume lnd's defaults. */
@@ -32,7 +34,11 @@ export function adviseCommands(
   const field = findExtraField(probe?.script?.text);
   const extraTest = field === undefined ? "" : ` && <your test of ${field}>`;
   const ready = `${verb === "state" ? state : getinfo}${filter}${extraTest}`;
-  return { getinfo, ready, responds: `${state} >/dev/null` };
+  const withPrerequisite = (advice: string) => {
+    const sentence = findPrerequisite(advice, node, probe).advice;
+    return advice.includes(sentence) ? advice : advice + sentence;
+  };
+  return { getinfo, ready, responds: `${state} >/dev/null`, withPrerequisite };
 }
 
 /** Returns the node that a container's probes query, even if Helm values only partly define it. */
@@ -60,8 +66,7 @@ function buildAdvisedQuery(
     ["lncli", ...(isLocal ? listLncliFlags(node, verb) : listRemoteFlags(probe, verb)), verb].join(
       " ",
     );
-  const lineContinuation = /\s*\\\r?\n\s*/g;
-  return fitTimeout(query.replace(lineContinuation, " "), node, probe);
+  return limitQuery(joinLines(query), node, probe);
 }
 
 /** Matches 10009 and the usual gRPC ports of further nodes, such as 10010 and 11009. */

@@ -3,6 +3,7 @@ import type { HeldState, ProbeRun, TruthTable } from "../../model/check-report.t
 import { getExpectedResults } from "../../model/deployment/expectations.ts";
 import { combineRuns } from "../../model/format.ts";
 import { mayPassEarly } from "./early-states.ts";
+import { findHang } from "./find-hang.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
 const maxOutputLength = 1000;
@@ -38,24 +39,28 @@ function toProbeRun(probe: ProbeResults, state: HeldState, spaces: 1 | 2): Probe
   const detail = probe.getDetail(state);
   if (detail !== undefined) {
     if (spaces === 1) return undefined;
-    const outcome = isPass ? "success" : "failure";
+    const isUnanswered = probe.isUnanswered(state);
     return {
       variant,
-      outcome,
+      outcome: isPass ? "success" : isUnanswered ? "timeout" : "failure",
       exitCode: null,
-      durationMs: 0,
+      durationMs: isUnanswered ? probe.parsed.probe.timings.timeoutMs : 0,
       output: detail.slice(0, maxOutputLength),
     };
   }
   const run = probe.script?.getRun(state, spaces);
   if (run === undefined) return undefined;
   const { limitMs = Number.POSITIVE_INFINITY } = probe;
-  const hasTimedOut = !isPass && (run.outcome !== "ended" || run.durationMs >= limitMs);
+  const { overrunMs = 0 } = findHang(probe, state) ?? {};
+  // The kubelet waits for a child process even if the script itself has ended in time.
+  const durationMs = overrunMs > 0 ? limitMs : run.durationMs;
+  const hasTimedOut = !isPass && (run.outcome !== "ended" || durationMs >= limitMs);
   return {
     variant,
     outcome: isPass ? "success" : hasTimedOut ? "timeout" : "failure",
     exitCode: hasTimedOut ? null : run.exitCode,
-    durationMs: Math.min(run.durationMs, limitMs, Number.MAX_SAFE_INTEGER),
+    durationMs: Math.min(durationMs, limitMs, Number.MAX_SAFE_INTEGER),
+    ...(overrunMs > 0 && { overrunMs }),
     output: `${run.stdout}${run.stderr}`.trim().slice(0, maxOutputLength),
   };
 }

@@ -1,5 +1,14 @@
+import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
+import { parseDurationMs } from "../../harness/scripts/programs/parse-flags.ts";
+import { isLocalHost } from "../../harness/scripts/target-host.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import { hasBusyBoxWget } from "../../model/deployment/image-programs.ts";
 import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
+import type { Edit } from "../../model/finding.ts";
+import { baseName } from "../../model/route/file-mount.ts";
+import { apis, listSockets } from "../route/entry/sockets.ts";
+import { isEnabled } from "../route/members.ts";
+import type { CalledCommand } from "./called-command.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
 /** The timeout of an advised command in seconds, if the probe's own timeout leaves room for it. */
@@ -7,10 +16,13 @@ const defaultSeconds = 4;
 /** Matches mount paths that can replace `timeout`, such as `/bin` or `/usr/local/bin/timeout`. */
 const binFolderOrTimeout = /^(?:\/usr(?:\/local)?)?\/s?bin(?:\/timeout)?\/?$/;
 
-/** Returns a wrapper such as `timeout 4` that expires before `limitMs`, or at it if that is 1 s or less. */
-export function buildTimeout(limitMs = Number.POSITIVE_INFINITY): string {
+/** Matches what has to stay in front of `timeout`: assignments and `exec`. */
+const commandPrefix = /^(?:\w+=(?:"[^"]*"|'[^']*'|[^\s"'])* +|exec +)*/;
+
+/** Returns a time limit in seconds that expires before `limitMs`, or at it if that is 1 s or less. */
+function chooseLimit(limitMs = Number.POSITIVE_INFINITY): number {
   const limit = limitMs / 1000;
-  return `timeout ${limit <= 1 ? limit : Math.min(defaultSeconds, Math.ceil(limit) - 1)}`;
+  return limit <= 1 ? limit : Math.min(defaultSeconds, Math.ceil(limit) - 1);
 }
 
 /** Matches a wrapper such as `timeout 4 ` or `/usr/bin/timeout -s KILL 4 `. */
@@ -28,34 +40,118 @@ export function leaksTimers({ launch, effective }: DeclaredNode): boolean {
   return !mayHaveOtherTimeout;
 }
 
-/** Returns whether the container in which a probe runs is known to reap orphans. */
-export const reapsOrphans = (node: DeclaredNode | undefined, probe?: ProbeResults) =>
-  node?.effective?.hasReaper === true && (probe === undefined || runsInNodeContainer(node, probe));
-
 /** Returns whether a probe belongs to a node's own container, and not to a sidecar or a client. */
 export const runsInNodeContainer = (node: DeclaredNode | undefined, { parsed }: ProbeResults) =>
   node?.launch?.init !== undefined && parsed.parent === node.subject;
 
+/** What a probe's container needs so that `timeout` leaves no zombies in it. */
+interface MissingReaper {
+  /** A sentence to append to the advice. */
+  readonly advice: string;
+  /** The edits that add a reaper. Undefined if `fix` cannot, or must not, add one. */
+  readonly edits?: readonly Edit[] | undefined;
+}
+
+/** Returns undefined if orphans are known to be reaped. Without `probe`, this is about lnd's container. */
+function findMissingReaper(node?: DeclaredNode, probe?: ProbeResults): MissingReaper | undefined {
+  const init =
+    probe === undefined || runsInNodeContainer(node, probe) ? node?.launch?.init : undefined;
+  if (probe?.role === "waiter" || node?.isUnit === true) return undefined;
+  if (init === undefined) {
+    const advice = " In a container, `timeout` needs a PID 1 that reaps orphans (PROBE025).";
+    // A script on its own is not known to run in a container.
+    const isInContainer = probe?.parsed.isContainer === true || probe?.parsed.image !== undefined;
+    return { advice, edits: isInContainer ? undefined : [] };
+  }
+  if (node?.effective?.hasReaper === true) return undefined;
+  return { advice: ` Also set ${init.setting}, or \`timeout\` leaves zombies.`, edits: init.edits };
+}
+
+/** Returns what else a command or advice needs, which is nothing unless it mentions `timeout N`. */
+export function findPrerequisite(
+  text: string,
+  node: DeclaredNode | undefined,
+  probe?: ProbeResults,
+): MissingReaper {
+  const missing = /\btimeout (?:-\S+ (?:\w+ )?)*\d/.test(text) && findMissingReaper(node, probe);
+  return missing || { advice: "", edits: [] };
+}
+
 /**
- * Gives a query the `timeout` that suits its container. It adds one only where orphans are reaped,
- * removes one that leaks, and shortens one that outlasts the probe.
+ * Gives a query a time limit that expires before its probe's timeout. curl and wget get their own
+ * flag, and any other client gets `timeout`. A waiter has no timeout, so it needs no limit.
  */
-export function fitTimeout(
+export function limitQuery(
   query: string,
   node: DeclaredNode | undefined,
   probe: ProbeResults | undefined,
 ): string {
-  const limitMs = probe?.limitMs;
-  const wrapper = matchTimeout(query)?.[0];
-  if (wrapper === undefined) {
-    // A query behind a wrapper or an assignment stays as the user wrote it.
-    const startsWithClient = /^(?:[\w./]*\/)?(?:lncli|curl|wget) /.test(query);
-    const isNeeded = startsWithClient && probe?.role !== "waiter" && reapsOrphans(node, probe);
-    return isNeeded ? `${buildTimeout(limitMs)} ${query}` : query;
-  }
-  if (node && probe && runsInNodeContainer(node, probe) && leaksTimers(node))
-    return query.replace(wrapper, "");
-  return query.replace(/(?<=^|[\s/])timeout ([\d.]+)s?(?= )/, (original, seconds) =>
-    limitMs !== undefined && Number(seconds) * 1000 > limitMs ? buildTimeout(limitMs) : original,
+  const wrapper = matchTimeout(query)?.[0] ?? "";
+  const bare = query.replace(wrapper, "");
+  if (probe?.role === "waiter")
+    return node && runsInNodeContainer(node, probe) && leaksTimers(node) ? bare : query;
+  const seconds = chooseLimit(probe?.limitMs);
+  const request = withOwnLimit(
+    replaceLncli(bare, node, probe) ?? replaceWget(bare, probe) ?? bare,
+    seconds,
   );
+  if (request !== undefined) return request;
+  if (wrapper === "") return query.replace(commandPrefix, `$&timeout ${seconds} `);
+  const wrapperMs = parseDurationMs(wrapper.trim().split(" ").at(-1));
+  const isTooLong = wrapperMs !== undefined && wrapperMs > (probe?.limitMs ?? wrapperMs);
+  return isTooLong ? query.replace(wrapper, wrapper.replace(/\S+ +$/, `${seconds} `)) : query;
 }
+
+/** Removes the line continuations from a command, for use in advice. */
+export const joinLines = (command: string) => command.replace(/\s*\\\r?\n\s*/g, " ");
+
+/** Returns a call in a script with its time limit, and the edit that writes it. */
+export function limitCall(
+  { text, range: [start], innerRange: [from], words }: CalledCommand,
+  node: DeclaredNode | undefined,
+  probe: ProbeResults,
+) {
+  const range = [start, words.at(-1)?.range[1] ?? from] as const;
+  if (text === undefined || words.length === 0) return undefined;
+  const query = limitQuery(text.text.slice(...range), node, probe);
+  return { query: joinLines(query), edit: text.edit(range, query) };
+}
+
+/** Sets the time limit of curl or wget. Returns undefined for any other command. */
+function withOwnLimit(query: string, seconds: number): string | undefined {
+  const prefix = commandPrefix.exec(query)?.[0] ?? "";
+  const [, program = "", rest = ""] = /^(\S*)(.*)$/s.exec(query.slice(prefix.length)) ?? [];
+  const flags = lndClients.get(baseName(program))?.hangs?.limitFlags;
+  if (flags === undefined) return undefined;
+  const oldLimit = new RegExp(` +(?:${flags.join("|")})[ =]?[\\d.]+`, "g");
+  return `${prefix}${program} ${flags[0]} ${seconds}${rest.replace(oldLimit, "")}`;
+}
+
+/**
+ * Replaces `lncli state` with a request to the REST port where lnd's own image cannot be given a
+ * reaper, as in a pod with a sidecar. lncli has no time limit of its own, and curl and wget do.
+ */
+function replaceLncli(query: string, node?: DeclaredNode, probe?: ProbeResults) {
+  const image = (probe ? probe.parsed.image : node?.launch?.image) ?? "";
+  const missing = findMissingReaper(node, probe);
+  const isLocalState =
+    /^\S*lncli\b.* state$/s.test(query) && (probe?.hosts ?? []).every(isLocalHost);
+  if (!isLocalState || !isOfficialImage(image) || !missing || missing.edits) return undefined;
+  const { port } = node
+    ? (listSockets(node).find(({ api, scope }) => api === "REST" && scope !== "address") ?? {})
+    : apis.REST;
+  if (port === undefined) return undefined;
+  const scheme = node && isEnabled(node, "no-rest-tls") ? "http" : "https";
+  return buildRequest(image, `${scheme}://localhost:${port}/v1/state`);
+}
+
+/** Replaces BusyBox's wget, whose limit does not apply to TLS. */
+function replaceWget(query: string, probe?: ProbeResults) {
+  const url = /^\S*wget\s.*?(https:[\w:/.-]+\/v1\/state)\b/s.exec(query)?.[1];
+  const { image = "" } = probe?.parsed ?? {};
+  return url !== undefined && hasBusyBoxWget(image) ? buildRequest(image, url) : undefined;
+}
+
+/** Builds a request with the HTTP client that lnd's Dockerfile installs. */
+const buildRequest = (image: string, url: string) =>
+  `${hasBusyBoxWget(image) ? "curl -s -f -k" : "wget -t 1 -q -O - --no-check-certificate"} ${url}`;

@@ -8,7 +8,7 @@ import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { literalText } from "../../model/scripts/syntax.ts";
 import { isEnabled } from "../route/members.ts";
 import { type CalledCommand, isLndQuery } from "./called-command.ts";
-import { fitTimeout } from "./command-timeout.ts";
+import { limitQuery } from "./command-timeout.ts";
 import { type LncliVerb, listLncliFlags, needsUserValue } from "./lncli-flags.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
@@ -69,7 +69,7 @@ export function buildCorrectCheck(
     : { verb: "state", filter: " >/dev/null" };
   const query = buildQuery(probe, node, verb);
   if (query === undefined || needsUserValue(query)) return undefined;
-  return `${fitTimeout(query, node, probe)}${filter}`;
+  return `${limitQuery(query, node, probe)}${filter}`;
 }
 
 /** Builds a command that queries a probe's node. Returns undefined if the target is unclear. */

@@ -20,6 +20,7 @@ import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
 import { explainUnreachable, type ParsedProbe } from "../../model/deployment/parsed-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import type { Position } from "../../model/finding.ts";
+import { baseName } from "../../model/route/file-mount.ts";
 import type { Block } from "../../model/scripts/syntax.ts";
 import { type CalledCommand, isLndQuery, listCalledCommands } from "./called-command.ts";
 import { findIgnoredStatus, type IgnoredStatus } from "./ignored-status.ts";
@@ -184,14 +185,32 @@ export class ProbeResults {
 
   /** Returns the result in a state, given the number of spaces after a colon in lncli's output. */
   verdict(state: HeldState, spaces: 1 | 2 = 2): ProbeVerdict {
+    if (this.isDiscarded) return "yes";
     if (this.script !== undefined) return this.script.judgement(state, spaces, this.limitMs);
     const outcome = this.#outcomes.get(state);
     return outcome === undefined ? "unknown" : outcome.isSuccess ? "yes" : "no";
   }
 
-  /** Returns what an httpGet, tcpSocket or grpc probe saw. Undefined for an exec probe. */
+  /** Returns what an httpGet, tcpSocket or grpc probe saw. Undefined for an exec probe that runs. */
   getDetail(state: HeldState): string | undefined {
+    if (this.isDiscarded) return "its program is missing, so the kubelet discards the attempt";
     return this.#outcomes.get(state)?.detail;
+  }
+
+  /** Returns whether an httpGet probe gets no response in a state. */
+  isUnanswered(state: HeldState): boolean {
+    return this.#outcomes.get(state)?.hasTimedOut === true;
+  }
+
+  /**
+   * Whether it is a liveness probe that the runtime cannot start. The kubelet discards such an
+   * attempt, and so never restarts the container.
+   */
+  get isDiscarded(): boolean {
+    const { isContainer, probe } = this.parsed;
+    const program = probe.action.kind === "exec" ? baseName(probe.action.command[0] ?? "") : "";
+    const isMissing = this.missingPrograms.some(({ name }) => name === program);
+    return isContainer === true && this.role === "liveness" && isMissing;
   }
 
   /** The probe's connection to a port on which a serving lnd does not listen, if any. */

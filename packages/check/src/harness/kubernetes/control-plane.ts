@@ -8,6 +8,7 @@ import type {
 import { startIdleCluster } from "../start-idle-cluster.ts";
 import { ReplicaSets } from "./deployment.ts";
 import { mayEvict } from "./disruption-budget.ts";
+import { getsConnections } from "./endpoints.ts";
 import { type NewPod, Pod, type PodChanges } from "./pod.ts";
 import { type NodeStateChange, RunRecord, shouldGetTraffic } from "./run-record.ts";
 import { syncStatefulSet } from "./stateful-set.ts";
@@ -253,8 +254,9 @@ export class ControlPlane implements AsyncDisposable {
 
   #onPodChange(pod: Pod): void {
     if (pod.isGone) this.deletions.push({ owner: pod.owner, atMs: this.nowMs });
+    // One pod's readiness decides whether a terminating one still gets connections.
+    for (const item of this.#pods) this.#recordPod(item);
     if (pod.isGone) this.#pods = this.#pods.filter((item) => item !== pod);
-    this.#recordPod(pod);
     this.#scheduleSync();
     const { minReadyMs = 0 } = this.plan.workloads[pod.owner] ?? {};
     if (minReadyMs > 0) this.cluster.clock.setTimer(minReadyMs + 1, () => this.#scheduleSync());
@@ -265,7 +267,7 @@ export class ControlPlane implements AsyncDisposable {
     this.record.note(pod.name, {
       atMs: this.nowMs,
       state,
-      isReady: pod.readySinceMs !== undefined && !pod.isTerminating,
+      isReady: getsConnections(pod, this.#pods),
       shouldGetTraffic: shouldGetTraffic(state, this.plan.contract),
     });
   }

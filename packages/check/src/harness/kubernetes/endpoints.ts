@@ -13,3 +13,15 @@ export function listEndpoints(
       (publishesNotReady || readySinceMs !== undefined),
   );
 }
+
+/**
+ * Returns whether new connections to a Service's cluster IP reach a pod. A ready pod that is
+ * terminating still gets them while no other pod is ready. Mirrors: kube-proxy's topology.go.
+ */
+export function getsConnections(pod: Pod, pods: readonly Pod[]): boolean {
+  if (pod.readySinceMs === undefined) return false;
+  return (
+    !pod.isTerminating ||
+    pods.every(({ isTerminating, readySinceMs }) => isTerminating || readySinceMs === undefined)
+  );
+}

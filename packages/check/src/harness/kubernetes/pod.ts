@@ -6,6 +6,9 @@ import type { PlannedProbe, PlannedWorkload } from "../../model/cluster/cluster-
 import type { KubernetesVersion } from "../../model/cluster/kubernetes-version.ts";
 import { sampleProbeResult } from "./sample-probe-result.ts";
 
+/** The time that the kubelet allows between SIGTERM and SIGKILL, even if the grace period is over. */
+const minShutdownMs = 2000;
+
 /** A pod that a controller wants to create. */
 export interface NewPod {
   readonly ordinal: number;
@@ -55,8 +58,8 @@ export class Pod {
   isGone = false;
   readonly #options: PodOptions;
   readonly #kubelets: readonly Kubelet<PlannedProbe>[];
-  #graceTimer: Timer | undefined;
-  #stopTimer: Timer | undefined;
+  /** The pending SIGTERM and SIGKILL. */
+  #signalTimers: readonly Timer[] = [];
 
   constructor(options: PodOptions) {
     const { name, owner, ordinal, revision, node, clock, workload } = options;
@@ -86,34 +89,26 @@ export class Pod {
   }
 
   onExit(): void {
-    this.#stopTimer?.cancel();
-    this.#stopTimer = undefined;
+    for (const timer of this.#signalTimers) timer.cancel();
+    this.#signalTimers = [];
     if (!this.isTerminating) {
       this.#kubelets[0]?.onExit();
       return;
     }
-    this.#graceTimer?.cancel();
+    this.close();
     this.isGone = true;
     this.update();
   }
 
-  /** Deletes the pod as `kubectl delete pod` does: the preStop hook, SIGTERM, and SIGKILL after the grace period. */
+  /** Deletes the pod as `kubectl delete pod` does. Its readiness is probed until lnd exits. */
   delete(): void {
     if (this.isTerminating) return;
     this.isTerminating = true;
-    this.close();
-    const { clock, workload } = this.#options;
     if (!this.node.isUp) {
       this.onExit();
       return;
     }
-    const { graceMs, stopDelayMs = 0 } = workload;
-    // The kubelet interrupts a hook at the end of the grace period, and then allows two more seconds.
-    const isHookInterrupted =
-      Number.isFinite(stopDelayMs) && stopDelayMs > 0 && stopDelayMs >= graceMs;
-    const killMs = isHookInterrupted ? graceMs + 2000 : graceMs;
-    this.#graceTimer = clock.setTimer(killMs, () => void this.kill());
-    this.#stop();
+    this.#terminate();
     this.update();
   }
 
@@ -133,13 +128,19 @@ export class Pod {
     if (!this.node.isUp) void this.node.start().catch(() => {});
   }
 
-  #stop(): void {
+  /** Stops lnd's container: the preStop hook, SIGTERM, and SIGKILL after the grace period. */
+  #terminate(graceMs = this.#options.workload.graceMs): void {
     const { clock, workload } = this.#options;
-    const { graceMs, stopDelayMs = 0 } = workload;
-    if (stopDelayMs === 0) this.#sendSigterm();
-    else if (Number.isFinite(stopDelayMs)) {
-      this.#stopTimer ??= clock.setTimer(Math.min(stopDelayMs, graceMs), () => this.#sendSigterm());
-    }
+    const { stopDelayMs = 0 } = workload;
+    const getsSigterm = Number.isFinite(stopDelayMs);
+    // The kubelet interrupts a hook at the end of the grace period.
+    const hookMs = getsSigterm ? Math.min(stopDelayMs, graceMs) : 0;
+    this.#signalTimers = [
+      ...this.#signalTimers,
+      clock.setTimer(Math.max(graceMs, hookMs + minShutdownMs), () => void this.kill()),
+      ...(hookMs > 0 ? [clock.setTimer(hookMs, () => this.#sendSigterm())] : []),
+    ];
+    if (getsSigterm && hookMs === 0) this.#sendSigterm();
   }
 
   #sendSigterm(): void {
@@ -153,21 +154,22 @@ export class Pod {
    * readiness.
    */
   #createKubelet(probes: readonly PlannedProbe[], index: number): Kubelet<PlannedProbe> {
-    const { clock, random, workload, onRestart } = this.#options;
+    const { clock, random, onRestart } = this.#options;
     const isLnd = index === 0;
+    const restart = (probe: PlannedProbe) => {
+      onRestart(this, probe);
+      this.#terminate(probe.timings.terminationGraceMs);
+    };
     return new Kubelet({
       clock,
       pickOffsetMs: (periodMs) => random.nextFloat() * periodMs,
       probes,
-      graceMs: workload.graceMs,
       answer: (probe) => this.#runProbe(probe),
       control: {
         start: () => isLnd && this.#start(),
-        stop: () => isLnd && this.#stop(),
-        kill: () => isLnd && void this.kill(),
+        stop: (probe) => isLnd && !this.isTerminating && restart(probe),
       },
       onChange: () => queueMicrotask(() => this.update()),
-      onRestart: (probe) => isLnd && onRestart(this, probe),
     });
   }
 

@@ -287,7 +287,8 @@ test("a pod is replaced when it is deleted, killed after its grace period, and k
   pod.delete();
   assert.deepEqual(
     [pod.state, lab.pods, lab.record.at("0/0", lab.nowMs)?.isReady],
-    ["stopped-leader", [], false],
+    ["stopped-leader", [], true],
+    "without another ready pod, a terminating one still gets connections",
   );
   const deletedMs = lab.nowMs;
   await lab.advance(31_000);

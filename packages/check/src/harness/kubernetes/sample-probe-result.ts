@@ -15,8 +15,11 @@ export function sampleProbeResult(
   if (row === undefined) return { isSuccess: false, durationMs: 0 };
   const run = row.runs[Math.floor(random.nextFloat() * row.runs.length)];
   const durationMs = run?.outcome === "timeout" ? Number.POSITIVE_INFINITY : (run?.durationMs ?? 0);
-  if (row.verdict === "mixed") return { isSuccess: run?.outcome === "success", durationMs };
+  // Only the virtual shell's runs show what a container runtime would wait for.
+  const overrunMs = Math.max(0, ...row.runs.map((item) => item.overrunMs ?? 0));
+  if (row.verdict === "mixed")
+    return { isSuccess: run?.outcome === "success", durationMs, overrunMs };
   return row.verdict === "yes"
     ? { isSuccess: true, durationMs: Number.isFinite(durationMs) ? durationMs : 0 }
-    : { isSuccess: false, durationMs };
+    : { isSuccess: false, durationMs, overrunMs };
 }

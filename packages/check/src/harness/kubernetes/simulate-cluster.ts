@@ -22,7 +22,8 @@ export async function simulateCluster(plan: ClusterPlan): Promise<ClusterResult>
   const started = await run.start();
   await run.settle();
   const start = { ...started, services: run.countStandbyEndpoints() };
-  const updated = await run.update();
+  const firstUpdate = await run.update();
+  const updated = await findWorstUpdate(plan, firstUpdate, started.ready);
   await run.settle();
   const update = { ...updated, ready: controlPlane.pods.filter(isReady).length };
   const standby = controlPlane.pods.find((pod) => pod !== controlPlane.leader);
@@ -40,6 +41,33 @@ export async function simulateCluster(plan: ClusterPlan): Promise<ClusterResult>
   if (!canDrain || !failover?.hasRecovered) return { ...results, poolDrain: undefined };
   await run.settle();
   return { ...results, poolDrain: await run.drainPool() };
+}
+
+type UpdateRun = Awaited<ReturnType<ClusterRun["update"]>>;
+
+const isStuck = ({ workloads }: UpdateRun) => workloads.some((item) => item.outdatedStandbys > 0);
+
+/**
+ * Repeats an update with each pod as the leader, and returns the first run that leaves a standby
+ * behind, or else `first`. A StatefulSet replaces its pods in a fixed order, so how far it gets
+ * depends on which of them is ready.
+ */
+async function findWorstUpdate(plan: ClusterPlan, first: UpdateRun, readyPods: number) {
+  const leaders = plan.workloads.flatMap(({ control, replicas }, owner) =>
+    control.kind === "StatefulSet" && control.update === "RollingUpdate"
+      ? Array.from({ length: replicas }, (_value, ordinal) => ({ owner, ordinal }))
+      : [],
+  );
+  if (isStuck(first) || readyPods !== 1 || leaders.length < 2) return first;
+  await using controlPlane = await ControlPlane.start(plan);
+  const run = new ClusterRun(controlPlane);
+  await run.start();
+  for (const leader of leaders) {
+    await run.elect(leader);
+    const update = await run.update();
+    if (isStuck(update)) return update;
+  }
+  return first;
 }
 
 class ClusterRun {
@@ -86,6 +114,17 @@ class ClusterRun {
       );
       return { standbys: standbys.length, reached: listEndpoints(service, standbys).length };
     });
+  }
+
+  /** Restores all pods, and restarts one leader after another until this pod leads. */
+  async elect({ owner, ordinal }: Pick<Pod, "owner" | "ordinal">): Promise<void> {
+    await this.settle();
+    for (let turns = this.#controlPlane.pods.length; turns > 0; turns--) {
+      const { leader } = this.#controlPlane;
+      if (leader === undefined || (leader.owner === owner && leader.ordinal === ordinal)) return;
+      await leader.kill();
+      await this.settle();
+    }
   }
 
   /** Updates one workload after another, the leader's last. */

@@ -181,9 +181,9 @@ test("a probe over time repeats the result and the duration that were measured",
         : [{ variant: "", outcome, exitCode: 0, durationMs: 7, output: "" }];
     const rows = [{ state: "LOCKED", verdict, expected: "no", runs }] as const;
     const state = outcome === undefined && verdict === "yes" ? "UNLOCKED" : "LOCKED";
-    return Object.values(
-      sampleProbeResult({ probe: "", role: "readiness", rows }, state, createSeededRandom(1)),
-    ).join();
+    const table = { probe: "", role: "readiness", rows } as const;
+    const { isSuccess, durationMs } = sampleProbeResult(table, state, createSeededRandom(1));
+    return `${isSuccess},${durationMs}`;
   };
   assert.deepEqual(
     [

@@ -29,6 +29,7 @@ const leadInMs = 30_000;
  * Evaluates a run. Each limit is the delay that lnd itself caused in this run, plus the time that
  * an ideal probe with the same timings would need for each leader change: `success threshold ×
  * period + timeout` to become ready, and `failure threshold × period + timeout` to become unready.
+ * A timeout that is longer than the period takes its place there.
  * Traffic is evaluated only if the container has a readiness probe.
  */
 export function evaluateRun(run: FinishedRun): ScenarioVerdict {
@@ -67,7 +68,7 @@ function evaluateTraffic(run: FinishedRun, readiness: Probe) {
     timeoutMs +
     readiness.timings.initialDelayMs +
     (startup === undefined ? 0 : startup.periodMs + startup.timeoutMs + startup.initialDelayMs);
-  const becomeUnreadyMs = periodMs * failureThreshold + timeoutMs;
+  const becomeUnreadyMs = Math.max(periodMs, timeoutMs) * failureThreshold + timeoutMs;
   const transitions = countTransitions(record, fromMs, toMs);
   const ideal = record.spans(fromMs, toMs, ({ shouldGetTraffic }) => shouldGetTraffic);
   const actual = record.spans(fromMs, toMs, ({ isReady }) => isReady);

@@ -1,7 +1,7 @@
 import { createSeededRandom } from "@leaderlab/clock";
 import type { CheckContract, ScenarioVerdict, TruthTable } from "../../model/check-report.ts";
 import type { ClusterPlan } from "../../model/cluster/cluster-plan.ts";
-import type { ProbedContainer } from "../../model/deployment/probe.ts";
+import { defaultGraceSeconds, type ProbedContainer } from "../../model/deployment/probe.ts";
 import { ControlPlane } from "../kubernetes/control-plane.ts";
 import { evaluateRun } from "./evaluate-run.ts";
 import { getExtraTtlMs, timeScenarios } from "./time-scenarios.ts";
@@ -67,7 +67,7 @@ export async function probeOverTime(
 }
 
 function createPlan(
-  { probes, lndFlags: flags = [] }: ProbedContainer,
+  { probes, lndFlags: flags = [], termination }: ProbedContainer,
   { contract, tables, etcdLatencyMs }: OverTimeOptions,
 ): ClusterPlan {
   const plannedProbes = probes.flatMap(({ name, role, timings }) => {
@@ -75,11 +75,12 @@ function createPlan(
     return [{ role, timings, passes: tables.find(({ probe }) => probe === name) ?? [] }];
   });
   const control = { kind: "plain" } as const;
+  const stop = termination ?? { graceMs: defaultGraceSeconds * 1000 };
   return {
     version: "one by one",
     contract,
     workloads: [
-      { replicas: 3, control, minReadyMs: 0, graceMs: 30_000, containers: [plannedProbes], flags },
+      { replicas: 3, control, minReadyMs: 0, containers: [plannedProbes], flags, ...stop },
     ],
     budgets: [],
     services: [],

@@ -1,4 +1,5 @@
 import type { ClusterNode } from "@leaderlab/lnd-cluster";
+import { freezeScenario } from "../../model/check-report.ts";
 import type { ClusterPlan } from "../../model/cluster/cluster-plan.ts";
 import { getSessionTtl } from "../../model/cluster/session-ttl.ts";
 import type { ControlPlane } from "../kubernetes/control-plane.ts";
@@ -51,7 +52,7 @@ export const timeScenarios: readonly TimeScenario[] = [
     },
   },
   {
-    name: "SIGSTOP",
+    name: freezeScenario,
     about:
       "The leader is paused for two and a half minutes, and then continues to lead until its overdue check fails.",
     hasFailover: true,

@@ -10,6 +10,8 @@ export type NetworkAction = Exclude<ProbeAction, { kind: "exec" }>;
 export interface NetworkOutcome {
   readonly isSuccess: boolean;
   readonly detail: string;
+  /** Whether nothing answered, so that the attempt lasts until its timeout. */
+  readonly hasTimedOut?: boolean;
 }
 
 export async function runNetworkProbeInAllStates(
@@ -47,11 +49,8 @@ export async function runNetworkProbe(
 /** The kubelet's limit. */
 const maxRedirects = 10;
 const defaultHeaders = { "user-agent": "kube-probe/1.36", accept: "*/*", connection: "close" };
-const failureMessages = {
-  refused: "connection refused",
-  silent: "no response",
-  garbage: "not HTTP",
-};
+const failureMessages = { refused: "connection refused", garbage: "not HTTP" };
+const timedOut: NetworkOutcome = { isSuccess: false, detail: "no response", hasTimedOut: true };
 
 /**
  * Sends a GET as the kubelet does: 200 to 399 is success, a redirect to the same host is followed,
@@ -78,9 +77,10 @@ async function runHttpGet(
       headers: Object.entries({ ...defaultHeaders, ...probeHeaders }),
       body: "",
     });
+    if (reply === "silent") return timedOut;
     if (typeof reply === "string") return failed(failureMessages[reply]);
     // The kubelet reads the whole body, so it times out on a stream.
-    if (reply.tookMs === Number.POSITIVE_INFINITY) return failed(failureMessages.silent);
+    if (reply.tookMs === Number.POSITIVE_INFINITY) return timedOut;
     const { status } = reply;
     const location = reply.headers.find(([name]) => name.toLowerCase() === "location")?.[1];
     if (location === undefined || ![301, 302, 303, 307, 308].includes(status)) {

@@ -26,6 +26,9 @@ export interface ProgramRun {
   readonly name: string;
   readonly args: readonly string[];
   readonly atMs: number;
+  readonly endMs: number;
+  /** When it would have ended by itself. This is after `endMs` if a `timeout` killed it. */
+  readonly dueMs: number;
   readonly exitCode: number;
   /** The first line of its standard error if it failed, even if the script discards that. */
   readonly error?: string;

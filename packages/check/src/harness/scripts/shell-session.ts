@@ -244,7 +244,8 @@ export class ShellSession {
     machine.hasReadClock = false;
     const { exitCode, stderr } = result;
     const error = exitCode === 0 ? undefined : /\S.{0,999}/.exec(stderr)?.[0];
-    const run = { name, args, atMs, exitCode, command: site?.command };
+    const times = { atMs, endMs: time.nowMs, dueMs: time.hasExpired ? time.dueMs : time.nowMs };
+    const run = { name, args, ...times, exitCode, command: site?.command };
     this.#programs.push(error === undefined ? run : { ...run, error });
     return result;
   }

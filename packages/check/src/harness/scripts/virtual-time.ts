@@ -10,10 +10,16 @@ export class ScopeTimeoutError extends Error {}
 /** The virtual clock of a running script. Time passes instantly. */
 export class VirtualTime {
   #nowMs = 0;
+  #dueMs = 0;
   #scopes: readonly Scope[] = [];
 
   get nowMs(): number {
     return this.#nowMs;
+  }
+
+  /** When the latest wait would have ended, had no timeout interrupted it. */
+  get dueMs(): number {
+    return this.#dueMs;
   }
 
   /**
@@ -23,6 +29,7 @@ export class VirtualTime {
   pass(ms: number): void {
     if (this.hasExpired) return;
     const untilMs = this.#nowMs + ms;
+    this.#dueMs = untilMs;
     const earliestScope = this.#scopes.reduce<Scope | undefined>(
       (first, scope) => (first !== undefined && first.endsAtMs <= scope.endsAtMs ? first : scope),
       undefined,

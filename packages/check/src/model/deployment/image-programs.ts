@@ -41,6 +41,10 @@ export function getOfficialMinorVersion(image: string): number | undefined {
     : undefined;
 }
 
+/** Returns whether an image is known to have BusyBox's wget. GNU's replaced it when curl was removed. */
+export const hasBusyBoxWget = (image = "") =>
+  isOfficialImage(image) && (getOfficialMinorVersion(image) ?? 0) < 21;
+
 /** Returns a phrase such as `no curl since 0.21` if an official image is known to lack a program. */
 export function describeMissingProgram(image: string, program: string): string | undefined {
   const version = getOfficialMinorVersion(image);

@@ -19,6 +19,7 @@ export interface ParsedProbe {
   readonly runInstructions?: string;
   /** Paths that may contain programs which the image lacks, such as mounts. Undefined if unknown. */
   readonly extraPaths?: readonly string[];
+  /** Whether the kubelet runs it, in a container of a pod. */
   readonly isContainer?: boolean;
   /** Whether it is a standalone script whose role was inferred. Such a script has no timeout. */
   readonly isRoleGuessed?: boolean;

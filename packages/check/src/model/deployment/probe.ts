@@ -28,7 +28,12 @@ export interface ProbeTimings extends ProbeSettings {
   readonly initialDelayMs: number;
   /** Docker's start period, during which failures do not count. */
   readonly graceMs?: number;
+  /** The probe's own `terminationGracePeriodSeconds`, in milliseconds. Default: the pod's. */
+  readonly terminationGraceMs?: number;
 }
+
+/** Kubernetes' default `terminationGracePeriodSeconds`. */
+export const defaultGraceSeconds = 30;
 
 /** Kubernetes' default timings. */
 export const kubernetesTimings: ProbeTimings = { initialDelayMs: 0, ...defaultProbe };
@@ -59,5 +64,7 @@ export interface ProbedContainer {
   readonly lndFlags?: readonly string[];
   /** @internal Undefined if its node has no watchdog. */
   readonly guard?: ClusterGuard;
+  /** @internal Its pod's grace period, and the time until lnd gets SIGTERM. Undefined outside a pod. */
+  readonly termination?: { readonly graceMs: number; readonly stopDelayMs: number };
   readonly probes: readonly Probe[];
 }

@@ -1,4 +1,4 @@
-import type { Edit, Position } from "../finding.ts";
+import type { Edit, Notice, Position } from "../finding.ts";
 import type { DeclaredNode } from "./declared-node.ts";
 import type { ConfEntry } from "./lnd-settings.ts";
 import type { ParsedProbe } from "./parsed-probe.ts";
@@ -90,6 +90,8 @@ export interface Workload extends KubernetesObject {
   readonly mounts: readonly string[];
   /** The ports, by number and name, of a `leaderlab proxy` sidecar that has all nodes as backends. */
   readonly proxyPorts: readonly string[];
+  /** Its fields that can add delays which the simulation leaves out. */
+  readonly unmodelled?: readonly Notice[];
 }
 
 export interface ServicePort {
@@ -109,6 +111,8 @@ export interface Service extends KubernetesObject {
   /** Whether it is a LoadBalancer or a NodePort, which clients outside the cluster reach under other names. */
   readonly isExternal: boolean;
   readonly ports: readonly ServicePort[];
+  /** Its fields that change where clients are sent, and that the simulation leaves out. */
+  readonly unmodelled?: readonly Notice[];
 }
 
 /** An entry of a label selector's `matchExpressions`. */

@@ -40,7 +40,7 @@ export const getinfo: CheckRule = {
   advice: adviseCheck,
   example: {
     wrong: "lncli --network=regtest getinfo >/dev/null",
-    right: "lncli state | grep -q SERVER_ACTIVE",
+    right: "timeout 4 lncli state | grep -q SERVER_ACTIVE",
   },
   explainsState(row, _table, severity) {
     if (severity === "error") return shouldPass(row);

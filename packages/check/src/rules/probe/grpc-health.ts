@@ -22,7 +22,7 @@ export const grpcHealth: CheckRule = {
       : adviseResponds(probe),
   example: {
     wrong: "grpc: {port: 10009}",
-    right: 'exec: {command: ["/bin/sh", "-c", "lncli state | grep -q SERVER_ACTIVE"]}',
+    right: 'exec: {command: ["/bin/sh", "-c", "timeout 4 lncli state | grep -q SERVER_ACTIVE"]}',
   },
   explainsState: shouldPass,
   // Every server is down, so any requirement can fail.

@@ -17,7 +17,7 @@ export const keyCase: CheckRule = {
   advice: "Write the key in lower case: .state.",
   example: {
     wrong: `curl -s -k ${stateUrl} | jq -r .State | grep -qx SERVER_ACTIVE`,
-    right: `curl -s -k ${stateUrl} | jq -r .state | grep -qx SERVER_ACTIVE`,
+    right: `curl --max-time 4 -s -k ${stateUrl} | jq -r .state | grep -qx SERVER_ACTIVE`,
   },
   explainsState: shouldPass,
   check: {

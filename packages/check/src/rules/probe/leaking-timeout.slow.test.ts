@@ -139,35 +139,27 @@ test("fix gives the container a reaper, and keeps the probe", async () => {
   }
 });
 
-test("fix does not expose lnd's process to a sidecar, and drops timeout instead", async () => {
+test("fix does not expose lnd's process to a sidecar, and uses a client with its own limit instead", async () => {
   const source = { ...pod(), text: `${pod().text}  - {name: metrics, image: metrics}\n` };
   const { text } = await proposeFixes(source, settings);
   assert.doesNotMatch(text, /shareProcessNamespace|timeout 4/);
-  assert.ok(text.includes(bare), text);
+  assert.match(text, /"wget -T 4 .* \| grep -q SERVER_ACTIVE"/);
 });
 
-test("advice has timeout only where orphans are reaped", async () => {
+test("advice that has timeout also asks for a reaper, unless there is one", async () => {
   for (const check of ["lncli state", "timeout 4 lncli state"]) {
     const command = shell(check);
-    for (const [source, advised] of [
-      [pod({ command }), bare],
-      [pod({ command, spec: "shareProcessNamespace: true" }), leaking],
-      [compose("", check), bare],
-      [compose("init: true", check), leaking],
+    for (const [source, setting] of [
+      [pod({ command }), "shareProcessNamespace: true"],
+      [pod({ command, spec: "shareProcessNamespace: true" }), undefined],
+      [compose("", check), "init: true"],
+      [compose("init: true", check), undefined],
     ] as const) {
-      const [finding] = await find(source, "PROBE022");
-      assert.ok(finding?.advice.startsWith(`Check the state: ${advised}.`), finding?.advice);
+      const [{ advice } = assert.fail()] = await find(source, "PROBE022");
+      assert.ok(advice.startsWith(`Check the state: ${leaking}.`), advice);
+      assert.equal(/Also set `(.*?)`/.exec(advice)?.[1], setting);
       const { text } = await proposeFixes(source, settings);
       assert.deepEqual(await find({ ...source, text }), []);
     }
   }
-});
-
-test("PROBE017 asks for a reaper before it asks for timeout", async () => {
-  for (const [source, advice] of [
-    [pod({ command: shell(bare) }), /^Set `shareProcessNamespace: true` .* Then put `timeout 4`/],
-    [compose("", bare), /^Set `init: true` .* Then put `timeout 4`/],
-    [compose("init: true", bare), /^Put `timeout 4` in front of lncli\.$/],
-  ] as const)
-    assert.match((await find(source, "PROBE017"))[0]?.advice ?? "", advice);
 });

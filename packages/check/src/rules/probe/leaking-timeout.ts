@@ -1,5 +1,6 @@
-import { leaksTimers, matchTimeout } from "../../facts/probes/command-timeout.ts";
+import { leaksTimers, limitCall, matchTimeout } from "../../facts/probes/command-timeout.ts";
 import type { ProbeResults } from "../../facts/probes/probe-results.ts";
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { CheckRule } from "../rule.ts";
 
 const dayMs = 24 * 60 * 60 * 1000;
@@ -16,7 +17,7 @@ export const leakingTimeout: CheckRule = {
   reason:
     "lnd's image has BusyBox's `timeout`, which forks a detached timer. The container's PID 1 has to reap that timer, and lnd reaps nothing. Every probe therefore leaves a zombie, which holds a process ID until the container restarts.",
   advice:
-    "Give the container a PID 1 that reaps orphans: set `shareProcessNamespace: true` in the pod's spec, or `init: true` in the Compose service. Or remove `timeout`.",
+    "Give the container a PID 1 that reaps orphans: set `shareProcessNamespace: true` in the pod's spec, or `init: true` in the Compose service. Or use curl or GNU wget, which have time limits of their own.",
   example: {
     wrong:
       'lnd:\n  image: lightninglabs/lnd\n  healthcheck: {test: "timeout 4 lncli state | grep -q SERVER_ACTIVE"}',
@@ -38,12 +39,15 @@ export const leakingTimeout: CheckRule = {
           (sum, { parsed }) => sum + dayMs / parsed.probe.timings.periodMs,
           0,
         );
+        const requests = leaking.flatMap((probe) => listReplacements(probe, node));
+        const alternative =
+          requests[0] && ` Or use a client with a limit of its own: ${requests[0].query}.`;
         yield {
           about: { name: node.subject },
           message: `BusyBox's timeout leaves a zombie after every probe, about ${Math.round(perDay)} a day, because lnd is PID 1 and reaps none`,
-          advice: `Set ${init.setting}, so that orphans are reaped. Or remove \`timeout\`.`,
-          position: listTimeoutRemovals(first)[0]?.position ?? first.position,
-          edits: init.edits ?? leaking.flatMap(listTimeoutRemovals),
+          advice: `Set ${init.setting}, so that orphans are reaped.${alternative ?? ""}`,
+          position: locateTimeout(first),
+          edits: init.edits ?? requests.map(({ edit }) => edit),
         };
       }
     },
@@ -60,11 +64,24 @@ function callsImageTimeout({ role, script }: ProbeResults): boolean {
   return isCalled && !customTimeout.test(script.text);
 }
 
-function listTimeoutRemovals({ commands }: ProbeResults) {
-  return commands.flatMap(({ text, range: [start], innerRange: [end] }) => {
-    const match = matchTimeout(text?.text.slice(start, end) ?? "");
+function listWrappedCalls({ commands }: ProbeResults) {
+  return commands.flatMap((command) => {
+    const { text, range, innerRange } = command;
+    const match = matchTimeout(text?.text.slice(range[0], innerRange[0]) ?? "");
     if (match === null) return [];
-    const from = start + match.index;
-    return text?.edit([from, from + match[0].length], "") ?? [];
+    const from = range[0] + match.index;
+    return [{ command, wrapper: [from, from + match[0].length] as const }];
   });
+}
+
+function locateTimeout(probe: ProbeResults) {
+  const [call] = listWrappedCalls(probe);
+  return probe.locate(call?.command, call?.wrapper);
+}
+
+/** Lists the calls that can be limited without `timeout`, each with its new text. */
+function listReplacements(probe: ProbeResults, node: DeclaredNode) {
+  return listWrappedCalls(probe)
+    .flatMap(({ command }) => limitCall(command, node, probe) ?? [])
+    .filter(({ query }) => matchTimeout(query) === null);
 }

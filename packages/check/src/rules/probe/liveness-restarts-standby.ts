@@ -13,7 +13,7 @@ export const livenessRestartsStandby: CheckRule = {
     `Let the liveness probe check only whether lnd responds: ${commands.responds}.`,
   example: {
     wrong: "livenessProbe: lncli state | grep -q SERVER_ACTIVE",
-    right: "livenessProbe: lncli state >/dev/null",
+    right: "livenessProbe: timeout 4 lncli state >/dev/null",
   },
   explainsState: failsBeforeServing,
   check: {

@@ -1,6 +1,11 @@
 import { adviseResponds, stateUrl } from "../advice.ts";
 import type { CheckRule } from "../rule.ts";
 
+const discarded = {
+  effect: "cannot start, so the kubelet never restarts the container",
+  impact: { consequence: "no-recovery", uncertainty: { condition: "lnd hangs" } },
+} as const;
+
 /** PROBE004: the official lnd image has lncli, bash and jq, but few other tools. */
 export const missingProgram: CheckRule = {
   id: "PROBE004",
@@ -8,14 +13,14 @@ export const missingProgram: CheckRule = {
   impact: { consequence: "no-recovery" },
   title: "a program that the image does not have",
   reason:
-    "An exec probe runs inside the container. lnd's own image has lnd, lncli, bash, BusyBox and jq. It had curl from 0.12 to 0.20, and has wget instead since 0.21. A missing program makes the script exit with 127 in every state.",
+    "An exec probe runs inside the container. lnd's own image has lnd, lncli, bash, BusyBox and jq. It had curl from 0.12 to 0.20, and has wget instead since 0.21. A missing program makes the script exit with 127 in every state. Without a shell, the probe cannot start at all, and the kubelet discards its attempts.",
   advice: (probe) =>
     probe.picksLeader
       ? `Use lncli, which the image has: ${probe.commands.ready}.`
       : adviseResponds(probe),
   example: {
     wrong: `curl -s -k ${stateUrl} | grep -q SERVER_ACTIVE`,
-    right: "lncli state | grep -q SERVER_ACTIVE",
+    right: "timeout 4 lncli state | grep -q SERVER_ACTIVE",
   },
   // The virtual shell always has curl and jq, so the scenarios do not show this mistake.
   isUnsimulated: true,
@@ -24,7 +29,8 @@ export const missingProgram: CheckRule = {
     *probe({ probe }) {
       for (const { name, absence, effect } of probe.missingPrograms) {
         yield {
-          message: `${probe.parsed.image} has ${absence}: the probe ${effect}`,
+          message: `${probe.parsed.image} has ${absence}: the probe ${probe.isDiscarded ? discarded.effect : effect}`,
+          impact: probe.isDiscarded ? discarded.impact : undefined,
           position: probe.locate(probe.commands.find((command) => command.name === name)),
         };
       }

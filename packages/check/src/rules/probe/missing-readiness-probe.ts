@@ -1,11 +1,14 @@
 import { type AdvisedCommands, adviseCommands } from "../../facts/probes/advised-commands.ts";
+import { findPrerequisite } from "../../facts/probes/command-timeout.ts";
 import { describeDependentChanges } from "../../facts/probes/dependent-changes.ts";
 import { needsUserValue } from "../../facts/probes/lncli-flags.ts";
 import { standbyTraffic } from "../advice.ts";
 import type { CheckRule } from "../rule.ts";
 
-const advise = ({ ready }: AdvisedCommands) =>
-  `Add a readiness probe with timeoutSeconds: 5 that asks for the state: ${ready}.`;
+const advise = ({ ready, withPrerequisite }: AdvisedCommands) =>
+  withPrerequisite(
+    `Add a readiness probe with timeoutSeconds: 5 that asks for the state: ${ready}.`,
+  );
 
 /** PROBE015: a pod without a readiness probe is ready, and gets traffic, as a standby. */
 export const missingReadinessProbe: CheckRule = {
@@ -19,7 +22,7 @@ export const missingReadinessProbe: CheckRule = {
   example: {
     wrong: "containers: [{name: lnd, image: lightninglabs/lnd}]",
     right:
-      'readinessProbe: {exec: {command: [sh, -c, "lncli state | grep -q SERVER_ACTIVE"]}, timeoutSeconds: 5}',
+      'readinessProbe: {exec: {command: [sh, -c, "timeout 4 lncli state | grep -q SERVER_ACTIVE"]}, timeoutSeconds: 5}',
   },
   survivalDetail: standbyTraffic,
   check: {
@@ -27,12 +30,14 @@ export const missingReadinessProbe: CheckRule = {
       for (const { service, unprobed } of traffic) {
         for (const { name, container, lndNodes } of unprobed) {
           const commands = adviseCommands(settings.contract, lndNodes[0]);
+          const { edits } = findPrerequisite(commands.ready, lndNodes[0]);
+          const isWritable = edits !== undefined && !needsUserValue(commands.ready);
           yield {
             about: container,
             position: container.position,
             message: `${service.name} sends traffic to every node, standbys too: there is no readiness probe to identify the leader`,
             advice: advise(commands) + describeDependentChanges(name, joint.clusters),
-            edits: needsUserValue(commands.ready) ? [] : container.addProbe(commands.ready),
+            edits: isWritable ? [...container.addProbe(commands.ready), ...edits] : [],
           };
         }
       }

@@ -11,6 +11,6 @@ testAdvice(
   "PROBE017",
   [kubernetesNode, kubernetesCluster].map((render) => ({
     ...render(probe(exec("lncli state | grep -q SERVER_ACTIVE"))),
-    follow: { says: ["`timeout 4` in front of lncli"], edit: [["lncli state", state]] },
+    follow: { says: [state], edit: [["lncli state", state]] },
   })),
 );

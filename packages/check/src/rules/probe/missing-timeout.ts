@@ -1,22 +1,14 @@
 import { findQueriedNode } from "../../facts/probes/advised-commands.ts";
 import {
-  buildTimeout,
-  reapsOrphans,
+  findPrerequisite,
+  limitCall,
+  limitQuery,
   runsInNodeContainer,
 } from "../../facts/probes/command-timeout.ts";
-import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
+import { findHang, type Hang } from "../../facts/probes/find-hang.ts";
+import { formatDuration } from "../../model/format.ts";
+import { hungLeaderImpact } from "../advice.ts";
 import type { CheckRule } from "../rule.ts";
-
-const genericInitSetting =
-  "`shareProcessNamespace: true` in the pod's spec, or `init: true` in the Compose service";
-
-/** Builds the advice. Pass `setting` if the container needs an init process first (PROBE025). */
-function advise(program: string, setting: string | undefined, limitMs?: number): string {
-  const wrap = `\`${buildTimeout(limitMs)}\` in front of ${program}.`;
-  return setting === undefined
-    ? `Put ${wrap}`
-    : `Set ${setting}, so that orphans are reaped. Then put ${wrap}`;
-}
 
 /** PROBE017: when a probe times out, its child processes are not killed. */
 export const missingTimeout: CheckRule = {
@@ -25,37 +17,41 @@ export const missingTimeout: CheckRule = {
   impact: { consequence: "delay" },
   title: "a command without its own timeout",
   reason:
-    "When a probe times out, the container runtime kills the shell but not its child processes. While lnd hangs, every probe leaves an lncli behind, which becomes a zombie when it ends if lnd is PID 1. BusyBox's `timeout` prevents that, but leaks on every run unless the container's PID 1 reaps orphans (PROBE025).",
-  advice: advise("the command", genericInitSetting),
+    "When a probe times out, the container runtime kills the shell but not its child processes. The kubelet then waits for them, for up to two minutes, so a frozen leader stays ready that much longer. lncli gives up after 20 s, and curl and wget do not. This is a warning for those two on Kubernetes, and wherever a scenario shows a frozen leader that stays ready for too long beside its successor.",
+  advice:
+    "Give curl `--max-time 4`, and GNU wget `-T 4`, which does not limit BusyBox's wget over TLS. Put `timeout 4` in front of lncli, in a container whose PID 1 reaps orphans (PROBE025).",
   example: {
     wrong: "lncli state | grep -q SERVER_ACTIVE",
     right: "# With shareProcessNamespace or init:\ntimeout 4 lncli state | grep -q SERVER_ACTIVE",
   },
-  isReportedOnce: true,
+  isFixedAsNote: true,
+  explainsHang: true,
   check: {
     *probe({ probe, container }, { facts }) {
       const node = findQueriedNode(container, facts.deployment);
-      const isInContainer = probe.parsed.isContainer || runsInNodeContainer(node, probe);
-      if (probe.role === "waiter" || !isInContainer) return;
-      const hangingCommand = probe.commands.find(
-        ({ name, args, range, innerRange }) =>
-          mayHang(name, args) &&
-          !/\btimeout\b/.test(probe.parsed.script?.text.text.slice(range[0], innerRange[0]) ?? ""),
-      );
-      if (hangingCommand?.text === undefined) return;
-      const setting = reapsOrphans(node, probe)
-        ? undefined
-        : (node?.launch?.init?.setting ?? genericInitSetting);
+      const { isContainer, image } = probe.parsed;
+      const isInContainer = isContainer || image !== undefined || runsInNodeContainer(node, probe);
+      const hang = findHang(probe, "stopped-leader");
+      // A command on its own may run anywhere, so only a client that never ends is certain to do harm.
+      if (hang === undefined || !(isInContainer || hang.isEndless)) return;
+      const { name, command, isEndless, overrunMs } = hang;
+      const { query = limitQuery(`${name} …`, node, probe), edit } =
+        (command && limitCall(command, node, probe)) ?? {};
+      const reaper = findPrerequisite(query, node, probe).edits;
       yield {
-        message: `${hangingCommand.name} keeps running if it hangs: only its shell is killed, and the next probe starts another one`,
-        advice: advise(hangingCommand.name, setting, probe.limitMs),
-        position: probe.locate(hangingCommand),
+        message: describeHang(hang, probe.limitMs),
+        impact:
+          isEndless && overrunMs > 0 && probe.role !== "startup" ? hungLeaderImpact : undefined,
+        advice: `Limit the call itself: ${query}.`,
+        position: probe.locate(command),
+        edits: edit && reaper ? [edit, ...reaper] : [],
       };
     },
   },
 };
 
-function mayHang(name: string, args: readonly (string | undefined)[]): boolean {
-  const hangs = lndClients.get(name)?.hangs;
-  return hangs !== undefined && !args.some((arg) => arg === undefined || hangs.unless?.test(arg));
+function describeHang({ name, overrunMs }: Hang, limitMs = 0): string {
+  if (overrunMs === 0)
+    return `${name} keeps running if lnd hangs: only its shell is killed, and the next probe starts another one`;
+  return `if lnd hangs, each attempt takes ${formatDuration(limitMs + overrunMs)} instead of ${formatDuration(limitMs)}: only the shell is killed, and the kubelet waits for ${name}`;
 }

@@ -50,7 +50,7 @@ export const neverPasses: CheckRule = {
   advice: adviseCheck,
   example: {
     wrong: "lncli state | grep -q SERVER_READY",
-    right: "lncli state | grep -q SERVER_ACTIVE",
+    right: "timeout 4 lncli state | grep -q SERVER_ACTIVE",
   },
   explainsState: shouldPass,
   check: {

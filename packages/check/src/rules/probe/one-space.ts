@@ -21,7 +21,7 @@ export const oneSpace: CheckRule = {
     'Allow any number of spaces ("state": *"SERVER_ACTIVE"), search only for the word, or use jq.',
   example: {
     wrong: `lncli state | grep -q '"state": "SERVER_ACTIVE"'`,
-    right: `lncli state | grep -q '"state": *"SERVER_ACTIVE"'`,
+    right: `timeout 4 lncli state | grep -q '"state": *"SERVER_ACTIVE"'`,
   },
   explainsState: (row, { rows }) =>
     rows.some(({ verdict }) => verdict === "mixed") ? row.verdict === "mixed" : shouldPass(row),

@@ -12,7 +12,7 @@ export const passesUnsynced: CheckRule = {
     `Check that the node is synced: ${commands.getinfo} | grep -q '"synced_to_chain": *true'.`,
   example: {
     wrong: "lncli state | grep -q SERVER_ACTIVE",
-    right: `lncli getinfo | grep -q '"synced_to_chain": *true'`,
+    right: `timeout 4 lncli getinfo | grep -q '"synced_to_chain": *true'`,
   },
   explainsState: ({ state }) => state === "syncing",
   check: {

@@ -18,7 +18,7 @@ export const passesWhileLocked: CheckRule = {
     `${adviseReady(probe)} If clients must reach a locked node to unlock it, pass \`--contract leader\`.`,
   example: {
     wrong: "curl -sk https://localhost:8080/v1/getinfo",
-    right: "lncli state | grep -q SERVER_ACTIVE",
+    right: "timeout 4 lncli state | grep -q SERVER_ACTIVE",
   },
   explainsState: passesOnOpenPort,
   isFixedAsNote: true,

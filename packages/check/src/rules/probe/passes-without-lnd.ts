@@ -21,6 +21,7 @@ export const passesWithoutLnd: CheckRule = {
     wrong: "while lncli state | grep -q WAITING_TO_START; do sleep 1; done",
     right: "until lncli state | grep -q SERVER_ACTIVE; do sleep 1; done",
   },
+  explainsHang: true,
   explainsState: (row) => !shouldPass(row) && !responsiveStates.includes(row.state),
   check: {
     *probe(input) {

@@ -16,7 +16,7 @@ export const pipefail: CheckRule = {
     "Leave pipefail out (the last program of a pipeline decides the result), or call /bin/bash.",
   example: {
     wrong: "set -e; set -o pipefail; lncli state | grep -q SERVER_ACTIVE",
-    right: "lncli state | grep -q SERVER_ACTIVE",
+    right: "timeout 4 lncli state | grep -q SERVER_ACTIVE",
   },
   // The virtual shell supports pipefail, so the scenarios do not show this mistake.
   isUnsimulated: true,

@@ -74,7 +74,7 @@ test("an unknown result breaks no rule", async () => {
     "lncli state | awk '/SERVER_ACTIVE/ {found=1} END {exit !found}'",
     'lncli state | python3 -c \'import json,sys; sys.exit(json.load(sys.stdin)["state"] != "SERVER_ACTIVE")\'',
     "lncli state | sed -n 's/.*: *\"\\(.*\\)\"/\\1/p' | grep -qx SERVER_ACTIVE",
-    'curl -sk https://$HOST/v1/state | grep -q "$WANTED"',
+    'curl -sk -m 1 https://$HOST/v1/state | grep -q "$WANTED"',
   ]) {
     assert.deepEqual(await rules(script), [], script);
   }

@@ -18,7 +18,7 @@ export const restartsLockedNode: CheckRule = {
   advice: adviseResponds,
   example: {
     wrong: "livenessProbe: lncli getinfo",
-    right: "livenessProbe: lncli state >/dev/null",
+    right: "livenessProbe: timeout 4 lncli state >/dev/null",
   },
   explainsState: failsBeforeServing,
   check: {

@@ -17,7 +17,8 @@ export const shortStartup: CheckRule = {
   example: {
     wrong:
       "startupProbe: lncli state | grep -q SERVER_ACTIVE, periodSeconds: 10, failureThreshold: 30",
-    right: "startupProbe: lncli state >/dev/null, periodSeconds: 10, failureThreshold: 30",
+    right:
+      "startupProbe: timeout 4 lncli state >/dev/null, periodSeconds: 10, failureThreshold: 30",
   },
   explainsTiming: true,
   check: {

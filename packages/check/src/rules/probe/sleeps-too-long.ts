@@ -19,7 +19,7 @@ export const sleepsTooLong: CheckRule = {
     "Set timeoutSeconds well above the 99th percentile of the probe's duration, and do not sleep in the probe.",
   example: {
     wrong: "sleep 2; lncli state | grep -q SERVER_ACTIVE   # timeoutSeconds: 1",
-    right: "lncli state | grep -q SERVER_ACTIVE   # timeoutSeconds: 5",
+    right: "timeout 4 lncli state | grep -q SERVER_ACTIVE   # timeoutSeconds: 5",
   },
   explainsTiming: true,
   explainsState: (row) => shouldPass(row) && row.runs.some(({ outcome }) => outcome === "timeout"),

@@ -15,7 +15,7 @@ export const statusOnly: CheckRule = {
   advice: ({ commands }) => `Check the body, with a command such as ${commands.ready}.`,
   example: {
     wrong: "httpGet: {scheme: HTTPS, port: 8080, path: /v1/state}",
-    right: 'exec: {command: ["/bin/sh", "-c", "lncli state | grep -q SERVER_ACTIVE"]}',
+    right: 'exec: {command: ["/bin/sh", "-c", "timeout 4 lncli state | grep -q SERVER_ACTIVE"]}',
   },
   explainsState: passesOnOpenPort,
   check: {

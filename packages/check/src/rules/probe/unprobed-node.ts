@@ -1,8 +1,8 @@
 import { type AdvisedCommands, adviseCommands } from "../../facts/probes/advised-commands.ts";
 import type { CheckRule } from "../rule.ts";
 
-const advise = ({ ready }: AdvisedCommands) =>
-  `Add a readiness probe or healthcheck that may take 5 s: ${ready}.`;
+const advise = ({ ready, withPrerequisite }: AdvisedCommands) =>
+  withPrerequisite(`Add a readiness probe or healthcheck that may take 5 s: ${ready}.`);
 
 /** PROBE024: a single node's container counts as ready long before lnd serves. */
 export const unprobedNode: CheckRule = {
@@ -16,7 +16,7 @@ export const unprobedNode: CheckRule = {
   example: {
     wrong: "lnd: {image: lightninglabs/lnd}",
     right:
-      'lnd:\n  image: lightninglabs/lnd\n  healthcheck: {test: ["CMD-SHELL", "lncli state | grep -q SERVER_ACTIVE"]}',
+      'lnd:\n  image: lightninglabs/lnd\n  init: true\n  healthcheck: {test: ["CMD-SHELL", "timeout 4 lncli state | grep -q SERVER_ACTIVE"]}',
   },
   isReportedOnce: true,
   check: {

@@ -53,7 +53,8 @@ export const unreachableAddress: CheckRule = {
   advice: (probe) => `Use an exec probe, which runs inside the container: ${pickCommand(probe)}.`,
   example: {
     wrong: "args: [--rpclisten=localhost:10009]; readinessProbe: {tcpSocket: {port: 10009}}",
-    right: 'readinessProbe: {exec: {command: [sh, -c, "lncli state | grep -q SERVER_ACTIVE"]}}',
+    right:
+      'readinessProbe: {exec: {command: [sh, -c, "timeout 4 lncli state | grep -q SERVER_ACTIVE"]}, timeoutSeconds: 5}',
   },
   explainsState: shouldPass,
   check: {

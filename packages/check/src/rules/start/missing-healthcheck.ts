@@ -2,8 +2,10 @@ import type { AdvisedCommands } from "../../facts/probes/advised-commands.ts";
 import { adviseCommands, findQueriedNode } from "../../facts/probes/advised-commands.ts";
 import type { CheckRule } from "../rule.ts";
 
-const advise = ({ ready }: AdvisedCommands) =>
-  `Depend on \`service_started\`. A node without an election can have a healthcheck instead: ${ready}.`;
+const advise = ({ ready, withPrerequisite }: AdvisedCommands) =>
+  withPrerequisite(
+    `Depend on \`service_started\`. A node without an election can have a healthcheck instead: ${ready}.`,
+  );
 
 /** START002: Compose cannot wait for the health of lnd's image. */
 export const missingHealthcheck: CheckRule = {
@@ -18,7 +20,7 @@ export const missingHealthcheck: CheckRule = {
     wrong:
       "lnd: {image: lightninglabs/lnd}\napp: {depends_on: {lnd: {condition: service_healthy}}}",
     right:
-      'lnd:\n  image: lightninglabs/lnd\n  healthcheck: {test: ["CMD-SHELL", "lncli state | grep -q SERVER_ACTIVE"]}\napp: {depends_on: {lnd: {condition: service_healthy}}}',
+      'lnd:\n  image: lightninglabs/lnd\n  init: true\n  healthcheck: {test: ["CMD-SHELL", "timeout 4 lncli state | grep -q SERVER_ACTIVE"]}\napp: {depends_on: {lnd: {condition: service_healthy}}}',
   },
   check: {
     *compose({ stalled }, { facts }) {

@@ -11,7 +11,7 @@ export const unescapedVariable: CheckRule = {
   advice: "Write $$NAME, which compose passes on as $NAME.",
   example: {
     wrong: 'test: "STATE=$(lncli state); echo $STATE | grep -q SERVER_ACTIVE"',
-    right: 'test: "STATE=$(lncli state); echo $$STATE | grep -q SERVER_ACTIVE"',
+    right: 'test: "STATE=$(timeout 4 lncli state); echo $$STATE | grep -q SERVER_ACTIVE"',
   },
   // The command did not run as its author intended, so any state may be wrong.
   explainsState: () => true,

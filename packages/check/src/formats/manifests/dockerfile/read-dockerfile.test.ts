@@ -14,7 +14,10 @@ HEALTHCHECK --interval=10s --timeout=3s --retries=5 \\
     grep -q SERVER_ACTIVE
 `);
   const [probe] = containers.flatMap(({ probes }) => probes);
-  assert.deepEqual(findings, []);
+  assert.deepEqual(
+    findings.map(({ rule }) => rule),
+    ["PROBE017"],
+  );
   assert.deepEqual(probe?.timings, {
     initialDelayMs: 0,
     periodMs: 10_000,

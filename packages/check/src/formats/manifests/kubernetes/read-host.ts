@@ -17,7 +17,7 @@ import {
   resolveMounts,
 } from "./container-environment.ts";
 import { isLnd, isSidecar, readContainerCommand, readImage } from "./container-facts.ts";
-import type { PodSource } from "./read-pods.ts";
+import { type PodSource, readFirstOrdinal } from "./read-pods.ts";
 
 /** The maximum number of pod names to generate. No real lnd cluster is this large. */
 const maxNamedPods = 100;
@@ -82,7 +82,7 @@ function listPodNames({ kind, owner, podSpec, replicas }: PodSource): readonly s
     const hostname = textAt(podSpec, "hostname");
     return hostname === undefined ? [] : [hostname];
   }
-  const start = numberAt(owner, "spec", "ordinals", "start") ?? 0;
+  const start = readFirstOrdinal(owner);
   const length = Math.min(replicas, maxNamedPods);
   return Array.from({ length }, (_, index) => `${name}-${start + index}`);
 }

@@ -10,7 +10,7 @@ import type { FindConfig } from "./config-objects.ts";
 import { expandReferences, resolveEnv, resolveMounts } from "./container-environment.ts";
 import { isSidecar, readContainerCommand, readImage } from "./container-facts.ts";
 import type { ObjectWriter } from "./object-writer.ts";
-import type { PodSource } from "./read-pods.ts";
+import { type PodSource, readFirstOrdinal } from "./read-pods.ts";
 import { findUnmodelledFields } from "./unmodelled-fields.ts";
 
 /** Describes how the kubelet starts and stops an lnd container. */
@@ -24,7 +24,8 @@ export function readLaunch(
   const { image } = readImage(container);
   const hasEntrypoint = itemsAt(container, "command").length > 0;
   const hostname = sharedHostname(pod);
-  const createProcess = (node: YamlNode, ordinal: number): ProcessSpec => {
+  const createProcess = (node: YamlNode, index: number): ProcessSpec => {
+    const ordinal = readFirstOrdinal(owner) + index;
     const name = `${textAt(owner, "metadata", "name") ?? "lnd"}-${ordinal}`;
     const context = { podSpec, findConfig, pod: { name, ordinal } };
     const { env, hasUnknownEnv } = resolveEnv(node, context);
@@ -88,7 +89,7 @@ function sharedHostname({ kind, podSpec }: PodSource): ConfEntry | undefined {
     : createEntry("cluster.id", value, node.position);
 }
 
-/** Reads a preStop hook as a command. An httpGet hook returns at once, and so changes nothing. */
+/** Reads a preStop hook as a command. An httpGet hook is assumed to return at once. */
 function readPreStop(container: YamlNode): LndLaunch["preStop"] {
   const hook = nodeAt(container, "lifecycle", "preStop");
   const seconds = textAt(hook, "sleep", "seconds");

@@ -131,3 +131,7 @@ export function textsAt(
 
 export const readObjectName = (root: YamlNode) =>
   textAt(root, "metadata", "name") ?? textAt(root, "metadata", "generateName") ?? "without a name";
+
+/** Returns the number in the name of a StatefulSet's first pod. */
+export const readFirstOrdinal = (owner: YamlNode) =>
+  numberAt(owner, "spec", "ordinals", "start") ?? 0;

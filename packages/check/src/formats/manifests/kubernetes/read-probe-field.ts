@@ -50,7 +50,8 @@ export function readProbeTimings(field: YamlNode, role: ProbeRole): ProbeTimings
       nodeAt(field, "terminationGracePeriodSeconds")?.position,
     );
   }
-  return timings;
+  const terminationGraceMs = readNumber("terminationGracePeriodSeconds", 0, 1) * 1000;
+  return terminationGraceMs === 0 ? timings : { ...timings, terminationGraceMs };
 }
 
 /**

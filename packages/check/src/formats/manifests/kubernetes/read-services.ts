@@ -9,6 +9,7 @@ import { readBooleanField } from "./check-fields.ts";
 import type { ObjectWriter } from "./object-writer.ts";
 import { countAt } from "./read-control.ts";
 import { textsAt } from "./read-pods.ts";
+import { findUnmodelledRouting } from "./unmodelled-fields.ts";
 
 export function readService(root: YamlNode, writer: ObjectWriter): Service {
   const ports = itemsAt(root, "spec", "ports");
@@ -19,6 +20,7 @@ export function readService(root: YamlNode, writer: ObjectWriter): Service {
     publishesNotReady: readBooleanField(nodeAt(root, "spec"), "publishNotReadyAddresses"),
     selectorPosition: (nodeAt(root, "spec", "selector") ?? root).position,
     isExternal: /^(?:LoadBalancer|NodePort)$/.test(textAt(root, "spec", "type") ?? ""),
+    unmodelled: findUnmodelledRouting(nodeAt(root, "spec")),
     ports: ports.map((item) => {
       const target = nodeAt(item, "targetPort") ?? nodeAt(item, "port") ?? item;
       return {

@@ -1,5 +1,6 @@
 import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
 import { flagEntries } from "../../../model/deployment/flag-entries.ts";
+import { defaultGraceSeconds } from "../../../model/deployment/probe.ts";
 import type { Workload } from "../../../model/deployment/workload.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
@@ -19,7 +20,8 @@ import { ObjectWriter } from "./object-writer.ts";
 import { readControl, readCount } from "./read-control.ts";
 import { readLaunch, readPodInit } from "./read-launch.ts";
 import { type PodSource, readObjectName } from "./read-pods.ts";
-import { validateWorkload } from "./unmodelled-fields.ts";
+import { findUnmodelledDelays } from "./unmodelled-fields.ts";
+import { validateWorkload } from "./validate-workload.ts";
 
 const buildProbe = (script: string) => ({
   exec: { command: ["sh", "-c", script] },
@@ -55,7 +57,7 @@ export function readWorkload(
       spec,
     ),
     minReadyMs: readCount(spec, "minReadySeconds", 0) * 1000,
-    graceMs: readCount(podSpec, "terminationGracePeriodSeconds", 30) * 1000,
+    graceMs: readCount(podSpec, "terminationGracePeriodSeconds", defaultGraceSeconds) * 1000,
     labels,
     ...(serviceName !== undefined && { serviceName }),
     containers: parts,
@@ -72,6 +74,7 @@ export function readWorkload(
       (field) => itemsAt(container, field).length > 0,
     ),
     mounts: readMounts(podSpec),
+    unmodelled: findUnmodelledDelays(pod, container),
     proxyPorts: proxies
       .filter(({ reachesAllNodes }) => reachesAllNodes)
       .flatMap(({ ports }) => ports),

@@ -1,22 +1,22 @@
-import { SourceError } from "../../../model/files/source-error.ts";
 import type { YamlNode } from "../../../model/files/yaml-node.ts";
 import {
   entriesAt,
   findEntry,
+  itemsAt,
   nodeAt,
   textAt,
   toPlainValue,
 } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
 import { workloadFields } from "./known-fields.ts";
-import { type PodSource, textsAt } from "./read-pods.ts";
+import type { PodSource } from "./read-pods.ts";
 
 /** The fields of a custom workload, such as an Argo Rollout, that mean the same as in a Deployment. */
 const deploymentFields = workloadFields["Deployment"] ?? new Set();
 
 /**
  * Lists the valid fields that change how pods start, stop or become ready, and that are not
- * simulated. Every other field in `knownFields` is either simulated or cannot affect an election.
+ * simulated. A cluster with one of them cannot be judged.
  */
 export function findUnmodelledFields(
   { kind, owner, podSpec }: PodSource,
@@ -40,18 +40,88 @@ export function findUnmodelledFields(
     ...findIfSet(container, "restartPolicyRules"),
     ...findOtherFields(nodeAt(container, "lifecycle"), ["preStop", "postStart", "stopSignal"]),
     ...findIfSet(nodeAt(container, "lifecycle"), "stopSignal", /^SIG(?:TERM|INT|QUIT)$/),
+    ...["startupProbe", "livenessProbe", "readinessProbe"].flatMap((probe) =>
+      ["httpGet", "tcpSocket"].flatMap((handler) =>
+        findIfSet(nodeAt(container, probe, handler), "host", /^(?:$|localhost|127\.|::1)/),
+      ),
+    ),
   ];
-  return entries.map(({ key, keyPosition }) => ({
-    message: `${key} is not simulated, and may change how the cluster starts, updates or fails over: check a copy without it`,
-    position: keyPosition,
-  }));
+  return entries.map(toUnverified);
 }
+
+/**
+ * Lists the fields of a workload that can only add delays which the simulation leaves out. They do
+ * not make a check inconclusive.
+ */
+export function findUnmodelledDelays(
+  { kind, owner, podSpec }: PodSource,
+  container: YamlNode,
+): readonly Notice[] {
+  const required = "requiredDuringSchedulingIgnoredDuringExecution";
+  const constraints = [
+    ...entriesAt(podSpec, "affinity").filter(({ value }) => nodeAt(value, required) !== undefined),
+    ...["nodeName", "nodeSelector", "hostNetwork"].flatMap((key) => findIfSet(podSpec, key)),
+    ...findIfSet(podSpec, "topologySpreadConstraints").filter(({ value }) =>
+      itemsAt(value).some((item) => textAt(item, "whenUnsatisfiable") !== "ScheduleAnyway"),
+    ),
+    ...itemsAt(container, "ports").flatMap((port) => findIfSet(port, "hostPort")),
+  ];
+  const otherHooks = [...itemsAt(podSpec, "containers"), ...itemsAt(podSpec, "initContainers")]
+    .filter((node) => node !== container)
+    .flatMap((node) => findIfSet(nodeAt(node, "lifecycle"), "preStop"));
+  const hooks = [
+    ...findIfSet(nodeAt(container, "lifecycle"), "postStart"),
+    ...findIfSet(nodeAt(container, "lifecycle", "preStop"), "httpGet"),
+    ...otherHooks,
+  ];
+  const daemonSet = kind === "DaemonSet" ? findIfSet(owner, "kind") : [];
+  return [
+    ...constraints.map(assume("every pod gets a machine at once")),
+    ...hooks.map(assume("this hook takes no time")),
+    ...daemonSet.map(({ keyPosition }) => ({
+      message: "the number of machines is not known: the simulation gives a DaemonSet two pods",
+      position: keyPosition,
+    })),
+  ];
+}
+
+/** Lists the fields of a Service that change where it sends clients, and that are not simulated. */
+export function findUnmodelledRouting(spec: YamlNode | undefined): readonly Notice[] {
+  const blocking = [
+    ...findIfSet(spec, "internalTrafficPolicy", /^Cluster$/),
+    ...findIfSet(spec, "type", /^(?!ExternalName$)/),
+  ];
+  const delaying = [
+    ...findIfSet(spec, "externalTrafficPolicy", /^Cluster$/),
+    ...findIfSet(spec, "sessionAffinity", /^None$/),
+    ...findIfSet(spec, "trafficDistribution"),
+    ...itemsAt(spec, "ports").flatMap((port) => findIfSet(port, "protocol", /^TCP$/)),
+  ];
+  return [
+    ...blocking.map((entry) => ({ ...toUnverified(entry), isUnjudged: true })),
+    ...delaying.map(assume("every client reaches any ready pod at once")),
+  ];
+}
+
+type Field = ReturnType<typeof entriesAt>[number];
+
+const toUnverified = ({ key, keyPosition }: Field): Notice => ({
+  message: `${key} is not simulated, and may change how the cluster starts, updates or fails over: check a copy without it`,
+  position: keyPosition,
+});
+
+const assume =
+  (assumption: string) =>
+  ({ key, keyPosition }: Field): Notice => ({
+    message: `${key} is not simulated: the scenarios assume that ${assumption}`,
+    position: keyPosition,
+  });
 
 /** Returns a field's entry, unless it is missing or has a harmless value such as `false`. */
 function findIfSet(
   node: YamlNode | undefined,
   key: string,
-  harmless = /^(?:false|no?|off|0|\[\])$/i,
+  harmless = /^(?:false|no?|off|0|\[\]|\{\})$/i,
 ) {
   const entry = findEntry(node, key);
   if (entry === undefined) return [];
@@ -62,55 +132,3 @@ function findIfSet(
 
 const findOtherFields = (node: YamlNode | undefined, known: Iterable<string>) =>
   entriesAt(node).filter(({ key }) => ![...known].includes(key));
-
-/** Throws a SourceError for workload settings that the API server would reject. */
-export function validateWorkload({ kind, owner, labels }: PodSource): void {
-  if (!/^(?:StatefulSet|Deployment|DaemonSet)$/.test(kind)) return;
-  const spec = nodeAt(owner, "spec");
-  const strategy = nodeAt(spec, kind === "Deployment" ? "strategy" : "updateStrategy");
-  const reject = (reason: string, node: YamlNode | undefined): never => {
-    throw new SourceError(`the API server refuses this ${kind}: ${reason}`, node?.position);
-  };
-  const requireMatch = (
-    parent: YamlNode | undefined,
-    key: string,
-    pattern: RegExp,
-    expected: string,
-  ) => {
-    const text = textAt(parent, key);
-    if (text !== undefined && !pattern.test(text))
-      reject(`${key} must be ${expected}, not ${JSON.stringify(text)}`, nodeAt(parent, key));
-  };
-  const types = {
-    Deployment: ["RollingUpdate", "Recreate"],
-    StatefulSet: ["RollingUpdate", "OnDelete", "Recreate"],
-  }[kind] ?? ["RollingUpdate", "OnDelete"];
-  requireMatch(strategy, "type", new RegExp(`^(?:${types.join("|")})$`), types.join(" or "));
-  requireMatch(
-    spec,
-    "podManagementPolicy",
-    /^(?:OrderedReady|Parallel)$/,
-    "OrderedReady or Parallel",
-  );
-  for (const key of ["replicas", "minReadySeconds"])
-    requireMatch(spec, key, /^\d+$/, "a whole number");
-  const rolling = nodeAt(strategy, "rollingUpdate");
-  for (const key of ["maxSurge", "maxUnavailable"])
-    requireMatch(rolling, key, /^\d+%?$/, "a number or a percentage");
-  const type = textAt(strategy, "type") ?? "RollingUpdate";
-  if (rolling?.kind === "map" && type !== "RollingUpdate" && kind !== "DaemonSet") {
-    reject(
-      `rollingUpdate is only allowed with type RollingUpdate; remove it, or change type ${type}`,
-      rolling,
-    );
-  }
-  const mismatch = [...textsAt(spec, "selector", "matchLabels")].find(
-    ([key, value]) => labels.get(key) !== value,
-  );
-  if (mismatch !== undefined && labels.size > 0) {
-    reject(
-      `its selector does not match the template's label ${mismatch[0]}`,
-      nodeAt(spec, "selector"),
-    );
-  }
-}

@@ -47,6 +47,7 @@ export const curl: ShellProgram = async (call) => {
     body: data.join("&"),
     trust: flags.has("k", "insecure") ? "any" : { file: flags.value("cacert") },
     limitMs: flags.ms("m", "max-time"),
+    connectLimitMs: flags.ms("connect-timeout"),
   } as const;
   let outcome = await sendWebRequest(call, request);
   const retries = Math.min(Number(flags.value("retry") ?? 0), maxRetries);

@@ -11,8 +11,8 @@ interface LndClient {
   readonly run: ShellProgram;
   /** Whether it takes a URL. */
   readonly isHttp?: true;
-  /** Set if it waits forever on a hanging lnd. `unless` matches the flag that sets a timeout. */
-  readonly hangs?: { readonly unless?: RegExp };
+  /** Set if it waits for a hanging lnd. `limitFlags` set its own time limit, the advised one first. */
+  readonly hangs?: { readonly limitFlags?: readonly string[] };
   /** Why it can fail against a serving lnd, by exit code. */
   readonly failures?: { readonly [exitCode: number]: string };
 }
@@ -26,19 +26,19 @@ export const lndClients: ReadonlyMap<string, LndClient> = new Map(
     curl: {
       run: curl,
       isHttp: true,
-      hangs: { unless: /^(-m|--max-time)/ },
+      hangs: { limitFlags: ["--max-time", "-m"] },
       failures: { 22: httpErrorReason, 60: `curl ${untrustedReason}: add --cacert or -k` },
     },
     wget: {
       run: wget,
       isHttp: true,
-      hangs: { unless: /^(-T|--timeout)/ },
+      hangs: { limitFlags: ["-T", "--timeout"] },
       failures: { 5: `wget ${untrustedReason}: add --no-check-certificate`, 8: httpErrorReason },
     },
-    nc: { run: nc, hangs: { unless: /^-w/ } },
-    ncat: { run: nc, hangs: { unless: /^(-w|--wait)/ } },
-    netcat: { run: nc, hangs: { unless: /^-w/ } },
-    grpcurl: { run: grpcurl, hangs: { unless: /^-+max-time/ } },
+    nc: { run: nc, hangs: {} },
+    ncat: { run: nc, hangs: {} },
+    netcat: { run: nc, hangs: {} },
+    grpcurl: { run: grpcurl, hangs: {} },
     grpc_health_probe: { run: grpcHealthProbe },
     pidof: { run: pidof },
     pgrep: { run: pgrep },

@@ -15,6 +15,8 @@ export interface WebRequest {
    */
   readonly trust: "any" | { readonly file: string | undefined };
   readonly limitMs: number | undefined;
+  /** The limit for connecting, which includes the TLS handshake. */
+  readonly connectLimitMs?: number | undefined;
 }
 
 export type WebFailure = "refused" | "timeout" | "garbage" | "distrusted";
@@ -71,7 +73,7 @@ export function formatHead({ status, headers }: Exclude<HttpReply, string>): rea
 /** Sends a request to lnd's REST port. */
 export async function sendWebRequest(call: ProgramCall, request: WebRequest): Promise<WebOutcome> {
   const { machine } = call;
-  const { url, method, headers, body, trust, limitMs } = request;
+  const { url, method, headers, body, trust, limitMs, connectLimitMs } = request;
   if (!isLndUrl(url, machine.isAboutLnd)) return "not-lnd";
   if (machine.misses({ host: url.hostname, port: getUrlPort(url), listener: "REST" }))
     return "refused";
@@ -87,7 +89,8 @@ export async function sendWebRequest(call: ProgramCall, request: WebRequest): Pr
     path: `${url.pathname}${url.search}`,
   });
   let tookMs = typeof reply === "string" ? 0 : (reply.tookMs ?? 0);
-  if (reply === "silent") tookMs = Number.POSITIVE_INFINITY;
+  // The kernel accepts the connections of a hung lnd, so only a handshake reaches the connect limit.
+  if (reply === "silent") tookMs = (isTls && connectLimitMs) || Number.POSITIVE_INFINITY;
   time.pass(Math.min(tookMs, limitMs ?? tookMs));
   if (reply === "silent" || tookMs > (limitMs ?? tookMs)) return "timeout";
   if (typeof reply === "string") return reply;
