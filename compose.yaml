@@ -23,9 +23,11 @@ x-lnd: &lnd
     --cluster.enable-leader-election --cluster.leader-elector=etcd
     --cluster.etcd-election-prefix=/lnd/leader/ --cluster.leader-session-ttl=10
     --healthcheck.leader.interval=4s --healthcheck.leader.timeout=2s
+  # The healthcheck's `timeout` leaves an orphan after every run, which an init process reaps.
+  init: true
   # Healthy is the node that serves.
   healthcheck:
-    test: [CMD, sh, -c, "lncli --network=regtest --tlscertpath=/tls/tls.cert state | grep -qE '\"state\": *\"SERVER_ACTIVE\"'"]
+    test: [CMD, sh, -c, "timeout 4 lncli --network=regtest --tlscertpath=/tls/tls.cert state | grep -qE '\"state\": *\"SERVER_ACTIVE\"'"]
     interval: 5s
     timeout: 5s
     retries: 2

@@ -3,7 +3,7 @@ import { describe, test } from "@jest/globals";
 import { probeContract } from "leaderlab/contract";
 
 const probe = {
-  command: "curl -sk https://localhost:8080/v1/state | jq -r .state | grep -qx SERVER_ACTIVE",
+  command: "curl -sk --max-time 1 https://localhost:8080/v1/state | jq -r .state | grep -qx SERVER_ACTIVE",
 };
 const contract = probeContract({ contract: "serving", timeoutMs: 3000 });
 
