@@ -124,7 +124,8 @@ ${renderDifferences(scenarioDifferences)}
 
 ## Kubernetes
 
-\`check\` simulates Kubernetes, and never contacts a cluster.
+\`check\` simulates Kubernetes, and never contacts a cluster. The model agrees with [recorded runs](../test/conformance/kubernetes/README.md) of 39 manifests on Kubernetes 1.34.3, with containerd 1.7.24 and runc 1.1.15 or crun 1.21.
+It was corrected with those runs, so that is no error rate. containerd 2, CRI-O, Docker and other versions of Kubernetes were not recorded.
 
 ${renderDifferences(kubernetesModel)}
 

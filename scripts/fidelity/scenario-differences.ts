@@ -24,7 +24,13 @@ export const scenarioDifferences: Differences = {
 /** How `leaderlab check` models Kubernetes. */
 export const kubernetesModel: Differences = {
   Kubelet:
-    "Each probe runs once per period, from a random offset, and is cancelled at its timeout. It is not executed again: its result is the one that `check` measured for the node's state. A container that exits is restarted with a backoff of up to 5 minutes. A deleted pod runs its `preStop` hook, gets SIGTERM, and is killed after the grace period.",
+    "Each probe runs once per period, from a random offset. It is not executed again: its result is the one that `check` measured for the node's state. A container that exits is restarted with a backoff of up to 5 minutes. A container that is stopped runs its `preStop` hook, gets SIGTERM, and is killed after the grace period of the failed probe, or else of the pod. A liveness probe whose program cannot start restarts nothing.",
+  "Hung probes":
+    "An exec probe that times out lasts until its children have closed their output, for up to 2 minutes more. A Compose healthcheck or a `--command` is assumed to end at its timeout.",
+  Services:
+    "Clients connect through kube-proxy, which sends them to a terminating leader for as long as it is ready and no other pod is. An Ingress controller or load balancer that reads the endpoints itself may drop that leader at once, so a `preStop` hook can then add to the outage.",
+  "Not simulated":
+    "Scheduling, image pulls, volumes and init containers take no time. Nothing scales a workload, and a lost machine is simulated as a kill of its pod, whatever its tolerations. `check` names each scheduling constraint, hook and traffic policy that it leaves out.",
   "Rolling updates":
-    "If only the leader is ready, a parallel StatefulSet replaces one pod and waits until it leads. Kubernetes 1.35.0 to 1.35.3 replace none while `maxUnavailable` is smaller than the set, and 1.37 replaces every standby at once. `--kubernetes` chooses the version.",
+    "If only the leader is ready, a parallel StatefulSet replaces one pod and waits until it leads. Kubernetes 1.35.0 to 1.35.3 replace none while `maxUnavailable` is smaller than the set, and 1.37 replaces every standby at once. `--kubernetes` chooses the version. The result is that of the worst leader.",
 };

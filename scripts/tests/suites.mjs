@@ -89,7 +89,8 @@ function listGate() {
   const costlyConformance = named(
     "test/conformance",
     `incidents/incidents.slow members/members.slow stream-ends/stream-ends.slow lnd-clients.slow
-     lnd-fuzz.slow lnd-traffic.slow metrics.slow`,
+     lnd-fuzz.slow lnd-traffic.slow metrics.slow kubernetes/manifests.slow kubernetes/frozen-probes.slow
+     kubernetes/written-probes.slow`,
   );
   const leftOut = [...costlyOrInRealTime, ...needRealEtcd, ...costlyConformance];
   return [

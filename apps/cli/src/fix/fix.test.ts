@@ -103,7 +103,10 @@ test("fix prints a patch that git and patch apply, and --write writes the same",
       input: patch,
     });
     const patched = readFileSync(path, "utf8");
-    assert.match(patched, /"timeout 1 lncli state \| grep -q SERVER_ACTIVE"\]\n {6}periodSeconds: {3}1\n$/);
+    assert.match(
+      patched,
+      /"timeout 1 lncli state \| grep -q SERVER_ACTIVE"\]\n {6}periodSeconds: {3}1\n$/,
+    );
 
     writeFileSync(path, manifest);
     assert.equal((await run("fix", path, "--write")).code, 0);

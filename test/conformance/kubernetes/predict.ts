@@ -1,0 +1,95 @@
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { type CheckReport, checkFile, type ScenarioVerdict } from "@leaderlab/check";
+import { temporaryFolder } from "../../harness/temporary-folder.ts";
+import type { Outcome } from "./recordings.ts";
+
+/** How long the scenario "SIGSTOP" keeps the leader frozen. */
+export const freezeSeconds = 150;
+
+/** Checks a manifest with all scenarios. */
+export async function checkManifest(text: string): Promise<CheckReport> {
+  using folder = temporaryFolder();
+  const file = join(folder.path, "lnd.yaml");
+  writeFileSync(file, text);
+  return await checkFile(file);
+}
+
+/** Reads from a report what a run on Kubernetes would show. */
+export function predict(report: CheckReport): Outcome {
+  const scenario = (name: string) =>
+    report.scenarios.find((item) => item.scenario === name) ?? assert.fail(`no scenario ${name}`);
+  const has = (id: string) => report.findings.some(({ rule }) => rule === id);
+  const readiness = (state: string) =>
+    report.tables.find(({ role }) => role === "readiness")?.rows.find((row) => row.state === state);
+  const { durationMs = 0, overrunMs = 0 } = readiness("stopped-leader")?.runs[0] ?? {};
+  const readyAsStandby = readiness("WAITING_TO_START")?.verdict === "yes";
+  return {
+    createdPods: listPods(scenario("first start on Kubernetes")).length,
+    readyAsLeader: readiness("SERVER_ACTIVE")?.verdict === "yes",
+    readyAsStandby,
+    standbyIsEndpoint: readyAsStandby || has("ROLLOUT006"),
+    restartsStandby: scenario("long wait").demands.some(({ id }) => id === "no-needless-restarts"),
+    update: has("ROLLOUT002") ? "is stuck" : has("ROLLOUT003") ? "keeps the leader" : "finishes",
+    get evictsStandby() {
+      return scenario("drain of a standby's machine").holds;
+    },
+    evictsLeader: scenario("drain of the leader's machine").holds,
+    get servesWhileTerminating() {
+      return getsTrafficUntilExit(scenario("drain of the leader's machine"));
+    },
+    attemptSeconds: (durationMs + overrunMs) / 1000,
+    ...predictFreeze(scenario("SIGSTOP")),
+  };
+}
+
+function listPods({ lanes }: ScenarioVerdict) {
+  return lanes.flatMap(({ name, segments }) => {
+    const traffic = lanes.find((lane) => lane.name === `${name} gets traffic`);
+    return name.endsWith(" gets traffic") ? [] : [{ states: segments, traffic: traffic?.segments }];
+  });
+}
+
+function getsTrafficUntilExit(drain: ScenarioVerdict): boolean {
+  return listPods(drain).some(({ states: [serving], traffic: [ready] = [] }) => {
+    const wasLeader = serving?.label === "SERVER_ACTIVE" && ready?.label === "ready";
+    return wasLeader && ready.toMs >= serving.toMs;
+  });
+}
+
+function predictFreeze(freeze: ScenarioVerdict): Outcome {
+  for (const { states, traffic = [] } of listPods(freeze)) {
+    const frozen = states.find(({ label }) => label === "stopped-leader");
+    if (frozen === undefined) continue;
+    const unready = traffic.find(({ label, toMs }) => label !== "ready" && toMs > frozen.fromMs);
+    const seconds = Math.round(
+      ((unready?.fromMs ?? Number.POSITIVE_INFINITY) - frozen.fromMs) / 1000,
+    );
+    return {
+      restartsFrozenLeader: frozen.toMs - frozen.fromMs < (freezeSeconds - 1) * 1000,
+      unreadyAfterSeconds: seconds < freezeSeconds ? seconds : null,
+    };
+  }
+  return {};
+}
+
+/**
+ * Returns whether two times until a frozen leader turned unready agree. They may differ by the
+ * phase of the probe's period, and the real one also includes the start of emulated processes.
+ */
+function isClose(real: number | null, predicted: number | null = null): boolean {
+  if (real === null || real >= freezeSeconds) return predicted === null;
+  return predicted !== null && real >= predicted - 10 && real <= predicted * 1.5 + 10;
+}
+
+/** Lists what a real run showed and the prediction does not. */
+export function findDifferences(real: Outcome, predicted: Outcome): readonly string[] {
+  const agrees = (key: keyof Outcome) =>
+    key === "unreadyAfterSeconds"
+      ? isClose(real[key] ?? null, predicted[key])
+      : real[key] === predicted[key];
+  return (Object.keys(real) as (keyof Outcome)[])
+    .filter((key) => !agrees(key))
+    .map((key) => `${key} was ${real[key]}, and check predicts ${predicted[key]}`);
+}
