@@ -20,7 +20,9 @@ for (const [bug, [flow, only, fix]] of Object.entries(plantedBugs)) {
     const options = { only, patience: "2s", reboot: true };
     await assert.rejects(sweepWallet(lab, flows[flow], options, bug as Bug), {
       code: "LAB_SWEEP_FAILED",
-      message: new RegExp(`Usual fix: .*${fix.source}.*\\n.*"${only}"`),
+      message: new RegExp(
+        `${fix ? `Usual fix: .*${fix.source}` : "Waited:"}.*\\nTo replay .*"${only}"`,
+      ),
     });
   });
 }

@@ -1,16 +1,16 @@
-/** The wallet's bugs: the flow that has each, a fault that shows it, and a part of the usual fix. */
+/** The wallet's bugs: the flow that has each, a fault that shows it, and a part of the usual fix, if its calls support one. */
 export const plantedBugs = {
   "no-resubscribe": ["deposits", "kill unpaid", /Subscribe again/],
   "resubscribe-on-error-only": ["deposits", "stop unpaid", /Subscribe again/],
   "no-catch-up": ["deposits", "kill lost:SubscribeInvoices:SETTLED#2", /settle_index/],
   "settle-index-only": ["deposits", "kill unpaid", /settle_index/],
-  "credit-twice": ["deposits", "kill unpaid#2", /each hash once/],
+  "credit-twice": ["deposits", "kill unpaid#2", null],
   "refund-on-broken-call": ["withdrawal", "stop in-flight", /TrackPaymentV2/],
   "pending-forever": ["withdrawal", "kill before:SendPaymentV2", /NOT_FOUND/],
   "refund-on-not-found": ["withdrawal", "disconnect before:SendPaymentV2", /NOT_FOUND/],
   "refund-on-failed-lookup": ["withdrawal", "reboot in-flight", /says nothing/],
   "already-paid-is-failure": ["withdrawal", "kill lost:SendPaymentV2:SUCCEEDED", /TrackPaymentV2/],
-  "fee-lost-on-recovery": ["withdrawal", "kill in-flight", /its fee/],
+  "fee-lost-on-recovery": ["withdrawal", "kill in-flight", null],
   "keysend-new-preimage": ["keysend", "stop lost:SendPaymentV2:SUCCEEDED", /preimage/],
   "sendcoins-retry": ["onChain", "kill lost:SendCoins", /outpoints/],
   "label-lookup-is-final": ["onChain", "disconnect before:SendCoins", /outpoints/],

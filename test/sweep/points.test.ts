@@ -210,6 +210,47 @@ test("a reboot ends a payment's stream, and answers with each startup error", op
   assert.equal((await callRest(lab, "/v1/payments?include_incomplete=true")).payments.length, 1);
 });
 
+test("a rebooting node reports the states that its errors name", options, async () => {
+  await using lab = await startLab(labOptions);
+  await lab.failAt("before:AddInvoice", { by: "reboot", outage: "1h" });
+  await assert.rejects(addInvoice(lab, 1));
+  const client = createRpcClient(lab.grpcHost, { ca: Buffer.from(lab.cert) });
+  const updates = client.serverStream(lnd.state.methods.SubscribeState, {})[Symbol.asyncIterator]();
+  const streamed = [(await updates.next()).value.state];
+  const getState = async () => (await callRest(lab, "/v1/state")).state;
+  const unlock = async () =>
+    (await callRest(lab, "/v1/unlockwallet", { wallet_password: "eHh4eHh4eHg=" })).message;
+  assert.deepEqual(
+    [
+      await getState(),
+      await getState(),
+      await unlock(),
+      await getState(),
+      await unlock(),
+      await getState(),
+    ],
+    [
+      "WAITING_TO_START",
+      "WAITING_TO_START",
+      "waiting to start, RPC services not available",
+      "LOCKED",
+      "wallet already unlocked, WalletUnlocker service is no longer available",
+      "UNLOCKED",
+    ],
+  );
+  await lab.failAt(null);
+  while (streamed.length < 5) streamed.push((await updates.next()).value.state);
+  client.close();
+  assert.deepEqual(streamed, [
+    "WAITING_TO_START",
+    "LOCKED",
+    "UNLOCKED",
+    "RPC_ACTIVE",
+    "SERVER_ACTIVE",
+  ]);
+  assert.equal(await getState(), "SERVER_ACTIVE");
+});
+
 test("a stall delays only the payment at its point", options, async () => {
   await using lab = await startLab({ web: false });
   const [slow, fast] = [await addInvoice(lab, 1000), await addInvoice(lab, 2000)];

@@ -6,6 +6,7 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { type SweepOptions, startLab } from "@leaderlab/lab";
 import { lightning } from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
+import { faultKinds } from "../../packages/lab/src/points/faults/fault-table.ts";
 import { usualFixes } from "../../packages/lab/src/sweep/usual-fixes.ts";
 import { addInvoice, callRest } from "../harness/lab-app.ts";
 import { address, deposit, flows, labOptions, quietAndPatient, sweepWallet } from "./flows.ts";
@@ -255,6 +256,42 @@ test("a crash that leaves the app's connections open proves nothing", async () =
   assert.match(await addInvoice(lab, 1), /^lnbcrt/);
 });
 
+test("a crash is not survived if the app's own timeout has closed its connections", async () => {
+  await using lab = await startLab();
+  const client = createRpcClient(lab.grpcHost, { ca: Buffer.from(lab.cert) });
+  const sweep = (afterTimeout: () => unknown) => {
+    let timeout = new AbortController();
+    const run = () => {
+      timeout = new AbortController();
+      const settings = { metadata: { macaroon: lab.macaroon }, signal: timeout.signal };
+      return client.unary(lightning.methods.AddInvoice, {}, settings);
+    };
+    const expire = async () => {
+      await afterTimeout();
+      timeout.abort();
+    };
+    const crash = () => void createRealClock().setTimer(2000, expire);
+    const only = "crash before:AddInvoice";
+    return lab.sweep({ ...quietAndPatient, only, run, check: nothing, crash, restart: nothing });
+  };
+  assert.match((await sweep(nothing)).message, /^Nothing went wrong, but .*\n +Not confirmed/);
+  const settings = { metadata: { macaroon: lab.macaroon } };
+  const askAgain = () => void client.unary(lightning.methods.GetInfo, {}, settings).catch(nothing);
+  await assert.rejects(sweep(askAgain), inconclusive(/still called GetInfo after crash/));
+  client.close();
+});
+
+test("a pass names the reboots whose errors the app never met", async () => {
+  await using lab = await startLab();
+  const options = { only: "reboot before:AddInvoice", reboot: true, check: nothing };
+  const { message } = await lab.sweep({
+    ...quietAndPatient,
+    ...options,
+    run: () => addInvoice(lab, 1),
+  });
+  assert.match(message, /made no request .*: reboot before:AddInvoice\./);
+});
+
 test("a crash that throws leaves none of the app's calls hanging", async () => {
   await using lab = await startLab();
   let call: Promise<unknown> | undefined;
@@ -272,7 +309,8 @@ test("a crash that throws leaves none of the app's calls hanging", async () => {
 
 test("the failover guide has every usual fix", () => {
   const guide = readFileSync(new URL("../../docs/guides/failover.md", import.meta.url), "utf8");
-  for (const fix of Object.values(usualFixes))
+  const ownFixes = faultKinds.flatMap(({ usualFix }) => usualFix?.text ?? []);
+  for (const fix of [...Object.values(usualFixes), ...ownFixes])
     assert.ok(guide.replaceAll("`", "").includes(fix), fix);
 });
 

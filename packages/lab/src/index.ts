@@ -14,6 +14,7 @@ export type { ClosedChannel, LabStatus, NodeDetails, RemovedPeer } from "./nodes
 export { LogFile } from "./nodes/log-file.ts";
 export type { LabOptions } from "./options/lab-options.ts";
 export { isSetByLab } from "./options/lnd-flags.ts";
+export type { LabFaultName } from "./points/faults/fault-table.ts";
 export type { PointsStatus } from "./points/points-status.ts";
 export type { Connection, Lab, LabNode, LabProcess } from "./running/lab.ts";
 export type { LaunchedLab } from "./running/launched-lab.ts";

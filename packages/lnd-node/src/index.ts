@@ -130,6 +130,7 @@ export { SimulationOverrides } from "./overrides/simulation-overrides.ts";
 export { allMethodPermissions, getRequiredPermissions } from "./permissions/method-permissions.ts";
 export type { Permission } from "./permissions/permission.ts";
 export { deriveAccountKey } from "./seed/node-key.ts";
+export { createStateHub, type StateHub } from "./state/state-hub.ts";
 export { checkRpcAllowed, type WalletState, walletStates } from "./state/wallet-state.ts";
 export {
   apiStatusIn,

@@ -1,4 +1,4 @@
-import type { PointsStatus } from "@leaderlab/lab";
+import type { LabFaultName, PointsStatus } from "@leaderlab/lab";
 import { duration, flag, toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import type { LabCommand } from "./lab-command.ts";
@@ -34,13 +34,15 @@ const flags = {
 };
 
 /** What each fault does. */
-const effects = new Map([
-  ["kill", "the leader will be killed"],
-  ["stop", "the leader will be stopped"],
-  ["disconnect", "the connection will break"],
-  ["reboot", "lnd will answer with the errors of a restart"],
-  ["stall", "the payment will be delayed"],
-]);
+const effects = new Map(
+  Object.entries({
+    kill: "the leader will be killed",
+    stop: "the leader will be stopped",
+    disconnect: "the connection will break",
+    reboot: "lnd will answer with the errors of a restart",
+    stall: "the payment will be delayed",
+  } satisfies Record<LabFaultName, string>),
+);
 const faultList = [...effects.keys()].join(", ");
 
 /** Implements `leaderlab fail-at`. */

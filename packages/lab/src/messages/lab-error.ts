@@ -70,6 +70,8 @@ export class LabError extends Error {
   declare readonly findings?: SweepFailure["findings"];
   /** All failures of a sweep, in the order in which they were played. */
   declare readonly failures?: readonly SweepFailure[];
+  /** The faults of a failed sweep after which your app needed `restart`. */
+  declare readonly late?: readonly string[];
   readonly #message: LabMessage;
 
   /** @internal */

@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkPoint } from "./check-point.ts";
+import { disconnect } from "./faults/disconnect.ts";
+import { kill } from "./faults/fail-over.ts";
+import { stall } from "./faults/stall.ts";
 
 const lab = { versions: ["master"], hasChannels: true };
 const refusal = (message: RegExp) => ({ code: "LAB_INVALID_ARGUMENT", message });
@@ -24,7 +27,7 @@ for (const [name, message] of [
   ["lost:SendPaymentV2#2", /Name a state too/],
 ] as const) {
   test(`the point "${name}" is refused with a hint`, () => {
-    assert.throws(() => checkPoint(name, "kill", lab), refusal(message));
+    assert.throws(() => checkPoint(name, kill, lab), refusal(message));
   });
 }
 
@@ -35,14 +38,14 @@ test("a point that an app can reach is accepted", () => {
     "lost:TrackPaymentV2:NOT_FOUND",
     "lost:AddInvoice#3",
   ])
-    assert.doesNotThrow(() => checkPoint(name, "kill", lab));
+    assert.doesNotThrow(() => checkPoint(name, kill, lab));
   const old = { ...lab, versions: ["master", "0.18"] };
-  assert.doesNotThrow(() => checkPoint("before:SendPaymentSync", "disconnect", old));
+  assert.doesNotThrow(() => checkPoint("before:SendPaymentSync", disconnect, old));
 });
 
 test("a point is refused if its fault or its lab does not have it", () => {
-  assert.throws(() => checkPoint("lost:SendCoins", "stall", lab), refusal(/only at in-flight/));
-  assert.throws(() => checkPoint("before:AddInvoice", "disconnect", lab), refusal(/that spends/));
+  assert.throws(() => checkPoint("lost:SendCoins", stall, lab), refusal(/only at in-flight/));
+  assert.throws(() => checkPoint("before:AddInvoice", disconnect, lab), refusal(/that spends/));
   const empty = { ...lab, hasChannels: false };
-  assert.throws(() => checkPoint("in-flight", "kill", empty), refusal(/without channels/));
+  assert.throws(() => checkPoint("in-flight", kill, empty), refusal(/without channels/));
 });

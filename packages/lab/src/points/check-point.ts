@@ -2,7 +2,7 @@ import { getRequiredPermissions, listSimulatedMethods, stateReaders } from "@lea
 import { nearest } from "@leaderlab/options";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { invalid } from "../messages/refusals.ts";
-import { type FaultKind, findRestriction } from "./fault-kinds.ts";
+import { type FaultKind, findRestriction } from "./faults/fault-kind.ts";
 import { isErrorCode, isWrite, type Point, parsePoint, quotePoint } from "./point-names.ts";
 import { maxPoints } from "./point-recording.ts";
 
@@ -18,7 +18,8 @@ export function checkPoint(name: string, kind: FaultKind | undefined, lab: LabTr
   const point = parsePoint(name);
   const restriction = kind && findRestriction(kind, point);
   const problem =
-    findProblem(point, lab) ?? (restriction && `The fault ${kind} exists only ${restriction}.`);
+    findProblem(point, lab) ??
+    (restriction && `The fault ${kind.name} exists only ${restriction}.`);
   if (problem) throw invalid(`${quotePoint(name)} can never be reached. ${problem}`);
 }
 

@@ -1,7 +1,9 @@
 import { type Clock, nextTurn, withTimeout } from "@leaderlab/clock";
 import type { ClusterNode } from "@leaderlab/lnd-cluster";
+import type { CallHook, StateHub } from "@leaderlab/lnd-sim";
+import type { Call } from "@leaderlab/rpc";
 import type { AppCall, Cut } from "./app-call.ts";
-import type { ArmedFault } from "./fault-kinds.ts";
+import type { ArmedFault } from "./faults/fault-kind.ts";
 import type { TracedCall } from "./traced-call.ts";
 
 /** A response needs one turn of the event loop for each relay on its way out of this process. */
@@ -24,12 +26,16 @@ export class Injection {
   wasPaidFirst = false;
   /** The payment that is kept in flight, until a node has reported it to the app. */
   unreportedHash: string | undefined;
-  /** How many of the app's requests a reboot has refused, not counting subscriptions. */
-  refusedCount = 0;
+  /** False if the lab saw no sign that the fault took effect. */
+  isConfirmed = true;
+  /** A sentence for the report, if the app has met only a part of the fault. */
+  caveat: string | undefined;
+  /** The states that the leader shows to the app in place of its own. */
+  shownStates: StateHub | undefined;
   /** How the leader's new calls are cut off. */
   cutsNewCalls: Cut | undefined;
   /** Sees each later request. It can delay one with a promise, and refuse one by throwing. */
-  onRequest: ((call: AppCall) => Promise<unknown> | undefined) | undefined;
+  onRequest: ((call: Pick<AppCall, "path" | "trace">) => Promise<unknown> | undefined) | undefined;
   /** Settles when the phase is `over`. */
   readonly serving: Promise<void>;
   #markServing = () => {};
@@ -62,6 +68,21 @@ export class Injection {
   /** Gates a request: returns a promise to delay it, or throws to reject it. */
   admit(call: AppCall): Promise<unknown> | undefined {
     return this.phase === "pending" ? undefined : (this.onRequest?.(call) ?? this.#delay);
+  }
+
+  /** Returns the hook of a call that needs no macaroon. It has no points, but meets the same node. */
+  hookStateCall({ method }: Call, node: ClusterNode): CallHook | undefined {
+    if (node !== this.leader || this.phase !== "active") return undefined;
+    return {
+      stateHub: this.shownStates,
+      request: () => {
+        const call = { path: method.path, trace: { method: method.name } };
+        const gate = this.cutsNewCalls ? this.serving : this.onRequest?.(call);
+        return gate?.then(() => "pass") ?? "pass";
+      },
+      response: () => "pass",
+      status: () => "pass",
+    };
   }
 
   /** Declares that lnd serves the app again. Resolves when the customers who waited for that have paid. */

@@ -2,6 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import type { StuckPayment } from "@leaderlab/ledger";
 import { type ClusterNode, findLeader } from "@leaderlab/lnd-cluster";
 import {
+  type CallHook,
   type Counterparty,
   clusterName,
   getRequiredPermissions,
@@ -11,8 +12,7 @@ import type { Call } from "@leaderlab/rpc";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import { takesCalls } from "../nodes/takes-calls.ts";
 import { AppCall } from "./app-call.ts";
-import type { ArmedFault } from "./fault-kinds.ts";
-import { runFault } from "./faults/run-fault.ts";
+import type { ArmedFault } from "./faults/fault-kind.ts";
 import { flushResponses, Injection } from "./injection.ts";
 import { sendsOnChain } from "./point-names.ts";
 import { PointRecording } from "./point-recording.ts";
@@ -97,11 +97,11 @@ export class LabPoints {
       const started = this.#isOwnInvoice(invoice) && this.#pass("unpaid", invoice);
       if (started) this.#track(this.#runAfterFlush(started));
       const { injection } = this;
-      // A stall slows down only the payment at its point, and never the app.
-      const isStall = injection?.fault.kind === "stall";
-      if (!injection || !this.isInjecting || (isStall && !started)) return send(this.isSweeping);
+      const sparesCalls = injection?.fault.kind.sparesCalls;
+      if (!injection || !this.isInjecting || (sparesCalls && !started))
+        return send(this.isSweeping);
       const payment = injection.serving.then(() => send(true));
-      if (!isStall) injection.delayAppUntil(payment, this.#realClock);
+      if (!sparesCalls) injection.delayAppUntil(payment, this.#realClock);
       return payment;
     };
   }
@@ -126,7 +126,7 @@ export class LabPoints {
     const injection = payment.from === this.#identity && this.#pass("in-flight", payment.hash);
     if (!injection) return false;
     const { deps, lifecycle } = this.#nodes;
-    if (injection.fault.kind !== "stall") injection.unreportedHash = payment.hash;
+    if (!injection.fault.kind.sparesCalls) injection.unreportedHash = payment.hash;
     const hasAsked = () =>
       injection.unreportedHash === undefined ||
       injection.later.some(({ end }) => end?.message === lndErrors.paymentInFlight.text());
@@ -149,12 +149,19 @@ export class LabPoints {
     return this.injection;
   }
 
-  #run(injection: Injection, trigger?: AppCall): Promise<void> {
+  /** Injects a fault, and resolves when it is over. It cuts off the app's calls before it returns. */
+  async #run(injection: Injection, trigger?: AppCall): Promise<void> {
     const calls = [...this.#openCalls].flatMap(([call, node]) =>
       node === injection.leader ? call : [],
     );
     const [{ lifecycle }, realClock, payments] = [this.#nodes, this.#realClock, this.#payments];
-    return runFault({ injection, lifecycle, realClock, calls, trigger, payments });
+    injection.phase = "active";
+    injection.interrupted = calls.map(({ trace }) => trace);
+    try {
+      await injection.fault.kind.run({ injection, lifecycle, realClock, calls, trigger, payments });
+    } finally {
+      void injection.resumeService();
+    }
   }
 
   /** Like `#run`, for a point that loses no message: what the node is about to send still arrives. */
@@ -172,9 +179,10 @@ export class LabPoints {
     });
   }
 
-  #hook(node: ClusterNode, call: Call): AppCall | undefined {
+  #hook(node: ClusterNode, call: Call): CallHook | undefined {
     // Probes and proxies call the methods that need no macaroon.
-    if (getRequiredPermissions(call.method.path) === undefined) return undefined;
+    if (getRequiredPermissions(call.method.path) === undefined)
+      return this.injection?.hookStateCall(call, node);
     const appCall: AppCall = new AppCall(call, {
       pass: (name, subject) => {
         const injection = this.#pass(name, subject, node);

@@ -20,5 +20,15 @@ export const isAnsweredRequest = (call: TracedCall) =>
   !isSubscription(call) &&
   (call.lastState !== undefined || (call.end !== undefined && !wasDisconnected(call)));
 
+/** Whether a call asks about the node's invoices, payments or transactions, or sends a payment. */
+export const isAboutFunds = ({ method }: TracedCall) =>
+  /^(Lookup|Track|Send|Subscribe.*(Invoice|Transaction))|^List(Invoices|Payments)$|^GetTransactions$/.test(
+    method,
+  );
+
+/** Whether a call has told the app how an invoice or a payment has ended. */
+export const reportsOutcome = ({ lastState = "" }: TracedCall) =>
+  /^(SETTLED|CANCELED|SUCCEEDED|FAILED)$/.test(lastState);
+
 /** Whether a call has ended without a status. */
 export const wasDisconnected = ({ end }: TracedCall) => end?.code === "CANCELLED";

@@ -1,8 +1,6 @@
 /** Describes a fault from what the lab has observed. */
-import { formatSeconds } from "@leaderlab/clock";
-import { type Fault, isFailover } from "../points/fault-kinds.ts";
+import type { Fault, FaultCalls } from "../points/faults/fault-kind.ts";
 import type { Injection } from "../points/injection.ts";
-import { parsePoint } from "../points/point-names.ts";
 import { isSubscription, type TracedCall } from "../points/traced-call.ts";
 
 const maxListedCalls = 6;
@@ -16,54 +14,26 @@ export interface FaultDescription {
   readonly appSaw: string;
   /** The calls that it made afterwards. */
   readonly appThen: string;
-  /** The app's calls, including those of later runs. */
-  readonly calls: Pick<Injection, "interrupted" | "later">;
+  /** The app's calls in the run of the fault. */
+  readonly calls: FaultCalls;
+  /** The calls that it has made since the fault, including those of later runs. */
+  readonly allLaterCalls: readonly TracedCall[];
 }
 
 /** Describes a fault, and the app's calls up to now. */
 export function describeFault(injection: Injection): FaultDescription {
   const { fault, later } = injection;
-  // A stall leaves subscriptions alone.
   const interrupted = injection.interrupted.filter(
-    (call) => fault.kind !== "stall" || !isSubscription(call),
+    (call) => !fault.kind.sparesCalls || !isSubscription(call),
   );
   return {
     fault,
-    cause: describeCause(injection),
+    cause: fault.kind.describe(injection),
     appSaw: describeCalls(interrupted) ?? "Nothing, because it had no call open.",
     appThen: describeCalls(later) ?? "No further call of this run reached a node.",
-    calls: injection,
+    calls: { interrupted, later: [...later] },
+    allLaterCalls: later,
   };
-}
-
-function describeCause({ fault, leader, wasPaidFirst }: Injection): string {
-  const { kind, method, state } = parsePoint(fault.point);
-  const duration = formatSeconds(fault.durationMs);
-  if (fault.kind === "stall") {
-    return kind === "unpaid"
-      ? `The customer waited ${duration} before paying.`
-      : `The payment stayed in flight for ${duration}.`;
-  }
-  if (fault.kind === "disconnect")
-    return `The connection broke while ${method} was waiting inside lnd, which went on with it later.`;
-  const event = {
-    kill: `${leader.name} was killed`,
-    stop: `${leader.name} was stopped`,
-    reboot: `${leader.name} began to answer as a restarting lnd does`,
-    crash: "Your app was killed",
-  }[fault.kind];
-  const reply = state === undefined ? "its reply" : `its report of ${state}`;
-  const hasSuccessor = isFailover(fault);
-  const moment = {
-    before: `before ${method} took effect`,
-    lost: `after ${fault.kind === "crash" ? "lnd" : "it"} had handled ${method}, and ${reply} was lost`,
-    "in-flight": `with a payment in flight${hasSuccessor ? ", which the next leader took over" : ""}`,
-    unpaid: "just before the customer went to pay",
-  }[kind];
-  const paidFirst = hasSuccessor
-    ? " The next leader was paid before your app reached it."
-    : " The payment arrived before your app was back.";
-  return `${event} ${moment}.${wasPaidFirst ? paidFirst : ""}`;
 }
 
 /** Lists calls with their outcomes, and counts those that repeat. Returns undefined for none. */

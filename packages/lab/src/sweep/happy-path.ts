@@ -7,8 +7,8 @@ import {
   poll,
   withTimeout,
 } from "@leaderlab/clock";
-import type { ArmedFault } from "../points/fault-kinds.ts";
 import { AppSurvivedError } from "../points/faults/crash.ts";
+import type { ArmedFault } from "../points/faults/fault-kind.ts";
 import type { LabPoints } from "../points/lab-points.ts";
 import { isSubscription } from "../points/traced-call.ts";
 import { describeError, type Finding, judgeOpenItems } from "./finding.ts";

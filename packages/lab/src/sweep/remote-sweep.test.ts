@@ -5,11 +5,14 @@ import { RemoteSweep } from "./remote-sweep.ts";
 import { inconclusive } from "./sweep-errors.ts";
 import type { SweepOptions } from "./sweep-options.ts";
 
-/** Starts a sweep that waits for one run, and is then inconclusive. */
+const wait = { action: "wait" };
+
+/** Starts a sweep that waits for one run and one check, and is then inconclusive. */
 function setUp() {
   const clock = createVirtualClock(0, { settle: "microtasks" });
-  const start = async ({ run }: SweepOptions, signal = new AbortController().signal) => {
+  const start = async ({ run, check }: SweepOptions, signal = new AbortController().signal) => {
     await abortable(Promise.resolve(run()), signal);
+    await abortable(Promise.resolve(check(undefined as never)), signal);
     throw inconclusive("no reason.", [{ kind: "stalled", text: "It hung.", cause: new Error() }]);
   };
   const sweep = new RemoteSweep({ start }, clock, {});
@@ -29,20 +32,43 @@ test("a sweep whose client is silent gives way after 15 s, or after 1 s if it hu
     [true, 1000],
   ] as const) {
     const { sweep, compete } = setUp();
-    await sweep.next();
-    if (hasHungUp) sweep.noteHangUp();
+    const hangUp = new AbortController();
+    await sweep.next(hangUp.signal);
+    if (hasHungUp) hangUp.abort();
     assert.equal(await compete(), waitMs);
     assert.match(JSON.stringify(await sweep.next()), /"end".*stopped asking/);
   }
 });
 
+test("a request that its client has given up takes no step", async () => {
+  const hungUp = setUp().sweep;
+  await hungUp.next();
+  const hangUp = new AbortController();
+  const abandoned = hungUp.next(hangUp.signal);
+  hangUp.abort();
+  hungUp.complete(1, undefined);
+  assert.deepEqual([await abandoned, await hungUp.next()], [wait, { action: "check", id: 2 }]);
+
+  // This client's timeout leaves the connection open.
+  const { clock, sweep } = setUp();
+  await sweep.next();
+  const [first, second] = [sweep.next(), sweep.next()];
+  sweep.complete(1, undefined);
+  assert.deepEqual(await second, { action: "check", id: 2 });
+  sweep.complete(2, undefined);
+  await clock.advance("10s");
+  assert.deepEqual(await first, wait);
+});
+
 test("a sweep whose client asks again goes on, and ends with its findings", async () => {
   const { sweep, compete } = setUp();
   assert.deepEqual(await sweep.next(), { action: "run", id: 1 });
-  const end = sweep.next().then(() => sweep.next());
+  const check = sweep.next().then(() => sweep.next());
   assert.ok((await compete()) < 100);
   sweep.complete(1, undefined);
-  assert.deepEqual(JSON.parse(JSON.stringify(await end)), {
+  await check;
+  sweep.complete(2, undefined);
+  assert.deepEqual(JSON.parse(JSON.stringify(await sweep.next())), {
     action: "end",
     status: "inconclusive",
     message: "The sweep is inconclusive: no reason.\n  It hung.",

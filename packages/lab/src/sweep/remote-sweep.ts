@@ -21,7 +21,7 @@ export type SweepStep =
   | ({ readonly action: "end"; readonly status: "pass" } & SweepReport)
   | ({ readonly action: "end"; readonly status: "fail" | "inconclusive" } & Pick<
       LabError,
-      "message" | "fault" | "point" | "findings" | "failures"
+      "message" | "fault" | "point" | "findings" | "failures" | "late"
     >);
 
 /** The options of a sweep whose functions are in another process. */
@@ -44,7 +44,8 @@ export class RemoteSweep {
   readonly #ended: Promise<void>;
   #lastStepId = 0;
   #requestCount = 0;
-  #hasHungUp = false;
+  /** Aborts if the client closes the connection of its latest request. */
+  #hangUp: AbortSignal | undefined;
 
   /** Starts the sweep. Throws if it cannot start. */
   constructor(
@@ -63,28 +64,27 @@ export class RemoteSweep {
     };
     this.#ended = sweeps.start({ ...options, ...callbacks }, this.#canceled.signal).then(
       (report) => this.#push({ action: "end", status: "pass", ...report }),
-      ({ code, message, fault, point, findings, failures }) => {
+      ({ code, message, fault, point, findings, failures, late }) => {
         const status = code === "LAB_SWEEP_FAILED" ? "fail" : "inconclusive";
-        this.#push({ action: "end", status, message, fault, point, findings, failures });
+        this.#push({ action: "end", status, message, fault, point, findings, failures, late });
       },
     );
   }
 
-  /** Removes and returns the next step. The last one, with the verdict, is never removed. */
-  async next(): Promise<SweepStep> {
-    this.#requestCount += 1;
-    this.#hasHungUp = false;
+  /**
+   * Removes and returns the next step. The last one, with the verdict, is never removed. A request
+   * takes no step once its client has given it up, by hanging up or by asking again.
+   */
+  async next(hangUp?: AbortSignal): Promise<SweepStep> {
+    const request = ++this.#requestCount;
+    this.#hangUp = hangUp;
     if (this.#steps.length === 0) {
       await withTimeout(this.#realClock, longPollMs, this.#wakeup.wait()).catch(ignoreTimeout);
     }
+    if (hangUp?.aborted || request !== this.#requestCount) return { action: "wait" };
     const [step = { action: "wait" } as const] = this.#steps;
     if (step.action !== "end") this.#steps.shift();
     return step;
-  }
-
-  /** Records that the client closed its connection while it was waiting for a step. */
-  noteHangUp(): void {
-    this.#hasHungUp = true;
   }
 
   /** Records the result of a step. */
@@ -109,7 +109,7 @@ export class RemoteSweep {
     // This answers a request that is waiting, so a live client asks again at once.
     this.#wakeup.wake();
     const isOverOrAlive = () => this.#steps.at(-1)?.action === "end" || this.#requestCount > count;
-    const timeoutMs = this.#hasHungUp ? reconnectTimeoutMs : livenessTimeoutMs;
+    const timeoutMs = this.#hangUp?.aborted ? reconnectTimeoutMs : livenessTimeoutMs;
     if (!(await poll(this.#realClock, isOverOrAlive, { timeoutMs }))) await this.cancel();
   }
 

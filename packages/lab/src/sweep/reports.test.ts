@@ -2,6 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { LabError } from "../messages/lab-error.ts";
+import { crash } from "../points/faults/crash.ts";
+import { kill } from "../points/faults/fail-over.ts";
+import { reboot } from "../points/faults/reboot.ts";
+import { stall } from "../points/faults/stall.ts";
 import { FakeSweepLab } from "../testing/fake-sweep.ts";
 import type { SweepOptions } from "./sweep-options.ts";
 import { usualFixes } from "./usual-fixes.ts";
@@ -95,7 +99,7 @@ Your app did not survive the fault "crash before:SendPaymentV2".
   App then:  TrackPaymentV2 failed with NOT_FOUND "payment isn't initiated".
   Result:    check failed: got -505, expected -500
   Waited:    10 s, and as long again after a restart.
-  Usual fix: ${usualFixes.resume}
+  Usual fix: ${usualFixes.trackPayment}
 To replay it, set the option \`only\` to "crash before:SendPaymentV2".`,
   );
   assert.deepEqual(
@@ -117,6 +121,55 @@ test("keepGoing stops, and blames no later fault, if the books stay wrong", asyn
     error.message,
     /^The sweep tried 1 of 2 faults, and 1 went wrong\.\nIt stopped early: .*gainedInRunMsat.*\n {2}check returned false\.\n\n/,
   );
+});
+
+test("a usual fix is printed only if the app's calls show that mistake", async () => {
+  const broken = { method: "SendPaymentV2", end: { code: "CANCELLED", message: "" } } as const;
+  const told = { method: "TrackPaymentV2", lastState: "SUCCEEDED" } as const;
+  const locked = { method: "TrackPaymentV2", end: { code: "UNKNOWN", message: "locked" } } as const;
+  for (const [kind, interrupted, later, fix] of [
+    [crash, [broken], [{ method: "GetInfo" }], crash.usualFix?.text],
+    [crash, [broken], [told], undefined],
+    [stall, [broken], [], stall.usualFix?.text],
+    [stall, [broken], [told], undefined],
+    [stall, [{ ...told, method: "SendPaymentV2" }], [], undefined],
+    [reboot, [broken], [locked], reboot.usualFix?.text],
+    [reboot, [broken], [locked, told], undefined],
+    [kill, [broken], [], usualFixes.trackPayment],
+    [kill, [broken], [told], undefined],
+    [kill, [{ ...broken, method: "DecodePayReq" }], [], undefined],
+  ] as const) {
+    const lab = new FakeSweepLab();
+    const run = () => {
+      lab.books.worthMsat -= 1;
+      lab.pass("lost:DecodePayReq");
+      if (lab.pass("in-flight")) Object.assign(lab.points.injection ?? {}, { interrupted, later });
+    };
+    const faults = { reboot: true, stall: 1, crash() {}, restart() {} };
+    const options = {
+      ...faults,
+      only: `${kind.name} in-flight`,
+      check: () => !lab.points.injection,
+    };
+    const { message } = await getError(lab.sweep({ ...options, run }));
+    assert.equal(/Usual fix: (.*)/.exec(message)?.[1], fix, message);
+  }
+});
+
+test("a failed sweep also names the faults after which the app needed a restart", async () => {
+  const lab = new FakeSweepLab();
+  let fault: string | undefined;
+  const error = await getError(
+    lab.sweep({
+      run: () => (fault = lab.pass("before:AddInvoice")),
+      check: () => fault === undefined,
+      restart() {
+        if (fault === "kill") fault = undefined;
+      },
+    }),
+  );
+  assert.deepEqual([error.fault, error.late], ["stop", ["kill before:AddInvoice"]]);
+  assert.match(error.message, /Late, until the restart: kill before:AddInvoice\.$/);
 });
 
 test("a failure names the calls that the app made after its restart", async () => {

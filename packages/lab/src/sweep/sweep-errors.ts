@@ -2,7 +2,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { pluralize, visibleText } from "@leaderlab/options";
 import { LabError, type LabErrorCode, type SweepFailure } from "../messages/lab-error.ts";
-import { isFailover, nameFault } from "../points/fault-kinds.ts";
+import { nameFault } from "../points/faults/fault-kind.ts";
 import type { FaultDescription } from "./describe-fault.ts";
 import { type Finding, isProof } from "./finding.ts";
 import { groupFailures } from "./group-failures.ts";
@@ -21,6 +21,8 @@ export interface Failure {
 export interface Progress {
   readonly triedCount: number;
   readonly plannedCount: number;
+  /** The faults after which the app needed a restart. */
+  readonly late: readonly string[];
   /** Why it could not go on. */
   readonly interruption: Error | undefined;
 }
@@ -48,14 +50,17 @@ export function toVerdictError(
         ...reports.flatMap((report) => ["", ...report]),
       ]
     : reports.flat();
+  if (progress.late.length > 0)
+    lines.push("", `Late, until the restart: ${progress.late.join(", ")}.`);
   const proven = failures.find(({ findings }) => isProof(findings));
   const first = proven ?? (failures[0] as Failure);
   const code = proven ? "LAB_SWEEP_FAILED" : "LAB_SWEEP_INCONCLUSIVE";
   const toFields = ({ description: { fault } }: Failure) => ({
-    fault: fault.kind,
+    fault: fault.kind.name,
     point: fault.point,
   });
   return Object.assign(createError(code, lines, first.findings), toFields(first), {
+    late: progress.late,
     failures: failures.map(
       (failure): SweepFailure => ({
         ...toFields(failure),
@@ -83,14 +88,15 @@ function describeGroup(
   { patienceMs, restart }: SweepSettings,
 ): string[] {
   const [{ description, findings }, ...others] = group as [Failure, ...Failure[]];
+  const { kind } = description.fault;
   const name = nameFault(description.fault);
-  const subject = `the ${isFailover(description.fault) ? "failover" : "fault"} "${name}"`;
-  const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);
+  const subject = `the ${kind.isFailover ? "failover" : "fault"} "${name}"`;
+  const has = (wanted: Finding["kind"]) => findings.some((finding) => finding.kind === wanted);
   const waited = restart
     ? `${formatSeconds(patienceMs)}, and as long again after a restart.`
     : `${formatSeconds(patienceMs)}. If your app catches up later, raise the option \`patience\`, or set \`restart\`.`;
-  const rows: [string, string | false][] = [
-    [description.fault.kind === "crash" ? "Fault:" : "lnd:", description.cause],
+  const rows: [string, string | false | undefined][] = [
+    [kind.hitsApp ? "Fault:" : "lnd:", description.cause],
     ["App saw:", description.appSaw],
     ["App then:", description.appThen],
     ...findings.map(({ text, isInLaterRun }): [string, string] => [

@@ -1,4 +1,5 @@
 import type { Duration } from "@leaderlab/clock";
+import type { LabFaultName } from "../points/faults/fault-table.ts";
 
 /** What your node has gained in its channels and on chain, after fees. A loss is negative. */
 export interface SweepGain {
@@ -11,7 +12,7 @@ export interface SweepGain {
 /** The options of `Lab.failAt`. */
 export interface FailAtOptions {
   /** The fault. Default: `kill`. */
-  readonly by?: "kill" | "stop" | "disconnect" | "reboot" | "stall" | undefined;
+  readonly by?: LabFaultName | undefined;
   /** The least real time for which the fault lasts. Default: 100 ms. */
   readonly outage?: Duration | undefined;
 }

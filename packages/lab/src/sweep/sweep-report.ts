@@ -1,16 +1,10 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { pluralize } from "@leaderlab/options";
-import { type FaultKind, isFailover, nameFault } from "../points/fault-kinds.ts";
+import { type Fault, nameFault } from "../points/faults/fault-kind.ts";
 import { inconclusive } from "./sweep-errors.ts";
 import type { SweepReport } from "./sweep-options.ts";
 import type { SweepSettings } from "./sweep-settings.ts";
 import type { Trial } from "./trial-runner.ts";
-
-const optionalFaults: Partial<Record<FaultKind, string>> = {
-  reboot: "the errors of a restarting lnd",
-  stall: "a payment that outlasts your app's timeouts",
-  crash: "a crash of your app",
-};
 
 /** Sums up a sweep without a failure. Throws if it has played nothing. */
 export function createReport(
@@ -20,41 +14,42 @@ export function createReport(
 ): SweepReport {
   const reached = trials.filter(({ isReached }) => isReached).map(({ fault }) => fault);
   if (reached.length === 0) {
-    const missed = trials[0]?.fault.point ?? `a point that has the fault ${onlyKind}`;
+    const missed = trials[0]?.fault.point ?? `a point that has the fault ${onlyKind?.name}`;
     throw inconclusive(
       `no fault was played, because your app did not reach ${missed}. It passed ${recorded.join(", ")}.`,
     );
   }
-  const list = (predicate: (trial: Trial) => boolean) =>
-    trials.filter(predicate).map(({ fault }) => nameFault(fault));
-  const unreached = list(({ isReached }) => !isReached);
-  const late = list(({ isLate }) => isLate);
-  const points = new Set(reached.map(({ point }) => point));
-  const total = new Set([...recorded, ...points]).size;
-  const failoverCount = reached.filter(isFailover).length;
-  const otherCount = reached.length - failoverCount;
-  const counts = [
-    failoverCount > 0 && pluralize(failoverCount, "failover"),
-    otherCount > 0 && pluralize(otherCount, failoverCount > 0 ? "other fault" : "fault"),
-  ].filter(Boolean);
-  const restarts = late.length === 0 ? "" : `, but needed ${pluralize(late.length, "restart")}`;
+  // Every crash uses the same function, so one confirmation holds for all faults of its kind.
+  const confirmedKinds = trials.flatMap(({ fault, isConfirmed }) =>
+    isConfirmed ? fault.kind : [],
+  );
+  const survived = reached.filter(({ kind }) => confirmedKinds.includes(kind));
+  const unreached = listFaults(trials, ({ isReached }) => !isReached);
+  const late = listLate(trials);
   const note = (label: string, items: readonly string[]) =>
     items.length === 0 ? [] : [`  ${label}: ${items.join(", ")}.`];
+  const caveats = new Set(trials.flatMap(({ caveat }) => caveat ?? []));
   const message = [
-    `Your app survived ${counts.join(" and ")}, at ${points.size} of its ${pluralize(total, "point")}${restarts}.`,
+    summarize(survived, recorded, late.length),
+    ...note(
+      "Not confirmed, so your app may still have been running",
+      reached.filter((fault) => !survived.includes(fault)).map(nameFault),
+    ),
     ...note("Not reached", unreached),
     ...note("Late, until the restart", late),
     ...note(
       "check passed, but run was still waiting, perhaps for a request that hangs",
-      list(({ isAbandoned }) => isAbandoned),
+      listFaults(trials, ({ isAbandoned }) => isAbandoned),
     ),
-    ...note(
-      "Your app made no request while lnd answered with errors",
-      list(({ hasRefusedNothing }) => hasRefusedNothing),
+    ...[...caveats].flatMap((text) =>
+      note(
+        text,
+        listFaults(trials, ({ caveat }) => caveat === text),
+      ),
     ),
     ...note(
       "Optional faults that were not turned on",
-      offKinds.map((kind) => `${kind} (${optionalFaults[kind]})`),
+      offKinds.map(({ name, optional }) => `${name} (${optional})`),
     ),
     ...note("Not tested", [
       ...(onlyKind || onlyPoint ? ["the faults that `only` leaves out"] : []),
@@ -62,4 +57,25 @@ export function createReport(
     ]),
   ].join("\n");
   return { message, played: reached.map(nameFault), unreached, late };
+}
+
+/** Names the faults after which the app needed a restart. */
+export const listLate = (trials: readonly Trial[]) => listFaults(trials, ({ isLate }) => isLate);
+
+function listFaults(trials: readonly Trial[], predicate: (trial: Trial) => boolean): string[] {
+  return trials.filter(predicate).map(({ fault }) => nameFault(fault));
+}
+
+function summarize(survived: readonly Fault[], recorded: readonly string[], lateCount: number) {
+  if (survived.length === 0) return "Nothing went wrong, but the lab could not confirm any fault.";
+  const points = new Set(survived.map(({ point }) => point));
+  const total = new Set([...recorded, ...points]).size;
+  const failoverCount = survived.filter(({ kind }) => kind.isFailover).length;
+  const otherCount = survived.length - failoverCount;
+  const counts = [
+    failoverCount > 0 && pluralize(failoverCount, "failover"),
+    otherCount > 0 && pluralize(otherCount, failoverCount > 0 ? "other fault" : "fault"),
+  ].filter(Boolean);
+  const restarts = lateCount === 0 ? "" : `, but needed ${pluralize(lateCount, "restart")}`;
+  return `Your app survived ${counts.join(" and ")}, at ${points.size} of its ${pluralize(total, "point")}${restarts}.`;
 }

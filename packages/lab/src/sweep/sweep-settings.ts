@@ -1,7 +1,8 @@
 import { checkOptions, is, outOfRange } from "@leaderlab/options";
 import { invalid } from "../messages/refusals.ts";
 import { checkPoint, type LabTraits } from "../points/check-point.ts";
-import { type ArmedFault, faultKinds, labFaultKinds } from "../points/fault-kinds.ts";
+import type { ArmedFault, FaultKind } from "../points/faults/fault-kind.ts";
+import { faultKinds, findFaultKind, labFaultNames } from "../points/faults/fault-table.ts";
 import type { FailAtOptions, SweepOptions } from "./sweep-options.ts";
 
 export type SweepSettings = ReturnType<typeof readSweepOptions>;
@@ -26,18 +27,19 @@ export function readSweepOptions(options: SweepOptions, lab: LabTraits) {
     only: is.string,
     log: is.callback,
   });
-  const { run, check, setup, restart, crash, stall, reboot, only = "" } = given;
+  const { run, check, setup, restart, crash, only = "" } = given;
   if (crash && !restart)
     throw invalid("sweep: crash needs restart, which starts your app again. Supply both.");
-  // Each optional fault is turned on by the option of its name.
-  const optional: Record<string, unknown> = { reboot, stall, crash };
-  const offKinds = faultKinds.filter((kind) => kind in optional && !optional[kind]);
+  const getOption = ({ name }: FaultKind): unknown => given[name as keyof SweepOptions];
+  const offKinds = faultKinds.filter((kind) => kind.optional && !getOption(kind));
   const [first, ...rest] = only.trim().split(/\s+/);
-  const onlyKind = faultKinds.find((kind) => kind === first);
+  const onlyKind = findFaultKind(first);
   if (onlyKind && offKinds.includes(onlyKind))
-    throw invalid(`sweep: only names the fault ${onlyKind}, which is off. Set ${onlyKind} too.`);
+    throw invalid(`sweep: only names the fault ${first}, which is off. Set ${first} too.`);
   const onlyPoint = (onlyKind ? rest.join(" ") : only.trim()) || undefined;
   if (onlyPoint !== undefined) checkPoint(onlyPoint, onlyKind, lab);
+  const outageMs = Number(given.outage ?? defaultOutageMs);
+  const kinds = onlyKind ? [onlyKind] : faultKinds.filter((kind) => !offKinds.includes(kind));
   return {
     run,
     check,
@@ -47,9 +49,11 @@ export function readSweepOptions(options: SweepOptions, lab: LabTraits) {
     log: given.log ?? ((line: string) => void process.stderr.write(`${line}\n`)),
     keepsGoing: given.keepGoing === true,
     patienceMs: Number(given.patience ?? 10_000),
-    outageMs: Number(given.outage ?? defaultOutageMs),
-    stallMs: Number(stall ?? 0),
-    kinds: onlyKind ? [onlyKind] : faultKinds.filter((kind) => !offKinds.includes(kind)),
+    outageMs,
+    kinds: kinds.map((kind) => {
+      const option = getOption(kind);
+      return { kind, durationMs: typeof option === "number" ? option : outageMs };
+    }),
     offKinds,
     onlyKind,
     onlyPoint,
@@ -62,9 +66,10 @@ export function readFault(
   options: FailAtOptions | undefined,
   lab: LabTraits,
 ): ArmedFault | undefined {
-  const table = { by: is.oneOf(labFaultKinds), outage: readDuration };
-  const { by: kind = "kill", outage } = checkOptions<FailAtOptions>("failAt", options, table);
+  const table = { by: is.oneOf(labFaultNames), outage: readDuration };
+  const { by = "kill", outage } = checkOptions<FailAtOptions>("failAt", options, table);
   if (point === null) return undefined;
+  const kind = findFaultKind(by) as FaultKind;
   checkPoint(is.string(point, "failAt: the point"), kind, lab);
   return { kind, point, durationMs: Number(outage ?? defaultOutageMs) };
 }

@@ -276,7 +276,23 @@ test("after a restart, the verdict waits again for a subscription that had staye
   assert.deepEqual([late.length, lab.points.subscriptions.length], [2, 1]);
 });
 
-test("a pass names the reboots whose errors the app never met", async () => {
-  const { message } = await new FakeSweepLab().sweep({ only: "reboot", reboot: true });
-  assert.match(message, /made no request .*: reboot before:AddInvoice\./);
+test("a crash counts as survived only if the lab has confirmed one", async () => {
+  const sweep = async (confirmed: string) => {
+    const lab = new FakeSweepLab();
+    const run = () => {
+      for (const point of ["unpaid", "before:AddInvoice"]) {
+        if (lab.pass(point) === "crash" && lab.points.injection)
+          lab.points.injection.isConfirmed = point === confirmed;
+      }
+    };
+    return (await lab.sweep({ run, crash() {}, restart() {} })).message;
+  };
+  assert.match(
+    await sweep("unpaid"),
+    /^Your app survived 4 failovers and 2 other faults.*\n +Optional/,
+  );
+  assert.match(
+    await sweep("neither"),
+    /^Your app survived 4 failovers, .*\n +Not confirmed.*: crash unpaid, crash before:AddInvoice\./,
+  );
 });

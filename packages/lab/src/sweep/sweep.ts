@@ -1,13 +1,13 @@
 import { abortable } from "@leaderlab/clock";
 import { visibleText } from "@leaderlab/options";
-import { type ArmedFault, findRestriction, nameFault } from "../points/fault-kinds.ts";
+import { type ArmedFault, findRestriction, nameFault } from "../points/faults/fault-kind.ts";
 import { parsePoint } from "../points/point-names.ts";
 import { HappyPath } from "./happy-path.ts";
 import { recordBaseline } from "./record-baseline.ts";
 import type { SweepDeps } from "./sweep-deps.ts";
 import { isInconclusive, toVerdictError } from "./sweep-errors.ts";
 import type { SweepReport } from "./sweep-options.ts";
-import { createReport } from "./sweep-report.ts";
+import { createReport, listLate } from "./sweep-report.ts";
 import type { SweepSettings } from "./sweep-settings.ts";
 import { type Trial, TrialRunner } from "./trial-runner.ts";
 
@@ -46,7 +46,12 @@ export async function sweep(settings: SweepSettings, deps: SweepDeps): Promise<S
   }
   const failures = listFailures();
   if (failures.length > 0) {
-    const progress = { triedCount: trials.length, plannedCount: faults.length, interruption };
+    const progress = {
+      triedCount: trials.length,
+      plannedCount: faults.length,
+      interruption,
+      late: listLate(trials),
+    };
     throw toVerdictError(failures, progress, settings);
   }
   const report = createReport(trials, baseline.points, settings);
@@ -56,14 +61,14 @@ export async function sweep(settings: SweepSettings, deps: SweepDeps): Promise<S
 
 function planFaults(
   recorded: readonly string[],
-  { kinds, onlyPoint, outageMs, stallMs }: SweepSettings,
+  { kinds, onlyPoint }: SweepSettings,
   path: HappyPath,
 ): ArmedFault[] {
   const points = onlyPoint === undefined ? recorded : [onlyPoint];
   const app = { kill: () => path.crash(), start: () => path.restart() };
-  return kinds.flatMap((kind) =>
+  return kinds.flatMap(({ kind, durationMs }) =>
     points
       .filter((point) => findRestriction(kind, parsePoint(point)) === undefined)
-      .map((point) => ({ kind, point, durationMs: kind === "stall" ? stallMs : outageMs, app })),
+      .map((point) => ({ kind, point, durationMs, app })),
   );
 }

@@ -1,5 +1,5 @@
 import { pluralize } from "@leaderlab/options";
-import { type ArmedFault, type Fault, isFailover, nameFault } from "../points/fault-kinds.ts";
+import { type ArmedFault, type Fault, nameFault } from "../points/faults/fault-kind.ts";
 import type { Injection } from "../points/injection.ts";
 import { wasDisconnected } from "../points/traced-call.ts";
 import { describeFault, type FaultDescription } from "./describe-fault.ts";
@@ -25,8 +25,10 @@ export interface Trial {
   readonly isAbandoned: boolean;
   /** Whether the app needed a restart. */
   isLate: boolean;
-  /** Whether it was a reboot during which the app made no request. */
-  readonly hasRefusedNothing: boolean;
+  /** Whether the lab saw the fault take effect. */
+  readonly isConfirmed: boolean;
+  /** A sentence for the report, if the app has met only a part of the fault. */
+  readonly caveat: string | undefined;
   /** What went wrong. If this fault's point was not reached, the previous fault is blamed. */
   failure?: Failure;
   overspending?: Finding | undefined;
@@ -94,7 +96,8 @@ export class TrialRunner {
       isReached: injection !== undefined,
       isAbandoned: outcome.kind === "pending",
       isLate: false,
-      hasRefusedNothing: fault.kind === "reboot" && injection?.refusedCount === 0,
+      isConfirmed: injection?.isConfirmed === true,
+      caveat: injection?.caveat,
     };
 
     const remaining = await this.#repair(trial, findings, () => this.#path.judge());
@@ -174,7 +177,7 @@ export class TrialRunner {
 /** Whether a failover has closed the app's connections, and none of its calls has reached a node since. */
 function hasStayedAway({ fault, later }: Injection): boolean {
   return (
-    isFailover(fault) &&
+    fault.kind.isFailover === true &&
     later.every((call) => wasDisconnected(call) && call.lastState === undefined)
   );
 }

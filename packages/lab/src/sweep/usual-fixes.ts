@@ -1,9 +1,10 @@
-import { parsePoint, sendsPayment } from "../points/point-names.ts";
-import type { TracedCall } from "../points/traced-call.ts";
+import type { FaultCalls } from "../points/faults/fault-kind.ts";
+import { sendsOnChain, sendsPayment } from "../points/point-names.ts";
+import { reportsOutcome, type TracedCall } from "../points/traced-call.ts";
 import type { FaultDescription } from "./describe-fault.ts";
 import type { Finding } from "./finding.ts";
 
-/** The failover guide has a row for each of these. */
+/** The failover guide has a row for each of these, and for the usual fix of each fault. */
 export const usualFixes = {
   reconnect: "Connect again after any error, and never give up.",
   resubscribe: "Subscribe again after any end of a stream. A graceful stop ends it with status OK.",
@@ -17,38 +18,27 @@ export const usualFixes = {
     "Look the invoice up or reopen SubscribeSingleInvoice after an error, and repeat SettleInvoice or CancelInvoice until lnd answers.",
   bookOnce:
     "A broken call may have taken effect, and an update may arrive twice. Ask lnd until it answers, and book each hash once.",
-  resume:
-    "Store each invoice and payment before you hand it out or send it. At startup, look up each pending invoice, and treat each pending payment as a broken call.",
-  outlastTimeout:
-    "A timeout is not a failure. Keep the item pending, and ask lnd until it is final.",
-  retryLookup:
-    "A lookup that fails says nothing about the payment or invoice. Keep it pending, and ask again.",
 } as const;
 
-/** Chooses the fix that fits what was observed. */
+/** Returns the fix for a mistake that the lab has seen the app make, if there is one. */
 export function chooseFix(
-  { fault, calls }: FaultDescription,
+  { fault, calls, allLaterCalls }: FaultDescription,
   findings: readonly Finding[],
-): string {
+): string | undefined {
   const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);
-  const { kind, method = "" } = parsePoint(fault.point);
+  const { usualFix } = fault.kind;
   if (has("spent")) return usualFixes.spendOnce;
   if (has("disconnected")) return usualFixes.reconnect;
-  if (fault.kind === "crash") return usualFixes.resume;
-  if (fault.kind === "stall") return usualFixes.outlastTimeout;
-  if (fault.kind === "reboot" && calls.later.some(isFailedLookup)) return usualFixes.retryLookup;
-  if (has("held") || /^(Settle|Cancel)Invoice$/.test(method)) return usualFixes.resolveHold;
-  if (has("invoice")) return chooseInvoiceFix(calls);
-  if (has("payment") || kind === "in-flight" || sendsPayment(method) || /Payment/.test(method))
-    return usualFixes.trackPayment;
-  return fault.kind === "disconnect" ? usualFixes.spendOnce : usualFixes.bookOnce;
+  if (usualFix?.isSupported(calls) && !findings[0]?.isInLaterRun) return usualFix.text;
+  if (has("held")) return usualFixes.resolveHold;
+  const brokenCallFix = chooseFixForBrokenCall(calls);
+  if (brokenCallFix) return brokenCallFix;
+  if (has("invoice")) return chooseInvoiceFix(calls.interrupted, allLaterCalls);
+  return has("payment") ? usualFixes.trackPayment : undefined;
 }
 
-const isFailedLookup = ({ method, end }: TracedCall) =>
-  /^(Lookup|Track|List)/.test(method) && end?.code === "UNKNOWN";
-
 /** Chooses the fix for a missed settlement, depending on whether the app polls or subscribes. */
-function chooseInvoiceFix({ interrupted, later }: FaultDescription["calls"]): string {
+function chooseInvoiceFix(interrupted: readonly TracedCall[], later: readonly TracedCall[]) {
   const streams = [...interrupted, ...later].filter(({ method }) =>
     /^Subscribe.*Invoice/.test(method),
   );
@@ -56,3 +46,17 @@ function chooseInvoiceFix({ interrupted, later }: FaultDescription["calls"]): st
   const hasReopened = streams.every(({ method }) => later.some((call) => call.method === method));
   return hasReopened ? usualFixes.catchUp : usualFixes.resubscribe;
 }
+
+/** Chooses the fix for a broken call whose outcome the app has never found out. */
+function chooseFixForBrokenCall({ interrupted, later }: FaultCalls): string | undefined {
+  for (const { method } of interrupted.filter(({ end }) => end && end.code !== "OK")) {
+    if (sendsPayment(method) && !later.some(reportsPaymentOutcome)) return usualFixes.trackPayment;
+    if (later.some((call) => call.method === method)) continue;
+    if (sendsOnChain(method)) return usualFixes.spendOnce;
+    if (/^(Settle|Cancel)Invoice$/.test(method)) return usualFixes.resolveHold;
+  }
+  return undefined;
+}
+
+const reportsPaymentOutcome = (call: TracedCall) =>
+  /Payment|^SendToRoute/.test(call.method) && reportsOutcome(call);

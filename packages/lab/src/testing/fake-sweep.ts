@@ -1,5 +1,5 @@
 import { createVirtualClock } from "@leaderlab/clock";
-import type { ArmedFault } from "../points/fault-kinds.ts";
+import type { ArmedFault } from "../points/faults/fault-kind.ts";
 import { Injection } from "../points/injection.ts";
 import type { OpenItems } from "../sweep/node-books.ts";
 import { sweep } from "../sweep/sweep.ts";
@@ -53,9 +53,9 @@ export class FakeSweepLab {
     const { kind, app, durationMs } = fault;
     this.points.injection = new Injection(fault, { name: "lnd-1" } as never);
     this.points.recovery =
-      kind === "crash" && app ? app.kill().then(app.start) : this.clock.sleep(durationMs);
+      kind.hitsApp && app ? app.kill().then(app.start) : this.clock.sleep(durationMs);
     this.points.recovery.catch(() => {});
-    return kind;
+    return kind.name;
   }
 
   /** Runs a sweep on the virtual clock. By default, the app only creates an invoice. */

@@ -1,5 +1,5 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import type { Endpoint } from "@leaderlab/rpc";
+import type { Call, Endpoint } from "@leaderlab/rpc";
 import type { MacaroonPaths } from "../config/lnd-config.ts";
 import type { LndRelease } from "../config/lnd-release.ts";
 import type { DeriveKey } from "../crypto/derive-key.ts";
@@ -12,7 +12,8 @@ import { createVersionerService } from "./versioner.ts";
 
 /** The dependencies of the built-in services. */
 export interface BuiltInDeps {
-  readonly hub: StateHub;
+  /** Returns the states that the State service reports to a call. */
+  readonly getHub: (call: Call) => StateHub;
   readonly loader: WalletLoader;
   readonly macaroonPaths: MacaroonPaths;
   readonly release: LndRelease;
@@ -25,7 +26,7 @@ export interface BuiltInDeps {
 /** Returns the endpoints of the services that every node has: State, WalletUnlocker and Versioner. */
 export function createBuiltInEndpoints(deps: BuiltInDeps): readonly Endpoint[] {
   return [
-    createStateService(deps.hub),
+    createStateService(deps.getHub),
     createWalletUnlockerService(deps.loader, deps.macaroonPaths, deps),
     createVersionerService(deps.release),
   ].flatMap((service) => service.endpoints);

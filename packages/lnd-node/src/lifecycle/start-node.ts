@@ -125,8 +125,11 @@ function createNodeRouter(
   server: Server,
 ): Router {
   const { clock, random, log, machine, middleware, interceptors = [] } = deps;
+  const hooks = new CallHooks(
+    (call) => lifecycle.overrides.createCallHook(call) ?? deps.createCallHook?.(call),
+  );
   const builtIn = createBuiltInEndpoints({
-    hub: lifecycle.hub,
+    getHub: (call) => hooks.findStateHub(call) ?? lifecycle.hub,
     loader: lifecycle.loader,
     macaroonPaths: config.macaroons.paths,
     release: config.release ?? masterRelease,
@@ -135,9 +138,6 @@ function createNodeRouter(
     files: machine.files,
     deriveKey: machine.deriveKey,
   });
-  const hooks = new CallHooks(
-    (call) => lifecycle.overrides.createCallHook(call) ?? deps.createCallHook?.(call),
-  );
   const endpoints = server
     .createEndpoints(builtIn)
     .map((endpoint) => hooks.wrap(middleware.intercept(endpoint)));

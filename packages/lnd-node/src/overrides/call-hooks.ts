@@ -8,6 +8,7 @@ import {
   toRpcError,
   untilAborted,
 } from "@leaderlab/rpc";
+import type { StateHub } from "../state/state-hub.ts";
 import { isAppCall } from "./metadata-keys.ts";
 
 /**
@@ -15,6 +16,8 @@ import { isAppCall } from "./metadata-keys.ts";
  * can also drop an error or the end of a stream. The call then hangs until its connection closes.
  */
 export interface CallHook extends Pick<Interceptor, "request" | "end"> {
+  /** The states that the State service reports to this call, in place of the node's own. */
+  readonly stateHub?: StateHub | undefined;
   response(message: unknown): MessageOutcome;
   /** Called when the handler throws, or its stream ends. */
   status(error: RpcError | undefined): MessageOutcome;
@@ -47,6 +50,11 @@ export class CallHooks {
       end: (error) => hook.end?.(error),
     };
   };
+
+  /** Returns the states that a call sees, if they are not the node's own. */
+  findStateHub(call: Call): StateHub | undefined {
+    return this.#hooks.get(call)?.stateHub;
+  }
 
   /** Returns an endpoint whose responses and status pass through the call's hook. */
   wrap(endpoint: Endpoint): Endpoint {

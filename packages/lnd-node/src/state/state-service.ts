@@ -1,5 +1,5 @@
 import * as lnd from "@leaderlab/proto/lnd";
-import { type Implementation, implement } from "@leaderlab/rpc";
+import { type Call, type Implementation, implement } from "@leaderlab/rpc";
 import type { StateHub } from "./state-hub.ts";
 
 /**
@@ -7,11 +7,11 @@ import type { StateHub } from "./state-hub.ts";
  * service that is available in every state, and it needs no macaroon. A follower reports
  * WAITING_TO_START until it is elected.
  */
-export function createStateService(hub: StateHub): Implementation {
+export function createStateService(getHub: (call: Call) => StateHub): Implementation {
   return implement(lnd.state, {
-    GetState: () => ({ state: hub.state }),
+    GetState: (_request, call) => ({ state: getHub(call).state }),
     async *SubscribeState(_request, call) {
-      for await (const state of hub.subscribe(call.signal)) yield { state };
+      for await (const state of getHub(call).subscribe(call.signal)) yield { state };
     },
   });
 }

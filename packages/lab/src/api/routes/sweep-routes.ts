@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { notFound } from "../../messages/refusals.ts";
-import { labFaultKinds } from "../../points/fault-kinds.ts";
+import { labFaultNames } from "../../points/faults/fault-table.ts";
 import { RemoteSweep } from "../../sweep/remote-sweep.ts";
 import { number, object } from "../schemas/json-schema.ts";
 import { ref } from "../schemas/schemas.ts";
@@ -23,7 +23,7 @@ export const sweepRoutes = [
     summary: "Arms a point, so that a fault is injected when your app next reaches it.",
     body: z.object({
       point: z.string().optional().describe("Such as lost:SendCoins. Without it, none is armed."),
-      by: z.enum(labFaultKinds).optional().describe("Default kill."),
+      by: z.enum(labFaultNames).optional().describe("Default kill."),
       outageMs,
     }),
     reply: ref("Points"),
@@ -67,8 +67,9 @@ export const sweepRoutes = [
     errors: [404],
     handle(context) {
       const [sweep, { response }] = [requireSweep(context), context];
-      response.once("close", () => response.writableEnded || sweep.noteHangUp());
-      return sweep.next();
+      const hangUp = new AbortController();
+      response.once("close", () => response.writableEnded || hangUp.abort());
+      return sweep.next(hangUp.signal);
     },
   }),
   route("POST /api/sweeps/{sweep}/result", {

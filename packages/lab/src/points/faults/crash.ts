@@ -1,32 +1,65 @@
+import { flushResponses } from "../injection.ts";
+import { isAboutFunds } from "../traced-call.ts";
+import { describeMoment } from "./describe-moment.ts";
 import { cutCalls, type FaultContext, resetConnections, waitFor } from "./fault-context.ts";
+import type { FaultKind } from "./fault-kind.ts";
 
-/** How long the connections of a dead process may take to close. */
+/** A dead process's connections close at once. One that closes later may have met the app's own timeout. */
+const promptCloseMs = 250;
+/** How long the app's connections may stay open at all. */
 const closeTimeoutMs = 5000;
 
-/** The app still had a call open after it was meant to be dead. */
-export class AppSurvivedError extends Error {}
+/** The app was still running after it was meant to be dead. */
+export class AppSurvivedError extends Error {
+  constructor(evidence: string) {
+    super(
+      `${evidence} after crash. Let crash kill every process that calls lnd, including the children of a wrapper.`,
+    );
+  }
+}
 
 /** Kills the app, lets the customers pay who are about to, and starts the app again. */
-export async function crash(context: FaultContext): Promise<void> {
-  const { injection, calls } = context;
-  const { app } = injection.fault;
-  cutCalls(context, "abrupt");
-  try {
-    await app?.kill();
-    const findOpenCall = () =>
-      calls.find((call) => !call.isAborted && call.trace.end === undefined);
-    await waitFor(context, closeTimeoutMs, () => findOpenCall() === undefined);
-    const method = findOpenCall()?.trace.method;
-    if (method !== undefined) {
-      throw new AppSurvivedError(
-        `your app's call of ${method} was still open after crash. Let crash kill every process that calls lnd, including the children of a wrapper.`,
-      );
+export const crash: FaultKind<"crash"> & { hitsApp: true } = {
+  name: "crash",
+  hitsApp: true,
+  optional: "a crash of your app",
+  async run(context) {
+    const { injection } = context;
+    const { app } = injection.fault;
+    cutCalls(context, "abrupt");
+    try {
+      await app?.kill();
+      injection.isConfirmed = await confirmExit(context);
+    } catch (error) {
+      // An app that is still running must not keep calls that will never get a message.
+      await resetConnections(context);
+      throw error;
     }
-  } catch (error) {
-    // An app that is still running must not keep calls that will never get a message.
-    await resetConnections(context);
-    throw error;
-  }
-  await injection.resumeService();
-  await app?.start();
+    await injection.resumeService();
+    await app?.start();
+  },
+  describe: ({ fault, wasPaidFirst }) =>
+    `Your app was killed ${describeMoment(fault.point, "lnd")}.${wasPaidFirst ? " The payment arrived before your app was back." : ""}`,
+  usualFix: {
+    text: "Store each invoice and payment before you hand it out or send it. At startup, look up each pending invoice, and treat each pending payment as a broken call.",
+    isSupported: ({ later }) => !later.some(isAboutFunds),
+  },
+};
+
+/** Returns whether the app's open calls have ended as a dead process's do. Throws if it is alive. */
+async function confirmExit(context: FaultContext): Promise<boolean> {
+  const { injection, calls } = context;
+  const findOpenCall = () => calls.find((call) => !call.isAborted && call.trace.end === undefined);
+  const isClosed = () => findOpenCall() === undefined;
+  // On a busy machine, a timer can fire before the sockets have been read.
+  if (!(await waitFor(context, promptCloseMs, isClosed))) await flushResponses();
+  if (isClosed()) return calls.length > 0;
+
+  const callCount = injection.later.length;
+  await waitFor(context, closeTimeoutMs, isClosed);
+  const [openCall, newCall] = [findOpenCall(), injection.later[callCount]];
+  if (openCall)
+    throw new AppSurvivedError(`your app's call of ${openCall.trace.method} was still open`);
+  if (newCall) throw new AppSurvivedError(`your app still called ${newCall.method}`);
+  return false;
 }

@@ -1,8 +1,9 @@
 import type { MessageOutcome } from "@leaderlab/rpc";
 import { takesCalls } from "../../nodes/takes-calls.ts";
-import { spends } from "../point-names.ts";
+import { parsePoint, spends } from "../point-names.ts";
 import { isAnsweredRequest } from "../traced-call.ts";
 import { cutCalls, type FaultContext, resetConnections, waitFor } from "./fault-context.ts";
+import type { FaultKind } from "./fault-kind.ts";
 
 /** How long the request waits for the app to ask lnd anything. */
 const askTimeoutMs = 10_000;
@@ -18,7 +19,18 @@ const effectTimeoutMs = 1000;
  *
  * If the app spends again meanwhile, the first request goes first, as it usually does in lnd's database.
  */
-export async function disconnect(context: FaultContext): Promise<void> {
+export const disconnect: FaultKind<"disconnect"> = {
+  name: "disconnect",
+  restriction: {
+    test: ({ kind, method }) => kind === "before" && spends(method),
+    text: "before a call that spends, such as before:SendPaymentV2 or before:SendCoins",
+  },
+  run: delayRequest,
+  describe: ({ fault }) =>
+    `The connection broke while ${parsePoint(fault.point).method} was waiting inside lnd, which went on with it later.`,
+};
+
+async function delayRequest(context: FaultContext): Promise<void> {
   const { injection, trigger } = context;
   let decide = (_outcome: MessageOutcome) => {};
   const lateRequest = new Promise<MessageOutcome>((resolve) => {

@@ -3,16 +3,36 @@ import { type ClusterNode, FaultError } from "@leaderlab/lnd-cluster";
 import { controlProcess } from "../../nodes/control-node.ts";
 import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
 import { flushResponses } from "../injection.ts";
+import { parsePoint } from "../point-names.ts";
+import { describeMoment } from "./describe-moment.ts";
 import { cutCalls, type FaultContext, waitFor } from "./fault-context.ts";
+import type { FaultKind } from "./fault-kind.ts";
 
 /** How long a payment to the leader may delay its failure. The payment may be waiting for the app. */
 const paymentTimeoutMs = 1000;
+
+export const kill = createFailover("kill", "killed");
+export const stop = createFailover("stop", "stopped");
+
+function createFailover<Name extends "kill" | "stop">(name: Name, verb: string): FaultKind<Name> {
+  return {
+    name,
+    isFailover: true,
+    run: (context) => failOver(context, name),
+    describe({ fault, leader, wasPaidFirst }) {
+      const isInFlight = parsePoint(fault.point).kind === "in-flight";
+      const takeover = isInFlight ? ", which the next leader took over" : "";
+      const payment = wasPaidFirst ? " The next leader was paid before your app reached it." : "";
+      return `${leader.name} was ${verb} ${describeMoment(fault.point)}${takeover}.${payment}`;
+    },
+  };
+}
 
 /**
  * Kills or stops the leader, brings it back as a standby, and resolves when a successor serves. The
  * counterparty's payments are allowed to finish first, so that they never fail by chance.
  */
-export async function failOver(context: FaultContext, action: "kill" | "stop"): Promise<void> {
+async function failOver(context: FaultContext, action: "kill" | "stop"): Promise<void> {
   const { lifecycle, realClock, payments } = context;
   cutCalls(context, action === "kill" ? "abrupt" : "graceful");
   await withTimeout(realClock, paymentTimeoutMs, Promise.allSettled(payments), {

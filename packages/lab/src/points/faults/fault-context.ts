@@ -3,7 +3,7 @@ import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
 import type { AppCall, Cut } from "../app-call.ts";
 import { flushResponses, type Injection } from "../injection.ts";
 
-/** What a fault works with. A fault is a function of this, which resolves when it is over. */
+/** What a fault works with. */
 export interface FaultContext {
   readonly injection: Injection;
   readonly lifecycle: LabLifecycle;

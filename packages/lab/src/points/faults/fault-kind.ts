@@ -1,0 +1,62 @@
+import type { Injection } from "../injection.ts";
+import type { Point } from "../point-names.ts";
+import type { TracedCall } from "../traced-call.ts";
+import type { FaultContext } from "./fault-context.ts";
+
+/** Everything that the lab knows about one kind of fault. Each is listed in `fault-table.ts`. */
+export interface FaultKind<Name extends string = string> {
+  readonly name: Name;
+  /** Whether the leader is replaced. */
+  readonly isFailover?: true;
+  /** Whether the fault hits the app's process, which only a sweep can control. */
+  readonly hitsApp?: true;
+  /** Whether the fault delays only the payment at its point, and leaves the app's calls alone. */
+  readonly sparesCalls?: true;
+  /**
+   * Makes the fault optional, and says what it tests. A sweep then plays it only if the option of
+   * the same name is set. If that option is a duration, the fault lasts that long.
+   */
+  readonly optional?: string;
+  /** Limits the fault to some points. `text` completes "The fault exists only". */
+  readonly restriction?: { test(point: Point): boolean; readonly text: string };
+  /** Injects the fault, and resolves when it is over. It cuts off the app's calls before it returns. */
+  run(context: FaultContext): Promise<unknown>;
+  /** Says what happened, for the report of a failure. */
+  describe(injection: Injection): string;
+  /** The mistake that this fault typically exposes. */
+  readonly usualFix?: {
+    readonly text: string;
+    /** Whether the app's calls in the run of the fault show that it has made this mistake. */
+    isSupported(calls: FaultCalls): boolean;
+  };
+}
+
+/** The app's calls around a fault. */
+export interface FaultCalls {
+  /** The calls that were open when the fault began. */
+  readonly interrupted: readonly TracedCall[];
+  /** The calls that the app has made since. */
+  readonly later: readonly TracedCall[];
+}
+
+/** A fault, and the point at which it is injected. */
+export interface Fault {
+  readonly kind: FaultKind;
+  readonly point: string;
+}
+
+/** A fault that waits for its point. */
+export interface ArmedFault extends Fault {
+  /** The least real time for which it lasts. */
+  readonly durationMs: number;
+  /** Controls the app's process. A fault that hits the app needs it. */
+  readonly app?: { kill(): Promise<void>; start(): Promise<void> };
+}
+
+/** Returns where a fault exists, if it does not at this point. */
+export function findRestriction({ restriction }: FaultKind, point: Point): string | undefined {
+  return restriction?.test(point) === false ? restriction.text : undefined;
+}
+
+/** Names a fault as the option `only` takes it. */
+export const nameFault = ({ kind, point }: Fault) => `${kind.name} ${point}`;
