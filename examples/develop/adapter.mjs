@@ -6,13 +6,15 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export const settings = {
-  /** The names of the flows to leave out, such as "overpaid deposit" if your app keeps the excess. */
+  /** Failures to accept for now. Each failure prints the entry to add. Its flow still runs. */
+  knownFailures: [],
+  /** The names of the flows to leave out. */
   skip: [],
-  /** How far your app's own fees and rounding may move the balances in one flow. */
+  /** The most that your app may keep as its own fees in one flow. */
   feeSats: 0,
   /** Options of startLab, such as `lndVersion`. */
   lab: {},
-  /** Options of lab.sweep. `stall` must be longer than your app's longest timeout. */
+  /** Options of lab.sweep. Make `stall` longer than any timeout after which your app gives up. */
   sweep: { stall: "3s" },
 };
 
@@ -42,12 +44,15 @@ export async function kill() {
 export async function createUser() {
   const user = randomUUID();
   return {
-    /** Returns an invoice whose payment is credited to the user. */
-    deposit: async (sats) => (await post("/deposit", { user, sats })).invoice,
-    /** Pays an invoice, and waits for the outcome. It throws unless the invoice was paid. */
-    withdraw: (invoice) => post("/withdraw", { user, invoice }),
+    /** Returns an invoice whose payment is credited to the user. With 0 sat, it has no amount. */
+    deposit: async (sats, { expirySeconds } = {}) =>
+      (await post("/deposit", { user, sats, expirySeconds })).invoice,
+    /** Pays an invoice, and throws unless it was paid. `sats` is for an invoice without an amount. */
+    withdraw: (invoice, { sats } = {}) => post("/withdraw", { user, invoice, sats }),
     /** Returns the satoshis that the user can spend. */
     balance: async () => (await post("/balance", { user })).sats,
+    /** Optional. Returns the satoshis that stay reserved until a person has checked a payment. */
+    underReview: async () => (await post("/balance", { user })).reviewSats,
   };
 }
 

@@ -42,8 +42,11 @@ function balance({ user }) {
   return { sats: getBalance(user) / 1000, reviewSats: reviewMsat / 1000 };
 }
 
-async function deposit({ user, sats }) {
-  const { r_hash, payment_request } = await lnd("/v1/invoices", { value: sats });
+async function deposit({ user, sats, expirySeconds }) {
+  const { r_hash, payment_request } = await lnd("/v1/invoices", {
+    value: sats,
+    expiry: expirySeconds,
+  });
   const hash = Buffer.from(r_hash, "base64").toString("hex");
   db.deposits[hash] = { user, isPending: true };
   save();
