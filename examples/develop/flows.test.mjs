@@ -404,9 +404,9 @@ async function stopBench() {
   if (!bench) return;
   const { lab, dir } = bench;
   bench = undefined;
-  await app
-    .kill()
-    .finally(() => lab.stop().finally(() => rmSync(dir, { recursive: true, force: true })));
+  await lab.stop(); // This ends a sweep, which could otherwise start the app again.
+  await app.kill();
+  rmSync(dir, { recursive: true, force: true });
 }
 
 /** Replaces the lab and the app with new ones. */

@@ -10,8 +10,13 @@ import * as app from "./adapter.mjs";
 test("a withdrawal survives each fault at each point", async (t) => {
   const lab = await startLab({ nodes: 2 });
   const dir = mkdtempSync(join(tmpdir(), "wallet-"));
-  t.after(() => app.kill().then(() => rmSync(dir, { recursive: true })));
-  t.after(() => lab.stop());
+  async function cleanUp() {
+    await lab.stop();
+    await app.kill();
+    rmSync(dir, { recursive: true, force: true });
+  }
+  t.after(cleanUp);
+  process.once("SIGINT", () => cleanUp().then(() => process.exit(130)));
   await app.start(lab, dir);
   const user = await app.createUser();
   await lab.counterparty.pay(await user.deposit(100_000));

@@ -102,7 +102,7 @@ function listGate() {
     suite("", select(["packages", "apps"], leftOut).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], leftOut).filter(isSlow)),
     suite("", named("test/e2e", "playground check")),
-    suite("", named("test", "sweep/verdicts package.slow")),
+    suite("", named("test", "sweep/verdicts sweep/first-answer package.slow")),
     suite(
       "",
       named("test/embedding", "start-lab embedding watchdog fence start-contract lab-errors"),

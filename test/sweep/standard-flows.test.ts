@@ -1,123 +1,266 @@
 // Runs the examples of the failover guide on the sample wallet, as it is and with one mistake each.
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
-import { TestProcess } from "../harness/child-process.ts";
 import { assertShown } from "../harness/guide-output.ts";
-import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
+import { type Edit, runExample, runFlows, startExample, sweepWith } from "./copy-example.ts";
 
-type Edit = readonly [from: string | RegExp, to: string];
-
-const read = (path: string) => readFileSync(join(root, path), "utf8");
-const outcomeLine = /const \{ status, fee_msat \} = .*/;
-
-/** Copies the examples as the guide does, edits them, and runs one of them. */
-async function runExample(args: readonly string[], edits: Record<string, Edit> = {}) {
-  using folder = temporaryFolder();
-  mkdirSync(join(folder.path, "node_modules"));
-  symlinkSync(root, join(folder.path, "node_modules/leaderlab"));
-  for (const name of ["flows.test.mjs", "adapter.mjs", "wallet.mjs", "wallet.test.js"]) {
-    const [text, edit] = [read(`examples/develop/${name}`), edits[name]];
-    const edited = edit ? text.replace(...edit) : text;
-    assert.equal(edited !== text, edit !== undefined, `${name} has no ${edit?.[0]}`);
-    writeFileSync(join(folder.path, name.replace(/\.js$/, ".mjs")), edited);
-  }
-  const command = [process.execPath, "--test-reporter=spec", ...args] as const;
-  await using example = new TestProcess(command, { cwd: folder.path });
-  const { code } = await example.ended;
-  return { code, output: example.output };
-}
-
-function runFlow(flow: string, edits?: Record<string, Edit>) {
-  return runExample([`--test-name-pattern=^${flow}$`, "flows.test.mjs"], edits);
-}
-
-const guide = read("docs/guides/failover.md");
+const guide = readFileSync(join(root, "docs/guides/failover.md"), "utf8");
 const flowTable = /\| flow \|.*?\n\n/s.exec(guide)?.[0] ?? "";
 const flows = [...flowTable.matchAll(/`(.+?)`/g)].map(([, name = ""]) => name);
+const outcomeLine = /const \{ status, fee_msat \} = .*/;
+const trustsItsCall: Edit = [outcomeLine, outcomeLine.exec(guide)?.[0] ?? ""];
+const forgetsWithdrawals: Edit = ["void finishWithdrawal(hash, true)", ""];
+const keepsTheExcess: Edit = ["Number(amt_paid_msat)", "Math.min(amt_paid_msat, 10_000_000)"];
+const stopsWatching: Edit = [
+  "await retry(() => readFinalInvoice(hash));",
+  "await retry(() => readFinalInvoice(hash).catch((e) => (e.code ? giveUp() : Promise.reject(e))));",
+];
+const giveUpBy = (body: string): Edit => [
+  "const routes =",
+  `function giveUp() { ${body} }\nconst routes =`,
+];
+const impatient = (only: string) => sweepWith(`patience: "4s", only: "${only}"`);
+const accept = (...entries: string[]): Edit => [
+  "knownFailures: []",
+  `knownFailures: ${JSON.stringify(entries)}`,
+];
 
-describe("the standard flows", { concurrency: 2 }, () => {
+describe("the standard flows", { concurrency: 3 }, () => {
   test("are all in the guide, and can each be left out", async () => {
     const skip: Edit = ["skip: []", `skip: ${JSON.stringify(flows)}`];
-    const { code, output } = await runExample(["flows.test.mjs"], { "adapter.mjs": skip });
+    const { code, output } = await runExample(["flows.test.mjs"], { adapter: [skip] });
     assert.equal(code, 0, output);
-    assert.match(output, /pass 0\n.*skipped 11\n/s);
+    assert.match(output, /ℹ pass 0\n/);
+    assertShown("failover.md", /the other \d+ flows/.exec(output)?.[0] ?? "");
   });
 
-  for (const flow of flows) {
+  const unswept = ["restart", "another app's invoice", "withdrawal without an amount"];
+  for (const flow of flows.filter((name) => !unswept.includes(name))) {
     test(`pass on the sample wallet: ${flow}`, async () => {
-      const { code, output } = await runFlow(flow);
+      const { code, output } = await runFlows(flow, { env: { SWEEP: "all" } });
       const [summary = ""] = /^.*: Your app survived .* other faults, .*/m.exec(output) ?? [];
       assert.ok(code === 0 && summary !== "", output);
-      assert.doesNotMatch(output, /not turned on|Late/);
+      assert.doesNotMatch(output, /not turned on|Late|Not confirmed/);
       if (flow === "withdrawal") assertShown("failover.md", summary);
+      if (flow === "failed withdrawal")
+        assert.match(output, /left funds for a person to check after kill before:SendPaymentV2/);
     });
   }
 
-  test("skip the retry of an app whose first attempt does not fail", async () => {
-    const retry: Edit = [
-      "await finishWithdrawal(hash))",
-      "await send(invoice).then(() => finishWithdrawal(hash)))",
-    ];
-    const { code, output } = await runFlow("retry after a failure", { "wallet.mjs": retry });
+  test("pass a clean refusal, and do not sweep it", async () => {
+    const { code, output } = await runFlows(unswept.join("|"), { env: { SWEEP: "all" } });
+    assert.deepEqual(
+      [code, output.match(/# the app refuses this invoice/g)?.length],
+      [0, 2],
+      output,
+    );
+  });
+
+  test("do not sweep the retry of an app whose first attempt does not fail", async () => {
+    const retry: Edit = ["const status = await", "await send(invoice);\nconst status = await"];
+    const { code, output } = await runFlows("retry after a failure", {
+      wallet: [retry],
+      env: { SWEEP: "all" },
+    });
     assert.deepEqual([code, /# the app retries by itself/.test(output)], [0, true], output);
   });
 
-  const mistakes: readonly [name: string, flow: string, only: string, Edit, verdict: RegExp][] = [
+  const mistakes: readonly [name: string, flow: string, only: string, Edit[], verdict: RegExp][] = [
     [
       "forgets its withdrawals in a crash",
       "withdrawal",
-      "crash",
-      ["void finishWithdrawal(hash, true)", ""],
-      /tried 4 of 4 faults, and 3 went wrong.*"crash in-flight".*At startup/s,
+      "crash in-flight",
+      [forgetsWithdrawals],
+      /"crash in-flight".*At startup/s,
     ],
     [
       "forgets its deposits in a crash",
       "deposit",
       "crash unpaid",
-      [/^for \(const hash in db.deposits\).*/m, ""],
-      /arrived before your app was back.*the users lose money/s,
+      [[/^for \(const hash in db.deposits\).*/m, ""]],
+      /arrived before your app was back.*the users lose 10000 sat/s,
+    ],
+    [
+      "forgets a paid deposit that has expired by its next start",
+      "deposit that expires",
+      "crash unpaid",
+      [
+        [
+          "{ user, isPending: true }",
+          "{ user, isPending: true, endMs: Date.now() + 1000 * expirySeconds }",
+        ],
+        [
+          "if (db.deposits[hash].isPending)",
+          "if (db.deposits[hash].isPending && db.deposits[hash].endMs > Date.now())",
+        ],
+      ],
+      /"crash unpaid".*the users lose 10000 sat/s,
     ],
     [
       "refunds after its timeout",
       "withdrawal",
       "stall",
-      [outcomeLine, outcomeLine.exec(guide)?.[0] ?? ""],
-      /stayed in flight for 3 s.*the app loses money.*A timeout is not a failure/s,
+      [trustsItsCall, ["60_000", "2500"]],
+      /stayed in flight for 3 s.*the app loses 3005.5 sat.*A timeout is not a failure/s,
     ],
     [
-      "credits the amount that it asked for",
+      "stops watching an invoice until it is restarted",
+      "deposit",
+      "kill lost:LookupInvoice:SETTLED",
+      [stopsWatching, giveUpBy("return new Promise(() => {});")],
+      /kept running after kill lost:LookupInvoice:SETTLED, but caught up only when it was restarted/,
+    ],
+    [
+      "keeps an overpayment",
       "overpaid deposit",
       "kill",
-      ["Number(amt_paid_msat)", "10_000_000"],
-      /without any fault: the users lose money: the users have 10000 \+ 0 sat, and the node gained 15000/,
+      [keepsTheExcess],
+      /the users lose 5000 sat: the users have 10000 \+ 0 sat, and the node gained 15000/,
+    ],
+    [
+      "rounds the fee down",
+      "withdrawal",
+      "kill",
+      [["Number(fee_msat)", "1000 * Math.floor(fee_msat / 1000)"]],
+      /the app loses 0.5 sat/,
     ],
     [
       "pays its own invoice twice",
       "own invoice twice",
       "kill",
-      [/if \(db.withdrawals\[hash\]\) throw.*/, ""],
-      /debited twice: 4000 sat/,
+      [[/if \(db.withdrawals\[hash\]\) throw.*/, ""]],
+      /the wrong user has the money: the users have 4000 \+ 6000 sat/,
+    ],
+    [
+      "refunds the newest user",
+      "failed withdrawal",
+      "kill",
+      [
+        [
+          "book(user, msat + feeLimitMsat)",
+          "book(Object.keys(db.balances).at(-1).slice(5), msat + feeLimitMsat)",
+        ],
+        ["function balance({ user }) {", "function balance({ user }) { book(user, 0);"],
+      ],
+      /the wrong user has the money/,
+    ],
+    [
+      "takes any invoice with a deposit's hash for its own",
+      "another node's invoice with a deposit's hash",
+      "kill",
+      [[/if \(payment_request !== invoice.*/, ""]],
+      /canceled/,
+    ],
+    [
+      "leaves an invoice payable that it has paid in its books",
+      "own invoice, paid from both sides at once",
+      "kill",
+      [
+        [
+          "const payment_hash =",
+          'db.deposits[hash].user = "nobody"; return { status: "SUCCEEDED", fee_msat: 0 };\nconst payment_hash =',
+        ],
+      ],
+      /the users lose 3000 sat/,
+    ],
+    [
+      "keeps the funds for another app's invoice",
+      "another app's invoice",
+      "kill",
+      [['withdrawal.calls === 1 ? "FAILED" : "IN_DOUBT"', '"IN_DOUBT"']],
+      /the users lose 3050 sat/,
     ],
   ];
-  for (const [name, flow, only, mistake, verdict] of mistakes) {
+  for (const [name, flow, only, wallet, verdict] of mistakes) {
     test(`catch a wallet that ${name}`, async () => {
-      const options: Edit = ['stall: "3s"', `stall: "3s", patience: "3s", only: "${only}"`];
-      const { code, output } = await runFlow(flow, {
-        "wallet.mjs": mistake,
-        "adapter.mjs": options,
+      const { code, output } = await runFlows(flow, {
+        wallet,
+        adapter: [impatient(only)],
+        env: { SWEEP: "all" },
       });
       assert.match(output, verdict);
       assert.equal(code, 1);
     });
   }
+
+  test("let the fees of an app cover no loss", async () => {
+    const { output } = await runFlows("withdrawal", {
+      wallet: [["Number(fee_msat)", "0"]],
+      adapter: [impatient("kill"), ["feeSats: 0", "feeSats: 100"]],
+    });
+    assert.match(output, /the app loses 5.5 sat/);
+  });
+
+  test("pass a wallet that exits when it loses lnd", async () => {
+    const { code, output } = await runFlows("deposit", {
+      wallet: [stopsWatching, giveUpBy("process.exit(1);")],
+      adapter: [impatient("kill lost:LookupInvoice:SETTLED")],
+    });
+    assert.deepEqual([code, /needed 1 restart/.test(output)], [0, true], output);
+  });
+
+  test("fail an adapter whose kill leaves the app running", async () => {
+    const survivesOnce: Edit = [
+      "export async function kill() {",
+      "let count = 0;\nexport async function kill() { if (count++ === 0) return;",
+    ];
+    const { code, output } = await runFlows("restart", { adapter: [survivesOnce] });
+    assert.deepEqual(
+      [code, /still answers after the adapter's kill/.test(output)],
+      [1, true],
+      output,
+    );
+  });
+
+  test("accept a known failure as it is printed, and still sweep its flow", async () => {
+    const options = { wallet: [keepsTheExcess], env: { SWEEP: "all" } };
+    const adapter = [impatient("kill unpaid")];
+    const red = await runFlows("overpaid deposit", { ...options, adapter });
+    const [hint = "", entry = ""] = /To accept .*: "(.*)"/.exec(red.output) ?? [];
+    assertShown("failover.md", hint);
+    const { code, output } = await runFlows("overpaid deposit", {
+      ...options,
+      adapter: [...adapter, accept(entry)],
+    });
+    assert.match(
+      output,
+      /# known failure: overpaid deposit: the users lose 5000 sat.*survived 1 failover/s,
+    );
+    assert.equal(code, 0);
+  });
+
+  for (const [entry, code] of [
+    ["withdrawal: crash in-flight", 0],
+    ["crash", 0],
+    ["withdrawal: kill in-flight", 1],
+    ["failed withdrawal: crash", 1],
+  ] as const) {
+    test(`exit with ${code} after "crash in-flight" if "${entry}" is known`, async () => {
+      const adapter = [impatient("crash in-flight"), accept(entry)];
+      const result = await runFlows("withdrawal", { wallet: [forgetsWithdrawals], adapter });
+      assert.equal(result.code, code, result.output);
+    });
+  }
+
+  for (const [file, moment] of [
+    ["flows.test.mjs", /✔ deposit/],
+    ["wallet.test.mjs", /sweep 1\//],
+  ] as const) {
+    test(`leave nothing behind after Ctrl-C in ${file}`, async () => {
+      await using started = startExample([file]);
+      await started.example.line(moment);
+      // The wallet shares the example's standard error, so this also waits for the wallet's exit.
+      const { code } = await started.example.kill("SIGINT");
+      assert.deepEqual([code, started.listTemporaryFiles()], [130, []]);
+    });
+  }
 });
 
 test("the sweep fails as the guide shows if the wallet trusts its payment call", async () => {
-  const edit: Edit = [outcomeLine, outcomeLine.exec(guide)?.[0] ?? ""];
-  const { code, output } = await runExample(["wallet.test.mjs"], { "wallet.mjs": edit });
+  const { code, output } = await runExample(["wallet.test.mjs"], { wallet: [trustsItsCall] });
   for (const start of ["Your app did not", "lnd:", "App saw", "Usual fix", "To replay"])
     assertShown("failover.md", new RegExp(`${start}.*`).exec(output)?.[0] ?? "");
   assert.equal(code, 1);

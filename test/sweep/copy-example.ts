@@ -1,0 +1,68 @@
+import assert from "node:assert/strict";
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { TestProcess } from "../harness/child-process.ts";
+import { temporaryFolder } from "../harness/temporary-folder.ts";
+import { root } from "../tidy/source-files.ts";
+
+export type Edit = readonly [from: string | RegExp, to: string];
+
+/** Changes to the copied files, and the variables of the process. */
+export interface ExampleOptions {
+  readonly wallet?: readonly Edit[];
+  readonly adapter?: readonly Edit[];
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+export const readExample = (name: string) =>
+  readFileSync(join(root, "examples/develop", name), "utf8");
+
+/** Copies the failover guide's examples as the guide does, edits them, and starts one. */
+export function startExample(args: readonly string[], options: ExampleOptions = {}) {
+  const folder = temporaryFolder();
+  const temporary = join(folder.path, "tmp");
+  mkdirSync(temporary);
+  mkdirSync(join(folder.path, "node_modules"));
+  symlinkSync(root, join(folder.path, "node_modules/leaderlab"));
+  const files = {
+    "flows.test.mjs": readExample("flows.test.mjs"),
+    "wallet.test.mjs": readExample("wallet.test.js"),
+    "adapter.mjs": applyEdits(readExample("adapter.mjs"), options.adapter),
+    "wallet.mjs": applyEdits(readExample("wallet.mjs"), options.wallet),
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder.path, name), text);
+  const example = new TestProcess([process.execPath, "--test-reporter=spec", ...args], {
+    cwd: folder.path,
+    env: { SWEEP: "", TMPDIR: temporary, ...options.env },
+  });
+  return {
+    example,
+    listTemporaryFiles: () => readdirSync(temporary),
+    async [Symbol.asyncDispose]() {
+      await example.kill("SIGTERM");
+      folder[Symbol.dispose]();
+    },
+  };
+}
+
+/** Runs an example to its end. */
+export async function runExample(args: readonly string[], options?: ExampleOptions) {
+  await using started = startExample(args, options);
+  const { code } = await started.example.ended;
+  return { code, output: started.example.output };
+}
+
+/** Runs the standard flows whose names match a pattern. */
+export const runFlows = (pattern: string, options?: ExampleOptions) =>
+  runExample([`--test-name-pattern=^(${pattern})$`, "flows.test.mjs"], options);
+
+/** Returns the edit that adds options to the adapter's `settings.sweep`. */
+export const sweepWith = (options: string): Edit => ["sweep: {", `sweep: { ${options},`];
+
+function applyEdits(text: string, edits: readonly Edit[] = []): string {
+  return edits.reduce((before, [from, to]) => {
+    const after = before.replace(from, () => to);
+    assert.notEqual(after, before, `the example has no ${from}`);
+    return after;
+  }, text);
+}
