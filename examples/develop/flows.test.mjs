@@ -18,7 +18,7 @@ const succeeds = async (promise) => (await Promise.allSettled([promise]))[0].sta
 const expiry = { expirySeconds: 3 };
 
 // The flows. Each gets two new users. `funded` says how many of them start with funds; the default is one.
-// The books are checked against what the users and their customers did, so a flow needs no check of its own.
+// The books are checked against the steps that a flow takes, so it must create and pay invoices only through them.
 const flows = {
   withdrawal: { run: async ({ user, createInvoice }) => user.withdraw(await createInvoice(3000)) },
   deposit: { funded: 0, run: async ({ user, fund }) => fund(user, await user.deposit(10_000)) },
@@ -219,67 +219,59 @@ function createSteps(lab, [user, other], invoices) {
   };
 }
 
-/** Lists what is wrong with the users' balances after a run. Each problem has a short name and the facts. */
-async function findProblems({ counterparty }, { users, invoices }, balances, nodeGainSats) {
-  const problems = [];
-  let gainSats = nodeGainSats;
-  // Each outcome has both balances, before any fees, and says which of the users has paid an invoice.
+/** Lists the pairs of balances, before any fees, that could rightly follow from a run's invoices. */
+function listOutcomes(users, invoices) {
   let outcomes = [users.map(() => ({ sats: 0, hasPaid: false }))];
-  for (const [
-    invoice,
-    { sats, owner, payers, receivedSats, isReportedPaid, isOtherApp },
-  ] of invoices) {
-    const isSettled = !owner && (await counterparty.lookupInvoice(invoice)).state === "settled";
-    if (isSettled && isOtherApp) gainSats -= sats;
-    if (!owner && !isSettled && isReportedPaid)
-      problems.push(["an unpaid invoice was reported as paid", "its payee has received nothing"]);
+  for (const { sats, owner, payers, receivedSats, isReportedPaid, isSettled } of invoices) {
     // The app may have paid one of its own invoices in its books, even if the request has failed.
-    const mayBeUnpaid = owner ? !isReportedPaid : !isSettled;
-    const choices = [...(owner || isSettled ? payers : []), ...(mayBeUnpaid ? [null] : [])];
+    const choices = owner || isSettled ? [...payers] : [];
+    if (choices.length === 0 || (owner && !isReportedPaid)) choices.push(undefined);
     const book = (outcome, payer) =>
-      outcome.map((expected, i) => {
+      outcome.map((before, i) => {
         const creditSats = users[i] === owner ? receivedSats + (payer ? sats : 0) : 0;
-        const isPayer = users[i] === payer;
-        return {
-          sats: expected.sats + creditSats - (isPayer ? sats : 0),
-          hasPaid: expected.hasPaid || isPayer,
-        };
+        if (users[i] !== payer) return { ...before, sats: before.sats + creditSats };
+        return { sats: before.sats + creditSats - sats, hasPaid: true };
       });
-    if (choices.length > 0)
-      outcomes = outcomes.flatMap((outcome) => choices.map((payer) => book(outcome, payer)));
+    outcomes = outcomes.flatMap((outcome) => choices.map((payer) => book(outcome, payer)));
   }
-
-  // The app may keep its fees, and round against a user by less than a satoshi. It may never lose anything.
-  const isTooHigh = (sats, expected) => round(sats - expected) > 0;
-  const isTooLow = (sats, expected) => round(expected - sats) >= feeSats + 1;
-  const fits = (outcome) =>
-    outcome.every(
-      ({ sats, hasPaid }, i) =>
-        !isTooHigh(balances[i], sats) && (hasPaid || !isTooLow(balances[i], sats)),
-    );
-  const total = balances[0] + balances[1];
-  const facts = `the users have ${balances.join(" + ")} sat, and the node gained ${round(gainSats)}`;
-  if (Math.min(...balances) < 0) problems.push(["a user is overdrawn", facts]);
-  if (isTooHigh(total, gainSats))
-    problems.push([`the app loses ${round(total - gainSats)} sat`, facts]);
-  else if (isTooLow(total, gainSats))
-    problems.push([`the users lose ${round(gainSats - total)} sat`, facts]);
-  else if (!outcomes.some(fits)) {
-    const expected = new Set(
-      outcomes.map((outcome) => outcome.map(({ sats }) => sats).join(" + ")),
-    );
-    problems.push([
-      "the wrong user has the money",
-      `${facts}; expected ${[...expected].join(" or ")}, less fees`,
-    ]);
-  }
-  return problems;
+  return outcomes;
 }
 
 const round = (sats) => Math.round(1000 * sats) / 1000;
+// The app may keep its fees, and round against a user by less than a satoshi. It may never lose anything.
+const isTooHigh = (sats, expected) => round(sats - expected) > 0;
+const isTooLow = (sats, expected) => round(expected - sats) >= feeSats + 1;
+
+/** Reports what is wrong with the balances of a run's two users. */
+function checkBooks({ name, users, invoices }, balances, nodeGainSats) {
+  let gainSats = nodeGainSats;
+  for (const { sats, owner, isReportedPaid, isSettled, isOtherApp } of invoices.values()) {
+    if (isSettled && isOtherApp) gainSats -= sats;
+    if (isReportedPaid && !isSettled && !owner)
+      report(name, "an unpaid invoice was reported as paid", "its payee has received nothing");
+  }
+  const total = balances[0] + balances[1];
+  const fail = (what, more = "") =>
+    report(
+      name,
+      what,
+      `the users have ${balances.join(" + ")} sat, and the node gained ${round(gainSats)}${more}`,
+    );
+  if (Math.min(...balances) < 0) fail("a user is overdrawn");
+  if (isTooHigh(total, gainSats)) return fail(`the app loses ${round(total - gainSats)} sat`);
+  if (isTooLow(total, gainSats)) return fail(`the users lose ${round(gainSats - total)} sat`);
+
+  // The sum is right, so whatever a payer lacks is the routing fee.
+  const fits = ({ sats, hasPaid }, i) =>
+    !isTooHigh(balances[i], sats) && (hasPaid || !isTooLow(balances[i], sats));
+  const outcomes = listOutcomes(users, invoices.values());
+  if (outcomes.some((outcome) => outcome.every(fits))) return;
+  const expected = new Set(outcomes.map((outcome) => outcome.map(({ sats }) => sats).join(" + ")));
+  fail("the wrong user has the money", `; expected ${[...expected].join(" or ")}, less fees`);
+}
 
 /** Runs flows on one lab and one app, and keeps the books of all their users. */
-class Bench {
+class Harness {
   /** The users of earlier runs, whose balances must not change again. */
   #earlier = [];
   #run;
@@ -323,10 +315,16 @@ class Bench {
       Promise.all([user.balance(), (allowsReview && user.underReview?.()) || 0]);
     const accounts = await Promise.all(run.users.map(read));
     const balances = accounts.map(([sats, reviewSats]) => round(sats + reviewSats));
-    // Checking all earlier users after each fault would be slow, so the others wait for `audit`.
+    assert.ok(
+      accounts.flat().every(Number.isFinite),
+      `a balance is not a number: ${JSON.stringify(accounts)}`,
+    );
+    // Checking all earlier users after each fault would be slow, so most wait for the end of the test.
     await this.audit([...this.#earlier.slice(0, 2), ...this.#earlier.slice(-2)]);
-    for (const [what, facts] of await findProblems(this.lab, run, balances, gainSats))
-      report(run.name, what, facts);
+    for (const [invoice, entry] of run.invoices)
+      entry.isSettled =
+        !entry.owner && (await this.lab.counterparty.lookupInvoice(invoice)).state === "settled";
+    checkBooks(run, balances, gainSats);
     run.verified = run.users.map((user, i) => ({ user, sats: accounts[i][0], flow: run.name }));
     return { needsReview: accounts.some(([, reviewSats]) => reviewSats > 0) };
   }
@@ -343,35 +341,44 @@ class Bench {
     }
   }
 
-  /** Kills the app, makes sure that it is dead, and starts it again. */
-  async restart() {
-    await app.kill();
-    assert.ok(
-      !(await succeeds(askApp())),
-      "the app still answers after the adapter's kill. Kill its whole process group.",
-    );
-    await app.start(this.lab, this.dir);
+  /** Kills the app, and starts it again unless the lab has been stopped meanwhile. */
+  restart(whileDown) {
+    return enqueue(async () => {
+      await app.kill();
+      await whileDown?.();
+      if (harness === this) await app.start(this.lab, this.dir);
+    });
   }
 }
 
 // The tests.
 
-const askApp = async () => (await app.createUser()).deposit(1000);
-/** The entries of `knownFailures` that have occurred, each with its flow. */
-const accepted = new Map();
+/** A failure, with the entries of `knownFailures` that would accept it. */
+class Failure extends Error {
+  constructor(message, flow, entries = []) {
+    super(message);
+    const list = entries.map((entry) => JSON.stringify(`${flow}: ${entry}`)).join(", ");
+    const hint = list && `\nTo accept this for now, add to settings.knownFailures: ${list}`;
+    // The test runner prints the stack, whose other frames would not help here.
+    this.name = "Failure";
+    this.stack = `Failure: ${message}${hint}${/\n +at .*/.exec(this.stack)}`;
+  }
+}
+
+/** The entries of `knownFailures` that the current test has used. */
+const accepted = new Set();
 
 /** Whether a failure is in `knownFailures`. An entry may leave out the flow, and a fault's point. */
 function accept(flow, what) {
   const entry = knownFailures.find((known) =>
     [what, `${flow}: ${what}`].some((text) => `${text} `.startsWith(`${known} `)),
   );
-  if (entry) accepted.set(`${flow}: ${what}`, entry);
+  if (entry) accepted.add(entry);
   return entry !== undefined;
 }
 
 function report(flow, what, facts) {
-  if (!accept(flow, what))
-    throw Object.assign(new Error(`${what}: ${facts}`), { names: [`${flow}: ${what}`] });
+  if (!accept(flow, what)) throw new Failure(`${what}: ${facts}`, flow, [what]);
 }
 
 const unitMs = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
@@ -395,24 +402,24 @@ async function eventually(attempt) {
   }
 }
 
-let bench;
-/** Labs start and stop one at a time, so that Ctrl-C can wait for one that is starting. */
+let harness;
+/** Labs and apps start and stop one at a time, so that Ctrl-C can wait for one that is starting. */
 let queue = Promise.resolve();
 const enqueue = (job) => (queue = mayFail(queue).then(job));
 
-async function stopBench() {
-  if (!bench) return;
-  const { lab, dir } = bench;
-  bench = undefined;
-  await lab.stop(); // This ends a sweep, which could otherwise start the app again.
+async function stopHarness() {
+  if (!harness) return;
+  const { lab, dir } = harness;
+  harness = undefined;
   await app.kill();
+  await lab.stop();
   rmSync(dir, { recursive: true, force: true });
 }
 
 /** Replaces the lab and the app with new ones. */
-function startBench() {
+function startHarness() {
   return enqueue(async () => {
-    await stopBench();
+    await stopHarness();
     // Payments to bob go through alice, who charges 5.5 sat.
     const lab = await startLab({
       nodes: 2,
@@ -421,100 +428,118 @@ function startBench() {
       lndFlags: ["--bitcoin.basefee=5500", "--bitcoin.feerate=0"],
       ...options.lab,
     });
-    bench = new Bench(lab, mkdtempSync(join(tmpdir(), "flows-")));
-    await app.start(lab, bench.dir);
-    return bench;
+    harness = new Harness(lab, mkdtempSync(join(tmpdir(), "flows-")));
+    await app.start(lab, harness.dir);
+    return harness;
   });
 }
 
-after(() => enqueue(stopBench));
-for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
-  process.on(signal, () =>
-    enqueue(() => stopBench().finally(() => process.exit(128 + constants.signals[signal]))),
-  );
+after(() => enqueue(stopHarness));
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
+  process.on(signal, () => {
+    const exit = () => process.exit(128 + constants.signals[signal]);
+    void enqueue(() => stopHarness().finally(exit));
+    void setTimeout(20_000).then(exit); // The adapter's start or kill may hang.
+  });
+}
 
 /** Runs a flow once without faults, and returns the reason not to sweep it, if there is one. */
-async function runOnce(bench, name) {
-  await bench.setUp(name);
-  const reason = await bench.run();
+async function runOnce(harness, name) {
+  await harness.setUp(name);
+  const reason = await harness.run();
   await setTimeout(100); // The books can be right for a moment, just before a wrong entry.
-  await eventually(() => bench.check());
+  await eventually(() => harness.check());
   return reason;
 }
 
-/** Sweeps a flow. It throws unless each failure is a known one. */
-async function sweep(bench, name) {
+/** Sweeps a flow. Returns its report or its error, and the faults after which the app had exited. */
+async function sweep(harness, name) {
   const { outageMs } = flows[name];
+  const { stall = "11s", log = console.log, ...sweepOptions } = options.sweep ?? {};
   const [exited, reviewed] = [new Set(), new Set()];
-  let [fault, isLastFault, isCrashed] = ["", false, false];
-  const outcome = await bench.lab
+  let [fault, isComplete, hasCrashed] = ["", false, false];
+  const outcome = await harness.lab
     .sweep({
-      setup: () => bench.setUp(name),
-      run: () => bench.run(),
-      check: async () =>
-        void (
-          (await bench.check({ allowsReview: fault !== "" })).needsReview && reviewed.add(fault)
-        ),
-      crash: () => app.kill().then(() => (isCrashed = true)),
-      async restart() {
-        if (isCrashed) await setTimeout(outageMs ?? 0);
-        else if (await Promise.race([askApp().then(() => false, isRefusal), setTimeout(2000)]))
-          exited.add(fault);
-        isCrashed = false;
-        await app.kill().then(() => app.start(bench.lab, bench.dir));
+      setup: () => harness.setUp(name),
+      run: () => harness.run(),
+      async check() {
+        const { needsReview } = await harness.check({ allowsReview: fault !== "" });
+        if (needsReview) reviewed.add(fault);
       },
-      stall: "11s",
-      reboot: true,
-      keepGoing: true,
-      ...options.sweep,
-      ...(outageMs && {
-        outage: outageMs,
-        stall: Math.max(outageMs, toMs(options.sweep?.stall ?? "11s")),
-      }),
+      async crash() {
+        await app.kill();
+        hasCrashed = true;
+      },
+      async restart() {
+        if (!hasCrashed && (await hasExited())) exited.add(fault);
+        await harness.restart(() => hasCrashed && setTimeout(outageMs ?? 0));
+        hasCrashed = false;
+      },
       log(line) {
         const [, number, count, next] = /^sweep (\d+)\/(\d+): (.*)/.exec(line) ?? [];
-        if (next) [fault, isLastFault] = [next, number === count];
-        (options.sweep?.log ?? console.log)(`${name}: ${line}`);
+        if (next) [fault, isComplete] = [next, number === count];
+        log(`${name}: ${line}`);
       },
+      reboot: true,
+      keepGoing: true,
+      stall,
+      ...sweepOptions,
+      ...(outageMs && { outage: outageMs, stall: Math.max(outageMs, toMs(stall)) }),
     })
     .catch((error) => (error.failures?.length > 0 ? error : Promise.reject(error)));
   if (reviewed.size > 0)
-    console.log(
-      `${name}: Your app left funds for a person to check after ${[...reviewed].join(", ")}.`,
-    );
-
-  // In production, only an app that has exited gets restarted.
-  const late = outcome.late.filter((each) => !exited.has(each));
-  const failed = (outcome.failures ?? []).map(({ fault, point }) => `${fault} ${point}`);
-  const unknown = [...failed, ...late].filter((each) => !accept(name, each));
-  if (unknown.length === 0 && isLastFault) return eventually(() => bench.audit());
-  const lateNote = `Your app kept running after ${late.join(", ")}, but caught up only when it was restarted. If it is just slow, raise settings.sweep.patience.`;
-  const message = [failed.length > 0 && outcome.message, late.length > 0 && lateNote]
-    .filter(Boolean)
-    .join("\n");
-  throw Object.assign(new Error(message), { names: unknown.map((each) => `${name}: ${each}`) });
+    log(`${name}: Your app left funds for a person to check after ${[...reviewed].join(", ")}.`);
+  return { outcome, exited, isComplete };
 }
 
-const isRefusal = (error) => [error, error?.cause].some((each) => each?.code === "ECONNREFUSED");
+/** Throws unless each failure of a sweep is a known one. */
+function judgeSweep(name, { outcome, exited, isComplete }) {
+  const failed = (outcome.failures ?? []).map(({ fault, point }) => `${fault} ${point}`);
+  // In production, nothing restarts an app that keeps running.
+  const late = outcome.late.filter((fault) => !exited.has(fault));
+  const unknown = [...failed, ...late].filter((fault) => !accept(name, fault));
+  if (unknown.length === 0 && isComplete) return;
+  const lines = failed.length > 0 ? [outcome.message] : [];
+  if (late.length > 0) {
+    lines.push(
+      `Your app kept running after ${late.join(", ")}, but caught up only when it was restarted. If it is just slow, raise settings.sweep.patience.`,
+    );
+  }
+  throw new Failure(lines.join("\n"), name, unknown);
+}
+
+const askApp = async () => (await app.createUser()).deposit(1000);
+
+/** Whether the app's port refuses connections. */
+async function hasExited() {
+  const error = await Promise.race([askApp().catch((error) => error), setTimeout(2000)]);
+  return [error?.code, error?.cause?.code].includes("ECONNREFUSED");
+}
+
+/** A crash that kills nothing would pass any app. */
+async function assertDown() {
+  if (await succeeds(askApp()))
+    throw new Failure(
+      "The app still answers after the adapter's kill. Kill its whole process group.",
+    );
+}
+
 const failedFlows = new Set();
 
-/** Declares a test. A failure says how to accept it, and costs the lab, whose funds may still move. */
+/** Declares a test. After a failure the node's funds may still move, so the next test gets a new lab. */
 function declare(name, body) {
   test(name, { skip: skip.includes(name) }, async (t) => {
     accepted.clear();
     try {
       await body(t);
-    } catch (cause) {
+    } catch (error) {
       failedFlows.add(name);
-      await enqueue(stopBench);
-      const { message, names = [`${name}: ${cause.message.split("\n")[0].trim()}`] } = cause;
-      if (cause.names || !accept(name, message.split("\n")[0].trim())) {
-        const hint = `\nTo accept this for now, add to settings.knownFailures: ${JSON.stringify(names).slice(1, -1)}`;
-        const error = new Error(names.length > 0 ? message + hint : message);
-        throw Object.assign(error, { stack: error.message });
-      }
+      await enqueue(stopHarness);
+      if (error instanceof Failure) throw error;
+      const what = error.message.split("\n")[0].trim();
+      if (!accept(name, what)) throw new Failure(error.message, name, [what]);
     }
-    if (accepted.size > 0) t.todo(`known failure: ${[...new Set(accepted.values())].join("; ")}`);
+    if (accepted.size > 0) t.todo(`known failure: ${[...accepted].join("; ")}`);
   });
 }
 
@@ -527,14 +552,14 @@ const swept = SWEEP ? Object.keys(flows) : ["withdrawal", "deposit"];
 describe("without faults", () => {
   for (const name of Object.keys(flows)) {
     declare(name, async (t) => {
-      const reason = await runOnce(bench ?? (await startBench()), name);
+      const reason = await runOnce(harness ?? (await startHarness()), name);
       if (reason) t.diagnostic(`${name}: ${reason}`);
     });
   }
   declare("restart", async () => {
-    const current = bench ?? (await startBench());
-    await current.restart();
-    await setTimeout(500);
+    const current = harness ?? (await startHarness());
+    await current.restart(assertDown);
+    await setTimeout(500); // The app may book something again while it starts.
     await eventually(() => current.audit());
   });
 });
@@ -543,10 +568,12 @@ describe("with faults", () => {
   for (const name of swept) {
     declare(name, async (t) => {
       if (failedFlows.has(name)) return t.skip("it fails without faults");
-      const current = await startBench();
-      await current.restart();
+      const current = await startHarness();
+      await current.restart(assertDown);
       const reason = await runOnce(current, name);
-      return reason ? t.skip(reason) : sweep(current, name);
+      if (reason) return t.skip(reason);
+      judgeSweep(name, await sweep(current, name));
+      await eventually(() => current.audit());
     });
   }
   const leftOut = Object.keys(flows).length - swept.length;
