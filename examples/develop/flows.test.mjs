@@ -558,6 +558,7 @@ describe("without faults", () => {
   }
   declare("restart", async () => {
     const current = harness ?? (await startHarness());
+    await current.setUp("withdrawal"); // A new app may still be creating its database.
     await current.restart(assertDown);
     await setTimeout(500); // The app may book something again while it starts.
     await eventually(() => current.audit());
@@ -569,9 +570,9 @@ describe("with faults", () => {
     declare(name, async (t) => {
       if (failedFlows.has(name)) return t.skip("it fails without faults");
       const current = await startHarness();
-      await current.restart(assertDown);
       const reason = await runOnce(current, name);
       if (reason) return t.skip(reason);
+      await current.restart(assertDown);
       judgeSweep(name, await sweep(current, name));
       await eventually(() => current.audit());
     });

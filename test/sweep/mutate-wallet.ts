@@ -11,7 +11,7 @@ const mutants = sampleMutants([{ file: "wallet.mjs", text: original }], { seed, 
 const queue = [...mutants];
 let caughtCount = 0;
 
-/** Returns the flow or the fault at which a wallet first fails, or undefined if it passes. */
+/** Returns the flow in which a wallet first fails, or undefined if it passes. */
 async function findFailure(text: string): Promise<string | undefined> {
   await using started = startExample(["flows.test.mjs"], {
     wallet: [[original, text]],
@@ -19,10 +19,7 @@ async function findFailure(text: string): Promise<string | undefined> {
   });
   const { example } = started;
   const line = await example.line(/✖|^ℹ fail 0/);
-  if (!line.includes("✖")) return undefined;
-  await example.kill("SIGTERM");
-  const [reason = ""] = /Your app did not survive.*|Error: .*/.exec(example.output) ?? [];
-  return `${line.trim().replace(/^✖ | \(.*/g, "")}: ${reason.slice(0, 160)}`;
+  return line.includes("✖") ? line.trim().replace(/^✖ | \(.*/g, "") : undefined;
 }
 
 async function work(): Promise<void> {
