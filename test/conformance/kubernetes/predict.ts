@@ -6,7 +6,7 @@ import { temporaryFolder } from "../../harness/temporary-folder.ts";
 import type { Outcome } from "./recordings.ts";
 
 /** How long the scenario "SIGSTOP" keeps the leader frozen. */
-export const freezeSeconds = 150;
+const freezeSeconds = 150;
 
 /** Checks a manifest with all scenarios. */
 export async function checkManifest(text: string): Promise<CheckReport> {

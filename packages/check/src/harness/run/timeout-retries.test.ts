@@ -51,3 +51,15 @@ test("only consecutive confirmed timeouts stop the retries", async () => {
   await retries.settle();
   assert.deepEqual([runs[2]?.run, runs[6]?.run], [early, late]);
 });
+
+test("a run is retried if its own time limit expired, but not after another failure", async () => {
+  const retries = new TimeoutRetries();
+  const runs = [124, 1].map((exitCode) =>
+    retries.toRetriable({ ...late, outcome: "failure", exitCode }, async () => early),
+  );
+  await retries.settle();
+  assert.deepEqual(
+    runs.map(({ run }) => run.outcome),
+    ["success", "failure"],
+  );
+});
