@@ -137,6 +137,7 @@ test("a usual fix is printed only if the app's calls show that mistake", async (
     [reboot, [broken], [locked, told], undefined],
     [kill, [broken], [], usualFixes.trackPayment],
     [kill, [broken], [told], undefined],
+    [kill, [broken], [{ method: "SendPaymentSync", end: { code: "OK", message: "" } }], undefined],
     [kill, [{ ...broken, method: "DecodePayReq" }], [], undefined],
   ] as const) {
     const lab = new FakeSweepLab();

@@ -58,5 +58,7 @@ function chooseFixForBrokenCall({ interrupted, later }: FaultCalls): string | un
   return undefined;
 }
 
+/** The reply of an older payment call, such as SendPaymentSync, has no state, but is always final. */
 const reportsPaymentOutcome = (call: TracedCall) =>
-  /Payment|^SendToRoute/.test(call.method) && reportsOutcome(call);
+  (/Payment/.test(call.method) && reportsOutcome(call)) ||
+  (sendsPayment(call.method) && call.end?.code === "OK");
