@@ -25,12 +25,19 @@ export function predict(report: CheckReport): Outcome {
     report.tables.find(({ role }) => role === "readiness")?.rows.find((row) => row.state === state);
   const { durationMs = 0, overrunMs = 0 } = readiness("stopped-leader")?.runs[0] ?? {};
   const readyAsStandby = readiness("WAITING_TO_START")?.verdict === "yes";
+  // The scenarios run with every program installed, so a missing one shows only as a finding.
+  const failsLiveness = report.findings.some(
+    ({ subject, message }) =>
+      subject.endsWith("livenessProbe") && message.includes("fails even when lnd serves"),
+  );
   return {
     createdPods: listPods(scenario("first start on Kubernetes")).length,
     readyAsLeader: readiness("SERVER_ACTIVE")?.verdict === "yes",
     readyAsStandby,
     standbyIsEndpoint: readyAsStandby || has("ROLLOUT006"),
-    restartsStandby: scenario("long wait").demands.some(({ id }) => id === "no-needless-restarts"),
+    restartsStandby:
+      failsLiveness ||
+      scenario("long wait").demands.some(({ id }) => id === "no-needless-restarts"),
     update: has("ROLLOUT002") ? "is stuck" : has("ROLLOUT003") ? "keeps the leader" : "finishes",
     get evictsStandby() {
       return scenario("drain of a standby's machine").holds;
