@@ -88,13 +88,10 @@ describe("the standard flows", { concurrency: 3 }, () => {
       "deposit that expires",
       "crash unpaid",
       [
+        ["{ state, amt_paid_msat }", "{ state, amt_paid_msat, creation_date, expiry }"],
         [
-          "{ user, isPending: true }",
-          "{ user, isPending: true, endMs: Date.now() + 1000 * expirySeconds }",
-        ],
-        [
-          "if (db.deposits[hash].isPending)",
-          "if (db.deposits[hash].isPending && db.deposits[hash].endMs > Date.now())",
+          'state === "SETTLED" ?',
+          '1000 * (+creation_date + +expiry) > performance.timeOrigin && state === "SETTLED" ?',
         ],
       ],
       /"crash unpaid".*the users lose 10000 sat/s,

@@ -3,7 +3,6 @@ import type { ClusterNode } from "@leaderlab/lnd-cluster";
 import type { CallHook, StateHub } from "@leaderlab/lnd-sim";
 import type { Call } from "@leaderlab/rpc";
 import type { AppCall, Cut } from "./app-call.ts";
-import type { ArmedFault } from "./faults/fault-kind.ts";
 import type { TracedCall } from "./traced-call.ts";
 
 /** A response needs one turn of the event loop for each relay on its way out of this process. */
@@ -12,9 +11,18 @@ const maxTracedCalls = 1000;
 /** How long the app's requests wait for the customer's payment, which may itself need the app. */
 const maxDelayMs = 5000;
 
+/** When and for how long a fault is injected. */
+export interface FaultSettings {
+  readonly point: string;
+  /** The least real time for which it lasts. */
+  readonly durationMs: number;
+  /** Controls the app's process. A fault that hits the app needs it. */
+  readonly app?: { kill(): Promise<void>; start(): Promise<void> };
+}
+
 /** One fault at one point. It controls the app's calls meanwhile, and records what the app saw. */
-export class Injection {
-  readonly fault: ArmedFault;
+export class Injection<Fault extends FaultSettings = FaultSettings> {
+  readonly fault: Fault;
   readonly leader: ClusterNode;
   /** It is `over` once lnd serves the app again, although the fault may have more to do. */
   phase: "pending" | "active" | "over" = "pending";
@@ -43,7 +51,7 @@ export class Injection {
   #delay: Promise<void> | undefined;
   readonly #endedEarly = new AbortController();
 
-  constructor(fault: ArmedFault, leader: ClusterNode) {
+  constructor(fault: Fault, leader: ClusterNode) {
     this.fault = fault;
     this.leader = leader;
     this.serving = new Promise((resolve) => {

@@ -25,7 +25,7 @@ const maxInFlightMs = 3000;
 /** Follows an app from point to point, and injects a fault at the one that is armed. */
 export class LabPoints {
   /** The fault of the current recording, once its point has been reached. */
-  injection: Injection | undefined;
+  injection: Injection<ArmedFault> | undefined;
   /** Settles when that fault is over, and its payment has been let through. */
   recovery: Promise<void> = Promise.resolve();
   /** How many of the app's calls have sent coins on chain. */
@@ -139,7 +139,7 @@ export class LabPoints {
   }
 
   /** Records a point. If it is the armed one, returns a fault for the caller to run. */
-  #pass(name: string, subject?: string, node?: ClusterNode): Injection | undefined {
+  #pass(name: string, subject?: string, node?: ClusterNode): Injection<ArmedFault> | undefined {
     const leader = findLeader(this.#nodes.cluster);
     if (!leader || (node ?? leader) !== leader || !takesCalls(leader) || this.isInjecting) return;
     const [point, armed] = [this.#recording.add(name, subject), this.#armed];
@@ -150,7 +150,7 @@ export class LabPoints {
   }
 
   /** Injects a fault, and resolves when it is over. It cuts off the app's calls before it returns. */
-  async #run(injection: Injection, trigger?: AppCall): Promise<void> {
+  async #run(injection: Injection<ArmedFault>, trigger?: AppCall): Promise<void> {
     const calls = [...this.#openCalls].flatMap(([call, node]) =>
       node === injection.leader ? call : [],
     );
@@ -165,7 +165,7 @@ export class LabPoints {
   }
 
   /** Like `#run`, for a point that loses no message: what the node is about to send still arrives. */
-  #runAfterFlush(injection: Injection): Promise<void> {
+  #runAfterFlush(injection: Injection<ArmedFault>): Promise<void> {
     return flushResponses().then(() => this.#run(injection));
   }
 

@@ -1,5 +1,5 @@
 /** Describes a fault from what the lab has observed. */
-import type { Fault, FaultCalls } from "../points/faults/fault-kind.ts";
+import type { ArmedFault, Fault, FaultCalls } from "../points/faults/fault-kind.ts";
 import type { Injection } from "../points/injection.ts";
 import { isSubscription, type TracedCall } from "../points/traced-call.ts";
 
@@ -21,7 +21,7 @@ export interface FaultDescription {
 }
 
 /** Describes a fault, and the app's calls up to now. */
-export function describeFault(injection: Injection): FaultDescription {
+export function describeFault(injection: Injection<ArmedFault>): FaultDescription {
   const { fault, later } = injection;
   const interrupted = injection.interrupted.filter(
     (call) => !fault.kind.sparesCalls || !isSubscription(call),

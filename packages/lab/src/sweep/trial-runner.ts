@@ -175,7 +175,7 @@ export class TrialRunner {
 }
 
 /** Whether a failover has closed the app's connections, and none of its calls has reached a node since. */
-function hasStayedAway({ fault, later }: Injection): boolean {
+function hasStayedAway({ fault, later }: Injection<ArmedFault>): boolean {
   return (
     fault.kind.isFailover === true &&
     later.every((call) => wasDisconnected(call) && call.lastState === undefined)

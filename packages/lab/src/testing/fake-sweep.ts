@@ -17,7 +17,7 @@ export class FakeSweepLab {
   readonly points = {
     status: { passed: [] as string[], armed: null, failedAt: null },
     subscriptions: [] as string[],
-    injection: undefined as Injection | undefined,
+    injection: undefined as Injection<ArmedFault> | undefined,
     recovery: Promise.resolve(),
     onChainSendCount: 0,
     disarm: () => {

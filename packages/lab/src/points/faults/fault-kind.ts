@@ -1,4 +1,4 @@
-import type { Injection } from "../injection.ts";
+import type { FaultSettings, Injection } from "../injection.ts";
 import type { Point } from "../point-names.ts";
 import type { TracedCall } from "../traced-call.ts";
 import type { FaultContext } from "./fault-context.ts";
@@ -46,12 +46,7 @@ export interface Fault {
 }
 
 /** A fault that waits for its point. */
-export interface ArmedFault extends Fault {
-  /** The least real time for which it lasts. */
-  readonly durationMs: number;
-  /** Controls the app's process. A fault that hits the app needs it. */
-  readonly app?: { kill(): Promise<void>; start(): Promise<void> };
-}
+export type ArmedFault = Fault & FaultSettings;
 
 /** Returns where a fault exists, if it does not at this point. */
 export function findRestriction({ restriction }: FaultKind, point: Point): string | undefined {
