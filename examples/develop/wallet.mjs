@@ -64,7 +64,8 @@ async function withdraw({ user, invoice }) {
   const decoded = await lnd(`/v1/payreq/${encodeURIComponent(invoice)}`);
   const [hash, msat] = [decoded.payment_hash, Number(decoded.num_msat)];
   // lnd pays an AMP invoice as often as it is sent, so `pay` could not send it again.
-  if (msat === 0 || decoded.features[30]) throw new Error("This kind of invoice is not supported.");
+  const isAmp = decoded.features[30] || decoded.features[31];
+  if (msat === 0 || isAmp) throw new Error("This kind of invoice is not supported.");
   const expiryMs = 1000 * (Number(decoded.timestamp) + Number(decoded.expiry));
   if (expiryMs < Date.now()) throw new Error("This invoice has expired.");
   if (db.withdrawals[hash]) throw new Error("This invoice is paid, or is being paid.");
