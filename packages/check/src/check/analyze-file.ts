@@ -3,7 +3,7 @@ import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import { assertSizeLimit, maxPlainChars } from "../model/files/source-limit.ts";
 import type { SourceText } from "../model/files/source-text.ts";
-import type { Finding } from "../model/finding.ts";
+import { type Finding, isSamePosition, type Notice } from "../model/finding.ts";
 import { type Analysis, analyzeDeployment } from "../results/analyze-deployment.ts";
 import { toFinding } from "../rules/to-finding.ts";
 import { embedsScript, lintEmbeddedFiles } from "./lint-embedded.ts";
@@ -36,7 +36,12 @@ export async function analyzeFile(
   if (!readsYaml(kind)) return { ...analyzed, embedded: [] };
   const { findings, notices, judged } = await lintEmbeddedFiles(source, outer);
   const hasProbes = !(kind.name in proxyFormats) && kind.name !== "kustomization";
-  const skipped = hasProbes ? listSkippedProbes(source, outer.facts.deployment) : [];
+  const reported = [...outer.notices.filter(({ rule }) => rule), ...(outer.unjudged ?? [])];
+  const isReported = ({ position }: Notice) =>
+    reported.some((item) => isSamePosition(item.position, position));
+  const skipped = hasProbes
+    ? listSkippedProbes(source, outer.facts.deployment).filter((notice) => !isReported(notice))
+    : [];
   return {
     ...analyzed,
     embedded: findings,

@@ -84,6 +84,34 @@ test("whatever looks like a probe of lnd is judged or listed", async () => {
     await assertUnverified({ "lnd.yaml": soundManifest, ...other }, /looks like a probe of lnd/);
 });
 
+test("a misspelled or misplaced healthcheck in a Compose file is listed", async () => {
+  const service =
+    "services:\n  lnd:\n    image: lightninglabs/lnd\n    command: --bitcoin.signet\n";
+  for (const field of [
+    "healtcheck: {test: lncli state}",
+    "deploy: {healthcheck: {test: lncli state}}",
+  ])
+    await assertUnverified({ "compose.yaml": `${service}    ${field}\n` }, /looks like a probe/);
+});
+
+test("a misspelled probe is reported once", async () => {
+  const manifest = soundManifest.replace("readinessProbe", "readinesProbe");
+  const { reports } = await checkFolder({ "lnd.yaml": manifest });
+  const notices = reports[0]?.notices.filter(({ message }) => message.includes("readinesProbe"));
+  assert.equal(notices?.length, 1);
+});
+
+test("a fence is not called unused if its deployment could not be read", async (t) => {
+  const reports = await checkPaths([
+    example("fence.sql"),
+    join(await writeFolder(t, {}), "a.yaml"),
+  ]);
+  assert.doesNotMatch(
+    formatReports(reports, "table", { isConcise: true }),
+    /no checked deployment/,
+  );
+});
+
 test("a program that only has lnd among its arguments is not judged as lnd", async () => {
   for (const files of [
     { "shop.service": "[Service]\nExecStart=/usr/local/bin/shop --backend lnd\n" },

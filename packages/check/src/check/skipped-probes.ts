@@ -13,6 +13,9 @@ const lndQuery =
   /\blncli\b|\/v1\/(?:state|getinfo)\b|SERVER_ACTIVE|lnrpc\.|[_-]lnd\.(?:sh|py|js)\b/;
 const maxNotices = 20;
 
+/** Returns whether a node has the `test` of a Compose healthcheck, as opposed to a service of that name. */
+const hasTest = (node: YamlNode) => /^(?:scalar|list)$/.test(nodeAt(node, "test")?.kind ?? "");
+
 /**
  * Lists whatever looks like a probe of lnd in a YAML file, but is not among those that were read
  * from it. This needs no knowledge of the format, so it also covers custom resources and misplaced
@@ -22,28 +25,28 @@ export function listSkippedProbes(
   source: SourceText,
   { containers = [], pools = [], project }: Partial<Deployment> = {},
 ): readonly Notice[] {
-  if (!probeKey.test(source.text) || !/lnd|lncli|lightning/i.test(source.text)) return [];
+  if (!lndQuery.test(source.text) || !/lnd|lncli|lightning/i.test(source.text)) return [];
   const read: readonly Position[] = [
     ...containers.flatMap(({ probes }) => probes.flatMap(({ probe }) => probe.position ?? [])),
     ...pools.flatMap(({ check }) => check.position ?? []),
     ...embeddedFiles(source).map(({ text }) => text.position([0, 0])),
   ];
-  // Compose merges a healthcheck from several files, and only reads `x-` fields through anchors.
-  const isReadByCompose = ({ key, value }: YamlEntry) =>
+  // Compose merges a service's healthcheck from several files, and only reads `x-` fields through anchors.
+  const isReadByCompose = ({ key, value }: YamlEntry, depth: number) =>
     project !== undefined &&
-    (/^(?:x-|labels$)/.test(key) || (key === "healthcheck" && nodeAt(value, "test") !== undefined));
+    (/^(?:x-|labels$)/.test(key) || (key === "healthcheck" && depth === 2 && hasTest(value)));
   const isSkipped = ({ key, value }: YamlEntry) =>
-    probeKey.test(key) &&
+    (probeKey.test(key) || (project !== undefined && hasTest(value))) &&
     lndQuery.test(joinScalars(value)) &&
     !read.some((position) => startsWithin(position, value.position));
-  const visit = (node: YamlNode): readonly YamlEntry[] => {
+  const visit = (node: YamlNode, depth = 0): readonly YamlEntry[] => {
     if (node.kind === "scalar") return [];
-    if (node.kind === "list") return node.items.flatMap(visit);
+    if (node.kind === "list") return node.items.flatMap((item) => visit(item, depth + 1));
     return node.entries
-      .filter((entry) => !isReadByCompose(entry))
-      .flatMap((entry) => (isSkipped(entry) ? [entry] : visit(entry.value)));
+      .filter((entry) => !isReadByCompose(entry, depth))
+      .flatMap((entry) => (isSkipped(entry) ? [entry] : visit(entry.value, depth + 1)));
   };
-  return [...new Set(yamlRoots(source).flatMap(visit))]
+  return [...new Set(yamlRoots(source).flatMap((root) => visit(root)))]
     .slice(0, maxNotices)
     .map(({ key, keyPosition }) => toNotice(key, keyPosition));
 }

@@ -24,6 +24,8 @@ const ids = [
   "PROBE023",
   "PROBE024",
   "PROBE025",
+  "PROBE026",
+  "PROBE027",
   "PROXY001",
   "PROXY002",
   "PROXY003",

@@ -12,7 +12,9 @@ export function describeCoverage(reports: readonly CheckReport[]): readonly stri
   const names = [...new Set(scenarios.map(({ scenario }) => visibleText(scenario)))];
   const sentences = [
     ...(roles.length > 0
-      ? [`Run as ${formatList(roles)} on simulated nodes (--contract ${reports[0]?.contract}).`]
+      ? [
+          `Run as ${formatList(roles)} on simulated nodes, under the ${reports[0]?.contract} contract.`,
+        ]
       : []),
     ...(names.length > 0 ? [`Scenarios: ${names.join("; ")}.`] : []),
   ];

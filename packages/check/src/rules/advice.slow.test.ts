@@ -31,8 +31,16 @@ const originals: { readonly [Id in RuleId]?: readonly string[] } = {
   PROBE021: ["! lncli state | grep -q WAITING", "lncli getinfo | jq -e .synced_to_chain"],
   PROBE022: ["lncli state"],
 };
-/** These report a missing probe, or one that restarts a healthy node, so no wait is replaced. */
-const withoutWait = ["PROBE006", "PROBE007", "PROBE015", "PROBE023", "PROBE024", "START002"];
+/** These report a missing probe, or one that decides about restarts, so no wait is replaced. */
+const withoutWait = [
+  "PROBE006",
+  "PROBE007",
+  "PROBE015",
+  "PROBE023",
+  "PROBE024",
+  "PROBE027",
+  "START002",
+];
 
 const entrypoint = (command: string, next = "lncli newaddress p2tr") =>
   script(`#!/bin/bash\nlnd --bitcoin.mainnet &\n${until(command).text}${next}\nwait\n`);

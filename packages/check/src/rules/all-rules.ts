@@ -1,3 +1,4 @@
+import { blockedUnlock } from "./probe/blocked-unlock.ts";
 import { blocksStart } from "./probe/blocks-start.ts";
 import { getinfo } from "./probe/getinfo.ts";
 import { grpcHealth } from "./probe/grpc-health.ts";
@@ -8,6 +9,7 @@ import { missingProgram } from "./probe/missing-program.ts";
 import { missingReadinessProbe } from "./probe/missing-readiness-probe.ts";
 import { missingTimeout } from "./probe/missing-timeout.ts";
 import { neverPasses } from "./probe/never-passes.ts";
+import { neverRestarts } from "./probe/never-restarts.ts";
 import { oneSpace } from "./probe/one-space.ts";
 import { passesUnsynced } from "./probe/passes-unsynced.ts";
 import { passesWhileLocked } from "./probe/passes-while-locked.ts";
@@ -90,6 +92,8 @@ export const allRules: readonly CheckRule[] = [
   passesWithoutLnd,
   passesWhileLocked,
   restartsLockedNode,
+  blockedUnlock,
+  neverRestarts,
   noLeaderDetection,
   slowDetection,
   openSessions,

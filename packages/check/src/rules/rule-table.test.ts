@@ -27,6 +27,7 @@ const needContext: ReadonlySet<string> = new Set(
     "023",
     "024",
     "025",
+    "026",
   ].map((number) => `PROBE${number}`),
 );
 const runnable = ruleIds.filter((id) => id.startsWith("PROBE") && !needContext.has(id));

@@ -77,7 +77,9 @@ export async function checkLoaded(
   });
   const sql = sources.filter(isFenceSql);
   const results = finished.filter(({ target }) => !sql.some(({ file }) => file === target));
-  const unused = [...envFiles.listUnused(), ...(results.every(isSkipped) ? sql : [])];
+  // A deployment that could not be loaded may well use them.
+  const unused =
+    failures.length > 0 ? [] : [...envFiles.listUnused(), ...(results.every(isSkipped) ? sql : [])];
   const named = sources.filter(({ isInFolder, renderedFrom }) => !isInFolder && !renderedFrom);
   return [
     ...[...failures, ...symlinkFailures].map(({ target, message }) => ({

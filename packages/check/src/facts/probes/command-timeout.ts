@@ -123,8 +123,19 @@ function withOwnLimit(query: string, seconds: number): string | undefined {
   const [, program = "", rest = ""] = /^(\S*)(.*)$/s.exec(query.slice(prefix.length)) ?? [];
   const flags = lndClients.get(baseName(program))?.hangs?.limitFlags;
   if (flags === undefined) return undefined;
-  const oldLimit = new RegExp(` +(?:${flags.join("|")})[ =]?[\\d.]+`, "g");
-  return `${prefix}${program} ${flags[0]} ${seconds}${rest.replace(oldLimit, "")}`;
+  // Each retry would get the whole limit again, and a short flag may end a group, as in `-skm 30`.
+  const oldLimit = new RegExp(
+    ` +(?:${flags.join("|")}|--retry(?=[ =]))[ =]?(?:[\\d.]+|"[^"]*"|'[^']*'|\\$[\\w{][^\\s)]*)`,
+    "g",
+  );
+  const letter = flags.find((flag) => flag.length === 2)?.[1];
+  const groupedLimit = new RegExp(`(?<= -[a-zA-Z]+)${letter} ?[\\d.]+(?!\\S)`, "g");
+  const others = rest.replace(oldLimit, "").replace(groupedLimit, "");
+  const limited = `${prefix}${program} ${flags[0]} ${seconds}`;
+  // GNU wget retries by default, unless it times out in a TLS handshake.
+  return baseName(program) === "wget" && !rest.includes("https:")
+    ? `${limited} -t 1${others.replace(/ +(?:-t|--tries)[ =]?\d+/g, "")}`
+    : `${limited}${others}`;
 }
 
 /**

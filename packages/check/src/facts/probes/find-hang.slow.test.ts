@@ -1,6 +1,8 @@
 import { test } from "node:test";
 import { assertRows } from "../../testing/assert-rows.ts";
+import { checkFolder } from "../../testing/check-folder.ts";
 import { createRuleLinter, curl } from "../../testing/rule-linter.ts";
+import { soundManifest } from "../../testing/sound-clusters.ts";
 
 const { inManifest, lint } = createRuleLinter("PROBE017");
 const image = "lightninglabs/lnd:v0.20.0-beta";
@@ -53,3 +55,21 @@ test("a command on its own gets a note only if its client never ends", () =>
       [`lncli state ${serves}`, []],
     ],
   ));
+
+test("without TLS, GNU wget retries after its time limit unless it is given one try", async () => {
+  const advise = async (flags: string) => {
+    const command = shell(`wget ${flags} -qO- http://localhost:8080/v1/state ${serves}`);
+    const manifest = soundManifest
+      .replace("v0.20.0", "v0.21.2")
+      .replace("--bitcoin.signet", "--bitcoin.signet\n            - --no-rest-tls")
+      .replace(/exec: .*/, `exec: {command: ${JSON.stringify(command)}}`);
+    const { reports } = await checkFolder({ "lnd.yaml": manifest });
+    const finding = reports[0]?.findings.find(({ rule }) => rule === "PROBE017");
+    return finding ? `${finding.severity} ${/wget.*(?= -qO-)/.exec(finding.advice)}` : "";
+  };
+  await assertRows(advise, [
+    ["-T 4", "warning wget -T 4 -t 1"],
+    ["-T 4 --tries=3", "note wget -T 4 -t 1"],
+    ["-T 4 -t 1", ""],
+  ]);
+});

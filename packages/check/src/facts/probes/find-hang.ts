@@ -38,7 +38,9 @@ export function findHang(probe: ProbeResults, state: HeldState): Hang | undefine
     // BusyBox's wget leaves TLS to a child process, which has no time limit.
     const hasTlsChild =
       name === "wget" && hasBusyBoxWget(parsed.image) && findUrl(args)?.protocol === "https:";
-    const ownExitMs = keepsChildren ? dueMs : endMs;
+    const mayRetry = name === "wget" && !hasBusyBoxWget(parsed.image) && endMs === dueMs;
+    const retryMs = mayRetry && endMs > atMs ? getRetryMs(args, endMs - atMs) : 0;
+    const ownExitMs = (keepsChildren ? dueMs : endMs) + retryMs;
     const exitMs = hasTlsChild && endMs > atMs ? Number.POSITIVE_INFINITY : ownExitMs;
     if (!lndClients.has(name) || atMs >= limitMs || exitMs <= limitMs) continue;
     if (probe.missingPrograms.some((missing) => missing.name === name)) return undefined;
@@ -50,6 +52,17 @@ export function findHang(probe: ProbeResults, state: HeldState): Hang | undefine
     return { name, command, isEndless: !Number.isFinite(exitMs), overrunMs };
   }
   return undefined;
+}
+
+/**
+ * Returns how long GNU wget retries a request that timed out. It does not retry a TLS handshake. Its
+ * default of 20 tries outlasts the kubelet's wait, and so counts as endless.
+ */
+function getRetryMs(args: readonly string[], tryMs: number): number {
+  if (findUrl(args)?.protocol !== "http:") return 0;
+  const tries = Number(/(?:^| )(?:-[a-zA-Z]*t|--tries)[ =]?(\d+)/.exec(args.join(" "))?.[1]);
+  // It pauses for 1 s after the first try, and for 1 s more after each further one.
+  return tries > 0 ? (tries - 1) * (tryMs + 500 * tries) : Number.POSITIVE_INFINITY;
 }
 
 /** Returns whether `timeout` runs a shell. BusyBox's then kills that shell, but not its children. */

@@ -38,7 +38,9 @@ export async function findIgnoredStatus(
     const script = await read(without);
     await script.runInStates(["nothing-listening", ...lndStates]);
     if (script.judgement("nothing-listening") !== "no") continue;
-    if (script.judgement("SERVER_ACTIVE") !== "yes") continue;
+    // If the probe now fails in every state, the words may only have guarded some other command.
+    const [guarded = ""] = text.text.slice(0, start).split(/[;\n]/).slice(-1);
+    if (script.judgement("SERVER_ACTIVE") !== "yes" && !/lncli|\/v1\//.test(guarded)) continue;
     const words = text.text.slice(start, end).replace(/^[\s;\\]+/, "");
     const isOnlyMistake = lndStates.every((state) =>
       ["either", script.judgement(state)].includes(
@@ -46,25 +48,39 @@ export async function findIgnoredStatus(
       ),
     );
     const position = text.position([end - words.length, end]);
-    return { text: words.replace(/\s+/g, " "), position, isOnlyMistake };
+    return {
+      text: words.replace(/(?<![\\{;])\n/g, ";\n").replace(/\s+/g, " "),
+      position,
+      isOnlyMistake,
+    };
   }
   return undefined;
 }
 
-/** Lists each `|| COMMAND`, and a last statement, whose command always succeeds. */
+/** Lists each `|| COMMAND` whose command always succeeds, and the ending of the script that does. */
 function listCandidates(block: Block): readonly Range[] {
-  const lists = [...walkCommands(block)].flatMap((item) =>
-    item.kind === "and-or" && item.rest.at(-1)?.operator === "||"
-      ? [[item.first, ...item.rest.map(({ command }) => command)]]
-      : [],
-  );
-  return [...lists, block.items].flatMap((commands): readonly Range[] => {
-    const [previous, last] = [commands.at(-2), commands.at(-1)];
-    return previous && last && alwaysSucceeds(last) ? [[previous.range[1], last.range[1]]] : [];
-  });
+  const fallbacks = [...walkCommands(block)].map(findFallback);
+  const [decisive, last] = [
+    block.items.findLast((item) => !alwaysSucceeds(item)),
+    block.items.at(-1),
+  ];
+  const ending: readonly Range[] =
+    decisive && last && decisive !== last
+      ? [[findFallback(decisive)?.[0] ?? decisive.range[1], last.range[1]]]
+      : [];
+  return [...fallbacks.filter((range) => range !== undefined), ...ending];
+}
+
+function findFallback(item: ShellCommand): Range | undefined {
+  if (item.kind !== "and-or") return undefined;
+  const [previous = item.first, last] = [item.rest.at(-2)?.command, item.rest.at(-1)];
+  return last?.operator === "||" && alwaysSucceeds(last.command)
+    ? [previous.range[1], last.command.range[1]]
+    : undefined;
 }
 
 function alwaysSucceeds(command: ShellCommand): boolean {
+  if (command.kind === "group") return command.body.items.every(alwaysSucceeds);
   if (command.kind !== "simple") return false;
   const [program = "", argument] = command.words.map(literalText);
   return program === "exit" ? argument === "0" : /^(?:true|:|echo|printf)$/.test(baseName(program));

@@ -22,6 +22,7 @@ import type { LintSettings } from "../../model/file-kind.ts";
 import type { Position } from "../../model/finding.ts";
 import { baseName } from "../../model/route/file-mount.ts";
 import type { Block } from "../../model/scripts/syntax.ts";
+import { findBlockedUnlock } from "./blocked-unlock.ts";
 import { type CalledCommand, isLndQuery, listCalledCommands } from "./called-command.ts";
 import { findIgnoredStatus, type IgnoredStatus } from "./ignored-status.ts";
 import { findMissingPrograms, type MissingProgram } from "./missing-programs.ts";
@@ -55,6 +56,8 @@ export class ProbeResults {
   oldJqStates: readonly HeldState[] = [];
   /** What makes it pass although its query fails, such as `|| true`. */
   ignoredStatus: IgnoredStatus | undefined;
+  /** The wait that keeps the script from reaching its own unlock. */
+  blockedUnlock: { readonly position: Position | undefined } | undefined;
   /** The states from which the script goes on to unlock or create the wallet, once this wait has ended. */
   readonly walletStates: readonly HeldState[] = [];
   readonly startsLnd: boolean;
@@ -178,6 +181,7 @@ export class ProbeResults {
           read,
         );
       }
+      if (parts[0]) parts[0].blockedUnlock = await findBlockedUnlock(script.text, whole);
       if (parts.length > 0 || (scope === "waits" && whole.syntaxError === undefined)) return parts;
     }
     return [await ProbeResults.collect(parsed, settings, lnd, isSingleNode)];

@@ -26,6 +26,8 @@ const listOpenedStates = (text: string) =>
 /** Returns whether a script has a command that unlocks or creates the wallet. */
 export const opensWallet = (script: string) => listOpenedStates(script).length > 0;
 
+export const unlocksWallet = (script: string) => listOpenedStates(script).includes("LOCKED");
+
 /**
  * Lists the states in which lnd waits for a command that the script first runs after this part of
  * it. A function counts where it is called, not where it is defined.

@@ -19,6 +19,18 @@ test("a command starts lnd if lnd is the program that ends up running", () => {
     `exec \${LND:-lnd}`,
     "docker run --rm --name node -v /data:/root/.lnd lightninglabs/lnd:v0.21.2-beta --alias=a",
     "docker start -a lnd",
+    "docker run --rm --no-hosts lightninglabs/lnd",
+    "docker run corp/node --bitcoin.node=neutrino",
+    "nerdctl run lightninglabs/lnd",
+    "ip netns exec vpn /usr/bin/lnd",
+    "start-stop-daemon --start --exec /usr/bin/lnd",
+    "my-wrapper -v lnd --alias=a --lnddir=/data",
+    "my-wrapper --provider=aws lnd --configfile=/etc/lnd.conf",
+    "setpriv --reuid=1000 --clear-groups lnd",
+    "systemd-cat -t lnd lnd",
+    "flock /run/lock -c 'lnd --alias=a'",
+    "runuser -l lnd -c 'lnd --alias=a'",
+    "/opt/lnd-debug --lnddir=/data",
   ])
     assert.ok(scriptStartsLnd(script), script);
 });
@@ -41,6 +53,17 @@ test("the word lnd among another program's arguments starts nothing", () => {
     "watchdog.sh shop --backend lnd",
     "docker run --name lnd -v /data/lnd:/root/.lnd corp/shop --backend lnd",
     "docker exec lnd lncli state",
+    "docker run lightninglabs/loop --rpclisten=0.0.0.0:11010",
+    "docker run --entrypoint lncli lightninglabs/lnd --lnddir=/data unlock",
+    "command -v lnd",
+    "mkdir -p -- /data/lnd; pgrep -x -- lnd",
+    "chmod +x /usr/bin/lnd; monitor --process /usr/bin/lnd",
+    "su lnd /bin/backup.sh",
+    "runuser -l lnd -c shop",
+    "flock /var/lock/lnd -c backup",
+    "backup lnd --db.host=db",
+    "/entrypoint.sh --backend lnd",
+    "lnd-backup --lnddir=/data",
   ])
     assert.ok(!scriptStartsLnd(script), script);
 });

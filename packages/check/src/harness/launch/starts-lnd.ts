@@ -12,10 +12,16 @@ type ReadScript = (path: string) => string | undefined;
 const maxDepth = 4;
 /** Matches the programs that run a command after options which are not modelled. */
 const launcher =
-  /^(?:chpst|setpriv|chroot|catatonit|flock|taskset|numactl|chrt|firejail|torsocks|torify|proxychains4?|envdir|envconsul|vault-env|daemonize|eval|set)$/;
-/** Matches flags that no other program is likely to have. */
-const lndFlag =
-  /^--(?:lnddir|configfile|noseedbackup|rpclisten|restlisten|wallet-unlock-|(?:bitcoin|bitcoind|btcd|neutrino|cluster|db)\.)/;
+  /^(?:chpst|setpriv|setuidgid|prlimit|unshare|nsenter|chroot|catatonit|flock|taskset|numactl|chrt|firejail|torsocks|torify|proxychains4?|envdir|envconsul|vault-env|secrets-init|dockerize|daemonize|systemd-cat|screen|strace|eval)$/;
+/** Matches the standard tools that take lnd's name or path, but never run it. */
+const nonLauncher =
+  /^(?:echo|printf|logger|cd|cp|mv|ln|ls|rm|mkdir|install|ch(?:own|mod|grp)|setcap|strip|tar|sha\d+sum|test|\[+|id|p?grep|pkill|pidof|killall|which|type|kubectl)$/;
+/** Matches the flags that only lnd has. */
+const lndOnlyFlag =
+  /^--(?:lnddir|noseedbackup|alias=|wallet-unlock-|cluster\.(?:enable-leader|etcd-election)|db\.(?:backend|etcd|postgres)|bitcoin\.(?:node|active|\w+net|regtest)|(?:bitcoind|btcd|neutrino)\.)/;
+/** Matches the flags that lnd shares with related daemons, such as loopd. */
+const sharedFlag = /^--(?:configfile|rpclisten|restlisten)\b/;
+const containerTool = /^(?:docker|podman|nerdctl)(?:-compose)?$/;
 /** Matches the flags of `docker run` that take no value. */
 const dockerSwitch =
   /^(?:-[ditP]+|--(?:rm|init|detach|interactive|tty|privileged|read-only|replace|publish-all|no-healthcheck|sig-proxy))$/;
@@ -35,14 +41,17 @@ export function startsLnd(
   readScript: ReadScript = () => undefined,
   depth = 0,
 ): boolean {
-  const argv = unwrap(command);
+  const [outer = "", ...outerArgs] = command;
+  if (outer === "command" && /^-[vV]$/.test(outerArgs[0] ?? "")) return false;
+  // `runuser` is a plain wrapper only without a script.
+  const argv = findCommandOption(command) === undefined ? unwrap(command) : command;
   const [program = "", ...args] = argv;
   const name = baseName(program);
-  if (name === "lnd") return startsDaemon(args);
-  if (depth >= maxDepth || /^(?:echo|printf|logger)$/.test(name)) return false;
+  if (/^lnd(?:-debug|-v?\d[\w.-]*)?$/.test(name)) return startsDaemon(args);
+  if (depth >= maxDepth || nonLauncher.test(name)) return false;
   const guarded = findGuardedCommand(argv);
   if (guarded !== undefined) return startsLnd(guarded, readScript, depth + 1);
-  if (/^(?:docker|podman)(?:-compose)?$/.test(name)) return startsContainer(argv);
+  if (containerTool.test(name)) return startsContainer(argv, depth);
   const script = findRunScript(argv, readScript);
   if (script !== undefined && scriptStartsLnd(script, readScript, depth + 1)) return true;
   return argv.some((word, at) => baseName(word) === "lnd" && isLaunched(argv, at));
@@ -70,37 +79,60 @@ function findRunScript(argv: readonly string[], readScript: ReadScript): string 
   const [program = "", ...args] = argv;
   const inline = findShellCall(argv);
   if (inline !== undefined) return argv[inline.index];
-  if (baseName(program) === "su") return args[args.indexOf("-c") + 1];
+  const script = findCommandOption(argv);
+  if (script !== undefined) return script;
   if (launcher.test(baseName(program))) return args.map((arg) => readScript(arg)).find(Boolean);
   const isShell = /^(?:(?:ba|da|a)?sh|source|\.)$/.test(baseName(program));
   return readScript(isShell ? (args.find((arg) => !arg.startsWith("-")) ?? "") : program);
 }
 
-/** Returns whether the word at `index` is a command that the program runs, rather than a mere argument. */
-function isLaunched(argv: readonly string[], index: number): boolean {
-  const [previous = "", next] = [argv[index - 1], argv[index + 1]];
-  if (!startsDaemon(argv.slice(index + 1))) return false;
-  if (previous === "--") return true;
-  if (/^-[^=]*$/.test(previous)) return false;
-  const program = baseName(argv[0] ?? "");
-  // A start script often ends with `exec "$@"`.
-  const isLauncher = launcher.test(program) || /entrypoint/.test(program);
-  return isLauncher ? /^(?:[-$]|$)/.test(next ?? "") : lndFlag.test(next ?? "");
+/** Returns the script after `-c`, for the programs other than shells that have that option. */
+function findCommandOption([program = "", ...args]: readonly string[]): string | undefined {
+  const at = args.findIndex((arg) => /^(?:-c|--command|--)$/.test(arg));
+  const hasOption = /^(?:su|sg|runuser|flock)$/.test(baseName(program)) && args[at] !== "--";
+  return hasOption && at >= 0 ? args[at + 1] : undefined;
 }
 
-function startsContainer(argv: readonly string[]): boolean {
+/** Returns whether the word at `index` is a command that the program runs, rather than a mere argument. */
+function isLaunched(argv: readonly string[], index: number): boolean {
+  const [program, previous = ""] = [baseName(argv[0] ?? ""), argv[index - 1]];
+  const rest = argv.slice(index + 1);
+  // lnd takes only flags.
+  if (!startsDaemon(rest) || !/^(?:--|-[Cbd]|\$|$)/.test(rest[0] ?? "")) return false;
+  if (launcher.test(program) || /^--(?:exec|startas)?$/.test(previous)) return true;
+  // In `shop --backend lnd`, the word is the flag's value.
+  if (/^--[^=]*$/.test(previous)) return false;
+  const hasLndFlags = rest.some((word) => lndOnlyFlag.test(word));
+  if (/^-[^=]*$/.test(previous)) return hasLndFlags;
+  // A start script often ends with `exec "$@"`.
+  const isProgram = /entrypoint/.test(program) || /bin\/lnd$/.test(argv[index] ?? "");
+  return isProgram || hasLndFlags || sharedFlag.test(rest[0] ?? "");
+}
+
+function startsContainer(argv: readonly string[], depth: number): boolean {
   const image = findLndImage(argv);
+  const [, entrypoint] = / --entrypoint[= ](\S+)/.exec(argv.join(" ")) ?? [];
+  if (image !== undefined) {
+    const args = argv.slice(image + 1);
+    return entrypoint === undefined || entrypoint.endsWith(".sh")
+      ? startsDaemon(args)
+      : startsLnd([entrypoint, ...args], undefined, depth + 1);
+  }
   const startsByName = argv.some((word) => /^(?:start|up)$/.test(word)) && argv.at(-1) === "lnd";
-  if (image !== undefined) return startsDaemon(argv.slice(image + 1));
-  return startsByName || (argv.includes("run") && argv.some((word) => lndFlag.test(word)));
+  return startsByName || (argv.includes("run") && argv.some((word) => lndOnlyFlag.test(word)));
 }
 
 /** Returns the index of the image in `docker run … IMAGE FLAGS`, if it is named `lnd`. */
 export function findLndImage(argv: readonly string[]): number | undefined {
   const run = argv.indexOf("run");
-  if (run < 0 || !/^(?:docker|podman)/.test(baseName(unwrap(argv)[0] ?? ""))) return undefined;
+  if (run < 0 || !containerTool.test(baseName(unwrap(argv)[0] ?? ""))) return undefined;
+  // A flag that is not known here takes a value, unless the next word is a flag or a repository.
+  const takesValue = (flag: string, next = "") =>
+    /^-[^=]*$/.test(flag) &&
+    !dockerSwitch.test(flag) &&
+    !/^(?:-|[\w.-]+\/(?:[\w.-]+\/)*lnd(?:[:@][^/]+)?$)/.test(next);
   let at = run + 1;
   for (let word = argv[at]; word !== undefined && /^-|^\$[^/]*$/.test(word); word = argv[at])
-    at += word.startsWith("$") || word.includes("=") || dockerSwitch.test(word) ? 1 : 2;
+    at += takesValue(word, argv[at + 1]) ? 2 : 1;
   return /(?:^|\/)lnd(?:[:@][^/]+)?$/.test(argv[at] ?? "") ? at : undefined;
 }

@@ -25,7 +25,7 @@ function explainExcuse(probe: ProbeResults): string {
   const isExcused =
     probe.role === "readiness" && mayPassEarly(probe) && probe.verdict("RPC_ACTIVE") === "yes";
   return isExcused
-    ? ". It cannot tell RPC_ACTIVE from SERVER_ACTIVE, so that is an error only with --contract serving"
+    ? ". It cannot tell RPC_ACTIVE from SERVER_ACTIVE, so that is an error only if you pass --contract serving"
     : "";
 }
 

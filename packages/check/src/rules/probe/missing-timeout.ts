@@ -19,7 +19,7 @@ export const missingTimeout: CheckRule = {
   reason:
     "When a probe times out, the container runtime kills the shell but not its child processes. The kubelet then waits for them, for up to two minutes, so a frozen leader stays ready that much longer. lncli gives up after 20 s, and curl and wget do not. This is a warning for those two on Kubernetes, and wherever a scenario shows a frozen leader that stays ready for too long beside its successor.",
   advice:
-    "Give curl `--max-time 4`, and GNU wget `-T 4`, which does not limit BusyBox's wget over TLS. Put `timeout 4` in front of lncli, in a container whose PID 1 reaps orphans (PROBE025).",
+    "Give curl `--max-time 4`, and GNU wget `-T 4 -t 1`, which does not limit BusyBox's wget over TLS. Put `timeout 4` in front of lncli, in a container whose PID 1 reaps orphans (PROBE025).",
   example: {
     wrong: "lncli state | grep -q SERVER_ACTIVE",
     right: "# With shareProcessNamespace or init:\ntimeout 4 lncli state | grep -q SERVER_ACTIVE",

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { checkCommand } from "../../check/check-command.ts";
 import { judgeFile } from "../../check/judge-file.ts";
 import { outcomeOf } from "../../model/check-report.ts";
+import { createRuleLinter } from "../../testing/rule-linter.ts";
 
 const lint = (command: string, options = {}) =>
   checkCommand(command, { isLintOnly: true, ...options });
@@ -14,7 +15,14 @@ async function findInScript(script: string) {
 
 test("words that hide a probe's result are named, and removing them mends it", async () => {
   const probe = "lncli state | grep -q SERVER_ACTIVE";
-  for (const words of ["|| true", "|| :", "|| exit 0", "|| echo waiting"]) {
+  for (const words of [
+    "|| true",
+    "|| :",
+    "|| exit 0",
+    "|| echo waiting",
+    "|| { echo no; exit 0; }",
+    "|| true; exit 0",
+  ]) {
     const [finding] = (await lint(`${probe} ${words}`)).findings;
     assert.ok(finding?.message.startsWith(`\`${words}\` hides`), finding?.message);
     assert.equal(finding?.advice, `Remove \`${words}\`.`);
@@ -24,6 +32,23 @@ test("words that hide a probe's result are named, and removing them mends it", a
   assert.match(twoMistakes?.advice ?? "", /^Remove `exit 0`\. Check the state/);
   const [wait] = await findInScript("wait-for-it lnd:10009 || true\nexec app");
   assert.match(wait?.advice ?? "", /^Remove `\|\| true`/);
+});
+
+test("|| true is named if the query always fails, and in a liveness probe", async () => {
+  const [failing] = (
+    await lint("curl -skf -m 1 https://localhost:8080/v1/getinfo || true")
+  ).findings.filter(({ severity }) => severity === "error");
+  assert.match(failing?.advice ?? "", /^Remove `\|\| true`\. Check the state/);
+  const describe = async (command: string) =>
+    (await lint(command, { role: "liveness", timeoutMs: 5000 })).findings
+      .filter(({ rule }) => rule === "PROBE027")
+      .map(({ severity, advice }) => `${severity} ${advice}`)
+      .join();
+  assert.equal(await describe("timeout 4 lncli state || true"), "warning Remove `|| true`.");
+  // This one still times out on a frozen lnd.
+  assert.equal(await describe("lncli state || true"), "note Remove `|| true`.");
+  assert.match(await describe("timeout 4 lncli getinfo || :"), /Check only whether lnd responds/);
+  assert.equal(await describe("timeout 4 lncli state"), "");
 });
 
 test("a || true that changes nothing is not blamed", async () => {
@@ -43,6 +68,39 @@ test("a wait before an unlock is advised to end while lnd waits for that unlock"
     const advised = /: (lncli .*)\.$/.exec(finding?.advice ?? "")?.[1] ?? "";
     assert.match(advised, state, script);
     assert.deepEqual(await findInScript(script.replace("lncli getinfo", advised)), []);
+  }
+});
+
+test("a script that unlocks the wallet only once lnd serves is reported", async () => {
+  const wait = (lncli = "lncli", states = "SERVER_ACTIVE") =>
+    `until ${lncli} state | grep -q ${states}; do sleep 1; done`;
+  const url = "https://lnd:8080/v1";
+  for (const [script, isStuck] of [
+    [`${wait()}\nlncli unlock`, true],
+    [`${wait()}\nlncli unlock\n${wait()}`, true],
+    [`until lncli getinfo; do sleep 1; done\nlncli unlock`, true],
+    [
+      `until curl -sk ${url}/state | grep -q ACTIVE; do sleep 1; done\ncurl -sk -d {} ${url}/unlockwallet`,
+      true,
+    ],
+    [`${wait("lncli", "-e LOCKED -e SERVER_ACTIVE")}\nlncli unlock\n${wait()}`, false],
+    ["until lncli getinfo; do lncli unlock || sleep 1; done", false],
+    [`${wait("lncli --rpcserver=a:10009")}\nlncli --rpcserver=b:10009 unlock`, false],
+    [`${wait("lncli --rpcserver=a:10009")}\nlncli --rpcserver=a:10010 unlock`, false],
+    [`${wait("docker exec a lncli")}\ndocker exec -i b lncli unlock`, false],
+    [`${wait()}\nsystemctl restart lnd\nsleep 9\nlncli unlock`, false],
+  ] as const) {
+    const rules = (await findInScript(script)).map(({ rule }) => rule);
+    assert.equal(rules.includes("PROBE026"), isStuck, script);
+  }
+});
+
+test("the advised limit of a request replaces whatever made it last too long", async () => {
+  for (const flags of ["-skm 30", "-sk -m 4 --retry 5", '-sk --max-time "30"']) {
+    const query = `curl ${flags} https://localhost:8080/v1/state`;
+    const probe = `exec: {command: [sh, -c, '${query} | grep -q SERVER_ACTIVE']}`;
+    const [finding] = await createRuleLinter("PROBE017").inManifest(probe);
+    assert.match(finding?.advice ?? "", /: curl --max-time 1 -sk https:/, flags);
   }
 });
 
@@ -71,5 +129,8 @@ test("a contract that is named holds for getinfo as for any other probe", async 
   }
   const byDefault = await lint("lncli getinfo");
   assert.equal(outcomeOf(byDefault), "holds");
-  assert.match(byDefault.findings[0]?.message ?? "", /an error only with --contract serving/);
+  assert.match(
+    byDefault.findings[0]?.message ?? "",
+    /an error only if you pass --contract serving/,
+  );
 });
