@@ -130,6 +130,7 @@ test("a usual fix is printed only if the app's calls show that mistake", async (
   for (const [kind, interrupted, later, fix] of [
     [crash, [broken], [{ method: "GetInfo" }], crash.usualFix?.text],
     [crash, [broken], [told], undefined],
+    [crash, [{ ...broken, method: "DecodePayReq" }], [], undefined],
     [stall, [broken], [], stall.usualFix?.text],
     [stall, [broken], [told], undefined],
     [stall, [{ ...told, method: "SendPaymentV2" }], [], undefined],

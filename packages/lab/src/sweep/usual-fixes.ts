@@ -1,6 +1,11 @@
 import type { FaultCalls } from "../points/faults/fault-kind.ts";
-import { sendsOnChain, sendsPayment } from "../points/point-names.ts";
-import { reportsOutcome, type TracedCall } from "../points/traced-call.ts";
+import { sendsOnChain, sendsPayment, spends } from "../points/point-names.ts";
+import {
+  isAboutFunds,
+  isSubscription,
+  reportsOutcome,
+  type TracedCall,
+} from "../points/traced-call.ts";
 import type { FaultDescription } from "./describe-fault.ts";
 import type { Finding } from "./finding.ts";
 
@@ -29,13 +34,22 @@ export function chooseFix(
   const { usualFix } = fault.kind;
   if (has("spent")) return usualFixes.spendOnce;
   if (has("disconnected")) return usualFixes.reconnect;
-  if (usualFix?.isSupported(calls) && !findings[0]?.isInLaterRun) return usualFix.text;
+  // Each fault's fix is about an invoice or a payment that the app has lost track of.
+  const wasPending =
+    has("invoice") || has("payment") || has("held") || calls.interrupted.some(concernsOneItem);
+  if (wasPending && usualFix?.isSupported(calls) && !findings[0]?.isInLaterRun)
+    return usualFix.text;
   if (has("held")) return usualFixes.resolveHold;
   const brokenCallFix = chooseFixForBrokenCall(calls);
   if (brokenCallFix) return brokenCallFix;
   if (has("invoice")) return chooseInvoiceFix(calls.interrupted, allLaterCalls);
   return has("payment") ? usualFixes.trackPayment : undefined;
 }
+
+/** Whether a call creates, changes or asks about an invoice, a payment or a transaction. */
+const concernsOneItem = (call: TracedCall) =>
+  !isSubscription(call) &&
+  (isAboutFunds(call) || spends(call.method) || call.method.includes("Invoice"));
 
 /** Chooses the fix for a missed settlement, depending on whether the app polls or subscribes. */
 function chooseInvoiceFix(interrupted: readonly TracedCall[], later: readonly TracedCall[]) {
