@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { constants, tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
@@ -10,13 +10,14 @@ import * as app from "./adapter.mjs";
 test("a withdrawal survives each fault at each point", async (t) => {
   const lab = await startLab({ nodes: 2 });
   const dir = mkdtempSync(join(tmpdir(), "wallet-"));
-  async function cleanUp() {
-    await lab.stop();
-    await app.kill();
-    rmSync(dir, { recursive: true, force: true });
-  }
-  t.after(cleanUp);
-  process.once("SIGINT", () => cleanUp().then(() => process.exit(130)));
+  let stopping;
+  const stop = () =>
+    (stopping ??= Promise.all([app.kill(), lab.stop()]).then(() =>
+      rmSync(dir, { recursive: true }),
+    ));
+  t.after(stop);
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
+    process.on(signal, () => stop().then(() => process.exit(128 + constants.signals[signal])));
   await app.start(lab, dir);
   const user = await app.createUser();
   await lab.counterparty.pay(await user.deposit(100_000));
@@ -30,7 +31,7 @@ test("a withdrawal survives each fault at each point", async (t) => {
     check: async ({ gainedMsat }) =>
       assert.equal(await user.balance(), 100_000 + gainedMsat / 1000),
     crash: app.kill,
-    restart: () => app.kill().then(() => app.start(lab, dir)),
+    restart: () => app.kill().then(() => stopping ?? app.start(lab, dir)),
     stall: "3s",
     reboot: true,
   });
