@@ -16,6 +16,7 @@ const { skip = [], knownFailures = [], feeSats = 0, ...options } = app.settings 
 const mayFail = (promise) => promise.catch(() => {});
 const succeeds = async (promise) => (await Promise.allSettled([promise]))[0].status === "fulfilled";
 const expiry = { expirySeconds: 3 };
+const slowAppHint = "If your app is just slow, raise settings.sweep.patience.";
 
 // The flows. Each gets two new users. `funded` says how many of them start with funds; the default is one.
 // The books are checked against the steps that a flow takes, so it must create and pay invoices only through them.
@@ -54,9 +55,17 @@ const flows = {
     },
   },
   "two withdrawals at once": {
-    async run({ user, createInvoice }) {
-      const invoices = [await createInvoice(6000), await createInvoice(6000)];
-      await Promise.allSettled(invoices.map((invoice) => user.withdraw(invoice)));
+    async run(steps) {
+      // The balance covers both amounts, but not their routing fees too.
+      const create = () => steps.createInvoice(5000, { outcome: "hold" });
+      const invoices = [await create(), await create()];
+      // The payee holds each payment while the other request lasts, so that the two always overlap.
+      const withdrawals = invoices.map((invoice, i) =>
+        withdrawAndRelease(steps, invoice, "settleInvoice", {
+          whileHeld: () => withdrawals[1 - i],
+        }),
+      );
+      await Promise.all(withdrawals);
     },
   },
   "own invoice twice": {
@@ -89,13 +98,8 @@ const flows = {
   "another node's invoice with a deposit's hash": {
     async run({ user, other, wrapInvoice, pay, counterparty }) {
       const invoice = await other.deposit(3000);
-      await withdrawAndRelease(
-        counterparty,
-        user,
-        await wrapInvoice(invoice, 1000),
-        "cancelInvoice",
-        0,
-      );
+      const wrapped = await wrapInvoice(invoice, 1000);
+      await withdrawAndRelease({ user, counterparty }, wrapped, "cancelInvoice");
       await pay(invoice);
     },
   },
@@ -132,13 +136,21 @@ const flows = {
 /** Withdraws to a payee that holds the payment for a while, and then settles or cancels it. */
 async function hold({ user, createInvoice, counterparty }, release) {
   const invoice = await createInvoice(3000, { outcome: "hold" });
-  // After a fault, the app may still send the payment, although the user's request has ended.
-  const wasHeld = await withdrawAndRelease(counterparty, user, invoice, release, 4000);
+  const wasHeld = await withdrawAndRelease({ user, counterparty }, invoice, release, {
+    // After a fault, the app may still send the payment, although the user's request has ended.
+    graceMs: 4000,
+    // Some apps look up a pending payment when they are asked for the balance.
+    whileHeld: () => user.balance(),
+  });
   assert.ok(wasHeld, "the app did not send the payment");
 }
 
-/** Returns whether the payment reached the hold invoice, up to `graceMs` after the request had ended. */
-async function withdrawAndRelease(counterparty, user, invoice, release, graceMs) {
+/**
+ * Withdraws to a hold invoice, and releases the payment after `whileHeld`, or after a second at most.
+ * Returns whether the payment arrived, up to `graceMs` after the request had ended.
+ */
+async function withdrawAndRelease({ user, counterparty }, invoice, release, timing = {}) {
+  const { graceMs = 0, whileHeld } = timing;
   const withdrawal = mayFail(user.withdraw(invoice));
   let isOver = false;
   void withdrawal
@@ -147,8 +159,7 @@ async function withdrawAndRelease(counterparty, user, invoice, release, graceMs)
   const isHeld = async () => (await counterparty.lookupInvoice(invoice)).state === "held";
   await mayFail(eventually(async () => assert.ok(isOver || (await isHeld()))));
   const wasHeld = await isHeld();
-  // Some apps look up a pending payment when they are asked for the balance.
-  if (wasHeld) await Promise.race([mayFail(user.balance()), setTimeout(1000)]);
+  if (wasHeld && whileHeld) await Promise.race([mayFail(whileHeld()), setTimeout(1000)]);
   await counterparty[wasHeld ? release : "cancelInvoice"](invoice);
   await withdrawal;
   return wasHeld;
@@ -181,9 +192,8 @@ function createSteps(lab, [user, other], invoices) {
   }
   async function fund(account, invoice, satoshis) {
     await pay(invoice, satoshis);
-    await eventually(async () =>
-      assert.ok((await account.balance()) > 0, "no deposit was credited"),
-    );
+    const message = `no deposit was credited\n${slowAppHint}`;
+    await eventually(async () => assert.ok((await account.balance()) > 0, message), "20s");
   }
   async function createInvoice(sats, terms) {
     const { invoice } = await counterparty.createInvoice({
@@ -258,21 +268,51 @@ function checkBooks({ name, users, invoices }, balances, nodeGainSats) {
       `the users have ${balances.join(" + ")} sat, and the node gained ${round(gainSats)}${more}`,
     );
   if (Math.min(...balances) < 0) fail("a user is overdrawn");
-  if (isTooHigh(total, gainSats)) return fail(`the app loses ${round(total - gainSats)} sat`);
-  if (isTooLow(total, gainSats)) return fail(`the users lose ${round(gainSats - total)} sat`);
+  const excessSats = isTooHigh(total, gainSats) ? round(total - gainSats) : 0;
+  const missingSats = isTooLow(total, gainSats) ? round(gainSats - total) : 0;
+  if (excessSats > 0) fail(`the app loses ${excessSats} sat`);
+  if (missingSats > 0) fail(`the users lose ${missingSats} sat`);
 
-  // The sum is right, so whatever a payer lacks is the routing fee.
+  // The sum is right, or off by a known failure, so whatever else a payer lacks is the routing fee.
   const fits = ({ sats, hasPaid }, i) =>
-    !isTooHigh(balances[i], sats) && (hasPaid || !isTooLow(balances[i], sats));
+    !isTooHigh(balances[i], sats + excessSats) &&
+    (hasPaid || !isTooLow(balances[i], sats - missingSats));
   const outcomes = listOutcomes(users, invoices.values());
   if (outcomes.some((outcome) => outcome.every(fits))) return;
   const expected = new Set(outcomes.map((outcome) => outcome.map(({ sats }) => sats).join(" + ")));
   fail("the wrong user has the money", `; expected ${[...expected].join(" or ")}, less fees`);
 }
 
+/** Returns the balances of a run's users, and whether they include funds that are under review. */
+async function readBalances(users, allowsReview) {
+  const read = (user) => Promise.all([user.balance(), (allowsReview && user.underReview?.()) || 0]);
+  const accounts = await Promise.all(users.map(read));
+  assert.ok(
+    accounts.flat().every(Number.isFinite),
+    `a balance is not a number: ${JSON.stringify(accounts)}`,
+  );
+  return {
+    balances: accounts.map(([sats, reviewSats]) => round(sats + reviewSats)),
+    needsReview: accounts.some(([, reviewSats]) => reviewSats > 0),
+  };
+}
+
+/** Reports a run whose books were right and no longer are. The app may still return a part of its fee. */
+async function checkAgain(run) {
+  const { balances: before, gainSats, needsReview } = run.verified;
+  const { balances } = await readBalances(run.users, needsReview);
+  if (balances.every((sats, i) => sats === before[i])) return;
+  try {
+    checkBooks(run, balances, gainSats);
+  } catch {
+    const facts = `the users of "${run.name}" had ${before.join(" + ")} sat, and now have ${balances.join(" + ")}`;
+    report(run.name, "a balance changed later", facts);
+  }
+}
+
 /** Runs flows on one lab and one app, and keeps the books of all their users. */
 class Harness {
-  /** The users of earlier runs, whose balances must not change again. */
+  /** The earlier runs, whose books must stay right. */
   #earlier = [];
   #run;
 
@@ -282,8 +322,7 @@ class Harness {
 
   async setUp(name) {
     // A failure may have damaged any account, and must not be blamed on the next run too.
-    if (this.#run)
-      this.#earlier = this.#run.verified ? [...this.#earlier, ...this.#run.verified] : [];
+    this.#earlier = this.#run?.verified ? [...this.#earlier, this.#run] : [];
     const run = { name, invoices: new Map(), startMsat: this.lab.status().gainedMsat };
     this.#run = run;
     run.users = [await app.createUser(), await app.createUser()];
@@ -311,34 +350,20 @@ class Harness {
     run.verified = undefined;
     assert.ok(run.steps, "the app could not create a user");
     const gainSats = (this.lab.status().gainedMsat - run.startMsat) / 1000;
-    const read = (user) =>
-      Promise.all([user.balance(), (allowsReview && user.underReview?.()) || 0]);
-    const accounts = await Promise.all(run.users.map(read));
-    const balances = accounts.map(([sats, reviewSats]) => round(sats + reviewSats));
-    assert.ok(
-      accounts.flat().every(Number.isFinite),
-      `a balance is not a number: ${JSON.stringify(accounts)}`,
-    );
+    const { balances, needsReview } = await readBalances(run.users, allowsReview);
     // Checking all earlier users after each fault would be slow, so most wait for the end of the test.
-    await this.audit([...this.#earlier.slice(0, 2), ...this.#earlier.slice(-2)]);
+    await this.audit([...this.#earlier.slice(0, 1), ...this.#earlier.slice(-1)]);
     for (const [invoice, entry] of run.invoices)
       entry.isSettled =
         !entry.owner && (await this.lab.counterparty.lookupInvoice(invoice)).state === "settled";
     checkBooks(run, balances, gainSats);
-    run.verified = run.users.map((user, i) => ({ user, sats: accounts[i][0], flow: run.name }));
-    return { needsReview: accounts.some(([, reviewSats]) => reviewSats > 0) };
+    run.verified = { balances, gainSats, needsReview };
+    return { needsReview };
   }
 
-  async audit(accounts = [...this.#earlier, ...(this.#run?.verified ?? [])]) {
-    for (const { user, sats, flow } of accounts) {
-      const now = await user.balance();
-      if (now !== sats)
-        report(
-          flow,
-          "a balance changed later",
-          `a user of "${flow}" had ${sats} sat, and now has ${now}`,
-        );
-    }
+  /** Throws unless the books of runs that have passed their check are still right. */
+  async audit(runs = [...this.#earlier, this.#run]) {
+    for (const run of runs) if (run.verified) await checkAgain(run);
   }
 
   /** Kills the app, and starts it again unless the lab has been stopped meanwhile. */
@@ -368,30 +393,39 @@ class Failure extends Error {
 /** The entries of `knownFailures` that the current test has used. */
 const accepted = new Set();
 
-/** Whether a failure is in `knownFailures`. An entry may leave out the flow, and a fault's point. */
+/** Whether a failure is in `knownFailures`. An entry may leave out the flow, and end after any word. */
 function accept(flow, what) {
-  const entry = knownFailures.find((known) =>
-    [what, `${flow}: ${what}`].some((text) => `${text} `.startsWith(`${known} `)),
-  );
+  const entry = knownFailures.find((known) => {
+    const words = known.startsWith(`${flow}: `) ? known.slice(`${flow}: `.length) : known;
+    return `${what} `.startsWith(`${words} `);
+  });
   if (entry) accepted.add(entry);
   return entry !== undefined;
 }
 
+/** Throws unless the failure is a known one. */
 function report(flow, what, facts) {
   if (!accept(flow, what)) throw new Failure(`${what}: ${facts}`, flow, [what]);
+}
+
+/** Throws unless the first line of an error is a known failure. */
+function reportError(flow, error) {
+  const message = String(error?.message ?? error).trim() || "an error without a message";
+  const what = message.split("\n")[0].trim();
+  if (!accept(flow, what)) throw new Failure(message, flow, [what]);
 }
 
 const unitMs = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 const toMs = (duration) =>
   Number(duration) ||
-  [...duration.matchAll(/([\d.]+)(ms|s|m|h)/g)].reduce(
+  [...String(duration).matchAll(/([\d.]+)(ms|s|m|h)/g)].reduce(
     (ms, [, n, unit]) => ms + n * unitMs[unit],
     0,
   );
 
 /** Repeats `attempt` until it stops throwing, for as long as a sweep's patience allows. */
-async function eventually(attempt) {
-  const deadline = AbortSignal.timeout(toMs(options.sweep?.patience || "10s"));
+async function eventually(attempt, defaultPatience = "10s") {
+  const deadline = AbortSignal.timeout(Math.ceil(toMs(options.sweep?.patience || defaultPatience)));
   for (let delayMs = 20; ; delayMs = Math.min(1.5 * delayMs, 500)) {
     try {
       return await attempt();
@@ -402,6 +436,28 @@ async function eventually(attempt) {
   }
 }
 
+/** Throws if a setting is malformed, because such a setting could hide a failure. */
+function checkSettings() {
+  const isFlow = (name) => Object.hasOwn(flows, name) || name === "restart";
+  const demand = (isValid, message) => assert.ok(isValid, new Failure(`settings.${message}`));
+  for (const [key, list] of Object.entries({ skip, knownFailures })) {
+    const isValid = Array.isArray(list) && list.every((entry) => typeof entry === "string");
+    demand(isValid, `${key} must be an array of strings.`);
+  }
+  for (const name of skip) demand(isFlow(name), `skip: there is no flow "${name}".`);
+  for (const entry of knownFailures) {
+    const advice = "Add the entry that its failure prints, or put the flow into settings.skip.";
+    demand(!isFlow(entry), `knownFailures: "${entry}" is a whole flow. ${advice}`);
+  }
+  demand(Number.isFinite(feeSats) && feeSats >= 0, "feeSats must be a number, 0 or more.");
+  const patienceMs = toMs(options.sweep?.patience || "10s");
+  demand(patienceMs > 0, 'sweep.patience must be a duration, such as "30s".');
+  for (const key of Object.keys(options))
+    if (key !== "lab" && key !== "sweep") console.warn(`settings.${key} is not a setting.`);
+}
+
+checkSettings();
+
 let harness;
 /** Labs and apps start and stop one at a time, so that Ctrl-C can wait for one that is starting. */
 let queue = Promise.resolve();
@@ -411,9 +467,12 @@ async function stopHarness() {
   if (!harness) return;
   const { lab, dir } = harness;
   harness = undefined;
-  await app.kill();
-  await lab.stop();
-  rmSync(dir, { recursive: true, force: true });
+  try {
+    await app.kill();
+  } finally {
+    await lab.stop();
+    rmSync(dir, { recursive: true, force: true });
+  }
 }
 
 /** Replaces the lab and the app with new ones. */
@@ -446,9 +505,15 @@ for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
 /** Runs a flow once without faults, and returns the reason not to sweep it, if there is one. */
 async function runOnce(harness, name) {
   await harness.setUp(name);
-  const reason = await harness.run();
+  let isCutShort = false;
+  const reason = await harness.run().catch((error) => {
+    reportError(name, error);
+    isCutShort = true;
+    return "a known failure cuts it short";
+  });
   await setTimeout(100); // The books can be right for a moment, just before a wrong entry.
   await eventually(() => harness.check());
+  if (isCutShort) await enqueue(stopHarness); // The flow may have left a payment pending.
   return reason;
 }
 
@@ -471,7 +536,7 @@ async function sweep(harness, name) {
         hasCrashed = true;
       },
       async restart() {
-        if (!hasCrashed && (await hasExited())) exited.add(fault);
+        if (!hasCrashed && (await probeApp()) === "refused") exited.add(fault);
         await harness.restart(() => hasCrashed && setTimeout(outageMs ?? 0));
         hasCrashed = false;
       },
@@ -502,26 +567,35 @@ function judgeSweep(name, { outcome, exited, isComplete }) {
   const lines = failed.length > 0 ? [outcome.message] : [];
   if (late.length > 0) {
     lines.push(
-      `Your app kept running after ${late.join(", ")}, but caught up only when it was restarted. If it is just slow, raise settings.sweep.patience.`,
+      `Your app kept running after ${late.join(", ")}, but caught up only when it was restarted. ${slowAppHint}`,
     );
   }
   throw new Failure(lines.join("\n"), name, unknown);
 }
 
-const askApp = async () => (await app.createUser()).deposit(1000);
-
-/** Whether the app's port refuses connections. */
-async function hasExited() {
-  const error = await Promise.race([askApp().catch((error) => error), setTimeout(2000)]);
-  return [error?.code, error?.cause?.code].includes("ECONNREFUSED");
+/** Asks the app for an invoice. Returns "answered", "refused" if its port is closed, or "failed". */
+function probeApp() {
+  const ask = async () => (await app.createUser()).deposit(1000);
+  const classify = (error) =>
+    [error?.code, error?.cause?.code].includes("ECONNREFUSED") ? "refused" : "failed";
+  // An adapter may wait for the app to come back.
+  const timeout = setTimeout(5000, "failed", { ref: false });
+  return Promise.race([ask().then(() => "answered", classify), timeout]);
 }
 
-/** A crash that kills nothing would pass any app. */
+/** Throws if the app still answers, because a crash that kills nothing would pass any app. */
 async function assertDown() {
-  if (await succeeds(askApp()))
+  if ((await probeApp()) === "answered")
     throw new Failure(
       "The app still answers after the adapter's kill. Kill its whole process group.",
     );
+}
+
+/** Throws unless the app dies when it is killed, and has the same books once it is back. */
+async function checkRestart(harness) {
+  await harness.restart(assertDown);
+  await setTimeout(500); // The app may book something again while it starts.
+  await eventually(() => harness.audit());
 }
 
 const failedFlows = new Set();
@@ -535,9 +609,7 @@ function declare(name, body) {
     } catch (error) {
       failedFlows.add(name);
       await enqueue(stopHarness);
-      if (error instanceof Failure) throw error;
-      const what = error.message.split("\n")[0].trim();
-      if (!accept(name, what)) throw new Failure(error.message, name, [what]);
+      throw error;
     }
     if (accepted.size > 0) t.todo(`known failure: ${[...accepted].join("; ")}`);
   });
@@ -545,8 +617,6 @@ function declare(name, body) {
 
 const { SWEEP = "" } = process.env;
 assert.ok(["", "all"].includes(SWEEP), "SWEEP must be all, or not be set.");
-for (const name of skip)
-  assert.ok(name in flows || name === "restart", `settings.skip: there is no flow "${name}"`);
 const swept = SWEEP ? Object.keys(flows) : ["withdrawal", "deposit"];
 
 describe("without faults", () => {
@@ -559,9 +629,8 @@ describe("without faults", () => {
   declare("restart", async () => {
     const current = harness ?? (await startHarness());
     await current.setUp("withdrawal"); // A new app may still be creating its database.
-    await current.restart(assertDown);
-    await setTimeout(500); // The app may book something again while it starts.
-    await eventually(() => current.audit());
+    await eventually(() => current.check());
+    await checkRestart(current);
   });
 });
 
@@ -572,7 +641,7 @@ describe("with faults", () => {
       const current = await startHarness();
       const reason = await runOnce(current, name);
       if (reason) return t.skip(reason);
-      await current.restart(assertDown);
+      await checkRestart(current);
       judgeSweep(name, await sweep(current, name));
       await eventually(() => current.audit());
     });

@@ -11,15 +11,12 @@ describe("the standard flows", { concurrency: true }, () => {
     assert.match(output, /ℹ pass 20\n/);
   });
 
-  test("catch a wallet that books its old withdrawals again after a crash", async () => {
+  test("catch a wallet that forgets its withdrawals in a crash", async () => {
     const { code, output } = await runFlows("withdrawal", {
-      wallet: [["db.withdrawals[hash].isPending = false;", ""]],
-      adapter: [sweepWith('only: "crash lost:DecodePayReq", patience: "5s"')],
+      wallet: [["void finishWithdrawal(hash, true)", ""]],
+      adapter: [sweepWith('only: "crash in-flight", patience: "4s"')],
     });
-    assert.match(
-      output,
-      /did not survive the fault "crash lost:DecodePayReq".*a balance changed later/s,
-    );
+    assert.match(output, /did not survive the fault "crash in-flight".*the users lose 44.5 sat/s);
     assert.equal(code, 1);
   });
 });

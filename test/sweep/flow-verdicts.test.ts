@@ -1,0 +1,166 @@
+// The edges of the standard flows' verdict: what a setting may excuse, and what a correct app may do.
+import assert from "node:assert/strict";
+import { describe, test } from "node:test";
+import { type Edit, runFlows, startExample, sweepWith } from "./copy-example.ts";
+
+const impatient = sweepWith('patience: "4s", only: "kill in-flight"');
+const accept = (...entries: string[]): Edit => [
+  "knownFailures: []",
+  `knownFailures: ${JSON.stringify(entries)}`,
+];
+
+describe("the standard flows", { concurrency: 2 }, () => {
+  const badSettings: readonly [Edit, RegExp][] = [
+    [["feeSats: 0", 'feeSats: "10"'], /settings.feeSats must be a number/],
+    [["feeSats: 0", "feeSats: NaN"], /settings.feeSats must be a number/],
+    [["skip: []", 'skip: "deposit"'], /settings.skip must be an array of strings/],
+    [["knownFailures: []", 'knownFailures: "crash"'], /settings.knownFailures must be an array/],
+    [accept("deposit"), /"deposit" is a whole flow/],
+    [sweepWith('patience: "soon"'), /settings.sweep.patience must be a duration/],
+  ];
+  for (const [edit, message] of badSettings) {
+    test(`refuse the setting ${edit[1]}`, async () => {
+      const { code, output } = await runFlows("overpaid deposit", { adapter: [edit] });
+      assert.match(output, message);
+      assert.equal(code, 1);
+    });
+  }
+
+  test("warn about a setting that they do not know", async () => {
+    const { code, output } = await runFlows("none", { adapter: [["feeSats:", "feeSat:"]] });
+    assert.match(output, /settings.feeSat is not a setting/);
+    assert.equal(code, 0);
+  });
+
+  const keepsTheExcess: Edit = ["Number(amt_paid_msat)", "Math.min(amt_paid_msat, 10_000_000)"];
+  const mistakes: readonly [name: string, flow: string, Edit[], known: string[], RegExp][] = [
+    [
+      "only begins like a known one",
+      "overpaid deposit",
+      [keepsTheExcess],
+      ["overpaid"],
+      /the users lose 5000 sat/,
+    ],
+    [
+      "gives the rest of a known loss to the wrong user",
+      "overpaid deposit",
+      [
+        keepsTheExcess,
+        [
+          "return { sats: getBalance(user) / 1000,",
+          "const total = Object.values(db.balances)[0] ?? 0;\nreturn { sats: total / 2000,",
+        ],
+      ],
+      ["overpaid deposit: the users lose 5000 sat"],
+      /the wrong user has the money/,
+    ],
+    [
+      "follows a known error",
+      "retry after a failure",
+      [
+        ["delete db.withdrawals[hash];", ""],
+        ["book(user, msat + feeLimitMsat)", "book(user, 2 * msat + feeLimitMsat)"],
+      ],
+      ["retry after a failure: This invoice is paid, or is being paid."],
+      /the app loses 3000 sat/,
+    ],
+    [
+      "comes from not reserving the routing fee",
+      "two withdrawals at once",
+      [
+        ["getBalance(user) < msat + feeLimitMsat", "getBalance(user) < msat"],
+        ["book(user, -msat - feeLimitMsat)", "book(user, -msat)"],
+        ["feeLimitMsat - Number(fee_msat)", "-Number(fee_msat)"],
+      ],
+      [],
+      /a user is overdrawn/,
+    ],
+    [
+      "comes from reserving nothing, even if the second request is slow",
+      "two withdrawals at once",
+      [
+        ["book(user, -msat - feeLimitMsat)", "save()"],
+        ["feeLimitMsat - Number(fee_msat)", "-msat - Number(fee_msat)"],
+        [
+          "const decoded =",
+          "if (globalThis.isSecond) await setTimeout(300);\nglobalThis.isSecond = true;\nconst decoded =",
+        ],
+      ],
+      [],
+      /a user is overdrawn/,
+    ],
+    [
+      "comes from booking old withdrawals again at each start",
+      "withdrawal",
+      [["db.withdrawals[hash].isPending = false;", ""]],
+      [],
+      /knownFailures: "withdrawal: a balance changed later"/,
+    ],
+    [
+      "comes from keeping no balance on disk",
+      "restart",
+      [["existsSync(WALLET_FILE)", "false"]],
+      [],
+      /a balance changed later/,
+    ],
+  ];
+  for (const [name, flow, wallet, known, verdict] of mistakes) {
+    test(`report a failure that ${name}`, async () => {
+      const adapter = known.length > 0 ? [impatient, accept(...known)] : [impatient];
+      const { code, output } = await runFlows(flow, { wallet, adapter });
+      assert.match(output, verdict);
+      assert.equal(code, 1, output);
+    });
+  }
+
+  test("do not offer to accept an error that leaves the books unchecked", async () => {
+    const { code, output } = await runFlows("overpaid deposit", {
+      wallet: [["const routes =", "process.exit(1);\nconst routes ="]],
+      adapter: [accept("The app exited while it was starting.")],
+    });
+    assert.doesNotMatch(output, /To accept this/);
+    assert.equal(code, 1, output);
+  });
+
+  test("pass a wallet that returns a part of its fee later", async () => {
+    const returnsLater: Edit = [
+      "book(user, feeLimitMsat - Number(fee_msat));",
+      "book(user, 0); globalThis.returnRest = () => book(user, feeLimitMsat - Number(fee_msat));",
+    ];
+    const atNextDeposit: Edit = [
+      "void finishDeposit(hash);",
+      "void finishDeposit(hash); globalThis.returnRest?.(); globalThis.returnRest = undefined;",
+    ];
+    const { code, output } = await runFlows("same invoice twice|own invoice twice", {
+      wallet: [returnsLater, atNextDeposit],
+      adapter: [["feeSats: 0", "feeSats: 50"]],
+    });
+    assert.equal(code, 0, output);
+  });
+
+  // On Ctrl-C, `node --test` sends SIGTERM to the process of each file.
+  for (const [file, moment] of [
+    ["flows.test.mjs", /✔ deposit/],
+    ["wallet.test.mjs", /sweep 1\//],
+  ] as const) {
+    test(`leave nothing behind after SIGTERM in ${file}`, async () => {
+      await using started = startExample([file]);
+      await started.example.line(moment);
+      // The wallet shares the example's standard error, so this also waits for the wallet's exit.
+      const { code } = await started.example.kill("SIGTERM");
+      assert.deepEqual([code, started.listTemporaryFiles()], [143, []]);
+    });
+  }
+
+  test("pass an adapter that waits for a stopped app to come back", async () => {
+    const waitsForApp: Edit = [
+      "async function post(path, body) {",
+      `async function post(path, body) {
+        while (app.killed) await new Promise((resolve) => setTimeout(resolve, 50).unref());`,
+    ];
+    const { code, output } = await runFlows("restart", {
+      adapter: [waitsForApp],
+    });
+    assert.equal(code, 0, output);
+  });
+});
