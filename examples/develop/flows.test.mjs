@@ -536,7 +536,9 @@ async function sweep(harness, name) {
         hasCrashed = true;
       },
       async restart() {
-        if (!hasCrashed && (await probeApp()) === "refused") exited.add(fault);
+        // This request must not reach lnd, or the report would take it for the app's reaction.
+        if (!hasCrashed && (await probeApp((user) => user.balance())) === "refused")
+          exited.add(fault);
         await harness.restart(() => hasCrashed && setTimeout(outageMs ?? 0));
         hasCrashed = false;
       },
@@ -573,9 +575,9 @@ function judgeSweep(name, { outcome, exited, isComplete }) {
   throw new Failure(lines.join("\n"), name, unknown);
 }
 
-/** Asks the app for an invoice. Returns "answered", "refused" if its port is closed, or "failed". */
-function probeApp() {
-  const ask = async () => (await app.createUser()).deposit(1000);
+/** Makes a request as a new user. Returns "answered", "refused" if the app's port is closed, or "failed". */
+function probeApp(act) {
+  const ask = async () => act(await app.createUser());
   const classify = (error) =>
     [error?.code, error?.cause?.code].includes("ECONNREFUSED") ? "refused" : "failed";
   // An adapter may wait for the app to come back.
@@ -585,7 +587,7 @@ function probeApp() {
 
 /** Throws if the app still answers, because a crash that kills nothing would pass any app. */
 async function assertDown() {
-  if ((await probeApp()) === "answered")
+  if ((await probeApp((user) => user.deposit(1000))) === "answered")
     throw new Failure(
       "The app still answers after the adapter's kill. Kill its whole process group.",
     );
