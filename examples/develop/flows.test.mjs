@@ -331,6 +331,8 @@ class Harness {
     const invoices = [];
     for (const [i, user] of funded.entries()) invoices.push(await user.deposit(10_000 - 2000 * i));
     for (const [i, user] of funded.entries()) await run.steps.fund(user, invoices[i]);
+    // The other user comes last, which exposes an app that books to the latest user it has seen.
+    await run.steps.other.balance();
   }
 
   /** Returns the reason not to sweep the flow, if there is one. */
