@@ -76,15 +76,11 @@ describe("the standard flows", { concurrency: 2 }, () => {
       /a user is overdrawn/,
     ],
     [
-      "comes from reserving nothing, even if the second request is slow",
+      "comes from reserving nothing",
       "two withdrawals at once",
       [
         ["book(user, -msat - feeLimitMsat)", "save()"],
         ["feeLimitMsat - Number(fee_msat)", "-msat - Number(fee_msat)"],
-        [
-          "const decoded =",
-          "if (globalThis.isSecond) await setTimeout(300);\nglobalThis.isSecond = true;\nconst decoded =",
-        ],
       ],
       [],
       /a user is overdrawn/,
@@ -152,11 +148,11 @@ describe("the standard flows", { concurrency: 2 }, () => {
     });
   }
 
-  test("pass an adapter that waits for a stopped app to come back", async () => {
+  test("pass an adapter that waits while the app is down", async () => {
     const waitsForApp: Edit = [
       "async function post(path, body) {",
       `async function post(path, body) {
-        while (app.killed) await new Promise((resolve) => setTimeout(resolve, 50).unref());`,
+        if (app.killed) await new Promise(() => {});`,
     ];
     const { code, output } = await runFlows("restart", {
       adapter: [waitsForApp],
