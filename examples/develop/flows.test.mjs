@@ -597,6 +597,9 @@ async function assertDown() {
 
 /** Throws unless the app dies when it is killed, and has the same books once it is back. */
 async function checkRestart(harness) {
+  // Fund a user first, because a new app may still be creating its database.
+  await harness.setUp("withdrawal");
+  await eventually(() => harness.check());
   await harness.restart(assertDown);
   await setTimeout(500); // The app may book something again while it starts.
   await eventually(() => harness.audit());
@@ -630,12 +633,7 @@ describe("without faults", () => {
       if (reason) t.diagnostic(`${name}: ${reason}`);
     });
   }
-  declare("restart", async () => {
-    const current = harness ?? (await startHarness());
-    await current.setUp("withdrawal"); // A new app may still be creating its database.
-    await eventually(() => current.check());
-    await checkRestart(current);
-  });
+  declare("restart", async () => checkRestart(harness ?? (await startHarness())));
 });
 
 describe("with faults", () => {
@@ -643,9 +641,9 @@ describe("with faults", () => {
     declare(name, async (t) => {
       if (failedFlows.has(name)) return t.skip("it fails without faults");
       const current = await startHarness();
+      await checkRestart(current);
       const reason = await runOnce(current, name);
       if (reason) return t.skip(reason);
-      await checkRestart(current);
       judgeSweep(name, await sweep(current, name));
       await eventually(() => current.audit());
     });

@@ -87,10 +87,10 @@ describe("the standard flows", { concurrency: 2 }, () => {
     ],
     [
       "comes from booking old withdrawals again at each start",
-      "withdrawal",
+      "same invoice twice|restart",
       [["db.withdrawals[hash].isPending = false;", ""]],
       [],
-      /knownFailures: "withdrawal: a balance changed later"/,
+      /knownFailures: "same invoice twice: a balance changed later"/,
     ],
     [
       "comes from keeping no balance on disk",
