@@ -9,6 +9,7 @@ import type { Probe } from "../model/deployment/probe.ts";
 import { getSeverity, type Impact } from "../model/policy.ts";
 import type { RuleId } from "../model/rule-id.ts";
 import type { SubjectTree } from "../model/subject.ts";
+import { adviseReady, defaultContext } from "../rules/advice.ts";
 import { explainsRun, isError, type NamedMatch } from "../rules/rule.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
 
@@ -98,7 +99,8 @@ function describeWrongStates(
   const rows = table.rows.filter(
     (row) => breaks(row) && !known.some((match) => explainsRow(match, row, table, subjects)),
   );
-  const position = probes.find(({ name }) => name === table.probe)?.position;
+  const probe = probes.find(({ name }) => name === table.probe);
+  const position = probe?.position;
   const pickRule = createRulePicker(table);
   return [...new Set(rows.map(pickRule))].map((id) => {
     const ruleRows = rows.filter((row) => pickRule(row) === id);
@@ -106,7 +108,13 @@ function describeWrongStates(
     const frequency = ruleRows.every(({ verdict }) => verdict === "mixed") ? "sometimes " : "";
     const rule = rulesById[id];
     const message = `it ${frequency}${verb} in ${ruleRows.map(({ state }) => state).join(", ")}`;
-    const match = { rule, impact: rule.impact, name: table.probe, message, position };
+    // The advice of these rules is to change a condition, which a probe of a port does not have.
+    const isPortProbe = probe?.action.kind === "tcp" && table.role === "readiness";
+    const advice =
+      isPortProbe && (id === "PROBE012" || id === "PROBE021")
+        ? defaultContext.commands.withPrerequisite(adviseReady(defaultContext))
+        : undefined;
+    const match = { rule, impact: rule.impact, name: table.probe, message, position, advice };
     const isOnlyHung = ruleRows.every(({ state }) => hungStates.includes(state));
     return id === "PROBE021" && isOnlyHung
       ? { ...match, ...describeHang(table, tables, subjects) }

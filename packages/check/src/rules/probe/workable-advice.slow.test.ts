@@ -3,7 +3,9 @@ import { test } from "node:test";
 import { checkCommand } from "../../check/check-command.ts";
 import { judgeFile } from "../../check/judge-file.ts";
 import { outcomeOf } from "../../model/check-report.ts";
+import { checkFolder } from "../../testing/check-folder.ts";
 import { createRuleLinter } from "../../testing/rule-linter.ts";
+import { soundManifest } from "../../testing/sound-clusters.ts";
 
 const lint = (command: string, options = {}) =>
   checkCommand(command, { isLintOnly: true, ...options });
@@ -132,5 +134,15 @@ test("a contract that is named holds for getinfo as for any other probe", async 
   assert.match(
     byDefault.findings[0]?.message ?? "",
     /an error only if you pass --contract serving/,
+  );
+});
+
+test("a probe of the peer port is told to query the state, since it has no condition to change", async () => {
+  const manifest = soundManifest.replace(/exec: .*/, "tcpSocket: {port: 9735}");
+  const { reports } = await checkFolder({ "lnd.yaml": manifest }, { contract: "serving" });
+  const findings = reports[0]?.findings.filter(({ rule }) => rule.startsWith("PROBE")) ?? [];
+  assert.deepEqual(
+    findings.map(({ rule, advice }) => `${rule} ${advice.split(":")[0]}`),
+    ["PROBE012 Check the state", "PROBE021 Check the state"],
   );
 });
