@@ -14,8 +14,8 @@ export const settings = {
   feeSats: 0,
   /** Options of startLab, such as `lndVersion`. */
   lab: {},
-  /** Options of lab.sweep. Make `stall` longer than any timeout after which your app gives up. */
-  sweep: { stall: "3s" },
+  /** Options of lab.sweep. Raise `stall` above your app's timeouts. The sample wallet never gives up. */
+  sweep: { stall: "1s" },
 };
 
 let app;

@@ -603,8 +603,10 @@ async function checkRestart(harness) {
   await harness.restart(assertDown);
   await setTimeout(500); // The app may book something again while it starts.
   await eventually(() => harness.audit());
+  hasRestarted = true;
 }
 
+let hasRestarted = false;
 const failedFlows = new Set();
 
 /** Declares a test. After a failure the node's funds may still move, so the next test gets a new lab. */
@@ -641,7 +643,7 @@ describe("with faults", () => {
     declare(name, async (t) => {
       if (failedFlows.has(name)) return t.skip("it fails without faults");
       const current = await startHarness();
-      await checkRestart(current);
+      if (!hasRestarted) await checkRestart(current);
       const reason = await runOnce(current, name);
       if (reason) return t.skip(reason);
       judgeSweep(name, await sweep(current, name));

@@ -100,8 +100,8 @@ describe("the standard flows", { concurrency: 3 }, () => {
       "refunds after its timeout",
       "withdrawal",
       "stall",
-      [trustsItsCall, ["60_000", "2500"]],
-      /stayed in flight for 3 s.*the app loses 3005.5 sat.*A timeout is not a failure/s,
+      [trustsItsCall, ["60_000", "800"]],
+      /stayed in flight for 1 s.*the app loses 3005.5 sat.*A timeout is not a failure/s,
     ],
     [
       "stops watching an invoice until it is restarted",
