@@ -15,7 +15,13 @@ test("every manifest has a recorded run, and every run a manifest", () => {
 for (const name of names) {
   test(`check predicts what Kubernetes did with ${name}`, async () => {
     const predicted = predict(await checkManifest(readManifest(name)));
-    for (const { outcome } of runs.filter(({ manifest }) => manifest === name))
-      assert.deepEqual(findDifferences(outcome, predicted), []);
+    for (const run of runs.filter(({ manifest }) => manifest === name)) {
+      const differences = findDifferences(run.outcome, predicted);
+      assert.deepEqual(
+        differences.map((text) => text.split(" ")[0]),
+        run.knownDifferences ?? [],
+        differences.join("\n"),
+      );
+    }
   });
 }

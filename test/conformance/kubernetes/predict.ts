@@ -30,6 +30,7 @@ export function predict(report: CheckReport): Outcome {
     ({ subject, message }) =>
       subject.endsWith("livenessProbe") && message.includes("fails even when lnd serves"),
   );
+  const isUpdateStuck = !scenario("new version on Kubernetes").holds;
   return {
     createdPods: listPods(scenario("first start on Kubernetes")).length,
     readyAsLeader: readiness("SERVER_ACTIVE")?.verdict === "yes",
@@ -38,13 +39,18 @@ export function predict(report: CheckReport): Outcome {
     restartsStandby:
       failsLiveness ||
       scenario("long wait").demands.some(({ id }) => id === "no-needless-restarts"),
-    update: has("ROLLOUT002") ? "is stuck" : has("ROLLOUT003") ? "keeps the leader" : "finishes",
+    update: isUpdateStuck ? "is stuck" : has("ROLLOUT003") ? "keeps the leader" : "finishes",
     get evictsStandby() {
       return scenario("drain of a standby's machine").holds;
     },
     evictsLeader: scenario("drain of the leader's machine").holds,
     get servesWhileTerminating() {
       return getsTrafficUntilExit(scenario("drain of the leader's machine"));
+    },
+    get drainOutageSeconds() {
+      const { measures } = scenario("drain of the leader's machine");
+      const outage = measures.find(({ name }) => name === "no node for clients");
+      return (outage?.value ?? assert.fail("the drain has no measured outage")) / 1000;
     },
     attemptSeconds: (durationMs + overrunMs) / 1000,
     ...predictFreeze(scenario("SIGSTOP")),
@@ -75,6 +81,7 @@ function predictFreeze(freeze: ScenarioVerdict): Outcome {
     );
     return {
       restartsFrozenLeader: frozen.toMs - frozen.fromMs < (freezeSeconds - 1) * 1000,
+      restartedAfterSeconds: (frozen.toMs - frozen.fromMs) / 1000,
       unreadyAfterSeconds: seconds < freezeSeconds ? seconds : null,
     };
   }
@@ -82,8 +89,8 @@ function predictFreeze(freeze: ScenarioVerdict): Outcome {
 }
 
 /**
- * Returns whether two times until a frozen leader turned unready agree. They may differ by the
- * phase of the probe's period, and the real one also includes the start of emulated processes.
+ * Returns whether a real and a predicted time agree. They may differ by the phase of the probe's
+ * period, and the real one also includes the start of emulated processes.
  */
 function isClose(real: number | null, predicted: number | null = null): boolean {
   if (real === null || real >= freezeSeconds) return predicted === null;
@@ -93,7 +100,7 @@ function isClose(real: number | null, predicted: number | null = null): boolean 
 /** Lists what a real run showed and the prediction does not. */
 export function findDifferences(real: Outcome, predicted: Outcome): readonly string[] {
   const agrees = (key: keyof Outcome) =>
-    key === "unreadyAfterSeconds"
+    key === "unreadyAfterSeconds" || key === "restartedAfterSeconds" || key === "drainOutageSeconds"
       ? isClose(real[key] ?? null, predicted[key])
       : real[key] === predicted[key];
   return (Object.keys(real) as (keyof Outcome)[])

@@ -11,7 +11,9 @@ export interface Outcome {
   readonly evictsStandby?: boolean;
   readonly evictsLeader?: boolean;
   readonly servesWhileTerminating?: boolean;
+  readonly drainOutageSeconds?: number;
   readonly restartsFrozenLeader?: boolean;
+  readonly restartedAfterSeconds?: number;
   readonly attemptSeconds?: number;
   readonly unreadyAfterSeconds?: number | null;
 }
@@ -20,6 +22,8 @@ export interface Outcome {
 export interface ManifestRun {
   readonly manifest: string;
   readonly outcome: Outcome;
+  /** The outcomes that `check` does not predict. docs/fidelity.md says why. Default: none. */
+  readonly knownDifferences?: readonly (keyof Outcome)[];
 }
 
 /** One run of a readiness probe beside an lnd that is then frozen. */
