@@ -156,8 +156,8 @@ describe("the standard flows", { concurrency: 3 }, () => {
       "own invoice, paid from both sides at once",
       "kill",
       [
-        // The wallet must not have seen the other payment yet.
-        ["setTimeout(100)", "setTimeout(2000)"],
+        // A slower poll keeps the wallet from seeing the other payment first.
+        ["(100));", "(2000));"],
         [
           "const payment_hash =",
           'db.deposits[hash].user = "nobody"; return { status: "SUCCEEDED", fee_msat: 0 };\nconst payment_hash =',
