@@ -292,6 +292,27 @@ test("a pass names the reboots whose errors the app never met", async () => {
   assert.match(message, /made no request .*: reboot before:AddInvoice\./);
 });
 
+test("a sweep does not count the payment that an earlier fault has left in flight", async () => {
+  await using lab = await startLab();
+  const run = async () => {
+    const { invoice } = await lab.counterparty.createInvoice({ satoshis: 500 });
+    const request = { payment_request: invoice, timeout_seconds: 60, no_inflight_updates: true };
+    await callRest(lab, "/v2/router/send", request);
+  };
+  await lab.failAt("in-flight", { by: "stall", outage: "1h" });
+  const earlier = run();
+  while (lab.points().failedAt === null) await nextTurn();
+  const { played } = await lab.sweep({
+    ...impatient,
+    only: "stall",
+    stall: 1,
+    run,
+    check: ({ gainedInRunMsat }) => assert.equal(gainedInRunMsat, -500_000),
+  });
+  await earlier;
+  assert.deepEqual(played, ["stall in-flight"]);
+});
+
 test("a crash that throws leaves none of the app's calls hanging", async () => {
   await using lab = await startLab();
   let call: Promise<unknown> | undefined;

@@ -11,13 +11,20 @@ import { createReport, listLate } from "./sweep-report.ts";
 import type { SweepSettings } from "./sweep-settings.ts";
 import { type Trial, TrialRunner } from "./trial-runner.ts";
 
+/** How long a sweep waits at its start for payments that are in flight. */
+const idleTimeoutMs = 5000;
+
 /**
  * Records the points of a happy path, and then runs it with each fault at each of them. Rejects with
  * a LabError if the app does not survive one, or if the sweep proves nothing.
  */
 export async function sweep(settings: SweepSettings, deps: SweepDeps): Promise<SweepReport> {
   const log = (line: string) => abortable(Promise.resolve(settings.log(line)), deps.signal);
-  deps.books.ignoreOpenItems();
+  // A payment that an earlier fault has just released would count as this sweep's.
+  const { books, waits, signal } = deps;
+  const isIdle = () => books.listOpenItems().inFlight.length === 0;
+  await waits.poll(isIdle, { timeoutMs: idleTimeoutMs, holdsClock: true, signal });
+  books.ignoreOpenItems();
   const path = new HappyPath(settings, deps);
   const baseline = await recordBaseline(path, deps);
   path.subscriptions = deps.points.subscriptions;
