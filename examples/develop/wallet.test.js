@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
-import { constants, tmpdir } from "node:os";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
@@ -10,14 +10,15 @@ import * as app from "./adapter.mjs";
 test("a withdrawal survives each fault at each point", async (t) => {
   const lab = await startLab({ nodes: 2 });
   const dir = mkdtempSync(join(tmpdir(), "wallet-"));
-  let stopping;
-  const stop = () =>
-    (stopping ??= Promise.all([app.kill(), lab.stop()]).then(() =>
-      rmSync(dir, { recursive: true }),
-    ));
+  let isStopped = false;
+  async function stop() {
+    isStopped = true;
+    await Promise.all([app.kill(), lab.stop()]);
+    rmSync(dir, { recursive: true, force: true });
+  }
   t.after(stop);
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
-    process.on(signal, () => stop().then(() => process.exit(128 + constants.signals[signal])));
+  for (const [signal, code] of Object.entries({ SIGHUP: 129, SIGINT: 130, SIGTERM: 143 }))
+    process.on(signal, () => stop().then(() => process.exit(code)));
   await app.start(lab, dir);
   const user = await app.createUser();
   await lab.counterparty.pay(await user.deposit(100_000));
@@ -31,7 +32,7 @@ test("a withdrawal survives each fault at each point", async (t) => {
     check: async ({ gainedMsat }) =>
       assert.equal(await user.balance(), 100_000 + gainedMsat / 1000),
     crash: app.kill,
-    restart: () => app.kill().then(() => stopping ?? app.start(lab, dir)),
+    restart: () => app.kill().then(() => isStopped || app.start(lab, dir)),
     stall: "3s",
     reboot: true,
   });
