@@ -124,7 +124,7 @@ ${renderDifferences(scenarioDifferences)}
 
 ## Kubernetes
 
-\`check\` simulates Kubernetes, and never contacts a cluster. The model agrees with [recorded runs](../test/conformance/kubernetes/README.md) of 39 manifests on Kubernetes 1.34.3, with containerd 1.7.24 and runc 1.1.15 or crun 1.21.
+\`check\` simulates Kubernetes, and never contacts a cluster. The model agrees with recorded runs of 39 manifests on Kubernetes 1.34.3, with containerd 1.7.24 and runc 1.1.15 or crun 1.21.
 It was corrected with those runs, so that is no error rate. Of ten more manifests, which a language model wrote blind, 7 agreed in their first run. The other three shared an overloaded machine, and agreed when run alone. containerd 2, CRI-O, Docker and other versions of Kubernetes were not recorded.
 
 ${renderDifferences(kubernetesModel)}

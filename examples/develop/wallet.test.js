@@ -32,7 +32,7 @@ test("a withdrawal survives each fault at each point", async (t) => {
     check: async ({ gainedMsat }) =>
       assert.equal(await user.balance(), 100_000 + gainedMsat / 1000),
     crash: app.kill,
-    restart: () => app.kill().then(() => isStopped || app.start(lab, dir)),
+    restart: () => app.kill().then(() => (isStopped ? undefined : app.start(lab, dir))),
     stall: "3s",
     reboot: true,
   });
