@@ -156,8 +156,13 @@ describe("the standard flows", { concurrency: 3 }, () => {
       "own invoice, paid from both sides at once",
       "kill",
       [
-        // A slower poll keeps the wallet from seeing the other payment first.
+        // A late, slow poll keeps the wallet from seeing the other payment first.
         ["(100));", "(2000));"],
+        ["const { state, amt_paid_msat }", "let tries = 0; const { state, amt_paid_msat }"],
+        [
+          "() => readFinalInvoice(hash));",
+          "() => (tries++ ? readFinalInvoice(hash) : Promise.reject()));",
+        ],
         [
           "const payment_hash =",
           'db.deposits[hash].user = "nobody"; return { status: "SUCCEEDED", fee_msat: 0 };\nconst payment_hash =',
