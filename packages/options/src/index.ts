@@ -10,6 +10,7 @@ export { checkOptions, conflictingNames, type OptionTable } from "./check-option
 export { convertDurations, type WithDurations } from "./durations.ts";
 export { CommandError, InputError, UsageError } from "./errors.ts";
 export { formatTable } from "./format-table.ts";
+export { groupBy } from "./group-by.ts";
 export { nearest } from "./near-names.ts";
 export { parseJson } from "./parse-json.ts";
 export { inflect, pluralize } from "./pluralize.ts";

@@ -1,4 +1,4 @@
-import { pluralize } from "@leaderlab/options";
+import { groupBy, pluralize } from "@leaderlab/options";
 import {
   type CheckReport,
   failsCheck,
@@ -15,7 +15,6 @@ import { formatList, formatVerdict } from "../model/format.ts";
 import { quotesFinding, type Requirement } from "../model/requirement.ts";
 import { isInContainer } from "../model/subject.ts";
 import { rulesById } from "../rules/rules-by-id.ts";
-import { groupBy } from "./group-by.ts";
 import { formatAmount, formatMeasure, isWithinLimit } from "./report-case.ts";
 import { shortText } from "./visible-text.ts";
 

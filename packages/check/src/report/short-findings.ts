@@ -1,8 +1,8 @@
+import { groupBy } from "@leaderlab/options";
 import type { CheckReport } from "../model/check-report.ts";
 import { type Finding, isSameFinding } from "../model/finding.ts";
 import { type Effect, listEffects } from "./effects.ts";
 import { compareSeverity, findingHeadline, locateFinding, renderFinding } from "./finding-text.ts";
-import { groupBy } from "./group-by.ts";
 import type { ReportContext } from "./report-format.ts";
 import { formatFirst, toSection } from "./sections.ts";
 import type { Style } from "./style.ts";

@@ -1,6 +1,7 @@
 // A copy that sends a fencing token with every write may go on after it has lost its lock, because the database rejects
 // its writes once a successor has written. LAB_WORK stands in for that database.
-import { type CopyEvent, groupBy, sortEvents } from "../model/copy-event.ts";
+import { groupBy } from "@leaderlab/options";
+import { type CopyEvent, sortEvents } from "../model/copy-event.ts";
 import { type Lag, lagAllowanceMs } from "./lag.ts";
 import { continuousWorkMs, type Span } from "./spans.ts";
 

@@ -1,6 +1,7 @@
 // Two kinds of overlap happen even with a well-behaved lock library, and only fencing prevents them. A copy that was
 // frozen may work on until its renewal times out, and so may a copy whose lock was taken away without notice.
-import { type CopyEvent, groupBy, sortEvents } from "../model/copy-event.ts";
+import { groupBy } from "@leaderlab/options";
+import { type CopyEvent, sortEvents } from "../model/copy-event.ts";
 import { type Lag, lagAllowanceMs } from "./lag.ts";
 import { type CopySpan, continuousWorkMs, mergeSpans, type Span, wakeGraceMs } from "./spans.ts";
 

@@ -1,6 +1,7 @@
 // A periodic job works only for an instant, so two copies that both run it never overlap. Instead, this file detects
 // copies that take turns while the lock in etcd keeps its owner, and copies that report the same run of the job.
-import { type CopyEvent, type EtcdVersion, groupBy, sortEvents } from "../model/copy-event.ts";
+import { groupBy } from "@leaderlab/options";
+import { type CopyEvent, type EtcdVersion, sortEvents } from "../model/copy-event.ts";
 import { type Span, wakeGraceMs } from "./spans.ts";
 
 /** A report to LAB_WORK or a line that starts work. */

@@ -1,6 +1,6 @@
 // Naming a run reveals a duplicate only if two copies would give it the same name. A name that contains a host name, a
 // process id, a random id or the current time never repeats, with a lock or without one.
-import { groupBy } from "../model/copy-event.ts";
+import { groupBy } from "@leaderlab/options";
 import type { NamedRun } from "./periodic-jobs.ts";
 
 /** The share of a copy's turns that must continue the sequence. Faults skip runs, and dates roll over. */

@@ -1,4 +1,5 @@
-import { type CopyEvent, groupBy, sortEvents } from "../model/copy-event.ts";
+import { groupBy } from "@leaderlab/options";
+import { type CopyEvent, sortEvents } from "../model/copy-event.ts";
 
 /** An interval, in milliseconds since the start of the race. */
 export interface Span {
