@@ -59,6 +59,12 @@ export const runFlows = (pattern: string, options?: ExampleOptions) =>
 /** Returns the edit that adds options to the adapter's `settings.sweep`. */
 export const sweepWith = (options: string): Edit => ["sweep: {", `sweep: { ${options},`];
 
+/** Returns the edit that sets the adapter's `settings.knownFailures`. */
+export const accept = (...entries: string[]): Edit => [
+  "knownFailures: []",
+  `knownFailures: ${JSON.stringify(entries)}`,
+];
+
 function applyEdits(text: string, edits: readonly Edit[] = []): string {
   return edits.reduce((before, [from, to]) => {
     const after = before.replace(from, () => to);

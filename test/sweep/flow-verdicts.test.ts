@@ -1,13 +1,9 @@
 // The edges of the standard flows' verdict: what a setting may excuse, and what a correct app may do.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { type Edit, runFlows, startExample, sweepWith } from "./copy-example.ts";
+import { accept, type Edit, runFlows, startExample, sweepWith } from "./copy-example.ts";
 
 const impatient = sweepWith('patience: "4s", only: "kill in-flight"');
-const accept = (...entries: string[]): Edit => [
-  "knownFailures: []",
-  `knownFailures: ${JSON.stringify(entries)}`,
-];
 
 describe("the standard flows", { concurrency: 2 }, () => {
   const badSettings: readonly [Edit, RegExp][] = [

@@ -5,7 +5,14 @@ import { join } from "node:path";
 import { describe, test } from "node:test";
 import { assertShown } from "../harness/guide-output.ts";
 import { root } from "../tidy/source-files.ts";
-import { type Edit, runExample, runFlows, startExample, sweepWith } from "./copy-example.ts";
+import {
+  accept,
+  type Edit,
+  runExample,
+  runFlows,
+  startExample,
+  sweepWith,
+} from "./copy-example.ts";
 
 const guide = readFileSync(join(root, "docs/guides/failover.md"), "utf8");
 const flowTable = /\| flow \|.*?\n\n/s.exec(guide)?.[0] ?? "";
@@ -23,10 +30,6 @@ const giveUpBy = (body: string): Edit => [
   `function giveUp() { ${body} }\nconst routes =`,
 ];
 const impatient = (only: string) => sweepWith(`patience: "4s", only: "${only}"`);
-const accept = (...entries: string[]): Edit => [
-  "knownFailures: []",
-  `knownFailures: ${JSON.stringify(entries)}`,
-];
 
 describe("the standard flows", { concurrency: 3 }, () => {
   test("are all in the guide, and can each be left out", async () => {

@@ -1,6 +1,6 @@
 import { flushResponses } from "../injection.ts";
 import { isAboutFunds } from "../traced-call.ts";
-import { describeMoment } from "./describe-moment.ts";
+import { describeMissedPayment, describeMoment } from "./describe-moment.ts";
 import { cutCalls, type FaultContext, resetConnections, waitFor } from "./fault-context.ts";
 import type { FaultKind } from "./fault-kind.ts";
 
@@ -38,8 +38,8 @@ export const crash: FaultKind<"crash"> & { hitsApp: true } = {
     await injection.resumeService();
     await app?.start();
   },
-  describe: ({ fault, wasPaidFirst }) =>
-    `Your app was killed ${describeMoment(fault.point, "lnd")}.${wasPaidFirst ? " The payment arrived before your app was back." : ""}`,
+  describe: (injection) =>
+    `Your app was killed ${describeMoment(injection.fault.point, "lnd")}.${describeMissedPayment(injection)}`,
   usualFix: {
     text: "Store each invoice and payment before you hand it out or send it. At startup, look up each pending invoice, and treat each pending payment as a broken call.",
     isSupported: ({ later }) => !later.some(isAboutFunds),

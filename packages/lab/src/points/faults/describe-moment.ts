@@ -1,8 +1,13 @@
+import type { Injection } from "../injection.ts";
 import { parsePoint } from "../point-names.ts";
 
+/** Returns the sentence to append if a customer paid while the app could not reach lnd. */
+export const describeMissedPayment = ({ wasPaidFirst }: Injection) =>
+  wasPaidFirst ? " The payment arrived before your app was back." : "";
+
 /**
- * Says when a fault began, as in "before AddInvoice took effect". `node` is the word for the node that
- * has handled the app's call.
+ * Describes when a fault began, as in "before AddInvoice took effect". `node` is how the sentence
+ * refers to lnd.
  */
 export function describeMoment(point: string, node = "it"): string {
   const { kind, method, state } = parsePoint(point);

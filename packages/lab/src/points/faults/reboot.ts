@@ -2,7 +2,7 @@ import { checkRpcAllowed, createStateHub, type StateHub } from "@leaderlab/lnd-s
 import { flushResponses } from "../injection.ts";
 import { spends } from "../point-names.ts";
 import { isAboutFunds, isSubscription } from "../traced-call.ts";
-import { describeMoment } from "./describe-moment.ts";
+import { describeMissedPayment, describeMoment } from "./describe-moment.ts";
 import { type FaultContext, resetConnections, waitFor } from "./fault-context.ts";
 import type { FaultKind } from "./fault-kind.ts";
 
@@ -21,8 +21,8 @@ export const reboot: FaultKind<"reboot"> = {
   name: "reboot",
   optional: "the errors of a restarting lnd",
   run: imitateRestart,
-  describe: ({ fault, leader, wasPaidFirst }) =>
-    `${leader.name} began to answer as a restarting lnd does ${describeMoment(fault.point)}.${wasPaidFirst ? " The payment arrived before your app was back." : ""}`,
+  describe: (injection) =>
+    `${injection.leader.name} began to answer as a restarting lnd does ${describeMoment(injection.fault.point)}.${describeMissedPayment(injection)}`,
   usualFix: {
     text: "A lookup that fails says nothing about the payment or invoice. Keep it pending, and ask again.",
     isSupported({ later }) {
