@@ -4,7 +4,7 @@ import { readManifest } from "./recordings.ts";
 export interface ClusterChanges {
   readonly image?: string;
   readonly shareProcessNamespace?: boolean;
-  /** Default: the container has none. */
+  /** By default, the container has no readiness probe. */
   readonly readinessProbe?: object;
   readonly livenessProbe?: object;
   readonly hasSidecar?: boolean;

@@ -7,7 +7,7 @@ export interface FaultContext {
   readonly network: PaymentNetwork;
   readonly call: HeldCall;
   restartWallet(): Promise<void>;
-  /** Waits until the invoice has expired, if this withdrawal's invoice is meant to. */
+  /** Waits for the invoice to expire. Resolves at once unless the withdrawal tests an expiry. */
   awaitExpiry(): Promise<void>;
   /** Waits until the wallet has booked an outcome, and then lets further payments succeed. */
   awaitBooking(): Promise<unknown>;

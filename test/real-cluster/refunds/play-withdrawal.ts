@@ -21,7 +21,7 @@ export async function awaitBooking(wallet: WalletProcess): Promise<Booking> {
   return wallet.booking;
 }
 
-/** Lets a new wallet make one withdrawal, whose first payment call meets the fault. */
+/** Starts a wallet, makes one withdrawal, and injects the fault into its first payment call. */
 export async function playWithdrawal(
   network: PaymentNetwork,
   wallet: WalletProcess,

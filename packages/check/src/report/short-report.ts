@@ -148,7 +148,7 @@ function renderNotices(
   ]);
 }
 
-/** Of a file that was parsed and then skipped, only what may be a probe is worth a line. */
+/** Returns a report's notices. For a skipped file, it keeps only those about possible probes. */
 function listNotices(report: CheckReport): readonly Notice[] {
   const { notices, evidence, isUnrelated } = report;
   if (isUnrelated === true) return [];

@@ -36,7 +36,7 @@ export class Injection<Fault extends FaultSettings = FaultSettings> {
   unreportedHash: string | undefined;
   /** False if the lab saw no sign that the fault took effect. */
   isConfirmed = true;
-  /** A sentence for the report, if the app has met only a part of the fault. */
+  /** A note for the report, if the fault affected the app only in part. */
   caveat: string | undefined;
   /** The states that the leader shows to the app in place of its own. */
   shownStates: StateHub | undefined;
@@ -78,7 +78,7 @@ export class Injection<Fault extends FaultSettings = FaultSettings> {
     return this.phase === "pending" ? undefined : (this.onRequest?.(call) ?? this.#delay);
   }
 
-  /** Returns the hook of a call that needs no macaroon. It has no points, but meets the same node. */
+  /** Applies the fault to a call that needs no macaroon, such as GetState. Such a call has no points. */
   hookStateCall({ method }: Call, node: ClusterNode): CallHook | undefined {
     if (node !== this.leader || this.phase !== "active") return undefined;
     return {

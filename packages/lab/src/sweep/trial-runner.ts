@@ -27,7 +27,7 @@ export interface Trial {
   isLate: boolean;
   /** Whether the lab saw the fault take effect. */
   readonly isConfirmed: boolean;
-  /** A sentence for the report, if the app has met only a part of the fault. */
+  /** A note for the report, if the fault affected the app only in part. */
   readonly caveat: string | undefined;
   /** What went wrong. If this fault's point was not reached, the previous fault is blamed. */
   failure?: Failure;

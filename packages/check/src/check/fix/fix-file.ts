@@ -215,11 +215,11 @@ function listCandidates(
   rewrite: Rewrite | undefined,
 ): readonly Candidate[] {
   const own = findings.filter((item) => item.subject === subject);
-  // A hang is limited in a later round, once the call that it is in has its final form.
+  // Add time limits in a later round, after the other fixes have rewritten the call.
   const others = own.filter(({ rule }) => rule !== "PROBE017");
   const findingEdits = (others.length > 0 ? others : own).flatMap(({ edits }) => edits ?? []);
   const findingFixes = findingEdits.length === 0 ? [] : [findingEdits];
-  // A probe that only hangs keeps the states that its author chose.
+  // If a probe only lacks a time limit, do not rewrite its condition.
   const rewrites = others.length > 0 ? (rewrite?.candidates ?? []) : [];
   return rewrite?.isPreferred === true
     ? [...rewrites, ...findingFixes]

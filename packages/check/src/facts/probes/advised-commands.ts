@@ -18,7 +18,7 @@ export interface AdvisedCommands {
   readonly ready: string;
   /** Passes whenever lnd responds. */
   readonly responds: string;
-  /** Appends to an advice what its container needs, so that the command in it leaves no zombies. */
+  /** Appends the container setting, if any, without which the advised command would leave zombies. */
   withPrerequisite(advice: string): string;
 }
 

@@ -24,7 +24,7 @@ export interface IgnoredStatus {
 
 const maxCandidates = 3;
 
-/** Finds the words without which a probe that passes while lnd is down would fail, by running it without them. */
+/** Finds the part of a script, such as `|| true`, that makes it pass while lnd is down. It reruns the script without each candidate. */
 export async function findIgnoredStatus(
   parsed: ParsedProbe,
   evaluation: ScriptEvaluation,

@@ -81,8 +81,8 @@ function listUnreadSources({ effective, launch, isFile }: DeclaredNode): readonl
 }
 
 /**
- * Returns a notice for each node of which the files do not show whether it is part of a cluster,
- * unless another notice already names what was not read. A lone node without options is not one.
+ * Returns a notice for each node that may be part of a cluster, unless another notice already names
+ * what was not read. A single node without any options is assumed to be standalone.
  */
 function listDoubtfulElections(
   nodes: readonly DeclaredNode[],

@@ -10,7 +10,7 @@ export type NetworkAction = Exclude<ProbeAction, { kind: "exec" }>;
 export interface NetworkOutcome {
   readonly isSuccess: boolean;
   readonly detail: string;
-  /** Whether nothing answered, so that the attempt lasts until its timeout. */
+  /** Whether the request got no complete response before the probe's timeout. */
   readonly hasTimedOut?: boolean;
 }
 

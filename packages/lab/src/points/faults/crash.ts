@@ -4,9 +4,9 @@ import { describeMissedPayment, describeMoment } from "./describe-moment.ts";
 import { cutCalls, type FaultContext, resetConnections, waitFor } from "./fault-context.ts";
 import type { FaultKind } from "./fault-kind.ts";
 
-/** A dead process's connections close at once. One that closes later may have met the app's own timeout. */
+/** A killed process closes its connections at once. A later close may come from the app's own timeout. */
 const promptCloseMs = 250;
-/** How long the app's connections may stay open at all. */
+/** How long a call may stay open before the app counts as still running. */
 const closeTimeoutMs = 5000;
 
 /** The app was still running after it was meant to be dead. */
@@ -46,7 +46,7 @@ export const crash: FaultKind<"crash"> & { hitsApp: true } = {
   },
 };
 
-/** Returns whether the app's open calls have ended as a dead process's do. Throws if it is alive. */
+/** Returns true if the app had open calls, and they all closed at once. Throws if it is still running. */
 async function confirmExit(context: FaultContext): Promise<boolean> {
   const { injection, calls } = context;
   const findOpenCall = () => calls.find((call) => !call.isAborted && call.trace.end === undefined);

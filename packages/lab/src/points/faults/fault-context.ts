@@ -3,7 +3,7 @@ import type { LabLifecycle } from "../../nodes/lab-lifecycle.ts";
 import type { AppCall, Cut } from "../app-call.ts";
 import { flushResponses, type Injection } from "../injection.ts";
 
-/** What a fault works with. */
+/** The state and dependencies that a fault's `run` receives. */
 export interface FaultContext {
   readonly injection: Injection;
   readonly lifecycle: LabLifecycle;
