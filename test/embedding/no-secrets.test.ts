@@ -258,6 +258,40 @@ for (const [start, names, required] of library) {
   });
 }
 
+test("a lab's methods put no password from their arguments into an error", async () => {
+  const calls: readonly ((text: string) => Promise<unknown>)[] = [
+    async (text) => lab.failAt(text),
+    async (text) => lab.node(text),
+    async (text) => lab.openChannel(text),
+    async (text) => lab.closeChannel(text),
+    async (text) => lab.removePeer(text),
+    async (text) => lab.pay(text),
+    async (text) => lab.mine([text] as never),
+  ];
+  const leaks: string[] = [];
+  for (const call of calls) {
+    for (const text of plant()) {
+      const error = await call(text).catch((thrown: unknown) => thrown);
+      assert.ok(error instanceof Error, `${call} ${text}`);
+      leaks.push(...findLeak(`${call} ${text}`, inspect(error)));
+    }
+  }
+  assert.deepEqual(leaks, []);
+});
+
+test("a command's error quotes an argument that has no secret", async () => {
+  for (const [name, text] of [
+    ["fail-at", "after:SendCoins"],
+    ["close-channel", `${"ab".repeat(32)}:7`],
+    ["timing", "lnd@1/lnd.conf"],
+  ] as const) {
+    const env = { LEADERLAB_API: lab.apiUrl };
+    const terminal = createFakeTerminal({ clock: createRealClock(), env });
+    await runCommand([name, text], terminal);
+    assert.ok(terminal.seen.includes(text), terminal.seen);
+  }
+});
+
 test("the readers of files put no password into an error or a report", async () => {
   turn = 0;
   // Go escapes this value when it quotes it.

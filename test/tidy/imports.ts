@@ -175,7 +175,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
     "proto",
     "race",
   ],
-  options: ["clock"],
+  options: ["clock", "secrets"],
   files: ["clock"],
 };
 

@@ -1,6 +1,5 @@
-import { existsSync } from "node:fs";
 import { visibleText } from "@leaderlab/check/visible-text";
-import { hideArguments } from "@leaderlab/options";
+import { maskMessage } from "@leaderlab/options";
 import { CommandError, SaveError, UsageError } from "./command-line/usage-error.ts";
 import { getStderrColumns } from "./terminal/stderr-columns.ts";
 import type { ExitStatus, Terminal } from "./terminal/terminal.ts";
@@ -32,12 +31,8 @@ export function reportError(
 ): ExitStatus {
   const known = error instanceof CommandError ? error : undefined;
   const exitCode = known?.exitCode ?? failureCode;
-  // The name of a file that exists is no password, whatever its shape.
-  const unknownArgs = args.map((arg) => (existsSync(arg.replace(/^--[\w-]+=/, "")) ? "" : arg));
-  const message = hideArguments(
-    known?.message ?? describeUnexpected(error, terminal.env),
-    unknownArgs,
-  );
+  // The terminal masks too, but would miss a password that is wrapped onto two lines.
+  const message = maskMessage(known?.message ?? describeUnexpected(error, terminal.env), args);
   if (isJson && !(error instanceof SaveError)) {
     const json = { kind: "error", error: message, ...known?.details, exitCode };
     terminal.out(`${JSON.stringify(json)}\n`);

@@ -80,6 +80,6 @@ async function rejectUnknownCommand(name: string | undefined, terminal: Terminal
   if (name === undefined) throw new InputError("a command is required");
   const advice = hint && `${hint} \`leaderlab help --all\` lists all commands`;
   throw new InputError(
-    `unknown ${name.startsWith("-") ? "flag" : "command"} ${quoteInput(name, "in the first argument")}${advice}`,
+    `unknown ${name.startsWith("-") ? "flag" : "command"} ${quoteInput(name)}${advice}`,
   );
 }

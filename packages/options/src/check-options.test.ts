@@ -93,7 +93,7 @@ test("an error says what to pass, and does not repeat text that may be a secret"
     [
       { clock, db: "postgres://me:secret@db" },
       TypeError,
-      "db must be an object, not the given text.",
+      'db must be an object, not "postgres://me:***@db".',
     ],
     [null, TypeError, "options must be an object, not null."],
   ] as const;

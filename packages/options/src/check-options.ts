@@ -1,5 +1,5 @@
 import { nearest } from "./near-names.ts";
-import { isHarmless } from "./quote-input.ts";
+import { formatInput } from "./quote-input.ts";
 import { invalidType, type Rule, wrongType } from "./rule.ts";
 
 /**
@@ -150,9 +150,7 @@ function report(
     const problem = `there is no option ${path}${name}; did you mean ${path}${preferred(meant)}?`;
     throw invalidType(`${functionName}: ${problem}`);
   }
-  const names = unknown
-    .map((name) => `${path}${isHarmless(name) ? name : "<malformed name>"}`)
-    .join(", ");
+  const names = unknown.map((name) => `${path}${formatInput(name)}`).join(", ");
   // `process` does not exist in browsers.
   globalThis.process?.emitWarning?.(`${functionName} has no option ${names}: it has no effect`);
 }

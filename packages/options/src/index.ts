@@ -15,7 +15,7 @@ export { nearest } from "./near-names.ts";
 export { parseJson } from "./parse-json.ts";
 export { inflect, pluralize } from "./pluralize.ts";
 export { quoteForShell, singleQuote } from "./quote-for-shell.ts";
-export { hideArguments, isHarmless, quoteInput } from "./quote-input.ts";
+export { formatInput, hasSecret, maskMessage, quoteInput, quoteValue } from "./quote-input.ts";
 export { invalidType, outOfRange, type Rule, wrongType } from "./rule.ts";
 export * as is from "./rules.ts";
 export { visibleLines, visibleText } from "./visible-text.ts";

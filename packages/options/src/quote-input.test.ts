@@ -1,29 +1,34 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hideArguments, quoteInput } from "./quote-input.ts";
+import { maskMessage, quoteInput } from "./quote-input.ts";
+import { wrongType } from "./rule.ts";
 
-test("a typo in a name, a number, an address, a link, a point or a path is quoted", () => {
-  const addresses = ["db:99999", "[::1]:80", "htp://127.0.0.1:5170/"];
-  const others = ["lnd-9:etcd", "lost:AddInvoic#2", "./my files/lnd.conf"];
-  for (const text of ["", "--nodse", "lnd-9", "30x", "1,2", ...addresses, ...others]) {
+test("input without a secret is quoted, whatever its shape", () => {
+  const addresses = ["db:99999", "[::1]:80", "lnd-1=127.0.0.1:x", `${"02".repeat(33)}@bob:9735`];
+  const others = ["after:SendCoins", `${"ab".repeat(32)}:x`, "lnd@1/lnd.conf", "lnd:bob=1e6"];
+  for (const text of ["", "--nodse", "2 ", "1m 30s", "two words", ...addresses, ...others]) {
     assert.equal(quoteInput(text), `"${text}"`);
   }
 });
 
-test("a stray space is shown, around a word or within a duration", () => {
-  for (const text of ["2 ", " lnd-1", "1m 30s", "30 s", "1, 2"]) {
-    assert.equal(quoteInput(text), `"${text}"`);
-  }
+test("only the secret of a login, a setting or a macaroon is masked", () => {
+  assert.equal(quoteInput("postgres://lnd:a b@c@db/lnd"), '"postgres://lnd:***@db/lnd"');
+  assert.equal(quoteInput("--bitcoind.rpcpass=a b"), '"--bitcoind.rpcpass=***"');
+  assert.equal(quoteInput("0201036c6e6402f801"), '"***"');
 });
 
-test("a login, a setting with its value, and encoded bytes are not quoted", () => {
-  for (const text of ["me:pw", "me:1@db", "a=b", "a b", "a\tb", "a: b", "0201036c".repeat(8)]) {
-    assert.equal(quoteInput(text), "the given text");
-  }
+test("long input is cut after it is masked, and stays on one line", () => {
+  assert.equal(quoteInput("x".repeat(1e6)), `"${"x".repeat(120)}…"`);
+  assert.equal(quoteInput(`http://me:${"x".repeat(2000)}@db`), '"http://me:***@db"');
+  assert.equal(quoteInput("a\nb\x1b"), String.raw`"a\nb\x1b"`);
 });
 
-test("another program's message names an argument by its number, but keeps its own example", () => {
-  const args = ["--nodes=30x", "--login=me:pw"];
-  assert.equal(hideArguments("bad 30x and me:pw", args), "bad 30x and <argument 2>");
-  assert.equal(hideArguments("a login such as me:pw", args), "a login such as me:pw");
+test("another program's message keeps the arguments that it repeats, without their secrets", () => {
+  const args = ["--at=after:SendCoins", "--db=me:pw@db"];
+  assert.equal(maskMessage("after:SendCoins, me:pw@db", args), "after:SendCoins, me:***@db");
+});
+
+test("an option that takes a secret does not quote its value", () => {
+  const { message } = wrongType("start: auth", "an object", "root:hunter2");
+  assert.equal(message, "start: auth must be an object, not the given text.");
 });

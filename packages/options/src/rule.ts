@@ -1,3 +1,4 @@
+import { isSecretName } from "@leaderlab/secrets";
 import { quoteInput } from "./quote-input.ts";
 
 /**
@@ -35,7 +36,8 @@ export function outOfRange(name: string, expected: string, value: unknown): Rang
 
 function explain(name: string, expected: string, value: unknown): string {
   if (value === undefined) return `${name} is missing. Pass ${expected}.`;
-  return `${name} must be ${expected}, not ${describe(value)}.`;
+  const isSecret = typeof value === "string" && isSecretName(name);
+  return `${name} must be ${expected}, not ${isSecret ? "the given text" : describe(value)}.`;
 }
 
 function describe(value: unknown): string {

@@ -56,19 +56,29 @@ export function createCommandMasker(argv: readonly string[]): (text: string) => 
   };
 }
 
+/** Masks the secrets in one argument, or in the value of one option. */
+export function maskArgument(text: string): string {
+  return replaceRanges(text, findInArgument(text), () => secretPlaceholder);
+}
+
 function listSecrets(word: string, previousWord = ""): readonly Secret[] {
   if (secretFlag.test(previousWord) && /^[^-]/.test(word) && !pathPattern.test(word)) {
     return [{ value: word, context: "" }];
   }
-  const ranges = [
+  // A message may repeat a flag's value without the flag.
+  const valueStart = word.startsWith("-") ? word.indexOf("=") + 1 : 0;
+  return findInArgument(word).map(([start, end]) => ({
+    value: word.slice(start, end),
+    context: word.slice(Math.max(start > valueStart ? valueStart : 0, start - contextLength), start),
+  }));
+}
+
+function findInArgument(word: string): readonly Range[] {
+  return [
     ...findSecrets(word, "careful"),
     ...findSecrets(word, "greedy").filter((range) => !pathPattern.test(word.slice(...range))),
     ...wholeArgumentPatterns.flatMap((pattern) => pattern.exec(word)?.indices?.slice(1) ?? []),
   ].filter((range) => range !== undefined);
-  return ranges.map(([start, end]) => ({
-    value: word.slice(start, end),
-    context: word.slice(Math.max(0, start - contextLength), start),
-  }));
 }
 
 /** Lists the words of an argument that has no secret, or those of a DSN's database name. */

@@ -5,7 +5,7 @@
  * maskSecrets("postgres://lnd:hunter2@db/lnd"); // "postgres://lnd:***@db/lnd"
  * @module
  */
-export { createCommandMasker } from "./command-masker.ts";
+export { createCommandMasker, maskArgument } from "./command-masker.ts";
 export { maskValue } from "./mask-value.ts";
 export { type Range, replaceRanges } from "./ranges.ts";
 export { type MaskOptions, maskSecrets, SecretMasker, secretPlaceholder } from "./secret-masker.ts";

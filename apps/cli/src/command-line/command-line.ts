@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { isHarmless } from "@leaderlab/options";
+import { formatInput } from "@leaderlab/options";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { type Flag, type Flags, type FlagValues, listVisibleFlags } from "./flag.ts";
 import { type CommandHelp, formatHelp, formatShortUsage } from "./format-help.ts";
@@ -101,9 +101,11 @@ function rejectMistypedFlag(
     if (suggestion === undefined && positionals.includes(name.toUpperCase())) {
       throw new UsageError(`${name.toUpperCase()} is an argument; leave out ${dashes}${name}`);
     }
-    if (suggestion === undefined || !isHarmless(name)) continue;
+    if (suggestion === undefined) continue;
     const advice = `\`leaderlab ${command} --help\` lists all flags`;
-    throw new InputError(`unknown flag ${dashes}${name}; did you mean --${suggestion}? ${advice}`);
+    throw new InputError(
+      `unknown flag ${formatInput(dashes + name)}; did you mean --${suggestion}? ${advice}`,
+    );
   }
 }
 
@@ -149,8 +151,7 @@ function parse(flags: Flags, argv: readonly string[], allowPositionals: boolean)
         throw new UsageError(`${position} is unexpected: this command takes only flags`);
       }
       if (token.kind === "option" && !Object.hasOwn(options, token.name)) {
-        const name = isHarmless(token.rawName) ? `'${token.rawName}'` : `in ${position}`;
-        throw new UsageError(`Unknown option ${name}`);
+        throw new UsageError(`Unknown option '${formatInput(token.rawName)}'`);
       }
     }
     throw error;

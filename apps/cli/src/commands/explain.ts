@@ -59,5 +59,5 @@ function findRule(text: string): (typeof ruleIds)[number] {
     similar.length > 0
       ? `did you mean ${similar.join(", ")}?`
       : `available rules:\n${ruleIds.join(" ")}`;
-  throw new InputError(`unknown rule ${quoteInput(text, "in the argument")}; ${hint}`);
+  throw new InputError(`unknown rule ${quoteInput(text)}; ${hint}`);
 }

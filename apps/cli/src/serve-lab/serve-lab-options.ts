@@ -128,9 +128,7 @@ function parseNode(text: string, index: number): RequestedNode {
 export function parseState(text: string): HeldState {
   const found = heldStates.find((state) => state.toLowerCase() === text.trim().toLowerCase());
   if (found !== undefined) return found;
-  throw new UsageError(
-    `unknown state ${quoteInput(text, "in the list")}; states: ${heldStates.join(", ")}`,
-  );
+  throw new UsageError(`unknown state ${quoteInput(text)}; states: ${heldStates.join(", ")}`);
 }
 
 function validateNodes(nodes: readonly RequestedNode[]): void {

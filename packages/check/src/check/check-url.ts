@@ -1,4 +1,4 @@
-import { is, isHarmless, quoteInput } from "@leaderlab/options";
+import { formatInput, is, quoteInput } from "@leaderlab/options";
 import { getUrlPort } from "../harness/url-port.ts";
 import type { CheckReport } from "../model/check-report.ts";
 import type { ProbeRole } from "../model/deployment/probe.ts";
@@ -32,7 +32,7 @@ export async function checkUrl(text: string, options: CheckOptions = {}): Promis
   const { contract = "serving", role = "readiness", timeoutMs } = settings;
   const url = parseUrl(text);
   if (typeof url === "string")
-    return { target: isHarmless(text) ? text : "--url", contract, ...emptyResult, problems: [url] };
+    return { target: formatInput(text), contract, ...emptyResult, problems: [url] };
   // The parser escapes a password's spaces, which would otherwise hide it from the redactor.
   const target = redactText(url.password === "" ? text : url.href);
   if (url.pathname === "/" && url.search === "") {

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { hideArguments } from "@leaderlab/options";
+import { maskMessage } from "@leaderlab/options";
 import { FlagError } from "../common/flag-error.ts";
 import { silentLog } from "../common/log.ts";
 import type { EtcdOptions } from "../server/etcd-options.ts";
@@ -79,6 +79,6 @@ function parseFlags(argv: readonly string[]): { names: ReadonlySet<string>; valu
     return { names, values: { ...serverOptions(config), name: config.name } };
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
-    throw new RangeError(`startEtcd: ${hideArguments(error.message, argv)}`);
+    throw new RangeError(`startEtcd: ${maskMessage(error.message, argv)}`);
   }
 }

@@ -5,6 +5,7 @@ import {
   type NamedNode,
   type NetworkStatus,
 } from "@leaderlab/lnd-sim";
+import { formatInput } from "@leaderlab/options";
 import { notFound } from "../messages/refusals.ts";
 import type { LabNodes } from "./lab-nodes.ts";
 
@@ -33,7 +34,7 @@ export function describeLabNetwork(lab: LabNodes, name: string | undefined): Net
   const chosen = isFirst ? nodes[0] : nodes.find((node) => node.name === name);
   if (chosen === undefined && name !== undefined) {
     const known = nodes.map((node) => node.name).join(", ") || "etcd";
-    throw notFound(`there is no node ${name.slice(0, 80)}, only ${known}`);
+    throw notFound(`there is no node ${formatInput(name)}, only ${known}`);
   }
   const { lightning, clock } = deps;
   const nowUnixMs = clock.unixNow();

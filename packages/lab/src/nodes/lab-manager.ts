@@ -1,4 +1,5 @@
 import type { Channel, Ledger } from "@leaderlab/ledger";
+import { formatInput } from "@leaderlab/options";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import { LabFolderError } from "../folder/lab-paths.ts";
 import { OptionError } from "../messages/lab-error.ts";
@@ -145,7 +146,7 @@ export class LabManager {
     const close = async () => {
       const channel = findChannel();
       if (channel === undefined) {
-        const message = `there is no channel ${point.slice(0, 80)}; \`leaderlab status\` lists them`;
+        const message = `there is no channel ${formatInput(point)}; \`leaderlab status\` lists them`;
         throw notFound(message);
       }
       if (!isLive(channel)) throw conflict(`the channel ${point} is already ${channel.status}`);
@@ -210,7 +211,7 @@ export class LabManager {
     const node = all.find((each) => each.name === ownName);
     if (node !== undefined) return node;
     const names = all.map((each) => each.name).join(", ");
-    throw notFound(`there is no node ${name.slice(0, 80)}, only ${names}`);
+    throw notFound(`there is no node ${formatInput(name)}, only ${names}`);
   }
 
   async #change<T>(

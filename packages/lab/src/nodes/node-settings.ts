@@ -34,16 +34,13 @@ export function applyChanges(settings: NodeSettings, changes: NodeChanges): Node
     throw invalid(`an alias has at most ${maxAliasBytes} bytes, and no control characters`);
   }
   if (version !== "" && parseLndRelease(version) === undefined) {
-    throw invalid(
-      `there is no lnd version ${quoteInput(version, "like the given one")}. Use ${versionChoices}.`,
-    );
+    throw invalid(`there is no lnd version ${quoteInput(version)}. Use ${versionChoices}.`);
   }
   if (flags.length > maxFlags) throw invalid(`a node takes at most ${maxFlags} flags`);
   // lnd ignores a word that is not a flag, and everything after `--`.
   const ignored = flags.find((flag) => !/^--?[^-]/.test(flag));
   if (ignored !== undefined) {
-    const position = `flag ${flags.indexOf(ignored) + 1}`;
-    throw invalid(`${quoteInput(ignored, position)} is not an lnd flag. Leave it out.`);
+    throw invalid(`${quoteInput(ignored)} is not an lnd flag. Leave it out.`);
   }
   // Overrides can keep a node from starting, and a stored lab would then never open again.
   const refused = flags.find((flag) => isSetByLab(flag) || /^--sim\.(?!lag\b)/.test(flag));

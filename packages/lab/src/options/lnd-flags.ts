@@ -1,5 +1,5 @@
 import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-sim";
-import { hideArguments } from "@leaderlab/options";
+import { maskMessage } from "@leaderlab/options";
 import { OptionError } from "../messages/lab-error.ts";
 import type { LabSettings } from "./lab-settings.ts";
 
@@ -33,7 +33,7 @@ export function checkLndFlags({ lndFlags, dir, network }: LabSettings, folder: s
   const parsed = parseFlags(lndFlags, folder);
   if (parsed.outcome === "config") return parsed.config;
   throw new OptionError(
-    `lnd rejects its flags: ${hideArguments(parsed.stderr.at(-1) ?? "it exits at once with them", lndFlags)}`,
+    `lnd rejects its flags: ${maskMessage(parsed.stderr.at(-1) ?? "it exits at once with them", lndFlags)}`,
   );
 }
 

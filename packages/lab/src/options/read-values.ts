@@ -17,7 +17,7 @@ export function readPeers(names: readonly string[]): readonly string[] {
   if (invalid !== undefined) {
     throw new OptionError(
       (spell) =>
-        `${spell("peers")} takes names made of a-z, 0-9, _ and -, starting with a letter: ${quoteInput(invalid, "one of them is not")}. Choose another name; it need not match a container's.`,
+        `${spell("peers")} takes names made of a-z, 0-9, _ and -, starting with a letter: ${quoteInput(invalid)}. Choose another name; it need not match a container's.`,
     );
   }
   if (names.length > maxPeers)
@@ -25,12 +25,12 @@ export function readPeers(names: readonly string[]): readonly string[] {
   return names;
 }
 
-export function readChannel(text: string | ChannelOrder, index: number): ChannelOrder {
+export function readChannel(text: string | ChannelOrder): ChannelOrder {
   const order = typeof text === "string" ? parseChannelOrder(text) : text;
   if (order !== undefined) return order;
   throw new OptionError(
     (spell) =>
-      `${spell("channels")} takes FROM:TO=SATOSHIS, such as lnd:bob=1000000, not ${quoteInput(String(text), `the text given for channel ${index + 1}`)}`,
+      `${spell("channels")} takes FROM:TO=SATOSHIS, such as lnd:bob=1000000, not ${quoteInput(String(text))}`,
   );
 }
 

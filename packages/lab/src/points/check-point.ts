@@ -1,9 +1,9 @@
 import { getRequiredPermissions, listSimulatedMethods, stateReaders } from "@leaderlab/lnd-sim";
-import { nearest } from "@leaderlab/options";
+import { nearest, quoteInput } from "@leaderlab/options";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { invalid } from "../messages/refusals.ts";
 import { type FaultKind, findRestriction } from "./faults/fault-kind.ts";
-import { isErrorCode, isWrite, type Point, parsePoint, quotePoint } from "./point-names.ts";
+import { isErrorCode, isWrite, type Point, parsePoint } from "./point-names.ts";
 import { maxPoints } from "./point-recording.ts";
 
 /** What decides which points a lab has. */
@@ -20,7 +20,7 @@ export function checkPoint(name: string, kind: FaultKind | undefined, lab: LabTr
   const problem =
     findProblem(point, lab) ??
     (restriction && `The fault ${kind.name} exists only ${restriction}.`);
-  if (problem) throw invalid(`${quotePoint(name)} can never be reached. ${problem}`);
+  if (problem) throw invalid(`${quoteInput(name)} can never be reached. ${problem}`);
 }
 
 function findProblem(point: Point, { versions, hasChannels }: LabTraits): string | undefined {

@@ -2,7 +2,9 @@
  * A point is a moment in an app's traffic at which a fault can be injected. Its name says what
  * happens there, so it does not depend on how often the app polls, or on the order of unrelated calls.
  */
+
 import { getRequiredPermissions } from "@leaderlab/lnd-sim";
+import { quoteInput } from "@leaderlab/options";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { statusCodes } from "@leaderlab/rpc";
 import { invalid } from "../messages/refusals.ts";
@@ -24,16 +26,13 @@ export function parsePoint(name: string): Point {
   const match = pattern.exec(name);
   if (match === null) {
     throw invalid(
-      `${quotePoint(name)} is not a point. Use unpaid, in-flight, before:METHOD, lost:METHOD or lost:METHOD:STATE, and append #2 for the second one.`,
+      `${quoteInput(name)} is not a point. Use unpaid, in-flight, before:METHOD, lost:METHOD or lost:METHOD:STATE, and append #2 for the second one.`,
     );
   }
   const parts = match.slice(1, -1).filter(Boolean);
   const [kind, method, state] = parts as [Point["kind"], string?, string?];
   return { kind, method, state, number: Number(match.at(-1) ?? 1) };
 }
-
-/** Quotes a user's point for an error message. */
-export const quotePoint = (name: string) => JSON.stringify(name.slice(0, 80));
 
 /** Whether the state in a point's name is a gRPC error code. */
 export const isErrorCode = (state: string | undefined) =>

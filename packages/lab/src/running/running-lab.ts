@@ -8,7 +8,14 @@ import {
   type NetworkStatus,
   parseChannelOrder,
 } from "@leaderlab/lnd-sim";
-import { checkOptions, invalidType, is, type OptionTable } from "@leaderlab/options";
+import {
+  checkOptions,
+  formatInput,
+  invalidType,
+  is,
+  type OptionTable,
+  quoteInput,
+} from "@leaderlab/options";
 import { toEnvironment } from "../folder/env-file.ts";
 import type { BitcoindInfo, LabInfo } from "../folder/lab-info.ts";
 import { notFound } from "../messages/refusals.ts";
@@ -148,7 +155,7 @@ export class RunningLab implements LaunchedLab {
       cluster.etcdEndpoints.length === 0 ? [] : [{ name: "etcd" }, ...cluster.etcd.members];
     const names = [...cluster.nodes, ...nodes.peers, ...servers].map((each) => each.name);
     if (!names.includes(name)) {
-      throw notFound(`there is no node ${name.slice(0, 80)}, only ${names.join(", ")}`);
+      throw notFound(`there is no node ${formatInput(name)}, only ${names.join(", ")}`);
     }
     return createLabProcess(name, (action) => controlProcess(this.lifecycle, name, action));
   }
@@ -215,7 +222,7 @@ export class RunningLab implements LaunchedLab {
     channelRule(channel, name);
     const order = typeof channel === "string" ? parseChannelOrder(channel) : channel;
     if (order === undefined) {
-      const given = JSON.stringify(String(channel).slice(0, 80));
+      const given = quoteInput(String(channel));
       throw invalidType(
         `${name} must be FROM:TO=SATOSHIS, such as "lnd:bob=1000000", not ${given}.`,
       );

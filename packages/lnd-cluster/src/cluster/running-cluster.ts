@@ -1,6 +1,6 @@
 import type { Clock, Duration } from "@leaderlab/clock";
 import { type Counterparty, clusterName, type LightningNetwork } from "@leaderlab/lnd-sim";
-import { is, type WithDurations, wrongType } from "@leaderlab/options";
+import { formatInput, is, type WithDurations, wrongType } from "@leaderlab/options";
 import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import { createFaultBoard, type FaultBoard } from "../faults/fault-board.ts";
 import { FaultError } from "../faults/fault-kind.ts";
@@ -296,7 +296,7 @@ export class RunningCluster implements Cluster {
         `no node leads now; wait for the next leader, or name one of ${names}`,
       );
     }
-    const error = new NodeStateError(`unknown node ${name}; the nodes are ${names}`);
+    const error = new NodeStateError(`unknown node ${formatInput(name)}; the nodes are ${names}`);
     throw Object.assign(error, { code: "LAB_NOT_FOUND" });
   }
 

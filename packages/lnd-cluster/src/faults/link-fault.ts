@@ -56,8 +56,7 @@ export function defineLinkFault<const Kind extends string, Fields extends z.ZodR
     start(input, targets) {
       const spec = asLinkSpec(input);
       const link = parseLinkName(spec.link);
-      if (link === undefined)
-        throw new FaultError(`link ${quoteInput(spec.link, "value")} is not FROM:TO`);
+      if (link === undefined) throw new FaultError(`link ${quoteInput(spec.link)} is not FROM:TO`);
       const { direction = "both" } = spec;
       return targets.addToxic({ link, direction, toxic: definition.toxic(spec) });
     },

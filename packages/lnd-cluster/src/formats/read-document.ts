@@ -1,4 +1,4 @@
-import { isHarmless, nearest } from "@leaderlab/options";
+import { formatInput, nearest } from "@leaderlab/options";
 import { type CST, type Document, isMap, isNode, LineCounter, Parser, parseDocument } from "yaml";
 import * as z from "zod";
 
@@ -156,7 +156,7 @@ function formatIssue(issue: Issue, schema: z.ZodType, document: Document): strin
     if (suggestion !== undefined) return `${key} (did you mean ${suggestion}?)`;
     // A key without a value may be the end of a password that has a comma.
     const hasValue = document.getIn([...issue.path, key]) !== undefined;
-    return hasValue && isHarmless(key) ? key : "with a malformed name or no value";
+    return hasValue ? formatInput(key) : "without a value";
   });
   return `unknown field ${fields.join(", ")}`;
 }

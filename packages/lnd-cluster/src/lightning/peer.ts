@@ -15,7 +15,7 @@ import {
   startLndNodeUntil,
   type WalletState,
 } from "@leaderlab/lnd-sim";
-import { checkOptions, hideArguments, type OptionTable } from "@leaderlab/options";
+import { checkOptions, maskMessage, type OptionTable } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { joinHostPort, toConnectAddress } from "../runtimes/listen-address.ts";
@@ -161,7 +161,7 @@ function configure(options: PeerOptions, rpcAddress: string, restAddress: string
 function readFlags(flags: readonly string[]): LndConfig {
   const result = parseLndConfig(flags);
   if (result.outcome === "config") return result.config;
-  throw new Error(hideArguments(result.stderr.at(-1) ?? "the peer's flags were refused", flags));
+  throw new Error(maskMessage(result.stderr.at(-1) ?? "the peer's flags were refused", flags));
 }
 
 /** The options of `startPeer`. */

@@ -4,6 +4,7 @@ import {
   clusterName,
   type LabNetwork,
 } from "@leaderlab/lnd-sim";
+import { formatInput } from "@leaderlab/options";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { Cluster } from "../cluster/cluster-api.ts";
 import { NodeStateError } from "../cluster/node-state-error.ts";
@@ -111,7 +112,7 @@ export class ScenarioNetwork {
     if (found !== undefined) return found;
     if (name === clusterName) throw new NodeStateError("no node of the cluster leads now");
     throw new TypeError(
-      `there is no node ${name}, only ${allNodes.map((node) => node.name).join(", ")}`,
+      `there is no node ${formatInput(name)}, only ${allNodes.map((node) => node.name).join(", ")}`,
     );
   }
 }

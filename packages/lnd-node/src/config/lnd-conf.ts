@@ -5,7 +5,7 @@ import {
   readConfLines,
   unquoteIfPossible,
 } from "@leaderlab/lnd-timing";
-import { isHarmless } from "@leaderlab/options";
+import { hasSecret } from "@leaderlab/options";
 import { flagTexts, hiddenInput, showInput } from "../errors/flag-texts.ts";
 import { type FlagGroup, type FlagRow, flatten } from "./flag-row.ts";
 import { type FlagSettings, isValueError, setFlag } from "./flag-settings.ts";
@@ -80,9 +80,10 @@ function setFromEntry(
   } catch (error) {
     if (!isValueError(error)) throw error;
     // Go quotes the value, with escapes, and may quote a part of it again.
-    const message = isHarmless(entry.value)
-      ? error.message
-      : error.message.replace(/".*"/s, `"${hiddenInput}"`).replace(entry.value, hiddenInput);
+    const message =
+      hasSecret(`${entry.name}=${entry.value}`) || hasSecret(entry.value)
+        ? error.message.replace(/".*"/s, `"${hiddenInput}"`).replace(entry.value, hiddenInput)
+        : error.message;
     throw new ConfError(flagTexts.atLine(path, entry.line, message));
   }
 }

@@ -105,7 +105,7 @@ export function redactDsn(dsn: string): string {
       .replaceAll(/(password=).*?(?=&\w+=|$)/gis, `$1${hiddenInput}`)
       .replace(/(:\/\/[^:/]*:).*@/s, `$1${hiddenInput}@`);
   }
-  if (!/^\s*\w+\s*=/.test(dsn)) return showInput(dsn);
+  if (!/^\s*\w+\s*=/.test(dsn)) return dsn.includes(":") ? hiddenInput : showInput(dsn);
   const password = /(password\s*=\s*)(?:'(?:\\.|[^'\\])*'?)?(?:\\.|.)*?(?=\s+\w+\s*=|$)/gis;
   return dsn.replaceAll(password, `$1${hiddenInput}`);
 }

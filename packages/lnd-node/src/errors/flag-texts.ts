@@ -1,16 +1,13 @@
-import { isHarmless } from "@leaderlab/options";
+import { hasSecret } from "@leaderlab/options";
 
 /** Stands for input that lnd would print, but that may contain a password. pgx uses the same text. */
 export const hiddenInput = "xxxxx";
 
 /** Returns input as lnd prints it, unless it may contain a password. */
-export const showInput = (text: string) => (isHarmless(text) ? text : hiddenInput);
+export const showInput = (text: string) => (hasSecret(text) ? hiddenInput : text);
 
 /** Like `showInput`, for `--name=value`. All of lnd's flags that take a password have `pass` in their name. */
-const showOption = (option: string) =>
-  !option.includes("pass") && option.split("=", 2).every(isHarmless) && !/=.*=/.test(option)
-    ? option
-    : hiddenInput;
+const showOption = (option: string) => (option.includes("pass") ? hiddenInput : showInput(option));
 
 /**
  * The errors of go-flags about a command line or lnd.conf. Go's conversion errors are in

@@ -1,6 +1,7 @@
 import { workInTurns } from "@leaderlab/clock";
 import type { ChainBlock, Channel, Ledger } from "@leaderlab/ledger";
 import { addressToScript, networkParams, setupCallKey } from "@leaderlab/lnd-lightning";
+import { formatInput } from "@leaderlab/options";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { RpcClient } from "@leaderlab/rpc/client";
 
@@ -236,7 +237,7 @@ export class LabNetwork {
   }
 
   #unknownNode(name: string): TypeError {
-    return new TypeError(`there is no node ${name}, only ${this.#names()}`);
+    return new TypeError(`there is no node ${formatInput(name)}, only ${this.#names()}`);
   }
 
   #names(): string {

@@ -7,9 +7,7 @@ const version: Rule<string> = (value, name) => {
   if ((isText || typeof value === "number") && parseLndRelease(`${value}`)) return `${value}`;
   if (value === "") return value;
   if (!isText) throw wrongType(name, 'a string such as "0.20"', value);
-  throw new RangeError(
-    `${name} ${quoteInput(value, "as given")} is not simulated; expected ${versionChoices}`,
-  );
+  throw new RangeError(`${name} ${quoteInput(value)} is not simulated; expected ${versionChoices}`);
 };
 
 /** The options that `startLnd`, `startNetwork` and `startCluster` have in common. */

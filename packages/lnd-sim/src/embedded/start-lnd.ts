@@ -25,7 +25,7 @@ import {
   walletStates,
 } from "@leaderlab/lnd-node";
 import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
-import { checkOptions, hideArguments, is, type OptionTable } from "@leaderlab/options";
+import { checkOptions, is, maskMessage, type OptionTable } from "@leaderlab/options";
 import { type HistoryLimits, toGrpcHost } from "@leaderlab/rpc";
 import { createCallRecorder } from "./call-recorder.ts";
 import { clusterName } from "./cluster-name.ts";
@@ -271,7 +271,7 @@ function readFlags(
   if (outcome.outcome === "config") return outcome.config;
   const { stderr, hint = "" } = outcome;
   const problem = stderr.at(-1) ?? "these flags make lnd exit without starting a node";
-  throw new RangeError(`startLnd: ${hideArguments(problem, lndFlags)} ${hint}`.trimEnd());
+  throw new RangeError(`startLnd: ${maskMessage(problem, lndFlags)} ${hint}`.trimEnd());
 }
 
 /** The options of `startLnd`. */

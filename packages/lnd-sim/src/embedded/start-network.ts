@@ -1,6 +1,13 @@
 import { requireRealNextTick } from "@leaderlab/clock";
 import { createChainNetwork, type FailureReason } from "@leaderlab/lnd-lightning";
-import { checkOptions, is, type OptionTable, outOfRange, type Rule } from "@leaderlab/options";
+import {
+  checkOptions,
+  formatInput,
+  is,
+  type OptionTable,
+  outOfRange,
+  type Rule,
+} from "@leaderlab/options";
 import { parseChannelOrder } from "./channel-notation.ts";
 import type { Counterparty } from "./counterparty/counterparty.ts";
 import { failNextPayment } from "./counterparty/create-counterparty.ts";
@@ -108,7 +115,7 @@ export async function startNetwork(given: StartNetworkOptions = {}): Promise<Net
   const node = (name: string): Lnd => {
     const found = nodes.get(name);
     if (found === undefined)
-      throw new TypeError(`there is no node ${name}, only ${names.join(", ")}`);
+      throw new TypeError(`there is no node ${formatInput(name)}, only ${names.join(", ")}`);
     return found;
   };
   const network: Network = {

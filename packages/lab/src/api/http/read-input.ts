@@ -1,4 +1,4 @@
-import { checkOptions, visibleText } from "@leaderlab/options";
+import { checkOptions, quoteValue, visibleText } from "@leaderlab/options";
 import type { Request } from "express";
 import * as z from "zod";
 import { invalid } from "../../messages/refusals.ts";
@@ -88,5 +88,5 @@ function describeExpected(issue: z.core.$ZodRawIssue): string | undefined {
 }
 
 function formatIssue({ path, input, message }: z.core.$ZodIssue): string {
-  return `${path.join(".")} is ${JSON.stringify(input)?.slice(0, 80) ?? "missing"}; expected ${message}`;
+  return `${path.join(".")} is ${quoteValue(input)}; expected ${message}`;
 }

@@ -1,5 +1,6 @@
 import { type Cluster, type ClusterNode, writeTimeline } from "@leaderlab/lnd-cluster";
 import { type Counterparty, parseOverrides } from "@leaderlab/lnd-sim";
+import { formatInput } from "@leaderlab/options";
 import * as z from "zod";
 import { conflict, notFound } from "../../messages/refusals.ts";
 import { controlProcess, findNode, nodeActions } from "../../nodes/control-node.ts";
@@ -147,5 +148,5 @@ function requireMember({ nodes, peers, etcd }: Cluster, name: string): EtcdMembe
   const member = etcd.members.find((candidate) => candidate.name === name);
   if (member !== undefined) return member;
   const names = [...nodes, ...peers.all, ...etcd.members].map((target) => target.name).join(", ");
-  throw notFound(`unknown node ${name}; there are ${names}`);
+  throw notFound(`unknown node ${formatInput(name)}; there are ${names}`);
 }

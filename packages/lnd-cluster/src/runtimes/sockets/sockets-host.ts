@@ -4,7 +4,7 @@ import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
 import { systemEnvironment } from "@leaderlab/lnd-sim/environment";
 import { protectRealFiles } from "@leaderlab/lnd-sim/real-files";
 import { reportingCounters } from "@leaderlab/lnd-sim/versions";
-import { hideArguments } from "@leaderlab/options";
+import { maskMessage } from "@leaderlab/options";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";
 import { initWallet } from "../create-wallet.ts";
@@ -97,7 +97,7 @@ export class SocketsHost extends DiskHost implements Host {
       const isShared = this.#options.openDatabase && result.config.cluster.enableLeaderElection;
       return isShared ? { ...result.config, isDatabaseShared: true } : result.config;
     }
-    throw new Error(hideArguments(result.stderr.at(-1) ?? "the node's flags were refused", flags));
+    throw new Error(maskMessage(result.stderr.at(-1) ?? "the node's flags were refused", flags));
   }
 
   connectLocally(): RpcClient {

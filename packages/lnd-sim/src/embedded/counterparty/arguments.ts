@@ -1,5 +1,7 @@
 /** Validates the counterparty's arguments, which may come from JSON or from untyped code. */
+
 import type { InjectedFailure } from "@leaderlab/lnd-lightning";
+import { quoteValue } from "@leaderlab/options";
 import { CounterpartyError } from "./errors.ts";
 
 /** All the satoshis that will ever exist. */
@@ -16,8 +18,7 @@ const failureNames = [
 
 /** Returns the error for an argument that is not what was `expected`. */
 export function invalidArgument(name: string, value: unknown, expected: string): CounterpartyError {
-  const shown = typeof value === "bigint" ? `${value}n` : (JSON.stringify(value) ?? "missing");
-  return new CounterpartyError("invalid", `${name} is ${shown.slice(0, 80)}; expected ${expected}`);
+  return new CounterpartyError("invalid", `${name} is ${quoteValue(value)}; expected ${expected}`);
 }
 
 export function requireInteger(name: string, value: unknown, min: number, max: number): number {

@@ -1,6 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import { type LightningNetwork, setupCallKey } from "@leaderlab/lnd-lightning";
 import type { Network } from "@leaderlab/lnd-node";
+import { formatInput } from "@leaderlab/options";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { CallSettings, RpcClient } from "@leaderlab/rpc/client";
 import type { LabCall } from "../call-log.ts";
@@ -85,7 +86,7 @@ export class Lab {
     const found = this.find(requireString(role, name));
     if (found !== undefined) return found;
     const names = this.deps.nodes().map((node) => node.name);
-    const message = `there is no node ${String(name).slice(0, 80)}, only ${names.join(", ")}`;
+    const message = `there is no node ${formatInput(name)}, only ${names.join(", ")}`;
     throw new CounterpartyError("notFound", message);
   }
 
