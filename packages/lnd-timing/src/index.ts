@@ -6,6 +6,8 @@
  * const { maxMs } = timingOf(computeTimings(settings), "outageAfterCrash");
  * @module
  */
+
+export { timingCaveats } from "./caveats.ts";
 export {
   explainNeedlessFailovers,
   failedCheckChance,

@@ -17,6 +17,7 @@ import {
   type TimingName,
   type TimingSettings,
   type TimingTarget,
+  timingCaveats,
   timingOf,
   toleratedOutageMs,
   worstCaseOf,
@@ -114,14 +115,12 @@ function describeTakeover({ takeover }: TimingSettings, isVerbose: boolean): str
   return `${assumption}, as for a node without channels. It grows with history: measure yours with leaderlab drill, and pass --takeover.${evidence}`;
 }
 
-const postgresLimit = "If Postgres is unreachable, a start or shutdown can hang without a limit.";
-
 /** Says which safeguards the times are for. */
 function describeGuards({ settings }: TimedNode): string {
-  const limit = "A paused virtual machine can serve for longer when it wakes.";
+  const limit = timingCaveats.watchdog;
   if (settings.database === "postgres") {
     const handover = hasHandover(settings) ? ", its handover" : "";
-    return `These times are for lnd with the watchdog${handover} and the fence. ${limit} ${postgresLimit}`;
+    return `These times are for lnd with the watchdog${handover} and the fence. ${limit} ${timingCaveats.postgres}`;
   }
   const handover = settings.handover ? " They leave out the handover, which is unsafe there." : "";
   return `These times are for lnd with the watchdog, and with its data in etcd, which has no fence.${handover} ${limit}`;
@@ -129,10 +128,10 @@ function describeGuards({ settings }: TimedNode): string {
 
 /** Says which database the times are for, and what they assume about it. */
 function describeDatabase({ backend }: TimedNode): string {
-  const limit = "With channels, a partitioned leader can take minutes longer to exit.";
+  const limit = timingCaveats.etcd;
   if (backend === "etcd") return `lnd's data is in etcd. ${limit}`;
   if (backend === "postgres")
-    return `These times leave out any fence or watchdog (see --watchdog and --handover); without those, both leaders can write to Postgres. ${postgresLimit}`;
+    return `These times leave out any fence or watchdog (see --watchdog and --handover); without those, both leaders can write to Postgres. ${timingCaveats.postgres}`;
   const reason =
     backend === undefined ? "db.backend is not set" : `Nodes cannot share db.backend=${backend}`;
   return `${reason}, so these times assume that lnd's data is in etcd.\n${limit}`;
