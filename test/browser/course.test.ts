@@ -160,6 +160,15 @@ async function playQuestion(
   player: Look,
   [question, guess, verdict]: (typeof guesses)[number],
 ): Promise<void> {
+  // The main button of the previous verdict leads to its fix.
+  if (await page.locator("[data-part=result]").isVisible()) {
+    await page.locator("[data-part=next-step]", { hasText: "Now fix it" }).click();
+    await button(page, "Show a solution").click();
+    await announced(page, "Solved.");
+    await onEveryScreen(page, laptop, async ({ name }) =>
+      assert.ok(await isAboveButtons(page.locator(".rerun-comparison")), `${name}: the bars`),
+    );
+  }
   await button(page, "Next lesson").click();
   await announced(page, question);
   assert.doesNotMatch(page.url(), /three/);
@@ -218,7 +227,7 @@ function testCorePath(site: Site): void {
     await page.getByRole("link", { name: "Retry the ones you missed" }).click();
     await button(page, "10,000 sat").click();
     await skipToAnswer(page);
-    await button(page, "See the recap").click();
+    await button(page, "Skip the fix").click();
     await announced(page, "4 of 6");
 
     await page.evaluate("localStorage.clear()");

@@ -163,18 +163,22 @@ describeInLooks("learning on the page", (look) => {
     await atMoment(page, 1);
     await checkStep(page, look, "Continue");
     assert.match(await skipToAnswer(page), /You guessed 90 s\. Right/);
-    await assertStepFits(page, "Next lesson");
+    await assertStepFits(page, "Now fix it");
     await button(page, "Now fix it").click();
     if (!look.isPhone) {
-      await button(page, "SIGSTOP").click();
+      await button(page, "20s").click();
       await button(page, "Run again").click();
       await announced(page, "Not yet.");
-      await page.getByText(/at most 5\ss \(down for \d+\.\d s\)/).waitFor();
+      await page.getByText(/at most 10\ss \(down for \d+\.\d s\)/).waitFor();
       await checkStep(page, look, "Run again");
     }
-    await button(page, "SIGTERM").click();
+    await button(page, "the handover").click();
     await button(page, "Run again").click();
     await announced(page, "Solved.");
+    assert.match(
+      await page.locator(".rerun-comparison").innerText(),
+      /Only lnd crashes\s+Downtime: 7\d\.\d s → \d\.\d s.*loses power\s+Downtime: 7\d\.\d s → \d\d\.\d s/s,
+    );
     assert.match(await readProgress(page), /solved-lessons.*crash-or-goodbye/);
     await checkStep(page, look, "Next lesson: A retried payment");
     await button(page, "Next lesson").click();
@@ -248,7 +252,7 @@ describeInLooks("learning on the page", (look) => {
     await page.keyboard.press("p");
     await page.setViewportSize({ width: 1920, height: 1080 });
     await button(page, "Leave").click();
-    await button(page, "Present").waitFor();
+    await button(page, /^More$/).waitFor();
   });
 
   onLaptop(
@@ -273,6 +277,7 @@ describeInLooks("learning on the page", (look) => {
     async () => {
       const page = await site.visit("#lesson=half-are-left");
       await announced(page, "What happens to payments");
+      await button(page, /^More$/).click();
       await button(page, "Present").click();
       await inEveryLook(page, async (name) =>
         assert.ok(await isOnScreen(button(page, "They stop")), name),
@@ -293,7 +298,7 @@ describeInLooks("learning on the page", (look) => {
       await page.keyboard.press("n");
       await announced(page, "Solved.");
       await button(page, "Leave").click();
-      await button(page, "Present").waitFor();
+      await button(page, /^More$/).waitFor();
     },
   );
 
@@ -355,7 +360,7 @@ describeInLooks("learning on the page", (look) => {
     await page.keyboard.press("Escape");
 
     const sentence = "A cut </script><b>cable</b> & 100%.";
-    if (look.isPhone) await button(page, /^Save$/).click();
+    await button(page, look.isPhone ? /^Save$/ : /^More$/).click();
     await button(page, look.isPhone ? "A quiz about this moment" : "Turn this into a quiz").click();
     await page.getByLabel("What has happened").fill(sentence);
     await checkScreen(page, look);

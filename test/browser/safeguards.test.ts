@@ -28,9 +28,13 @@ describeInLooks("the fence and the watchdog", (look) => {
     await page.getByText("overlap (fenced):").waitFor({ state: "attached" });
     await page.getByRole("switch", { name: "Watchdog" }).click();
     await page.locator("[data-part=more]", { hasText: "watchdog killed lnd-1" }).waitFor();
+    await page.getByText(/^Split brain: .* \(fenced\) → none$/).waitFor();
     await page.reload();
     await page.locator("[data-part=more]", { hasText: "watchdog killed lnd-1" }).waitFor();
     assert.equal(await page.getByRole("switch", { checked: true }).count(), 2);
+    await page.getByRole("switch", { name: "Handover" }).click();
+    await page.getByText("The same faults with the handover").waitFor();
+    await page.waitForURL(/handover=1/);
     await assertAccessible(page, "the switches");
     assert.deepEqual(opened.errors, []);
   });
@@ -41,7 +45,7 @@ describeInLooks("the fence and the watchdog", (look) => {
     const { page } = opened;
     await page.locator(".outage").waitFor();
     await page.getByLabel("Lease TTL").selectOption("180s");
-    const comparison = await page.getByText(/^Longest downtime/).innerText();
+    const comparison = await page.locator(".harm-figures").first().innerText();
     const now = /: \d+\.\d s → (\d min \d+ s)$/.exec(comparison)?.[1];
     assert.ok(now, comparison);
     await page

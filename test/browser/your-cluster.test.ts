@@ -50,13 +50,13 @@ describeInLooks("Your cluster", (look) => {
 
     assert.match(
       await textOf("[data-part=lease]"),
-      /Without the watchdog: 180 s, with a check every 45 s.*33\.5 s.*12 s.*These settings conflict/,
+      /33\.5 s.*With channels.*12 s.*These settings conflict.*Recommended: 45 s/,
     );
     await page.getByRole("slider").fill("90");
     await page.getByText("These settings conflict").waitFor({ state: "detached" });
     assert.match(
-      await textOf("p[data-figure]"),
-      /93\.5 s \(yours: 33\.5 s\)\|.* 34 s \(yours: 12 s\)$/,
+      await textOf("[data-part=lease] .harm-figures, [data-part=safe-outage]"),
+      /33\.5 s → up to 93\.5 s\|.*107\.2 s → up to 67\.2 s\|.* 34 s \(yours: 12 s\)\.$/,
     );
 
     await page.getByRole("link", { name: "Play this run" }).click();

@@ -98,6 +98,7 @@ export function writeLink({ scenario, seed, steps }: RunSpec, atMs?: number): st
     scenario.database === "postgres" && "postgres=1",
     scenario.fence === true && "fence=1",
     scenario.watchdog === true && "watchdog=1",
+    scenario.handover === true && "handover=1",
     `seed=${seed}`,
     actions.length > 0 && `do=${actions.join(",")}`,
     atMs !== undefined && `at=${formatLinkTime(atMs)}`,
@@ -125,7 +126,7 @@ export function readLink(hash: string): LinkedRun {
   const problems: string[] = [];
   const fields = new URLSearchParams(hash.replace(/^#/, ""));
   const knownParams = new Set(
-    "nodes members peers ttl postgres fence watchdog seed do at view".split(" "),
+    "nodes members peers ttl postgres fence watchdog handover seed do at view".split(" "),
   );
   for (const name of fields.keys()) {
     if (!knownParams.has(name)) problems.push(`${name} is not a known parameter`);
@@ -170,19 +171,27 @@ export function readLink(hash: string): LinkedRun {
     if (limitTime(`do=${text}`, atMs) === undefined) return [];
     return [{ atMs, step: toStep({ verb, on: target } as Action) }];
   });
-  const hasWatchdog = readInteger("watchdog", 0, 1) === 1;
-  if (hasWatchdog && !allowsWatchdog(ttl))
-    problems.push(`watchdog=1 needs ttl=${minWatchdogTtlSeconds}s or more`);
+  const isOn = (name: string) => readInteger(name, 0, 1) === 1;
   const spec = {
     scenario: {
       ...playgroundScenario(nodes, ttl, members, readInteger("peers", 0, defaultChannels.length)),
-      ...(readInteger("postgres", 0, 1) === 1 && { database: "postgres" as const }),
-      ...(readInteger("fence", 0, 1) === 1 && { fence: true }),
-      ...(hasWatchdog && allowsWatchdog(ttl) && { watchdog: true }),
+      ...(isOn("postgres") && { database: "postgres" as const }),
+      ...readSafeguards(isOn, ttl, problems),
     },
     seed: readInteger("seed", 1, 1e9),
     steps,
   };
   const atMs = at === null ? undefined : limitTime(`at=${at}`, readDuration("at", at));
   return { spec, atMs, problems };
+}
+
+/** Reads a link's safeguards. One that lacks what it needs stays off, and is added to `problems`. */
+function readSafeguards(isOn: (name: string) => boolean, ttl: string, problems: string[]) {
+  const [fence, wantsWatchdog, wantsHandover] = ["fence", "watchdog", "handover"].map(isOn);
+  const watchdog = wantsWatchdog && allowsWatchdog(ttl);
+  const handover = wantsHandover && watchdog && fence;
+  if (wantsWatchdog && !watchdog)
+    problems.push(`watchdog=1 needs ttl=${minWatchdogTtlSeconds}s or more`);
+  if (wantsHandover && !handover) problems.push("handover=1 needs watchdog=1 and fence=1");
+  return { ...(fence && { fence }), ...(watchdog && { watchdog }), ...(handover && { handover }) };
 }

@@ -1,9 +1,10 @@
 import { openingLesson } from "./opening-lesson.ts";
 
-/** The lease TTL that the recap, the Simulation and "Your cluster" recommend. */
-export const recommendedTtlSeconds = 180;
-/** The interval of the leader check that goes with that lease. */
-export const recommendedCheckSeconds = 45;
+/** The lease TTL and the interval of the leader check that the manual recommends. */
+export const recommended = {
+  withHandover: { ttlSeconds: 45, checkSeconds: 20 },
+  withoutHandover: { ttlSeconds: 180, checkSeconds: 45 },
+} as const;
 
 /** The topics under which lessons are listed, in order. */
 export const topics = {
@@ -30,7 +31,7 @@ export const coreQuestions = [
     lesson: "crash-or-goodbye",
     day: "Monday",
     concept: "Leases",
-    advice: "For planned work, stop lnd with SIGTERM, so that it deletes its own key.",
+    advice: "Use the watchdog's handover, which revokes the lease of a dead lnd.",
   },
   {
     lesson: "pay-again",
@@ -42,7 +43,7 @@ export const coreQuestions = [
     lesson: "two-leaders",
     day: "Tuesday",
     concept: "Split brain",
-    advice: `Use a ${recommendedTtlSeconds} s lease and a ${recommendedCheckSeconds} s check, and kill a leader that is cut off.`,
+    advice: `Use a ${recommended.withHandover.ttlSeconds} s lease with the watchdog's handover, or else ${recommended.withoutHandover.ttlSeconds} s.`,
   },
   {
     lesson: "proxy-lies",

@@ -46,7 +46,7 @@ export const glossary: readonly Term[] = [
     "A small, replicated key-value store that servers use to agree on things, such as who the leader is.",
   ),
   etcdLeader,
-  term("failover", "failover", "The handover from a failed leader to a standby."),
+  term("failover", "failover", "The switch from a failed leader to a standby."),
   term(
     "fencing",
     "fencing",

@@ -1,5 +1,12 @@
 /** An option in a task: a plain value, or a value with a label (`says`). */
-type Choice = string | number | boolean | { readonly says: string; readonly value?: unknown };
+type Choice = string | number | boolean | LabelledChoice;
+
+interface LabelledChoice {
+  readonly says: string;
+  readonly value?: unknown;
+  /** Other settings that the choice needs, keyed by path. */
+  readonly also?: Readonly<Record<string, unknown>>;
+}
 
 /** The parts of a lesson that its task's choices depend on. */
 interface ChangeableLesson {
@@ -13,8 +20,8 @@ interface ChangeableLesson {
 }
 
 /** Returns a choice's label and its value in the scenario. */
-export function readChoice(choice: Choice): { readonly says: string; readonly value: unknown } {
-  if (typeof choice === "object") return { says: choice.says, value: choice.value };
+export function readChoice(choice: Choice): LabelledChoice {
+  if (typeof choice === "object") return choice;
   return { says: String(choice), value: choice };
 }
 
@@ -26,7 +33,7 @@ export function currentChoice({ scenario, task }: ChangeableLesson, path: string
   const change = task.change[path];
   const current = valueAt(scenario, path.split("."));
   if (change === undefined || "write" in change) return String(current ?? "");
-  const isCurrent = ({ value }: { readonly value: unknown }) =>
+  const isCurrent = ({ value }: LabelledChoice) =>
     JSON.stringify(value) === JSON.stringify(current);
   return change.choices.map(readChoice).find(isCurrent)?.says ?? "";
 }

@@ -15,7 +15,14 @@ import { partNames } from "./shown-parts.ts";
 const choiceSchema = z.union([
   z.string(),
   z.int(),
-  z.strictObject({ says: z.string().min(1), value: z.unknown() }),
+  z.strictObject({
+    says: z.string().min(1),
+    value: z.unknown(),
+    also: z
+      .record(z.string(), z.unknown())
+      .exactOptional()
+      .describe("other settings that this choice needs, keyed by path"),
+  }),
 ]);
 
 const changeSchema = z.union([
@@ -113,6 +120,15 @@ const taskSchema = z.strictObject({
     .record(z.string(), z.union([z.string(), z.int()]))
     .describe("choices that meet every goal, checked by tests"),
   cost: z.string().min(1).exactOptional().describe("the trade-off of the solution"),
+  incident: z
+    .string()
+    .min(1)
+    .exactOptional()
+    .describe("the title of the bars that compare a rerun"),
+  contrast: z
+    .strictObject({ incident: z.string().min(1), steps: scenarioSchema.shape.steps })
+    .exactOptional()
+    .describe("a second incident on which the reader's settings are compared"),
 });
 
 const partPattern = new RegExp(`^[\\w-]+(\\.(${partNames.join("|")}))?$`);
@@ -233,7 +249,8 @@ export function changeScenario(
     }
     const choice = change.choices.map(readChoice).find(({ says }) => says === String(label));
     if (choice === undefined) throw new RangeError(`${path} cannot be ${label}`);
-    setAtPath(updatedScenario, path.split("."), choice.value);
+    for (const [target, value] of Object.entries({ [path]: choice.value, ...choice.also }))
+      setAtPath(updatedScenario, target.split("."), value);
   }
   return lessonScenarioSchema.parse(updatedScenario);
 }

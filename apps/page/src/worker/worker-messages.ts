@@ -5,6 +5,7 @@ import type { TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import type { CustomSettings } from "../lessons/custom-settings.ts";
 import type { Lesson } from "../lessons/lesson.ts";
 import type { RunSpec } from "../simulation/start-run.ts";
+import type { Harm } from "../view/harm.ts";
 import type { ProbeRequest } from "../view/probe-request.ts";
 import type { Safeguards } from "../view/safeguards.ts";
 import type { ClusterForm, RunLink } from "../your-cluster/cluster-link.ts";
@@ -61,6 +62,9 @@ export interface LessonResult extends RunUpdate {
   /** The contents of etcd over time. Only set for lessons about etcd's own clients. */
   readonly etcdTrace?: readonly EtcdSample[];
   readonly safeguards?: Safeguards;
+  readonly harm: Harm;
+  /** The harm of the task's second incident, with the original settings and with the reader's. */
+  readonly contrast: readonly [Harm, Harm] | undefined;
   readonly pass: readonly ExpectationResult[];
   /** The lesson's readiness probe, if it has one, and the states in which it passes. */
   readonly probe: { readonly command: string; readonly readyIn: readonly string[] } | undefined;

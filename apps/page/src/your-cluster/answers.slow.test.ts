@@ -53,7 +53,10 @@ test("the answer on split brain names the worse fault, and the safeguards that a
 });
 
 test("another lease has the downtime and the safe etcd outage that `timing` prints for it", async () => {
-  assert.deepEqual(weighLease(await read({}), 30), { downtimeMs: 33_500, safeOutageMs: 12_000 });
+  assert.deepEqual(weighLease(await read({}), 30), {
+    harm: { downtime: { ms: 33_500, bound: "upper" }, splitBrain: { ms: 107_200, bound: "upper" } },
+    safeOutageMs: 12_000,
+  });
 });
 
 test("a conflict is named as `timing` names it, also one that remains once the check is on", async () => {
@@ -69,6 +72,15 @@ test("a conflict is named as `timing` names it, also one that remains once the c
 test("on Postgres, the answers add the times that `timing --handover` prints", async () => {
   const settings = await read({ conf: "db.backend=postgres\ncluster.leader-session-ttl=45" });
   assert.match(format(answerFailover(settings)), /handover.* 3\.5 s, and a lost machine 51\.5 s\./);
-  assert.match(format(answerSplitBrain(settings)), /then lasts up to 0\.5 s after a freeze\.$/);
+  assert.match(
+    format(answerSplitBrain(settings)),
+    /then lasts up to 0\.5 s after a freeze\. A paused virtual machine/,
+  );
   assert.doesNotMatch(format(answerFailover(await read({}))), /handover/);
+});
+
+test("a split brain's length comes with the caveat for its database", async () => {
+  const caveat = async (conf: string) => answerSplitBrain(await read({ conf })).caveat ?? "";
+  assert.match(await caveat("cluster.leader-session-ttl=180"), /channels, a partitioned leader/);
+  assert.match(await caveat("db.backend=postgres"), /Postgres is unreachable/);
 });

@@ -7,9 +7,11 @@ import {
   seconds,
   type TimingSettings,
   takeoverRange,
+  timingCaveats,
   toleratedOutageMs,
 } from "@leaderlab/lnd-timing";
-import { defaultProbe } from "../view/probe-request.ts";
+import type { Harm } from "../view/harm.ts";
+import { recommendedProbe } from "../view/probe-request.ts";
 import type { ProbeVerdict } from "./judge-probe.ts";
 import { findWorstFault, upperBoundMs } from "./worst-run.ts";
 
@@ -20,6 +22,8 @@ export interface Answer {
   /** The rest of the sentence, from its punctuation on. */
   readonly rest: string;
   readonly isProblem: boolean;
+  /** What the figures leave out. */
+  readonly caveat?: string | undefined;
   readonly fix?: string | undefined;
 }
 
@@ -27,7 +31,7 @@ export interface Answer {
 export function answerProbe(probe: ProbeVerdict | undefined): Answer {
   if (probe === undefined) {
     const rest = ": without a probe, clients are sent to every running node, standbys included.";
-    return { lead: "No", rest, isProblem: true, fix: `Add a probe that runs ${defaultProbe}.` };
+    return { lead: "No", rest, isProblem: true, fix: `Add a probe that runs ${recommendedProbe}.` };
   }
   const { outcome, finding, states } = probe;
   const reason = finding && `${finding.message} (${finding.rule}).`;
@@ -80,6 +84,7 @@ export function answerFailover(settings: TimingSettings): Answer {
   return {
     lead: `Up to ${seconds(outageMs)} after a crash`,
     rest: ` (${leaseEnd} until the lease expires, and ${takeover} to take over), and then up to ${probeLag} until a probe notices.${describeHandover(settings)}`,
+    caveat: settings.database === "postgres" ? timingCaveats.postgres : undefined,
     isProblem: false,
   };
 }
@@ -120,8 +125,14 @@ export function answerSplitBrain(settings: TimingSettings): Answer {
     lead: `Yes, for up to ${seconds(splitBrainMs)} ${when}`,
     rest: `: ${cause}.`,
     isProblem: true,
+    caveat: getCaveat(settings),
     fix: describeSafeguards(settings),
   };
+}
+
+/** Returns what `timing` says can prolong a split brain without the watchdog. */
+export function getCaveat({ database = "etcd" }: TimingSettings): string {
+  return timingCaveats[database];
 }
 
 function describeSafeguards(settings: TimingSettings): string {
@@ -135,16 +146,19 @@ function describeSafeguards(settings: TimingSettings): string {
       ? ` It needs a lease of ${minWatchdogTtlSeconds} s or more.`
       : "";
   const rest = guarded
-    ? ` Split brain then lasts up to ${seconds(findWorstFault(guarded).splitBrainMs)} after a freeze.`
+    ? ` Split brain then lasts up to ${seconds(findWorstFault(guarded).splitBrainMs)} after a freeze. ${timingCaveats.watchdog}`
     : "";
   return `${watchdog}${fence}.${lease}${rest}`;
 }
 
-/** Returns what a lease costs and what it buys, with the other settings unchanged, in milliseconds. */
+/** Returns what a lease costs and what it buys, with the other settings unchanged. */
 export function weighLease(settings: TimingSettings, ttlSeconds: number) {
   const changed = { ...settings, ttlSeconds };
   return {
-    downtimeMs: upperBoundMs(changed, "outageAfterCrash"),
+    harm: {
+      downtime: { ms: upperBoundMs(changed, "outageAfterCrash"), bound: "upper" },
+      splitBrain: { ms: upperBoundMs(changed, "overlapCut"), bound: "upper" },
+    } satisfies Harm,
     /** A shorter etcd outage causes no split brain. */
     safeOutageMs: toleratedOutageMs(changed),
   };

@@ -1,11 +1,15 @@
-import { defaultProbe } from "../view/probe-request.ts";
+import { recommendedProbe } from "../view/probe-request.ts";
 
 /**
- * The fields of "Your cluster" with their initial values, which are lnd's defaults. The keys are
- * also the link's parameter names.
+ * The fields of "Your cluster" with their initial values, whose timings are lnd's defaults. The keys
+ * are also the link's parameter names.
  */
 export const exampleForm = {
   conf: [
+    "[db]",
+    "db.backend=etcd",
+    "db.etcd.host=127.0.0.1:2379",
+    "",
     "[cluster]",
     "cluster.enable-leader-election=true",
     "cluster.leader-elector=etcd",
@@ -16,7 +20,7 @@ export const exampleForm = {
     "healthcheck.leader.attempts=1",
     "healthcheck.leader.timeout=5s",
   ].join("\n"),
-  probe: defaultProbe as string,
+  probe: recommendedProbe,
   latency: "0",
   takeover: "3",
 };

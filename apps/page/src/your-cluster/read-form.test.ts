@@ -48,6 +48,7 @@ test("a note says when lnd.conf has no election, or a database that nodes cannot
   for (const [conf, note] of [
     ["", /^This lnd.conf does not enable the election/],
     [`${election}=False`, /^This lnd.conf does not enable the election/],
+    [`${election}=1`, /^Without db.backend, lnd uses bolt/],
     [`${election}=1\ndb.backend=sqlite`, /^Nodes cannot share sqlite/],
     [`${election}=1\ndb.backend=etcd`, /^$/],
   ] as const) {

@@ -120,7 +120,11 @@ function listAssumptions(options: ReadonlyMap<string, string>): readonly string[
       "This lnd.conf does not enable the election, so every node would lead. Set cluster.enable-leader-election=true, which the answers assume.",
     );
   }
-  if (/^(bolt|sqlite)$/.test(options.get("db.backend") ?? "")) {
+  if (!options.get("db.backend")) {
+    notes.push(
+      "Without db.backend, lnd uses bolt, a local file that nodes cannot share. Set db.backend to postgres or etcd; the answers assume etcd.",
+    );
+  } else if (/^(bolt|sqlite)$/.test(options.get("db.backend") ?? "")) {
     notes.push(
       `Nodes cannot share ${options.get("db.backend")}. Set db.backend to postgres or etcd; the answers assume etcd.`,
     );

@@ -15,12 +15,14 @@ for (const changes of [
     const form = { ...exampleForm, probe: "", ...changes };
     const { settings } = await readForm(form);
     const boundMs = findWorstFault(settings).splitBrainMs;
-    const { splitBrainMs, guardedSplitBrainMs } = await recordRun(planWorstRun(form, settings));
+    const { harm, guardedHarm } = await recordRun(planWorstRun(form, settings));
+    const splitBrainMs = harm.splitBrain.bound === "lower" ? Infinity : harm.splitBrain.ms;
     assert.ok(
       splitBrainMs <= boundMs && splitBrainMs >= 0.9 * boundMs,
       `${splitBrainMs} of ${boundMs}`,
     );
-    assert.ok(guardedSplitBrainMs !== undefined && guardedSplitBrainMs < 1000);
+    assert.ok(guardedHarm !== undefined && guardedHarm.splitBrain.ms < 1000);
+    assert.equal(guardedHarm.downtime.bound, undefined);
   });
 }
 

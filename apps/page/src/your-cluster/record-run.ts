@@ -1,7 +1,8 @@
 import { ScenarioRun } from "@leaderlab/experiments/memory";
-import { longestWindowMs, searchSettings } from "@leaderlab/experiments/worst-case";
+import { searchSettings } from "@leaderlab/experiments/worst-case";
 import { type FaultSpec, measureService, type TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { type LndState, minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
+import { type Harm, listWindows, measureHarm } from "../view/harm.ts";
 import type { RunLink } from "./cluster-link.ts";
 import { FieldError, readForm, readInteger } from "./read-form.ts";
 import { maxIncidentSeconds } from "./worst-run.ts";
@@ -12,10 +13,9 @@ export interface RecordedRun {
   readonly ttlMs: number;
   /** The middle of the longest split brain or, without one, of the longest downtime. */
   readonly worstMomentMs: number;
-  /** The longest split brain. Infinity if it never ended. */
-  readonly splitBrainMs: number;
-  /** The longest split brain in the same run with the watchdog. Undefined if the lease is too short for it. */
-  readonly guardedSplitBrainMs: number | undefined;
+  readonly harm: Harm;
+  /** The harm of the same run with the watchdog. Undefined if the lease is too short for it. */
+  readonly guardedHarm: Harm | undefined;
 }
 
 const fault = (inject: FaultSpec) => [{ inject, as: "fault" }, { undo: "fault" }] as const;
@@ -36,25 +36,26 @@ export async function recordRun(link: RunLink): Promise<RecordedRun> {
     if (!(error instanceof FieldError)) throw error;
     throw new Error(`This link has an invalid “${error.refusal.field}”. ${error.message}`);
   });
-  const { events, faultMs, harm, scenario, verdicts } = await search.play(number - 1, number);
+  const { events, faultMs, scenario, verdicts } = await search.play(number - 1, number);
   const problem = verdicts.find((verdict) => verdict.problem !== undefined)?.problem;
   if (problem !== undefined) throw new Error(`Couldn't simulate this run: ${problem}`);
-  let guardedSplitBrainMs: number | undefined;
+  const endMs = events.at(-1)?.atMs ?? 0;
+  let guardedHarm: Harm | undefined;
   if (ttlSeconds >= minWatchdogTtlSeconds) {
     const guarded = await ScenarioRun.start({
       scenario: { ...scenario, watchdog: true },
       seed: number,
       probes,
     });
-    await guarded.runToEnd(events.at(-1)?.atMs ?? 0);
-    guardedSplitBrainMs = longestWindowMs(guarded.events, "overlap", 0);
+    await guarded.runToEnd(endMs);
+    guardedHarm = measureHarm(guarded.events, guarded.nowMs, { sinceMs: faultMs });
   }
   return {
     events,
     ttlMs: ttlSeconds * 1000,
     worstMomentMs: findWorstMomentMs(events, faultMs),
-    splitBrainMs: harm.twoLeadersMs,
-    guardedSplitBrainMs,
+    harm: measureHarm(events, endMs, { sinceMs: faultMs }),
+    guardedHarm,
   };
 }
 
@@ -91,10 +92,7 @@ async function createSearch(link: RunLink) {
 /** Returns the middle of the longest split brain or, without one, of the longest downtime after `faultMs`. */
 export function findWorstMomentMs(events: readonly TimelineEvent[], faultMs = 0): number {
   const endMs = events.at(-1)?.atMs ?? 0;
-  const changes = events.filter((event) => "window" in event && event.window === "overlap");
-  const overlaps = changes.flatMap(({ kind, atMs }, index) =>
-    kind === "windowOpened" ? { fromMs: atMs, toMs: changes[index + 1]?.atMs } : [],
-  );
+  const overlaps = listWindows(events, "overlap");
   const [longest] = (overlaps.length > 0 ? overlaps : measureService(events).outages)
     .filter(({ toMs = endMs }) => toMs >= faultMs)
     .map(({ fromMs, toMs = endMs }) => ({ fromMs, lengthMs: toMs - fromMs }))

@@ -1,6 +1,7 @@
 import { type ComponentChildren, Fragment } from "preact";
 import { corePath, lessonHash, nextOnPath } from "../../src/course/curriculum.ts";
 import { Button } from "../ui/button.tsx";
+import { HarmBars } from "../ui/harm-bars.tsx";
 import { ProbeTable, Takeaway, verdictSections, Why } from "./explanation.tsx";
 import type { LessonSession } from "./lesson-session.ts";
 import { Prose, Unbroken } from "./prose.tsx";
@@ -23,16 +24,15 @@ export function LessonStep({ session }: { session: LessonSession }) {
   if (phase === "repair") return <RepairStep session={session} lanes={lanes} />;
   if (phase === "rerun") return <RerunStep session={session} lanes={lanes} />;
   if (phase === "solved") return <SolvedStep session={session} lanes={lanes} />;
-  const fix = { caption: "Now fix it", isProminent: true, onClick: () => session.goTo("repair") };
-  // The core path ends with a fix. Its other fixes are optional, which keeps it short.
-  const leadsOn = phase === "reveal" && corePath.slice(0, -1).includes(lesson.lesson);
+  const fix = { caption: "Now fix it", onClick: () => session.goTo("repair") };
+  const canSkip = phase === "reveal" && corePath.includes(lesson.lesson);
   return (
     <QuestionStep
       session={session}
       lanes={lanes}
       takeaway={<Takeaway session={session} />}
       why={<Why session={session} />}
-      onward={leadsOn ? [nextLessonButton(session), fix] : [fix]}
+      onward={canSkip ? [fix, { ...nextLessonButton(session), caption: "Skip the fix" }] : [fix]}
     />
   );
 }
@@ -82,6 +82,7 @@ function RepairStep({ session, lanes }: LessonStepProps) {
       <TaskSettings session={session} />
       {hasRoom && (
         <>
+          {hasTried && <RerunComparison session={session} />}
           {hasTried && lanes}
           <ProbeTable session={session} />
           <OwnSettings session={session} />
@@ -91,6 +92,24 @@ function RepairStep({ session, lanes }: LessonStepProps) {
         </>
       )}
     </Step>
+  );
+}
+
+const rerunLabels = ["before", "after"] as const;
+
+/** Compares the reader's run with the first, unless neither has downtime or split brain. */
+function RerunComparison({ session: { lesson, run, displayedRun } }: { session: LessonSession }) {
+  if (run === undefined || displayedRun === undefined) return null;
+  const harms = [run.harm, displayedRun.harm] as const;
+  if (harms.every(({ downtime, splitBrain }) => downtime.ms + splitBrain.ms === 0)) return null;
+  const { incident, contrast } = lesson.task;
+  return (
+    <div class="rerun-comparison">
+      <HarmBars title={incident} labels={rerunLabels} harms={harms} />
+      {displayedRun.contrast && (
+        <HarmBars title={contrast?.incident} labels={rerunLabels} harms={displayedRun.contrast} />
+      )}
+    </div>
   );
 }
 
@@ -123,15 +142,16 @@ function SolvedStep({ session, lanes }: LessonStepProps) {
       next={nextLessonButton(session)}
       others={[{ caption: "Try other settings", onClick: () => session.goTo("repair") }]}
     >
-      {lanes}
       <ChosenSettings session={session} />
-      <Goals results={displayedRun?.pass ?? []} />
+      <RerunComparison session={session} />
       {cost && (
         <p class="problem cost">
           <strong>Trade-off: </strong>
           <Unbroken text={cost} />
         </p>
       )}
+      <Goals results={displayedRun?.pass ?? []} />
+      {lanes}
       <div class="takeaway">
         <p class="idea">
           <Unbroken text={lesson.idea} />

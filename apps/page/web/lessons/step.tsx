@@ -14,8 +14,6 @@ export interface StepButton {
   readonly detail?: string;
   /** The click handler. Undefined disables the button. */
   readonly onClick: (() => void) | undefined;
-  /** Gives a secondary button a border. */
-  readonly isProminent?: boolean;
   /** Shows a progress bar, from 0 to 1. */
   readonly progress?: number;
   /** The shortcut that the main button shows. Default: `N`, which always works. */
@@ -78,12 +76,7 @@ export function Step(props: StepProps) {
       <div class="step-buttons">
         {!isButtonOnStage && mainButton}
         {others.map((button, position) => (
-          <Button
-            key={position}
-            class={classes(!button.isProminent && "plain")}
-            disabled={!button.onClick}
-            onClick={button.onClick}
-          >
+          <Button key={position} class="plain" disabled={!button.onClick} onClick={button.onClick}>
             {button.caption}
             {button === shortcutButton && button.onClick && <kbd>N</kbd>}
           </Button>

@@ -42,6 +42,7 @@ export function ClusterForm({ spec: { scenario, seed } }: { spec: RunSpec }) {
         ...(next.database === "Postgres" && {
           database: "postgres",
           fence: scenario.fence === true,
+          handover: scenario.handover === true,
         }),
       },
       seed,

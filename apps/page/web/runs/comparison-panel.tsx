@@ -10,10 +10,12 @@ import {
 import { pluralize, quoteForShell } from "@leaderlab/options";
 import { useMemo, useState } from "preact/hooks";
 import { formatTime } from "../../src/view/format-time.ts";
+import { measureHarm } from "../../src/view/harm.ts";
 import { Button } from "../ui/button.tsx";
 import { classes } from "../ui/classes.ts";
 import { CopyButton } from "../ui/copy-button.tsx";
 import { Fact } from "../ui/fact.tsx";
+import { HarmBars } from "../ui/harm-bars.tsx";
 import { capitalize } from "./fact-table.tsx";
 import type { OpenComparison } from "./open-comparison.ts";
 
@@ -61,6 +63,7 @@ export function ComparisonPanel(props: ComparisonPanelProps) {
         </p>
       ))}
       <RealLog {...props} />
+      <ComparedHarm {...props} />
       <h3>What ran</h3>
       <dl class="facts">
         <Fact name="Scenario">{source}</Fact>
@@ -83,6 +86,13 @@ export function ComparisonPanel(props: ComparisonPanelProps) {
       </p>
     </aside>
   );
+}
+
+function ComparedHarm({ comparison: { predicted, real, originMs } }: ComparisonPanelProps) {
+  const measure = ({ events, endMs }: typeof real) =>
+    measureHarm(events, endMs, { sinceMs: originMs });
+  const harms = useMemo(() => [measure(predicted), measure(real)] as const, [predicted, real]);
+  return <HarmBars labels={["predicted", "real"]} harms={harms} />;
 }
 
 function ComparedMoments({ comparison, onShow }: ComparisonPanelProps) {

@@ -21,12 +21,14 @@ interface RunScreenProps {
   readonly isLoading?: boolean;
   /** Controls that stay in sight: in the panel, or on the stage if the panel is below it. */
   readonly switches?: ComponentChildren;
+  /** How this run compares with the one before it. */
+  readonly comparison?: ComponentChildren;
   /** The panel's controls that are specific to the run's source. */
   readonly children?: ComponentChildren;
 }
 
 /** A simulated or recorded run: the panel, the diagram and the full timeline. */
-export function RunScreen({ view, isLoading, switches, children }: RunScreenProps) {
+export function RunScreen({ view, isLoading, switches, comparison, children }: RunScreenProps) {
   const { run, player, playback, headline, selected, onAction } = view;
   const { ttlMs } = run;
   const isWide = useWindowSize().width >= 1100;
@@ -53,6 +55,9 @@ export function RunScreen({ view, isLoading, switches, children }: RunScreenProp
         aside={<PastNotice view={view} />}
       >
         {!isWide && switches}
+        <div class="replay-comparison" aria-live="polite">
+          {comparison}
+        </div>
         <Diagram
           player={player}
           ttlMs={ttlMs}

@@ -1,52 +1,70 @@
 import { minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
-import { recommendedTtlSeconds } from "../../src/course/curriculum.ts";
+import { recommended } from "../../src/course/curriculum.ts";
 import { allowsWatchdog } from "../../src/run-link.ts";
 import { describeInterventions } from "../../src/view/safeguards.ts";
+import { describeChange, safeguardNames, tradeOffs } from "../../src/view/setting-change.ts";
 import { Command } from "../ui/copy-button.tsx";
 import { SelectField } from "../ui/fields.tsx";
+import { HarmBars } from "../ui/harm-bars.tsx";
 import { Menu } from "../ui/menu.tsx";
 import type { LiveRun } from "./live-run.ts";
 import type { SimulatedRun } from "./simulated-run.ts";
 
-const recommendedTtl = `${recommendedTtlSeconds}s`;
-
-/** The settings that replay a simulation's faults: the lease, the fence and the watchdog. */
+/** The settings that replay a simulation's faults: the lease and the safeguards. */
 export function SafeguardSwitches({ run }: { run: SimulatedRun }) {
-  const { spec, downtime } = run;
+  const { spec } = run;
   const { ttl } = spec.scenario;
-  const ttls = [...new Set(["6s", "30s", "60s", "90s", recommendedTtl, ttl])].map(
-    (each) =>
-      [each, each.replace("s", each === recommendedTtl ? " s (recommended)" : " s")] as const,
-  );
+  const { withHandover, withoutHandover } = recommended;
+  const advice = new Map([
+    [`${withHandover.ttlSeconds}s`, " (best with handover)"],
+    [`${withoutHandover.ttlSeconds}s`, " (best without handover)"],
+  ]);
+  const ttls = [...new Set(["6s", "30s", "60s", "90s", ...advice.keys(), ttl])]
+    .sort((a, b) => Number.parseInt(a, 10) - Number.parseInt(b, 10))
+    .map((each) => [each, each.replace("s", ` s${advice.get(each) ?? ""}`)] as const);
   const isTtlShort = !allowsWatchdog(ttl);
   const hint = isTtlShort
     ? `The watchdog needs a TTL of ${minWatchdogTtlSeconds} s or more.`
     : "A change replays your faults.";
   return (
     <div class="safeguards">
-      {(["fence", "watchdog"] as const).map((name) => (
+      {safeguardNames.map((name) => (
         <button
           type="button"
           key={name}
           role="switch"
           aria-checked={spec.scenario[name] === true}
-          disabled={!run.canAct || (name === "watchdog" && isTtlShort)}
+          disabled={!run.canAct || (name !== "fence" && isTtlShort)}
           onClick={() => run.replayWith({ [name]: !spec.scenario[name] })}
         >
-          {name === "fence" ? "Fence" : "Watchdog"}
+          {tradeOffs[name].name}
         </button>
       ))}
-      <Menu caption="About">{() => <Definitions />}</Menu>
       <SelectField
         label="Lease TTL"
         choices={ttls}
         value={ttl}
         onChange={(next) => run.replayWith({ ttl: next })}
       />
-      <p class={downtime.before ? undefined : "quiet"} role="status">
-        {downtime.before ? `Longest downtime: ${downtime.before} → ${downtime.now}` : hint}
+      <p class="quiet" role="status">
+        {hint}
       </p>
+      <Menu caption="About">{() => <Definitions />}</Menu>
     </div>
+  );
+}
+
+/** What the last change of a setting did to the same faults, and why. */
+export function ReplayComparison({ run: { comparison } }: { run: SimulatedRun }) {
+  if (comparison === undefined) return null;
+  const { before, after } = comparison;
+  const { title, labels, tradeOff } = describeChange(before.settings, after.settings);
+  return (
+    <HarmBars title={title} labels={labels} harms={[before.harm, after.harm]}>
+      <p>
+        <b>{tradeOff.name}:</b> {tradeOff.gain} <b>Trade-off:</b> {tradeOff.cost}
+      </p>
+    </HarmBars>
   );
 }
 
@@ -61,7 +79,7 @@ export function SafeguardStatus({ run: { player, snapshot } }: { run: LiveRun })
     <>
       <Definitions />
       <p>A lab simulates them if you start it with their flags:</p>
-      <Command text="npx --no leaderlab up --proxy --fence --watchdog" />
+      <Command text="npx --no leaderlab up --proxy --fence --watchdog --handover" />
       <a href="#seed=1&do=10s.cut.lnd-1:etcd">Try them on a simulated split brain</a>
     </>
   );
@@ -74,11 +92,9 @@ export function SafeguardStatus({ run: { player, snapshot } }: { run: LiveRun })
 }
 
 function Definitions() {
-  return (
-    <p>
-      With <b>the fence</b>, the data is in Postgres, which serves only the node that opened it
-      last. <b>The watchdog</b> kills a node that loses its election key, or is about to. Use both
-      against a split brain.
+  return safeguardNames.map((name) => (
+    <p key={name}>
+      <b>{tradeOffs[name].name}:</b> {tradeOffs[name].gain}
     </p>
-  );
+  ));
 }

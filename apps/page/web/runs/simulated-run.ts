@@ -1,16 +1,10 @@
 import { parseDuration } from "@leaderlab/clock";
 import type { TimedStep } from "@leaderlab/experiments/memory";
-import {
-  type Action,
-  allowsWatchdog,
-  maxRunMs,
-  readLink,
-  toStep,
-  writeLink,
-} from "../../src/run-link.ts";
+import { type Action, maxRunMs, readLink, toStep, writeLink } from "../../src/run-link.ts";
 import type { RunSpec } from "../../src/simulation/start-run.ts";
-import { describeDowntime } from "../../src/view/describe-downtime.ts";
+import { type Harm, measureHarm } from "../../src/view/harm.ts";
 import { getSafeguards } from "../../src/view/safeguards.ts";
+import { changeSettings, type ReplaySettings } from "../../src/view/setting-change.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import { Player } from "../player/player.ts";
 import { Store } from "../ui/store.ts";
@@ -21,6 +15,15 @@ const initialMs = 10_000;
 
 /** How far beyond the present to simulate, which must exceed a lease's TTL. */
 const getLookaheadMs = ({ scenario }: RunSpec) => 2 * (parseDuration(scenario.ttl) ?? 0) + 30_000;
+
+/** A replay is simulated as far as the run before it, up to this long after the last action. */
+const maxComparedMs = 300_000;
+
+/** The harm that a run's faults did with its settings. */
+interface Outcome {
+  readonly settings: ReplaySettings;
+  readonly harm: Harm;
+}
 
 /** A run that the user branched away from. */
 export interface EarlierRun {
@@ -42,8 +45,8 @@ export class SimulatedRun extends Store implements RunSource {
   #pendingRequest: Promise<void> | undefined;
   /** The last error, or an empty string. */
   problem = "";
-  /** The longest downtime of this run, and of the same faults before a setting was changed. */
-  downtime: { readonly now: string; readonly before?: string } = { now: "" };
+  /** The outcomes of the same faults before and after the last change of a setting. */
+  comparison: { readonly before: Outcome; readonly after: Outcome } | undefined;
 
   constructor(simulation: SimulationClient) {
     super();
@@ -76,17 +79,23 @@ export class SimulatedRun extends Store implements RunSource {
     this.player.setPlaying(atMs === undefined);
   }
 
-  /** Simulates a run and shows it from `atMs`. */
-  async show(spec: RunSpec, atMs = Math.max(initialMs, ...spec.steps.map((step) => step.atMs))) {
+  /** Simulates a run and shows it from `atMs`. With `before`, it is compared with that outcome. */
+  async show(
+    spec: RunSpec,
+    atMs = Math.max(initialMs, ...spec.steps.map((step) => step.atMs)),
+    before?: Outcome,
+  ) {
+    const lastMs = Math.max(atMs, ...spec.steps.map((step) => step.atMs));
+    const comparedMs = before ? Math.min(this.player.knownMs - lastMs, maxComparedMs) : 0;
+    const untilMs = lastMs + Math.max(getLookaheadMs(spec), comparedMs);
     this.player.showPlaceholder(spec.scenario);
     await this.#compute(async () => {
-      const untilMs = Math.max(atMs, ...spec.steps.map((step) => step.atMs)) + getLookaheadMs(spec);
       const { events, nowMs, problems } = await this.#simulation.request("run", { spec, untilMs });
       this.#spec = spec;
-      this.downtime = { now: describeDowntime(events, nowMs) };
       this.problem = problems[0]?.replace(/^step \d+/, "An action was skipped") ?? "";
       this.player.load(events, nowMs, atMs);
       this.player.safeguards = getSafeguards(spec.scenario);
+      this.#compareWith(before);
     });
   }
 
@@ -103,17 +112,25 @@ export class SimulatedRun extends Store implements RunSource {
   }
 
   /** Changes the lease or a safeguard, and plays the same actions again from the first one. */
-  async replayWith(settings: { ttl?: string; fence?: boolean; watchdog?: boolean }): Promise<void> {
+  async replayWith(change: Partial<ReplaySettings>): Promise<void> {
     while (this.#pendingRequest !== undefined) await this.#pendingRequest;
     const { steps } = this.#spec;
-    const before = this.downtime.now;
-    const scenario = { ...this.#spec.scenario, ...settings };
-    if (!allowsWatchdog(scenario.ttl)) scenario.watchdog = false;
+    const before = steps.length > 0 ? this.#measure() : undefined;
+    const scenario = { ...this.#spec.scenario, ...changeSettings(this.#spec.scenario, change) };
     // The switch moves at once, while the run is still being simulated.
     this.#spec = { ...this.#spec, scenario };
     this.player.setPlaying(false);
-    await this.#play(this.#spec, steps[0]?.atMs);
-    if (steps.length > 0) this.downtime = { ...this.downtime, before };
+    await this.#play(this.#spec, steps[0]?.atMs, before);
+  }
+
+  #measure(): Outcome {
+    const { knownEvents: events, knownMs } = this.player;
+    const settings = this.#spec.scenario;
+    return { settings, harm: measureHarm(events, knownMs, { isFenced: settings.fence === true }) };
+  }
+
+  #compareWith(before: Outcome | undefined): void {
+    this.comparison = before && { before, after: this.#measure() };
     this.notify();
   }
 
@@ -121,8 +138,8 @@ export class SimulatedRun extends Store implements RunSource {
     return this.#simulation.request("log", { node, untilMs: this.player.cursorMs });
   }
 
-  async #play(spec: RunSpec, atMs: number | undefined): Promise<void> {
-    await this.show(spec, atMs);
+  async #play(spec: RunSpec, atMs: number | undefined, before?: Outcome): Promise<void> {
+    await this.show(spec, atMs, before);
     this.player.setPlaying(true);
     history.replaceState(null, "", `#${writeLink(this.#spec)}`);
   }
@@ -140,6 +157,7 @@ export class SimulatedRun extends Store implements RunSource {
       const untilMs = Math.min(maxRunMs, presentMs + getLookaheadMs(this.#spec));
       const update = await this.#simulation.request("extend", { untilMs });
       this.player.extend(update.events, update.nowMs);
+      this.#compareWith(this.comparison?.before);
     });
   }
 

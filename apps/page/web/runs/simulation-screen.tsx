@@ -5,7 +5,7 @@ import { ClusterForm } from "./cluster-form.tsx";
 import { Offer } from "./offer.tsx";
 import { ViewsNote } from "./run-panel.tsx";
 import { RunScreen } from "./run-screen.tsx";
-import { SafeguardSwitches } from "./safeguard-bar.tsx";
+import { ReplayComparison, SafeguardSwitches } from "./safeguard-bar.tsx";
 import type { SimulatedRun } from "./simulated-run.ts";
 import { useRun } from "./use-run.ts";
 
@@ -24,7 +24,12 @@ export function SimulationScreen({
     return run.open(visit.hash);
   }, visit);
   return (
-    <RunScreen view={view} isLoading={isLoading} switches={<SafeguardSwitches run={run} />}>
+    <RunScreen
+      view={view}
+      isLoading={isLoading}
+      switches={<SafeguardSwitches run={run} />}
+      comparison={<ReplayComparison run={run} />}
+    >
       <ClusterForm spec={run.spec} />
       <ViewsNote />
       {run.earlier.length > 0 && <h3>Earlier runs</h3>}

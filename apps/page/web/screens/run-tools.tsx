@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { QuestionWithRun } from "../../src/lessons/prompt.ts";
 import type { Player } from "../player/player.ts";
 import { Button } from "../ui/button.tsx";
+import { classes } from "../ui/classes.ts";
 import { FeedbackButton } from "../ui/feedback-button.tsx";
 import { Menu } from "../ui/menu.tsx";
 import { usePage } from "./page-context.ts";
@@ -22,7 +23,7 @@ export interface SharedRun extends Omit<SavedRun, "events" | "safeguards"> {
 
 interface RunToolsProps extends SharedRun {
   readonly hasQuiz?: boolean;
-  /** Folds the buttons into a menu, and renders its further contents. */
+  /** Renders further contents of the menu, which then also holds the buttons that share the run. */
   readonly more?: (close: () => void) => ComponentChildren;
 }
 
@@ -38,40 +39,43 @@ export function RunTools({ hasQuiz = false, more, ...run }: RunToolsProps) {
   const saved = { events, safeguards, ttlMs, race: run.race, comparison: run.comparison };
   // Others cannot open a loopback address, so a file is offered instead.
   const prefersFile = isLoopback && player.events.length > 0;
-  const renderButtons = (closeMenu?: () => void) => {
-    const open = (name: DialogName) => () => {
-      closeMenu?.();
-      setDialog(name);
+  const open = (name: DialogName, closeMenu?: () => void) => () => {
+    closeMenu?.();
+    setDialog(name);
+  };
+  const renderSharing = (closeMenu?: () => void) => (
+    <>
+      {link && prefersFile && <Button onClick={open("share", closeMenu)}>Copy link</Button>}
+      {link && !prefersFile && (
+        <FeedbackButton run={() => copyLink(link)}>Copy link</FeedbackButton>
+      )}
+      {!isSavedPage && (
+        <Button data-part="save" onClick={open("save", closeMenu)}>
+          Save
+        </Button>
+      )}
+    </>
+  );
+  const renderMenu = (closeMenu: () => void) => {
+    const closeAnd = (action: () => void) => () => {
+      closeMenu();
+      action();
     };
     return (
       <>
+        {more && renderSharing(closeMenu)}
         {hasQuiz && !isSavedPage && (
-          <Button data-part="make-question" onClick={open("quiz")}>
+          <Button data-part="make-question" onClick={open("quiz", closeMenu)}>
             Turn this into a quiz
           </Button>
         )}
-        {link && prefersFile && <Button onClick={open("share")}>Copy link</Button>}
-        {link && !prefersFile && (
-          <FeedbackButton run={() => copyLink(link)}>Copy link</FeedbackButton>
-        )}
-        {!isSavedPage && (
-          <Button data-part="save" onClick={open("save")}>
-            Save
-          </Button>
-        )}
-        <Button data-part="present" onClick={togglePresenting}>
+        <Button data-part="present" onClick={closeAnd(togglePresenting)}>
           Present
         </Button>
-        <Button
-          data-part="keys"
-          onClick={() => {
-            closeMenu?.();
-            showShortcuts();
-          }}
-        >
+        <Button data-part="keys" onClick={closeAnd(showShortcuts)}>
           Shortcuts <kbd>?</kbd>
         </Button>
-        {closeMenu && more?.(closeMenu)}
+        {more?.(closeMenu)}
       </>
     );
   };
@@ -94,7 +98,10 @@ export function RunTools({ hasQuiz = false, more, ...run }: RunToolsProps) {
     }[dialog];
   return (
     <>
-      {more ? <Menu caption="More">{renderButtons}</Menu> : renderButtons()}
+      {!more && renderSharing()}
+      <Menu caption="More" class={classes(!more && "desktop-tools")}>
+        {renderMenu}
+      </Menu>
       {dialogs && createPortal(dialogs, document.body)}
     </>
   );

@@ -22,7 +22,7 @@ export function Stage({ aside, isOffline, children, ...headline }: StageProps) {
     wasPresenting.current = isPresenting;
     // The button that was pressed is now hidden.
     const find = (selector: string) => document.querySelector<HTMLElement>(selector);
-    const successor = isPresenting ? ".lanes, .strip" : "[data-part=present], .menu > button";
+    const successor = isPresenting ? ".lanes, .strip" : ".menu > button";
     (find("[data-part=step-heading]") ?? find(successor))?.focus();
   }, [isPresenting]);
   return (

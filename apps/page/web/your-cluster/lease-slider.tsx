@@ -1,13 +1,11 @@
 import { seconds, type TimingSettings } from "@leaderlab/lnd-timing";
 import { useState } from "preact/hooks";
-import { recommendedCheckSeconds, recommendedTtlSeconds } from "../../src/course/curriculum.ts";
-import { describeConflict, weighLease } from "../../src/your-cluster/answers.ts";
+import { recommended } from "../../src/course/curriculum.ts";
+import { describeConflict, getCaveat, weighLease } from "../../src/your-cluster/answers.ts";
+import { HarmBars } from "../ui/harm-bars.tsx";
 
 const minTtlSeconds = 2;
-const bars = [
-  ["downtimeMs", "After a crash, no node serves for up to"],
-  ["safeOutageMs", "An etcd outage causes no split brain if under"],
-] as const;
+const { withHandover, withoutHandover } = recommended;
 
 /** Shows what another lease would cost and what it would buy. */
 export function LeaseSlider({ settings }: { settings: TimingSettings }) {
@@ -17,51 +15,44 @@ export function LeaseSlider({ settings }: { settings: TimingSettings }) {
     weighLease(settings, settings.ttlSeconds),
     weighLease(settings, ttlSeconds),
   ];
-  const scaleMs = weighLease(settings, maxTtlSeconds).downtimeMs;
-  const markPosition = (recommendedTtlSeconds - minTtlSeconds) / (maxTtlSeconds - minTtlSeconds);
   const conflict = describeConflict(settings, ttlSeconds);
   return (
     <section class="answer" data-part="lease">
-      <h2>A longer lease rides out longer etcd outages, and makes every failover slower</h2>
-      <div class="lease-bars">
+      <h2>A longer lease trades more downtime for less split brain</h2>
+      <div class="lease-slider">
         <label for="lease">
           <code>cluster.leader-session-ttl={ttlSeconds}</code>
         </label>
-        <div>
-          <input
-            id="lease"
-            type="range"
-            list="lease-marks"
-            min={minTtlSeconds}
-            max={maxTtlSeconds}
-            value={ttlSeconds}
-            onInput={({ currentTarget }) => setTtlSeconds(currentTarget.valueAsNumber)}
-          />
-          <datalist id="lease-marks">
-            <option value={recommendedTtlSeconds} />
-          </datalist>
-          <small class="lease-mark quiet" style={{ "--position": `${100 * markPosition}%` }}>
-            Without the watchdog: {recommendedTtlSeconds} s, with a check every{" "}
-            {recommendedCheckSeconds} s
-          </small>
-        </div>
-        {bars.map(([name, caption]) => (
-          <>
-            <p data-figure={name}>
-              {caption} <strong>{seconds(chosen[name])}</strong>
-              {chosen[name] !== own[name] && (
-                <span class="quiet"> (yours: {seconds(own[name])})</span>
-              )}
-            </p>
-            <div
-              class="lease-bar"
-              data-figure={name}
-              style={{ width: `${(100 * chosen[name]) / scaleMs}%` }}
-            />
-          </>
-        ))}
+        <input
+          id="lease"
+          type="range"
+          list="lease-marks"
+          min={minTtlSeconds}
+          max={maxTtlSeconds}
+          value={ttlSeconds}
+          onInput={({ currentTarget }) => setTtlSeconds(currentTarget.valueAsNumber)}
+        />
+        <datalist id="lease-marks">
+          <option value={withoutHandover.ttlSeconds} />
+        </datalist>
       </div>
+      <HarmBars
+        labels={[`your ${settings.ttlSeconds} s lease`, `${ttlSeconds} s lease`]}
+        harms={[own.harm, chosen.harm]}
+        headings={["Downtime after a crash", "Split brain in a partition"]}
+      />
+      <p>{getCaveat(settings)} No lease prevents split brain after a long freeze.</p>
+      <p data-part="safe-outage">
+        An etcd outage causes no split brain if under{" "}
+        <strong>{seconds(chosen.safeOutageMs)}</strong>
+        {chosen.safeOutageMs !== own.safeOutageMs && ` (yours: ${seconds(own.safeOutageMs)})`}.
+      </p>
       <p class={conflict.isProblem ? "bad" : "quiet"}>{conflict.text}</p>
+      <p class="quiet">
+        Recommended: {withHandover.ttlSeconds} s and a check every {withHandover.checkSeconds} s
+        with the watchdog's handover, or else {withoutHandover.ttlSeconds} s and a check every{" "}
+        {withoutHandover.checkSeconds} s.
+      </p>
     </section>
   );
 }

@@ -1,5 +1,6 @@
+import { timingCaveats } from "@leaderlab/lnd-timing";
 import { useMemo } from "preact/hooks";
-import { formatDuration } from "../../src/view/format-time.ts";
+import { formatFigure } from "../../src/view/harm.ts";
 import { type RunLink, writeClusterLink } from "../../src/your-cluster/cluster-link.ts";
 import type { RecordedRun } from "../../src/your-cluster/record-run.ts";
 import { Diagram } from "../drawing/diagram.tsx";
@@ -8,6 +9,7 @@ import { RecordingScreen } from "../runs/file-screen.tsx";
 import { usePage } from "../screens/page-context.ts";
 import { LoadingScreen } from "../screens/screen.tsx";
 import { useLoading } from "../screens/use-loading.ts";
+import { HarmBars } from "../ui/harm-bars.tsx";
 
 /** One run of the user's cluster in the player. */
 export function RecordedRunScreen({ link }: { link: RunLink }) {
@@ -22,26 +24,35 @@ export function RecordedRunScreen({ link }: { link: RunLink }) {
 }
 
 /** The worst run, drawn at its worst moment, and what the watchdog makes of it. */
-export function WorstRun({ link, run }: { link: RunLink; run: RecordedRun }) {
+export function WorstRun({
+  link,
+  run,
+  caveat,
+}: {
+  link: RunLink;
+  run: RecordedRun;
+  caveat: string;
+}) {
   const player = useMemo(() => openAtWorstMoment(run), [run]);
   const fault = link.broke === "cut" ? "partitioned from etcd" : "frozen";
-  const guarded = run.guardedSplitBrainMs;
+  const { harm, guardedHarm } = run;
   return (
     <section class="answer" data-part="worst-run">
       <h2>The worst run</h2>
       <p>
-        lnd-1 was {fault} for {link.seconds} s, and {describeSplitBrain(run.splitBrainMs)}.{" "}
-        {guarded !== undefined && `With the watchdog, ${describeSplitBrain(guarded)}. `}
+        lnd-1 was {fault} for {link.seconds} s.{" "}
+        {!guardedHarm && `Split brain: ${formatFigure(harm.splitBrain)}. `}
         <a href={`#${writeClusterLink(link)}`}>Play this run</a>
+      </p>
+      {guardedHarm && (
+        <HarmBars labels={["yours", "with the watchdog"]} harms={[harm, guardedHarm]} />
+      )}
+      <p class="quiet">
+        {caveat} {guardedHarm && timingCaveats.watchdog}
       </p>
       <Diagram player={player} ttlMs={run.ttlMs} selected="" />
     </section>
   );
-}
-
-function describeSplitBrain(ms: number): string {
-  if (ms === 0) return "there was no split brain";
-  return `split brain ${Number.isFinite(ms) ? `lasted ${formatDuration(ms)}` : "never ended"}`;
 }
 
 function openAtWorstMoment({ events, worstMomentMs }: RecordedRun): Player {

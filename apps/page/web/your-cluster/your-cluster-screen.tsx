@@ -5,6 +5,7 @@ import {
   answerFailover,
   answerProbe,
   answerSplitBrain,
+  getCaveat,
   selectStates,
 } from "../../src/your-cluster/answers.ts";
 import { readClusterLink, writeClusterLink } from "../../src/your-cluster/cluster-link.ts";
@@ -72,7 +73,7 @@ export function YourClusterScreen({ hash }: { hash: string }) {
           answer={cluster ? answerSplitBrain(cluster.settings) : pending}
         />
         {cluster && <LeaseSlider settings={cluster.settings} />}
-        {worst && <WorstRun {...worst} />}
+        {cluster && worst && <WorstRun {...worst} caveat={getCaveat(cluster.settings)} />}
         {cluster && (
           <p class="quiet">
             The first answer is that of “leaderlab check”, and the times are those of “leaderlab
@@ -108,6 +109,7 @@ function Question({ text, answer, children }: QuestionProps) {
           <p class="sentence">
             <strong class={classes(answer.isProblem && "bad")}>{answer.lead}</strong>
             {answer.rest}
+            {answer.caveat && ` ${answer.caveat}`}
           </p>
           {children}
           {answer.fix && (

@@ -1,0 +1,71 @@
+import { parseDuration } from "@leaderlab/clock";
+import { allowsWatchdog } from "../run-link.ts";
+import type { Safeguards } from "./safeguards.ts";
+
+/** The settings with which Simulation can replay its faults. */
+export interface ReplaySettings extends Partial<Safeguards> {
+  readonly ttl: string;
+}
+
+/** What each setting buys and what it costs. */
+export const tradeOffs = {
+  fence: {
+    name: "Fence",
+    gain: "Postgres serves only the node that opened it last, so an old leader can't write.",
+    cost: "The data must be in Postgres, and a takeover can take seconds longer.",
+  },
+  watchdog: {
+    name: "Watchdog",
+    gain: "It kills a cut-off leader before its lease expires, which prevents split brain.",
+    cost: "A long etcd outage gets healthy nodes killed. Failovers are no faster.",
+  },
+  handover: {
+    name: "Handover",
+    gain: "If only lnd crashes (Kill), its watchdog revokes the lease, so nobody waits for it.",
+    cost: "It needs the fence. A lost machine (Freeze) can't revoke its lease, so that wait remains.",
+  },
+  ttl: {
+    name: "A longer lease",
+    gain: "A cut-off leader has more time to exit before its successor starts.",
+    cost: "Downtime is longer whenever the successor must wait for the lease.",
+  },
+} as const;
+
+/** The safeguards in the order of their switches. The last one needs the others. */
+export const safeguardNames = ["fence", "watchdog", "handover"] as const;
+
+/** Applies a change. It also turns on what the change needs, and turns off what it rules out. */
+export function changeSettings(
+  settings: ReplaySettings,
+  change: Partial<ReplaySettings>,
+): Required<ReplaySettings> {
+  const next = { ...settings, ...change, ...(change.handover && { fence: true, watchdog: true }) };
+  const fence = next.fence === true;
+  const watchdog = next.watchdog === true && allowsWatchdog(next.ttl);
+  return { ttl: next.ttl, fence, watchdog, handover: next.handover === true && fence && watchdog };
+}
+
+const nameList = new Intl.ListFormat("en-GB");
+
+/** Names every setting in which two runs differ, with a label for each run and the main trade-off. */
+export function describeChange(before: ReplaySettings, after: ReplaySettings) {
+  const switched = safeguardNames.filter((name) => !before[name] !== !after[name]).reverse();
+  const [main = "watchdog"] = switched;
+  const names = `the ${nameList.format(switched)}`;
+  if (before.ttl === after.ttl) {
+    const label = (settings: ReplaySettings) => (settings[main] ? "with" : "without");
+    return {
+      title: `The same faults ${label(after)} ${names}`,
+      labels: [label(before), label(after)] as const,
+      tradeOff: tradeOffs[main],
+    };
+  }
+  const isLonger = (parseDuration(after.ttl) ?? 0) > (parseDuration(before.ttl) ?? 0);
+  const label = ({ ttl }: ReplaySettings) => ttl.replace("s", " s lease");
+  const loss = switched.length > 0 ? `, and without ${names}` : "";
+  return {
+    title: `The same faults with a ${isLonger ? "longer" : "shorter"} lease${loss}`,
+    labels: [label(before), label(after)] as const,
+    tradeOff: tradeOffs.ttl,
+  };
+}
