@@ -77,7 +77,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
     "rpc",
     "secrets",
   ],
-  lncli: ["clock", "files", "golang", "proto", "rpc", "lnd-sim"],
+  lncli: ["clock", "files", "golang", "ledger", "proto", "rpc", "lnd-sim"],
   "leader-proxy": ["clock", "golang", "proto", "rpc", "election", "lnd-timing", "options"],
   experiments: [
     "clock",
@@ -197,7 +197,7 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
   diff: /^packages\/check\/src\/check\/fix\/(fix-file|create-patch)\.ts$|\.test\.ts$/,
   "dockerfile-ast": /^packages\/check\/src\/formats\/manifests\/dockerfile\//,
   "@noble/ciphers":
-    /^packages\/(lnd-lightning\/src\/backup\/channel-backup|lnd-node\/src\/crypto\/portable-crypto)\.ts$/,
+    /^packages\/(lncli\/src\/handlers\/debug-package|lnd-lightning\/src\/backup\/channel-backup|lnd-node\/src\/crypto\/portable-crypto)\.ts$/,
   zod: /^packages\/(lnd-cluster|experiments|check|lab\/src\/api)\/|^apps\/page\//,
   uqr: /^apps\/page\/web\/develop\/qr-code\.tsx$/,
   preact: /^apps\/page\/web\//,

@@ -114,14 +114,13 @@ test("a channel with all coins gets a policy, is abandoned, and is restored from
   });
 });
 
-test("subcommands fund and sign a PSBT; an unknown one lists the others", async () => {
+test("subcommands fund and sign a PSBT", async () => {
   await network.fund("bob", 50_000);
   const { address } = (await lncli("alice", "newaddress", "p2tr")).reply;
   const funded = await lncli("bob", "wallet", "psbt", "fund", `--outputs={"${address}":9000}`);
   assert.equal(funded.reply.locks.length, 1);
   const signed = await lncli("bob", "wallet", "psbt", "finalize", funded.reply.psbt);
   assert.match(signed.reply.final_tx, /^020000000001/);
-  assert.match((await lncli("bob", "wallet", "accounts")).stderr, /simulates: wallet bumpfee/);
 });
 
 const isFrom =

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { commands, unsupportedCommands } from "./commands/index.ts";
+import { commands } from "./commands/index.ts";
+import { unsupportedCommands } from "./commands/unsupported.ts";
 import type { Command } from "./core/command.ts";
 import type { Flag } from "./core/flag.ts";
 import { appHelp, commandHelp } from "./help-text.ts";

@@ -47,6 +47,16 @@ export function commandHelp(command: Command): string {
   return `${parts.join("\n\n")}\n`;
 }
 
+/** Renders the help of a group of subcommands, such as `lncli wallet`. */
+export function groupHelp(group: string, members: readonly Command[]): string {
+  const rows = members.map(({ name, usage }) => [name.slice(group.length + 1), usage] as const);
+  return [
+    `NAME:\n   lncli ${group}`,
+    `USAGE:\n   lncli ${group} command [command options] [arguments...]`,
+    `${["COMMANDS:", ...columns(rows, "   ")].join("\n")}\n`,
+  ].join("\n\n");
+}
+
 /** The output of `lncli help help`, in which the real lncli omits its own name. */
 export const helpCommandHelp = `NAME:\n    - ${helpUsage}\n\nUSAGE:\n    [command]\n`;
 

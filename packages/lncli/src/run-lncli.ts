@@ -1,14 +1,15 @@
 import { lndVersion } from "@leaderlab/lnd-sim/lnd-version";
-import { commands, unsupportedCommands } from "./commands/index.ts";
+import { commands } from "./commands/index.ts";
+import { unsupportedCommands } from "./commands/unsupported.ts";
 import type { Command } from "./core/command.ts";
 import type { Connection } from "./core/connection.ts";
 import { connectionOptions } from "./core/connection-options.ts";
 import { helpFlag } from "./core/flag.ts";
 import { globalFlags } from "./core/global-flags.ts";
 import type { LncliTerminal } from "./core/lncli-terminal.ts";
-import { LncliError, lncliTexts } from "./core/lncli-texts.ts";
+import { LncliError, lncliTexts, NoHelpTopicError } from "./core/lncli-texts.ts";
 import { FlagError, moveFlagsFirst, type ParsedFlags, parseFlags } from "./core/parse-flags.ts";
-import { appHelp, commandHelp, helpCommandHelp } from "./help-text.ts";
+import { appHelp, commandHelp, groupHelp, helpCommandHelp } from "./help-text.ts";
 
 const successCode = 0;
 /** The exit code for an unknown command. */
@@ -43,7 +44,7 @@ export async function runLncli(argv: readonly string[], terminal: LncliTerminal)
   if (name === "help" || name === "h") return runHelp(args, terminal, help);
   const command = findCommand(parsed.args);
   return command === undefined
-    ? failUnknownCommand(name, terminal)
+    ? runGroup(parsed.args, terminal)
     : runCommand(command, parsed.args.slice(command.name.split(" ").length), { parsed, terminal });
 }
 
@@ -61,7 +62,7 @@ function runHelp(argv: readonly string[], terminal: LncliTerminal, help: () => v
   if (parsed.flags.boolean("help") || topic === "help" || topic === "h")
     terminal.out(helpCommandHelp);
   else if (topic === undefined) help();
-  else if (command === undefined) return failUnknownCommand(topic, terminal);
+  else if (command === undefined) return runGroup(parsed.args, terminal);
   else terminal.out(commandHelp(command));
   return successCode;
 }
@@ -71,16 +72,30 @@ function runHelp(argv: readonly string[], terminal: LncliTerminal, help: () => v
  * `wallet psbt fund`.
  */
 function findCommand(words: readonly string[]): Command | undefined {
-  return commands.find(({ name }) => name.split(" ").every((word, index) => word === words[index]));
+  return commands.find(({ name }) => startsWithName(words, name));
+}
+
+function startsWithName(words: readonly string[], name: string): boolean {
+  return name.split(" ").every((word, index) => word === words[index]);
+}
+
+/** Handles words that name no simulated command: shows the help of a group such as `wallet`, or fails. */
+function runGroup(words: readonly string[], terminal: LncliTerminal): number {
+  const unsupported = [...unsupportedCommands.keys()].find((name) => startsWithName(words, name));
+  if (unsupported !== undefined) return fail(terminal, lncliTexts.notSimulated(unsupported));
+  let prefix = "";
+  let members = commands;
+  for (const word of words) {
+    if (["help", "h", "--help", "-h"].includes(word)) break;
+    prefix += `${word} `;
+    members = members.filter(({ name }) => name.startsWith(prefix));
+    if (members.length === 0) return failUnknownCommand(word, terminal);
+  }
+  terminal.out(groupHelp(prefix.trimEnd(), members));
+  return successCode;
 }
 
 function failUnknownCommand(name: string, terminal: LncliTerminal): number {
-  const subcommandNames = commands
-    .map((command) => command.name)
-    .filter((other) => other.startsWith(`${name} `));
-  if (subcommandNames.length > 0)
-    return fail(terminal, lncliTexts.subcommands(name, subcommandNames));
-  if (unsupportedCommands.has(name)) return fail(terminal, lncliTexts.notSimulated(name));
   terminal.err(`${lncliTexts.noHelpTopic(name)}\n`);
   return unknownCommandCode;
 }
@@ -118,6 +133,7 @@ async function runCommand(
     return successCode;
   } catch (error) {
     if (error instanceof LncliError) return fail(terminal, error.message);
+    if (error instanceof NoHelpTopicError) return failUnknownCommand(error.message, terminal);
     const { toExitError } = await import("./core/rpc-status.ts");
     const exitError = toExitError(error, command);
     if (exitError instanceof LncliError) return fail(terminal, exitError.message);

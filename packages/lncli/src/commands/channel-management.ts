@@ -203,4 +203,17 @@ export const channelManagementCommands: readonly Command[] = [
     needsMacaroon,
     load: async () => (await loadManageHandlers()).runUpdateAnnouncement,
   },
+  {
+    name: "closeallchannels",
+    category: "Channels",
+    usage: "Closes active channels cooperatively, and inactive ones by force.",
+    flags: [
+      booleanFlag("inactive_only", "leave active channels open"),
+      booleanFlag("force", "ask once for all inactive channels, instead of for each"),
+      ...feeFlags,
+      booleanFlag("skip_confirmation, s", "skip the first question"),
+    ],
+    needsMacaroon,
+    load: async () => (await import("../handlers/close-all-channels.ts")).runCloseAllChannels,
+  },
 ];

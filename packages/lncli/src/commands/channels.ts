@@ -66,4 +66,10 @@ export const channelCommands: readonly Command[] = [
     usage: "Shows statistics about the channel graph.",
     ...simpleCall(({ lightning }) => lightning.methods.GetNetworkInfo),
   },
+  {
+    name: "autopilot status",
+    category: "Autopilot",
+    usage: "Shows whether autopilot is active.",
+    ...simpleCall(({ autopilot }) => autopilot.methods.Status),
+  },
 ];

@@ -1,4 +1,5 @@
 import type { Command } from "../core/command.ts";
+import { chainCommands } from "./chain.ts";
 import { channelManagementCommands } from "./channel-management.ts";
 import { channelCommands } from "./channels.ts";
 import { invoiceCommands } from "./invoices.ts";
@@ -7,9 +8,12 @@ import { networkCommands } from "./network.ts";
 import { nodeCommands } from "./node.ts";
 import { onChainCommands } from "./on-chain.ts";
 import { paymentCommands } from "./payments.ts";
+import { psbtCommands } from "./psbt.ts";
 import { routeCommands } from "./routes.ts";
 import { startupCommands } from "./startup.ts";
+import { sweepCommands } from "./sweeps.ts";
 import { walletCommands } from "./wallet.ts";
+import { walletKitCommands } from "./wallet-kit.ts";
 
 /** All simulated commands. */
 export const commands: readonly Command[] = [
@@ -22,23 +26,10 @@ export const commands: readonly Command[] = [
   ...routeCommands,
   ...channelManagementCommands,
   ...onChainCommands,
+  ...chainCommands,
+  ...walletKitCommands,
+  ...sweepCommands,
+  ...psbtCommands,
   ...networkCommands,
   ...macaroonCommands,
 ];
-
-/**
- * The real lncli's other commands, which fail with a "not simulated" error. Remove a name when you
- * implement it.
- */
-export const unsupportedCommands: ReadonlySet<string> = new Set(
-  (
-    "autopilot chain closeallchannels " +
-    "createwatchonly decryptdebugpackage deletecanceledinvoice deletefwdhistory " +
-    "encryptdebugpackage " +
-    "fish-completion generatemanpage " +
-    "importmc loadmc profile " +
-    "neutrino sendcustom sendonionmessage " +
-    "sendtoroute setmccfg subscribecustom subscribeonionmessages " +
-    "tower wtclient"
-  ).split(" "),
-);

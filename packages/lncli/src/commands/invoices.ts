@@ -108,4 +108,13 @@ export const invoiceCommands: readonly Command[] = [
     needsMacaroon,
     load: async () => (await import("../handlers/invoices.ts")).runSettleInvoice,
   },
+  {
+    name: "deletecanceledinvoice",
+    category,
+    usage: "Deletes a canceled invoice.",
+    argsUsage: "invoice_hash",
+    flags: [stringFlag("invoice_hash", "its payment hash, in hexadecimal")],
+    needsMacaroon,
+    load: async () => (await import("../handlers/invoices.ts")).runDeleteCanceledInvoice,
+  },
 ];

@@ -1,5 +1,5 @@
 import type { Command } from "../core/command.ts";
-import { booleanFlag, stringFlag } from "../core/flag.ts";
+import { booleanFlag, integerFlag, stringFlag } from "../core/flag.ts";
 import { simpleCall } from "./simple-call.ts";
 
 const needsMacaroon = true;
@@ -66,5 +66,41 @@ export const networkCommands: readonly Command[] = [
     flags: [booleanFlag("include_log", "include the node's log")],
     needsMacaroon,
     load: async () => (await import("../handlers/node.ts")).runDebugInfo,
+  },
+  {
+    name: "sendcustom",
+    category: peers,
+    usage: "Sends a custom message to a peer.",
+    flags: [
+      stringFlag("peer", "the peer's public key"),
+      integerFlag("unsigned", "type", "the message type, from 32768"),
+      stringFlag("data", "the payload, in hexadecimal"),
+    ],
+    needsMacaroon,
+    load: async () => (await import("../handlers/custom-messages.ts")).runSendCustom,
+  },
+  {
+    name: "subscribecustom",
+    category: peers,
+    usage: "Prints custom messages as they arrive.",
+    needsMacaroon,
+    load: async () => (await import("../handlers/custom-messages.ts")).runSubscribeCustom,
+  },
+  {
+    name: "encryptdebugpackage",
+    category: "Debug",
+    usage: "Encrypts the node's debug information for a recipient.",
+    argsUsage: "pubkey",
+    flags: [
+      stringFlag("pubkey", "the recipient's public key"),
+      stringFlag("output_file", "write the package to this file"),
+      booleanFlag("peers", "include the peers"),
+      booleanFlag("onchain", "include coins and transactions"),
+      booleanFlag("channels", "include open, pending and closed channels"),
+      booleanFlag("include_log", "include the log"),
+    ],
+    needsMacaroon,
+    connectsLazily: true,
+    load: async () => (await import("../handlers/debug-package.ts")).runEncryptDebugPackage,
   },
 ];

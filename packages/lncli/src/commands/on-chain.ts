@@ -4,7 +4,6 @@ import { feeFlags, minConfsFlag, strategyFlag, utxoFlag } from "./spending-flags
 
 const needsMacaroon = true;
 const loadCoins = () => import("../handlers/coins.ts");
-const loadWalletKit = () => import("../handlers/wallet-kit.ts");
 
 /** Commands for on-chain funds and transactions. */
 export const onChainCommands: readonly Command[] = [
@@ -83,47 +82,5 @@ export const onChainCommands: readonly Command[] = [
     ],
     needsMacaroon,
     load: async () => (await loadCoins()).runListTransactions,
-  },
-  {
-    name: "wallet bumpfee",
-    category: "Wallet",
-    usage: "Bumps the fee of an unconfirmed output.",
-    argsUsage: "outpoint",
-    flags: [
-      ...feeFlags,
-      booleanFlag("immediate, force", "do not wait for the next block"),
-      integerFlag("unsigned", "budget", "the highest fee, in satoshis"),
-      integerFlag(
-        "unsigned",
-        "deadline_delta",
-        "the number of blocks within which it should confirm",
-      ),
-    ],
-    needsMacaroon,
-    load: async () => (await loadWalletKit()).runBumpFee,
-  },
-  {
-    name: "wallet psbt fund",
-    category: "Wallet",
-    usage: "Adds coins to a PSBT, and leases them.",
-    flags: [
-      stringFlag("template_psbt", "a PSBT, in base64"),
-      stringFlag("outputs", "a JSON object of amounts by address, instead of a template"),
-      stringFlag("inputs", "a JSON array of inputs, each as txid:output_index"),
-      ...feeFlags,
-      minConfsFlag,
-      strategyFlag,
-    ],
-    needsMacaroon,
-    load: async () => (await loadWalletKit()).runFundPsbt,
-  },
-  {
-    name: "wallet psbt finalize",
-    category: "Wallet",
-    usage: "Signs a PSBT, and extracts its transaction.",
-    argsUsage: "funded_psbt",
-    flags: [stringFlag("funded_psbt", "the PSBT, in base64")],
-    needsMacaroon,
-    load: async () => (await loadWalletKit()).runFinalizePsbt,
   },
 ];

@@ -115,4 +115,31 @@ export const routeCommands: readonly Command[] = [
     usage: "Shows the settings of mission control.",
     ...simpleCall(({ router }) => router.methods.GetMissionControlConfig),
   },
+  {
+    name: "sendtoroute",
+    category,
+    usage: "Pays along a route from buildroute or queryroutes.",
+    argsUsage: "payment_hash (routes | -)",
+    flags: [
+      stringFlag("payment_hash, pay_hash", "the payment hash, in hexadecimal"),
+      stringFlag(
+        "routes, r",
+        "the route as JSON; the argument - reads it from standard input instead",
+      ),
+      booleanFlag("skip_temp_err", "keep the payment open after a temporary failure"),
+    ],
+    needsMacaroon,
+    connectsLazily: true,
+    printsRawErrors: true,
+    load: async () => (await import("../handlers/send-to-route.ts")).runSendToRoute,
+  },
+  {
+    name: "queryprob",
+    category: missionControl,
+    usage: "Estimates the probability that a hop can forward an amount.",
+    argsUsage: "from-node to-node amt",
+    needsMacaroon,
+    connectsLazily: true,
+    load: async () => (await loadRoutes()).runQueryProbability,
+  },
 ];

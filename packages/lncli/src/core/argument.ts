@@ -1,5 +1,7 @@
-import { GoValueError, parseGoHex, parseGoInteger } from "@leaderlab/golang";
-import { LncliError } from "./lncli-texts.ts";
+import { GoValueError, parseGoBase64, parseGoHex, parseGoInteger } from "@leaderlab/golang";
+import type { CommandContext } from "./command.ts";
+import type { FlagValues } from "./flag.ts";
+import { LncliError, lncliTexts } from "./lncli-texts.ts";
 
 /** Wraps a parse error in the current command's own message. */
 export type ErrorFormatter = (reason: string) => string;
@@ -25,6 +27,33 @@ export function parseUnsigned(text: string, formatError: ErrorFormatter = unchan
     () => parseGoInteger(text, { isSigned: false, bits: 64, anyBase: false }),
     formatError,
   );
+}
+
+/** Parses a base64 argument. Throws LncliError. */
+export function parseBase64(text: string): Buffer {
+  return parseOrThrow(() => parseGoBase64(text), unchanged);
+}
+
+/** Reads an unsigned flag, truncated to 32 bits as in Go. */
+export function readUint32(flags: FlagValues, name: string): number {
+  return Number(BigInt.asUintN(32, flags.unsigned(name)));
+}
+
+/**
+ * Reads each value from the flag of its name, or else from the next argument. As in lncli, a value
+ * is missing only if there are no arguments at all, and is otherwise empty. Throws LncliError.
+ */
+export function requireArguments<Name extends string>(
+  { flags, args }: CommandContext,
+  ...names: readonly Name[]
+): Record<Name, string> {
+  const remaining = [...args];
+  const entries = names.map((name) => {
+    if (flags.isSet(name)) return [name, flags.string(name)];
+    if (args.length === 0) throw new LncliError(lncliTexts.missing(name));
+    return [name, remaining.shift() ?? ""];
+  });
+  return Object.fromEntries(entries);
 }
 
 function parseOrThrow<T>(parse: () => T, formatError: ErrorFormatter): T {

@@ -160,12 +160,47 @@ export const lncliTexts = {
   unreadableBackup: (reason: string) => `unable to decode packed backup: ${reason}`,
   invalidJson: (example: string) => `expected JSON such as ${example}`,
   psbtFee: "either conf_target or sat_per_vbyte should be set, but not both",
-  subcommands: (name: string, known: readonly string[]) =>
-    `of lncli's ${name} commands, leaderlab simulates: ${known.join(", ")}`,
   deleteTargetMissing: "either --all or --payment_hash must be set, not both",
   hopsRequired: "hops required",
   estimateMissing: "fee estimation arguments missing",
   destAndRequest: "either dest or pay_req can be set",
+  invalid: (what: string) => (reason: string) => `invalid ${what}: ${reason}`,
+  errorParsing: (what: string) => (reason: string) => `error parsing ${what}: ${reason}`,
+  conflict: (flags: string) => `cannot set ${flags} at the same time`,
+  unexpectedEnd: "unexpected EOF",
+  inputTooLong: (mebibytes: number) => `standard input is longer than ${mebibytes} MiB`,
+  emptyRouteInput: "queryroutes output is empty",
+  noRoutes: "no routes provided",
+  severalRoutes: (count: number) => `expected a single route, but got ${count}`,
+  undecodableRoute: (reason: string) =>
+    `unable to unmarshal json string from incoming array of routes: ${reason}`,
+  abortedByUser: "action aborted by user",
+  noOpenChannels: "no open channels to close",
+  undecodableRecipient: (reason: string) => `unable to decode pubkey argument: ${reason}`,
+  recipientLength: (bytes: number) =>
+    `unable to parse pubkey: malformed public key: invalid length: ${bytes}`,
+  invalidRecipient: "unable to parse pubkey: invalid public key",
+  hashTooLong: "max hash string length is 64 bytes",
+  invalidTxid: (txid: string) => `invalid hex-encoded txid ${txid}`,
+  outpointIndex: (reason: string) => `invalid output index: ${reason.replace("ParseInt", "Atoi")}`,
+  undecodableUtxos: (reason: string) => `unable to decode utxos: ${reason}`,
+  invalidChannelPoint: "expecting chan_point to be in format of: txid:index",
+  channelPointIndex: (reason: string) => `unable to decode output index: ${reason}`,
+  channelPointTxid: (reason: string) => `unable to parse hex string: ${reason}`,
+  lockIdMissing: "lockid not specified",
+  expiryMissing: "expiry not specified or invalid",
+  accountAddressType:
+    "invalid address type, supported address types are: p2wkh, p2tr, np2wkh, and np2wkh-p2wkh",
+  deprecatedFeeRate: "deprecated, use sat_per_vbyte instead",
+  targetRange: "conf_target out of range",
+  templateMissing: "must specify either template_psbt or inputs/outputs flag",
+  invalidTemplate: (reason: string) => `error creating template PSBT: ${reason}`,
+  outputFormat: (index: number) => `invalid output format at index ${index}`,
+  outputAddress: (index: number) =>
+    `error parsing address at index ${index}: not a regtest address; use --template_psbt on another network`,
+  changeIndex: (index: number) => `invalid change_output_index: ${index}`,
+  changeType: (type: string) =>
+    `invalid type for the change type: ${type}. At the moment, the only address type supported is p2tr (default to p2wkh)`,
   notSimulated: (what: string) => `leaderlab does not simulate lncli's ${what}`,
 } as const;
 
@@ -178,4 +213,9 @@ export const lndTexts = {
 /** An error that makes lncli print `[lncli] ` and the message to stderr, and exit with code 1. */
 export class LncliError extends Error {
   override readonly name = "LncliError";
+}
+
+/** Thrown where lncli asks for the help of a command that does not exist. The message is its name. */
+export class NoHelpTopicError extends Error {
+  override readonly name = "NoHelpTopicError";
 }

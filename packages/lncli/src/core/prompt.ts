@@ -29,6 +29,19 @@ export class Prompt {
     return line.replace(/\r?\n$/, "");
   }
 
+  /** Prompts until the answer is yes or no. End of input counts as no. */
+  async confirm(question: string): Promise<boolean> {
+    for (;;) {
+      try {
+        const answer = (await this.ask(`${question} (yes/no): `)).trim().toLowerCase();
+        if (answer === "yes" || answer === "no") return answer === "yes";
+      } catch (error) {
+        if (error instanceof LncliError) return false;
+        throw error;
+      }
+    }
+  }
+
   /** Reads a line, including its line ending, without prompting. Rejects like `ask`. */
   async readLine(): Promise<Buffer> {
     const line = await this.#orCanceled(this.#terminal.input.readLine(this.#signal));

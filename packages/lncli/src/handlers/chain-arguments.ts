@@ -1,7 +1,9 @@
 import type * as lnd from "@leaderlab/proto/lnd";
-import { parseInteger, parseUnsigned } from "../core/argument.ts";
+import { type ErrorFormatter, parseHex, parseInteger } from "../core/argument.ts";
 import type { FlagValues } from "../core/flag.ts";
 import { LncliError, lncliTexts } from "../core/lncli-texts.ts";
+
+const hashDigits = 64;
 
 const strategies = new Map<string, lnd.CoinSelectionStrategy>([
   ["global-config", "STRATEGY_USE_GLOBAL_CONFIG"],
@@ -42,16 +44,34 @@ export function spendingFields(flags: FlagValues) {
 }
 
 /** Parses an outpoint of the form `txid:index`. */
-export function parseOutpoint(text: string) {
+export function parseOutpoint(text: string, formatError: ErrorFormatter = (reason) => reason) {
   const [txid_str = "", index, extra] = text.split(":");
-  if (index === undefined || extra !== undefined) throw new LncliError(lncliTexts.invalidOutpoint);
-  return { txid_str, output_index: Number(parseUnsigned(index)) };
+  if (index === undefined || extra !== undefined)
+    throw new LncliError(formatError(lncliTexts.invalidOutpoint));
+  if (txid_str.length !== hashDigits)
+    throw new LncliError(formatError(lncliTexts.invalidTxid(txid_str)));
+  const number = parseInteger(index, (reason) => formatError(lncliTexts.outpointIndex(reason)));
+  return { txid_str, output_index: Number(BigInt.asUintN(32, number)) };
+}
+
+/** Parses the outpoints of `--utxo`. */
+export function readUtxos(flags: FlagValues) {
+  return flags.list("utxo").map((text) => parseOutpoint(text, lncliTexts.undecodableUtxos));
 }
 
 /** Parses a channel point of the form `txid:index`. */
 export function parseChannelPoint(text: string): lnd.ChannelPointInput {
-  const { txid_str, output_index } = parseOutpoint(text);
-  return { funding_txid_str: txid_str, output_index };
+  const [txid, index, extra] = text.split(":");
+  if (!txid || !index || extra !== undefined) throw new LncliError(lncliTexts.invalidChannelPoint);
+  const number = parseInteger(index, lncliTexts.channelPointIndex);
+  parseHash(txid, lncliTexts.channelPointTxid);
+  return { funding_txid_str: txid, output_index: Number(BigInt.asUintN(32, number)) };
+}
+
+/** Parses a txid or a block hash into wire order. Mirrors: btcd chainhash.NewHashFromStr. */
+export function parseHash(text: string, formatError: ErrorFormatter = (reason) => reason): Buffer {
+  if (text.length > hashDigits) throw new LncliError(formatError(lncliTexts.hashTooLong));
+  return parseHex(text.padStart(hashDigits, "0"), formatError).reverse();
 }
 
 /** Reads a channel point from flags or positional arguments. Mirrors: lncli parseChannelPoint. */
@@ -72,6 +92,11 @@ export function readChannelPoint(flags: FlagValues, args: readonly string[]) {
 /** Formats a transaction hash as a txid, which is byte-reversed. */
 export function formatTxid(bytes: Uint8Array = new Uint8Array()): string {
   return Buffer.from(bytes).reverse().toString("hex");
+}
+
+/** Formats an outpoint as `txid:index`. */
+export function formatOutpoint(point: lnd.OutPoint | null): string {
+  return `${point?.txid_str || formatTxid(point?.txid_bytes)}:${point?.output_index ?? 0}`;
 }
 
 /** Formats a channel point as `txid:index`. */

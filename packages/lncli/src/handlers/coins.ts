@@ -4,7 +4,7 @@ import type { CommandHandler } from "../core/command.ts";
 import { LncliError, lncliTexts } from "../core/lncli-texts.ts";
 import { printJson } from "../core/print-reply.ts";
 import { callAndPrint } from "./call-and-print.ts";
-import { parseAmounts, parseOutpoint, spendingFields, strategyFields } from "./chain-arguments.ts";
+import { parseAmounts, readUtxos, spendingFields, strategyFields } from "./chain-arguments.ts";
 
 /** `lncli sendcoins` */
 export const runSendCoins = callAndPrint(
@@ -22,7 +22,7 @@ export const runSendCoins = callAndPrint(
       addr,
       amount: String(satoshis),
       send_all: sweepsAll,
-      outpoints: flags.list("utxo").map(parseOutpoint),
+      outpoints: readUtxos(flags),
       ...spendingFields(flags),
     };
   },
@@ -40,7 +40,7 @@ export const runEstimateFee = callAndPrint(
   ({ flags, args }) => ({
     AddrToAmount: parseAmounts(args[0]),
     target_conf: Number(flags.integer("conf_target")),
-    inputs: flags.list("utxo").map(parseOutpoint),
+    inputs: readUtxos(flags),
     ...strategyFields(flags),
   }),
 );

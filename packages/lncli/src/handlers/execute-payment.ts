@@ -106,7 +106,7 @@ async function confirmFeeLimit(
       "",
     ].join("\n"),
   );
-  if (await askForConfirmation(new Prompt(terminal, signal))) return feeLimit;
+  if (await new Prompt(terminal, signal).confirm("Confirm payment")) return feeLimit;
   throw new LncliError(lncliTexts.notConfirmed);
 }
 
@@ -119,17 +119,4 @@ function readFeeLimit(flags: FlagValues, amount: bigint): bigint {
   if (isFixed) return flags.integer("fee_limit");
   if (isPercent) return (amount * flags.integer("fee_limit_percent") + 99n) / 100n;
   return amount <= fullFeeThresholdSat ? amount : (amount * 5n) / 100n;
-}
-
-/** Prompts until the answer is yes or no. End of input counts as no. */
-async function askForConfirmation(prompt: Prompt): Promise<boolean> {
-  for (;;) {
-    try {
-      const answer = (await prompt.ask("Confirm payment (yes/no): ")).trim().toLowerCase();
-      if (answer === "yes" || answer === "no") return answer === "yes";
-    } catch (error) {
-      if (error instanceof LncliError) return false;
-      throw error;
-    }
-  }
 }

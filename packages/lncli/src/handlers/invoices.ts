@@ -1,5 +1,6 @@
-import { parseHex } from "../core/argument.ts";
+import { parseHex, requireArguments } from "../core/argument.ts";
 import { LncliError, lncliTexts } from "../core/lncli-texts.ts";
+import { printJson } from "../core/print-reply.ts";
 import { callAndPrint } from "./call-and-print.ts";
 import { readPaymentRequest } from "./payment-request.ts";
 
@@ -50,4 +51,11 @@ export const runCancelInvoice = callAndPrint(
     const hex = flags.isSet("paymenthash") ? flags.string("paymenthash") : (args[0] ?? "");
     return { payment_hash: parseHex(hex, lncliTexts.unparsablePreimage) };
   },
+);
+
+/** `lncli deletecanceledinvoice` */
+export const runDeleteCanceledInvoice = callAndPrint(
+  ({ lightning }) => lightning.methods.DeleteCanceledInvoice,
+  (call) => requireArguments(call, "invoice_hash"),
+  (terminal, _typeName, reply) => printJson(terminal, reply),
 );

@@ -11,7 +11,7 @@ import {
   formatChannelPoint,
   formatTxid,
   parseJsonArgument,
-  parseOutpoint,
+  readUtxos,
   spendingFields,
 } from "./chain-arguments.ts";
 
@@ -107,7 +107,7 @@ function channelOptions(flags: FlagValues): lnd.OpenChannelRequestInput {
     ...confirmationFields(flags),
     commitment_type,
     fund_max: flags.boolean("fundmax"),
-    outpoints: flags.list("utxo").map(parseOutpoint),
+    outpoints: readUtxos(flags),
     private: flags.boolean("private"),
     zero_conf: flags.boolean("zero_conf"),
     scid_alias: flags.boolean("scid_alias"),

@@ -105,6 +105,20 @@ export const runEstimateRouteFee = callAndPrint(
   },
 );
 
+/** `lncli queryprob` */
+export const runQueryProbability = callAndPrint(
+  ({ router }) => router.methods.QueryProbability,
+  ({ args, showHelp }) => {
+    if (args.length !== 3) return showHelp();
+    const [from = "", to = "", sats = ""] = args;
+    return {
+      from_node: parsePublicKey(from, lncliTexts.invalid("from node key")),
+      to_node: parsePublicKey(to, lncliTexts.invalid("to node key")),
+      amt_msat: String(BigInt.asIntN(64, parseUnsigned(sats, lncliTexts.invalid("amt")) * 1000n)),
+    };
+  },
+);
+
 /** `lncli resetmc`, which prints nothing. */
 export const runResetMissionControl: CommandHandler = async ({ connection, terminal }) => {
   await connection.unary(lnd.router.methods.ResetMissionControl, {}, terminal.cancelOnSignal());

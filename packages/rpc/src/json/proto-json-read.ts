@@ -20,6 +20,8 @@ export interface JsonReadOptions extends ApiView {
    * build.
    */
   readonly errorSpace: " " | "\u00a0";
+  /** Reads bytes as hex instead of base64, as lncli does. */
+  readonly hexBytes?: true;
 }
 
 type Fields = Record<string, unknown>;
@@ -129,9 +131,18 @@ class MessageReader {
     const { kind } = value;
     const scalar = { kind, text: kind === "string" ? this.#readString(value.at) : value.raw };
     const converted =
-      field.kind === "enum" ? this.#enumValue(scalar, field.type) : readScalar(scalar, field.type);
+      field.kind === "enum"
+        ? this.#enumValue(scalar, field.type)
+        : this.#scalarValue(scalar, field.type);
     if (converted === undefined) throw this.#invalidValueError(value, field);
     return converted;
+  }
+
+  #scalarValue(scalar: JsonScalar, type: string): unknown {
+    if (type !== "bytes" || !this.#options.hexBytes) return readScalar(scalar, type);
+    const isHex =
+      scalar.kind === "string" && scalar.text.length % 2 === 0 && !/[^\da-f]/i.test(scalar.text);
+    return isHex ? Buffer.from(scalar.text, "hex") : undefined;
   }
 
   #enumValue(scalar: JsonScalar, type: string): unknown {
