@@ -265,8 +265,8 @@ test("a lab's methods put no password from their arguments into an error", async
     async (text) => lab.openChannel(text),
     async (text) => lab.closeChannel(text),
     async (text) => lab.removePeer(text),
-    async (text) => lab.pay(text),
-    async (text) => lab.mine([text] as never),
+    async (text) => lab.counterparty.pay(text),
+    async (text) => lab.counterparty.mine([text] as never),
   ];
   const leaks: string[] = [];
   for (const call of calls) {
