@@ -1,3 +1,5 @@
+import { unsupportedCommands } from "../../packages/lncli/src/commands/unsupported.ts";
+import { codeList } from "../reference/markdown.ts";
 import type { Differences } from "./differences.ts";
 
 /** Where our lnd differs from lnd master of August 2026 (0.21.99-beta). */
@@ -45,7 +47,8 @@ export const lndDifferences: Differences = {
   Configuration:
     "`--db.etcd.certfile` and `--db.etcd.keyfile` (as lnd's election guide spells them), the flags of lnd's test builds and a missing network only cause a warning; `--sim.strict` rejects them. Host names are not resolved while flags are parsed. Where lnd or lncli repeats a flag or a line of lnd.conf that [may hold a password](reference/troubleshooting.md#secrets-in-errors), `xxxxx` or `***` stands in its place.",
   lncli:
-    "Commands that `lncli --help` does not list are refused, as are `--profile`, `--socksproxy` and the backup flags of `create`. The help, the errors for invalid JSON and the PSBT prompts are our own, and Ctrl-C at a prompt exits at once. The spacing of its JSON does not follow the version, so read it with `jq`. The real lncli works too, but 0.18 reports every refused call as `Wallet is encrypted`.",
+    `These commands are refused: ${codeList([...unsupportedCommands.keys()].sort())}. ` +
+    "So are `--profile`, `--socksproxy`, the backup flags of `create`, and addresses other than regtest's in `wallet psbt fundtemplate`. `chain getblock` prints its time in UTC. The help, the errors for malformed JSON, transactions, keys and PSBT templates, and the PSBT prompts are our own, and Ctrl-C at a prompt exits at once. The spacing of its JSON does not follow the version, so read it with `jq`. The real lncli works too, but 0.18 reports every refused call as `Wallet is encrypted`.",
 };
 
 /** Where payments differ from those between real nodes. */

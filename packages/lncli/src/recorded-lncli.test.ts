@@ -12,7 +12,7 @@ interface Recorded {
   readonly stderr: string;
 }
 
-/** The output of the real lncli 0.21.0 for these command lines, against a node with one invoice and nothing else. */
+/** The output of the real lncli 0.21 for these command lines, against a node with no funds and at most one invoice. */
 const recorded: readonly Recorded[] = readFileSync(
   new URL("./recorded-lncli.jsonl", import.meta.url),
   "utf8",

@@ -1,6 +1,6 @@
 /**
  * The real lncli's other commands, which fail with a "not simulated" error. A name also covers its
- * subcommands. The value is the service or method that the command needs and that the simulated lnd
+ * subcommands. The value is the method that the command needs and that the simulated lnd
  * does not serve, or null if it has another reason.
  */
 export const unsupportedCommands: ReadonlyMap<string, string | null> = new Map([
@@ -10,16 +10,17 @@ export const unsupportedCommands: ReadonlyMap<string, string | null> = new Map([
   ["deletefwdhistory", "Router/DeleteForwardingHistory"],
   ["importmc", "Router/XImportMissionControl"],
   ["loadmc", "Router/XImportMissionControl"],
-  ["neutrino", "NeutrinoKit/"],
   ["sendonionmessage", "Lightning/SendOnionMessage"],
   ["setmccfg", "Router/SetMissionControlConfig"],
   ["subscribeonionmessages", "Lightning/SubscribeOnionMessages"],
-  ["tower", "Watchtower/"],
   ["wallet accounts import", "WalletKit/ImportAccount"],
   ["wallet accounts import-pubkey", "WalletKit/ImportPublicKey"],
   ["wallet removetx", "WalletKit/RemoveTransaction"],
   ["wallet submitpackage", "WalletKit/SubmitPackage"],
-  ["wtclient", "WatchtowerClient/"],
+  // These subservers are always disabled.
+  ["neutrino", null],
+  ["tower", null],
+  ["wtclient", null],
   // InitWallet is served, but refuses a watch-only wallet.
   ["createwatchonly", null],
   // These call no node.

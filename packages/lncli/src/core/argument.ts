@@ -6,7 +6,8 @@ import { LncliError, lncliTexts } from "./lncli-texts.ts";
 /** Wraps a parse error in the current command's own message. */
 export type ErrorFormatter = (reason: string) => string;
 
-const unchanged: ErrorFormatter = (reason) => reason;
+/** Leaves a parse error as it is. */
+export const unchanged: ErrorFormatter = (reason) => reason;
 
 /** Parses a hex argument. Throws LncliError. */
 export function parseHex(text: string, formatError: ErrorFormatter = unchanged): Buffer {

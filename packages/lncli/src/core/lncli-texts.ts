@@ -184,6 +184,7 @@ export const lncliTexts = {
   invalidTxid: (txid: string) => `invalid hex-encoded txid ${txid}`,
   outpointIndex: (reason: string) => `invalid output index: ${reason.replace("ParseInt", "Atoi")}`,
   undecodableUtxos: (reason: string) => `unable to decode utxos: ${reason}`,
+  undecodableChannelPoint: (reason: string) => `unable to parse chan_point: ${reason}`,
   invalidChannelPoint: "expecting chan_point to be in format of: txid:index",
   channelPointIndex: (reason: string) => `unable to decode output index: ${reason}`,
   channelPointTxid: (reason: string) => `unable to parse hex string: ${reason}`,

@@ -1,5 +1,5 @@
 import type * as lnd from "@leaderlab/proto/lnd";
-import { type ErrorFormatter, parseHex, parseInteger } from "../core/argument.ts";
+import { type ErrorFormatter, parseHex, parseInteger, unchanged } from "../core/argument.ts";
 import type { FlagValues } from "../core/flag.ts";
 import { LncliError, lncliTexts } from "../core/lncli-texts.ts";
 
@@ -44,7 +44,7 @@ export function spendingFields(flags: FlagValues) {
 }
 
 /** Parses an outpoint of the form `txid:index`. */
-export function parseOutpoint(text: string, formatError: ErrorFormatter = (reason) => reason) {
+export function parseOutpoint(text: string, formatError: ErrorFormatter = unchanged) {
   const [txid_str = "", index, extra] = text.split(":");
   if (index === undefined || extra !== undefined)
     throw new LncliError(formatError(lncliTexts.invalidOutpoint));
@@ -60,16 +60,20 @@ export function readUtxos(flags: FlagValues) {
 }
 
 /** Parses a channel point of the form `txid:index`. */
-export function parseChannelPoint(text: string): lnd.ChannelPointInput {
+export function parseChannelPoint(
+  text: string,
+  formatError: ErrorFormatter = lncliTexts.undecodableChannelPoint,
+): lnd.ChannelPointInput {
   const [txid, index, extra] = text.split(":");
-  if (!txid || !index || extra !== undefined) throw new LncliError(lncliTexts.invalidChannelPoint);
-  const number = parseInteger(index, lncliTexts.channelPointIndex);
-  parseHash(txid, lncliTexts.channelPointTxid);
+  if (!txid || !index || extra !== undefined)
+    throw new LncliError(formatError(lncliTexts.invalidChannelPoint));
+  const number = parseInteger(index, (reason) => formatError(lncliTexts.channelPointIndex(reason)));
+  parseHash(txid, (reason) => formatError(lncliTexts.channelPointTxid(reason)));
   return { funding_txid_str: txid, output_index: Number(BigInt.asUintN(32, number)) };
 }
 
 /** Parses a txid or a block hash into wire order. Mirrors: btcd chainhash.NewHashFromStr. */
-export function parseHash(text: string, formatError: ErrorFormatter = (reason) => reason): Buffer {
+export function parseHash(text: string, formatError: ErrorFormatter = unchanged): Buffer {
   if (text.length > hashDigits) throw new LncliError(formatError(lncliTexts.hashTooLong));
   return parseHex(text.padStart(hashDigits, "0"), formatError).reverse();
 }

@@ -1,4 +1,4 @@
-import { type UtxoLease, walletKit } from "@leaderlab/proto/lnd";
+import { walletKit, type walletrpc } from "@leaderlab/proto/lnd";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { parseHex, requireArguments } from "../core/argument.ts";
 import { LncliError, lncliTexts } from "../core/lncli-texts.ts";
@@ -45,7 +45,7 @@ export const runListLeases = callAndFormat(
 );
 
 /** Converts a lease to the object that lncli prints. */
-export function formatLease({ id, outpoint, expiration, pk_script, value }: UtxoLease) {
+export function formatLease({ id, outpoint, expiration, pk_script, value }: walletrpc.UtxoLease) {
   return {
     id: id.toString("hex"),
     outpoint: formatOutpoint(outpoint),

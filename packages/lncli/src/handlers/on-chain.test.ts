@@ -11,7 +11,8 @@ import {
 
 const { methods } = lnd.lightning;
 const { BumpFee, FundPsbt, FinalizePsbt } = lnd.walletKit.methods;
-const coin = { txid_str: "ab", output_index: 2 };
+const txid = "ab".repeat(32);
+const coin = { txid_str: txid, output_index: 2 };
 const bytes = (hex: string) => Buffer.from(hex, "hex");
 
 test("sendcoins takes the address and the amount as flags or as arguments", async () => {
@@ -20,7 +21,7 @@ test("sendcoins takes the address and the amount as flags or as arguments", asyn
     await assertSends(`sendcoins ${given}`, methods.SendCoins, request);
   }
   await assertSends(
-    "sendcoins bc1 --sweepall --utxo ab:2 --min_confs 0 --sat_per_byte 3 --label rent",
+    `sendcoins bc1 --sweepall --utxo ${txid}:2 --min_confs 0 --sat_per_byte 3 --label rent`,
     methods.SendCoins,
     {
       addr: "bc1",
@@ -36,11 +37,14 @@ test("sendcoins takes the address and the amount as flags or as arguments", asyn
     "sendcoins bc1": "Amount argument missing",
     "sendcoins bc1 5 --sweepall":
       "amount cannot be set if attempting to sweep all coins out of the wallet",
-    "sendcoins bc1 5 --utxo ab": "outpoint should be of the form txid:index",
-    "sendcoins bc1 5 --utxo ab:1:2": "outpoint should be of the form txid:index",
-    "sendcoins bc1 5 --utxo ab:0x1": 'strconv.ParseUint: parsing "0x1": invalid syntax',
-    "sendcoins bc1 5 --utxo ab:18446744073709551616":
-      'strconv.ParseUint: parsing "18446744073709551616": value out of range',
+    "sendcoins bc1 5 --utxo ab":
+      "unable to decode utxos: outpoint should be of the form txid:index",
+    "sendcoins bc1 5 --utxo ab:1:2":
+      "unable to decode utxos: outpoint should be of the form txid:index",
+    [`sendcoins bc1 5 --utxo ${txid}:0x1`]:
+      'unable to decode utxos: invalid output index: strconv.Atoi: parsing "0x1": invalid syntax',
+    [`sendcoins bc1 5 --utxo ${txid}:18446744073709551616`]:
+      'unable to decode utxos: invalid output index: strconv.Atoi: parsing "18446744073709551616": value out of range',
     "sendcoins bc1 5 --coin_selection_strategy oldest": "unknown coin selection strategy oldest",
   });
 });
@@ -52,11 +56,15 @@ test("sendmany and estimatefee take whole satoshis by address, as a JSON object"
     min_confs: 1,
     coin_selection_strategy: "STRATEGY_RANDOM",
   });
-  await assertSends('estimatefee {"a":1,"b":2} --conf_target 3 --utxo ab:2', methods.EstimateFee, {
-    AddrToAmount,
-    target_conf: 3,
-    inputs: [coin],
-  });
+  await assertSends(
+    `estimatefee {"a":1,"b":2} --conf_target 3 --utxo ${txid}:2`,
+    methods.EstimateFee,
+    {
+      AddrToAmount,
+      target_conf: 3,
+      inputs: [coin],
+    },
+  );
   for (const json of ["{", "[1]", "7", "null", '{"a":1.5}', '{"a":"1"}']) {
     await assertRejected({ [`sendmany ${json}`]: 'expected JSON such as {"ADDRESS":50000}' });
   }
@@ -80,7 +88,7 @@ test("listunspent asks for a range of confirmations, and prints address types as
   const { stdout } = await runScripted("listunspent", {
     replies: [reply(methods.ListUnspent, { utxos })],
   });
-  const shown = types.map(([, address_type]) => ({ ...utxo, address_type, outpoint: "ab:2" }));
+  const shown = types.map(([, address_type]) => ({ ...utxo, address_type, outpoint: `${txid}:2` }));
   assert.deepEqual(JSON.parse(stdout), { utxos: shown });
   assert.match(stdout, /^\{\n {4}"utxos": \[\n {8}\{\n/);
 });
@@ -95,7 +103,7 @@ test("listchaintxns includes unconfirmed transactions unless it has an end", asy
 });
 
 test("wallet bumpfee names an output and its new fee", async () => {
-  await assertSends("wallet bumpfee ab:2 --force --budget 9 --deadline_delta 4", BumpFee, {
+  await assertSends(`wallet bumpfee ${txid}:2 --force --budget 9 --deadline_delta 4`, BumpFee, {
     outpoint: coin,
     immediate: true,
     budget: 9,
@@ -105,7 +113,7 @@ test("wallet bumpfee names an output and its new fee", async () => {
 });
 
 test("wallet psbt fund takes a template or outputs, and by default aims at six blocks", async () => {
-  await assertSends('wallet psbt fund --outputs {"a":1} --inputs ["ab:2"]', FundPsbt, {
+  await assertSends(`wallet psbt fund --outputs {"a":1} --inputs ["${txid}:2"]`, FundPsbt, {
     raw: { inputs: [coin], outputs: { a: 1 } },
     target_conf: 6,
     min_confs: 1,
@@ -125,7 +133,7 @@ test("wallet psbt fund takes a template or outputs, and by default aims at six b
   assert.deepEqual(JSON.parse(stdout), {
     psbt: "Ag==",
     change_output_index: -1,
-    locks: [{ id: "0a", outpoint: "ab:2", expiration: 7, pk_script: "Aw==", value: 9 }],
+    locks: [{ id: "0a", outpoint: `${txid}:2`, expiration: 7, pk_script: "Aw==", value: 9 }],
   });
 });
 

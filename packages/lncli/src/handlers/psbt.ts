@@ -1,4 +1,4 @@
-import { type FundPsbtResponse, walletKit } from "@leaderlab/proto/lnd";
+import { walletKit, type walletrpc } from "@leaderlab/proto/lnd";
 import { parseBase64, requireArguments } from "../core/argument.ts";
 import type { CommandHandler } from "../core/command.ts";
 import type { FlagValues } from "../core/flag.ts";
@@ -96,7 +96,11 @@ function psbtFeeFields(flags: FlagValues) {
   return target_conf === 0 ? {} : { target_conf };
 }
 
-function formatFunded({ funded_psbt, change_output_index, locked_utxos }: FundPsbtResponse) {
+function formatFunded({
+  funded_psbt,
+  change_output_index,
+  locked_utxos,
+}: walletrpc.FundPsbtResponse) {
   return {
     psbt: funded_psbt.toString("base64"),
     change_output_index,

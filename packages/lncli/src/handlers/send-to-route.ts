@@ -42,7 +42,7 @@ async function readJson({ flags, terminal }: CommandContext, argument = ""): Pro
 function parseRoute(json: string): lnd.RouteInput | undefined {
   const queried = parseReply<lnd.QueryRoutesResponseInput>(json, QueryRoutes.responseType);
   if (queried instanceof Error) {
-    const built = parseReply<lnd.BuildRouteResponseInput>(json, BuildRoute.responseType);
+    const built = parseReply<lnd.routerrpc.BuildRouteResponseInput>(json, BuildRoute.responseType);
     if (built instanceof Error) throw new LncliError(lncliTexts.undecodableRoute(built.message));
     return built.route ?? undefined;
   }

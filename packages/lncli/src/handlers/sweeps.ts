@@ -1,5 +1,5 @@
-import { type PendingSweep, walletKit } from "@leaderlab/proto/lnd";
-import { readUint32 } from "../core/argument.ts";
+import { walletKit, type walletrpc } from "@leaderlab/proto/lnd";
+import { readUint32, unchanged } from "../core/argument.ts";
 import { toGoStruct } from "../core/go-struct.ts";
 import { LncliError, lncliTexts } from "../core/lncli-texts.ts";
 import { callAndFormat, callAndPrint } from "./call-and-print.ts";
@@ -27,7 +27,7 @@ export const runBumpForceCloseFee = callAndFormat(
   methods.BumpForceCloseFee,
   ({ flags, args, showHelp }) => {
     if (args.length !== 1) return showHelp();
-    const chan_point = parseChannelPoint(args[0] ?? "");
+    const chan_point = parseChannelPoint(args[0] ?? "", unchanged);
     if (flags.isSet("sat_per_byte")) throw new LncliError(lncliTexts.deprecatedFeeRate);
     if (flags.isSet("immediate") && flags.isSet("force"))
       throw new LncliError(lncliTexts.conflict("immediate and force flag"));
@@ -101,7 +101,7 @@ export const runListSweeps = callAndFormat(
 
 const toSatPerVbyte = (satPerKw: string) => Math.floor((Number(satPerKw) * 4) / 1000);
 
-function formatSweep(sweep: PendingSweep) {
+function formatSweep(sweep: walletrpc.PendingSweep) {
   return {
     outpoint: formatOutpoint(sweep.outpoint),
     witness_type: sweep.witness_type,

@@ -1,0 +1,32 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { listSimulatedMethods } from "@leaderlab/lnd-sim";
+import { lndVersion } from "@leaderlab/lnd-sim/lnd-version";
+import { runScripted } from "../testing/scripted-node.ts";
+import { unsupportedCommands } from "./unsupported.ts";
+
+/** Every command and subcommand that the help of the real lncli 0.21.2 lists. */
+const realCommands = readFileSync(new URL("../recorded-commands.txt", import.meta.url), "utf8")
+  .trim()
+  .split("\n");
+
+test("every command of the real lncli is simulated, or refused by name", async () => {
+  for (const name of realCommands) {
+    const { stdout, stderr } = await runScripted(`${name} --help`);
+    assert.ok(stdout.includes(`lncli ${name} - `) || stderr.includes("does not simulate"), name);
+  }
+});
+
+test("no command is refused whose method the simulated lnd serves", () => {
+  const paths = listSimulatedMethods(lndVersion).map(({ path }) => path);
+  const isServed = (method: string | null) => paths.some((path) => path.endsWith(`.${method}`));
+  assert.ok(isServed("Router/SendToRouteV2"));
+  assert.deepEqual([...unsupportedCommands.values()].filter(isServed), []);
+});
+
+test("a group of subcommands lists them", async () => {
+  const { code, stdout } = await runScripted("wallet psbt");
+  assert.equal(code, 0);
+  assert.match(stdout, /COMMANDS:\n {3}fund +Adds/);
+});
