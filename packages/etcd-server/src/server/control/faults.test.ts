@@ -197,9 +197,24 @@ test("a client that leaves withdraws its held or delayed message", async () => {
       leaving.abort();
       await assert.rejects(Promise.resolve(outcome), { code: "CANCELLED" });
       assert.deepEqual(
-        [injected.active, faults.active, faults.interceptor(call)],
-        [false, [], undefined],
+        [injected.active, faults.active, faults.interceptor(call)?.request?.({})],
+        [false, [], "pass"],
       );
     }
   }
+});
+
+test("a fault reaches the response of a call that was already waiting", async () => {
+  await using lab = await embeddedEtcd();
+  const { LeaseGrant, LeaseRevoke } = etcd.lease.methods;
+  const { Lock } = etcd.lock.methods;
+  for (const ID of ["1", "2"]) await lab.client.unary(LeaseGrant, { ID, TTL: "60" });
+  await lab.client.unary(Lock, { name: key, lease: "1" });
+  const waiting = lab.client.unary(Lock, { name: key, lease: "2" });
+  await eventually(() => lab.etcd.get("k/2") !== undefined);
+  lab.etcd.injectFault({ method: "Lock", at: "response", code: "UNAVAILABLE" });
+  await Promise.all([
+    assert.rejects(waiting, { code: "UNAVAILABLE" }),
+    lab.client.unary(LeaseRevoke, { ID: "1" }),
+  ]);
 });

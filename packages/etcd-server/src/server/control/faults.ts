@@ -54,8 +54,7 @@ export function createFaults({ clock, random, methods }: FaultsDeps): Faults {
     return "pass";
   };
   const interceptor: CreateInterceptor = (call) => {
-    // A fault may be injected while a stream is open.
-    if (active.size === 0 && call.method.kind === "unary") return undefined;
+    // Every call is intercepted, because a fault may be injected while it waits or streams.
     const outcome = (at: "request" | "response") => () =>
       active.size === 0 ? "pass" : applyFaults(call, at);
     return { request: outcome("request"), response: outcome("response") };
