@@ -112,7 +112,8 @@ async function attemptStart(
     lab.apiUrl = api.url;
     started.manager.onChange = () => publish(lab);
     if (!isTransient) await publish(lab);
-    publishFirstMacaroon(lab);
+    // A lab that is ready before any node serves has no macaroon or key to publish yet.
+    if (lab.nodes.getPubkey("lnd") === undefined) lab.nodes.onceServing(() => publish(lab));
     stored
       ?.waitForFailure()
       .catch((error) => cleanup.run(explainError(error, settings, stored)))
@@ -158,20 +159,6 @@ async function publish({ info, settings, nodes }: RunningLab): Promise<void> {
   // Apart from the nodes, the connection details stay those of the lab's last start.
   const apiUrl = `http://${settings.apiListen}:${settings.webPort}/`;
   return stored.publish({ ...info, apiUrl, ...readLabInfo(stored.paths), nodes: info.nodes });
-}
-
-/** Completes the files of a lab that was ready before any node served. */
-function publishFirstMacaroon(lab: RunningLab): void {
-  if (lab.nodes.getPubkey("lnd") !== undefined) return;
-  const unsubscribe = lab.timeline.onEvent((event) => {
-    if (event.kind !== "state" || event.state !== "SERVER_ACTIVE") return;
-    unsubscribe();
-    // This fails only if the node or the lab stops meanwhile.
-    lab.nodes
-      .identifyCluster()
-      .then(() => publish(lab))
-      .catch(() => {});
-  });
 }
 
 /** Turns a failure that the user can fix into a LabError. */

@@ -21,7 +21,7 @@ export type { ClusterProxy, ProxySnapshot } from "./cluster/cluster-proxy.ts";
 export { controlEtcd } from "./cluster/control-etcd.ts";
 export type { EtcdProcess } from "./cluster/etcd-process.ts";
 export { isServing, toLabNode } from "./cluster/find-leader.ts";
-export { isHeld } from "./cluster/pause-when-serving.ts";
+export { awaitsPassword, isHeld } from "./cluster/pause-when-serving.ts";
 export {
   type ClusterSnapshot,
   describeActive,

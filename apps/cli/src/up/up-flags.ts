@@ -37,6 +37,9 @@ export const upFlags = {
     "Start a new lab at height 0, without funds or channels, for regtest setup scripts. Stored labs are unaffected.",
   ),
   detach: toggle("Run in the background, and return once ready. `leaderlab down` stops it.", "d"),
+  locked: toggle(
+    'Make your node wait for its password, "leaderlab", after every start and failover. The lab is funded as usual.',
+  ),
   nodes: flag({
     placeholder: "N",
     help: `The number of nodes, from 0 to ${maxNodes}. A new --dir lab defaults to 1, and has etcd only with 2 or more.`,

@@ -22,6 +22,7 @@ import {
 import * as lnd from "@leaderlab/proto/lnd";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { SecretMasker } from "@leaderlab/secrets";
+import { readLabInfo } from "../folder/lab-info.ts";
 import type { NodeSettings } from "../folder/lab-manifest.ts";
 import type { LabPaths } from "../folder/lab-paths.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
@@ -88,6 +89,10 @@ export class LabNodes {
     const { ledger } = deps.lightning;
     this.network = ledger && networkOf(ledger, cluster, cluster.peers.nodes);
     for (const { name, pubkey } of deps.layout.removedPeers) this.#names.set(pubkey, name);
+    // A locked node does not tell its key, but the lab's last start has published it.
+    const { stored, options } = deps;
+    const knownKey = options.isLocked && stored && readLabInfo(stored.paths)?.nodes[0]?.pubkey;
+    if (knownKey) this.#pubkeys.set(clusterName, knownKey);
   }
 
   get peers(): readonly ClusterNode[] {
@@ -167,6 +172,19 @@ export class LabNodes {
     const leader = findLeader(this.cluster);
     if (leader && isServing(leader))
       this.#pubkeys.set(clusterName, await readPubkey(toLabNode(leader)));
+  }
+
+  /** Calls `listener` the next time that your node starts to serve, once its key is known. */
+  onceServing(listener: () => unknown): void {
+    const unsubscribe = this.cluster.timeline.onEvent((event) => {
+      if (event.kind !== "state" || event.state !== "SERVER_ACTIVE") return;
+      unsubscribe();
+      const identified = this.#pubkeys.has(clusterName) ? undefined : this.identifyCluster();
+      // This fails only if the node or the lab stops meanwhile.
+      Promise.resolve(identified)
+        .then(listener)
+        .catch(() => {});
+    });
   }
 
   /** Describes the nodes, then the peers. */

@@ -1,5 +1,5 @@
 import { type Clock, LinkedAbortController } from "@leaderlab/clock";
-import { findLeader, isHeld, isServing } from "@leaderlab/lnd-cluster";
+import { awaitsPassword, findLeader, isHeld, isServing } from "@leaderlab/lnd-cluster";
 import { unavailable } from "../messages/refusals.ts";
 import type { ClusterView, NodeView } from "./cluster-view.ts";
 import { describeSituation, findLeaderObstacle, findNodeObstacle } from "./obstacles.ts";
@@ -143,10 +143,13 @@ export class LabWaits {
     throw unavailable(`the attempt to ${description} has not finished: ${obstacle}`);
   }
 
-  /** Waits until clients reach a leader that serves. */
-  async forLeader(): Promise<void> {
+  /** Waits until clients reach a leader that serves or, with `orLocked`, waits for its password. */
+  async forLeader({ orLocked = false } = {}): Promise<void> {
     const cluster = this.#cluster;
-    const obstacle = await this.poll(() => this.#isReachable(findLeader(cluster)), {
+    const isDone = () =>
+      this.#isReachable(findLeader(cluster)) ||
+      (orLocked && cluster.nodes.some((node) => this.#canBeUnlocked(node)));
+    const obstacle = await this.poll(isDone, {
       description: "reach a leader",
       findObstacle: () => findLeaderObstacle(cluster, "proxy"),
     });
@@ -159,7 +162,9 @@ export class LabWaits {
     const isAhead = (other: NodeView) =>
       other.isUp && other.keyRevision > 0 && other.keyRevision < node.keyRevision;
     const hasStarted = () => {
-      if (isHeld(node) || node.isPaused) return true;
+      if (node.isPaused) return true;
+      if (awaitsPassword(node)) return this.#canBeUnlocked(node);
+      if (isHeld(node)) return true;
       if (node === findLeader(cluster)) return this.#isReachable(node);
       return isServing(node) || cluster.nodes.some(isAhead);
     };
@@ -192,6 +197,13 @@ export class LabWaits {
     if (movesClock && !woken.signal.aborted) await cluster.advanceIfPaused(stepMs);
     const elapsedMs = realClock.now() - realMs;
     return pace === "held" ? elapsedMs : Math.min(cluster.clock.now() - labMs, elapsedMs);
+  }
+
+  #canBeUnlocked(node: NodeView): boolean {
+    const { proxy } = this.#cluster;
+    if (!awaitsPassword(node) || node.isPaused || node.status === "stopping") return false;
+    if (!node.isElected) return proxy?.leader !== null;
+    return node === findLeader(this.#cluster) && (!proxy || proxy.leader === node.name);
   }
 
   #isReachable(node: NodeView | undefined): boolean {

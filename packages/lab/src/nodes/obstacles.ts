@@ -4,7 +4,7 @@
  * text from here. A fault with a duration is not an obstacle, because it ends by itself.
  */
 
-import { findLeader, isServing, selectsLink } from "@leaderlab/lnd-cluster";
+import { awaitsPassword, findLeader, isServing, selectsLink } from "@leaderlab/lnd-cluster";
 import type { ClusterView, NodeView, ServerView } from "./cluster-view.ts";
 
 /** The connection that a wait requires: from the proxy to the node, or from the node to its database. */
@@ -79,6 +79,7 @@ function listObstacles(cluster: ClusterView, node: NodeView, need: Need): readon
     !isUp && `${name} is ${isPeer ? "offline" : status} (start it)`,
     findPauseObstacle(cluster, node),
     node.overrides.holdIn === state && `${name} is held in ${state} (override its holdIn)`,
+    awaitsPassword(node) && `${name} is locked (unlock it)`,
   ].filter((obstacle) => typeof obstacle === "string");
   // A shutdown ends by itself, even without etcd.
   if (isPeer || status === "stopping") return own;

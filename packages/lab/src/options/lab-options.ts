@@ -14,6 +14,11 @@ export interface LabOptions {
   /** Whether a proxy connects clients to the leader. Default: true with two or more nodes. */
   readonly proxy?: boolean;
   /**
+   * Makes your node wait in LOCKED for its password, "leaderlab", after every start and failover.
+   * The lab is funded as usual, and its proxy also routes to a locked leader. Default: false.
+   */
+  readonly locked?: boolean;
+  /**
    * With "virtual", time stands still once the lab serves, and nodes still answer calls. It passes
    * in `advance`, and in the methods that wait for a node. Default: "real".
    */
@@ -169,6 +174,7 @@ export const labOptionTable: OptionTable<LabOptions> = {
   nodes: is.integer(0, labLimits.maxNodes),
   ttl: (value, name) => is.integer(1, labLimits.maxTtlSeconds)(is.seconds(value, name), name),
   proxy: is.boolean,
+  locked: is.boolean,
   clock: is.oneOf(["real", "virtual"]),
   speed: is.between(0, labLimits.maxSpeed),
   peers: is.list(is.string, '["bob"]'),

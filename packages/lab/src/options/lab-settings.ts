@@ -35,6 +35,8 @@ export interface LabSettings extends DatabaseSettings {
   readonly apiListen: string;
   readonly etcdListen: string;
   readonly nodes: number;
+  /** Whether the nodes have no password file, so that a client has to unlock each leader. */
+  readonly isLocked: boolean;
   readonly ttlSeconds: number;
   readonly hasWatchdog: boolean;
   readonly hasHandover: boolean;
@@ -123,6 +125,7 @@ export function resolveSettings(given: LabOptions, defaults: LabDefaults): LabSe
     apiListen: readListenAddress(given.apiListen ?? loopback, "apiListen"),
     etcdListen: readListenAddress(given.etcdListen ?? loopback, "etcdListen"),
     nodes,
+    isLocked: given.locked ?? false,
     speed: given.clock === "virtual" ? 0 : (given.speed ?? 1),
     ...readWatchdogOptions(given, nodes),
     etcd: (given.etcd ?? [])
@@ -193,12 +196,12 @@ function checkCombinations(given: LabOptions): void {
 }
 
 /** Rejects options that make no sense without nodes. */
-function checkWithoutNodes({ proxy, proxyPorts, db, postgres }: LabOptions): void {
-  const hasProxy = proxy || proxyPorts !== undefined;
-  if (!hasProxy && db !== "postgres" && postgres === undefined) return;
+function checkWithoutNodes({ proxy, proxyPorts, locked, db, postgres }: LabOptions): void {
+  const option = proxy || proxyPorts !== undefined ? "proxy" : locked && "locked";
+  if (!option && db !== "postgres" && postgres === undefined) return;
   throw new OptionError(
     (spell) =>
-      `${hasProxy ? spell("proxy") : spell("db", "postgres")} needs nodes: leave it out, or use ${spell("nodes", 1)} or more`,
+      `${option ? spell(option) : spell("db", "postgres")} needs nodes: leave it out, or use ${spell("nodes", 1)} or more`,
   );
 }
 

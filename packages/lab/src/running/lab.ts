@@ -91,7 +91,8 @@ export interface Lab
    * Waits until a leader serves and the proxy routes to it, and returns that node. After a kill or
    * pause, that is the successor, but a partitioned leader counts until its lease expires. A virtual
    * clock advances meanwhile. It rejects 30 s after the TTL. If no node can become the leader without
-   * your help, a warning says why after 3 s.
+   * your help, a warning says why after 3 s. With `locked`, it also returns a leader that waits for
+   * its password, so call it again after unlocking.
    *
    * A gRPC client that called during the outage backs off, so its calls keep failing for a second or
    * two, with UNAVAILABLE and the proxy's TLS alert 80.

@@ -164,7 +164,7 @@ export class RunningLab implements LaunchedLab {
     return this.lifecycle.run("wait for a leader", {
       act: async (endTurn) => {
         endTurn();
-        if (this.cluster.nodes.length > 0) await this.lifecycle.waits.forLeader();
+        if (this.cluster.nodes.length > 0) await this.lifecycle.waits.forLeader({ orLocked: true });
         return this.node(clusterName);
       },
     });

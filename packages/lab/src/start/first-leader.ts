@@ -1,5 +1,11 @@
 import { ignoreTimeout, withTimeout } from "@leaderlab/clock";
-import { awaitEvent, type Cluster, isServing, type TimelineEvent } from "@leaderlab/lnd-cluster";
+import {
+  awaitEvent,
+  awaitsPassword,
+  type Cluster,
+  isServing,
+  type TimelineEvent,
+} from "@leaderlab/lnd-cluster";
 import { LabFolderError } from "../folder/lab-paths.ts";
 import type { LabLifecycle } from "../nodes/lab-lifecycle.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
@@ -25,15 +31,16 @@ const sumStartupDelays = ({ overrides }: Cluster["nodes"][number]) =>
   Object.values(overrides.stateDelayMs).reduce((sum, ms) => sum + ms, overrides.migrationMs);
 
 /** Whether the user has asked for something that works only once a node serves. */
-function needsLeader({ defaults, given, network, isEmpty }: LabSettings): boolean {
+function needsLeader({ defaults, given, network, isEmpty, isLocked }: LabSettings): boolean {
   const usesChain = (given.bitcoindPort ?? given.feeRate ?? network.mineEveryMs) !== undefined;
-  return defaults.needsLeader || network.peers.length > 0 || isEmpty || usesChain;
+  return defaults.needsLeader || network.peers.length > 0 || isEmpty || isLocked || usesChain;
 }
 
 /**
- * Waits for a node to reach SERVER_ACTIVE if the lab needs one, and returns whether one has.
+ * Waits for a node to reach SERVER_ACTIVE if the lab needs one, and returns whether one has. In a
+ * locked lab, the wait also ends when the leader asks for its password.
  *
- * It rejects with a LabFolderError if every node exits, or any node of a stored
+ * It rejects with a LabFolderError if every node exits, or any node of a stored or locked
  * lab. On timeout it warns, or rejects if it is unattended, unless a flag holds a node or another
  * cluster may lead.
  */
@@ -49,9 +56,12 @@ export async function waitForFirstLeader(
 
   const exited = new Set<string>();
   const isFinal = (event: TimelineEvent) => {
-    if (event.kind === "state") return event.state === "SERVER_ACTIVE";
+    if (event.kind === "state")
+      return event.state === "SERVER_ACTIVE" || (options.isLocked && event.state === "LOCKED");
     if (event.kind !== "exited") return false;
-    return options.dir !== undefined || exited.add(event.node).size === nodes.length;
+    return (
+      options.dir !== undefined || options.isLocked || exited.add(event.node).size === nodes.length
+    );
   };
   // On an external etcd, the keys of an earlier run may have to expire first.
   const isExternal = options.etcd.length > 0;
@@ -64,9 +74,9 @@ export async function waitForFirstLeader(
   // A lab that is interrupted while it sets up its network finishes that first.
   const interruptions = interrupted && !needsLeader(options) ? [interrupted.then(() => null)] : [];
   const event = await Promise.race([waiting, ...interruptions]);
-  if (event?.kind === "state") return true;
+  if (event?.kind === "state") return event.state === "SERVER_ACTIVE";
   if (event === null) return false;
-  if (event?.kind === "exited") throw new LabFolderError(`${event.node} exited: ${event.message}`);
+  if (event?.kind === "exited") throw createExitError(event.node, event.message);
   const states = nodes.map(({ name, state, status }) => `${name} is ${state ?? status}`).join(", ");
   const problem = `no node became SERVER_ACTIVE within ${limitMs / 1000} s`;
   if (isUnattended && !isExternal && !isHeld(cluster)) {
@@ -78,8 +88,19 @@ export async function waitForFirstLeader(
   return false;
 }
 
-/** Waits until the proxy routes to a node that serves, because `.env` points at the proxy. */
+function createExitError(node: string, message: string | undefined): LabFolderError {
+  const problem = `${node} exited: ${message}`;
+  if (!message?.includes("invalid passphrase")) return new LabFolderError(problem);
+  return new LabFolderError(
+    (spell) =>
+      `${problem}. If the wallet's password was changed, start the lab with ${spell("locked", true)}, and unlock it yourself.`,
+  );
+}
+
+/** Waits until the proxy routes to a serving or locked leader, because `.env` points at the proxy. */
 export async function waitForProxy({ cluster, waits }: LabLifecycle): Promise<void> {
-  const isSettled = () => cluster.proxy?.leader !== null || !cluster.nodes.some(isServing);
+  const isSettled = () =>
+    cluster.proxy?.leader !== null ||
+    !cluster.nodes.some((node) => isServing(node) || awaitsPassword(node));
   await waits.poll(isSettled, { timeoutMs: startTimeoutMs });
 }

@@ -5,6 +5,7 @@ import type { LabManager } from "../nodes/lab-manager.ts";
 import type { LabNodes } from "../nodes/lab-nodes.ts";
 import type { LabSettings } from "../options/lab-settings.ts";
 import { openPlannedChannels } from "../options/network-plan.ts";
+import { requireUnlocked } from "./lock-cluster.ts";
 
 /**
  * Gives an existing lab the peers and channels that the flags name and that it lacks. It never
@@ -33,7 +34,10 @@ export async function growNetwork(
     const text = formatOrder(order);
     const [isRecorded, exists] = [takeOne(recorded, text), takeOne(existing, text)];
     if (isRecorded || nodes.network === undefined) continue;
-    if (!exists) await openPlannedChannels(nodes.network, [order]);
+    if (!exists) {
+      requireUnlocked(nodes.cluster, [order]);
+      await openPlannedChannels(nodes.network, [order]);
+    }
     await layout.saveChannels([...layout.channels, order]);
     if (!exists) tell(`opened the channel ${text}`);
   }

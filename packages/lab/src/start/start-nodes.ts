@@ -22,6 +22,7 @@ import { openPlannedChannels } from "../options/network-plan.ts";
 import { LabPoints } from "../points/lab-points.ts";
 import { type FirstLeaderDeps, waitForFirstLeader, waitForProxy } from "./first-leader.ts";
 import { growNetwork } from "./grow-network.ts";
+import { lockCluster, requireUnlocked } from "./lock-cluster.ts";
 
 /** The prefix of the election's keys. */
 export const electionPrefix = "cluster-leader";
@@ -87,7 +88,9 @@ export async function startNodes(options: LabSettings, deps: StartNodesDeps): Pr
       if (outcome.status === "rejected") throw outcome.reason;
     }
     await nodes.watchLedger();
+    if (options.isLocked) await cluster.nodes[0]?.start();
     await setUpNetwork(started, options, deps);
+    if (options.isLocked) await lockCluster(lifecycle);
     await waitForProxy(lifecycle);
     // A stored lab's earlier invoices and payments are not points.
     await points.reset();
@@ -119,7 +122,8 @@ async function createNetwork(
 
 function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
   const { options, layout, lightning, clock, random, folder, stored } = deps;
-  const { etcd, listen: host, postgres, proxy, isTransient } = options;
+  const { etcd, listen: host, postgres, proxy, isTransient, isLocked } = options;
+  const contract = isLocked ? "leader" : "serving";
   return startCluster({
     clock,
     random,
@@ -136,11 +140,15 @@ function startLabCluster(deps: LabNodesDeps): Promise<Cluster> {
     watchdog: options.hasWatchdog,
     handover: options.hasHandover,
     ...(stored && { openDatabase: () => stored.store.openDatabase(clusterName) }),
-    hosts: (index) => getHostOptions(deps, toNodeName(index), index),
+    hosts: (index) => ({
+      ...getHostOptions(deps, toNodeName(index), index),
+      hasPasswordFile: !isLocked,
+    }),
+    startsNodes: !isLocked,
     electionPrefix,
     lndFlags: (index) =>
       layout.listFlags(layout.getSettings(toNodeName(index)), lightning.ledger !== undefined),
-    ...(proxy && !isTransient && { proxy: { ...proxy, host } }),
+    ...(proxy && !isTransient && { proxy: { ...proxy, host, contract } }),
     lightning,
   });
 }
@@ -162,6 +170,7 @@ async function setUpNetwork(
   await nodes.identifyCluster().catch(() => {});
   if (network === undefined) return;
   if (stored?.isNew !== false) {
+    requireUnlocked(cluster, plan.channels);
     if (!isServing && plan.channels.length > 0) throw new OptionError(noLeaderText);
     if (defaults.funds > 0 && !options.isEmpty) {
       for (const { name } of network.nodes) await network.fund(name, defaults.funds);

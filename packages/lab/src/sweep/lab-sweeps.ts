@@ -14,18 +14,24 @@ export class LabSweeps {
   readonly #nodes: LabNodes;
   readonly #points: LabPoints;
   readonly #realClock: Clock;
-  readonly #initialMsat: number;
+  /** Undefined until a locked wallet, whose coins are unknown, has been unlocked. */
+  #initialMsat: number | undefined;
 
   /** `realClock` is never paused. */
   constructor(nodes: LabNodes, points: LabPoints, realClock: Clock) {
     this.#nodes = nodes;
     this.#points = points;
     this.#realClock = realClock;
-    this.#initialMsat = new NodeBooks(nodes).worthMsat;
+    const openBooks = () => {
+      this.#initialMsat = new NodeBooks(nodes).worthMsat;
+    };
+    if (nodes.deps.options.isLocked) nodes.onceServing(openBooks);
+    else openBooks();
   }
 
   /** What your node has gained since the lab started. */
   get gainedMsat(): number {
+    if (this.#initialMsat === undefined) return 0;
     return new NodeBooks(this.#nodes).worthMsat - this.#initialMsat;
   }
 

@@ -68,7 +68,11 @@ export function isHeld({
   const { holdIn, stateDelayMs, migrationMs } = overrides;
   if (state === undefined || holdIn === state || migrationMs > 0 || stateDelayMs[state])
     return true;
-  return (
-    state === "LOCKED" && !flags.some((flag) => flag.startsWith("--wallet-unlock-password-file"))
-  );
+  return awaitsPassword({ state, flags });
+}
+
+/** Whether a node stays in LOCKED until a client unlocks it. */
+export function awaitsPassword(node: Pick<ClusterNode, "state" | "flags">): boolean {
+  const autoUnlockFlag = /^--(wallet-unlock-password-file|noseedbackup)/;
+  return node.state === "LOCKED" && !node.flags.some((flag) => autoUnlockFlag.test(flag));
 }

@@ -13,7 +13,7 @@ export interface AwaitWalletDeps {
   readonly config: LndConfig;
   readonly loader: WalletLoader;
   readonly hub: StateHub;
-  /** Waits while an override holds the node in a state. */
+  /** Waits while an override holds the node in a state, or until a client unlocks the wallet. */
   beforeLeaving(state: WalletState): Promise<void>;
   /** Aborts when the node begins to shut down. */
   readonly stopping: AbortSignal;
@@ -42,6 +42,7 @@ export async function awaitWallet(deps: AwaitWalletDeps): Promise<UnlockResult> 
   await beforeLeaving(hub.state).catch((error) => {
     throw deps.stopping.aborted ? createShutdownError() : error;
   });
+  if (loader.isUnlocked) return loader.unlocked;
   if (noSeedBackup) autoUnlock(deps, exists, defaultPassword);
   else if (exists && unlockPasswordFile !== "") {
     log("INF", "LTND", "Attempting automatic wallet unlock with password provided in file");

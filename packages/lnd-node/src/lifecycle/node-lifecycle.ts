@@ -225,7 +225,7 @@ export class NodeLifecycle {
       config: this.#config,
       loader: this.loader,
       hub: this.hub,
-      beforeLeaving: (state) => this.#beforeLeaving(state),
+      beforeLeaving: (state) => this.#beforeLeaving(state, this.loader.unlockedByClient),
       stopping: this.#stopping.signal,
       log: this.#deps.log,
       random: this.#deps.random,
@@ -376,10 +376,9 @@ export class NodeLifecycle {
   }
 
   /** Applies the overrides for leaving a state: a delay, a hold or a failure. */
-  #beforeLeaving(state: WalletState): Promise<void> {
-    return this.overrides.beforeLeaving(state, this.#stopping.signal, () =>
-      this.#deps.log("INF", "LTND", `Held in ${state} by --sim.hold-in`),
-    );
+  #beforeLeaving(state: WalletState, released?: Promise<void>): Promise<void> {
+    const onHeld = () => this.#deps.log("INF", "LTND", `Held in ${state} by --sim.hold-in`);
+    return this.overrides.beforeLeaving(state, this.#stopping.signal, onHeld, released);
   }
 
   /** Simulates a database migration. The node stays in WAITING_TO_START, like a follower. */

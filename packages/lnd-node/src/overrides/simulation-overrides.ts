@@ -40,16 +40,22 @@ export class SimulationOverrides {
 
   /**
    * Called before the node leaves a state. Waits for `stateDelayMs`, and then for as long as
-   * `holdIn` names the state. Calls `onHeld` once if the node is held. Rejects if `failIn` names
-   * the state, or if the signal aborts.
+   * `holdIn` names the state. Calls `onHeld` once if the node is held. `released` ends the hold
+   * early. Rejects if `failIn` names the state, or if the signal aborts.
    */
-  async beforeLeaving(state: WalletState, signal: AbortSignal, onHeld: () => void): Promise<void> {
+  async beforeLeaving(
+    state: WalletState,
+    signal: AbortSignal,
+    onHeld: () => void,
+    released?: Promise<void>,
+  ): Promise<void> {
     const delayMs = this.#settings.stateDelayMs[state] ?? 0;
     if (delayMs > 0) await this.#clock.sleep(delayMs, signal);
     if (this.#settings.failIn === state) throw new Error(startupTexts.injectedFailure(state));
     if (this.#settings.holdIn !== state) return;
     onHeld();
-    await this.#until(() => this.#settings.holdIn !== state, signal);
+    const changed = this.#until(() => this.#settings.holdIn !== state, signal);
+    await (released ? Promise.race([changed, released]) : changed);
     if (this.#settings.failIn === state) throw new Error(startupTexts.injectedFailure(state));
   }
 

@@ -45,7 +45,10 @@ export interface UnlockResult {
 export type UnlockOptions = Pick<
   UnlockResult,
   "statelessInit" | "rootKey" | "replaceRootKey" | "channelBackups"
->;
+> & {
+  /** Whether this is a cluster creating its own first wallet, which must not end a hold. */
+  readonly isSetup?: boolean;
+};
 
 /** The options of a password change. */
 export interface PasswordChangeOptions extends UnlockOptions {
@@ -71,6 +74,7 @@ export class WalletLoader {
   #isClosed = false;
   #replyTimer: Timer | undefined;
   readonly #unlocked = new Deferred<UnlockResult>();
+  readonly #unlockedByClient = new Deferred<void>();
 
   /** Calls wait until `store` has resolved. */
   constructor(deps: WalletLoaderDeps, store: Promise<KeyValueStore>) {
@@ -81,6 +85,15 @@ export class WalletLoader {
   /** Resolves when the wallet is unlocked. Rejects if the node cannot continue. */
   get unlocked(): Promise<UnlockResult> {
     return this.#unlocked.promise;
+  }
+
+  /** Resolves when the wallet is unlocked, unless a cluster's set-up created it. */
+  get unlockedByClient(): Promise<void> {
+    return this.#unlockedByClient.promise;
+  }
+
+  get isUnlocked(): boolean {
+    return this.#isUnlocked;
   }
 
   /** Makes the node exit, because its wallet cannot be unlocked. */
@@ -154,7 +167,11 @@ export class WalletLoader {
   }
 
   /** Hands the wallet to the node and waits for the admin macaroon. */
-  async #handOver(wallet: WalletSecrets, isNew: boolean, options: UnlockOptions): Promise<Buffer> {
+  async #handOver(
+    wallet: WalletSecrets,
+    isNew: boolean,
+    { isSetup, ...options }: UnlockOptions,
+  ): Promise<Buffer> {
     const adminMacaroonPromise = new Promise<Buffer>((resolve, reject) => {
       const timer = this.#deps.clock.setTimer(replyTimeoutMs, () =>
         reject(new LndError("unlockTimeout")),
@@ -167,6 +184,7 @@ export class WalletLoader {
       };
       this.#isUnlocked = true;
       this.#unlocked.resolve({ wallet, isNew, reply, ...options });
+      if (!isSetup) this.#unlockedByClient.resolve();
     });
     return adminMacaroonPromise;
   }

@@ -29,8 +29,8 @@ export function createWalletUnlockerService(
   macaroonPaths: MacaroonPaths,
   { clock, random, files, deriveKey }: WalletUnlockerDeps,
 ): Implementation {
-  const chooseSeedKdf = (call: Call) =>
-    call.metadata(discardedSeedKey).length > 0 ? quickKey : deriveKey;
+  const isSetup = (call: Call) => call.metadata(discardedSeedKey).length > 0;
+  const chooseSeedKdf = (call: Call) => (isSetup(call) ? quickKey : deriveKey);
   return implement(lnd.walletUnlocker, {
     async GenSeed(request, call) {
       if (await loader.exists()) throw new LndError("walletExists");
@@ -61,7 +61,11 @@ export function createWalletUnlockerService(
       const seed = await readSeed(request, chooseSeedKdf(call));
       const adminMacaroon = await loader.create(
         { password, entropy: seed.entropy, birthday: Math.floor(seed.birthdayUnixMs / 1000) },
-        { ...readUnlockOptions(request), ...(rootKey.length > 0 && { rootKey }) },
+        {
+          ...readUnlockOptions(request),
+          ...(rootKey.length > 0 && { rootKey }),
+          isSetup: isSetup(call),
+        },
       );
       return { admin_macaroon: adminMacaroon };
     },
