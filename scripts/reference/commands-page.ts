@@ -61,8 +61,7 @@ ${conventions}
 
 ## Lab commands
 
-These find a [running lab](#up) through \`--dir FOLDER\`, or else \`--api URL\`, \`LEADERLAB_API\` or
-\`http://127.0.0.1:5170\`. \`--dir\` can be anywhere on the line.
+These [find your project's lab](lab.md#how-commands-find-a-lab). To name another, pass \`--dir FOLDER\` or \`--api URL\` anywhere on the line.
 The kinds of \`fault\` are listed under [faults](scenario-format.md#faults).
 
 ${table(
@@ -73,7 +72,7 @@ ${table(
 ## Drop-in programs
 
 These keep the originals' flags, output and exit codes. \`--help\` lists the flags, and [Fidelity](../fidelity.md) the differences.
-\`lncli\` and \`bitcoin-cli\` also take a lab's \`--dir\`.
+\`lncli\` and \`bitcoin-cli\` find a lab too.
 
 ${table(
   ["command", "what it does"],

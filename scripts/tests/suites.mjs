@@ -101,7 +101,7 @@ function listGate() {
     suite("", named("test/browser", "course")),
     suite("", select(["packages", "apps"], leftOut).filter(isSlow)),
     suite("", select(["test/conformance", "test/compatibility"], leftOut).filter(isSlow)),
-    suite("", named("test/e2e", "playground check")),
+    suite("", named("test/e2e", "playground check project-lab")),
     suite("", named("test", "sweep/verdicts sweep/first-answer package.slow")),
     suite(
       "",

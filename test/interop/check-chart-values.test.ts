@@ -66,7 +66,7 @@ test("a chart's values file leads to the command that checks the chart", async (
   using chart = createChart();
   const check = async (name: string) =>
     (await checkPaths([join(chart.path, name)], { isLintOnly: true }))[0] ?? assert.fail();
-  const command = `run leaderlab check ${chart.path}`;
+  const command = `run npx --no leaderlab check ${chart.path}`;
   assert.ok((await check("values.yaml")).problems[0]?.endsWith(command));
   const [problem] = (await check("values-prod.yaml")).problems;
   assert.ok(problem?.endsWith(`${command} --values ${chart.path}/values-prod.yaml`), problem);

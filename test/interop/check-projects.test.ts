@@ -86,7 +86,7 @@ test("without helm, and with --lint-only, a chart is named once with the command
     run(chart, "check --lint-only ."),
   ]) {
     assert.equal(
-      stdout.match(/run helm template lnd \.\/lnd \| leaderlab check -/g)?.length,
+      stdout.match(/run helm template lnd \.\/lnd \| npx --no leaderlab check -/g)?.length,
       1,
       stdout,
     );

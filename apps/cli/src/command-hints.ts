@@ -1,4 +1,4 @@
-import { program } from "./terminal/format-command.ts";
+import { program } from "@leaderlab/options";
 
 /** A hint for a command that other tools have but leaderlab does not, such as `logs`. */
 interface CommandHint {
@@ -80,5 +80,5 @@ export function formatCommandHint(word: string): string | undefined {
   const ways = Object.entries(hint.ways).map(
     ([purpose, command]) => `${purpose}:\n  ${program} ${command}\n`,
   );
-  return `${ways.join("")}\n--dir FOLDER selects a stored lab. \`leaderlab help --all\` lists all commands.\n`;
+  return `${ways.join("")}\n--dir FOLDER selects a lab other than .lab. \`${program} help --all\` lists all commands.\n`;
 }

@@ -1,3 +1,4 @@
+import { program } from "@leaderlab/options";
 import { type commands, findCommand, listCommands, topics } from "./command-table.ts";
 
 /** The commands that a new user needs first, for each of the three uses. */
@@ -16,9 +17,9 @@ export function formatOverview(): string {
 ${usage}
 
 Examples
-  leaderlab up --dir .lab            Start a funded node for your app.
-  leaderlab scenario killed-leader   Watch a standby take over.
-  leaderlab check ./my-chart         Check a deployment's probes and proxy.
+  ${program} up --dir .lab           # Start a funded node.
+  ${program} scenario killed-leader  # Watch a standby take over.
+  ${program} check ./my-chart        # Check probes and proxies.
 
 ${formatSections(Object.entries(commonCommands))}
 

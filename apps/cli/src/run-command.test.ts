@@ -10,15 +10,15 @@ import { createFakeTerminal, runAt, startAt } from "./testing/fake-terminal.ts";
 test("a mistyped command or flag is refused with the one that was probably meant", async () => {
   const refused = {
     chekc:
-      'leaderlab: unknown command "chekc"; did you mean check? `leaderlab help --all` lists all commands\n',
+      'leaderlab: unknown command "chekc"; did you mean check? `npx --no leaderlab help --all` lists all commands\n',
     "--verison":
-      'leaderlab: unknown flag "--verison"; did you mean version? `leaderlab help --all` lists all commands\n',
+      'leaderlab: unknown flag "--verison"; did you mean version? `npx --no leaderlab help --all` lists all commands\n',
     "check -lint-only x":
-      "leaderlab check: unknown flag -lint-only; did you mean --lint-only? `leaderlab check --help` lists all flags\n",
+      "leaderlab check: unknown flag -lint-only; did you mean --lint-only? `npx --no leaderlab check --help` lists all flags\n",
     "up --nodes=two":
-      'leaderlab up: --nodes takes a whole number from 0 to 50, not "two"\n\nUsage: leaderlab up [flags]\n`leaderlab up --help` explains the flags.\n',
+      'leaderlab up: --nodes takes a whole number from 0 to 50, not "two"\n\nUsage: leaderlab up [flags]\n`npx --no leaderlab up --help` explains the flags.\n',
     "sim --sead=1":
-      "leaderlab sim: unknown flag --sead; did you mean --seed? `leaderlab sim --help` lists all flags\n",
+      "leaderlab sim: unknown flag --sead; did you mean --seed? `npx --no leaderlab sim --help` lists all flags\n",
   };
   for (const [line, stderr] of Object.entries(refused)) {
     const outcome = await runAt(line.split(" "));

@@ -1,4 +1,4 @@
-import { quoteInput } from "@leaderlab/options";
+import { program, quoteInput } from "@leaderlab/options";
 import { InputError } from "./command-line/usage-error.ts";
 import { findCommand, listCommands } from "./command-table.ts";
 import { formatAllCommands, formatOverview } from "./format-overview.ts";
@@ -78,7 +78,7 @@ async function rejectUnknownCommand(name: string | undefined, terminal: Terminal
   const hint = name === undefined ? "" : didYouMean(name.replace(/^-+/, ""), names);
   if (hint === "") terminal.err(`${formatOverview()}\n`);
   if (name === undefined) throw new InputError("a command is required");
-  const advice = hint && `${hint} \`leaderlab help --all\` lists all commands`;
+  const advice = hint && `${hint} \`${program} help --all\` lists all commands`;
   throw new InputError(
     `unknown ${name.startsWith("-") ? "flag" : "command"} ${quoteInput(name)}${advice}`,
   );

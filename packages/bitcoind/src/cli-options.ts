@@ -61,7 +61,7 @@ export const cliHelp = `Usage: leaderlab bitcoin-cli [--dir FOLDER] [options] <c
 
 Calls the JSON-RPC server of \`leaderlab up\`. With --dir, the address and credentials are the lab's,
 whatever the options say. Without it, they come from the options, or else from BITCOIND_RPC_URL,
-BITCOIND_RPC_USER and BITCOIND_RPC_PASSWORD.
+BITCOIND_RPC_USER and BITCOIND_RPC_PASSWORD, or else from your project's lab.
 
 Options:
   -generate              Mine blocks to a new address of the wallet (default: 1)

@@ -1,12 +1,13 @@
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { type Clock, createHostClock, createScaledClock, type Random } from "@leaderlab/clock";
 import { MissingPackageError } from "@leaderlab/lnd-cluster";
 import { createRunFolder, removeRunFolder } from "@leaderlab/lnd-sim/run-folder";
-import { checkOptions } from "@leaderlab/options";
+import { checkOptions, formatCommand } from "@leaderlab/options";
 import { serveLabApi } from "./api/serve-lab-api.ts";
 import { writeEnvFile } from "./folder/env-file.ts";
 import { readLabInfo } from "./folder/lab-info.ts";
 import { LabFolderError } from "./folder/lab-paths.ts";
+import { writeLncliScript } from "./folder/lncli-script.ts";
 import { LabError } from "./messages/lab-error.ts";
 import type { Spelling } from "./messages/lab-message.ts";
 import type { LabDefaults } from "./options/lab-defaults.ts";
@@ -86,7 +87,7 @@ async function attemptStart(
     }
     if (isTransient && stored?.isNew) {
       throw new LabFolderError(
-        `the first start of the lab in ${stored.paths.dir} did not finish. Run \`leaderlab up\` again.`,
+        `the first start of the lab in ${stored.paths.dir} did not finish. Run \`${formatCommand(["up", "--dir", stored.paths.dir])}\` again.`,
       );
     }
     settings = stored?.options ?? planNetwork(settings, folder);
@@ -111,7 +112,10 @@ async function attemptStart(
     cleanup.defer(() => lab.lifecycle.close());
     lab.apiUrl = api.url;
     started.manager.onChange = () => publish(lab);
-    if (!isTransient) await publish(lab);
+    if (!isTransient) {
+      await publish(lab);
+      publishLncli(lab);
+    }
     // A lab that is ready before any node serves has no macaroon or key to publish yet.
     if (lab.nodes.getPubkey("lnd") === undefined) lab.nodes.onceServing(() => publish(lab));
     stored
@@ -159,6 +163,16 @@ async function publish({ info, settings, nodes }: RunningLab): Promise<void> {
   // Apart from the nodes, the connection details stay those of the lab's last start.
   const apiUrl = `http://${settings.apiListen}:${settings.webPort}/`;
   return stored.publish({ ...info, apiUrl, ...readLabInfo(stored.paths), nodes: info.nodes });
+}
+
+/** Writes `bin/lncli` beside `.env`. The lab works without it, so a failure is only a warning. */
+function publishLncli({ nodes, apiUrl, lifecycle }: RunningLab): void {
+  const { stored, paths } = nodes.deps;
+  try {
+    writeLncliScript(dirname(paths.env), stored ? `--dir=${stored.paths.dir}` : `--api=${apiUrl}`);
+  } catch (error) {
+    lifecycle.warn(`the lab has no bin/lncli: ${(error as Error).message}`);
+  }
 }
 
 /** Turns a failure that the user can fix into a LabError. */

@@ -9,6 +9,7 @@
 export { checkOptions, conflictingNames, type OptionTable } from "./check-options.ts";
 export { convertDurations, type WithDurations } from "./durations.ts";
 export { CommandError, InputError, UsageError } from "./errors.ts";
+export { formatCommand, program } from "./format-command.ts";
 export { formatTable } from "./format-table.ts";
 export { groupBy } from "./group-by.ts";
 export { nearest } from "./near-names.ts";

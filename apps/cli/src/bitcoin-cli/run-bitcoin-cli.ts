@@ -9,7 +9,8 @@ import {
 } from "@leaderlab/lab/folder";
 import { spellFlag } from "@leaderlab/lab/messages";
 import { CommandError, toCommandError } from "../command-line/usage-error.ts";
-import { getApiUrl, LabApi } from "../lab/lab-api.ts";
+import { LabApi } from "../lab/lab-api.ts";
+import { locateLab } from "../lab/locate-lab.ts";
 import { takeFlags } from "../lab/take-flags.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 
@@ -20,12 +21,9 @@ export async function runBitcoinCliCommand(
   argv: readonly string[],
   terminal: Terminal,
 ): Promise<ExitStatus> {
-  const {
-    values: { dir, api },
-    rest,
-  } = takeFlags(argv, ["dir", "api"]);
+  const { values, rest } = takeFlags(argv, ["dir", "api"]);
   try {
-    const defaults = dir === undefined ? await findBitcoind(api, rest, terminal) : watchLab(dir);
+    const defaults = await findBitcoind(values, rest, terminal);
     return { code: await runBitcoinCli(rest, { ...terminal, defaults }) };
   } catch (thrown) {
     const error = toCommandError(thrown);
@@ -35,29 +33,30 @@ export async function runBitcoinCliCommand(
   }
 }
 
-/** Asks a running lab for its bitcoind, unless flags or variables say where to connect. */
+/** Finds the lab's bitcoind, unless bitcoin-cli's own flags or variables say where to connect. */
 async function findBitcoind(
-  api: string | undefined,
+  flags: { readonly dir?: string; readonly api?: string },
   args: readonly string[],
   terminal: Terminal,
-): Promise<BitcoindInfo> {
+) {
   const { env, clock } = terminal;
-  const ask = async (url: string, signal?: AbortSignal) => {
-    const { bitcoind } = await new LabApi(url).get<Pick<LabInfo, "bitcoind">>(
-      "connections",
-      signal,
-    );
-    if (bitcoind) return bitcoind;
-    throw new CommandError("the lab serves no JSON-RPC; restart it without --no-bitcoind");
-  };
-  if (api !== undefined) return ask(api);
-  const isChosen =
+  const namesLab = (flags.dir ?? flags.api) !== undefined;
+  const hasOwnTarget =
     env["BITCOIND_RPC_URL"] ||
     args.some((text) => /^--?rpc(port|connect|user|password)=/.test(text));
-  if (isChosen) return readEnvironment(terminal);
-  return withTimeout(clock, lookupTimeoutMs, (signal) => ask(getApiUrl(env), signal)).catch(() =>
+  if (!namesLab && hasOwnTarget) return readEnvironment(terminal);
+  const location = await locateLab(flags, terminal);
+  if ("dir" in location) return watchLab(location.dir);
+  if (namesLab) return askLab(location.api);
+  return withTimeout(clock, lookupTimeoutMs, (signal) => askLab(location.api, signal)).catch(() =>
     readEnvironment(terminal),
   );
+}
+
+async function askLab(url: string, signal?: AbortSignal): Promise<BitcoindInfo> {
+  const { bitcoind } = await new LabApi(url).get<Pick<LabInfo, "bitcoind">>("connections", signal);
+  if (bitcoind) return bitcoind;
+  throw new CommandError("the lab serves no JSON-RPC; restart it without --no-bitcoind");
 }
 
 function readEnvironment({ env }: Terminal): BitcoindInfo {

@@ -47,7 +47,7 @@ test("a command that breaks a rule exits with 1 and is shown with its position, 
   assert.deepEqual(ending, { code: 1 });
   assert.match(stdout, /command:1:\d+: error PROBE001: /);
   assert.match(stdout, /\^+\n/);
-  assert.match(stdout, /Next: leaderlab explain PROBE001/);
+  assert.match(stdout, /Next: npx --no leaderlab explain PROBE001/);
   assert.equal(stderr, "");
 });
 

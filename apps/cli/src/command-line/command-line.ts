@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { formatInput } from "@leaderlab/options";
+import { formatInput, program } from "@leaderlab/options";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { type Flag, type Flags, type FlagValues, listVisibleFlags } from "./flag.ts";
 import { type CommandHelp, formatHelp, formatShortUsage } from "./format-help.ts";
@@ -102,7 +102,7 @@ function rejectMistypedFlag(
       throw new UsageError(`${name.toUpperCase()} is an argument; leave out ${dashes}${name}`);
     }
     if (suggestion === undefined) continue;
-    const advice = `\`leaderlab ${command} --help\` lists all flags`;
+    const advice = `\`${program} ${command} --help\` lists all flags`;
     throw new InputError(
       `unknown flag ${formatInput(dashes + name)}; did you mean --${suggestion}? ${advice}`,
     );

@@ -1,3 +1,4 @@
+import { program } from "@leaderlab/options";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
 import { type Flag, type Flags, listVisibleFlags, toggle } from "./flag.ts";
 
@@ -40,7 +41,7 @@ export function formatHelp(line: CommandHelp): string {
 
 /** Formats the short usage text that follows a usage error. */
 export function formatShortUsage(line: CommandHelp): string {
-  return `${formatUsageLines(line)}\n\`leaderlab ${line.name} --help\` explains the flags.\n`;
+  return `${formatUsageLines(line)}\n\`${program} ${line.name} --help\` explains the flags.\n`;
 }
 
 type NamedFlag = readonly [name: string, flag: Flag];

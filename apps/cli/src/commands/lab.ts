@@ -5,9 +5,10 @@ import { type Command, defineCommand } from "../command-line/command-line.ts";
 import { anyString, type Flags, type FlagValues, flag, toggle } from "../command-line/flag.ts";
 import { CommandError, UsageError } from "../command-line/usage-error.ts";
 import { findLab, requireRunningLab } from "../lab/find-lab.ts";
-import { defaultApi, getApiUrl, LabApi } from "../lab/lab-api.ts";
+import { defaultApi, LabApi } from "../lab/lab-api.ts";
 import type { LabCommand, LabCommandResult } from "../lab/lab-command.ts";
 import { type LabCommandName, labCommands } from "../lab/lab-commands.ts";
+import { locateLab } from "../lab/locate-lab.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
@@ -22,7 +23,7 @@ const commonFlags = {
   }),
   dir: flag({
     placeholder: "FOLDER",
-    help: "The folder of a lab that runs with `leaderlab up --dir`, instead of --api.",
+    help: "The lab's folder, instead of --api. Default: .lab, here or in a parent folder.",
     read: readLabDir,
   }),
   json: toggle("Print the reply as JSON."),
@@ -52,22 +53,23 @@ export async function labCommand(name: LabCommandName): Promise<Command> {
   };
   return defineCommand(line, async ({ flags, args }, terminal) => {
     const isJson = flags.json === true;
-    const run = (base: unknown) =>
+    const run = (base: string) =>
       command.run({
-        api: new LabApi(String(base), !isJson),
+        api: new LabApi(base, !isJson),
         clock: terminal.clock,
         style: createStyle(terminal.hasColor),
         columns: terminal.columns,
         args,
         flags,
       });
+    const location = await locateLab(flags as FlagValues<typeof commonFlags>, terminal);
     const {
       json,
       text,
       code = 0,
-    } = await (typeof flags.dir === "string"
-      ? runInFolder(flags.dir, { whenStopped: command.whenStopped, args, flags, run }, terminal)
-      : run(flags.api ?? getApiUrl(terminal.env)));
+    } = await ("dir" in location
+      ? runInFolder(location.dir, { whenStopped: command.whenStopped, args, flags, run }, terminal)
+      : run(location.api));
     terminal.out(`${isJson ? JSON.stringify(json) : wrapColumns(text, terminal.columns)}\n`);
     return { code };
   });

@@ -1,6 +1,7 @@
 import { probePrograms } from "@leaderlab/check/run";
 import { getInstallHint, isWindows } from "@leaderlab/files/system";
 import { defaultWebPort } from "@leaderlab/lab/options";
+import { program } from "@leaderlab/options";
 import { tryListen } from "@leaderlab/rpc/ports";
 import { upFlags as flags } from "../up/up-flags.ts";
 
@@ -41,7 +42,7 @@ export async function diagnose(path: string): Promise<readonly Diagnosis[]> {
       return {
         result: "problem",
         what: `port ${unavailablePorts.join(", ")}, ${what}: ${reasons}`,
-        advice: `leaderlab up --${flag} 0 picks a free one`,
+        advice: `${program} up --${flag} 0  # picks a free one`,
       };
     }),
   );

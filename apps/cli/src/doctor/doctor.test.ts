@@ -35,10 +35,10 @@ test(
       `ok       Node ${process.versions.node}`,
       "ok       port 5170, the page",
       "problem  port 2379, etcd: EACCES",
-      "         leaderlab up --etcd-port 0 picks a free one",
+      "         npx --no leaderlab up --etcd-port 0  # picks a free one",
       "ok       ports 8080 to 8082, the nodes' REST API",
       "problem  port 10010, 10011, the nodes' gRPC API: in use",
-      "         leaderlab up --rpc-port 0 picks a free one",
+      "         npx --no leaderlab up --rpc-port 0  # picks a free one",
       "ok       programs that `check` can run: none",
     ]);
     assert.deepEqual([ending, open.size], [{ code: 1 }, 0]);

@@ -1,7 +1,6 @@
 import { formatJunitSuites } from "@leaderlab/check/junit";
 import type { DrillReport, Finding } from "@leaderlab/drill";
-import { pluralize } from "@leaderlab/options";
-import { formatCommand } from "../terminal/format-command.ts";
+import { formatCommand, pluralize } from "@leaderlab/options";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import type { Style } from "../terminal/style.ts";
 import type { DrillCommandOptions } from "./drill-options.ts";

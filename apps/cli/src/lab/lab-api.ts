@@ -1,5 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { readBody } from "@leaderlab/files/streams";
+import { program } from "@leaderlab/options";
 import { CommandError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 
@@ -10,11 +11,6 @@ const maxRedirects = 5;
 
 /** Where `up` serves its API by default. */
 export const defaultApi = "http://127.0.0.1:5170";
-
-/** Returns the URL of the lab that a command means if its flags name none. */
-export function getApiUrl(env: Readonly<Record<string, string | undefined>>): string {
-  return env["LEADERLAB_API"] || defaultApi;
-}
 
 /** The lab rejected a request or could not be reached. */
 export class LabError extends CommandError {
@@ -114,7 +110,7 @@ export class LabApi {
       const { code, message } = error as NodeJS.ErrnoException;
       const reason = code ?? message;
       throw new LabError(
-        `cannot reach a lab at ${this.#base} (${reason}); start one with \`leaderlab up\`, or name yours with --dir or --api`,
+        `cannot reach a lab at ${this.#base} (${reason}); name yours with --dir or --api, or start one with \`${program} up --dir .lab\``,
       );
     }
   }

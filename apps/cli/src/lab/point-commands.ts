@@ -1,4 +1,5 @@
 import type { LabFaultName, PointsStatus } from "@leaderlab/lab";
+import { program } from "@leaderlab/options";
 import { duration, flag, toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import type { LabCommand } from "./lab-command.ts";
@@ -60,7 +61,7 @@ FAULT is one of ${faultList}. \`leaderlab points\` lists the points that your ap
     const effect = effects.get(by);
     if (effect === undefined || point === undefined || effects.has(point) || words.length > 2) {
       throw new UsageError(
-        `expected one point, such as unpaid; \`leaderlab points\` lists your app's. A fault may come before it: ${faultList}`,
+        `expected one point, such as unpaid; \`${program} points\` lists your app's. A fault may come before it: ${faultList}`,
       );
     }
     const body = point === "none" ? {} : { point, by, outageMs: outage };

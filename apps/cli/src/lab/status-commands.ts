@@ -10,7 +10,7 @@ import {
   readLabInfo,
 } from "@leaderlab/lab/folder";
 import { judgeEvents } from "@leaderlab/lnd-sim/judge-events";
-import { formatTable, pluralize } from "@leaderlab/options";
+import { formatTable, pluralize, program } from "@leaderlab/options";
 import { toggle } from "../command-line/flag.ts";
 import { CommandError, UsageError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
@@ -74,7 +74,7 @@ export const statusCommand: LabCommand<typeof statusFlags> = {
     const paths = getLabPaths(dir);
     const nodes = (readLabInfo(paths)?.nodes ?? []).map((node) => ({ ...node, state: null }));
     const summary = [
-      `the lab in ${paths.dir} is stopped; start it with \`leaderlab up --dir ${quote(dir)}\``,
+      `the lab in ${paths.dir} is stopped; start it with \`${program} up --dir ${quote(dir)}\``,
       ...(existsSync(paths.logs) ? [`logs    ${paths.logs}`] : []),
     ];
     const text = joinSections([summary, formatNodes(escapeStrings(nodes), columns)]);

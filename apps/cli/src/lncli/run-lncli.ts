@@ -2,14 +2,17 @@ import { runLncli as run, splitGlobalFlags } from "@leaderlab/lncli";
 import { thisMachine } from "@leaderlab/lncli/this-machine";
 import { CommandError, toCommandError } from "../command-line/usage-error.ts";
 import { type ExitStatus, exitBySignal, firstSignal, type Terminal } from "../terminal/terminal.ts";
+import { hasOwnTarget } from "./has-own-target.ts";
 
 /** Follows lncli's own help, which does not know these flags. */
 const labHelp = `LAB OPTIONS (anywhere on the line):
    --dir value   The folder of a lab that \`leaderlab up --dir\` is running. It sets the address and credentials,
                  and replaces a container's --lnddir, --tlscertpath, --macaroonpath and --rpcserver.
    --api value   The URL of a running lab, instead of --dir
-   --node value  The node or peer to call (default: lnd, which is the leader). Without --dir and --api, it
-                 must precede the command, and the lab is the one at LEADERLAB_API or on the default port.
+   --node value  The node or peer to call (default: lnd, which is the leader)
+
+   Without --dir and --api, it finds the lab as other commands do. If you have a ~/.lnd, or pass a
+   connection flag of lncli's own, it does so only if --node precedes the command.
 `;
 
 /** Runs `leaderlab lncli` for a user, who may name a lab's node with `--dir`, `--api` and `--node`. */
@@ -23,18 +26,25 @@ export async function runLncliCommand(
     return status;
   }
   const ownArgs = argv.includes("--") ? argv.slice(0, argv.indexOf("--")) : argv;
-  // Without --dir, a later --node is a mistyped flag of the subcommand, which lncli reports.
+  // For a real node, a later --node is a mistyped flag of the subcommand, which lncli reports.
   const namesLab =
     ownArgs.some((text) => /^--(dir|api)(=|$)/.test(text)) ||
     splitGlobalFlags(argv).flags.some(({ words: [text = ""] }) => /^--node(=|$)/.test(text));
-  if (!namesLab) return runLncli(argv, terminal);
+  if (!namesLab && hasOwnTarget(argv, terminal.env)) return runLncli(argv, terminal);
   const { expandLabFlags } = await import("./lab-flags.ts");
   try {
-    return await runLncli(await expandLabFlags(argv, terminal), terminal);
+    return await runLncli(
+      await expandLabFlags(argv, terminal, { isOptional: !namesLab }),
+      terminal,
+    );
   } catch (thrown) {
     const error = toCommandError(thrown);
     if (!(error instanceof CommandError)) throw error;
-    terminal.err(`[lncli] ${error.message}\n`);
+    // Help and offline commands need no lab. The others fail when they look for ~/.lnd/tls.cert.
+    const problem = `[lncli] ${error.message}\n`;
+    const err = (text: string) => terminal.err(text.includes("TLS cert file") ? problem : text);
+    if (!namesLab) return runLncli(argv, { ...terminal, err });
+    terminal.err(problem);
     return { code: 1 };
   }
 }

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { getDefaultNode, type LabInfo, type NodeInfo } from "@leaderlab/lab/folder";
 import { splitGlobalFlags } from "@leaderlab/lncli";
+import { program } from "@leaderlab/options";
 import { CommandError } from "../command-line/usage-error.ts";
 
 /** The global flags of lncli that say where a node and its files are. */
@@ -16,7 +17,7 @@ interface LabAddresses extends Pick<LabInfo, "network" | "nodes" | "proxy"> {
 /** Returns the leader, through the proxy if there is one, or else the first node. */
 function getOwnNode(lab: LabAddresses): NodeInfo {
   if (lab.nodes.length === 0)
-    throw new CommandError("this lab has no nodes; add one with `leaderlab add-peer`");
+    throw new CommandError(`this lab has no nodes; add one with \`${program} add-peer alice\``);
   return lab.nodes.find(({ name }) => name === lab.leader) ?? getDefaultNode(lab);
 }
 

@@ -1,6 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { writeOutput } from "@leaderlab/files";
-import { wrapText } from "@leaderlab/options";
+import { program as leaderlab, wrapText } from "@leaderlab/options";
 import {
   killAllGroups,
   RaceError,
@@ -12,7 +12,6 @@ import {
 } from "@leaderlab/race/run";
 import { InputError } from "../command-line/usage-error.ts";
 import { checkTimelineFile } from "../files/record-timeline.ts";
-import { program as leaderlab } from "../terminal/format-command.ts";
 import { getStderrColumns } from "../terminal/stderr-columns.ts";
 import {
   type ExitStatus,

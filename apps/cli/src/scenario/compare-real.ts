@@ -21,11 +21,10 @@ import { checkRealScenario, type RealRun, RealRunError } from "@leaderlab/experi
 import type { Scenario } from "@leaderlab/experiments/scenarios";
 import { writeOutput } from "@leaderlab/files";
 import { parseLndRelease } from "@leaderlab/lnd-sim/release";
-import { wrapText } from "@leaderlab/options";
+import { formatCommand, wrapText } from "@leaderlab/options";
 import { createProgress } from "../check/progress.ts";
 import { InputError, SaveError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
-import { formatCommand } from "../terminal/format-command.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";

@@ -11,6 +11,7 @@ import { decodeText } from "@leaderlab/files";
 import { goErrorReason } from "@leaderlab/golang";
 import { parseEtcdEndpoint } from "@leaderlab/lab/options";
 import type { EtcdEndpoint } from "@leaderlab/lnd-cluster";
+import { program } from "@leaderlab/options";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyString,
@@ -180,7 +181,7 @@ function loadScenario(name: string): Scenario {
     if (error instanceof InputError) throw error;
     const hint =
       didYouMean(name, [...scenarioNames(), "list", "schema"]) ||
-      "; `leaderlab scenario list` shows all";
+      `; \`${program} scenario list\` shows all`;
     throw new InputError(
       `there is no scenario and no file ${name} (${goErrorReason(error)})${hint}`,
     );

@@ -256,7 +256,10 @@ test("a scenario for one runtime is refused on the other, and a mistyped name ge
   const { err } = await run("run", file(`${mine}fabrics: [sockets]\n`));
   assert.match(err, /^leaderlab scenario: mine is for sockets only\n/);
   assert.match((await run("run", "killed-leadr")).err, /; did you mean killed-leader\?\n$/);
-  assert.match((await run("run", "nothing")).err, /; `leaderlab scenario list` shows all\n$/);
+  assert.match(
+    (await run("run", "nothing")).err,
+    /; `npx --no leaderlab scenario list` shows all\n$/,
+  );
 });
 
 test("list and schema exit with 0, and the schema is indented", async () => {

@@ -1,8 +1,8 @@
 import { formatRunFile, type SearchRun } from "@leaderlab/experiments/worst-case";
 import { writeOutput } from "@leaderlab/files";
 import { findWorstRun } from "@leaderlab/lnd-cluster/state";
+import { formatCommand } from "@leaderlab/options";
 import { SaveError } from "../command-line/usage-error.ts";
-import { formatCommand } from "../terminal/format-command.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 /**

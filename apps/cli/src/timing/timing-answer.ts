@@ -22,7 +22,7 @@ import {
   toleratedOutageMs,
   worstCaseOf,
 } from "@leaderlab/lnd-timing";
-import { formatCommand } from "../terminal/format-command.ts";
+import { formatCommand } from "@leaderlab/options";
 import type { Style } from "../terminal/style.ts";
 import { formatMissing } from "../terminal/verdict-text.ts";
 import type { TimedNode } from "./timing-options.ts";

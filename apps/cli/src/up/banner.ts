@@ -2,13 +2,12 @@ import { dirname, join } from "node:path";
 import type { NodeDetails } from "@leaderlab/lab";
 import { quote } from "@leaderlab/lab/folder";
 import { defaultWebPort, loopback } from "@leaderlab/lab/options";
-import type { ClusterNode, ClusterSnapshot } from "@leaderlab/lnd-cluster";
+import { type ClusterNode, type ClusterSnapshot, walletPassword } from "@leaderlab/lnd-cluster";
 import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-sim";
 import { masterRelease } from "@leaderlab/lnd-sim/versions";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
-import { formatTable } from "@leaderlab/options";
+import { formatTable, program } from "@leaderlab/options";
 import { toGrpcHost } from "@leaderlab/rpc";
-import { program } from "../terminal/format-command.ts";
 import type { Style } from "../terminal/style.ts";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
 
@@ -46,7 +45,15 @@ export interface BannerInfo {
   /** The IP address that the nodes listen on. Default: loopback. */
   readonly listen?: string;
   /** The lab's folder as the user wrote it. Undefined without `--dir`. */
-  readonly stored?: { readonly dir: string; readonly isNew: boolean };
+  readonly stored?: {
+    readonly dir: string;
+    readonly isNew: boolean;
+    /** Whether commands find this folder without `--dir`. */
+    readonly isProjectLab?: boolean;
+  };
+  /** The value of LEADERLAB_API, which may lead commands to another lab. */
+  readonly envApi?: string | undefined;
+  readonly isLocked?: boolean;
 }
 
 /** Renders the startup banner: the page, what to try next, and the addresses. */
@@ -79,6 +86,9 @@ export function renderBanner(info: BannerInfo, style: Style, columns?: number): 
     format(webUrl === undefined ? ["API", `${apiUrl}api/`] : ["Page", webUrl]),
     "",
     `  ${style.bold("Try next")}`,
+    ...(info.isLocked
+      ? [`    echo ${walletPassword} | ${lncliCommand("lnd", info)} unlock --stdin`]
+      : []),
     ...nextCommands(info).map((command) => `    ${command}`),
     "",
     ...rows.map(format),
@@ -122,6 +132,7 @@ function chosenRows(info: BannerInfo): Row[] {
       : "external";
     rows.push(["State", postgres, kind]);
   }
+  if (info.isLocked) rows.push(["Wallet", "locked", "each new leader waits for the password"]);
   if (info.hasFence)
     rows.push(["Fence", "on", "the database serves only the node that opened it last"]);
   if (info.hasWatchdog)
@@ -210,10 +221,18 @@ function formatShortcutHint({ hasKeys, webUrl, snapshot }: BannerInfo): string {
 }
 
 /** Formats a command for this lab, with `--dir` or `--api` where needed. */
-function labCommand(text: string, { apiUrl, stored }: BannerInfo): string {
-  if (stored !== undefined) return `${program} ${text} --dir ${quote(stored.dir)}`;
-  const isDefault = new URL(apiUrl).port === `${defaultWebPort}`;
-  return `${program} ${text}${isDefault ? "" : ` --api ${apiUrl}`}`;
+export function labCommand(
+  text: string,
+  { apiUrl, stored, envApi }: Pick<BannerInfo, "apiUrl" | "stored" | "envApi">,
+): string {
+  const isDefault = envApi ? envApi === apiUrl : new URL(apiUrl).port === `${defaultWebPort}`;
+  if (isDefault && (stored === undefined || stored.isProjectLab)) return `${program} ${text}`;
+  return `${program} ${text} ${stored ? `--dir ${quote(stored.dir)}` : `--api ${apiUrl}`}`;
+}
+
+/** Always names the node, because lncli would otherwise prefer a real one in ~/.lnd. */
+function lncliCommand(node: string, info: BannerInfo): string {
+  return labCommand(`lncli --node ${node}`, info);
 }
 
 function timeRow(info: BannerInfo): Row {
@@ -260,7 +279,7 @@ function nodeTable(info: BannerInfo, style: Style, columns = Infinity): string[]
 
 function nextCommands(info: BannerInfo): string[] {
   const { snapshot, apiUrl, peers, electionPrefix } = info;
-  if (info.stored !== undefined) return storedLabCommands(info, quote(info.stored.dir));
+  if (info.stored !== undefined) return storedLabCommands(info);
   const [first] = snapshot.nodes;
   const [peer] = peers;
   const endpoints = snapshot.etcdEndpoints.join(",");
@@ -286,20 +305,19 @@ function nextCommands(info: BannerInfo): string[] {
       ? []
       : [
           ...prepareChannel(peer.name, "lnd", info),
-          `${labCommand("lncli --node lnd", info)} addinvoice 1000`,
-          `${labCommand(`lncli --node ${peer.name}`, info)} payinvoice --force PAYMENT_REQUEST`,
+          `${lncliCommand("lnd", info)} addinvoice 1000`,
+          `${lncliCommand(peer.name, info)} payinvoice --force PAYMENT_REQUEST`,
           labCommand("mine 6", info),
         ]),
   ];
 }
 
-function storedLabCommands(info: BannerInfo, dir: string): string[] {
+function storedLabCommands(info: BannerInfo): string[] {
   const payer = info.peers[info.snapshot.nodes.length === 0 ? 1 : 0];
-  const lncli = `${program} lncli --dir ${dir}`;
   const payee = info.snapshot.nodes.length === 0 ? info.peers[0]?.name : "lnd";
   return [
     ...(payer && payee ? prepareChannel(payer.name, payee, info) : []),
-    `${lncli} addinvoice 1000`,
+    `${lncliCommand(payee ?? "lnd", info)} addinvoice 1000`,
     ...(payer ? [labCommand("pay PAYMENT_REQUEST", info)] : []),
     labCommand("mine 6", info),
   ];

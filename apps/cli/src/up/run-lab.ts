@@ -1,13 +1,8 @@
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { electionPrefix, type LaunchedLab, LogFile, launchLabWith } from "@leaderlab/lab";
 import { spellFlag } from "@leaderlab/lab/messages";
-import {
-  type Cluster,
-  type ClusterNode,
-  isServing,
-  type TimelineEvent,
-} from "@leaderlab/lnd-cluster";
+import { type ClusterNode, isServing, type TimelineEvent } from "@leaderlab/lnd-cluster";
 import { removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import { toGrpcHost } from "@leaderlab/rpc";
 import {
@@ -18,13 +13,14 @@ import {
 } from "../command-line/usage-error.ts";
 import { addFolderToError } from "../files/folder-error.ts";
 import { checkTimelineFile, recordTimeline } from "../files/record-timeline.ts";
+import { findProjectLab } from "../lab/locate-lab.ts";
 import { version } from "../process/version.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { renderEvent } from "../terminal/event-line.ts";
 import { createStyle } from "../terminal/style.ts";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { wrapColumns } from "../terminal/wrap-columns.ts";
-import { renderBanner } from "./banner.ts";
+import { labCommand, renderBanner } from "./banner.ts";
 import { listenToKeys } from "./lab-keys.ts";
 import { openPage } from "./open-page.ts";
 import { timeFromFault } from "./time-failover.ts";
@@ -63,7 +59,7 @@ export async function runLab(
     printBanner(lab, options, terminal);
     // A peer's log ends with .log, so none can have this name.
     onReady(new LogFile(join(lab.logsFolder, "leaderlab.out"), warn));
-    printEvents(cluster, options, terminal);
+    printEvents(lab, options, terminal);
     if (keys !== undefined && !options.isJson) {
       const webUrl = options.hasWeb ? lab.apiUrl : undefined;
       terminal.onExit(listenToKeys(keys, { cluster, webUrl, openPage, out }));
@@ -84,7 +80,7 @@ export async function runLab(
 
 /** Prints the startup banner, or with `--json` the `ready` line. */
 function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): void {
-  const { cluster, apiUrl, bitcoindUrl, logsFolder, isNew } = lab;
+  const { cluster, apiUrl, bitcoindUrl, logsFolder } = lab;
   const { dir, envPath, nodes } = lab.status();
   const peers = cluster.peers.nodes;
   const snapshot = cluster.snapshot();
@@ -123,7 +119,6 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
     readyInMs,
     snapshot,
     webUrl,
-    apiUrl,
     bitcoindUrl,
     peers,
     isEmbeddedEtcd,
@@ -139,10 +134,20 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
     isDetached: options.isDetached,
     isVerbose: options.isVerbose,
     listen: options.listen,
-    ...(options.dir !== undefined && { stored: { dir: options.dir, isNew } }),
+    ...describeLocation(lab, options, terminal),
+    isLocked: options.isLocked,
     hasKeys: terminal.keys !== undefined,
   };
   terminal.out(renderBanner(info, style, terminal.columns));
+}
+
+/** Returns what decides whether a suggested command needs `--dir` or `--api`. */
+function describeLocation({ apiUrl, isNew }: LaunchedLab, { dir }: UpOptions, { env }: Terminal) {
+  const location = { apiUrl, envApi: env["LEADERLAB_API"] };
+  if (dir === undefined) return location;
+  const projectLab = findProjectLab();
+  const isProjectLab = projectLab !== undefined && resolve(projectLab) === resolve(dir);
+  return { ...location, stored: { dir, isNew, isProjectLab } };
 }
 
 /** Whether an event is a routine step on the way to the first leader that serves. */
@@ -154,11 +159,9 @@ function isStartupStep(event: TimelineEvent): boolean {
 }
 
 /** Prints the events so far, then each new event. */
-function printEvents(
-  { timeline, clock, nodes }: Cluster,
-  { isJson, isDetached, isVerbose }: UpOptions,
-  terminal: Terminal,
-): void {
+function printEvents(lab: LaunchedLab, options: UpOptions, terminal: Terminal): void {
+  const { timeline, clock, nodes } = lab.cluster;
+  const { isJson, isDetached, isVerbose } = options;
   const style = createStyle(terminal.hasColor);
   // A detached lab prints its events to a file.
   const columns = isDetached ? undefined : terminal.columns;
@@ -184,8 +187,10 @@ function printEvents(
       event.kind === "exited"
         ? node?.status === "exited"
         : event.kind === "killed" && event.killedBy;
-    if (!isJson && hasEndedItself && nodes.length > 1 && !nodes.some(({ isUp }) => isUp))
-      terminal.out(`  Every node is down. Start one with \`leaderlab start ${node?.name}\`.\n`);
+    if (!isJson && hasEndedItself && nodes.length > 1 && !nodes.some(({ isUp }) => isUp)) {
+      const command = labCommand(`start ${node?.name}`, describeLocation(lab, options, terminal));
+      terminal.out(`  Every node is down. Start one with \`${command}\`.\n`);
+    }
   });
 }
 

@@ -1,4 +1,4 @@
-import { inflect, pluralize, quoteForShell } from "@leaderlab/options";
+import { inflect, pluralize, program, quoteForShell } from "@leaderlab/options";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import {
   type CheckOutcome,
@@ -146,11 +146,11 @@ function suggestNextStep(report: CheckReport): string {
     ({ edits, position }) => edits !== undefined && position?.file === target,
   );
   if (isFixable && target !== "-") {
-    return `Next: leaderlab fix ${visibleText(quoteForShell(target))}`;
+    return `Next: ${program} fix ${visibleText(quoteForShell(target))}`;
   }
   // With --strict, warnings fail the check too, but an error matters more.
   const first = errors.find(({ severity }) => severity === "error") ?? errors[0];
-  if (first !== undefined) return `Next: leaderlab explain ${first.rule}`;
+  if (first !== undefined) return `Next: ${program} explain ${first.rule}`;
   const table = tables.find(({ rows }) => rows.some(failsCheck));
   const state = table?.rows.find(failsCheck);
   if (table !== undefined && state !== undefined) {

@@ -25,13 +25,16 @@ test("the conclusion sums up a report, and names the most useful next step", () 
   const conclusions: readonly (readonly [Partial<CheckReport>, RegExp])[] = [
     [{}, /No known mistake found with --contract leader: no rule is broken\. Not verified/],
     [{ probes, findings: warning }, /No errors with --contract leader, but 1 warning: 1 probe\./],
-    [{ findings: fixable }, /^Broken: PROBE001\. Next: leaderlab fix deploy\/lnd\.yaml$/],
-    [{ findings: fixable, target: "a command" }, /Next: leaderlab explain PROBE001$/],
+    [{ findings: fixable }, /^Broken: PROBE001\. Next: npx --no leaderlab fix deploy\/lnd\.yaml$/],
+    [{ findings: fixable, target: "a command" }, /Next: npx --no leaderlab explain PROBE001$/],
     [
       { findings: unfixable, problems: ["x"] },
-      /, 1 part not judged\. Next: leaderlab explain PROBE003$/,
+      /, 1 part not judged\. Next: npx --no leaderlab explain PROBE003$/,
     ],
-    [{ isStrict: true, findings: [...warning, ...unfixable] }, /Next: leaderlab explain PROBE003$/],
+    [
+      { isStrict: true, findings: [...warning, ...unfixable] },
+      /Next: npx --no leaderlab explain PROBE003$/,
+    ],
     [{ tables }, /^Broken: 1 of 13 states wrong\. Next: .* in SERVER_ACTIVE/],
     [{ scenarios }, /^Broken: 1 of 1 scenario broken\. Next: .* failover by kill/],
     [{ problems: ["first", "second"] }, /^Could not run: first$/],

@@ -45,7 +45,7 @@ test("the table shows the place, the line with carets, what was expected, and wh
   assert.match(text, /✗ {2}failover by kill {2}2 min 3 s > 1 min 35 s +0 ≤ 0/);
   assert.match(
     text,
-    /✗ Broken: PROBE001 and PROBE003, 1 of 13 states .* Next: leaderlab fix deploy\/lnd\.yaml/,
+    /✗ Broken: PROBE001 and PROBE003, 1 of 13 states .* Next: npx --no leaderlab fix deploy\/lnd\.yaml/,
   );
   assert.match(text, /✓ No known mistake found with --contract leader: 1 state\./);
   const colored = formatReports(both, "table", { sourceOf, hasColor: true });

@@ -363,11 +363,11 @@ test("texts for people are cut, quoted and escaped where they need to be", async
       ],
       [
         { target: "-", findings: [{ ...finding, edits, position: onLine(1, 1, 1, "-") }] },
-        "Broken: PROBE001. Next: leaderlab explain PROBE001",
+        "Broken: PROBE001. Next: npx --no leaderlab explain PROBE001",
       ],
       [
         { target: "b.yaml", findings: [{ ...finding, edits }] },
-        "Broken: PROBE001. Next: leaderlab explain PROBE001",
+        "Broken: PROBE001. Next: npx --no leaderlab explain PROBE001",
       ],
     ],
   );
@@ -388,6 +388,6 @@ test("a suggested command has the whole path, with its control characters escape
   const findings = [{ ...finding, edits: [], position: onLine(1, 1, 1, target) }];
   assert.equal(
     conclusionOf(reportOf({ target, findings })),
-    `Broken: PROBE001. Next: leaderlab fix '${folder}\\x1b[2J.yaml'`,
+    `Broken: PROBE001. Next: npx --no leaderlab fix '${folder}\\x1b[2J.yaml'`,
   );
 });

@@ -1,4 +1,5 @@
 import { eventWords, type TimelineEvent, TimelineFileError } from "@leaderlab/lnd-cluster/state";
+import { program } from "@leaderlab/options";
 import { isSecretName, maskSecrets } from "@leaderlab/secrets";
 import * as z from "zod";
 import type { Comparison } from "./compare-runs.ts";
@@ -149,7 +150,7 @@ function createSchema() {
 
 /** Parses a report. `name` is the file name to use in error messages. Throws a TimelineFileError. */
 export function parseReport(text: string, name: string): ComparisonReport {
-  const advice = "Create it again with: leaderlab scenario run FILE --real --compare";
+  const advice = `Create it again with: ${program} scenario run FILE --real --compare`;
   const damaged = (reason: string) =>
     new TimelineFileError(`${name} is a damaged report: ${reason}. ${advice}`);
   if (text.length > maxReportBytes) throw damaged("it is larger than any report");

@@ -9,6 +9,7 @@ export {
   defaultBitcoind,
   defaultBitcoindPort,
   getDefaultNode,
+  hasLab,
   infoFormat,
   isLabRunning,
   type LabInfo,

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { isLocked, realPathForWriting } from "@leaderlab/files";
-import { quoteForShell } from "@leaderlab/options";
+import { program, quoteForShell } from "@leaderlab/options";
 import { readJsonObject } from "./lab-manifest.ts";
 import { getLabPaths, LabFolderError, type LabPaths } from "./lab-paths.ts";
 
@@ -77,7 +77,7 @@ export async function readRunningLab(dir: string): Promise<LabInfo> {
   const paths = getLabPaths(dir);
   if (!(await isLabRunning(dir))) {
     throw new LabFolderError(
-      `the lab in ${paths.dir} is not running; start it with \`leaderlab up --dir ${quoteForShell(dir)}\``,
+      `the lab in ${paths.dir} is not running; start it with \`${program} up --dir ${quoteForShell(dir)}\``,
     );
   }
   const info = readLabInfo(paths);
@@ -87,14 +87,18 @@ export async function readRunningLab(dir: string): Promise<LabInfo> {
   );
 }
 
+/** Whether a folder holds a lab, running or not. */
+export function hasLab(dir: string): boolean {
+  const { manifest, database } = getLabPaths(dir);
+  return existsSync(manifest) || existsSync(database);
+}
+
 /** Whether a process holds the lab in `dir`. Rejects with a LabFolderError if there is no lab. */
 export async function isLabRunning(dir: string): Promise<boolean> {
   const paths = getLabPaths(dir);
-  if (existsSync(paths.manifest) || existsSync(paths.database)) {
-    return isLocked(realPathForWriting(paths.manifest));
-  }
+  if (hasLab(dir)) return isLocked(realPathForWriting(paths.manifest));
   throw new LabFolderError(
-    `there is no lab in ${paths.dir}; create one with \`leaderlab up --dir ${quoteForShell(dir)}\``,
+    `there is no lab in ${paths.dir}; create one with \`${program} up --dir ${quoteForShell(dir)}\``,
   );
 }
 

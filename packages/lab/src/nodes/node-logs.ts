@@ -7,7 +7,7 @@ import {
   type Log,
   type NodeMonitor,
 } from "@leaderlab/lnd-sim";
-import { visibleText } from "@leaderlab/options";
+import { program, visibleText } from "@leaderlab/options";
 import { quote } from "../folder/env-file.ts";
 import type { Spelling } from "../messages/lab-message.ts";
 import { LogFile } from "./log-file.ts";
@@ -117,7 +117,7 @@ export class NodeLogs {
   #describeFix(name: string, labOption: string, nodeFlag: string): string {
     const { dir } = this.#options;
     const dirFlag = dir === undefined ? "" : ` --dir ${quote(dir)}`;
-    return `To allow it, start the lab with ${labOption}, or run \`leaderlab set-node ${name} ${nodeFlag}${dirFlag}\`.`;
+    return `To allow it, start the lab with ${labOption}, or run \`${program} set-node ${name} ${nodeFlag}${dirFlag}\`.`;
   }
 
   #hint(name: string, text: string, log: Log): void {

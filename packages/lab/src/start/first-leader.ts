@@ -81,7 +81,7 @@ export async function waitForFirstLeader(
   const problem = `no node became SERVER_ACTIVE within ${limitMs / 1000} s`;
   if (isUnattended && !isExternal && !isHeld(cluster)) {
     throw new LabFolderError(
-      `${problem}: ${states}. Run \`leaderlab up\` in the foreground to see why.`,
+      `${problem}: ${states}. Run the lab in the foreground, with \`up\` and without --detach, to see why.`,
     );
   }
   warn(problem);

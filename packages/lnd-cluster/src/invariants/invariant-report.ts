@@ -1,3 +1,4 @@
+import { program } from "@leaderlab/options";
 import {
   type InvariantChecks,
   type InvariantName,
@@ -73,7 +74,7 @@ export interface EnabledChecks {
 
 const externalEtcdHint = "it cannot be checked with an external etcd; use the built-in one";
 const standaloneHint = "this lab has no etcd or election; start one with two or more nodes";
-const simulationOnlyHint = "it is only checked at the end of a simulation; run `leaderlab sim`";
+const simulationOnlyHint = `it is only checked at the end of a simulation; run \`${program} sim\``;
 const noElectionHint = "no node has been elected yet; start one";
 
 /** Why an invariant has not been exercised, and what would exercise it. */

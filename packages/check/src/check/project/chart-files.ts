@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { quoteForShell } from "@leaderlab/options";
+import { program, quoteForShell } from "@leaderlab/options";
 import { unknownKindMessage } from "../../formats/file-kinds.ts";
 import { type CheckReport, isSkipped } from "../../model/check-report.ts";
 import { visibleText } from "../../report/visible-text.ts";
@@ -16,7 +16,8 @@ export interface ChartPart {
 /** Returns which part of a Helm chart a file or folder is, or undefined if it is none. */
 export function findChartPart(path: string): ChartPart | undefined {
   const isChart = (folder: string) => existsSync(join(folder, "Chart.yaml"));
-  const formatCommand = (folder: string) => `leaderlab check ${visibleText(quoteForShell(folder))}`;
+  const formatCommand = (folder: string) =>
+    `${program} check ${visibleText(quoteForShell(folder))}`;
   if (isChart(path)) return { kind: "chart", command: formatCommand(path) };
   for (let current = path; dirname(current) !== current; current = dirname(current)) {
     if (basename(current) === "templates" && isChart(dirname(current)))

@@ -1,4 +1,4 @@
-import { quoteForShell } from "@leaderlab/options";
+import { program, quoteForShell } from "@leaderlab/options";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { Redactor } from "../../model/secrets/redactor.ts";
 import { visibleText } from "../../report/visible-text.ts";
@@ -98,7 +98,7 @@ async function render(
   if (safetyError !== undefined) return { error: safetyError, mustReport: true };
   const redactor = new Redactor();
   const describe = (argv: Argv) => visibleText(redactor.redact(argv.map(quoteForShell).join(" ")));
-  const manualAdvice = `run ${describe(commands[0])} | leaderlab check -`;
+  const manualAdvice = `run ${describe(commands[0])} | ${program} check -`;
   if (remoteReason !== undefined)
     return { error: `${remoteReason}: ${manualAdvice}`, mustReport: true };
   const tool = commands[0].slice(0, commands[0][0] === "docker" ? 2 : 1).join(" ");

@@ -1,4 +1,4 @@
-import { quoteForShell } from "@leaderlab/options";
+import { quoteForShell } from "./quote-for-shell.ts";
 
 /** How printed commands run leaderlab. A project's own installation is not on the PATH. */
 export const program = "npx --no leaderlab";
