@@ -33,6 +33,7 @@ export {
 } from "./grpc/grpc-listener.ts";
 export { toGrpcHost } from "./grpc-host.ts";
 export type { CallRecord, RecordedMessage } from "./history/call-record.ts";
+export { copyBytes } from "./history/copy-bytes.ts";
 export {
   createRequestHistory,
   type HistoryLimits,

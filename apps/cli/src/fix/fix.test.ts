@@ -58,7 +58,10 @@ test(
       for (const part of ["", "Chart.yaml", "values.yaml", "templates", "templates/lnd.yaml"]) {
         const { code, out, err } = await run("fix", join(folder, part));
         assert.deepEqual([code, out], [2, ""]);
-        assert.ok(err.includes(`does not edit templates. Run npx --no leaderlab check ${folder},`), err);
+        assert.ok(
+          err.includes(`does not edit templates. Run npx --no leaderlab check ${folder},`),
+          err,
+        );
       }
     });
   },

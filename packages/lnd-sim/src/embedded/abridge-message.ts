@@ -1,3 +1,4 @@
+import { copyBytes } from "@leaderlab/rpc";
 import { maskSecrets, maskValue } from "@leaderlab/secrets";
 import { secretFields } from "./secret-fields.ts";
 
@@ -45,7 +46,7 @@ export function abridgeMessage(message: object, methodPath: string): AbridgedMes
       isTruncated ||= value.length > maxStringLength;
       remaining -= Math.min(value.length, maxStringLength);
       // Copy the bytes, because a slice would keep the whole value in memory.
-      if (typeof value !== "string") return Buffer.from(value.subarray(0, maxStringLength));
+      if (typeof value !== "string") return copyBytes(value.subarray(0, maxStringLength));
       if (value.length <= maxStringLength) return hideSecrets(value);
       return `${hideSecrets(Buffer.from(value.slice(0, maxStringLength)).toString())}…`;
     }

@@ -2,6 +2,7 @@ import type { MethodTypes } from "@leaderlab/proto";
 import type { Call } from "../routing/handler.ts";
 import type { RpcError } from "../routing/status.ts";
 import type { CallRecord, RecordedMessage } from "./call-record.ts";
+import { copyByteFields } from "./copy-bytes.ts";
 
 interface StoredMessage {
   readonly direction: "request" | "response";
@@ -39,7 +40,7 @@ export class RecordedCall {
 
   /** Stores a message and returns its approximate size. */
   add(direction: StoredMessage["direction"], message: object, time: number): number {
-    this.#messages.push({ direction, time, message });
+    this.#messages.push({ direction, time, message: copyByteFields(message) });
     return estimateSize(message);
   }
 

@@ -189,3 +189,10 @@ test("a secret is replaced by a value of its type, unless it is empty", () => {
     });
   }
 });
+
+test("a recorded key does not keep the buffer that it was sliced from", () => {
+  const { history, add } = record();
+  add({ key: Buffer.alloc(8192, "k").subarray(0, 3) });
+  const key = history.calls(kv.methods.Range)[0]?.request?.key;
+  assert.deepEqual([String(key), key?.buffer.byteLength], ["kkk", 3]);
+});
