@@ -22,7 +22,9 @@ test("--help fits on a screen, and describes a dozen commands", async () => {
 
 test("the examples in --help are valid command lines", async () => {
   const { lines } = await readHelp("--help");
-  const examples = lines.flatMap((text) => /^ {2}leaderlab (.*?) {2}/.exec(text)?.[1] ?? []);
+  const examples = lines.flatMap(
+    (text) => /^ {2}npx --no leaderlab (.*?) {2}/.exec(text)?.[1] ?? [],
+  );
   assert.equal(examples.length, 3);
   for (const example of examples) {
     const [name, ...args] = example.split(" ");

@@ -112,12 +112,7 @@ async function attemptStart(
     cleanup.defer(() => lab.lifecycle.close());
     lab.apiUrl = api.url;
     started.manager.onChange = () => publish(lab);
-    if (!isTransient) {
-      await publish(lab);
-      publishLncli(lab);
-    }
-    // A lab that is ready before any node serves has no macaroon or key to publish yet.
-    if (lab.nodes.getPubkey("lnd") === undefined) lab.nodes.onceServing(() => publish(lab));
+    if (!isTransient) await publishAtStart(lab);
     stored
       ?.waitForFailure()
       .catch((error) => cleanup.run(explainError(error, settings, stored)))
@@ -163,6 +158,13 @@ async function publish({ info, settings, nodes }: RunningLab): Promise<void> {
   // Apart from the nodes, the connection details stay those of the lab's last start.
   const apiUrl = `http://${settings.apiListen}:${settings.webPort}/`;
   return stored.publish({ ...info, apiUrl, ...readLabInfo(stored.paths), nodes: info.nodes });
+}
+
+async function publishAtStart(lab: RunningLab): Promise<void> {
+  await publish(lab);
+  publishLncli(lab);
+  // A lab that is ready before any node serves has no macaroon or key to publish yet.
+  if (lab.nodes.getPubkey("lnd") === undefined) lab.nodes.onceServing(() => publish(lab));
 }
 
 /** Writes `bin/lncli` beside `.env`. The lab works without it, so a failure is only a warning. */

@@ -70,7 +70,7 @@ test("a refusal, another server and no server are each reported", async () => {
     [() => Response.json({ error: "no such\nnode" }, { status: 404 }), 2, /: no such\\nnode\n$/],
     [() => Response.json({}, { status: 500 }), 1, /HTTP 500/],
     [() => new Response("<html>"), 1, /http:\/\/lab .*HTTP 200/],
-    [() => undefined, 1, /http:\/\/lab .*ECONNRESET.*leaderlab up.*--dir.*--api/],
+    [() => undefined, 1, /http:\/\/lab .*ECONNRESET.*--dir.*--api.*npx --no leaderlab up/],
   ] as const;
   for (const [response, code, facts] of cases) {
     const { stderr, ending } = await lab("faults", response);

@@ -23,13 +23,15 @@ export interface WalletUnlockerDeps {
   readonly deriveKey: DeriveKey;
 }
 
+/** Whether a cluster is creating its own first wallet. */
+const isSetup = (call: Call) => call.metadata(discardedSeedKey).length > 0;
+
 /** Creates lnd's WalletUnlocker service, which validates requests in the same order as lnd. */
 export function createWalletUnlockerService(
   loader: WalletLoader,
   macaroonPaths: MacaroonPaths,
   { clock, random, files, deriveKey }: WalletUnlockerDeps,
 ): Implementation {
-  const isSetup = (call: Call) => call.metadata(discardedSeedKey).length > 0;
   const chooseSeedKdf = (call: Call) => (isSetup(call) ? quickKey : deriveKey);
   return implement(lnd.walletUnlocker, {
     async GenSeed(request, call) {
@@ -70,10 +72,8 @@ export function createWalletUnlockerService(
       return { admin_macaroon: adminMacaroon };
     },
     async UnlockWallet(request) {
-      await loader.unlock(
-        loader.toWalletPassword(request.wallet_password),
-        readUnlockOptions(request),
-      );
+      const password = loader.toWalletPassword(request.wallet_password);
+      await loader.unlock(password, readUnlockOptions(request));
       return {};
     },
     async ChangePassword(request) {
