@@ -11,7 +11,7 @@ export {
   createLightningNetwork,
   type LightningNetwork,
 } from "./htlc/lightning-network.ts";
-export type { InvoiceSummary, PaymentSummary } from "./htlc/node-activity.ts";
+export type { Deposit, InvoiceSummary, PaymentSummary } from "./htlc/node-activity.ts";
 export { NodeActivity } from "./htlc/node-activity.ts";
 export type { InjectedFailure } from "./htlc/payment-failures.ts";
 export type { FailureReason } from "./htlc/payment-record.ts";

@@ -1,10 +1,11 @@
-/** Turns the lab's invoices and payments into the rows of the Develop view's lists. */
+/** Turns the lab's invoices, payments and deposits into the rows of the Develop view's lists. */
 import type {
   MissedEvent,
   NetworkInvoice,
   NetworkPayment,
   NetworkStatus,
 } from "@leaderlab/lnd-sim";
+import { pluralize } from "@leaderlab/options";
 import { explainNoRoute } from "./explain-no-route.ts";
 import { describeFailure, describeFee, formatElapsed, quoteMemo } from "./format.ts";
 
@@ -25,7 +26,7 @@ interface RowState {
   readonly actions?: readonly RowAction[];
 }
 
-/** An invoice or a payment. */
+/** An invoice, a payment or a deposit. */
 export interface ActivityRow extends RowState {
   readonly key: string;
   readonly unixMs: number;
@@ -33,6 +34,7 @@ export interface ActivityRow extends RowState {
   /** Null for an unpaid invoice that leaves the amount to its payer. */
   readonly satoshis: number | null;
   readonly invoice: string;
+  /** For a deposit, its transaction ID. */
   readonly paymentHash: string;
   readonly memo: string;
   /** Set if the app should know of the row's state by now, and was never sent it. */
@@ -73,7 +75,7 @@ export function listActivityRows(
   );
   const uncovered = invoices.filter(({ paymentHash }) => !covered.has(paymentHash));
   return {
-    latest: sortRows([...payments, ...uncovered]),
+    latest: sortRows([...payments, ...uncovered, ...listDepositRows(network)]),
     invoices: sortRows(invoices),
     payments: sortRows(payments),
   };
@@ -83,6 +85,25 @@ function sortRows(rows: readonly ActivityRow[]): readonly ActivityRow[] {
   const rank = ({ tone, missed }: ActivityRow) =>
     Number(tone === "waiting" || missed !== undefined);
   return rows.toSorted((a, b) => rank(b) - rank(a) || b.unixMs - a.unixMs);
+}
+
+function listDepositRows({ deposits = [] }: NetworkStatus): readonly ActivityRow[] {
+  return deposits.map(({ txid, unixMs, satoshis, confirmations }) => ({
+    key: `deposit ${txid}`,
+    unixMs,
+    title: "On-chain deposit",
+    satoshis,
+    invoice: "",
+    paymentHash: txid,
+    memo: "",
+    ...(confirmations === 0
+      ? { state: "Unconfirmed.", detail: "Mine a block to confirm it.", tone: "waiting" }
+      : {
+          state: "Received.",
+          detail: `${pluralize(confirmations, "confirmation")}.`,
+          tone: "good",
+        }),
+  }));
 }
 
 function toInvoiceRow(record: NetworkInvoice, appNode: string, nowUnixMs: number): ActivityRow {

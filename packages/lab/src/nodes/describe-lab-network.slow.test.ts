@@ -95,6 +95,20 @@ test("each node has its balances and peers, and a poll is not one of the app's c
   await api("GET network?node=bob&node=carol", undefined, /400/);
 });
 
+test("deposits leave out change, and survive a restart", async () => {
+  await api("POST chain/fund", { to: "lnd", satoshis: 7000, confirmed: false });
+  const { deposits = [] } = await readNetwork();
+  assertHas(deposits[0], { satoshis: 7000, confirmations: 0 });
+  const { transactions } = await app.unary(lightning.methods.GetTransactions, {}, auth);
+  assert.deepEqual(
+    deposits.map(({ txid }) => txid),
+    transactions.filter(({ amount }) => Number(amount) > 0).map(({ tx_hash }) => tx_hash),
+  );
+  await down();
+  await up({ dir });
+  assert.deepEqual((await readNetwork()).deposits, deposits);
+});
+
 test("an invoice is open, paid or expired, and a peer with a route pays it", async () => {
   await api("POST invoices/pay", { invoice: await addInvoice(2100, "Order 1") });
   await api("POST invoices/expire", { invoice: await addInvoice(5, "Order 2") });

@@ -37,6 +37,15 @@ export interface WalletBalance {
   readonly unconfirmed: number;
 }
 
+/** A transaction that pays a wallet, and spends none of its coins. */
+export interface Deposit {
+  readonly txid: string;
+  readonly satoshis: number;
+  readonly confirmations: number;
+  /** The time of its block, or else of its broadcast, in Unix milliseconds. */
+  readonly unixMs: number;
+}
+
 /**
  * A node's recent invoices and payments, across its restarts. Reading them takes no RPC and no
  * database access, so it neither shows in the node's traffic nor triggers an injected fault.
@@ -46,4 +55,6 @@ export class NodeActivity {
   readonly payments = new RecentRecords<PaymentSummary>(({ status }) => status === "IN_FLIGHT");
   /** Reads the balance from the node's latest process. */
   getBalance: (() => WalletBalance) | undefined;
+  /** Lists the latest deposits to the addresses that this process knows, newest first. */
+  listDeposits: (() => readonly Deposit[]) | undefined;
 }

@@ -25,7 +25,7 @@ import { resumeDeferredCloses } from "./close-when-drained.ts";
 import { joinLedger } from "./join-ledger.ts";
 import { createPaymentServices, type PaymentServices } from "./payment-services.ts";
 import { PeerConnections } from "./peer-connections.ts";
-import { openActivity, sumBalance } from "./track-activity.ts";
+import { openActivity, trackWallet } from "./track-activity.ts";
 
 /** The services that exist once a node's wallet is unlocked. */
 export interface NodeServices extends PaymentServices, ChannelServices {
@@ -110,7 +110,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   });
   const addresses = createAddressBook(store, keys, network);
   const channels = createChannelServices({ ...deps, ledger, addresses, keys, network, identity });
-  if (activity) activity.getBalance = () => sumBalance(channels.coins, ledger);
+  if (activity) trackWallet(channels.coins, ledger, activity);
   const { release } = config;
   const defaultCltvDelta = config.channelSettings.policy.timeLockDelta;
   const invoiceDeps = { keys, network, clock, random, ledger, release, defaultCltvDelta };

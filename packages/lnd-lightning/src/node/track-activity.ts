@@ -1,7 +1,8 @@
 /** Keeps a `NodeActivity` up to date with a node's database. */
-import type { Ledger } from "@leaderlab/ledger";
+import type { Ledger, TxOutput } from "@leaderlab/ledger";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import {
+  type Deposit,
   type InvoiceSummary,
   NodeActivity,
   type PaymentSummary,
@@ -13,6 +14,8 @@ import type { InvoiceStore } from "../invoices/invoice-store.ts";
 import type { Coins } from "../onchain/coins.ts";
 import type { PaymentRegistry } from "../payments/payment-registry.ts";
 import type { PaymentStore } from "../payments/payment-store.ts";
+
+const maxDeposits = 100;
 
 /** Returns the activity for a process that is starting, or undefined if the network keeps none. */
 export function openActivity(
@@ -74,8 +77,36 @@ export function trackPayments(store: PaymentStore, { payments }: NodeActivity): 
   };
 }
 
+/** Lets `activity` read the on-chain wallet of a process. */
+export function trackWallet(
+  coins: Coins,
+  ledger: Ledger | undefined,
+  activity: NodeActivity,
+): void {
+  activity.getBalance = () => sumBalance(coins, ledger);
+  activity.listDeposits = () => (ledger ? listDeposits(coins, ledger) : []);
+}
+
+/** Leaves out change, and block rewards, which have no inputs. */
+function listDeposits({ scripts }: Coins, { chain }: Ledger): readonly Deposit[] {
+  const isOwn = (output: TxOutput | undefined) => output && scripts.all.has(output.script);
+  const history = new Set([...scripts.all.keys()].flatMap((script) => chain.historyOf(script)));
+  return [...history]
+    .filter(
+      ({ inputs }) => inputs.length > 0 && !inputs.some((input) => isOwn(chain.outputOf(input))),
+    )
+    .map(({ txid, outputs, height, timestamp }) => ({
+      txid,
+      satoshis: outputs.filter(isOwn).reduce((total, { amount }) => total + Number(amount), 0),
+      confirmations: height === undefined ? 0 : chain.tip.height - height + 1,
+      unixMs: timestamp * 1000,
+    }))
+    .sort((a, b) => a.confirmations - b.confirmations || b.unixMs - a.unixMs)
+    .slice(0, maxDeposits);
+}
+
 /** Adds up the wallet's coins that are not leased, without reading the database. */
-export function sumBalance(coins: Coins, ledger: Ledger | undefined): WalletBalance {
+function sumBalance(coins: Coins, ledger: Ledger | undefined): WalletBalance {
   const balance = { confirmed: 0, unconfirmed: 0 };
   for (const coin of coins.listKnown()) {
     if (ledger?.leases.of(coin)) continue;

@@ -25,7 +25,7 @@ type TabName = keyof ActivityTabs | "calls";
 const fullLength = 100;
 
 const emptyTexts: Readonly<Record<keyof ActivityTabs, string>> = {
-  latest: "Your app’s invoices and payments will appear here.",
+  latest: "Your app’s invoices, payments and deposits will appear here.",
   invoices: "No invoices yet. When your app adds one, you can pay it here.",
   payments: "No payments yet. Create an invoice for your app to pay.",
 };
@@ -40,7 +40,7 @@ export function ActivityLists({ onOpenChannel }: { onOpenChannel: (to: string) =
   const [payer, setPayer] = useState("");
   const rows = listActivityRows(network, appNode, connections.unixMs);
   const findRow = (key: string | undefined) =>
-    [...rows.invoices, ...rows.payments].find((row) => row.key === key);
+    [...rows.invoices, ...rows.payments, ...rows.latest].find((row) => row.key === key);
   const acted = findRow(actedKey);
   const handlers: RowHandlers = {
     onAct: setActedKey,

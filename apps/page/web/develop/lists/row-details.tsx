@@ -6,7 +6,7 @@ import { EnlargeButton, QrCode } from "../qr-code.tsx";
 import { RowState } from "./activity-table.tsx";
 import { RowButtons, type RowHandlers } from "./row-buttons.tsx";
 
-/** An invoice's or a payment's state, its actions, its whole memo, and what can be copied. */
+/** A row's state, its actions, its whole memo, and what can be copied. */
 export function RowDetails(props: { row: ActivityRow | undefined; handlers: RowHandlers }) {
   const { row, handlers } = props;
   const progress = useLabAction();
@@ -24,7 +24,10 @@ export function RowDetails(props: { row: ActivityRow | undefined; handlers: RowH
         </p>
         {row.memo !== "" && <p class="memo">{row.memo}</p>}
         {row.invoice !== "" && <CopyableValue label="Invoice" text={row.invoice} />}
-        <CopyableValue label="Hash" text={row.paymentHash} />
+        <CopyableValue
+          label={row.key.startsWith("deposit") ? "Txid" : "Hash"}
+          text={row.paymentHash}
+        />
         <div ref={buttons} class="row" tabIndex={-1}>
           <RowButtons
             row={{ ...row, actions }}

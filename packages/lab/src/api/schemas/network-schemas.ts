@@ -108,6 +108,10 @@ export const networkSchemas = {
       listOf({ $ref: "#/components/schemas/NetworkPayment" }),
       "Newest first: the node's latest 100, and up to 500 in flight.",
     ),
+    deposits: described(
+      listOf(object({ txid: text, satoshis: number, confirmations: number, unixMs: number })),
+      "Newest first: the latest 100 transactions that pay the node's wallet and spend none of its coins, except block rewards.",
+    ),
     ...deliveryFields,
     nextFailure: described(orNull(text), "The code that /api/payments/fail-next has armed."),
     allowsDirectPayments: described(

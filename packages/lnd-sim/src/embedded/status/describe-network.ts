@@ -24,12 +24,13 @@ export interface DescribeNetworkOptions {
 
 /** Describes a lab's network from memory, in a time that does not grow with its invoices. */
 export function describeNetwork(options: DescribeNetworkOptions): NetworkStatus {
-  const { ledger, failures, deliveries } = options.lightning;
+  const { ledger, failures, deliveries, activity } = options.lightning;
   const report = deliveries?.logs.get(options.chosen)?.report();
   return {
     nodes: options.nodes.map((node) => describeNode(node, options)),
     channels: ledger ? listChannels(ledger, options) : [],
     ...listActivity(options),
+    deposits: activity?.get(options.chosen)?.listDeposits?.() ?? [],
     missedEvents: report ? escapeReport(report).missed : [],
     eventCounts: {
       sent: report?.sentCount ?? 0,

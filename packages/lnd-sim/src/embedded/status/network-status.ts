@@ -1,4 +1,4 @@
-import type { MissedEvent } from "@leaderlab/lnd-lightning";
+import type { Deposit, MissedEvent } from "@leaderlab/lnd-lightning";
 import type { Invoice } from "../counterparty/counterparty.ts";
 
 /** A Lightning node. A cluster counts as one node, named `lnd`. */
@@ -96,6 +96,8 @@ export interface NetworkStatus {
   readonly invoices: readonly NetworkInvoice[];
   /** Newest first: the chosen node's latest 100, and those in flight. */
   readonly payments: readonly NetworkPayment[];
+  /** Newest first: the latest 100 on-chain payments to the chosen node. */
+  readonly deposits?: readonly Deposit[];
   /** What the chosen node's app should know by now, and was never sent. Oldest first. */
   readonly missedEvents: readonly MissedEvent[];
   /** How many other changes were sent to that app, and how many it still has time to catch up on. */
