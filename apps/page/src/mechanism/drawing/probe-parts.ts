@@ -10,12 +10,11 @@ export interface ProbePart extends Part, ProbeRequest {
 }
 
 /**
- * Returns the ready nodes. If periodic probes route the traffic, those are their recorded results.
- * Otherwise they are the nodes on which the default probe would pass now.
+ * Returns the ready nodes. If the run has periodic probes, those are their recorded results, as on
+ * the timeline. Otherwise they are the nodes on which the default probe would pass now.
  */
 export function listReadyNodes({ state, probeCommand }: DrawingInput): readonly string[] {
-  const isRoutedByProbes = state.proxyTarget === undefined && state.ready !== undefined;
-  if (isRoutedByProbes || probeCommand !== undefined) return state.ready ?? [];
+  if (state.ready !== undefined || probeCommand !== undefined) return state.ready ?? [];
   return state.nodes
     .filter((node) => getProbedState(node) === "SERVER_ACTIVE")
     .map(({ name }) => name);
@@ -29,10 +28,12 @@ function getProbedState({ state, isPaused }: NodeState): ProbeRequest["state"] {
 export function viewProbe(node: NodeState, input: DrawingInput): ProbePart | undefined {
   if (!input.shown.has("probe") || input.isGuessing) return undefined;
   const isReady = listReadyNodes(input).includes(node.name);
+  // A node that has stopped answering stays ready until enough probes have failed.
+  const readyText = node.state === null || node.isPaused ? "still ready" : "ready";
   return {
     shows: `${node.name}.probe`,
     states: [isReady ? "passes" : "fails"],
-    text: isReady ? "ready" : "not ready",
+    text: isReady ? readyText : "not ready",
     node: node.name,
     command: input.probeCommand ?? defaultProbe,
     state: getProbedState(node),
@@ -41,8 +42,12 @@ export function viewProbe(node: NodeState, input: DrawingInput): ProbePart | und
 }
 
 function describeRouting({ state, probeCommand }: DrawingInput): string {
-  if (state.proxyTarget !== undefined)
-    return "The proxy checks each node's state too, and sends clients to one node at a time.";
+  if (state.proxyTarget !== undefined) {
+    const lag = state.ready
+      ? "The probe runs periodically, so readiness lags behind the node. "
+      : "";
+    return `${lag}The proxy checks each node's state itself, and sends clients to one node at a time.`;
+  }
   if (state.ready !== undefined && probeCommand === undefined)
     return "This command is only an example: the run recorded which nodes were ready, but not which probe it used.";
   return "Kubernetes or a load balancer repeats the probe, and sends clients to every node that passes.";

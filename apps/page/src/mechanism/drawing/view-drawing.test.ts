@@ -378,3 +378,17 @@ test("the database falls back to a frozen leader's copy of the channel only afte
     ],
   );
 });
+
+test("behind a proxy too, the diagram shows the probe results that the timeline shows", () => {
+  const { rows } = draw([
+    leads("lnd-1"),
+    ready("lnd-1"),
+    { kind: "killed", node: "lnd-1" },
+    leads("lnd-2"),
+    turned("lnd-2"),
+  ]);
+  assert.deepEqual(
+    rows.map(({ probe }) => probe?.text),
+    ["still ready", "not ready"],
+  );
+});
