@@ -8,6 +8,15 @@ export function formatDuration(ms: number): string {
   return `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
+/** Formats the length of a period. One that has not ended reads `12.0 s so far`. */
+export function formatPeriod(
+  { fromMs, toMs }: { readonly fromMs: number; readonly toMs?: number | undefined },
+  presentMs: number,
+): string {
+  const hasEnded = toMs !== undefined && toMs <= presentMs;
+  return hasEnded ? formatDuration(toMs - fromMs) : `${formatDuration(presentMs - fromMs)} so far`;
+}
+
 /**
  * Formats a time relative to `anchorMs` (`+59.0 s`, `+2 h 10 min`), or to the start of the run
  * (`1:15`, `2:10:00`).

@@ -1,7 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { Fragment, type TargetedPointerEvent } from "preact";
 import type { LessonLane } from "../../src/mechanism/drawing/lesson-lanes.ts";
-import { formatDuration } from "../../src/view/format-time.ts";
+import { formatPeriod } from "../../src/view/format-time.ts";
 import {
   type LaneSpan,
   listOwnOutages,
@@ -194,7 +194,7 @@ function Invoices({ lane, player: { outages }, scale }: SmallLaneProps) {
       {outages.map(({ fromMs, failedMs, toMs }, index) => {
         // Leave a gap between adjacent bars, which would otherwise hide the invoice between them.
         const startMs = outages[index - 1]?.toMs === fromMs ? failedMs : fromMs;
-        const duration = formatDuration((toMs ?? scale.presentMs) - fromMs);
+        const duration = formatPeriod({ fromMs, toMs }, scale.presentMs);
         return (
           <Bar
             key={failedMs}

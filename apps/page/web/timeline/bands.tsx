@@ -1,5 +1,5 @@
 import type { ComparedRun } from "../../src/view/compared-lanes.ts";
-import { formatDuration } from "../../src/view/format-time.ts";
+import { formatPeriod } from "../../src/view/format-time.ts";
 import { visibleItems } from "../../src/view/lanes.ts";
 import type { StoryLine } from "../../src/view/story.ts";
 import { HatchPattern } from "../drawing/diagram-frame.tsx";
@@ -107,9 +107,9 @@ function BandHeading({ run, y, scale }: LanePosition & { run: ComparedRun }) {
   const { x, toMs: edgeMs, presentMs } = scale;
   const overlaps = visiblePeriods(run.overlaps, scale);
   const [longest] = overlaps
-    .map(({ fromMs, toMs = presentMs }) => ({ fromMs, durationMs: toMs - fromMs }))
+    .map(({ fromMs, toMs }) => ({ fromMs, toMs, durationMs: (toMs ?? presentMs) - fromMs }))
     .sort((a, b) => b.durationMs - a.durationMs);
-  const caption = longest && `split brain: ${formatDuration(longest.durationMs)}`;
+  const caption = longest && `split brain: ${formatPeriod(longest, presentMs)}`;
   const titleWidth = 12 + run.title.length * 8.5;
   const maxX = x(edgeMs) - (caption?.length ?? 0) * characterWidth;
   const captionX = Math.max(titleWidth, Math.min(x(longest?.fromMs ?? edgeMs), maxX));

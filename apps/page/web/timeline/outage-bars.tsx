@@ -1,13 +1,13 @@
 import type { Outage } from "@leaderlab/lnd-cluster/state";
-import { formatDuration, formatTime } from "../../src/view/format-time.ts";
+import { formatDuration, formatPeriod, formatTime } from "../../src/view/format-time.ts";
 import type { LaneSpan } from "../../src/view/lanes.ts";
 import { findFitting } from "../drawing/fit-text.ts";
 import { Button } from "../ui/button.tsx";
 import { Label } from "../ui/label.tsx";
 import type { Jump, LanePosition } from "./timeline-scale.ts";
 
-/** The approximate width of a character on a bar. */
-const characterWidth = 7.4;
+/** The approximate width of a character on a bar, in a wide font. */
+const characterWidth = 8.3;
 /** How many of the latest outages get a tab stop. The arrow keys reach the others. */
 const maxListedOutages = 3;
 
@@ -21,8 +21,9 @@ interface OutageBarsProps extends LanePosition {
 /** The outage bars on the invoices lane. Clicking one jumps to its first failed invoice. */
 export function OutageBars({ outages, gaps, y, scale, onJump }: OutageBarsProps) {
   const { x, presentMs, toMs: edgeMs } = scale;
-  return outages.map(({ fromMs, failedMs, toMs = presentMs }, index) => {
-    const duration = formatDuration(toMs - fromMs);
+  return outages.map((outage, index) => {
+    const { fromMs, failedMs, toMs = presentMs } = outage;
+    const duration = formatPeriod(outage, presentMs);
     const labels = [`downtime: ${duration}`, duration];
     const fitBetween = (startMs: number, endMs: number) =>
       findFitting(labels, (x(endMs) - x(startMs) - 12) / characterWidth);

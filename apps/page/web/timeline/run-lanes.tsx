@@ -1,6 +1,6 @@
 import type { Outage } from "@leaderlab/lnd-cluster/state";
 import { Fragment } from "preact";
-import { formatDuration } from "../../src/view/format-time.ts";
+import { formatPeriod } from "../../src/view/format-time.ts";
 import { type TimelineLane, visibleItems } from "../../src/view/lanes.ts";
 import type { StoryLine } from "../../src/view/story.ts";
 import type { Player } from "../player/player.ts";
@@ -21,7 +21,7 @@ const markWidth = 10;
 /** With more actions than this, their vertical lines would hide the lanes. */
 const maxActionLines = 40;
 /** The approximate width of a character. */
-const characterWidth = 7;
+const characterWidth = 7.4;
 
 interface RunLanesProps {
   readonly player: Player;
@@ -115,7 +115,8 @@ function Incidents({
   const label = createLabelRow(25, "bad strong small", scale);
   const incidents = visiblePeriods(player.cast?.incidents ?? player.lanes.incidents, scale);
   const overlapCaption = player.safeguards?.fence ? "overlap (fenced):" : "split brain:";
-  return incidents.map(({ window, fromMs, toMs = presentMs }) => {
+  return incidents.map((incident) => {
+    const { window, fromMs, toMs = presentMs } = incident;
     const covers = (outage: Outage) => outage.fromMs < toMs && (outage.toMs ?? presentMs) >= toMs;
     if (window === "noLeader" && outages.some(covers)) return null;
     const width = Math.max(minWidth, x(toMs) - x(fromMs));
@@ -125,7 +126,8 @@ function Incidents({
       <Fragment key={`${window} ${fromMs}`}>
         <rect x={x(fromMs)} y={top} width={width} height={bottom - top} class="incident-ground" />
         <rect x={x(fromMs)} y={29} width={width} height={4} class="incident-bar" />
-        {hasLabel && label(x(fromMs) + width / 2, `${caption} ${formatDuration(toMs - fromMs)}`)}
+        {hasLabel &&
+          label(x(fromMs) + width / 2, `${caption} ${formatPeriod(incident, presentMs)}`)}
       </Fragment>
     );
   });
