@@ -71,6 +71,18 @@ describe("the Develop view's lists", options, () => {
     folder[Symbol.dispose]();
   });
 
+  test("a deposit is listed before and after it confirms", async () => {
+    const post = (path: string, data: object) =>
+      page.request.post(new URL(`/api/chain/${path}`, page.url()).href, { data });
+    await post("fund", { to: "lnd", satoshis: 76_543, confirmed: false });
+    await see("Unconfirmed.", row("76,543"));
+    await post("mine", { blocks: 2 });
+    await see("2 confirmations.", row("76,543"));
+    await button("On-chain deposit", row("76,543")).click();
+    await button("Copy txid", dialog()).waitFor();
+    await page.keyboard.press("Escape");
+  });
+
   test("an invoice is paid or expired from its row, which keeps the focus", async () => {
     await addInvoice(2100, "<b>Order 1</b>");
     await button("Pay", row("Invoice “<b>Order 1</b>”")).focus();
@@ -94,7 +106,7 @@ describe("the Develop view's lists", options, () => {
     await see(/bob can send at most 187,900 sat.* 10,000 sat as the channel reserve/);
     await see("FAILURE_REASON_INSUFFICIENT_BALANCE");
     await button("Open a channel from bob and retry").click();
-    await see("Paid 250,000 sat for “Tip”: bob → lnd, no fee.");
+    await see("Paid 250,000 sat for “Tip”: bob → lnd-1, no fee.");
     await button("Close").click();
   });
 
@@ -103,7 +115,7 @@ describe("the Develop view's lists", options, () => {
     await page.keyboard.press("Enter");
     await see("Paste the invoice that you want to pay.");
     await page.keyboard.insertText(` LIGHTNING:${(await addInvoice(7, "Order 3")).toUpperCase()} `);
-    await see("7 sat for “Order 3” to lnd: open");
+    await see("7 sat for “Order 3” to lnd-1: open");
     await button("Pay", dialog()).click();
     await button("Copy preimage").waitFor();
     await button("Pay", dialog()).click();

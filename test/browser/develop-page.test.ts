@@ -118,9 +118,12 @@ describe("the Develop view", options, () => {
       await page.keyboard.press("Tab");
       names.push(await readFocus());
     }
-    assert.match(names.join("\n"), /^Node bob: ready\nNode carol: ready\nChannel: lnd has .* bob/);
+    assert.match(
+      names.join("\n"),
+      /^Node bob: ready\nNode carol: ready\nChannel: lnd-1 has .* bob/,
+    );
     await page.keyboard.press("Enter");
-    await page.locator("h2:focus", { hasText: "lnd – bob" }).waitFor();
+    await page.locator("h2:focus", { hasText: "lnd-1 – bob" }).waitFor();
     await page.keyboard.press("Escape");
     assert.equal(await readFocus(), names[2]);
   });
@@ -173,15 +176,15 @@ describe("the Develop view", options, () => {
     await see("250,000 sat unconfirmed");
     assert.equal((await app("/v1/balance/blockchain")).unconfirmed_balance, "250000");
     await button("Stop").click();
-    await button(/^Node lnd: stopped/).waitFor();
+    await button(/^Node lnd-1: stopped/).waitFor();
     await button(/carol has 0 sat\. Inactive/).waitFor();
     await button(/^With carol/).click();
     await button("Close").click();
     await see("lnd-1 is stopped (start it), or force close it.");
-    await button("lnd").click();
+    await button("lnd-1").click();
     await button("Start").click();
     await button(/carol has 0 sat\. Active/).click();
-    await page.getByRole("heading", { name: "lnd – carol" }).waitFor();
+    await page.getByRole("heading", { name: "lnd-1 – carol" }).waitFor();
     await button("Force close").click();
     await button(/carol has 0 sat\. Force-closing/).waitFor();
     assert.equal((await app("/v1/channels/pending")).waiting_close_channels.length, 1);
@@ -216,7 +219,12 @@ describe("the Develop view", options, () => {
 });
 
 /** Has `payee` create an invoice, and pays it from lnd. */
-async function payByClicking(page: Page, payee: string, amount: string): Promise<void> {
+async function payByClicking(
+  page: Page,
+  payer: string,
+  payee: string,
+  amount: string,
+): Promise<void> {
   const dialog = page.getByRole("dialog");
   await page.getByRole("button", { name: "Create an invoice" }).click();
   await dialog.getByLabel("Payee").selectOption(payee);
@@ -226,9 +234,9 @@ async function payByClicking(page: Page, payee: string, amount: string): Promise
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Paste an invoice" }).click();
   await dialog.getByRole("textbox", { name: "Invoice" }).fill(invoice);
-  await dialog.getByLabel("From").selectOption("lnd");
+  await dialog.getByLabel("From").selectOption(payer);
   await dialog.getByRole("button", { name: "Pay", exact: true }).click();
-  await dialog.getByText(`Paid ${amount} sat: lnd → ${payee}`).waitFor();
+  await dialog.getByText(`Paid ${amount} sat: ${payer} → ${payee}`).waitFor();
   await page.keyboard.press("Escape");
 }
 
@@ -242,6 +250,7 @@ for (const { isStored, ...viewport } of screens) {
   test(title, options, async () => {
     using folder = temporaryFolder();
     // Without a folder, the app's node is a cluster of three.
+    const own = isStored ? "lnd-1" : "lnd";
     const kind = isStored
       ? ["--dir", folder.path, "--no-bitcoind"]
       : [...cluster, "--proxy-ports=0,0,0"];
@@ -263,18 +272,18 @@ for (const { isStored, ...viewport } of screens) {
     if (!isStored)
       await page.locator(".graph", { hasText: /proxy.*standby.*standby.*leads/ }).waitFor();
     for (const [from, to] of [
-      ["lnd", "alice"],
+      [own, "alice"],
       ["alice", "bob"],
     ] as const) {
       await button(new RegExp(`^Node ${from}: ready`)).click();
       await page.getByRole("heading", { name: from, exact: true }).waitFor();
       await button("Open channel").click();
       await page.getByLabel("To", { exact: true }).selectOption(to);
-      if (from === "lnd") await assertAccessible(page, "the form");
+      if (from === own) await assertAccessible(page, "the form");
       await button("Open").click();
       await page.getByText(`Opened a channel from ${from} to ${to}.`).waitFor();
     }
-    await payByClicking(page, "bob", "40,000");
+    await payByClicking(page, own, "bob", "40,000");
     await button(/^Channel: alice has .* bob has 40,000 sat\. Active/).click();
     await page.getByRole("heading", { name: "alice – bob" }).waitFor();
     await button("Close").click();
@@ -283,7 +292,7 @@ for (const { isStored, ...viewport } of screens) {
     await page.locator(".inspector").getByRole("button", { name: /^Mine/ }).click();
     await button(/^Channel: alice has/).waitFor({ state: "detached" });
     assert.equal(await button(/^Node /).count(), 3);
-    assert.equal(await button(/^Channel: lnd has .* alice has 40,00\d sat/).count(), 1);
+    assert.equal(await button(/^Channel: lnd\S* has .* alice has 40,00\d sat/).count(), 1);
     assert.equal(await readPositions(), positions);
     await page.reload();
     await button(/^Node bob/).waitFor();

@@ -189,7 +189,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     await holdPayment(ready);
     const payment = page.locator("[data-payment]");
     await payment.waitFor();
-    await page.getByText("2,500 sat are in flight from alice to the cluster.").waitFor();
+    await page.getByText("2,500 sat are in flight from alice to lnd.").waitFor();
     await deed(page, "kill lnd-1").click();
     await looks(page, "lnd-1", "dead");
     await awaitLeaseExpiry(lab.up, ready.webUrl);
@@ -205,7 +205,7 @@ describe("the page of a running cluster in Chromium", options, () => {
       [2500],
     );
     await page.getByRole("button", { name: "Pay alice 10,000 sat" }).click();
-    await page.getByText("−10,000 to alice: settled. cluster → alice").waitFor();
+    await page.getByText("−10,000 to alice: settled. lnd → alice").waitFor();
     assert.deepEqual(errors, []);
   });
 

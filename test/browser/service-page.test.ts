@@ -203,8 +203,6 @@ describeInLooks("customer impact on the page", (look) => {
     await page.getByRole("button", { name: "Let bob pay 5,000 sat" }).click();
     await part("channel-sum").getByText("205,001").waitFor();
     await page.locator(".payment-mark circle").first().click();
-    await page
-      .getByText("−10,000 to carol: settled. cluster → bob → carol, fee 1.01 sat.")
-      .waitFor();
+    await page.getByText("−10,000 to carol: settled. lnd → bob → carol, fee 1.01 sat.").waitFor();
   });
 });

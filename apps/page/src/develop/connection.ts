@@ -1,4 +1,5 @@
 import { quoteForShell } from "@leaderlab/options";
+import { clusterName, displayName } from "../view/money-view.ts";
 
 /** Turns a lab's connection details into what an app needs: variables, hosts and lndconnect URIs. */
 
@@ -63,14 +64,15 @@ export function chooseHost({ dir, listen, hosts }: Connections, location: AppLoc
   };
 }
 
-/** Names a way to reach a node. The cluster is `lnd`, whichever of its processes is meant. */
+/** Names a way to reach a node. A cluster of several processes is `lnd`, whichever is meant. */
 export function describeConnection(
   { name, kind }: NodeConnection,
   all: readonly NodeConnection[],
 ): string {
   if (kind === "peer") return name;
-  if (kind === "proxy") return "lnd (proxy)";
-  return all.filter((each) => each.kind !== "peer").length > 1 ? `lnd (${name})` : "lnd";
+  const owner = displayName(clusterName, { nodes: all.filter((each) => each.kind === "node") });
+  if (kind === "proxy") return `${owner} (proxy)`;
+  return owner === name ? name : `${owner} (${name})`;
 }
 
 /** Warns that the address of one of a cluster's nodes does not follow the leader. */

@@ -73,7 +73,7 @@ test("a cluster is one node, which is ready while one of its instances serves", 
     ["lnd (proxy)", "lnd (lnd-1)", "lnd (lnd-2)", "bob", "erin"],
   );
   const single = connections.slice(2);
-  assert.equal(describeConnection(single[0] as NodeConnection, single), "lnd");
+  assert.equal(describeConnection(single[0] as NodeConnection, single), single[0]?.name);
 });
 
 test("a node that does not serve says why", () => {
@@ -91,6 +91,7 @@ test("the headline counts only calls to the app's node, and only while it serves
     ]);
   assert.equal(headline("SERVER_ACTIVE", "bob"), "Waiting for your app to connect.");
   assert.equal(headline("SERVER_ACTIVE", "lnd-1"), "Your node has received calls.");
+  assert.equal(headline("LOCKED", "lnd-1"), "Your node waits to be unlocked.");
   assert.equal(headline(null, "lnd-1"), "No node is serving your app.");
 });
 

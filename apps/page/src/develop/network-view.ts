@@ -99,6 +99,7 @@ export function describeAppNode(
   { nodes: [own] }: NetworkView,
   calls: readonly Pick<LabCall, "node">[],
 ): string {
+  if (own?.status === "locked") return "Your node waits to be unlocked.";
   if (own?.status !== "ready") return "No node is serving your app.";
   return findLastCall(own, calls)
     ? "Your node has received calls."

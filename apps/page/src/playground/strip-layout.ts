@@ -1,4 +1,4 @@
-import { type LaneSpan, laneCaption, type TimelineLane } from "../view/lanes.ts";
+import type { LaneSpan, TimelineLane } from "../view/lanes.ts";
 import type { FailoverStory } from "./failover-story.ts";
 
 /** Returns the short timeline's range: the recent past, or a failover, which stays in view. */
@@ -52,8 +52,8 @@ function describeLeaders(
   const isUnsafe = names.length > 1 || terms.some(({ appearance }) => appearance === "keyless");
   if (names.length > 0)
     return { appearance: isUnsafe ? "keyless" : "leads", caption: names.join(" and ") };
-  return terms.length > 0
-    ? { appearance: "starting", caption: laneCaption("starting") }
+  return terms[0]
+    ? { appearance: "starting", caption: terms[0].caption }
     : { appearance: "minority", caption: "none" };
 }
 

@@ -81,7 +81,7 @@ test("the headline of one leader names the worst thing about it, or else its suc
     [stateAfter(leads("a"), payment), "a is the leader. 5,000 sat are in flight from a to bob."],
     [
       stateAfter(leads("a"), waits("b"), payment),
-      "a is the leader. 5,000 sat are in flight from the cluster to bob.",
+      "a is the leader. 5,000 sat are in flight from lnd to bob.",
     ],
     [
       stateAfter(
@@ -218,13 +218,13 @@ test("a node has an appearance and a caption for each lifecycle state", () => {
   const inState = (state: "LOCKED" | "SERVER_ACTIVE") => ({ kind: "state", node, state }) as const;
   for (const [script, expected] of [
     [[started], "runs: Starting"],
-    [[started, inState("LOCKED")], "runs: Starting"],
+    [[started, inState("LOCKED")], "runs: Locked"],
     [[started, inState("SERVER_ACTIVE")], "leads: Serving"],
     [[waits(node), expires(node)], "stranded: Standby, no key"],
     [[{ ...started, member: "etcd-1" }], "runs: Starting"],
     [[waits(node, "etcd-1"), expires(node)], "stranded: Standby, no key"],
     [[waits(node), elected(node)], "starting: Taking over"],
-    [[waits(node), elected(node), inState("LOCKED")], "starting: Taking over"],
+    [[waits(node), elected(node), inState("LOCKED")], "starting: Locked"],
     [[leads(node), stopping], "leads: Shutting down"],
     [[leads(node), expires(node)], "keyless: Acts as leader, no key"],
     [[leads(node), { kind: "paused", node }], "frozen: Frozen"],
@@ -364,5 +364,15 @@ test("a link between members is idle without a leader or with a silent end, and 
   assert.equal(
     linksOf(members(4), cut("etcd-3:etcd-4")),
     "12 joined, 13 joined, 14 joined, 34 cut",
+  );
+});
+
+test("a locked wallet is named as the reason why nothing serves", () => {
+  const locked = { kind: "state", node: "a", state: "LOCKED" } as const;
+  const alone = { ...stateAfter({ kind: "nodeStarted", node: "a" }, locked), isStandalone: true };
+  assert.equal(said(alone), "a is locked. It serves once its wallet is unlocked.");
+  assert.equal(
+    said(stateAfter(waits("a"), waits("b"), elected("a"), locked)),
+    "a is elected, but locked. It serves once its wallet is unlocked.",
   );
 });

@@ -3,6 +3,7 @@ import {
   formatSatoshis,
   isShuttingDown,
   type MemberAppearance,
+  roleNames,
   type StateHistory,
   viewMembers,
 } from "@leaderlab/lnd-cluster/state";
@@ -47,6 +48,8 @@ export function buildHeadline(
   if (actingLeaders.length > 1)
     return { ...describeLeaders(actingLeaders, state), ...explainSplitBrain(state, history) };
   const [leader] = actingLeaders;
+  const locked = nodes.find(({ caption }) => caption === roleNames.locked);
+  if (leader === undefined && locked !== undefined) return describeLocked(locked, downtime);
   const isFailing = leader !== undefined && state.failingNodes?.includes(leader.name) === true;
   if (state.isStandalone && nodes[0] !== undefined && (leader === undefined || isFailing)) {
     const { name } = nodes[0];
@@ -74,6 +77,14 @@ export function buildHeadline(
     describePayments(state) ??
     describeNextInLine(state);
   return { title: `${name} is the leader.`, detail, isProblem: false };
+}
+
+function describeLocked({ name, queuePosition }: NodeView, downtime: string | undefined): Headline {
+  return {
+    title: queuePosition === 1 ? `${name} is elected, but locked.` : `${name} is locked.`,
+    detail: `${downtime ?? ""} It serves once its wallet is unlocked.`.trimStart(),
+    isProblem: downtime !== undefined,
+  };
 }
 
 function describeLeaders(leaders: readonly NodeView[], { safeguards, outage }: DisplayedState) {

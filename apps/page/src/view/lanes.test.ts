@@ -253,6 +253,7 @@ test("a payment that is tried again has an entry for each try", () => {
   );
   assert.equal(describePayment({ ...failed, from: "carol" }), "5 from carol to bob");
   assert.equal(describePayment({ ...failed, from: "lnd-12" }), "−5 to bob");
+  assert.equal(describePayment({ ...failed, from: "lnd-1", to: "lnd" }), "5 to itself");
 });
 
 test("a held payment rests in the last channel of its route that has money locked", () => {
@@ -289,4 +290,13 @@ test("a channel is seen from the end that is asked for, and a row of one has no 
 test("an outage does not make a leader of a node that serves without an election", () => {
   const [span] = withOutages([{ ...spanOf(10, 20), caption: "serving" }], [buildOutage(10, 20)]);
   assert.equal(span?.caption, "invoices failing");
+});
+
+test("a lane shows the wait for a password, but not an automatic unlock", () => {
+  const enters = (state: "LOCKED" | "UNLOCKED") => ({ kind: "state", node: "a", state }) as const;
+  const listSpans = (...rest: Parameters<typeof lanesOf>) =>
+    spansOf(lanesOf({ kind: "nodeStarted", node: "a" }, 1, enters("LOCKED"), ...rest), "a");
+  assert.deepEqual(listSpans(), ["0–1 runs starting", "1– runs locked"]);
+  assert.equal(listSpans(9000, enters("UNLOCKED"))?.[1], "1–9000 runs locked");
+  assert.deepEqual(listSpans(500, enters("UNLOCKED")), ["0– runs starting"]);
 });

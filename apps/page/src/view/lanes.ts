@@ -2,6 +2,7 @@ import {
   type ClusterState,
   countFirst,
   getNodeAppearance,
+  getRole,
   initialState,
   type NodeAppearance,
   nextState,
@@ -84,6 +85,7 @@ export const shortCaptions: Readonly<Record<string, readonly string[]>> = {
 };
 
 const notMeasured = "not measured";
+const minLockedMs = 2000;
 
 /** Builds the lanes of a run from its events. */
 export class Lanes {
@@ -199,9 +201,20 @@ export class Lanes {
     for (const [index, node] of this.#state.nodes.entries()) {
       if (isQueueSame && node === before.nodes[index]) continue;
       const appearance = getNodeAppearance(node, placeOf(node, this.#state));
-      const role = appearance === "leads" && !node.isElected ? "serves" : appearance;
-      this.#setSpan(node.name, "node", atMs, appearance, role === "dead" ? "" : laneCaption(role));
+      const caption = appearance === "dead" ? "" : laneCaption(getRole(node, appearance));
+      if (node.state === "UNLOCKED") this.#dropBriefLock(node.name, atMs);
+      this.#setSpan(node.name, "node", atMs, appearance, caption);
     }
+  }
+
+  /** Every start passes through `LOCKED`, which keeps its own span only if the node waited there. */
+  #dropBriefLock(name: string, atMs: number): void {
+    const { spans } = this.#lane(name, "node");
+    const [previous, last] = spans.slice(-2);
+    if (last?.caption !== laneCaption("locked") || previous?.appearance !== last.appearance) return;
+    if (atMs - last.fromMs >= minLockedMs) return;
+    spans.pop();
+    previous.toMs = undefined;
   }
 
   #setSpan(

@@ -1,6 +1,5 @@
 import {
   type ChannelBalances,
-  type ClusterState,
   formatSatoshis,
   type TimelineEvent,
 } from "@leaderlab/lnd-cluster/state";
@@ -10,11 +9,16 @@ export const clusterName = "lnd";
 
 const isCluster = (name: string) => /^lnd(-\d+)?$/.test(name);
 
+/** The cluster's nodes, without its peers. */
+interface NamedNodes {
+  readonly nodes: readonly { readonly name: string }[];
+}
+
 /** Returns the name to show for a channel's end. A cluster of one node goes by that node's name. */
-export function displayName(name: string, { nodes }: Pick<ClusterState, "nodes">): string {
+export function displayName(name: string, { nodes }: NamedNodes): string {
   if (name !== clusterName) return name;
   const [first, second] = nodes;
-  return first !== undefined && second === undefined ? first.name : "the cluster";
+  return first !== undefined && second === undefined ? first.name : name;
 }
 
 /** The life cycle of a payment, as displayed. */
@@ -62,6 +66,7 @@ export function applyPaymentEvent(payments: PaymentView[], event: TimelineEvent)
 /** Describes a payment from the cluster's point of view: `+5,000 from bob`, `−10,000 to carol`. */
 export function describePayment({ from, to, satoshis }: PaymentView): string {
   const amount = formatSatoshis(satoshis);
+  if (isCluster(from) && isCluster(to)) return `${amount} to itself`;
   if (isCluster(from)) return `−${amount} to ${to}`;
   return isCluster(to) ? `+${amount} from ${from}` : `${amount} from ${from} to ${to}`;
 }

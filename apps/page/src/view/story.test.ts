@@ -65,13 +65,13 @@ test("the story separates what the user did from what followed, and marks what i
     [expires(node), "! lnd-1's lease expired; etcd deleted its key"],
     [elected(node), "lnd-1 won the election"],
     [{ kind: "state", node, state: "RPC_ACTIVE" }, undefined],
-    [{ kind: "paymentSent", ...payment }, "1,234 sat sent from bob to the cluster"],
+    [{ kind: "paymentSent", ...payment }, "1,234 sat sent from bob to lnd"],
     [{ kind: "paymentEnded", payment: "", isSettled: true }, "The payment settled"],
     [{ kind: "paymentEnded", payment: "", isSettled: false }, "! The payment failed"],
     [{ kind: "channelClosed", by: "bob", isForced: true }, "! A channel was force-closed by bob"],
     [
       { kind: "channelClosed", by: "lnd", isForced: false },
-      "! A channel was closed by the cluster",
+      "! A channel was closed by lnd",
     ],
     [invoiceAdded, undefined],
   ];

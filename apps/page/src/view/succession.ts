@@ -4,6 +4,7 @@ import {
   type KeyState,
   type NodeAppearance,
   reachesEtcd,
+  roleNames,
 } from "@leaderlab/lnd-cluster/state";
 import { etcdStatus } from "./etcd-status.ts";
 import { actsAsLeader, viewNodes } from "./node-view.ts";
@@ -11,6 +12,8 @@ import { actsAsLeader, viewNodes } from "./node-view.ts";
 /** Says what threatens the next failover, if anything does. */
 export function describeThreat(state: ClusterState): string | undefined {
   const starting = findNode(state, "starting");
+  if (starting?.caption === roleNames.locked && starting.queuePosition > 0)
+    return `${starting.name} is elected, but its wallet is locked.`;
   if (starting !== undefined) {
     return `${starting.name} is taking over${starting.queuePosition === 0 ? " without a key" : ""}.`;
   }

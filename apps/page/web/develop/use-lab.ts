@@ -9,6 +9,7 @@ import {
   useState,
 } from "preact/hooks";
 import type { Connections, NodeConnection } from "../../src/develop/connection.ts";
+import { withDisplayNames } from "../../src/develop/display-names.ts";
 import { type NetworkView, viewNetwork } from "../../src/develop/network-view.ts";
 import { request } from "../runs/lab-api.ts";
 import { afterFrames } from "../ui/frames.ts";
@@ -33,7 +34,7 @@ export interface Lab extends LabReading {
   /** The name of the app's node in `network`. */
   readonly appNode: string;
   readonly peers: readonly NodeConnection[];
-  /** The names that can pay and be paid: the peers, then `lnd` for the cluster. */
+  /** The names that can pay and be paid: the peers, then the cluster. */
   readonly parties: readonly string[];
   refresh(): Promise<void>;
 }
@@ -72,8 +73,8 @@ export function usePolledLab(appName: string): { lab: Lab | undefined; isOffline
   if (reading === undefined) return { lab: undefined, isOffline };
   const view = viewNetwork(reading.network, { connections: nodes, appConnection, isOffline });
   const peers = nodes.filter(({ kind }) => kind === "peer");
-  const hasCluster = nodes.some(({ kind }) => kind === "node");
-  const parties = [...peers.map(({ name }) => name), ...(hasCluster ? ["lnd"] : [])];
+  const cluster = reading.network.nodes.filter(({ isPeer }) => !isPeer);
+  const parties = [...peers, ...cluster].map(({ name }) => name);
   const hasChain = reading.connections.height !== null;
   const appNode = view.nodes[0]?.name ?? "lnd";
   return {
@@ -93,5 +94,9 @@ async function readLab(peer: string | undefined): Promise<LabReading> {
     request<readonly LabCall[]>("calls?failed=true"),
   ]);
   const calls = new Map([...failed, ...latest].map((call) => [call.id, call]));
-  return { connections, network, calls: [...calls.values()].sort((a, b) => a.id - b.id) };
+  return {
+    connections,
+    network: withDisplayNames(network, connections),
+    calls: [...calls.values()].sort((a, b) => a.id - b.id),
+  };
 }

@@ -57,7 +57,7 @@ export function MoneyPanel({ view }: { view: RunView }) {
 function LastPayment({ view: { player, state } }: { view: RunView }) {
   const payment = player.lanes.payments.findLast(({ fromMs }) => fromMs <= player.cursorMs);
   if (payment === undefined) return <p class="quiet">No payment yet.</p>;
-  const route = payment.route.map((name) => displayName(name, state).replace(/^the /, ""));
+  const route = payment.route.map((name) => displayName(name, state));
   return (
     <p data-part="last-payment">
       <strong>{`${describePayment(payment)}: ${paymentStatus(payment, player.cursorMs)}. `}</strong>

@@ -106,7 +106,8 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
   const everyMs = shown.has("keepAlive") ? mechanism?.keepAliveEveryMs : undefined;
   return {
     isWhole: hasDetails,
-    nodesTitle: labels?.nodes ?? (views.length === 1 ? "lnd" : "lnd nodes sharing one wallet"),
+    nodesTitle:
+      labels?.nodes ?? (views.length === 1 ? "your node" : "lnd nodes sharing one wallet"),
     linksTitle: everyMs === undefined ? "" : `keep-alives, due every ${formatLeft(everyMs)}`,
     clients: viewClients(input),
     rows,

@@ -1,16 +1,19 @@
 import type { Invoice, Payment } from "@leaderlab/lnd-sim";
 import { useCallback, useLayoutEffect, useState } from "preact/hooks";
+import { withDisplayNames } from "../../../src/develop/display-names.ts";
 import { describeFee, describeTerms } from "../../../src/develop/format.ts";
 import { parseSatoshis } from "../../../src/develop/parse-satoshis.ts";
 import { request } from "../../runs/lab-api.ts";
 import { useFields } from "../../ui/use-fields.ts";
 import { useLatest } from "../../ui/use-latest.ts";
+import { useLab } from "../use-lab.ts";
 
 /** Shorter text cannot be an invoice, so it is not decoded while the user types. */
 const minInvoiceLength = 100;
 
 /** Holds an invoice as it is typed, decodes it, and has the commands that pay or expire it. */
 export function usePayment(initialInvoice: string) {
+  const { connections } = useLab();
   const [{ invoice, amount }, bind] = useFields({ invoice: initialInvoice, amount: "" });
   const [decoded, setDecoded] = useState<Invoice>();
   const [attempt, setAttempt] = useState<{
@@ -37,7 +40,8 @@ export function usePayment(initialInvoice: string) {
       throw new RangeError("This invoice has no amount. Enter how much to pay.");
     setAttempt({ satoshis });
     const body = { invoice, from: from || undefined, satoshis };
-    const payment = await request<Payment>("invoices/pay", body).finally(decode);
+    const reply = await request<Payment>("invoices/pay", body).finally(decode);
+    const payment = withDisplayNames(reply, connections);
     setAttempt({ preimage: payment.preimage });
     const route = `${payment.from ?? "a customer"} → ${payment.to ?? "the payee"}`;
     return payment.status === "held"
@@ -50,5 +54,12 @@ export function usePayment(initialInvoice: string) {
     return "The invoice has expired.";
   };
   const satoshis = attempt.satoshis ?? decoded?.satoshis ?? 0;
-  return { bind, decoded, satoshis, preimage: attempt.preimage, pay, expire };
+  return {
+    bind,
+    decoded: decoded && withDisplayNames(decoded, connections),
+    satoshis,
+    preimage: attempt.preimage,
+    pay,
+    expire,
+  };
 }

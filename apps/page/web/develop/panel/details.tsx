@@ -51,7 +51,8 @@ function NodeDetails({ node, panel }: { node: NodeView; panel: Panel }) {
   if (details === undefined) return null;
   const { pubkey, onChain, canSend, canReceive, peers } = details;
   const versions = new Set(instances.map(({ version }) => describeVersion(version)));
-  const balances = [onChain === null ? "Unknown while offline" : sat(onChain.confirmed)];
+  const unknown = `Unknown while ${status === "locked" ? "locked" : "offline"}`;
+  const balances = [onChain === null ? unknown : sat(onChain.confirmed)];
   if (onChain?.unconfirmed) balances.push(`${sat(onChain.unconfirmed)} unconfirmed`);
   // Instances and balances change by the second, so old values would mislead.
   const isCurrent = status !== "unknown";

@@ -59,6 +59,7 @@ export {
 export {
   describeRole,
   getNodeAppearance,
+  getRole,
   isPartitioned,
   isShuttingDown,
   lacksQuorum,

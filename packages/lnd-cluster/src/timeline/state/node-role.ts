@@ -37,6 +37,7 @@ export const roleNames = {
   stranded: "Standby, no key",
   frozen: "Frozen",
   runs: "Starting",
+  locked: "Locked",
   stopping: "Shutting down",
   stoppingKeyless: "Shutting down, no key",
 } as const;
@@ -63,8 +64,16 @@ export function describeRole(
   const appearance = problem ? "failing" : base;
   if (base !== "frozen" && (observations.isStopping ?? isShuttingDown(node)))
     return { appearance, role: roleNames[base === "keyless" ? "stoppingKeyless" : "stopping"] };
-  const name = base === "leads" && !node.isElected ? "serves" : base;
-  return { appearance, role: roleNames[problem ?? name] };
+  return { appearance, role: roleNames[problem ?? getRole(node, base)] };
+}
+
+/** Returns the key in `roleNames` for a running node with this appearance. */
+export function getRole(
+  node: NodeState,
+  appearance: Exclude<NodeAppearance, "dead">,
+): keyof typeof roleNames {
+  if (appearance !== "frozen" && node.state === "LOCKED") return "locked";
+  return appearance === "leads" && !node.isElected ? "serves" : appearance;
 }
 
 function findLeaderProblem(
