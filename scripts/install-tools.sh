@@ -114,6 +114,8 @@ for tool in "$@"; do
       compgen -G "/usr/lib/postgresql/*/bin/$program" > /dev/null ||
       missing+=("${pair#*=}")
   done
+  # The layout tests also draw the page in a wide font.
+  if [ "$tool" = chromium ] && ! fc-list -q "DejaVu Sans" 2> /dev/null; then missing+=(fonts-dejavu-core); fi
 done
 [ ${#missing[@]} -eq 0 ] || apt_install "${missing[@]}"
 

@@ -24,6 +24,19 @@ export interface BrowserPage extends AsyncDisposable {
   readonly errors: readonly string[];
 }
 
+/** Runs `check` in a wide font, which Linux falls back to, and then in the page's own. */
+export async function inEveryFont(
+  page: Page,
+  check: (font: string) => Promise<void>,
+): Promise<void> {
+  await page.evaluate(
+    `document.documentElement.style.setProperty("--sans", "DejaVu Sans, Verdana")`,
+  );
+  await check("a wide font");
+  await page.evaluate(`document.documentElement.style.removeProperty("--sans")`);
+  await check("the default font");
+}
+
 /** Opens a URL in a new browser. */
 export async function openPage(url: string, look: Look = laptop): Promise<BrowserPage> {
   const folder = temporaryFolder();

@@ -14,7 +14,10 @@ const script = `{
     const box = range.getBoundingClientRect();
     const isShown = box.width > 0 && element.checkVisibility({ visibilityProperty: true });
     if (text === "" || !isShown || element.closest(".unseen")) continue;
-    const size = parseFloat(getComputedStyle(element).fontSize) * (element.getScreenCTM?.().a ?? 1);
+    // A narrow table keeps its headings only for screen readers.
+    if (element.closest("thead")?.offsetHeight <= 1) continue;
+    const { a = 1, b = 0 } = element.getScreenCTM?.() ?? {};
+    const size = parseFloat(getComputedStyle(element).fontSize) * Math.hypot(a, b);
     if (size < 11.99) problems.add(size.toFixed(1) + " px: " + text);
     let isScrollable = false;
     for (let parent = element; parent !== root && !isScrollable; parent = parent.parentElement) {
@@ -40,6 +43,8 @@ const layoutScript = `{
     const text = walker.currentNode.data.trim();
     const element = walker.currentNode.parentElement;
     if (text === "" || element.closest(".unseen") || !element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) continue;
+    // The bounding box of slanted text is mostly empty.
+    if (element.getScreenCTM?.().b) continue;
     const clips = [];
     let layer = element;
     for (; layer !== document.body; layer = layer.parentElement) {
@@ -68,6 +73,15 @@ const layoutScript = `{
       if (a.node !== b.node && a.layer === b.layer && width > 1.5 && height > 1) problems.add('"' + b.text + '" covers "' + a.text + '"');
     }
 
+  const boxes = [...document.querySelectorAll(".mechanism :is(.node-box, .key-box, .service-box, .channel), .timeline")];
+  for (const [index, first] of boxes.entries())
+    for (const second of boxes.slice(index + 1)) {
+      const [a, b] = [first, second].map((box) => box.getBoundingClientRect());
+      const width = Math.min(a.right, b.right) - Math.max(a.left, b.left);
+      const height = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
+      if (width > 2 && height > 2) problems.add(second.className + " covers " + first.className);
+    }
+
   const { scrollX, scrollY } = window;
   for (const form of document.forms) {
     const button = [...form.elements].find(({ type }) => type === "submit");
@@ -91,8 +105,8 @@ const layoutScript = `{
 }`;
 
 /**
- * Lists the texts that cover each other, the names that the drawing breaks across lines, the forms
- * that hide their button, and the durations that differ between the text and the timeline.
+ * Lists the texts and boxes that cover each other, the names that the drawing breaks across lines,
+ * the forms that hide their button, and the durations that differ between text and timeline.
  */
 export function findLayoutProblems(page: Page): Promise<readonly string[]> {
   return page.evaluate(layoutScript);
