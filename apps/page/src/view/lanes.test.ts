@@ -294,7 +294,7 @@ test("an outage does not make a leader of a node that serves without an election
 
 test("a lane shows the wait for a password, but not an automatic unlock", () => {
   const enters = (state: "LOCKED" | "UNLOCKED") => ({ kind: "state", node: "a", state }) as const;
-  const listSpans = (...rest: Parameters<typeof lanesOf>) =>
+  const listSpans = (...rest: Script) =>
     spansOf(lanesOf({ kind: "nodeStarted", node: "a" }, 1, enters("LOCKED"), ...rest), "a");
   assert.deepEqual(listSpans(), ["0–1 runs starting", "1– runs locked"]);
   assert.equal(listSpans(9000, enters("UNLOCKED"))?.[1], "1–9000 runs locked");

@@ -69,10 +69,7 @@ test("the story separates what the user did from what followed, and marks what i
     [{ kind: "paymentEnded", payment: "", isSettled: true }, "The payment settled"],
     [{ kind: "paymentEnded", payment: "", isSettled: false }, "! The payment failed"],
     [{ kind: "channelClosed", by: "bob", isForced: true }, "! A channel was force-closed by bob"],
-    [
-      { kind: "channelClosed", by: "lnd", isForced: false },
-      "! A channel was closed by lnd",
-    ],
+    [{ kind: "channelClosed", by: "lnd", isForced: false }, "! A channel was closed by lnd"],
     [invoiceAdded, undefined],
   ];
   for (const [input, expected] of cases) assert.equal(lineOf(input), expected);

@@ -4,6 +4,7 @@ import { useRef } from "preact/hooks";
 import { describeInstance, describeVersion } from "../../../src/develop/connection.ts";
 import { findSelection } from "../../../src/develop/network-selection.ts";
 import { abbreviate, type ChannelView, type NodeView } from "../../../src/develop/network-view.ts";
+import { clusterName } from "../../../src/view/money-view.ts";
 import { toSentence } from "../../runs/live-lab.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyButton } from "../../ui/copy-button.tsx";
@@ -110,7 +111,9 @@ function ChannelDetails({ channel, panel, run }: ChannelDetailsProps) {
   const inFlight = channel.htlcs.map((htlc) => `${sat(htlc.satoshis)} from ${htlc.from}`);
   const fees = capacity - fromBalance - toBalance - channel.inFlight;
   const side = useLab().view.nodes.find(({ name }) => name === panel.selection.node);
-  const closer = side?.status === "ready" ? side.name : undefined;
+  // The lab knows your end of a channel only by the cluster's name.
+  const end = side?.details?.isPeer ? side.name : clusterName;
+  const closer = side?.status === "ready" ? end : undefined;
   const close = (isForced: boolean) => run(() => closeChannel(channel, isForced, closer));
   return (
     <>
