@@ -115,12 +115,13 @@ function Incidents({
   const label = createLabelRow(25, "bad strong small", scale);
   const incidents = visiblePeriods(player.cast?.incidents ?? player.lanes.incidents, scale);
   const overlapCaption = player.safeguards?.fence ? "overlap (fenced):" : "split brain:";
+  const gapCaption = player.isStandalone ? "not serving:" : "no leader:";
   return incidents.map((incident) => {
     const { window, fromMs, toMs = presentMs } = incident;
     const covers = (outage: Outage) => outage.fromMs < toMs && (outage.toMs ?? presentMs) >= toMs;
     if (window === "noLeader" && outages.some(covers)) return null;
     const width = Math.max(minWidth, x(toMs) - x(fromMs));
-    const caption = window === "overlap" ? overlapCaption : "no leader:";
+    const caption = window === "overlap" ? overlapCaption : gapCaption;
     const hasLabel = width > 40 || (window === "overlap" && toMs > fromMs);
     return (
       <Fragment key={`${window} ${fromMs}`}>
