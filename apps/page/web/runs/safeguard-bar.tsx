@@ -1,8 +1,8 @@
-import { minWatchdogTtlSeconds } from "@leaderlab/lnd-timing";
+import { minWatchdogTtlSeconds, timingCaveats } from "@leaderlab/lnd-timing";
 import { recommended } from "../../src/course/curriculum.ts";
 import { allowsWatchdog } from "../../src/run-link.ts";
+import { describeChange, safeguardNames, tradeOffs } from "../../src/setting-change.ts";
 import { describeInterventions } from "../../src/view/safeguards.ts";
-import { describeChange, safeguardNames, tradeOffs } from "../../src/view/setting-change.ts";
 import { Command } from "../ui/copy-button.tsx";
 import { SelectField } from "../ui/fields.tsx";
 import { HarmBars } from "../ui/harm-bars.tsx";
@@ -15,11 +15,13 @@ export function SafeguardSwitches({ run }: { run: SimulatedRun }) {
   const { spec } = run;
   const { ttl } = spec.scenario;
   const { withHandover, withoutHandover } = recommended;
+  const [short, long] = [`${withHandover.ttlSeconds}s`, `${withoutHandover.ttlSeconds}s`];
+  const best = spec.scenario.handover ? short : long;
   const advice = new Map([
-    [`${withHandover.ttlSeconds}s`, " (best with handover)"],
-    [`${withoutHandover.ttlSeconds}s`, " (best without handover)"],
+    [short, " (with handover)"],
+    [best, " (recommended)"],
   ]);
-  const ttls = [...new Set(["6s", "30s", "60s", "90s", ...advice.keys(), ttl])]
+  const ttls = [...new Set(["6s", "30s", "60s", "90s", short, long, ttl])]
     .sort((a, b) => Number.parseInt(a, 10) - Number.parseInt(b, 10))
     .map((each) => [each, each.replace("s", ` s${advice.get(each) ?? ""}`)] as const);
   const isTtlShort = !allowsWatchdog(ttl);
@@ -55,14 +57,17 @@ export function SafeguardSwitches({ run }: { run: SimulatedRun }) {
 }
 
 /** What the last change of a setting did to the same faults, and why. */
-export function ReplayComparison({ run: { comparison } }: { run: SimulatedRun }) {
+export function ReplayComparison({ run: { comparison, spec } }: { run: SimulatedRun }) {
   if (comparison === undefined) return null;
   const { before, after } = comparison;
+  const { fence, watchdog, database } = spec.scenario;
+  const isUnguardedEtcd = !fence && !watchdog && database !== "postgres";
   const { title, labels, tradeOff } = describeChange(before.settings, after.settings);
   return (
     <HarmBars title={title} labels={labels} harms={[before.harm, after.harm]}>
       <p>
         <b>{tradeOff.name}:</b> {tradeOff.gain} <b>Trade-off:</b> {tradeOff.cost}
+        {isUnguardedEtcd && ` ${timingCaveats.etcd}`}
       </p>
     </HarmBars>
   );

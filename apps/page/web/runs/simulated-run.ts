@@ -1,10 +1,10 @@
 import { parseDuration } from "@leaderlab/clock";
 import type { TimedStep } from "@leaderlab/experiments/memory";
 import { type Action, maxRunMs, readLink, toStep, writeLink } from "../../src/run-link.ts";
+import { changeSettings, type ReplaySettings } from "../../src/setting-change.ts";
 import type { RunSpec } from "../../src/simulation/start-run.ts";
 import { type Harm, measureHarm } from "../../src/view/harm.ts";
 import { getSafeguards } from "../../src/view/safeguards.ts";
-import { changeSettings, type ReplaySettings } from "../../src/view/setting-change.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import { Player } from "../player/player.ts";
 import { Store } from "../ui/store.ts";

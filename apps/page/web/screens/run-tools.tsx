@@ -29,6 +29,11 @@ interface RunToolsProps extends SharedRun {
 
 type DialogName = "quiz" | "share" | "save";
 
+const closeAnd = (closeMenu: (() => void) | undefined, action: () => void) => () => {
+  closeMenu?.();
+  action();
+};
+
 /** The top bar's buttons for a run, and their dialogs. */
 export function RunTools({ hasQuiz = false, more, ...run }: RunToolsProps) {
   const { player, link, ttlMs } = run;
@@ -39,10 +44,7 @@ export function RunTools({ hasQuiz = false, more, ...run }: RunToolsProps) {
   const saved = { events, safeguards, ttlMs, race: run.race, comparison: run.comparison };
   // Others cannot open a loopback address, so a file is offered instead.
   const prefersFile = isLoopback && player.events.length > 0;
-  const open = (name: DialogName, closeMenu?: () => void) => () => {
-    closeMenu?.();
-    setDialog(name);
-  };
+  const open = (name: DialogName, close?: () => void) => closeAnd(close, () => setDialog(name));
   const renderSharing = (closeMenu?: () => void) => (
     <>
       {link && prefersFile && <Button onClick={open("share", closeMenu)}>Copy link</Button>}
@@ -56,29 +58,23 @@ export function RunTools({ hasQuiz = false, more, ...run }: RunToolsProps) {
       )}
     </>
   );
-  const renderMenu = (closeMenu: () => void) => {
-    const closeAnd = (action: () => void) => () => {
-      closeMenu();
-      action();
-    };
-    return (
-      <>
-        {more && renderSharing(closeMenu)}
-        {hasQuiz && !isSavedPage && (
-          <Button data-part="make-question" onClick={open("quiz", closeMenu)}>
-            Turn this into a quiz
-          </Button>
-        )}
-        <Button data-part="present" onClick={closeAnd(togglePresenting)}>
-          Present
+  const renderMenu = (closeMenu: () => void) => (
+    <>
+      {more && renderSharing(closeMenu)}
+      {hasQuiz && !isSavedPage && (
+        <Button data-part="make-question" onClick={open("quiz", closeMenu)}>
+          Turn this into a quiz
         </Button>
-        <Button data-part="keys" onClick={closeAnd(showShortcuts)}>
-          Shortcuts <kbd>?</kbd>
-        </Button>
-        {more?.(closeMenu)}
-      </>
-    );
-  };
+      )}
+      <Button data-part="present" onClick={closeAnd(closeMenu, togglePresenting)}>
+        Present
+      </Button>
+      <Button data-part="keys" onClick={closeAnd(closeMenu, showShortcuts)}>
+        Shortcuts <kbd>?</kbd>
+      </Button>
+      {more?.(closeMenu)}
+    </>
+  );
   // The top bar is hidden during a presentation, so the dialogs are not inside it.
   const dialogs =
     dialog &&

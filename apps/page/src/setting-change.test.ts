@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readLink, writeLink } from "../run-link.ts";
+import { readLink, writeLink } from "./run-link.ts";
 import { changeSettings, describeChange } from "./setting-change.ts";
 
 const guarded = { ttl: "45s", fence: true, watchdog: true, handover: true };

@@ -1,6 +1,6 @@
 import { parseDuration } from "@leaderlab/clock";
-import { allowsWatchdog } from "../run-link.ts";
-import type { Safeguards } from "./safeguards.ts";
+import { allowsWatchdog } from "./run-link.ts";
+import type { Safeguards } from "./view/safeguards.ts";
 
 /** The settings with which Simulation can replay its faults. */
 export interface ReplaySettings extends Partial<Safeguards> {
