@@ -32,6 +32,7 @@ const rowHeight = 32;
 const barHeight = 26;
 const markerHeight = 32;
 const characterWidth = 6.4;
+const boldCharacterWidth = 7.8;
 const rulerSeconds = [2, 5, 10, 20, 30, 60, 120, 300, 600, 1800];
 
 /**
@@ -168,18 +169,23 @@ function SmallLane({ lane, player, scale }: SmallLaneProps) {
   );
 }
 
-/** A mark for each payment. Its word goes before it near the right edge. */
+/** A mark for each payment. Its word goes before it near the right edge, and yields to the next one. */
 function Payments({ player, scale: { x, toMs } }: SmallLaneProps) {
   const payments = player.events.filter((event) => event.kind === "paymentEnded");
-  return payments.map(({ seq, atMs, isSettled }) => {
+  const marks = payments.map(({ seq, atMs, isSettled }) => {
     const [mark, word, style] = isSettled
       ? ["●", "paid", "strong"]
       : ["✕", "refused", "strong bad"];
-    return x(toMs) - x(atMs) < 60 ? (
-      <Label key={seq} x={x(atMs) + 4} y={17} at="end" class={style} text={`${word} ${mark}`} />
-    ) : (
-      <Label key={seq} x={x(atMs) - 4} y={17} class={style} text={`${mark} ${word}`} />
-    );
+    const width = (word.length + 2) * boldCharacterWidth;
+    const isAtEdge = x(toMs) - x(atMs) < width;
+    const left = isAtEdge ? x(atMs) + 4 - width : x(atMs) - 4;
+    return { seq, atMs, mark, word, style, isAtEdge, left, right: left + width };
+  });
+  return marks.map(({ seq, atMs, mark, word, style, isAtEdge, right }, index) => {
+    if (isAtEdge)
+      return <Label key={seq} x={right} y={17} at="end" class={style} text={`${word} ${mark}`} />;
+    const text = right > (marks[index + 1]?.left ?? right) ? mark : `${mark} ${word}`;
+    return <Label key={seq} x={x(atMs) - 4} y={17} class={style} text={text} />;
   });
 }
 
