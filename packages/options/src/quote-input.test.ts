@@ -17,6 +17,15 @@ test("only the secret of a login, a setting or a macaroon is masked", () => {
   assert.equal(quoteInput("0201036c6e6402f801"), '"***"');
 });
 
+test("a seed that is pasted as one argument is masked", () => {
+  const words = "absorb cat dog lamp river table ".repeat(4).trim().split(" ");
+  for (const seed of [words.join(" "), words.join(", "), words.join("\n")]) {
+    assert.equal(quoteInput(seed), '"***"');
+    assert.equal(maskMessage(`cannot open ${seed}`, [seed]), "cannot open ***");
+    assert.equal(maskMessage(`cannot open ${seed}`, [`--file=${seed}`]), "cannot open ***");
+  }
+});
+
 test("long input is cut after it is masked, and stays on one line", () => {
   assert.equal(quoteInput("x".repeat(1e6)), `"${"x".repeat(120)}…"`);
   assert.equal(quoteInput(`http://me:${"x".repeat(2000)}@db`), '"http://me:***@db"');

@@ -8,8 +8,13 @@ const pathPattern = /^[/.~]|\.macaroon$/;
 const secretFlag = new RegExp(String.raw`^-[\w.-]*${plainName}$`, "i");
 const leadingFlags = String.raw`^(?:-[\w.-]+[= ]){0,2}`;
 
-/** An argument that is one setting or one login. Its password may contain any character. */
+/** The 24 words of an lnd seed. */
+const seedWords = String.raw`(?:[a-z]{3,8}[\s,]{1,8}){23}[a-z]{3,8}`;
+const seedPattern = new RegExp(`^${seedWords}$`, "i");
+
+/** An argument that is one seed, setting or login. A password may contain any character. */
 const wholeArgumentPatterns = [
+  String.raw`${leadingFlags}\s*(${seedWords})\s*$`,
   String.raw`${leadingFlags}[\w.-]*${plainName}[ :]+(.+)`,
   String.raw`${leadingFlags}(?:-|\w+\.)[\w.-]*${plainName}=(.+)`,
   String.raw`${leadingFlags}(?:\w+://)?[\w.@-]*:(?!//|\d{1,5}[/ ,])(.+)@(?!sha256:)`,
@@ -48,7 +53,9 @@ export function createCommandMasker(argv: readonly string[]): (text: string) => 
     const values = secrets.flatMap(({ value, context }) =>
       findWord(text, value).filter(
         ([start]) =>
-          secretStarts.includes(start) || (context !== "" && text.endsWith(context, start)),
+          secretStarts.includes(start) ||
+          seedPattern.test(value) ||
+          (context !== "" && text.endsWith(context, start)),
       ),
     );
     const ranges = [...values, ...uniqueParts.flatMap((part) => findWord(text, part))];
@@ -69,7 +76,10 @@ function listSecrets(word: string, previousWord = ""): readonly Secret[] {
   const valueStart = word.startsWith("-") ? word.indexOf("=") + 1 : 0;
   return findInArgument(word).map(([start, end]) => ({
     value: word.slice(start, end),
-    context: word.slice(Math.max(start > valueStart ? valueStart : 0, start - contextLength), start),
+    context: word.slice(
+      Math.max(start > valueStart ? valueStart : 0, start - contextLength),
+      start,
+    ),
   }));
 }
 
