@@ -20,6 +20,12 @@ export const lndDifferences: Differences = {
     "A [`reboot`](reference/sweep.md#faults) answers with lnd's startup errors, but the node keeps running, and its port never closes. After a `disconnect`, the simulated node always notices that the caller has gone, and carries out the interrupted call before your app's retry. Real lnd guarantees neither, which can [cost a payment](guides/failover.md#when-a-refund-is-safe). That fault is not injected into `SettleInvoice` and `CancelInvoice`, which real lnd also finishes without their caller.",
   "Chain notifier":
     "RegisterConfirmationsNtfn and RegisterSpendNtfn stay open after their event. lnd ends them with status OK 144 blocks later.",
+  QueryProbability:
+    "While payments are direct and need no channels, any pair of nodes starts at 0.6. lnd returns 0 for a pair without a channel.",
+  VerifyMessageWithAddr:
+    "A 65-byte signature that yields no key, or an address of an unsupported type, gives `valid: false` where lnd returns an error.",
+  "lncli's fee flags":
+    "`--sat_per_byte` is an alias of `--sat_per_vbyte`, so passing both fails with `Cannot use two forms of the same flag`. lncli says `either sat_per_vbyte or sat_per_byte should be set, but not both`.",
   Databases:
     "bolt, etcd and Postgres work, in our own format, which lnd cannot open. Only etcd's key layout and Postgres' table names are lnd's. sqlite is refused.",
   "Calls to etcd":

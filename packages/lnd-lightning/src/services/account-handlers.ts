@@ -1,9 +1,10 @@
+import { GoValueError, parseGoBase64 } from "@leaderlab/golang";
 import { LndError, recoverPublicKey, signDigest } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import { HDKey } from "@scure/bip32";
-import { type AddressKind, publicKeyToAddress } from "../chain/address.ts";
+import { type AddressKind, decodeAddress, publicKeyToAddress } from "../chain/address.ts";
 import { compactSize } from "../encoding/compact-size.ts";
 import { type IssuedAddress, purposes } from "../onchain/addresses.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
@@ -105,6 +106,7 @@ export function accountHandlers({
       };
     },
     async SignMessageWithAddr({ msg, addr }) {
+      if (!isForNetwork(addr)) throw new LndError("signOnWrongNetwork", addr);
       const { kind, branch, index } = await requireIssuedAddress(addr);
       const path = { purpose: purposes[kind], coinType: 0, account: 0 };
       const secret = getServices().keys.addressSecretKey(path, branch, index);
@@ -113,15 +115,28 @@ export function accountHandlers({
       return { signature: compact.toString("base64") };
     },
     VerifyMessageWithAddr({ msg, signature, addr }) {
-      const bytes = Buffer.from(signature, "base64");
+      const bytes = decodeSignature(signature);
+      if (bytes.length !== 65) throw new LndError("compactSignatureSize", bytes.length);
       const recoveryId = ((bytes[0] ?? 0) - 27) & 3;
       const key = recoverPublicKey(bytes.subarray(1), recoveryId, messageDigest(msg));
-      if (bytes.length !== 65 || key === undefined) return { valid: false };
+      if (key === undefined) return { valid: false };
+      if (!isForNetwork(addr)) throw new LndError("verifyOnWrongNetwork", addr);
       const { network } = getServices();
       const matchesAddress = (kind: AddressKind) => publicKeyToAddress(key, kind, network) === addr;
       return { valid: kinds.some(matchesAddress), pubkey: key };
     },
   };
+
+  /** Whether an address belongs to the node's network. Throws an LndError if it is malformed. */
+  function isForNetwork(address: string): boolean {
+    const { network } = getServices();
+    try {
+      const decoded = decodeAddress(address, network);
+      return decoded.kind === "publicKey" || decoded.isForNetwork;
+    } catch (error) {
+      throw error instanceof LndError ? new LndError("undecodableAddress", error.message) : error;
+    }
+  }
 
   function describeAccount(purpose: number, coinType: number, account: number) {
     const { keys, network } = getServices();
@@ -138,6 +153,14 @@ export function accountHandlers({
       extended_public_key: extendedKey.publicExtendedKey,
       derivation_path: `m/${purpose}'/${coinType}'/${account}'`,
     };
+  }
+}
+
+function decodeSignature(text: string): Buffer {
+  try {
+    return parseGoBase64(text);
+  } catch (error) {
+    throw error instanceof GoValueError ? new LndError("signatureNotBase64", error.message) : error;
   }
 }
 

@@ -55,6 +55,21 @@ export const coinErrors = {
   noTxid: goError("must provide a transaction hash"),
   transactionNotFound: goError((txid: string) => `can not find transaction: txid ${txid}`),
   labelUnknownTransaction: goError("cannot label transaction not known to wallet"),
+  undecodableAddress: goError((reason: string) => `unable to decode address: ${reason}`),
+  signOnWrongNetwork: goError(
+    (address: string) => `encoded address is for the wrong network ${address}`,
+  ),
+  // The space is missing in lnd too.
+  verifyOnWrongNetwork: goError(
+    (address: string) => `encoded address is forthe wrong network ${address}`,
+  ),
+  signatureNotBase64: goError(
+    (reason: string) => `malformed base64 encoding of the signature: ${reason}`,
+  ),
+  compactSignatureSize: goError(
+    (size: number) =>
+      `unable to recover public key from compact signature: malformed signature: wrong size: ${size} != 65`,
+  ),
   addressNotInWallet: goError(
     (address: string) =>
       `address could not be found in the wallet database: unable to find key for addr ${address}`,
