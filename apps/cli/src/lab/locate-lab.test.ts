@@ -69,3 +69,13 @@ test("a lab is found from inside its folder, unless it belongs to another user",
   t.mock.method(process as { getuid(): number }, "getuid", () => otherUid);
   assert.equal(findProjectLab(), undefined);
 });
+
+test("a running lab that has lost its lab.json is reached at the default URL", async (t) => {
+  const { dir, manifest } = enterProject(t, ".");
+  const reply = JSON.stringify({ pid: 1, dir });
+  t.after(await interceptRequests(t.mock, (_, response) => response.end(reply)));
+  const lock = await lockForOwner(manifest, { clock, timeoutMs: 1000 });
+  const location = await locateLab({}, { env: {}, clock, err: assert.fail });
+  lock?.release();
+  assert.deepEqual(location, { api: defaultApi });
+});

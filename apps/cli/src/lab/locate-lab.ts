@@ -38,6 +38,8 @@ export async function locateLab(
   if (namedApi && !isOwnUrl) return { api };
   const isRunning = await isLabRunning(dir);
   const other = isRunning && isOwnUrl ? undefined : await tryReadStatus(client, clock);
+  // The lab answers, but its lab.json is missing or damaged, so the folder does not lead to it.
+  if (isRunning && other?.dir === getLabPaths(dir).dir) return { api };
   if (other?.pid === undefined || (isRunning && other.dir !== null)) return { dir };
   if (isRunning || other.dir !== null) {
     const location = visibleText(other.dir === null ? `at ${api}` : `in ${other.dir}`);
