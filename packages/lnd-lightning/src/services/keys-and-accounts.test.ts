@@ -59,6 +59,23 @@ test("accounts and addresses are listed, and an address signs", async () => {
   }
 });
 
+test("signing and verifying refuse a bad address or signature in lnd's words", async () => {
+  const { address: addr } = await node.call(ln.NewAddress, {});
+  const { signature } = await node.call(kit.SignMessageWithAddr, { msg, addr });
+  const mainnetAddress = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
+  await node.assertRejects(kit.VerifyMessageWithAddr, { msg, addr, signature }, [
+    [{ signature: "!" }, "encoding of the signature: illegal base64 data at input byte 0"],
+    [{ signature: "" }, "compact signature: malformed signature: wrong size: 0 != 65"],
+    [{ addr: "x" }, "unable to decode address: decoded address is of unknown format"],
+    [{ addr: mainnetAddress }, "encoded address is forthe wrong network"],
+  ]);
+  await node.assertRejects(kit.SignMessageWithAddr, {}, [
+    [{ addr: "x" }, "unable to decode address: decoded address is of unknown format"],
+    [{ addr: mainnetAddress }, "encoded address is for the wrong network"],
+    [{ addr: "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080" }, "unable to find key for addr"],
+  ]);
+});
+
 test("GetDebugInfo returns the log with include_log", async () => {
   const { log } = await node.call(ln.GetDebugInfo, { include_log: true });
   assert.match(log[0] ?? "", /^[\d-]+ [\d:.]+ \[INF\] LTND: /);

@@ -126,18 +126,6 @@ test("an account's extended key derives its addresses, which sign messages as Bi
     node.call(kit.VerifyMessageWithAddr, { msg, addr, signature, ...changes });
   assert.deepEqual(await verify({}), { valid: true, pubkey: public_key });
   assertHas(await verify({ msg: bytes(1) }), { valid: false });
-  const mainnetAddress = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
-  await node.assertRejects(kit.VerifyMessageWithAddr, { msg, addr, signature }, [
-    [{ signature: "!" }, "encoding of the signature: illegal base64 data at input byte 0"],
-    [{ signature: "" }, "compact signature: malformed signature: wrong size: 0 != 65"],
-    [{ addr: "x" }, "unable to decode address: decoded address is of unknown format"],
-    [{ addr: mainnetAddress }, "encoded address is forthe wrong network"],
-  ]);
-  await node.assertRejects(kit.SignMessageWithAddr, {}, [
-    [{ addr: "x" }, "unable to decode address: decoded address is of unknown format"],
-    [{ addr: mainnetAddress }, "encoded address is for the wrong network"],
-    [{ addr: "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080" }, "unable to find key for addr"],
-  ]);
 });
 
 test("a node's message verifies in its own graph, and another message gives an unknown key", async () => {
