@@ -196,7 +196,7 @@ describeInLooks("customer impact on the page", (look) => {
     await inEveryLook(page, async () => {
       await page.locator('[data-channel="bob:carol"]').click();
       await part("channel-sum").getByText("110,000").waitFor();
-      await page.getByRole("button", { name: /^the cluster [\d,]+ sat.*bob/ }).click();
+      await page.getByRole("button", { name: /^lnd [\d,]+ sat.*bob/ }).click();
       await part("channel-sum").getByText("210,001").waitFor();
       assert.ok(await page.locator("[data-payment]").isVisible());
     });
