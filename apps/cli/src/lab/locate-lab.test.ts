@@ -26,7 +26,8 @@ function enterProject(t: TestContext, subfolder: string) {
 const atDefaultUrl = {
   nothing: {},
   "a bare up": { pid: 1, dir: null },
-  "another stored lab": { pid: 1, dir: "/other/.lab" },
+  "another project's lab": { pid: 1, dir: "/other/.lab" },
+  "a lab with another name": { pid: 1, dir: "/labs/drill" },
 };
 const [own, other] = [{ dir: join("..", ".lab") }, { api: defaultApi }];
 
@@ -35,8 +36,9 @@ for (const [state, rival, expected, notice] of [
   ["stopped", "nothing", own, /^$/],
   ["running", "a bare up", other, /using the lab at http/],
   ["stopped", "a bare up", other, /^$/],
-  ["running", "another stored lab", own, /^$/],
-  ["stopped", "another stored lab", other, /using the lab in \/other\/\.lab/],
+  ["running", "another project's lab", own, /^$/],
+  ["stopped", "another project's lab", own, /^$/],
+  ["stopped", "a lab with another name", other, /using the lab in \/labs\/drill/],
 ] as const) {
   test(`a project's ${state} lab ${expected === own ? "wins" : "yields"} with ${rival} at the default URL`, async (t) => {
     const { manifest } = enterProject(t, "src");

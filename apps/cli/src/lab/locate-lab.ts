@@ -1,5 +1,5 @@
 import { statSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { getLabPaths, hasLab, isLabRunning, readLabInfo } from "@leaderlab/lab/folder";
 import { visibleText } from "@leaderlab/options";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -16,10 +16,8 @@ type LabLocation = { readonly dir: string } | { readonly api: string };
  * Returns the lab that a command means. That is the first of:
  *
  * 1. the one that `--dir`, `--api` or LEADERLAB_API names;
- * 2. a lab without a folder at the default URL, as a bare `up` starts;
- * 3. the project's lab, if it is running;
- * 4. any other lab at the default URL;
- * 5. the project's stopped lab.
+ * 2. the one at the default URL, unless that is another project's `.lab`;
+ * 3. the project's lab, whether it is running or not.
  */
 export async function locateLab(
   flags: { readonly dir?: string | undefined; readonly api?: string | undefined },
@@ -40,7 +38,7 @@ export async function locateLab(
   const other = isRunning && isOwnUrl ? undefined : await tryReadStatus(client, clock);
   // The lab answers, but its lab.json is missing or damaged, so the folder does not lead to it.
   if (isRunning && other?.dir === getLabPaths(dir).dir) return { api };
-  if (other?.pid === undefined || (isRunning && other.dir !== null)) return { dir };
+  if (other?.pid === undefined || basename(other.dir ?? "") === projectLabName) return { dir };
   if (isRunning || other.dir !== null) {
     const location = visibleText(other.dir === null ? `at ${api}` : `in ${other.dir}`);
     err(`leaderlab: using the lab ${location}. Pass --dir ${dir} for this project's.\n`);
