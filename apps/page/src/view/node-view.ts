@@ -34,7 +34,7 @@ export interface NodeView {
   readonly isPartitioned: boolean;
   /** The etcd member that it uses. Undefined for a single-member etcd. */
   readonly member: string | undefined;
-  /** Whether etcd deleted its last key because the lease expired. */
+  /** Whether it lost its last key without resigning. */
   readonly hasLostKey: boolean;
 }
 

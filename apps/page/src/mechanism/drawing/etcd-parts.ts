@@ -46,9 +46,24 @@ function viewMissingKey({ node, view }: NodeFacts, input: DrawingInput): KeyPart
     lease: {
       shows: `${node.name}.lease`,
       states: [hasLostKey ? "expired" : "none"],
-      text: hasLostKey ? "lease expired" : "",
+      text: hasLostKey ? describeLostLease(node.lease, input) : "",
     },
   };
+}
+
+/** A key that was deleted directly leaves its lease alive, so there is nothing to say about that. */
+const removalTexts = {
+  watchdog: "lease revoked",
+  revokeLease: "lease revoked",
+  wipe: "etcd was wiped",
+  deleteKey: "",
+};
+
+function describeLostLease(lease: string | null, { events }: DrawingInput): string {
+  const loss = events.findLast((event) => event.kind === "leaseExpired" && event.lease === lease);
+  return loss?.kind === "leaseExpired" && loss.removedBy
+    ? removalTexts[loss.removedBy]
+    : "lease expired";
 }
 
 function viewKey(key: KeyState, { node, view }: NodeFacts, input: DrawingInput): KeyPart {

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { measureService, StateHistory } from "@leaderlab/lnd-cluster/state";
+import { measureService } from "@leaderlab/lnd-cluster/state";
+import { draw } from "../../testing/draw.ts";
 import {
   buildTimeline,
   cut,
@@ -16,8 +17,7 @@ import {
 import { Lanes, listOwnOutages, type TimelineLane, withOutages } from "../../view/lanes.ts";
 import type { DrawingInput } from "./drawing-input.ts";
 import { listLessonLanes } from "./lesson-lanes.ts";
-import { selectParts } from "./select-parts.ts";
-import { describeDrawing, viewDrawing } from "./view-drawing.ts";
+import { describeDrawing } from "./view-drawing.ts";
 
 const added = (target: string): EventInput => ({ kind: "invoiceAdded", target });
 const failed = (target: string, hungMs = 0): EventInput => ({
@@ -57,24 +57,6 @@ const failover: Script = [
   4000,
   failed("proxy", 1500),
 ];
-
-function draw(
-  script: Script,
-  changes: Partial<DrawingInput> & { parts?: string[] } = {},
-  fence = false,
-) {
-  const events = buildTimeline(etcdStarts, ...script);
-  const atMs = events.at(-1)?.atMs ?? 0;
-  const state = {
-    ...new StateHistory(events).last,
-    outage: measureService(events).at(atMs),
-    safeguards: { fence, watchdog: false },
-  };
-  const leases = { ttlMs: 60_000, expiries: new Map() };
-  const defaults = { leases, mechanism: undefined, zeroMs: 0, isGuessing: false };
-  const shown = selectParts(changes.parts, changes.labels?.showsProbe);
-  return viewDrawing({ ...defaults, shown, state, events, atMs, ...changes });
-}
 
 function listRoles(script: Script): readonly string[] {
   return draw(script).rows.map(({ box }) => box.text);
@@ -391,4 +373,17 @@ test("behind a proxy too, the diagram shows the probe results that the timeline 
     rows.map(({ probe }) => probe?.text),
     ["still ready", "not ready"],
   );
+});
+
+test("a deleted key's lease is called expired only if it ran out", () => {
+  const lost = { kind: "leaseExpired", node: "lnd-1", lease: "lnd-1" } as const;
+  const describe = (...script: Script) =>
+    draw([leads("lnd-1"), ...script]).rows[0]?.keys[0]?.lease.text;
+  assert.equal(describe(lost), "lease expired");
+  assert.equal(
+    describe({ ...lost, removedBy: "watchdog" }, { ...lost, lease: "older" }),
+    "lease revoked",
+  );
+  assert.equal(describe({ ...lost, removedBy: "revokeLease" }), "lease revoked");
+  assert.equal(describe({ ...lost, removedBy: "deleteKey" }), "");
 });
