@@ -6,6 +6,7 @@ import { StateHistory } from "@leaderlab/lnd-cluster/state";
 import { act, chooseAction } from "../testing/random-actions.ts";
 import {
   cut,
+  elected,
   etcdStops,
   expires,
   leads,
@@ -14,6 +15,7 @@ import {
   stateAfter,
   waits,
 } from "../testing/timelines.ts";
+import { minLockedMs } from "../view/lanes.ts";
 import { findLeasesAtRisk, suggestAction } from "./suggest-action.ts";
 
 test("the suggested action repairs what is broken, and otherwise kills the leader", () => {
@@ -46,6 +48,18 @@ test("in a split brain, the suggestion is to kill the leader without a key", () 
   }
 });
 
+test("a leader that waits for its password can be killed, unlike one that is just starting", () => {
+  const node = "lnd-2";
+  const inCluster: Script = [waits(node), waits("lnd-1"), elected(node)];
+  const alone: Script = [{ kind: "nodeStarted", node }];
+  for (const start of [inCluster, alone]) {
+    const locked = stateAfter(...start, { kind: "state", node, state: "LOCKED" });
+    const button = suggestAction(locked, new Set(), locked);
+    assert.deepEqual([button?.caption, button?.isDisabled], ["Kill lnd-2", false]);
+    assert.equal(suggestAction(locked, new Set(), stateAfter(...start))?.isDisabled, true);
+  }
+});
+
 async function openLab(seed: number, ttlSeconds: number, etcdMembers = 1) {
   const cluster = await startMemoryCluster({
     seed,
@@ -67,6 +81,7 @@ async function openLab(seed: number, ttlSeconds: number, etcdMembers = 1) {
       suggestAction(
         history.last,
         findLeasesAtRisk(history, cluster.clock.now(), ttlSeconds * 1000),
+        history.at(cluster.clock.now() - minLockedMs),
       ) ?? assert.fail(),
     [Symbol.asyncDispose]: () => cluster.stop(),
   };

@@ -27,10 +27,13 @@ const reactionMs = 2000;
  * Returns the playground's main action: the next step towards a healthy cluster, or else killing the
  * leader. A node that could lead without a key is killed before anything is repaired or started.
  * `effect` is the reason for such a kill, and otherwise empty.
+ * `earlier` is the state of a moment ago. Every start passes through `LOCKED`, so a locked node
+ * counts as the leader only if it was locked then too.
  */
 export function suggestAction(
   state: DisplayedState,
   leasesAtRisk: ReadonlySet<string>,
+  earlier?: ClusterState,
 ): FaultButton | undefined {
   const nodes = viewNodes(state);
   const kill = (node: NodeView | undefined, effect: string) => {
@@ -56,10 +59,17 @@ export function suggestAction(
     return kill(victim, isSplit ? "to end the split brain" : "to recover without split brain");
   const repair = suggestRepair(state);
   if (repair) return { ...repair, effect: "" };
+  const locked = running.find(({ name }) => isLocked(name, state) && isLocked(name, earlier));
+  const target = leader ?? locked;
   const isSettling =
-    state.nodes.some(isShuttingDown) || nodes.some(({ appearance }) => appearance === "runs");
-  const button = kill(leader ?? nodes[0], "");
-  return button && { ...button, isDisabled: !leader || isSettling };
+    state.nodes.some(isShuttingDown) ||
+    nodes.some((node) => node.appearance === "runs" && node !== target);
+  const button = kill(target ?? nodes[0], "");
+  return button && { ...button, isDisabled: !target || isSettling };
+}
+
+function isLocked(name: string, state: ClusterState | undefined): boolean {
+  return state?.nodes.find((node) => node.name === name)?.state === "LOCKED";
 }
 
 function suggestRepair(state: DisplayedState): FaultButton | undefined {

@@ -1,4 +1,5 @@
 import { findLeasesAtRisk, suggestAction } from "../../src/playground/suggest-action.ts";
+import { minLockedMs } from "../../src/view/lanes.ts";
 import { FaultButtons } from "../runs/fault-buttons.tsx";
 import type { RunView } from "../runs/use-run.ts";
 import { Button } from "../ui/button.tsx";
@@ -10,6 +11,7 @@ export function FirstStep({ view }: { view: RunView }) {
   const suggestion = suggestAction(
     state,
     findLeasesAtRisk(player.history, player.cursorMs, run.ttlMs),
+    player.history.at(player.cursorMs - minLockedMs),
   );
   if (onAction === undefined || suggestion === undefined) return null;
   const { action, caption, effect, isDisabled } = suggestion;
