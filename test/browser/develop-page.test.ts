@@ -211,7 +211,7 @@ describe("the Develop view", options, () => {
     await button(/^Node bob: ready/).click();
     await up[Symbol.asyncDispose]();
     await see("The lab is offline.");
-    await see(/^leaderlab up --dir '.*my lab'$/);
+    await see(/^npx --no leaderlab up --dir '.*my lab'$/);
     assert.doesNotMatch(await page.locator(".develop").innerText(), /`|\bready\b|\bactive\b/i);
     assert.ok((await button("Stop").isDisabled()) && (await button("Add a node").isDisabled()));
     await inEveryLook(page);

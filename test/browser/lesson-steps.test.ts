@@ -177,7 +177,7 @@ describeInLooks("learning on the page", (look) => {
     await announced(page, "Solved.");
     assert.match(
       await page.locator(".rerun-comparison").innerText(),
-      /Only lnd crashes\s+Downtime: 7\d\.\d s → \d\.\d s.*loses power\s+Downtime: 7\d\.\d s → \d\d\.\d s/s,
+      /Your task: only lnd crashes\s+Downtime: 7\d\.\d s → \d\.\d s.*For comparison: a power loss\s+Downtime: 7\d\.\d s → \d\d\.\d s/s,
     );
     assert.match(await readProgress(page), /solved-lessons.*crash-or-goodbye/);
     await checkStep(page, look, "Next lesson: A retried payment");

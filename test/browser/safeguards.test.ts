@@ -5,6 +5,7 @@ import { assertAccessible } from "../harness/every-look.ts";
 import { freePorts } from "../harness/lab-command.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { describeInLooks } from "../harness/looks.ts";
+import { needs, parts } from "../harness/required-part.ts";
 
 async function startLab(...flags: readonly string[]) {
   const up = leaderlab(["up", "--json", ...freePorts, ...flags]);
@@ -73,4 +74,15 @@ describeInLooks("the fence and the watchdog", (look) => {
     await page.goto(`${lab.webUrl}#develop`);
     await page.getByText(/lnd-2 only.*--proxy/).waitFor();
   });
+});
+
+test("a split brain under the watchdog comes with its caveat", needs(parts.chromium), async () => {
+  await using lab = await startLab();
+  await using opened = await openPage(
+    `${lab.webUrl}#ttl=30s&do=10s.pause.lnd-1,60s.resume.lnd-1&at=40s`,
+  );
+  const { page } = opened;
+  await page.locator(".outage").first().waitFor();
+  await page.getByRole("switch", { name: "Watchdog" }).click();
+  assert.match(await page.locator(".harm").innerText(), /→ 0\.\d+ s.*A paused virtual machine/s);
 });

@@ -50,13 +50,13 @@ describeInLooks("Your cluster", (look) => {
 
     assert.match(
       await textOf("[data-part=lease]"),
-      /33\.5 s.*With channels.*12 s.*These settings conflict.*Recommended: 45 s/,
+      /33\.5 s.*With channels.*12 s.*These settings conflict.*Recommended: a 45 s lease.*the fence/,
     );
     await page.getByRole("slider").fill("90");
     await page.getByText("These settings conflict").waitFor({ state: "detached" });
     assert.match(
       await textOf("[data-part=lease] .harm-figures, [data-part=safe-outage]"),
-      /33\.5 s → up to 93\.5 s\|.*107\.2 s → up to 67\.2 s\|.* 34 s \(yours: 12 s\)\.$/,
+      /33\.5 s → up to 93\.5 s\|.*107\.2 s → up to 67\.2 s\|With a 90 s lease.* 34 s .*your 30 s lease, that limit is 12 s\.$/,
     );
 
     await page.getByRole("link", { name: "Play this run" }).click();

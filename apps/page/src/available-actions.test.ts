@@ -56,7 +56,7 @@ test("each key undoes what it did to a node, and a frozen node cannot be stopped
 
 test("killing the member that leads etcd is announced as an election", () => {
   const effectOn = (name: string) => listAvailableActions(stateAfter(members(3)), name)[0]?.effect;
-  assert.deepEqual(["etcd-1", "etcd-2"].map(effectOn), ["forces an election", "like a power cut"]);
+  assert.deepEqual(["etcd-1", "etcd-2"].map(effectOn), ["forces an election", "like a crash"]);
   assert.equal(deedsFor("etcd-1"), "K kill etcd-1, C cut *:etcd-1, F pause etcd-1");
 });
 
@@ -68,6 +68,6 @@ test("with the handover, the buttons promise no power cut, resignation or leftov
   const state = { ...new StateHistory(cluster.timeline.events).last, safeguards };
   for (const name of ["lnd-1", "lnd-2"]) {
     const [kill, stop] = listAvailableActions(state, name);
-    assert.deepEqual([kill?.effect, stop?.effect], ["like a crash of lnd", "a planned stop"]);
+    assert.deepEqual([kill?.effect, stop?.effect], ["like a crash", "a planned stop"]);
   }
 });

@@ -89,7 +89,7 @@ function nodeActions(node: NodeView, state: DisplayedState): readonly FaultButto
     {
       action: { verb: "kill", on: name },
       caption: `Kill ${name}`,
-      effect: state.safeguards?.handover && !isFrozen ? "like a crash of lnd" : "like a power cut",
+      effect: "like a crash",
       key: "K",
     },
     {
@@ -141,7 +141,7 @@ function memberActions(
     {
       action: { verb: "kill", on: name },
       caption: `Kill ${name}`,
-      effect: isLeader ? "forces an election" : "like a power cut",
+      effect: isLeader ? "forces an election" : "like a crash",
       key: "K",
     },
     faultId === undefined

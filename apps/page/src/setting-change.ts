@@ -16,8 +16,8 @@ export const tradeOffs = {
   },
   watchdog: {
     name: "Watchdog",
-    gain: "It kills a cut-off leader before its lease expires, which prevents split brain.",
-    cost: "A long etcd outage gets healthy nodes killed. Failovers are no faster.",
+    gain: "It kills a cut-off leader before its lease expires, so a partition causes no split brain.",
+    cost: "A long etcd outage gets healthy nodes killed. A successor is elected no sooner.",
   },
   handover: {
     name: "Handover",

@@ -1,3 +1,4 @@
+import { program } from "@leaderlab/options";
 import { basicsLesson, parseScore } from "../src/course/curriculum.ts";
 import { openingLesson } from "../src/course/opening-lesson.ts";
 import { readQuestionLink } from "../src/lessons/custom-question.ts";
@@ -78,7 +79,7 @@ export function Route({ visit, course, simulatedRun, onOpen }: RouteProps) {
   if (isCourseHome)
     return <CourseScreen key={key} course={course} friendsScore={parseScore(name)} />;
   if (hash === "#develop") {
-    const advice = "The Develop view needs a running lab. Start one with: leaderlab up --dir .lab";
+    const advice = `The Develop view needs a running lab. Start one with: ${program} up --dir .lab`;
     return apiAddress === undefined ? (
       <ErrorScreen message={advice} />
     ) : (

@@ -31,7 +31,7 @@ export const coreQuestions = [
     lesson: "crash-or-goodbye",
     day: "Monday",
     concept: "Leases",
-    advice: "Use the watchdog's handover, which revokes the lease of a dead lnd.",
+    advice: "With the fence, the watchdog's handover can revoke a dead lnd's lease.",
   },
   {
     lesson: "pay-again",
@@ -43,7 +43,7 @@ export const coreQuestions = [
     lesson: "two-leaders",
     day: "Tuesday",
     concept: "Split brain",
-    advice: `Use a ${recommended.withHandover.ttlSeconds} s lease with the watchdog's handover, or else ${recommended.withoutHandover.ttlSeconds} s.`,
+    advice: "Let the watchdog kill a cut-off leader. A longer lease is not enough.",
   },
   {
     lesson: "proxy-lies",

@@ -1,4 +1,4 @@
-import { quoteForShell } from "@leaderlab/options";
+import { program, quoteForShell } from "@leaderlab/options";
 import { clusterName, displayName } from "../view/money-view.ts";
 
 /** Turns a lab's connection details into what an app needs: variables, hosts and lndconnect URIs. */
@@ -57,7 +57,7 @@ export function chooseHost({ dir, listen, hosts }: Connections, location: AppLoc
   const isLoopback = listen.startsWith("127.") || listen === "::1";
   if (!isLoopback && !wildcards.includes(listen)) return { host: listen, listenCommand: undefined };
   const lanAddress = hosts.find((host) => /^[\d.]+$/.test(host) && host !== emulatorHost);
-  const command = `leaderlab up${dir === null ? "" : ` --dir ${quoteForShell(dir)}`} --listen 0.0.0.0`;
+  const command = `${program} up${dir === null ? "" : ` --dir ${quoteForShell(dir)}`} --listen 0.0.0.0`;
   return {
     host: location === "docker" ? "host.docker.internal" : lanAddress,
     listenCommand: isLoopback ? command : undefined,
@@ -106,7 +106,7 @@ export function describeRestart(dir: string | null | undefined): {
   readonly advice: string;
   readonly command: string;
 } {
-  const command = `leaderlab up --dir ${quoteForShell(dir ?? ".lab")}`;
+  const command = `${program} up --dir ${quoteForShell(dir ?? ".lab")}`;
   if (dir !== null) return { advice: "Start it again with", command };
   return {
     advice: "It ran without --dir, so nothing was saved. To keep the next lab, start it with",

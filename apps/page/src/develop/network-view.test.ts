@@ -155,7 +155,7 @@ test("while the lab is offline, nothing is ready or active, and the advice names
   const { nodes, channels } = view([node("lnd", false)], [process("lnd-1", "node")], options);
   assert.equal(nodes[0]?.caption, "unknown");
   assert.deepEqual([channels[0]?.note, channels[0]?.summary], [undefined, "State unknown."]);
-  assert.equal(describeRestart("/tmp/my lab").command, "leaderlab up --dir '/tmp/my lab'");
+  assert.equal(describeRestart("/tmp/my lab").command, "npx --no leaderlab up --dir '/tmp/my lab'");
   assert.match(describeRestart(null).advice, /nothing was saved/);
 });
 

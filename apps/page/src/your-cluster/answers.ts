@@ -10,6 +10,7 @@ import {
   timingCaveats,
   toleratedOutageMs,
 } from "@leaderlab/lnd-timing";
+import { program } from "@leaderlab/options";
 import type { Harm } from "../view/harm.ts";
 import { recommendedProbe } from "../view/probe-request.ts";
 import type { ProbeVerdict } from "./judge-probe.ts";
@@ -51,7 +52,7 @@ export function answerProbe(probe: ProbeVerdict | undefined): Answer {
       lead: "Unknown",
       rest: ": this page could not run it against lnd, because it has only lncli, curl, common shell tools and lnd's default ports.",
       isProblem: true,
-      fix: "Run “leaderlab check” on your deployment's files.",
+      fix: `Run “${program} check” on your deployment's files.`,
     };
   }
   if (reason !== undefined) return { lead: "Yes", rest: `, but ${reason}`, isProblem: false, fix };

@@ -1,5 +1,6 @@
 import type { CheckOutcome, CheckReport, Finding, StateVerdict } from "@leaderlab/check/browser";
 import type { ProbeSettings } from "@leaderlab/lnd-timing";
+import { program } from "@leaderlab/options";
 import { parse, stringify } from "yaml";
 
 /** What `leaderlab check` says about a readiness probe. */
@@ -68,7 +69,7 @@ function toValues(text: string): string {
   const handlers = ["exec", "httpGet", "tcpSocket", "grpc"].filter((key) => key in Object(probe));
   if (hasOtherKeys || handlers.length !== 1) {
     throw new Error(
-      "Paste only the readinessProbe block, with one of exec, httpGet, tcpSocket and grpc. For a whole manifest, run “leaderlab check”.",
+      `Paste only the readinessProbe block, with one of exec, httpGet, tcpSocket and grpc. For a whole manifest, run “${program} check”.`,
     );
   }
   return stringify({ name: "lnd", image: "lightninglabs/lnd", ports, readinessProbe: probe });

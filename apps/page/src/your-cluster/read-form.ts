@@ -7,6 +7,7 @@ import {
   type TimingSettings,
   takeoverUpTo,
 } from "@leaderlab/lnd-timing";
+import { program } from "@leaderlab/options";
 import type { ClusterForm, RunLink } from "./cluster-link.ts";
 import { judgeProbe, type ProbeVerdict } from "./judge-probe.ts";
 
@@ -96,7 +97,7 @@ function readElection(text: string, etcdLatencyMs: number) {
   ] as const;
   for (const [name, value, min, max, unit] of ranges) {
     if (value >= min && value <= max) continue;
-    const message = `This page simulates ${name} from ${min}${unit} to ${max}${unit}. For other values, run “leaderlab timing lnd.conf”.`;
+    const message = `This page simulates ${name} from ${min}${unit} to ${max}${unit}. For other values, run “${program} timing lnd.conf”.`;
     throw new FieldError("conf", message);
   }
   return { ttlSeconds, leaderCheck };

@@ -7,7 +7,7 @@ import {
   isDifferent,
   toleranceNote,
 } from "@leaderlab/experiments/comparison";
-import { pluralize, quoteForShell } from "@leaderlab/options";
+import { pluralize, program, quoteForShell } from "@leaderlab/options";
 import { useMemo, useState } from "preact/hooks";
 import { formatTime } from "../../src/view/format-time.ts";
 import { measureHarm } from "../../src/view/harm.ts";
@@ -77,9 +77,7 @@ export function ComparisonPanel(props: ComparisonPanelProps) {
         {toleranceNote} One real run can contradict a prediction, but it can't prove one.
       </p>
       <p class="break">
-        <CopyButton
-          text={`npx --no leaderlab scenario run ${quoteForShell(source)} --real --compare`}
-        >
+        <CopyButton text={`${program} scenario run ${quoteForShell(source)} --real --compare`}>
           Copy the command
         </CopyButton>
         <CopyButton text={text}>Copy as text</CopyButton>

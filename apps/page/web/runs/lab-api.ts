@@ -1,3 +1,4 @@
+import { program } from "@leaderlab/options";
 import { apiAddress } from "../screens/host.ts";
 import { toSentence } from "./live-lab.ts";
 
@@ -28,7 +29,7 @@ export async function request<Reply>(
     });
     reply = await response.json();
   } catch {
-    throw new ApiError("The lab is not responding. Start it with leaderlab up.");
+    throw new ApiError(`The lab is not responding. Start it with “${program} up”.`);
   }
   if (response.ok) return reply as Reply;
   const error = new ApiError(toSentence(reply.error ?? `the lab returned ${response.status}`));

@@ -1,6 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
 import type { FaultSpec } from "@leaderlab/lnd-cluster/state";
-import { quoteForShell } from "@leaderlab/options";
+import { program, quoteForShell } from "@leaderlab/options";
 import type { Safeguards } from "../../src/view/safeguards.ts";
 import { apiAddress } from "../screens/host.ts";
 
@@ -80,10 +80,7 @@ export function shellCommands(
   const etcdctl = `etcdctl --endpoints=${etcdEndpoints.join(",")} get --prefix ${quoteForShell(electionPrefix)}`;
   return [
     ["REST", `curl -sk ${restUrl}/v1/state`],
-    [
-      "gRPC",
-      `npx --no leaderlab lncli --network=regtest ${lndDir} --rpcserver=${rpcAddress} state`,
-    ],
+    ["gRPC", `${program} lncli --network=regtest ${lndDir} --rpcserver=${rpcAddress} state`],
     ...(etcdEndpoints.length > 0 ? [["etcd", etcdctl] as const] : []),
   ];
 }

@@ -1,5 +1,6 @@
 import type { ClusterState, TimelineEvent } from "@leaderlab/lnd-cluster/state";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
+import { program } from "@leaderlab/options";
 import { buildFault, getFaultId, isFaultType } from "../../src/faults.ts";
 import type { Action } from "../../src/run-link.ts";
 import { findShortfall } from "../../src/top-up.ts";
@@ -14,7 +15,7 @@ import { LivePrograms } from "./live-programs.ts";
 import type { RunSource } from "./run-source.ts";
 
 const offlineMessage = `Can't reach the lab. If it has stopped, start it as before, for example with ${
-  liveHash === "#develop" ? "`leaderlab up --dir FOLDER`" : "`npm start` or `leaderlab up`"
+  liveHash === "#develop" ? `\`${program} up --dir .lab\`` : `\`npm start\` or \`${program} up\``
 }, and this page will reconnect.`;
 
 /** A lab sends two snapshots a second. If they stop, it has stalled, and so has its clock. */
@@ -56,7 +57,7 @@ export class LiveRun extends Store implements RunSource {
     } catch {
       this.problem =
         apiAddress === undefined
-          ? "This page isn't served by a running lab. Start one with `leaderlab up`."
+          ? `This page isn't served by a running lab. Start one with \`${program} up\`.`
           : offlineMessage;
       this.player.isOffline = true;
       this.notify();

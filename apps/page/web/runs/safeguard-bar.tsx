@@ -1,4 +1,5 @@
 import { minWatchdogTtlSeconds, timingCaveats } from "@leaderlab/lnd-timing";
+import { program } from "@leaderlab/options";
 import { recommended } from "../../src/course/curriculum.ts";
 import { allowsWatchdog } from "../../src/run-link.ts";
 import { describeChange, safeguardNames, tradeOffs } from "../../src/setting-change.ts";
@@ -68,6 +69,7 @@ export function ReplayComparison({ run: { comparison, spec } }: { run: Simulated
       <p>
         <b>{tradeOff.name}:</b> {tradeOff.gain} <b>Trade-off:</b> {tradeOff.cost}
         {isUnguardedEtcd && ` ${timingCaveats.etcd}`}
+        {watchdog && after.harm.splitBrain.ms > 0 && ` ${timingCaveats.watchdog}`}
       </p>
     </HarmBars>
   );
@@ -84,7 +86,7 @@ export function SafeguardStatus({ run: { player, snapshot } }: { run: LiveRun })
     <>
       <Definitions />
       <p>A lab simulates them if you start it with their flags:</p>
-      <Command text="npx --no leaderlab up --proxy --fence --watchdog --handover" />
+      <Command text={`${program} up --proxy --fence --watchdog --handover`} />
       <a href="#seed=1&do=10s.cut.lnd-1:etcd">Try them on a simulated split brain</a>
     </>
   );

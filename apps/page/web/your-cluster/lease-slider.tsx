@@ -43,15 +43,17 @@ export function LeaseSlider({ settings }: { settings: TimingSettings }) {
       />
       <p>{getCaveat(settings)} No lease prevents split brain after a long freeze.</p>
       <p data-part="safe-outage">
-        An etcd outage causes no split brain if under{" "}
-        <strong>{seconds(chosen.safeOutageMs)}</strong>
-        {chosen.safeOutageMs !== own.safeOutageMs && ` (yours: ${seconds(own.safeOutageMs)})`}.
+        With a {ttlSeconds} s lease, an etcd outage of under{" "}
+        <strong>{seconds(chosen.safeOutageMs)}</strong> causes no split brain.
+        {chosen.safeOutageMs !== own.safeOutageMs &&
+          ` With your ${settings.ttlSeconds} s lease, that limit is ${seconds(own.safeOutageMs)}.`}
       </p>
       <p class={conflict.isProblem ? "bad" : "quiet"}>{conflict.text}</p>
       <p class="quiet">
-        Recommended: {withHandover.ttlSeconds} s and a check every {withHandover.checkSeconds} s
-        with the watchdog's handover, or else {withoutHandover.ttlSeconds} s and a check every{" "}
-        {withoutHandover.checkSeconds} s.
+        Recommended: a {withHandover.ttlSeconds} s lease and a leader check every{" "}
+        {withHandover.checkSeconds} s if you run the watchdog's handover and the fence. Otherwise,
+        use a {withoutHandover.ttlSeconds} s lease and a check every {withoutHandover.checkSeconds}{" "}
+        s.
       </p>
     </section>
   );

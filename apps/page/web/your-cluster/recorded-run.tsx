@@ -45,7 +45,7 @@ export function WorstRun({
         <a href={`#${writeClusterLink(link)}`}>Play this run</a>
       </p>
       {guardedHarm && (
-        <HarmBars labels={["yours", "with the watchdog"]} harms={[harm, guardedHarm]} />
+        <HarmBars labels={["your settings", "with the watchdog"]} harms={[harm, guardedHarm]} />
       )}
       <p class="quiet">
         {caveat} {guardedHarm && timingCaveats.watchdog}

@@ -1,3 +1,4 @@
+import { program } from "@leaderlab/options";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { ClusterForm } from "../../src/your-cluster/cluster-link.ts";
 import type { Refusal } from "../../src/your-cluster/read-form.ts";
@@ -34,7 +35,7 @@ export function SettingsForm({ onSubmit, ...form }: SettingsFormProps) {
       </button>
       <p class="quiet">
         The takeover lasts from winning the election to serving: 3 s without channels, and longer as
-        a node ages. “leaderlab drill” measures yours.
+        a node ages. “{program} drill” measures yours.
       </p>
     </Form>
   );

@@ -1,3 +1,4 @@
+import { program } from "@leaderlab/options";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import {
@@ -76,8 +77,8 @@ export function YourClusterScreen({ hash }: { hash: string }) {
         {cluster && worst && <WorstRun {...worst} caveat={getCaveat(cluster.settings)} />}
         {cluster && (
           <p class="quiet">
-            The first answer is that of “leaderlab check”, and the times are those of “leaderlab
-            timing”. They assume{" "}
+            In a terminal, “{program} check” judges your probe, and “{program} timing” calculates
+            these times. The times assume{" "}
             {cluster.settings.database === "postgres"
               ? "a Postgres that stays reachable"
               : "that lnd keeps its data in etcd"}

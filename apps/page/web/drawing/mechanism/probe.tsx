@@ -1,4 +1,5 @@
 import type { ProbeOutput } from "@leaderlab/check/shell";
+import { program } from "@leaderlab/options";
 import { useState } from "preact/hooks";
 import type { ProbePart } from "../../../src/mechanism/drawing/probe-parts.ts";
 import type { ProbeRequest } from "../../../src/view/probe-request.ts";
@@ -33,7 +34,7 @@ export function Probe({ part }: { part: ProbePart }) {
           {query && <Transcript command={query} state={state} />}
           <p class="quiet">
             This runs against a simulated node in the same state as {node}. To test your own probe,
-            use <code>leaderlab check</code>.
+            use <code>{program} check</code>.
           </p>
         </PartDialog>
       )}
