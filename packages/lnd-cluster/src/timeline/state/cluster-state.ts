@@ -19,7 +19,7 @@ export interface NodeState {
   readonly member?: string;
   /** The lease of its last process's campaign, in hexadecimal. */
   readonly lease: string | null;
-  /** Whether the key of that campaign was deleted because its lease expired. */
+  /** Whether the key of that campaign was deleted, as when its lease expired or was revoked. */
   readonly hasLostKey?: boolean;
   /** Whether its last process failed a leader check, which shuts lnd down. */
   readonly hasFailedCheck?: boolean;
