@@ -36,9 +36,11 @@ test("the app of docs/guides/development.md gets paid, and has the same balance 
   const before = Number(/\d+/.exec(await app.line(/^Balance/)));
   const invoice = (await app.line(/^Please pay/)).split(" ").at(-1) ?? "";
   const pay = findCommand(/^npx --no leaderlab ([^#\n]*INVOICE[^#\n]*?) *(?:#|$)/m);
+  // This keeps the command away from any other lab that has the default port.
+  const { apiUrl } = JSON.parse(readFileSync(join(cwd, ".lab", "lab.json"), "utf8"));
   await using payer = leaderlab(
     pay.map((word) => word.replace("INVOICE", invoice)),
-    { cwd },
+    { cwd, env: { LEADERLAB_API: apiUrl } },
   );
   assert.equal((await payer.ended).code, 0, payer.output);
   assert.equal(await app.line(/^Paid/), `Paid. Balance: ${before + 2100} sat`);

@@ -33,8 +33,10 @@ export function testReadme(getCopy: () => InstalledCopy, options: TestOptions): 
     const source = readBlock("js");
     assert.notEqual(applyDiff(source, readBlock("diff")), source, "the fix must apply to the test");
     writeFileSync(join(folder, findInReadme(/save the test as `(.*?)`/)), source);
-    const down = findInReadme(/`(npx [^`]* down .*?)`/);
-    t.after(async () => assert.match((await run(down)).output, /has stopped/));
+    // The .env keeps a command away from any other lab that has the default port.
+    const runOnLab = (command: string) => run(`set -a; . .lab/.env && ${command}`);
+    const down = findInReadme(/`(npx [^`]* down)`/);
+    t.after(async () => assert.match((await runOnLab(down)).output, /has stopped/));
     assert.match((await run(findInReadme(/^(npx .* help)$/m))).output, /Usage: leaderlab/);
 
     const exitCodes: (number | null)[] = [];
@@ -52,7 +54,7 @@ export function testReadme(getCopy: () => InstalledCopy, options: TestOptions): 
 
     const added = await run("npx --no leaderlab lncli --dir .lab addinvoice 1000");
     const pay = findInReadme(/`(npx [^`]* pay .*?)`/);
-    const paid = await run(pay.replace("INVOICE", /lnbcrt\w+/.exec(added.output)?.[0] ?? ""));
+    const paid = await runOnLab(pay.replace("INVOICE", /lnbcrt\w+/.exec(added.output)?.[0] ?? ""));
     assert.match(paid.output, /alice paid lnd 1,000 sat/);
   });
 }
