@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { isLocked, realPathForWriting } from "@leaderlab/files";
-import { program, quoteForShell } from "@leaderlab/options";
+import { formatCommand } from "@leaderlab/options";
 import { readJsonObject } from "./lab-manifest.ts";
 import { getLabPaths, LabFolderError, type LabPaths } from "./lab-paths.ts";
 
@@ -77,7 +77,7 @@ export async function readRunningLab(dir: string): Promise<LabInfo> {
   const paths = getLabPaths(dir);
   if (!(await isLabRunning(dir))) {
     throw new LabFolderError(
-      `the lab in ${paths.dir} is not running; start it with \`${program} up --dir ${quoteForShell(dir)}\``,
+      `the lab in ${paths.dir} is not running; start it with \`${formatCommand(["up", "--dir", dir])}\``,
     );
   }
   const info = readLabInfo(paths);
@@ -98,7 +98,7 @@ export async function isLabRunning(dir: string): Promise<boolean> {
   const paths = getLabPaths(dir);
   if (hasLab(dir)) return isLocked(realPathForWriting(paths.manifest));
   throw new LabFolderError(
-    `there is no lab in ${paths.dir}; create one with \`${program} up --dir ${quoteForShell(dir)}\``,
+    `there is no lab in ${paths.dir}; create one with \`${formatCommand(["up", "--dir", dir])}\``,
   );
 }
 
