@@ -47,7 +47,7 @@ export function changeSettings(
 
 const nameList = new Intl.ListFormat("en-GB");
 
-/** Names every setting in which two runs differ, with a label for each run and the main trade-off. */
+/** Returns the title, bar labels and trade-off for a comparison of two runs. */
 export function describeChange(before: ReplaySettings, after: ReplaySettings) {
   const switched = safeguardNames.filter((name) => !before[name] !== !after[name]).reverse();
   const [main = "watchdog"] = switched;

@@ -6,7 +6,7 @@ import { runAt } from "./testing/fake-terminal.ts";
 
 const clock = createRealClock();
 
-/** Starts alice and bob with a channel. Each runs a command line, and parses its output. */
+/** Starts alice and bob with a channel. Returns a function for each that runs lncli and parses the output. */
 async function setUp(context: TestContext) {
   const network = await startNetwork();
   context.after(() => network.stop());

@@ -13,7 +13,7 @@ const projectLabName = ".lab";
 type LabLocation = { readonly dir: string } | { readonly api: string };
 
 /**
- * Returns the lab that a command means. That is the first of:
+ * Resolves the lab that a command targets, in this order:
  *
  * 1. the one that `--dir`, `--api` or LEADERLAB_API names;
  * 2. the one at the default URL, unless that is another project's `.lab`;

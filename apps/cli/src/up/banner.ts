@@ -51,7 +51,7 @@ export interface BannerInfo {
     /** Whether commands find this folder without `--dir`. */
     readonly isProjectLab?: boolean;
   };
-  /** The value of LEADERLAB_API, which may lead commands to another lab. */
+  /** The value of LEADERLAB_API, which may point to another lab. */
   readonly envApi?: string | undefined;
   readonly isLocked?: boolean;
 }

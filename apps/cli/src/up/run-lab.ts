@@ -141,7 +141,7 @@ function printBanner(lab: LaunchedLab, options: UpOptions, terminal: Terminal): 
   terminal.out(renderBanner(info, style, terminal.columns));
 }
 
-/** Returns what decides whether a suggested command needs `--dir` or `--api`. */
+/** Returns the lab's URL and folder, from which `labCommand` derives `--dir` or `--api`. */
 function describeLocation({ apiUrl, isNew }: LaunchedLab, { dir }: UpOptions, { env }: Terminal) {
   const location = { apiUrl, envApi: env["LEADERLAB_API"] };
   if (dir === undefined) return location;

@@ -4,7 +4,7 @@ import type { Connections } from "./connection.ts";
 /** The fields of the lab's responses that hold the names of nodes. */
 const nameFields = new Set(["name", "peers", "from", "to", "via", "payer", "payee"]);
 
-/** Returns a response of the lab with the node names that Live shows. */
+/** Replaces the node names in an API response with the ones that Live displays. */
 export function withDisplayNames<Reply>(reply: Reply, connections: Connections): Reply {
   const nodes = connections.nodes.filter(({ kind }) => kind === "node");
   const rename = (value: unknown): unknown => {

@@ -2,7 +2,7 @@ import { measureService, type TimelineEvent } from "@leaderlab/lnd-cluster/state
 import { seconds } from "@leaderlab/lnd-timing";
 import { formatDuration } from "./format-time.ts";
 
-/** How long a downtime or a split brain lasts. */
+/** The duration of downtime or split brain. */
 export interface HarmFigure {
   readonly ms: number;
   /** `lower` if it had not ended when its run did, and `upper` for a calculated worst case. */
@@ -11,7 +11,7 @@ export interface HarmFigure {
   readonly isSum?: boolean;
 }
 
-/** The two things that a cluster trades against each other. */
+/** The downtime and split brain of one run or setting. */
 export interface Harm {
   readonly downtime: HarmFigure;
   readonly splitBrain: HarmFigure;

@@ -209,7 +209,7 @@ export class Lanes {
     }
   }
 
-  /** Every start passes through `LOCKED`, which keeps its own span only if the node waited there. */
+  /** Merges a brief `LOCKED` span into the previous one, because every start passes through it. */
   #dropBriefLock(name: string, atMs: number): void {
     const { spans } = this.#lane(name, "node");
     const [previous, last] = spans.slice(-2);

@@ -34,7 +34,7 @@ export interface Lab extends LabReading {
   /** The name of the app's node in `network`. */
   readonly appNode: string;
   readonly peers: readonly NodeConnection[];
-  /** The names that can pay and be paid: the peers, then the cluster. */
+  /** The names of the possible payers and payees: the peers, then the cluster. */
   readonly parties: readonly string[];
   refresh(): Promise<void>;
 }

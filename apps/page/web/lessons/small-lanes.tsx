@@ -169,7 +169,7 @@ function SmallLane({ lane, player, scale }: SmallLaneProps) {
   );
 }
 
-/** A mark for each payment. Its word goes before it near the right edge, and yields to the next one. */
+/** Marks each payment. A label flips at the right edge, and is hidden if it would overlap the next. */
 function Payments({ player, scale: { x, toMs } }: SmallLaneProps) {
   const payments = player.events.filter((event) => event.kind === "paymentEnded");
   const marks = payments.map(({ seq, atMs, isSettled }) => {

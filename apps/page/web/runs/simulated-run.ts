@@ -19,7 +19,7 @@ const getLookaheadMs = ({ scenario }: RunSpec) => 2 * (parseDuration(scenario.tt
 /** A replay is simulated as far as the run before it, up to this long after the last action. */
 const maxComparedMs = 300_000;
 
-/** The harm that a run's faults did with its settings. */
+/** A run's settings, and the downtime and split brain measured with them. */
 interface Outcome {
   readonly settings: ReplaySettings;
   readonly harm: Harm;

@@ -89,7 +89,7 @@ export class LabNodes {
     const { ledger } = deps.lightning;
     this.network = ledger && networkOf(ledger, cluster, cluster.peers.nodes);
     for (const { name, pubkey } of deps.layout.removedPeers) this.#names.set(pubkey, name);
-    // A locked node does not tell its key, but the lab's last start has published it.
+    // A locked node refuses GetInfo, so read its public key from the previous lab.json.
     const { stored, options } = deps;
     const knownKey = options.isLocked && stored && readLabInfo(stored.paths)?.nodes[0]?.pubkey;
     if (knownKey) this.#pubkeys.set(clusterName, knownKey);

@@ -17,7 +17,7 @@ export async function lockCluster(lifecycle: LabLifecycle): Promise<void> {
   }
 }
 
-/** Throws an OptionError if one of these channels needs your node, and that waits for its password. */
+/** Throws an OptionError if the cluster is locked, and is an end of one of these channels. */
 export function requireUnlocked(cluster: ClusterView, channels: readonly ChannelOrder[]): void {
   const locked = cluster.nodes.find(awaitsPassword);
   const ends = channels.flatMap(({ from, to }) => [from, to]);
